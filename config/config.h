@@ -111,18 +111,19 @@ struct Config {
   std::vector<Soak> soaks;
   int64_t delay_max_total_ns = 5'000'000'000;  // faults.delay.max_total
   std::vector<std::string> error_types;        // faults.error_types: qualified names, as the target spells them
-  std::vector<std::string> clocks;             // faults.clocks: functions that return a time, as the target spells them
-  std::vector<Exclusion> exclusions;           // faults.exclude
-  std::vector<LibraryCall> library;            // faults.library, before the shipped tables.
-  int repeat_min = 3;                          // run.repeat.min
-  int repeat_max = 12;                         // run.repeat.max
-  int jobs = 0;                                // run.jobs; 0: auto.
-  double timeout_factor = 10;                  // run.timeout.factor, of the median profile run.
-  int64_t timeout_min_ns = 5'000'000'000;      // run.timeout.min
-  int64_t timeout_max_ns = 900'000'000'000;    // run.timeout.max
-  double fdr = 0.05;                           // analyze.fdr
-  std::string compat = "chain";                // analyze.compat
-  int length_max = 8;                          // analyze.length_max
+  std::string sleep;  // faults.sleep: what a coroutine awaits to sleep, by its qualified name; empty: none
+  std::vector<std::string> clocks;           // faults.clocks: functions that return a time, as the target spells them
+  std::vector<Exclusion> exclusions;         // faults.exclude
+  std::vector<LibraryCall> library;          // faults.library, before the shipped tables.
+  int repeat_min = 3;                        // run.repeat.min
+  int repeat_max = 12;                       // run.repeat.max
+  int jobs = 0;                              // run.jobs; 0: auto.
+  double timeout_factor = 10;                // run.timeout.factor, of the median profile run.
+  int64_t timeout_min_ns = 5'000'000'000;    // run.timeout.min
+  int64_t timeout_max_ns = 900'000'000'000;  // run.timeout.max
+  double fdr = 0.05;                         // analyze.fdr
+  std::string compat = "chain";              // analyze.compat
+  int length_max = 8;                        // analyze.length_max
   Gate gate;
   std::map<std::string, Profile> profiles;
   Profile profile;  // Of `profiles`, the one that --profile named; nothing is set in it when none was.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <charconv>
 #include <cmath>
 
@@ -37,6 +38,11 @@ bool Text(std::string_view text, std::string& out) {
   return true;
 }
 
+bool QualifiedName(std::string_view text, std::string& out) {
+  return std::ranges::all_of(text, [](unsigned char c) { return std::isalnum(c) || c == '_' || c == ':'; }) &&
+         Text(text, out);
+}
+
 bool OneOf(std::string_view text, std::initializer_list<std::string_view> allowed, std::string& out) {
   if (std::ranges::find(allowed, text) == allowed.end()) return false;
   out = text;
@@ -65,6 +71,9 @@ const std::array kSettings = {
     Setting{"faults.delay.max_total", "CSNAKE_DELAY_MAX_TOTAL", kDuration,
             [](Config& c, std::string_view t) { return Duration(t, c.delay_max_total_ns); },
             [](const Config& c) { return FormatDuration(c.delay_max_total_ns); }, true},
+    Setting{"faults.sleep", "", "the qualified name of a function or class, such as kv::Sleep",
+            [](Config& c, std::string_view t) { return QualifiedName(t, c.sleep); },
+            [](const Config& c) { return c.sleep; }, false},
     Setting{"run.repeat.min", "CSNAKE_REPEAT_MIN", "a whole number from 1 to 1000",
             [](Config& c, std::string_view t) { return Number(t, 1, 1000, c.repeat_min); },
             [](const Config& c) { return std::to_string(c.repeat_min); }, false},

@@ -30,6 +30,7 @@
 #include "instrument/edits.h"
 #include "instrument/error_values.h"
 #include "instrument/guards.h"
+#include "instrument/handlers.h"
 #include "instrument/library_table.h"
 #include "instrument/scope.h"
 #include "instrument/subjects.h"
@@ -60,8 +61,9 @@ struct UnitState {
   const std::function<bool(const std::string&)>& excludes;  // Of UnitRequest.
   Subjects subjects;                                        // Of detectors.
   WrittenText written = {};
-  model::Across across = {};                           // What this unit tells others, and what it must know of them.
-  std::set<const clang::FunctionDecl*> handlers = {};  // Of FindHandlers().
+  model::Across across = {};  // What this unit tells others, and what it must know of them.
+  Handlers handlers = {};
+  std::string sleep = {};  // faults.sleep
 };
 
 // What units call a function among each other; one that others cannot see has its file in it.
@@ -134,6 +136,7 @@ class FunctionRewriter {
   void HookRepetition();
   bool ArmsItself() const;
   bool IsHandler() const;
+  void HookHandlerOfOthers();
   void VisitThrow(const clang::CXXThrowExpr* expr);
   void VisitReturn(const clang::Stmt* stmt, const clang::Expr* value);
   void VisitGoto(const clang::GotoStmt* jump);

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "model/ids.h"
+
 namespace csnake::instrument {
 namespace {
 
@@ -51,7 +53,7 @@ bool StartsOnce(const FunctionDecl* callee) {
 class Finder {
  public:
   explicit Finder(const Scope& scope) : scope_(scope) {}
-  std::set<const FunctionDecl*> found;
+  Handlers found;
 
   void LookWithin(const clang::DeclContext* within) {
     for (const clang::Decl* decl : within->decls()) LookAt(decl);
@@ -62,6 +64,7 @@ class Finder {
     if (const auto* pattern = llvm::dyn_cast<clang::TemplateDecl>(decl)) decl = pattern->getTemplatedDecl();
     if (!decl) return;
     const bool own = scope_.Contains(decl);
+    NoteTypes(decl, own);
     if (const auto* function = llvm::dyn_cast<FunctionDecl>(decl);
         function && own && function->doesThisDeclarationHaveABody()) {
       if (const auto* constructor = llvm::dyn_cast<clang::CXXConstructorDecl>(function))
@@ -72,8 +75,21 @@ class Finder {
     if (const auto* field = llvm::dyn_cast<clang::FieldDecl>(decl); field && own)
       return Visit(field->getInClassInitializer());
     if (llvm::isa<clang::LinkageSpecDecl, clang::ExportDecl>(decl) ||
-        (own && llvm::isa<clang::NamespaceDecl, clang::CXXRecordDecl>(decl)))
+        (own && llvm::isa<clang::NamespaceDecl, clang::RecordDecl>(decl)))
       LookWithin(llvm::cast<clang::DeclContext>(decl));
+  }
+
+  // Of libraries only type names count: these are how they ask for callbacks.
+  void NoteTypes(const clang::Decl* decl, bool own) {
+    const auto note = [this](clang::QualType type) {
+      if (type->isFunctionPointerType()) type = type->getPointeeType();
+      if (type->isFunctionProtoType()) found.types.insert(type.getCanonicalType().getTypePtr());
+    };
+    if (const auto* name = llvm::dyn_cast<clang::TypedefNameDecl>(decl)) note(name->getUnderlyingType());
+    if (!own) return;
+    if (const auto* field = llvm::dyn_cast<clang::FieldDecl>(decl)) note(field->getType());
+    if (const auto* function = llvm::dyn_cast<FunctionDecl>(decl))
+      for (const clang::ParmVarDecl* parameter : function->parameters()) note(parameter->getType());
   }
 
   // A variable of a lambda's own type is a name for it, also in a template, where the type is not known yet.
@@ -151,7 +167,7 @@ class Finder {
     const auto* lambda = llvm::dyn_cast<clang::LambdaExpr>(stmt);
     if (use || lambda)
       if (const FunctionDecl* named = NamedBy(llvm::cast<Expr>(stmt)); named && GetsSomething(named))
-        found.insert(named->getCanonicalDecl());
+        found.kept.insert(named->getCanonicalDecl());
     if (lambda) return VisitLambda(lambda);
     if (const auto* made = llvm::dyn_cast<clang::CXXConstructExpr>(stmt);
         made && IsThread(made->getConstructor()->getParent())) {
@@ -166,7 +182,20 @@ class Finder {
 
 }  // namespace
 
-std::set<const FunctionDecl*> FindHandlers(const clang::ASTContext& context, const Scope& scope) {
+bool Handlers::MayBeKeptElsewhere(const FunctionDecl* function) const {
+  const auto* method = llvm::dyn_cast<clang::CXXMethodDecl>(function);
+  return function->isExternallyVisible() && !function->isInlined() && !function->isTemplated() && !function->isMain() &&
+         !(method && method->isInstance()) && function->getNumParams() > 0 &&
+         types.contains(function->getType().getCanonicalType().getTypePtr());
+}
+
+std::string MarkOf(const std::string& function) { return "csnake_h" + model::ToHex(model::Hash(function)); }
+
+std::string DeclareMark(const std::string& function) {
+  return "__attribute__((weak, visibility(\"default\"))) char " + MarkOf(function);
+}
+
+Handlers FindHandlers(const clang::ASTContext& context, const Scope& scope) {
   Finder finder(scope);
   finder.LookWithin(context.getTranslationUnitDecl());
   return std::move(finder.found);

@@ -43,6 +43,34 @@ bool Suspends(const Stmt* loop) {
   });
 }
 
+// Whether `name`, such as "kv::Sleep", is declared in `within` before this place.
+bool IsDeclared(const clang::DeclContext* within, llvm::StringRef name, clang::SourceLocation before) {
+  const auto [first, rest] = name.ltrim(':').split("::");
+  clang::ASTContext& context = within->getParentASTContext();
+  return llvm::any_of(within->lookup(&context.Idents.get(first)), [&](const clang::NamedDecl* decl) {
+    const auto* inner = llvm::dyn_cast<clang::DeclContext>(decl->getUnderlyingDecl());
+    if (!rest.empty()) return inner && IsDeclared(inner, rest, before);
+    return context.getSourceManager().isBeforeInTranslationUnit(decl->getCanonicalDecl()->getLocation(), before);
+  });
+}
+
+// Whether the loop can await `sleep` (faults.sleep). A generator, which only yields, may not await anything.
+bool CanAwait(const clang::ASTContext& context, const Stmt* loop, const std::string& sleep) {
+  const auto known = [&](llvm::StringRef name) {
+    return IsDeclared(context.getTranslationUnitDecl(), name, loop->getBeginLoc());
+  };
+  return !sleep.empty() && known(sleep) && known("std::chrono::milliseconds") &&
+         !ForEachStmt(
+             loop, [](const Stmt* stmt) { return !llvm::isa<clang::CoawaitExpr, clang::DependentCoawaitExpr>(stmt); });
+}
+
+// The hook of an iteration that suspends. `sleep`: what it awaits when it is delayed; empty: its thread sleeps.
+std::string SuspendingHook(const std::string& target, llvm::StringRef sleep) {
+  if (sleep.empty()) return "csnake_call(" + target + "); ";
+  return "if (const long csnake_ms = csnake_owed_ms(" + target + ")) (void)co_await ::" + sleep.ltrim(':').str() +
+         "(::std::chrono::milliseconds(csnake_ms)); ";
+}
+
 }  // namespace
 
 size_t FunctionRewriter::StatementBegin(const Stmt* stmt) const {
@@ -93,7 +121,8 @@ void FunctionRewriter::VisitLoop(const Stmt* loop) {
   model::Site& site = AddSite(model::Kind::kDelay, loop->getBeginLoc(), header, excluded);
   site.pause = PauseOf(loop);
   const bool suspends = coroutine_ && Suspends(loop);
-  if (suspends && excluded.empty()) site.basis = model::kStalls;
+  const bool awaits = suspends && CanAwait(unit_.context, loop, unit_.sleep);
+  if (suspends && excluded.empty()) site.basis = awaits ? model::kAwaits : model::kStalls;
   if (excluded.empty()) always_slowed_ |= AlwaysWithin(loop) == body_, slowed_.insert(loop);
 
   size_t body_wrap = kNowhere;
@@ -144,9 +173,9 @@ void FunctionRewriter::VisitLoop(const Stmt* loop) {
   // What suspends may go on in another thread, where the loop's counters do not belong: each
   // iteration counts for itself.
   unit_.edits.Before(body_wrap) =
-      (block ? " " : "{ ") +
-      (suspends ? "csnake_p" + number_ + ".seen &= " + Hex(~inside) + "; csnake_call(" + target + "); "
-                : "csnake_iterate(" + target + ", " + loop_name + ", " + Hex(~inside) + "); ");
+      (block ? " " : "{ ") + (suspends ? "csnake_p" + number_ + ".seen &= " + Hex(~inside) + "; " +
+                                             SuspendingHook(target, awaits ? unit_.sleep : "")
+                                       : "csnake_iterate(" + target + ", " + loop_name + ", " + Hex(~inside) + "); ");
   if (!block) unit_.edits.After(body_wrap) = " }";
 }
 

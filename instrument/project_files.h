@@ -30,6 +30,7 @@ class ProjectFiles {
   bool Excluded(const std::string& file) const;
   // Whether a pattern of project.exclude that ends in "()" matches the function's qualified name.
   bool ExcludesFunction(const std::string& name) const;
+  const std::string& sleep() const { return config_.sleep; }  // faults.sleep
   // faults.error_types
   const std::vector<std::string>& error_types() const { return config_.error_types; }
   // The entries of faults.library.

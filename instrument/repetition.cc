@@ -186,7 +186,32 @@ bool Repeats(const Scope& scope, const FunctionDecl* function, const Stmt* body)
 
 bool FunctionRewriter::IsHandler() const {
   if (BlockOf(function_->getBody()) != body_) return false;  // A handler of exceptions, beside it.
-  return unit_.handlers.contains(function_->getCanonicalDecl()) || OverridesOutside(unit_.scope, function_);
+  return unit_.handlers.kept.contains(function_->getCanonicalDecl()) || OverridesOutside(unit_.scope, function_);
+}
+
+// Calls of itself and throws are no work.
+static bool WorksItself(const Scope& scope, const FunctionDecl* function, const Stmt* body) {
+  return DoesWork(scope, body, [function](const Stmt* stmt) {
+    const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt);
+    return llvm::isa<clang::CXXThrowExpr>(stmt) ||
+           (call && call->getDirectCallee() &&
+            call->getDirectCallee()->getCanonicalDecl() == function->getCanonicalDecl());
+  });
+}
+
+// The table of commands often stands in a file of its own. Most functions that fit it are in none, so the hook leaves
+// nothing to clean up: it costs them one comparison.
+void FunctionRewriter::HookHandlerOfOthers() {
+  if (BlockOf(function_->getBody()) != body_ || always_slowed_ || !unit_.handlers.MayBeKeptElsewhere(function_) ||
+      !WorksItself(unit_.scope, function_, body_))
+    return;
+  const std::string title = TitleOf(unit_, function_);
+  const model::Site& site = AddSite(model::Kind::kDelay, function_->getLocation(),
+                                    TextOf(unit_.context, {function_->getBeginLoc(), body_->getLBracLoc()}, 100), "");
+  unit_.across.open[site.id] = {{title}, std::string(model::kHandler), "no table, dispatcher or event loop has it", ""};
+  unit_.constants += "extern " + DeclareMark(title) + ";\n";
+  unit_.edits.Before(body_wrap_) +=
+      "if (&" + MarkOf(title) + ") csnake_call(" + Frame() + ", &" + SiteName(site.id) + "); ";
 }
 
 void FunctionRewriter::HookRepetition() {
@@ -194,15 +219,9 @@ void FunctionRewriter::HookRepetition() {
   const bool in_lambda = method && method->getParent()->isLambda();
   const bool repeats =
       in_lambda ? holder_ && Uses(body_, holder_) : Repeats(unit_.scope, function_, body_) || ArmsItself();
-  if (!repeats && !IsHandler()) return;
-  const auto is_itself = [this](const Stmt* stmt) {
-    const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt);
-    return llvm::isa<clang::CXXThrowExpr>(stmt) ||
-           (call && call->getDirectCallee() &&
-            call->getDirectCallee()->getCanonicalDecl() == function_->getCanonicalDecl());
-  };
+  if (!repeats && !IsHandler()) return HookHandlerOfOthers();
   std::string excluded;
-  if (!DoesWork(unit_.scope, body_, is_itself))
+  if (!WorksItself(unit_.scope, function_, body_))
     excluded = kIdle;
   else if (repeats && !unit_.context.getLangOpts().CPlusPlus && function_->isInlineSpecified() &&
            function_->isExternallyVisible())

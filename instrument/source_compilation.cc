@@ -134,6 +134,7 @@ UnitRequest SourceCompilation::RequestFor(const std::string& text, const Library
   request.named = [this](const std::string& file) { return project_.Named(file); };
   request.catalogue_path = [this](const std::string& file) { return project_.Relative(file).value_or(file); };
   request.excludes = [this](const std::string& function) { return project_.ExcludesFunction(function); };
+  request.sleep = project_.sleep();
   request.error_types = project_.error_types();
   return request;
 }

@@ -231,7 +231,10 @@ UnitState Hook(const UnitRequest& request, clang::ASTContext& context, const Sco
                  {},
                  request.excludes,
                  Subjects(context, scope)};
+  unit.sleep = request.sleep;
   unit.handlers = FindHandlers(context, scope);
+  for (const clang::FunctionDecl* handler : unit.handlers.kept)
+    if (!handler->isDefined() && scope.Contains(handler)) unit.across.handlers.insert(TitleOf(unit, handler));
   RewriteDeclarations(unit, context.getTranslationUnitDecl());
   unit.across.flows = unit.subjects.flow().Flows();
   unit.across.looks =
@@ -248,7 +251,9 @@ UnitState Hook(const UnitRequest& request, clang::ASTContext& context, const Sco
 // Behind the unit's text.
 std::string Behind(const UnitState& unit, bool hooked) {
   if (unit.catalogue.units.empty()) return "";
-  return "\n" + std::string(kOurs) + (hooked ? Registration(unit.context.getLangOpts().CPlusPlus) : "") +
+  std::string marks;
+  for (const std::string& handler : unit.across.handlers) marks += DeclareMark(handler) + " = 1;\n";
+  return "\n" + std::string(kOurs) + marks + (hooked ? Registration(unit.context.getLangOpts().CPlusPlus) : "") +
          Embed("csnake_info_text", model::Encode(unit.catalogue)) +
          Embed("csnake_across_text", model::Encode(unit.across));
 }

@@ -40,6 +40,7 @@ struct UnitRequest {
   std::string name;                                  // Ends in .i or .ii.
   std::string file;                                  // Of the unit, for the catalogue.
   std::vector<std::string> arguments;                // Language and target options of the compilation.
+  std::string sleep;                                 // What a coroutine awaits to sleep; empty: none.
   std::vector<std::string> error_types;              // Qualified names of types whose values report failure.
   const LibraryTable* library = nullptr;             // Never null.
   std::function<bool(const std::string&)> included;  // By line-marker file name: hook its code?

@@ -47,6 +47,8 @@ bool DecodeRecord(const std::vector<std::string_view>& f, Across& across) {
     part.looks[Unescape(f[1])] = {f[2] == "1", UnescapeFrom(f, 3)};
   } else if (f[0] == "C" && f.size() == 2) {
     part.clocks.insert(Unescape(f[1]));
+  } else if (f[0] == "H" && f.size() == 2) {
+    part.handlers.insert(Unescape(f[1]));
   } else {
     return false;
   }
@@ -69,6 +71,7 @@ void Across::Merge(Across other) {
     known->second.calls.merge(look.calls);
   }
   clocks.merge(other.clocks);
+  handlers.merge(other.handlers);
 }
 
 std::set<std::string> ValuesOfClocks(const Across& across) {
@@ -107,7 +110,9 @@ void Decide(const Across& across, Catalogue& catalogue) {
     const auto found = catalogue.sites.find(id);
     if (found == catalogue.sites.end()) continue;
     Site& site = found->second;
-    const auto& known = site.kind == Kind::kNegation ? predicates : clocks;
+    const auto& known = site.kind == Kind::kNegation ? predicates
+                        : site.kind == Kind::kDelay  ? across.handlers
+                                                     : clocks;
     const bool is = std::ranges::any_of(open.asks, [&](const std::string& name) { return known.contains(name); });
     site.excluded = is ? "" : open.excluded;
     site.basis = is ? open.basis : open.otherwise;
@@ -129,6 +134,7 @@ std::string Encode(const Across& across) {
   for (const auto& [value, sources] : across.flows) add("V\t" + Escape(value), sources);
   for (const auto& [name, look] : across.looks) add("L\t" + Escape(name) + (look.answers ? "\t1" : "\t0"), look.calls);
   for (const std::string& clock : across.clocks) add("C", {clock});
+  for (const std::string& handler : across.handlers) add("H", {handler});
   return text;
 }
 

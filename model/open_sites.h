@@ -21,10 +21,11 @@ namespace csnake::model {
 
 // A hooked site that is no fault point unless others say so.
 struct OpenSite {
-  std::set<std::string> asks;  // Of a detector: the values that it compares. Of a negation: the function that it calls.
-  std::string basis;           // Site::basis when one of the values is a clock's; when the function is a predicate.
-  std::string excluded;        // Else these are Site::excluded ...
-  std::string otherwise;       // ... and Site::basis.
+  // Of a detector: the values that it compares. Of a negation: the function that it calls. Of a delay: its function.
+  std::set<std::string> asks;
+  std::string basis;      // Site::basis when a value is a clock's, or the function is a predicate or a handler.
+  std::string excluded;   // Else these are Site::excluded ...
+  std::string otherwise;  // ... and Site::basis.
 
   bool operator==(const OpenSite&) const = default;
 };
@@ -45,7 +46,8 @@ struct Across {
   std::map<SiteId, OpenSite> open;
   Flows flows;
   std::map<std::string, Look> looks;
-  std::set<std::string> clocks;  // Functions that return a time, as csnake.yml names them.
+  std::set<std::string> clocks;    // Functions that return a time, as csnake.yml names them.
+  std::set<std::string> handlers;  // Functions of other units that this one keeps or gives away.
 
   bool operator==(const Across&) const = default;
   bool empty() const { return *this == Across(); }

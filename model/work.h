@@ -15,6 +15,7 @@ inline constexpr std::string_view kSlowCall = "may have to wait for a disk, a ne
 inline constexpr std::string_view kHandler = "is called by a table, a dispatcher or an event loop";
 // Iterations that suspend.
 inline constexpr std::string_view kStalls = "is in a coroutine: a delay stalls its thread, with all that runs there";
+inline constexpr std::string_view kAwaits = "is in a coroutine: a delay awaits faults.sleep, and its thread goes on";
 
 inline bool IsSlowCall(const Site& site) { return site.basis == kSlowCall; }
 inline bool IsHandler(const Site& site) { return site.basis == kHandler; }

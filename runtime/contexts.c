@@ -76,7 +76,7 @@ static void Remember(const csnake_event* event, csnake_spool_slot* slot, int dro
 
 csnake_spool_slot* csnake_learn(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                                 int value, csnake_u64 parent_loop, int* kept) {
-  const csnake_frame own = {caller, function, seen, taken};
+  const csnake_frame own = {caller, function, seen, taken, 0};
   csnake_spool_state state;
   csnake_spool_slot* slot = csnake_slot_for(&own, site, value, &state, parent_loop);
   const int known = csnake_slot_state(slot, &state);

@@ -83,7 +83,7 @@ static int Reach(const csnake_frame* own, csnake_site* site) {
 
 int csnake_force_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                           int wanted, int value) {
-  const csnake_frame own = {caller, function, seen, taken};
+  const csnake_frame own = {caller, function, seen, taken, 0};
   const unsigned open = Reach(&own, site) ? csnake_ask(site) : 0;
   if (!open || (value & 1) == wanted || !csnake_fires(&own, site, open, -1)) return value;
   __atomic_fetch_or(&site->marks, CSNAKE_FORCED, __ATOMIC_RELAXED);
@@ -95,7 +95,7 @@ int csnake_force_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 fu
 int csnake_claimed_outlined(csnake_frame* caller, csnake_site* site) { return forced_site == site->id && forced_below == caller; }
 
 int csnake_inject_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {
-  const csnake_frame own = {caller, function, seen, taken};
+  const csnake_frame own = {caller, function, seen, taken, 0};
   const unsigned open = Reach(&own, site) ? csnake_ask(site) : 0;
   return open && csnake_fires(&own, site, open, -1);
 }
@@ -136,7 +136,7 @@ void csnake_occur_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 f
 /* The site is not settled. */
 static __attribute__((noinline)) csnake_u64 NegateAsking(csnake_frame* caller, csnake_site* site, csnake_u64 function,
                                                          csnake_u64 seen, csnake_u64 taken, int natural) {
-  const csnake_frame own = {caller, function, seen, taken};
+  const csnake_frame own = {caller, function, seen, taken, 0};
   const unsigned open = csnake_ask(site);
   if (open && csnake_fires(&own, site, open, natural)) return !natural;
   Count(caller, site, function, seen, taken, natural);
@@ -154,7 +154,7 @@ void csnake_watch_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 f
                            int value) {
   if (!csnake_recording()) return;
   __atomic_fetch_or(&site->outcomes, (unsigned char)(1 << value), __ATOMIC_RELAXED);
-  const csnake_frame own = {caller, function, seen, taken};
+  const csnake_frame own = {caller, function, seen, taken, 0};
   csnake_spool_state state;
   csnake_spool_slot* slot = csnake_slot_for(&own, site, value, &state, 0);
   if (!slot->count) slot->count = 1;
@@ -189,13 +189,28 @@ csnake_u64* csnake_enter_outlined(csnake_frame* caller, csnake_site* site, csnak
   return &slot->count;
 }
 
-void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
-                 csnake_u64* slot) {
+static inline void Tick(const csnake_frame* own, csnake_site* site, csnake_u64* slot, int64_t* owed_ns) {
   const unsigned open = csnake_settled(site) ? 0 : csnake_ask(site);
   if (slot != csnake_uncounted && (open || slot[0] >= slot[1])) csnake_slot_time((csnake_spool_slot*)(void*)slot);
-  if (!open) return;
-  const csnake_frame own = {caller, function, seen, taken};
-  csnake_delay(&own, site, open);
+  if (open) csnake_delay(own, site, open, owed_ns);
+}
+
+void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
+                 csnake_u64* slot) {
+  const csnake_frame own = {caller, function, seen, taken, 0};
+  Tick(&own, site, slot, NULL);
+}
+
+long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
+                             csnake_u64 taken) {
+  const int error = errno;
+  const csnake_frame own = {caller, function, seen, taken, 0};
+  csnake_u64* slot = csnake_enter_outlined(caller, site, function, seen, taken, NULL);
+  int64_t owed_ns = 0;
+  ++slot[0];
+  Tick(&own, site, slot, &owed_ns);
+  errno = error;
+  return (long)((owed_ns + 999999) / 1000000);
 }
 
 void csnake_call_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {

@@ -144,20 +144,24 @@ static int64_t GrantSleep(csnake_page_fault* fault, int64_t now) {
   return sleep_ns;
 }
 
+static void CountSleep(csnake_page_fault* fault, uint64_t site, int64_t sleep_ns) {
+  __atomic_fetch_add(&fault->slept_ns, sleep_ns, __ATOMIC_RELAXED);
+  if (IsNoted(site)) __atomic_fetch_add(&csnake_spool()->injection_slept_ns, sleep_ns, __ATOMIC_RELAXED);
+}
+
 /* Ends early when the fault is disarmed. */
 static void Sleep(csnake_page_fault* fault, uint64_t site, int64_t now, int64_t sleep_ns) {
   for (const int64_t end = now + sleep_ns; now < end && __atomic_load_n(&fault->site, __ATOMIC_ACQUIRE) == site;) {
     const int64_t slice = end - now < kSliceNs ? end - now : kSliceNs;
     now += slice;
-    __atomic_fetch_add(&fault->slept_ns, slice, __ATOMIC_RELAXED);
-    if (IsNoted(site)) __atomic_fetch_add(&csnake_spool()->injection_slept_ns, slice, __ATOMIC_RELAXED);
+    CountSleep(fault, site, slice);
     const struct timespec until = {now / 1000000000, now % 1000000000};
     while (clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &until, NULL) == EINTR) {
     }
   }
 }
 
-void csnake_delay(const csnake_frame* own, csnake_site* site, unsigned open) {
+void csnake_delay(const csnake_frame* own, csnake_site* site, unsigned open, int64_t* owed_ns) {
   for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i) {
     csnake_page_fault* fault = &csnake_the_page()->fault[i];
     if (!(open & 1u << i) || !Hit(fault, site->id)) continue;
@@ -165,6 +169,11 @@ void csnake_delay(const csnake_frame* own, csnake_site* site, unsigned open) {
     const int64_t sleep_ns = GrantSleep(fault, now);
     if (sleep_ns <= 0) continue;
     Note(fault, site->id, own);
-    Sleep(fault, site->id, now, sleep_ns);
+    if (owed_ns) {
+      CountSleep(fault, site->id, sleep_ns);
+      *owed_ns += sleep_ns;
+    } else {
+      Sleep(fault, site->id, now, sleep_ns);
+    }
   }
 }

@@ -103,6 +103,9 @@ csnake_u64* csnake_enter_outlined(csnake_frame* caller, csnake_site* site, csnak
 /* Counts a call like an execution with one iteration, and sleeps if the call is to be slow. */
 void csnake_call_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                           csnake_u64 taken);
+/* The same for a coroutine that sleeps by itself: returns for how many milliseconds, rounded up. */
+long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
+                             csnake_u64 taken);
 /* Reads the clock when that is due, and sleeps if the loop is to be delayed. */
 void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                  csnake_u64* slot);
@@ -288,6 +291,12 @@ CSNAKE_INLINE void csnake_iterate(csnake_path* path, csnake_frame* frame, csnake
 CSNAKE_INLINE void csnake_call(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   if (CSNAKE_LOAD(csnake_turn[0]))
     csnake_call_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
+}
+
+/* At the start of an iteration that awaits its delay. */
+CSNAKE_INLINE long csnake_owed_ms(csnake_path* path, csnake_frame* frame, csnake_site* site) {
+  if (!CSNAKE_LOAD(csnake_turn[0])) return 0;
+  return csnake_owed_ms_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
 }
 
 #include "library_hooks.h"

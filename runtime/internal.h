@@ -51,8 +51,9 @@ unsigned csnake_ask(csnake_site* site);
 /* Whether a fault of `open` is made at this hit. `natural`: the answer to negate, or -1. */
 int csnake_fires(const csnake_frame* own, csnake_site* site, unsigned open, int natural);
 
-/* An iteration of a loop: sleeps as the faults of `open` say. */
-void csnake_delay(const csnake_frame* own, csnake_site* site, unsigned open);
+/* An iteration of a loop: sleeps as the faults of `open` say. With `owed_ns` the time is added there instead,
+   for a coroutine that sleeps by itself. */
+void csnake_delay(const csnake_frame* own, csnake_site* site, unsigned open, int64_t* owed_ns);
 
 /* In the child of fork: another thread of the parent may have held the lock. */
 void csnake_faults_after_fork(void);

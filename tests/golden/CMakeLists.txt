@@ -106,6 +106,7 @@ list(APPEND cases
     cases/throw_switch_default.cc cases/throw_switch_guarded.cc cases/throw_template.cc)
 # Fault points as databases in C are written; some are decided by another unit.
 list(APPEND cases
+    cases/coroutine_sleep.cc cases/handlers_elsewhere.c cases/handlers_libevent.c cases/handlers_libuv.c
     cases/goto_exit.c cases/limit.c cases/logging_macro.c cases/predicate_int.c cases/switch_result.c cases/time_in_numbers.c)
 foreach(case IN LISTS cases)
   get_filename_component(name ${case} NAME)
@@ -118,7 +119,7 @@ add_test(NAME golden.ids COMMAND golden_test --gtest_brief=1 --gtest_filter=Site
 set_tests_properties(golden.ids PROPERTIES LABELS golden TIMEOUT 300)
 
 # Further units of cases that have more than one; the wrapper compiles them, not this build.
-set_source_files_properties(cases/parts/clock.c cases/parts/questions.c cases/parts/second_unit.c cases/parts/second_unit.cc cases/parts/visit.c cases/parts/static_second.cc
+set_source_files_properties(cases/parts/clock.c cases/parts/commands.c cases/parts/questions.c cases/parts/second_unit.c cases/parts/second_unit.cc cases/parts/visit.c cases/parts/static_second.cc
   cases/parts/plugin.cc PROPERTIES HEADER_FILE_ONLY ON)
 
 include(CsnakeCheckRegisteredTests)

@@ -5,13 +5,14 @@
 //   // with parts/second.cc parts/shared.h   more files of the case: sources are linked (not .h, .inc), all may hold expectations
 //   // shared parts/plugin.c                a source of a library that the program loads: the program's path and ".so"
 //   // flags -std=c++20 -O0                  replaces the default language options; behind all others
+//   // links -luv                           libraries
 //   // loses frames_too_deep                what its runs may lose; of all others none must lose anything
 //   // config faults: {...}                  a further line of its csnake.yml
 //   // library {call: ...}                  an entry of faults.library, as in csnake.yml
 //   // [throw] text         one hooked site of this kind begins on this line; with it armed the program prints `text`,
 //                           which it does not print otherwise; without a text it must only fire
 //   // [negation=1] text    the same with the value that is forced; also [detector=1]
-//   // [delay]              a hooked loop; slowed down, the program prints what it always does
+//   // [delay]              a hooked loop; slowed down, the program prints what it always does, or the text behind it
 //   // [!throw] words       a candidate that is not hooked, for a reason with these words
 //   // iterations 5         of the loop on this line, in the unarmed run
 //   // occurs 2             natural occurrences of the error on this line; of a negation or detector: how often it was true
@@ -45,6 +46,7 @@ struct CaseFile {
   std::vector<std::string> sources;  // Relative to the folder of cases, the case itself first.
   std::string shared;  // The source of a library; empty: none.
   std::vector<std::string> flags;
+  std::vector<std::string> links;
   std::vector<std::string> loses;
   std::string config;                // Further lines of csnake.yml.
   std::vector<std::string> library;

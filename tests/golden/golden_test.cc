@@ -64,6 +64,7 @@ class Golden : public testing::TestWithParam<std::string> {
       ASSERT_NO_FATAL_FAILURE(Compile(IsC(source) ? c : cxx, source, {"-c", "-o", object}, environment));
       link.push_back(object);
     }
+    link.insert(link.end(), case_.links.begin(), case_.links.end());
     ASSERT_NO_FATAL_FAILURE(Link(link, {"-o", scratch_.Path(program), "-pthread"}, environment));
     if (case_.shared.empty()) return;
     const std::string object = scratch_.Path(program + ".so.o");
@@ -160,13 +161,14 @@ void Golden::CheckFault(const Expectation& e, const model::Site& site) {
   run.fault = model::Fault{site.id, e.kind, static_cast<uint8_t>(e.value)};
   const Outcome outcome = RunHooked("armed-" + std::to_string(e.value) + model::ToHex(site.id.value), fault, run);
   if (delay) {
-    EXPECT_EQ(outcome.out, plain_.out);
+    const bool as_said = e.text.empty() ? outcome.out == plain_.out : outcome.out.contains(e.text) && !plain_.out.contains(e.text);
+    EXPECT_TRUE(as_said) << "printed:\n" << outcome.out << "and without the fault:\n" << plain_.out;
     EXPECT_EQ(outcome.status, plain_.status);
     EXPECT_GE(run.injection.fired, 1u);
     EXPECT_GE(run.injection.slept_ns, kDelayNs);
     EXPECT_LE(run.injection.slept_ns, kDelayTotalNs * run.processes * kThreadsMost);
     row_.placed += run.injection.fired > 0;
-    row_.right += outcome.out == plain_.out && outcome.status == plain_.status;
+    row_.right += as_said && outcome.status == plain_.status;
     return;
   }
   row_.placed += run.injection.fired > 0;

@@ -1,0 +1,4 @@
+typedef void command(int *asked);
+command get, put;
+
+command *const commands[] = {get, put, get, 0};
