@@ -47,7 +47,7 @@ struct EdgeReport {
 // Same campaign, same report, whatever the order of repeats.
 // `fdr`: false discovery rate over all tests of the campaign.
 // Errors: kInvalidArgument  fdr is not between 0 and 1;
-//         kCorrupt          a run names a site that is not in the catalogue, or the reader broke its order;
+//         kCorrupt          a profile run names a site that the catalogue lacks, or the reader broke its order;
 //         those of the reader.
 model::Result<EdgeReport> FindEdges(const store::Reader& reader, double fdr = 0.05);
 

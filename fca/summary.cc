@@ -73,6 +73,7 @@ model::Result<RunSummary> Summarize(const model::Run& run, const model::Catalogu
   summary.first_ns = run.start_ns;
   for (const auto& [key, observation] : run.observations) {
     const model::Site* site = catalogue.Find(key.site);
+    if (!site && run.fault) continue;  // A fault can make the target write over its own spool: a loss of that run.
     if (!site)
       return model::Fail(model::Code::kCorrupt, "analysing a run of " + run.workload + ": site " +
                                                     model::ToHex(key.site.value) +

@@ -61,7 +61,7 @@ struct RunSummary {
   double length_ns() const { return static_cast<double>(last_ns - first_ns); }
 };
 
-// Errors: kCorrupt when an observation names a site that is not in the catalogue.
+// Errors: kCorrupt when a run without a fault names a site that is not in the catalogue.
 model::Result<RunSummary> Summarize(const model::Run& run, const model::Catalogue& catalogue);
 
 // Contexts of the injection itself: the callers are in its states' frames.

@@ -205,6 +205,8 @@ model::Result<Series> Session::InjectionSeries(const Wanted& wanted, int begin) 
 
 model::Result<Verdict> Session::JudgeInjection(Series& series, RunOutcome outcome) {
   if (outcome.run.processes == 0) ++outcome.run.losses[std::string(store::kSpoolMissing)];
+  for (const auto& [key, seen] : outcome.run.observations)
+    if (!catalogue_.Find(key.site)) ++outcome.run.losses[std::string(store::kSpoolDamaged)];
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());
   ++(outcome.run.fault ? summary_.injection_runs : summary_.profile_runs);
   if (!outcome.run.fault || outcome.run.repeat != 0 || series.judged) return Verdict::kContinue;

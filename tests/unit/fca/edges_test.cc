@@ -385,6 +385,12 @@ TEST_F(EdgesTest, OrderOfRepeatsDoesNotMatter) {
   EXPECT_NEAR(one->edges[0].q, other->edges[0].q, 1e-9 * one->edges[0].q);
 }
 
+TEST_F(EdgesTest, ARunThatWroteOverItsSpoolDoesNotEndTheAnalysis) {
+  for (int i = 0; i < 5; ++i) world.Profile("w").Iterates("L", 3);
+  for (int i = 0; i < 3; ++i) world.Inject("w", "A").Iterates("L", 3).Fails("B").Fails("unknown");
+  EXPECT_EQ(Story(), "A -E(I)-> B in w\n");
+}
+
 TEST_F(EdgesTest, Errors) {
   EXPECT_EQ(FindEdges(world.Reader(), 0).error().code, model::Code::kInvalidArgument);
   MemoryReader disordered = world.Reader();
