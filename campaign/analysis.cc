@@ -95,7 +95,7 @@ Result<Analysis> AnalyzeSome(const store::Campaign& campaign, const store::Reade
   auto computed = Compute(some, analysis->catalogue, *settings);
   if (!computed) return std::unexpected(computed.error());
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(computed);
-  stitcher::JoinFindings(analysis->findings);
+  stitcher::JoinFindings(analysis->catalogue, analysis->findings);
   return analysis;
 }
 
@@ -120,8 +120,8 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   analysis->trials = trials->size();
-  AddSoaks(ConfirmationsOf(*trials), *trials, analysis->findings);
-  stitcher::JoinFindings(analysis->findings);
+  AddSoaks(analysis->catalogue, ConfirmationsOf(*trials), *trials, analysis->findings);
+  stitcher::JoinFindings(analysis->catalogue, analysis->findings);
   return analysis;
 }
 
@@ -215,6 +215,8 @@ Result<size_t> FindFinding(const model::Findings& findings, const std::string& p
     if (!found) found = i;
   }
   if (found) return *found;
+  for (size_t i = 0; i < findings.clusters.size(); ++i)
+    if (stitcher::HadId(findings, findings.clusters[i], prefix)) return i;
   return Fail(Code::kNotFound, "no finding begins with `" + prefix + "`; `csnake cycles` lists them");
 }
 
@@ -223,7 +225,8 @@ Result<const model::Cycle*> FindCycle(const Analysis& analysis, const std::strin
   if (!finding) return std::unexpected(finding.error());
   const model::Cluster& cluster = analysis.findings.clusters[*finding];
   const auto begins = [&](size_t cycle) { return analysis.findings.cycles[cycle].fingerprint.starts_with(prefix); };
-  if (cluster.id.starts_with(prefix)) return &analysis.findings.cycles[cluster.cycles.front()];
+  if (cluster.id.starts_with(prefix) || std::ranges::none_of(cluster.cycles, begins))
+    return &analysis.findings.cycles[cluster.cycles.front()];
   if (std::ranges::count_if(cluster.cycles, begins) > 1)
     return Fail(Code::kInvalidArgument,
                 "several ways of " + cluster.id + " begin with `" + prefix + "`: give more of the fingerprint");

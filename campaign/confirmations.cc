@@ -109,7 +109,16 @@ void AddOtherTrials(std::span<const Trial> trials, model::Confirmation& outage) 
     }
   }
   outage.recovered_ns = tipping.recovered_ns();
+  outage.rough = outage.trigger.length_ns > 0 && tipping.Next().has_value();
   if (tipping.stayed_ns() > 0) outage.trigger.length_ns = tipping.stayed_ns();
+  // The timeline is of the trigger that the sentence names.
+  int64_t watched_ns = 0;
+  for (const Trial& trial : trials)
+    if (trial.setup == outage.setup && trial.trigger == outage.trigger && trial.outcome == Outcome::kStayed &&
+        trial.watched_ns > watched_ns) {
+      watched_ns = trial.watched_ns;
+      outage.course = trial.course;
+    }
 }
 
 }  // namespace

@@ -28,9 +28,11 @@ class Judging {
   Judged Run() const {
     Judged judged;
     const int64_t elapsed = Between(watched_.trigger_end, watched_.now);
-    if (const auto at = QuietSince()) return {.outcome = Outcome::kRecovered, .recovered_at = *at};
     const int64_t trigger = Between(watched_.trigger_begin, watched_.trigger_end);
-    if (elapsed < ShortestStayNs(trigger, WindowNs(), watched_.fresh)) return judged;
+    const bool early = elapsed < ShortestStayNs(trigger, WindowNs(), watched_.fresh);
+    if (early && watched_.control) return judged;
+    if (const auto at = QuietSince()) return {.outcome = Outcome::kRecovered, .recovered_at = *at};
+    if (early) return judged;
     // The first quarter is the trigger's own wake.
     const size_t begin = watched_.trigger_end + (watched_.now - watched_.trigger_end) / 4;
     judged.persists = InEveryPart(begin, watched_.now, 3,
@@ -179,8 +181,9 @@ class Judging {
   }
 
   void Sort(std::vector<size_t>& faults, size_t begin) const {
+    // By the factor, not by the difference: loops that every message passes are the busiest, and explain nothing.
     const auto more = [&](size_t fault) {
-      return log_.Count(fault, begin, watched_.now) - Windows(begin, watched_.now) * bands_.Mean(fault);
+      return log_.Count(fault, begin, watched_.now) / (1 + Windows(begin, watched_.now) * bands_.Mean(fault));
     };
     // Errors tell more than answers of conditions, and these more than work.
     const auto rank = [&](size_t fault) {

@@ -25,7 +25,8 @@ struct Watched {
   size_t trigger_begin = 0;
   size_t trigger_end = 0;  // The trigger was over.
   size_t now = 0;
-  bool fresh = false;                 // Watch longer: this trial confirms.
+  bool fresh = false;    // Watch longer: this trial confirms.
+  bool control = false;  // Without a trigger: it is watched as long as one that stays, however quiet it is.
   std::optional<size_t> slowed = {};  // The loop that the trigger slowed, as a fault of the log.
 };
 

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "campaign/experiments.h"
+#include "model/ordinary.h"
 #include "runner/profile.h"
 #include "runner/project.h"
 
@@ -34,6 +35,20 @@ Result<std::vector<runner::WorkloadProfile>> ReadProfiles(const store::Campaign&
 }
 
 }  // namespace
+
+Result<std::map<model::Fault, double>> OrdinaryAnswers(const store::Campaign& campaign,
+                                                       const model::Catalogue& catalogue) {
+  const auto profiles = ReadProfiles(campaign, catalogue, "");
+  if (!profiles) return std::unexpected(profiles.error());
+  std::map<model::Fault, double> answers;
+  for (const runner::WorkloadProfile& profile : *profiles)
+    for (const auto& [id, seen] : profile.sites)
+      if (const model::Site* site = catalogue.Find(id); site && model::IsOrdinary(site->kind, seen.iterations)) {
+        double& most = answers[{id, site->kind}];
+        most = std::max(most, seen.iterations);
+      }
+  return answers;
+}
 
 Result<void> CountRuns(const store::Campaign& campaign, Possible& possible) {
   possible.runs.clear();

@@ -22,6 +22,11 @@ struct Possible {
 model::Result<Possible> FindPossible(const config::Config& config, const std::string& tests, const Aim& aim,
                                      std::optional<uint64_t> seed, const store::Campaign& campaign);
 
+// Error returns that are ordinary answers (model/ordinary.h) in some test, and so are not injected there: with the most
+// times a run that a test has them. Errors: kNothingToTest  there is no profile yet; those of the store.
+model::Result<std::map<model::Fault, double>> OrdinaryAnswers(const store::Campaign& campaign,
+                                                              const model::Catalogue& catalogue);
+
 // Reads anew what is stored.
 model::Result<void> CountRuns(const store::Campaign& campaign, Possible& possible);
 

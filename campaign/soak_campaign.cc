@@ -6,6 +6,7 @@
 #include <map>
 #include <mutex>
 #include <regex>
+#include <set>
 #include <thread>
 
 #include "campaign/analysis.h"
@@ -148,9 +149,8 @@ class SoakSession {
     running = one.setup;
     for (const std::string& note : survey->notes) notes_.push_back(one.setup.name + ": " + note);
     if (options_.jobs == 0) {
-      const double room = kProcessorShare * std::thread::hardware_concurrency() / std::max(0.05, survey->processors);
-      jobs_ = std::max(
-          jobs_, std::clamp(static_cast<int>(room), 1, static_cast<int>(2 * std::thread::hardware_concurrency())));
+      const double each = std::max(kLeastProcessors, survey->processors);
+      jobs_ = std::max(jobs_, static_cast<int>(kProcessorShare * std::thread::hardware_concurrency() / each));
     }
     strategy_.Offer(one.setup, one.soak->events, *survey);
     return true;
@@ -168,6 +168,8 @@ class SoakSession {
       strategy_.Learn(*request, found->second);
       return true;
     }
+    latest_ = {
+        .place = "soak " + request->setup.name, .fault = request->trigger.fault, .event = request->trigger.event};
     lock.unlock();
     auto trial = executor.Execute(*request);
     const auto written = trial ? campaign_.WriteTrial(*trial) : Result<void>();
@@ -183,7 +185,19 @@ class SoakSession {
     return true;
   }
 
+  // Outages are told as they are confirmed.
+  void Announce() {
+    for (size_t i = 0; i < strategy_.outages().size(); ++i) {
+      const Outage& outage = strategy_.outages()[i];
+      const bool confirmed = outage.state == Outage::State::kTipping || outage.state == Outage::State::kConfirmed;
+      if (confirmed && announced_.insert(i).second)
+        sink_.OnMessage(runner::Severity::kNote,
+                        "an outage of soak " + outage.setup.name + " is confirmed; `csnake cycles` lists it");
+    }
+  }
+
   void Report() {
+    Announce();
     const auto elapsed = SteadyClock::now() - begin_;
     const double seconds = std::chrono::duration<double>(elapsed).count();
     runner::Progress progress{.phase = runner::Phase::kSoak,
@@ -205,14 +219,17 @@ class SoakSession {
   SoakReport Conclude() {
     for (const model::SoakSetup& setup : strategy_.Degrading())
       notes_.push_back(setup.name +
-                       ": errors feed themselves without any trigger, so its trials say nothing; lower its load");
+                       ": errors feed themselves without any trigger, so its trials say nothing; lower its load, or "
+                       "give it the machine alone: csnake soak --fresh --jobs 1");
     SoakReport report{.notes = std::move(notes_),
                       .made = made_,
                       .left = strategy_.left(),
                       .elapsed_ns = std::chrono::nanoseconds(SteadyClock::now() - begin_).count(),
                       .interrupted = Stopped()};
-    std::ranges::copy_if(strategy_.outages(), std::back_inserter(report.refuted),
-                         [](const Outage& outage) { return outage.state == Outage::State::kRefuted; });
+    for (const Outage& outage : strategy_.outages()) {
+      if (outage.state == Outage::State::kRefuted) report.refuted.push_back(outage);
+      if (outage.state == Outage::State::kConfirming) report.unconfirmed.push_back(outage);
+    }
     for (auto& [key, trial] : known_)
       if (std::ranges::any_of(setups_, [&](const Setup& one) { return one.setup == trial.setup; }))
         report.trials.push_back(std::move(trial));
@@ -241,6 +258,7 @@ class SoakSession {
   std::condition_variable changed_;
   SoakStrategy strategy_;
   std::map<store::TrialKey, model::Trial> known_;
+  std::set<size_t> announced_;  // Outages of the strategy, by their place.
   std::vector<std::string> notes_;
   std::optional<model::Error> failed_;
   size_t surveyed_ = 0;     // Setups that somebody learnt, or learns.
@@ -282,6 +300,19 @@ Result<SoakReport> RunSoaks(const config::Config& config, SoakOptions options, s
   if (!analysis) return std::unexpected(analysis.error());
   options.sweep.first = FaultsOfFindings(analysis->findings);
   return SoakSession(config, options, *catalogue, campaign, sink, stop, *std::move(setups)).Run();
+}
+
+void AimAt(const model::Findings& findings, size_t finding, SweepOptions& sweep) {
+  const model::Cluster& cluster = findings.clusters[finding];
+  if (!sweep.only) sweep.only.emplace();
+  for (const auto& faults : {cluster.loops, model::FaultsOf(findings, findings.cycles[cluster.cycles.front()])})
+    for (const model::Fault& fault : faults) sweep.only->insert(fault.site);
+  if (!cluster.confirmation) return;
+  const model::Trigger& trigger = findings.confirmations[*cluster.confirmation].trigger;
+  if (trigger.fault)
+    sweep.only->insert(trigger.fault->site);
+  else
+    sweep.events.insert(trigger.event);
 }
 
 Result<model::Trial> Repeat(const config::Config& config, const model::Catalogue& catalogue,

@@ -14,6 +14,7 @@
 
 #include "campaign/soak_strategy.h"
 #include "config/config.h"
+#include "model/cycle.h"
 #include "model/soak.h"
 #include "runner/progress.h"
 #include "store/campaign.h"
@@ -31,6 +32,7 @@ struct SoakOptions {
 struct SoakReport {
   std::vector<model::Confirmation> confirmed = {};
   std::vector<Outage> refuted = {};       // Stayed once, and not each time, or also without the trigger.
+  std::vector<Outage> unconfirmed = {};   // Stayed, and the time ended before fresh systems had decided.
   std::vector<model::Trial> trials = {};  // All that are stored, of the chosen soaks.
   std::vector<std::string> notes;         // About soaks: not steady, errors from the start, and so on.
   size_t made = 0;                        // Trials of this call.
@@ -45,6 +47,10 @@ struct SoakReport {
 //                         the store and of the analysis.
 model::Result<SoakReport> RunSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
                                    runner::ProgressSink& sink, const std::atomic<int>& stop);
+
+// Adds a finding, by its index in `findings.clusters`, to what alone a sweep tries: its loops, the faults of its story,
+// and the trigger that confirmed it.
+void AimAt(const model::Findings& findings, size_t finding, SweepOptions& sweep);
 
 // Makes a confirmed outage happen once more, in a fresh system; nothing is stored. Errors: as RunSoaks().
 model::Result<model::Trial> Repeat(const config::Config& config, const model::Catalogue& catalogue,

@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "model/ids.h"
+#include "stitcher/clarity.h"
 
 namespace csnake::campaign {
 namespace {
@@ -46,28 +47,35 @@ std::string FingerprintOf(const model::Confirmation& outage) {
   return model::ToHex(hash);
 }
 
-// Whether the cycle begins with what was done to the system.
-bool HasTrigger(const model::Findings& findings, const model::Cycle& cycle, const model::Confirmation& outage) {
-  return outage.trigger.fault && std::ranges::any_of(cycle.edges, [&](size_t edge) {
-           return findings.edges[edge].cause == *outage.trigger.fault;
-         });
+// Where its loops stand among what persists, the last of them: work that grew by the largest factor comes first there.
+// The trigger says little, since a stall of any loop on the same thread or under the same lock does the same.
+size_t PlaceOfLoops(const model::Findings& findings, const model::Cycle& cycle, const model::Confirmation& outage) {
+  size_t last = 0;
+  for (const Fault& fault : MeasuredFaults(findings, cycle))
+    if (fault.kind == model::Kind::kDelay)
+      last = std::max(last, static_cast<size_t>(std::ranges::find(outage.persists, fault) - outage.persists.begin()));
+  return last;
 }
 
-// The cluster and its cycle that tell the outage with the fewest hops; rather one that holds the trigger, and one
-// that tells no other outage yet.
+// The cluster and its cycle that tell the outage with the fewest steps; rather one that tells no other outage yet, and
+// one whose work grew most.
 struct Place {
   size_t cluster = 0;
   size_t cycle = 0;  // In Cluster::cycles.
 };
-std::optional<Place> FindExplanation(const model::Findings& findings, const model::Confirmation& outage) {
+std::optional<Place> FindExplanation(const model::Catalogue& catalogue, const model::Findings& findings,
+                                     const model::Confirmation& outage) {
   std::optional<Place> best;
-  std::tuple<bool, bool, size_t> least;
+  std::tuple<int, int, bool, size_t, stitcher::Clarity> least;
   for (size_t c = 0; c < findings.clusters.size(); ++c) {
     const model::Cluster& cluster = findings.clusters[c];
     for (size_t i = 0; i < cluster.cycles.size(); ++i) {
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];
-      const std::tuple cost(cluster.confirmation.has_value(), !HasTrigger(findings, cycle, outage), cycle.edges.size());
-      if ((best && cost >= least) || !Explains(findings, cycle, outage)) continue;
+      if (!Explains(findings, cycle, outage)) continue;
+      const stitcher::Clarity clarity = stitcher::ClarityOf(catalogue, findings.edges, cycle);
+      const std::tuple cost(clarity.missing, clarity.steps, cluster.confirmation.has_value(),
+                            PlaceOfLoops(findings, cycle, outage), clarity);
+      if (best && cost >= least) continue;
       best = Place{c, i};
       least = cost;
     }
@@ -91,6 +99,13 @@ bool Recovers(const model::Findings& findings, const model::Cycle& cycle, const 
   return seen;
 }
 
+// The sentence about an outage names the first rate behind its health: that should be the error of its story.
+void LeadWith(const std::vector<Fault>& story, model::Course& course) {
+  std::ranges::stable_partition(course.rates, [&](const model::RateLine& rate) {
+    return !rate.fault || (model::IsError(rate.fault->kind) && std::ranges::count(story, *rate.fault) > 0);
+  });
+}
+
 int RankOf(const model::Findings& findings, const model::Cluster& cluster) {
   switch (findings.cycles[cluster.cycles.front()].verdict) {
     case Verdict::kConfirmed:
@@ -109,12 +124,14 @@ int RankOf(const model::Findings& findings, const model::Cluster& cluster) {
 
 }  // namespace
 
-void AddSoaks(std::vector<model::Confirmation> confirmations, const std::vector<model::Trial>& trials,
-              model::Findings& findings) {
+void AddSoaks(const model::Catalogue& catalogue, std::vector<model::Confirmation> confirmations,
+              const std::vector<model::Trial>& trials, model::Findings& findings) {
   findings.confirmations = std::move(confirmations);
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
-    if (const auto place = FindExplanation(findings, outage)) {
+    if (const auto place = FindExplanation(catalogue, findings, outage)) {
+      LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
+               findings.confirmations[i].course);
       // The same cascade under another load: it stands there once for each.
       if (findings.clusters[place->cluster].confirmation) {
         const model::Cluster& told = findings.clusters[place->cluster];

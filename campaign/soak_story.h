@@ -14,7 +14,7 @@
 namespace csnake::campaign {
 
 // Call it once, on findings as the stitcher returned them.
-void AddSoaks(std::vector<model::Confirmation> confirmations, const std::vector<model::Trial>& trials,
-              model::Findings& findings);
+void AddSoaks(const model::Catalogue& catalogue, std::vector<model::Confirmation> confirmations,
+              const std::vector<model::Trial>& trials, model::Findings& findings);
 
 }  // namespace csnake::campaign

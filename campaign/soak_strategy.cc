@@ -18,6 +18,13 @@ constexpr int kLengthenedMax = 2;
 constexpr int kLastRound = 1'000;     // After all others.
 constexpr int kTippingRepeat = 1000;  // Repeats from here on belong to the search for a tipping point.
 
+// With which a confirmation begins. Each second of a trigger costs it more than a minute of watching, so long ones are
+// lengthened only if a fresh system survives them.
+Trigger Surely(Trigger stayed) {
+  if (stayed.length_ns < kTriggerNs[1]) stayed.length_ns *= kSurely;
+  return stayed;
+}
+
 }  // namespace
 
 void SoakStrategy::Offer(const model::SoakSetup& setup, const std::vector<config::SoakEvent>& events,
@@ -65,7 +72,8 @@ void SoakStrategy::Offer(const model::SoakSetup& setup, const std::vector<config
 
 std::optional<TrialRequest> SoakStrategy::NextOf(Outage& outage) {
   const auto place = static_cast<int>(&outage - outages_.data());
-  if (outage.state == Outage::State::kConfirming && outage.asked < kSeries) {
+  // The first fresh system goes alone: most of what stayed by chance ends there.
+  if (outage.state == Outage::State::kConfirming && outage.asked < (outage.with > 0 ? kSeries : 1)) {
     const int repeat = place * kSeries + outage.asked;
     const bool control = IsControl(outage.asked++);
     const Trigger nothing{.length_ns = outage.trigger.length_ns};
@@ -161,17 +169,22 @@ std::vector<model::SoakSetup> SoakStrategy::Degrading() const {
 
 void SoakStrategy::Refute(Outage& outage) {
   outage.state = Outage::State::kRefuted;
-  // Near the tipping point chance decides: a longer trigger tells.
-  if (outage.without > 0 || outage.trigger.IsNothing() || outage.lengthened >= kLengthenedMax ||
-      outage.trigger.length_ns == 0)
+  if (outage.without > 0) return;
+  Outage next{.setup = outage.setup, .trigger = outage.trigger, .persists = outage.persists, .others = outage.others};
+  const auto other = std::ranges::find_if(next.others, &Trigger::IsFromOutside);
+  const bool may_lengthen = outage.lengthened < kLengthenedMax && outage.trigger.length_ns > 0;
+  if (other != next.others.end() && (outage.with == 0 || !may_lengthen)) {
+    // This trigger may only have been there when the system tipped over.
+    next.trigger = Surely(*other);
+    next.others.erase(other);
+  } else if (may_lengthen) {
+    // Near the tipping point chance decides: a longer trigger tells.
+    next.trigger.length_ns *= kSurely;
+    next.lengthened = outage.lengthened + 1;
+  } else {
     return;
-  Outage longer{.setup = outage.setup,
-                .trigger = outage.trigger,
-                .persists = outage.persists,
-                .others = outage.others,
-                .lengthened = outage.lengthened + 1};
-  longer.trigger.length_ns *= kSurely;
-  outages_.push_back(std::move(longer));
+  }
+  outages_.push_back(std::move(next));
 }
 
 void SoakStrategy::LearnFresh(Outage& outage, bool control, const model::Trial& trial) {
@@ -185,6 +198,7 @@ void SoakStrategy::LearnFresh(Outage& outage, bool control, const model::Trial& 
     if (IsDown(trial.outcome) && ++degraded_[outage.setup] >= kDegraded) Abandon(outage.setup);
   }
   if (outage.state != Outage::State::kConfirming) return;
+  if (trial.outcome == Outcome::kDown) outage.lengthened = kLengthenedMax;  // A longer trigger does no less damage.
   if (outage.with < outage.with_of || outage.without > 0) return Refute(outage);
   if (outage.with < kFresh || outage.without_of < kFresh) return;
   const bool has_length = outage.trigger.length_ns > 0;
@@ -205,10 +219,21 @@ void SoakStrategy::LearnStay(const model::Trial& trial) {
     return;
   }
   if (!trial.trigger.IsFromOutside()) return;
-  outages_.push_back({.setup = trial.setup, .trigger = trial.trigger, .persists = trial.persists});
-  // Each second of a long trigger costs a confirmation minutes of watching: it is lengthened only if a fresh system
-  // survives it.
-  if (trial.trigger.length_ns < std::end(kTriggerNs)[-1]) outages_.back().trigger.length_ns *= kSurely;
+  outages_.push_back({.setup = trial.setup, .trigger = Surely(trial.trigger), .persists = trial.persists});
+}
+
+// A trigger that raised an error which no other one has raised came close to something: its next length follows at once.
+void SoakStrategy::LearnRecovery(const model::Trial& trial) {
+  bool first = false;
+  for (const Fault& fault : trial.rose)
+    if (model::IsError(fault.kind))
+      first |= SameTrigger(raised_.try_emplace({trial.setup, fault}, trial.trigger).first->second, trial.trigger);
+  const auto longer = std::ranges::find_if(sweep_, [&](const Planned& one) {
+    return one.request.setup == trial.setup && SameTrigger(one.request.trigger, trial.trigger);
+  });
+  if (!first || longer == sweep_.end() || longer->round >= kLastRound) return;
+  std::tie(longer->round, longer->turn, longer->order) = sweep_.front().Place();
+  std::rotate(sweep_.begin(), longer, longer + 1);
 }
 
 void SoakStrategy::LearnTipping(Outage& outage, const model::Trial& trial) {
@@ -231,6 +256,7 @@ void SoakStrategy::Learn(const TrialRequest& request, const model::Trial& trial)
     return;
   }
   if (trial.outcome == Outcome::kStayed) LearnStay(trial);
+  if (trial.outcome == Outcome::kRecovered && trial.trigger.fault) LearnRecovery(trial);
   if (trial.outcome == Outcome::kNotMade || (trial.outcome == Outcome::kRecovered && !trial.trigger.event.empty()))
     DropLonger(trial.setup, trial.trigger);
 }

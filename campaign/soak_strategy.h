@@ -3,7 +3,7 @@
 //   Survey of each setup => Offer()        Next() => trial => Learn() => Next() => ...        => ConfirmationsOf()
 //
 //   sweep      events, then faults of findings, at each length; then all loops, then errors that come from outside,
-//              longer triggers in later rounds.
+//              longer triggers in later rounds, but at once after a trigger that was the first to raise an error.
 //              Setups take turns of kTurn faults, so that each has what promises most in it early
 //   confirm    what stayed: kFresh fresh systems with the trigger and as many without, in turn
 //   tipping    the longest trigger that is survived, the shortest that is not (tipping_point.h)
@@ -90,6 +90,7 @@ class SoakStrategy {
   void LearnFresh(Outage& outage, bool control, const model::Trial& trial);
   static void LearnTipping(Outage& outage, const model::Trial& trial);
   void LearnStay(const model::Trial& trial);
+  void LearnRecovery(const model::Trial& trial);
   void Refute(Outage& outage);
   void Postpone(const model::SoakSetup& setup);
   void Abandon(const model::SoakSetup& setup);
@@ -100,6 +101,7 @@ class SoakStrategy {
   std::vector<Outage> outages_;
   std::vector<model::Trial> trials_;
   std::map<model::SoakSetup, int> degraded_;  // Fresh systems without a trigger that stayed down.
+  std::map<std::pair<model::SoakSetup, model::Fault>, model::Trigger> raised_;  // By which trigger first.
   size_t pending_ = 0;
 };
 

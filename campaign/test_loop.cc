@@ -34,12 +34,14 @@ class Told {
 
 model::Result<bool> RunLoop(TestStrategy& strategy, TestExecutor& executor, const config::Config& config,
                             const OnFinding& found) {
+  const auto catalogue = executor.runs().ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
   Told told;
   for (bool first = true;; first = false) {
     const auto known = Learn(executor.runs(), config);
     if (!known) return std::unexpected(known.error());
     model::Findings joined = known->findings;
-    stitcher::JoinFindings(joined);
+    stitcher::JoinFindings(*catalogue, joined);
     for (const model::Cluster* cluster : told.Add(strategy, joined))
       if (!first && found) found(joined, *cluster);
     const Step step = strategy.Next(*known, executor.means());

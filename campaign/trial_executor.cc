@@ -33,6 +33,17 @@ std::string Named(const model::SoakSetup& setup) {
   return text;
 }
 
+// An error comes at every hit. A delay is one stall: spread over many iterations it would let heartbeats and answers
+// through in between, and trip no time-out that is longer than one of its parts.
+runner::Armed ToArm(const model::Trigger& trigger, uint32_t process) {
+  runner::Armed armed{.fault = *trigger.fault, .dose = {}, .process = process};
+  if (trigger.fault->kind == model::Kind::kDelay)
+    armed.dose.delay_ns = armed.dose.total_ns = trigger.length_ns;
+  else
+    armed.dose.hits = std::numeric_limits<int64_t>::max();
+  return armed;
+}
+
 }  // namespace
 
 Result<void> SoakExecutor::Look() {
@@ -60,7 +71,7 @@ std::string SoakExecutor::HowItEnded() const {
          (output.empty() ? ", without a word" : "; it printed last:\n" + output);
 }
 
-Result<void> SoakExecutor::Start(const model::SoakSetup& setup) {
+Result<void> SoakExecutor::Launch(const model::SoakSetup& setup) {
   running_.reset();
   const config::Soak* soak = FindSoak(config_, setup.name);
   if (soak == nullptr) return Fail(Code::kNotFound, "csnake.yml has no soak named " + setup.name);
@@ -73,9 +84,31 @@ Result<void> SoakExecutor::Start(const model::SoakSetup& setup) {
   if (auto good = AwaitLoad(); !good) return good;
   if (auto good = LookUntil(running_->state.at_ns + soak->warmup_ns); !good) return good;
   CountLogsFromNow();
-  const auto known = IsAsBefore();
-  if (!known) return std::unexpected(known.error());
-  return *known ? Result<void>() : FindPace();
+  return {};
+}
+
+// A vulnerable system may tip over while it starts. Its outage must not be learnt as its health: every trigger would
+// seem to be survived.
+Result<void> SoakExecutor::Start(const model::SoakSetup& setup) {
+  for (int starts = 1;; ++starts) {
+    if (auto good = Launch(setup); !good) return good;
+    const auto known = IsAsBefore();
+    if (!known) return std::unexpected(known.error());
+    if (*known) return {};
+    if (!running_->before || starts == kStarts || !HasNewErrors()) break;
+  }
+  running_->before.reset();
+  return FindPace();
+}
+
+bool SoakExecutor::HasNewErrors() const {
+  const RateLog& log = running_->log;
+  const Bands bands = BandsNow();
+  const size_t now = log.end() - 1;
+  const size_t begin = now - std::min(now - log.first(), kLearnWindows * bands.width());
+  return std::ranges::any_of(Above(log, bands, begin, now), [&](size_t fault) {
+    return model::IsError(log.faults()[fault].kind) && bands.Mean(fault) == 0;
+  });
 }
 
 Bands SoakExecutor::BandsNow() const {
@@ -100,7 +133,6 @@ Result<bool> SoakExecutor::IsAsBefore() {
       return true;
     }
   }
-  running.before.reset();
   return false;
 }
 
@@ -261,27 +293,11 @@ std::optional<uint32_t> SoakExecutor::ProcessOf(const model::Trigger& trigger) c
   return std::nullopt;
 }
 
-runner::Armed SoakExecutor::ToArm(const model::Trigger& trigger, const Bands& bands, uint32_t process) const {
-  runner::Armed armed{.fault = *trigger.fault, .dose = {}, .process = process};
-  if (trigger.fault->kind != model::Kind::kDelay) {
-    armed.dose.hits = std::numeric_limits<int64_t>::max();
-    return armed;
-  }
-  const auto& faults = running_->log.faults();
-  const auto index = static_cast<size_t>(std::ranges::find(faults, *trigger.fault) - faults.begin());
-  const double windows =
-      static_cast<double>(trigger.length_ns) / static_cast<double>(static_cast<int64_t>(bands.width()) * kLookNs);
-  const auto sleeps = std::clamp<int64_t>(static_cast<int64_t>(bands.Mean(index) * windows), 1, kSleeps);
-  armed.dose.total_ns = trigger.length_ns;
-  armed.dose.delay_ns = std::max<int64_t>(1, trigger.length_ns / sleeps);
-  return armed;
-}
-
-Result<bool> SoakExecutor::MakeFault(const model::Trigger& trigger, const Bands& bands, size_t& begin) {
+Result<bool> SoakExecutor::MakeFault(const model::Trigger& trigger, size_t& begin) {
   Running& running = *running_;
   const auto process = ProcessOf(trigger);
   if (!process) return false;
-  const auto number = running.system->Arm(ToArm(trigger, bands, *process));
+  const auto number = running.system->Arm(ToArm(trigger, *process));
   if (!number) return std::unexpected(number.error());
   const int64_t armed_ns = running.state.at_ns;
   runner::Made made;
@@ -293,9 +309,7 @@ Result<bool> SoakExecutor::MakeFault(const model::Trigger& trigger, const Bands&
     if (made.fired == 0) {
       begin = running.log.end() - 1;
       if (waited >= kReachNs + 2 * trigger.length_ns) break;
-    } else if (trigger.fault->kind == model::Kind::kDelay
-                   ? made.slept_ns >= trigger.length_ns || running.state.at_ns - made.first_ns >= 3 * trigger.length_ns
-                   : running.state.at_ns - made.first_ns >= trigger.length_ns) {
+    } else if (running.state.at_ns - made.first_ns >= trigger.length_ns) {
       break;
     }
   }
@@ -326,11 +340,11 @@ std::optional<std::string> SoakExecutor::Lost(const std::vector<store::LiveProce
   return std::nullopt;
 }
 
-Result<void> SoakExecutor::Watch(const Bands& bands, size_t begin, size_t end,
-                                 const std::vector<store::LiveProcess>& before, model::Trial& trial) {
+Result<void> SoakExecutor::Watch(const Bands& bands, Watched watched, const std::vector<store::LiveProcess>& before,
+                                 model::Trial& trial) {
   Running& running = *running_;
   const auto& faults = running.log.faults();
-  Watched watched{.trigger_begin = begin, .trigger_end = end, .fresh = trial.fresh};
+  const size_t begin = watched.trigger_begin, end = watched.trigger_end;
   if (trial.trigger.fault && trial.trigger.fault->kind == model::Kind::kDelay)
     watched.slowed = static_cast<size_t>(std::ranges::find(faults, *trial.trigger.fault) - faults.begin());
   Judged judged;
@@ -384,7 +398,7 @@ Result<model::Trial> SoakExecutor::Execute(const TrialRequest& request) {
   const std::vector<store::LiveProcess> before = running.state.processes;
   size_t begin = running.log.end() - 1;
   if (request.trigger.fault) {
-    const auto made = MakeFault(request.trigger, bands, begin);
+    const auto made = MakeFault(request.trigger, begin);
     if (!made) return std::unexpected(made.error());
     if (!*made && running.state.running) {
       trial.outcome = Outcome::kNotMade;
@@ -397,8 +411,12 @@ Result<model::Trial> SoakExecutor::Execute(const TrialRequest& request) {
   }
   // Without a trigger, all that a healthy system writes counts.
   if (request.fresh && !request.trigger.IsNothing()) CountLogsFromNow();
-  if (auto good = Watch(bands, begin, running.log.end() - 1, before, trial); !good)
-    return std::unexpected(good.error());
+  // The tipping point is watched like a confirmation, or a backlog that takes its time would count as the outage.
+  const Watched watched{.trigger_begin = begin,
+                        .trigger_end = running.log.end() - 1,
+                        .fresh = request.fresh || request.outage >= 0,
+                        .control = request.control};
+  if (auto good = Watch(bands, watched, before, trial); !good) return std::unexpected(good.error());
   return trial;
 }
 

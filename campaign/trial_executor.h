@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "campaign/bands.h"
+#include "campaign/judge.h"
 #include "campaign/known_rates.h"
 #include "campaign/rate_log.h"
 #include "config/config.h"
@@ -94,6 +95,8 @@ class SoakExecutor final : public TrialExecutor {
   };
 
   model::Result<void> Start(const model::SoakSetup& setup);
+  model::Result<void> Launch(const model::SoakSetup& setup);  // Until it is warm.
+  bool HasNewErrors() const;                                  // In its last windows, beside the systems before it.
   model::Result<void> AwaitLoad();
   model::Result<void> FindPace();
   // Whether the system is inside the bands of those before it.
@@ -109,11 +112,10 @@ class SoakExecutor final : public TrialExecutor {
   std::vector<Reached> ReachedBy(const model::Fault& fault, double per_second) const;
   // The process that a trigger means, by order of start; 0: any. Absent: it was not started this time.
   std::optional<uint32_t> ProcessOf(const model::Trigger& trigger) const;
-  runner::Armed ToArm(const model::Trigger& trigger, const Bands& bands, uint32_t process) const;
   // False when nobody reached the fault.
-  model::Result<bool> MakeFault(const model::Trigger& trigger, const Bands& bands, size_t& begin);
+  model::Result<bool> MakeFault(const model::Trigger& trigger, size_t& begin);
   model::Result<void> MakeEvent(const model::Trigger& trigger);
-  model::Result<void> Watch(const Bands& bands, size_t begin, size_t end, const std::vector<store::LiveProcess>& before,
+  model::Result<void> Watch(const Bands& bands, Watched watched, const std::vector<store::LiveProcess>& before,
                             model::Trial& trial);
   // A server that lived at `begin` and neither lives nor was replaced.
   std::optional<std::string> Lost(const std::vector<store::LiveProcess>& before) const;

@@ -67,11 +67,11 @@ inline constexpr size_t kFragile = 5;
 // system. Other soaks come first.
 // Faults of a setup before another has its turn: a minute, some times what a start takes.
 inline constexpr size_t kTurn = 32;
-// A delay is spread over so many iterations (30 ms of 600), if there are.
-inline constexpr int kSleeps = 20;
 inline constexpr int64_t kCallsNs = 3 * kLookNs;  // An error that nobody could make for so long is not tried.
 // A fault that nobody reaches within this and twice its length is not made.
 inline constexpr int64_t kReachNs = 5 * kSecond;
+// Starts in a row with errors that earlier systems had not, before these errors are taken for its health.
+inline constexpr int kStarts = 3;
 // Systems that fail without a trigger, before their soak is given up.
 inline constexpr int kDegraded = 2;
 // Fresh soaks with the trigger and without, for a confirmation.
@@ -101,7 +101,9 @@ inline constexpr int64_t kWorthBeginningNs = 5 * kSecond;  // With less time lef
 // --- several systems at once ---
 // One of so many parts of a budget more, for trials to end that have begun: a confirmation can take minutes.
 inline constexpr int64_t kOverrun = 10;
-inline constexpr double kProcessorShare = 0.7;  // Of all cores, that running systems may use together.
+inline constexpr double kProcessorShare = 0.55;  // Of all cores, that healthy systems may use together.
+// Cores that a system counts for at least: with the looks at it, and with what it takes while it is down.
+inline constexpr double kLeastProcessors = 0.15;
 
 // --- experiments with tests: measured by replays of whole campaigns, on how many planted
 // cycles a quarter of the runs finds ---

@@ -1,5 +1,6 @@
 // analyze, cycles, show, score: what the stored runs say.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <regex>
@@ -8,7 +9,9 @@
 #include "campaign/refusals.h"
 #include "campaign/replay.h"
 #include "cli/command.h"
+#include "cli/known.h"
 #include "model/cycle.h"
+#include "report/fold.h"
 #include "report/json.h"
 #include "report/outage.h"
 #include "report/story.h"
@@ -26,6 +29,9 @@ void AddAnalysisFlags(CLI::App& app, campaign::AnalysisOptions& options) {
       ->check(CLI::Range(0.0001, 0.5));
 }
 
+// On a terminal long lines are folded; a pipe gets each finding on one line.
+void PrintFolded(const std::string& text) { Print(isatty(STDOUT_FILENO) ? report::Fold(text, TerminalWidth()) : text); }
+
 std::string Summary(const campaign::Analysis& analysis) {
   const auto& findings = analysis.findings;
   return fmt::format(
@@ -36,20 +42,24 @@ std::string Summary(const campaign::Analysis& analysis) {
       findings.complete ? "" : "; the search reached its bound, there may be more");
 }
 
+std::string_view StatusOf(const model::Cycle& best) {
+  return model::IsDoubtful(best) ? "doubtful" : model::ToName(best.verdict);
+}
+
 // One line, and what soak trials showed.
 std::string Line(const campaign::Analysis& analysis, const model::Cluster& cluster, bool verbose) {
   const model::Cycle& first = analysis.findings.cycles[cluster.cycles.front()];
   const std::string ways =
       verbose && cluster.cycles.size() > 1 ? fmt::format("  (+{} other ways)", cluster.cycles.size() - 1) : "";
-  const bool doubtful = model::IsDoubtful(first);
   const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
-  std::string text = fmt::format("{}  {:<9}  {}{}\n", cluster.id, doubtful ? "doubtful" : model::ToName(first.verdict),
+  std::string text = fmt::format("{}  {:<9}  {}{}\n", cluster.id, StatusOf(first),
                                  first.edges.empty() ? report::StoryOf(analysis.catalogue, analysis.findings, cluster)
                                                      : report::OneLine(analysis.catalogue, analysis.findings, first),
                                  ways);
-  if (cluster.confirmation && !first.edges.empty())
-    text +=
-        fmt::format("{:<29}{}\n", "", report::Sentence(analysis.findings.confirmations[*cluster.confirmation], name));
+  if (cluster.confirmation && !first.edges.empty()) {
+    const model::Confirmation& outage = analysis.findings.confirmations[*cluster.confirmation];
+    text += fmt::format("{:<27}in {}: {}\n", "", report::NameOf(outage.setup), report::Sentence(outage, name));
+  }
   return text;
 }
 
@@ -106,11 +116,23 @@ std::string Refused(const config::Config& config, const campaign::AnalysisOption
   return text.empty() ? "" : "\nrefused, because one execution cannot have both:\n" + text;
 }
 
+// Every experiment that showed a hop of the cycle, also those that the story does not use.
+std::string AllEvidence(const campaign::Analysis& analysis, const model::Cycle& cycle) {
+  std::string text;
+  for (size_t i = 0; i < cycle.edges.size(); ++i) {
+    const model::Edge& hop = analysis.findings.edges[cycle.edges[i]];
+    text += fmt::format("\nall evidence of step {}:\n", i);
+    for (const model::Edge& edge : analysis.findings.edges)
+      if (edge.cause == hop.cause && edge.effect == hop.effect) text += "  " + report::Evidence(edge) + "\n";
+  }
+  return text;
+}
+
 template <typename Body>
 int WithAnalysis(const Globals& globals, const campaign::AnalysisOptions& options, Body body) {
   const auto config = LoadConfig(globals);
   if (!config) return Report(config.error());
-  const auto analysis = campaign::AnalyzeStored(*config, options);
+  auto analysis = campaign::AnalyzeStored(*config, options);
   if (!analysis) return Report(analysis.error());
   return body(*config, *analysis);
 }
@@ -165,24 +187,54 @@ class CyclesCommand final : public Command {
   const char* name() const override { return "cycles"; }
   const char* help() const override { return "The findings: one line each, or --json for programs"; }
   const char* example() const override { return "csnake cycles --json > findings.json"; }
-  void AddFlags(CLI::App& app) override { AddAnalysisFlags(app, options_); }
+  void AddFlags(CLI::App& app) override {
+    AddAnalysisFlags(app, options_);
+    app.add_option("--status", statuses_, "Only findings with this verdict; may be given again")
+        ->check(CLI::IsMember({"confirmed", "plausible", "doubtful", "damped", "recovers"}));
+    app.add_option("--new-since", baseline_, "Only findings that this baseline does not know")
+        ->check(CLI::ExistingFile);
+  }
   int Run(const Globals& globals) override {
-    return WithAnalysis(globals, options_, [&](const config::Config&, const campaign::Analysis& analysis) {
+    return WithAnalysis(globals, options_, [&](const config::Config&, campaign::Analysis& analysis) -> int {
+      const std::string summary = Summary(analysis);
+      if (const auto good = KeepChosen(analysis); !good) return Report(good.error());
       if (globals.json())
         Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign));
-      else if (analysis.findings.cycles.empty())
-        Print("No cycle found. " + Summary(analysis));
+      else if (analysis.findings.clusters.empty())
+        Print((analysis.findings.cycles.empty() ? "No cycle found. " : "No finding matches. In all: ") + summary);
       else
-        Print(
-            Listing(analysis, globals.verbosity > 0) +
-            "Each line is a failure that may feed itself: its last step brings back the first. More: csnake show ID\n" +
-            Summary(analysis));
+        PrintFolded(Listing(analysis, globals.verbosity > 0) +
+                    "\nEach is a failure that may feed itself: its last step brings back the first. Confirmed: it was "
+                    "made to happen. Plausible: tests showed each step. More: csnake show ID\n" +
+                    summary);
       return kPass;
     });
   }
 
  private:
+  model::Result<void> KeepChosen(campaign::Analysis& analysis) const {
+    model::Findings& findings = analysis.findings;
+    if (!baseline_.empty()) {
+      const auto text = ReadText(baseline_);
+      if (!text) return std::unexpected(text.error());
+      const auto baseline = gate::BaselineFromText(*text, baseline_);
+      if (!baseline) return std::unexpected(baseline.error());
+      std::vector<model::Cluster> fresh;
+      for (const gate::Compared& one : gate::Compare(baseline->stories, gate::StoriesOf(analysis.catalogue, findings),
+                                                     {.code = gate::PlacesOf(analysis.catalogue)}))
+        if (one.status == gate::Status::kNew) fresh.push_back(findings.clusters[*one.now]);
+      findings.clusters = std::move(fresh);
+    }
+    std::erase_if(findings.clusters, [&](const model::Cluster& cluster) {
+      return !statuses_.empty() &&
+             std::ranges::count(statuses_, StatusOf(findings.cycles[cluster.cycles.front()])) == 0;
+    });
+    return {};
+  }
+
   campaign::AnalysisOptions options_;
+  std::vector<std::string> statuses_;
+  std::string baseline_;
 };
 
 class ShowCommand final : public Command {
@@ -195,28 +247,31 @@ class ShowCommand final : public Command {
     app.add_option("FP", fingerprint_, "Id of a finding, or fingerprint of a cycle, or a beginning of either")
         ->required();
     app.add_option("--source", lines_, "Source lines around each fault")->check(CLI::Range(0, 50));
+    app.add_flag("--evidence", evidence_, "For each step every experiment that showed it");
   }
   int Run(const Globals& globals) override {
-    return WithAnalysis(globals, options_,
-                        [&](const config::Config& config, const campaign::Analysis& analysis) -> int {
-                          const auto cycle = campaign::FindCycle(analysis, fingerprint_);
-                          if (!cycle) return Report(cycle.error());
-                          if (globals.json())
-                            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, *cycle));
-                          else if ((*cycle)->edges.empty())
-                            Print(Outage(analysis, **cycle));
-                          else
-                            Print(Outage(analysis, **cycle) +
-                                  report::Show(analysis.catalogue, analysis.findings, **cycle, config.root, lines_) +
-                                  Refused(config, options_, analysis, **cycle));
-                          return kPass;
-                        });
+    return WithAnalysis(
+        globals, options_, [&](const config::Config& config, const campaign::Analysis& analysis) -> int {
+          const auto cycle = campaign::FindCycle(analysis, fingerprint_);
+          if (!cycle) return Report(cycle.error());
+          if (globals.json())
+            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, *cycle));
+          else if ((*cycle)->edges.empty())
+            PrintFolded(Outage(analysis, **cycle));
+          else
+            PrintFolded(Outage(analysis, **cycle) +
+                        report::Show(analysis.catalogue, analysis.findings, **cycle, config.root, lines_) +
+                        Refused(config, options_, analysis, **cycle) +
+                        (evidence_ ? AllEvidence(analysis, **cycle) : ""));
+          return kPass;
+        });
   }
 
  private:
   campaign::AnalysisOptions options_;
   std::string fingerprint_;
   int lines_ = 1;
+  bool evidence_ = false;
 };
 
 class ScoreCommand final : public Command {
@@ -281,6 +336,13 @@ class ScoreCommand final : public Command {
     if (!chosen) return Report(chosen.error());
     std::erase_if(findings.confirmations,
                   [&](const model::Confirmation& one) { return !std::regex_search(one.setup.name, *chosen); });
+    for (model::Cluster& cluster : findings.clusters) {
+      if (!cluster.confirmation) continue;
+      const auto kept =
+          std::ranges::find(findings.confirmations, analysis.findings.confirmations[*cluster.confirmation]);
+      cluster.confirmation.reset();
+      if (kept != findings.confirmations.end()) cluster.confirmation = kept - findings.confirmations.begin();
+    }
     auto scored = score::ScoreAgainst(truth_, config.root, analysis.catalogue, findings, rule, ask);
     if (!scored) return Report(scored.error());
     scored->soaked = analysis.trials > 0;

@@ -4,6 +4,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 
+#include "campaign/possible.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
 #include "cli/tests.h"
@@ -11,6 +12,20 @@
 
 namespace csnake::cli {
 namespace {
+
+model::Result<std::string> OrdinaryText(const store::Campaign& campaign, bool each) {
+  const auto catalogue = campaign.ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  const auto answers = campaign::OrdinaryAnswers(campaign, *catalogue);
+  if (!answers) return std::unexpected(answers.error());
+  if (answers->empty()) return "";
+  std::string text = fmt::format("ordinary answers, not injected where a healthy test returns them often: {}{}\n",
+                                 answers->size(), each ? "" : "; -v lists them");
+  if (each)
+    for (const auto& [fault, times] : *answers)
+      text += fmt::format("  {:>9.0f} times a run  {}\n", times, report::Describe(*catalogue, fault));
+  return text;
+}
 
 class ProfileCommand final : public Command {
  public:
@@ -34,6 +49,9 @@ class ProfileCommand final : public Command {
     Print(Describe(*summary));
     if (summary->interrupted)
       return Report({model::Code::kInterrupted, "interrupted; the same command continues where it was"});
+    const auto ordinary = OrdinaryText(*opened->campaign, globals.verbosity > 0);
+    if (!ordinary) return Report(ordinary.error());
+    Print(*ordinary);
     const auto workloads = opened->campaign->ReadWorkloads();
     if (!workloads) return Report(workloads.error());
     const auto taking_part =

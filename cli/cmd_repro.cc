@@ -27,6 +27,7 @@ class ReproCommand final : public Command {
   void AddFlags(CLI::App& app) override {
     app.add_option("FP", finding_, "Fingerprint, or fingerprint/EDGE counted from 0")->required();
     app.add_option("--times", times_, "How often to run it; 0 only prints")->check(CLI::Range(0, 1000));
+    app.add_flag("--gdb", gdb_, "Start the test of one step, FP/EDGE, in gdb with its fault armed");
   }
 
   int Run(const Globals& globals) override {
@@ -39,6 +40,9 @@ class ReproCommand final : public Command {
             {model::Code::kInvalidArgument, "`" + finding_ + "`: write fingerprint/EDGE with EDGE counted from 0"});
       edge = std::stoi(number);
     }
+    if (gdb_ && edge < 0)
+      return Report(
+          {model::Code::kInvalidArgument, "--gdb takes one step of a finding: csnake repro " + finding_ + "/0 --gdb"});
     const auto config = LoadConfig(globals);
     if (!config) return Report(config.error());
     const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
@@ -50,6 +54,9 @@ class ReproCommand final : public Command {
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
         return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
+    if ((*cycle)->edges.empty())
+      return Report({model::Code::kNotFound,
+                     "no test showed this outage, so it has no steps; without /EDGE its soak trial is repeated"});
     if (edge >= static_cast<int>((*cycle)->edges.size()))
       return Report({model::Code::kNotFound, fmt::format("the finding has edges 0 to {}", (*cycle)->edges.size() - 1)});
     for (size_t i = 0; i < (*cycle)->edges.size(); ++i) {
@@ -90,8 +97,9 @@ class ReproCommand final : public Command {
       Print("# structural: follows from the code, see `csnake show`; nothing to run\n");
       return kPass;
     }
-    const auto repro = runner::ReproCommand(config, campaign, model::ExperimentOf(edge), "");
+    auto repro = runner::ReproCommand(config, campaign, model::ExperimentOf(edge), "");
     if (!repro) return Report(repro.error());
+    if (gdb_) repro->arguments.insert(repro->arguments.begin(), {"gdb", "--args"});
     Print(runner::ToShell(*repro) + "\n");
     std::fflush(stdout);
     const auto directories = runner::RunDirectories::Make();
@@ -112,6 +120,7 @@ class ReproCommand final : public Command {
 
   std::string finding_;
   int times_ = 1;
+  bool gdb_ = false;
 };
 
 }  // namespace

@@ -57,10 +57,15 @@ class SoakCommand final : public Command {
     if (!report) return Report(report.error());
     const auto catalogue = (*campaign)->ReadCatalogue();
     if (!catalogue) return Report(catalogue.error());
-    if (globals.verbosity > 0) Print(TrialList(*catalogue, report->trials));
-    Print(SoakText(*catalogue, *report, TerminalWidth()));
+    if (globals.verbosity > 0 && !globals.json()) Print(TrialList(*catalogue, report->trials));
+    Print(globals.json() ? SoakJson(*report) : SoakText(*catalogue, *report, TerminalWidth()));
     if (report->interrupted)
       return Report({model::Code::kInterrupted, "interrupted; the same command continues where it was"});
+    if (report->trials.empty())
+      return Report({model::Code::kNothingToTest, options_.sweep.only && report->left == 0
+                                                      ? "no soak reaches the chosen faults while it is healthy; "
+                                                        "without FP and --fault all that are reached are tried"
+                                                      : "no trial ended in time: give a longer --budget"});
     return kPass;
   }
 
@@ -89,14 +94,14 @@ class SoakCommand final : public Command {
                            "`" + text + "` is no site's id; `csnake sites list` shows them");
       only.insert({*id});
     }
+    if (!only.empty()) options_.sweep.only = std::move(only);
     if (!finding_.empty()) {
       const auto analysis = campaign::AnalyzeStored(config, {});
       if (!analysis) return std::unexpected(analysis.error());
-      const auto cycle = campaign::FindCycle(*analysis, finding_);
-      if (!cycle) return std::unexpected(cycle.error());
-      for (const model::Fault& fault : model::FaultsOf(analysis->findings, **cycle)) only.insert(fault.site);
+      const auto finding = campaign::FindFinding(analysis->findings, finding_);
+      if (!finding) return std::unexpected(finding.error());
+      campaign::AimAt(analysis->findings, *finding, options_.sweep);
     }
-    if (!only.empty()) options_.sweep.only = std::move(only);
     return {};
   }
 

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "campaign/confirmations.h"
+#include "report/json_parts.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -17,7 +18,7 @@ constexpr size_t kListed = 10;
 
 std::string Slowest(std::vector<model::Trial> trials, const report::NameOfFault& name) {
   std::erase_if(trials, [](const model::Trial& trial) {
-    return trial.outcome != model::Outcome::kRecovered || trial.recovery_ns == 0;
+    return trial.outcome != model::Outcome::kRecovered || trial.recovery_ns == 0 || trial.trigger.IsNothing();
   });
   std::ranges::sort(trials, std::greater(), &model::Trial::recovery_ns);
   std::string text = trials.empty() ? "" : "slowest recoveries:\n";
@@ -48,6 +49,19 @@ std::string Damage(const campaign::SoakReport& report, const report::NameOfFault
   return text.empty() ? "" : "does not come back (damage, not a cascade):\n" + text;
 }
 
+std::string VerdictOf(const campaign::SoakReport& report) {
+  if (!report.confirmed.empty())
+    return fmt::format("{} outage{} confirmed.", report.confirmed.size(), report.confirmed.size() == 1 ? "" : "s");
+  if (!report.unconfirmed.empty())
+    return "No outage is confirmed yet, but the system stayed down: `csnake soak` goes on with it.";
+  const auto made =
+      std::ssize(report.trials) - std::ranges::count(report.trials, model::Outcome::kNotMade, &model::Trial::outcome);
+  const auto recovered = std::ranges::count(report.trials, model::Outcome::kRecovered, &model::Trial::outcome);
+  if (made == 0) return "No trial was made.";
+  if (made == recovered) return "The system came back each time.";
+  return fmt::format("No outage is confirmed; the system came back in {} of {} trials.", recovered, made);
+}
+
 }  // namespace
 
 std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials) {
@@ -72,14 +86,29 @@ std::string SoakText(const model::Catalogue& catalogue, const campaign::SoakRepo
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : report.confirmed)
     text += "\nconfirmed:\n" + report::Tell(outage, name, width);
+  for (const campaign::Outage& outage : report.unconfirmed)
+    text += fmt::format("stayed down, not confirmed yet: after {} ({})\n", report::NameOf(outage.trigger, name),
+                        report::NameOf(outage.setup));
   text += Damage(report, name) + Slowest(report.trials, name);
   const double minutes = static_cast<double>(report.elapsed_ns) / 60e9;
   text += fmt::format(
       "{} trials made now in {:.1f} minutes, {:.0f} a minute; {} stayed once and were refuted; {} left\n", report.made,
       minutes, static_cast<double>(report.made) / std::max(minutes, 1.0 / 60), report.refuted.size(), report.left);
-  return text + (report.confirmed.empty() ? "The system came back each time.\n"
-                                          : fmt::format("{} outage{} confirmed.\n", report.confirmed.size(),
-                                                        report.confirmed.size() == 1 ? "" : "s"));
+  return text + VerdictOf(report) + "\n";
+}
+
+std::string SoakJson(const campaign::SoakReport& report) {
+  using Json = nlohmann::ordered_json;
+  Json confirmed = Json::array();
+  for (const model::Confirmation& outage : report.confirmed) confirmed.push_back(report::SoakJson(outage));
+  const Json json = {{"verdict", VerdictOf(report)},
+                     {"interrupted", report.interrupted},
+                     {"trials", {{"made", report.made}, {"stored", report.trials.size()}, {"left", report.left}}},
+                     {"refuted", report.refuted.size()},
+                     {"unconfirmed", report.unconfirmed.size()},
+                     {"notes", report.notes},
+                     {"confirmed", std::move(confirmed)}};
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 }  // namespace csnake::cli

@@ -14,4 +14,7 @@ std::string SoakText(const model::Catalogue& catalogue, const campaign::SoakRepo
 // One line for each trial: outcome, trigger, what persisted.
 std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials);
 
+// Its figures, and each confirmed outage as `soak` of `csnake cycles --json`.
+std::string SoakJson(const campaign::SoakReport& report);
+
 }  // namespace csnake::cli

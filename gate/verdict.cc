@@ -75,6 +75,8 @@ Finding Judged(const Compared& one, const Known& known, std::span<const Story> s
   }
   if (!one.now) return finding;
   if (one.before) finding.note = ShrunkMargin(known.baseline.stories[*one.before], finding.story);
+  if (one.before && finding.story.margin && !known.baseline.stories[*one.before].margin)
+    finding.note = "it was made to happen now; the baseline knows it only as plausible";
   const std::string rule = "new-" + std::string(model::ToName(finding.story.verdict));
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? one.status == Status::kNew : finding.expired;

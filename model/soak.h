@@ -110,6 +110,8 @@ struct Confirmation {
   Course course;                // Of the first fresh soak.
   // Lines that the failing systems repeat, and healthy ones hardly write; most frequent first.
   std::vector<LogLine> log = {};
+  // The search for the tipping point was cut short: its two lengths may be far apart, and rest on single trials.
+  bool rough = false;
 
   bool operator==(const Confirmation&) const = default;
 };

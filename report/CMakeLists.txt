@@ -1,7 +1,7 @@
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(pugixml REQUIRED)
-csnake_library(report SOURCES drawing.cc formats.cc graph.cc html.cc json.cc json_parts.cc junit.cc markdown.cc outage.cc sarif.cc story.cc
+csnake_library(report SOURCES drawing.cc formats.cc graph.cc html.cc fold.cc json.cc json_parts.cc junit.cc markdown.cc outage.cc sarif.cc story.cc
                               subject.cc timeline.cc trace.cc
                               internal/article.cc internal/characters.cc internal/draw_course.cc internal/draw_steps.cc internal/markup.cc
                               internal/page_style.cc internal/phrase.cc

@@ -76,6 +76,7 @@ Json SoakJson(const model::Confirmation& outage) {
           {"trigger", TriggerJson(outage.trigger)},
           {"recovered_ms", Milliseconds(outage.recovered_ns)},
           {"stayed_ms", Milliseconds(outage.trigger.length_ns)},
+          {"rough", outage.rough},
           {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
           {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
           {"persists", std::move(persists)},

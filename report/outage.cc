@@ -49,6 +49,10 @@ int64_t WatchedNs(const model::Course& course) {
 
 std::string Survived(const model::Confirmation& outage) {
   if (outage.trigger.length_ns == 0) return "";
+  if (outage.rough)
+    return outage.recovered_ns > 0 ? fmt::format(" {} was survived; the tipping point lies between the two.",
+                                                 FormatSpan(outage.recovered_ns))
+                                   : " The tipping point is not known yet.";
   return outage.recovered_ns > 0 ? fmt::format(" {} would have been survived.", FormatSpan(outage.recovered_ns))
                                  : " Nothing shorter that was tried is survived.";
 }

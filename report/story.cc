@@ -19,7 +19,10 @@ namespace {
 std::string FunctionName(const model::Catalogue& catalogue, const model::Fault& fault) {
   const model::Site* site = catalogue.Find(fault.site);
   const model::Function* function = site ? catalogue.Find(site->function) : nullptr;
-  return function ? function->name : "site " + model::ToHex(fault.site.value);
+  std::string name = function ? function->name : "site " + model::ToHex(fault.site.value);
+  constexpr std::string_view kAnonymous = "(anonymous namespace)::";
+  if (const size_t at = name.find(kAnonymous); at != std::string::npos) name.erase(at, kAnonymous.size());
+  return name;
 }
 
 }  // namespace
@@ -89,6 +92,14 @@ std::string DoseOf(const model::Findings& findings, size_t index) {
   if (edge.cause.kind != model::Kind::kDelay || edge.dose.delay_ns == 0) return "";
   const model::Dose shortest = ShortestDose(findings, index);
   return fmt::format(" ({}{})", DoseText(edge.dose), shortest == edge.dose ? "" : "; enough: " + DoseText(shortest));
+}
+
+// As an effect a delay is more work, not a slower one.
+std::string DescribeEffect(const model::Catalogue& catalogue, const model::Fault& effect) {
+  const model::Site* site = catalogue.Find(effect.site);
+  if (effect.kind != model::Kind::kDelay || !site) return Describe(catalogue, effect);
+  return fmt::format("the {} in {} ({}:{})", model::WorkOf(*site), FunctionName(catalogue, effect), site->file,
+                     site->line);
 }
 
 std::string SourceLines(std::string_view root, const model::Site& site, int context) {
@@ -190,7 +201,9 @@ std::string OtherLoops(const model::Catalogue& catalogue, const model::Findings&
   std::vector<std::string> names;
   for (const model::Fault& fault : cluster.loops) {
     const std::string name = StepOf(catalogue, fault).who;
-    if (std::ranges::find(shown, fault) == shown.end() && std::ranges::find(names, name) == names.end())
+    const auto is_it = [&](const model::Fault& one) { return StepOf(catalogue, one).who == name; };
+    if (fault.kind == model::Kind::kDelay && std::ranges::none_of(shown, is_it) &&
+        std::ranges::find(names, name) == names.end())
       names.push_back(name);
   }
   const std::string text = fmt::format("{}", fmt::join(std::span(names).first(std::min(kNamed, names.size())), ", "));
@@ -227,7 +240,7 @@ std::string Show(const model::Catalogue& catalogue, const model::Findings& findi
     const model::Site* site = catalogue.Find(edge.cause.site);
     if (site && site->basis == model::kStalls) text += fmt::format("     it {}\n", site->basis);
     if (site && context > 0) text += SourceLines(source_root, *site, context);
-    text += fmt::format("     {} {}\n", Effect(edge), Describe(catalogue, edge.effect));
+    text += fmt::format("     {} {}\n", Effect(edge), DescribeEffect(catalogue, edge.effect));
     text += fmt::format("     in {}\n", Evidence(edge));
     for (const model::Mediator& mediator : edge.mediators)
       text += fmt::format("     on the way: {}\n", Describe(catalogue, mediator.fault));

@@ -8,12 +8,13 @@
 #include <span>
 #include <vector>
 
+#include "report/internal/characters.h"
+
 namespace csnake::report {
 namespace {
 
 constexpr std::array<std::string_view, 9> kBars = {" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
 constexpr size_t kNumber = 9;  // Characters of a rate with its unit.
-constexpr size_t kNameMost = 34;
 
 double Mean(std::span<const double> values) {
   double sum = 0;
@@ -22,16 +23,16 @@ double Mean(std::span<const double> values) {
 }
 
 // At most `most` columns, each the mean of as many windows.
-struct Columns {
+struct Grid {
   size_t each = 1;
   size_t number = 0;
 };
-Columns Fit(size_t windows, size_t most) {
+Grid Fit(size_t windows, size_t most) {
   const size_t each = std::max<size_t>(1, (windows + most - 1) / most);
   return {each, (windows + each - 1) / each};
 }
 
-std::string DrawRate(const model::Course& course, const model::RateLine& rate, Columns columns) {
+std::string DrawRate(const model::Course& course, const model::RateLine& rate, Grid columns) {
   const std::span<const double> values(rate.per_second);
   const double highest = std::max(1e-9, *std::ranges::max_element(values));
   std::string line;
@@ -43,12 +44,6 @@ std::string DrawRate(const model::Course& course, const model::RateLine& rate, C
     line += triggered ? "░" : kBars[mean <= 0 ? 0 : 1 + static_cast<size_t>(std::min(7.0, 8 * mean / highest))];
   }
   return line;
-}
-
-std::string Fitted(std::string text, size_t width) {
-  if (text.size() > width) text = text.substr(0, width - 2) + "..";
-  text.resize(width, ' ');
-  return text;
 }
 
 }  // namespace
@@ -71,14 +66,11 @@ std::string FormatSpan(int64_t duration_ns) {
 
 std::string DrawTimeline(const model::Course& course, const std::function<std::string(const model::RateLine&)>& name,
                          size_t width) {
-  size_t names = 0, windows = 0;
-  for (const model::RateLine& rate : course.rates) {
-    names = std::max(names, std::min(kNameMost, name(rate).size()));
-    windows = std::max(windows, rate.per_second.size());
-  }
+  size_t windows = 0;
+  for (const model::RateLine& rate : course.rates) windows = std::max(windows, rate.per_second.size());
   if (windows == 0) return "";
-  const size_t around = names + 2 * kNumber + 5;
-  const Columns columns = Fit(windows, width > around + 20 ? width - around : 20);
+  const size_t around = 2 * kNumber + 4;
+  const Grid columns = Fit(windows, width > around + 20 ? width - around : 20);
   std::string text;
   for (const model::RateLine& rate : course.rates) {
     if (rate.per_second.empty()) continue;
@@ -86,13 +78,12 @@ std::string DrawTimeline(const model::Course& course, const std::function<std::s
     const size_t before = std::min<size_t>(values.size(), static_cast<size_t>(std::max(1, course.trigger_begin)));
     const size_t tail =
         std::max<size_t>(1, (values.size() - std::min(values.size(), static_cast<size_t>(course.trigger_end))) / 2);
-    text += fmt::format("  {} {:>{}} {} {:>{}}\n", Fitted(name(rate), names),
+    text += fmt::format("  {}\n  {:>{}} {} {:>{}}\n", Shorten(CleanText(name(rate)), std::max(width, around) - 2),
                         FormatRate(Mean(values.first(before))) + "/s", kNumber, DrawRate(course, rate, columns),
                         FormatRate(Mean(values.last(std::min(tail, values.size())))) + "/s", kNumber);
   }
   const auto at = static_cast<size_t>(course.trigger_begin) / columns.each;
-  text += std::string(2 + names + 1 + kNumber + 1 + at, ' ') + "^ trigger, " +
-          FormatSpan((course.trigger_end - course.trigger_begin) * course.window_ns) + "; each column is " +
+  text += std::string(2 + kNumber + 1 + at, ' ') + "^ trigger; each column is " +
           FormatSpan(static_cast<int64_t>(columns.each) * course.window_ns) + "\n";
   return text;
 }

@@ -1,8 +1,9 @@
 // report/timeline.h — the course of a soak trial as lines of a terminal.
 //
-//                         healthy                  what came after
-//   health          512/s ▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇░▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁    0/s
-//   error in Call     0/s                     ░▅▇█▇▇▇█▇▇▇▇▇▇█▇▇▇▇▇▇▇   48/s
+//   health
+//       512/s ▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇▇░▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁▁    0/s
+//   error return in kv::Channel::Call (src/channel.cc:50)
+//         0/s                     ░▅▇█▇▇▇█▇▇▇▇▇▇█▇▇▇▇▇▇▇   48/s
 //
 // Each line has a scale of its own, from 0 to its highest rate. Pure.
 #pragma once

@@ -296,7 +296,7 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
   for (size_t c = 0; c < score.clusters; ++c) {
     const model::Cluster& cluster = findings.clusters[c];
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-    if (is_true[c]) continue;
+    if (is_true[c] || (cluster.confirmation && confirmed_true.contains(*cluster.confirmation))) continue;
     std::vector<std::string> held;
     for (const Entry* entry : decoys[c]) held.push_back(entry->id);
     score.false_clusters.push_back(

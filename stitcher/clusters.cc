@@ -7,9 +7,9 @@
 #include <tuple>
 #include <utility>
 
+#include "stitcher/clarity.h"
 #include "stitcher/internal/core.h"
 #include "stitcher/internal/leaders.h"
-#include "stitcher/internal/structure.h"
 
 namespace csnake::stitcher {
 namespace {
@@ -24,29 +24,8 @@ struct Story {
   Core core;
   bool damped = false;
   bool doubtful = false;
-  size_t injected = 0;
-  int without_error = 0;    // 0: an error lies on the way; 1: only as a mediator; 2: none.
-  size_t usual_errors = 0;  // Effects that healthy runs show as well.
-  size_t mediators = 0;     // Errors that had to happen, and are no hop.
+  Clarity clarity;
 };
-
-Story StoryOf(const Cycle& cycle, const std::vector<Edge>& edges, const Cores& cores) {
-  Story story{.core = cores.Of(cycle.edges),
-              .damped = cycle.verdict == model::Verdict::kDamped,
-              .doubtful = !cycle.doubt.empty()};
-  bool has_error = false;
-  for (const size_t index : cycle.edges) {
-    const Edge& edge = edges[index];
-    if (IsStructural(edge.type)) continue;
-    ++story.injected;
-    const bool error = model::IsError(edge.effect.kind);
-    has_error |= error;
-    story.usual_errors += error && edge.plain_mean > 0 ? 1 : 0;
-    story.mediators += edge.mediators.size();
-  }
-  story.without_error = has_error ? 0 : story.mediators > 0 ? 1 : 2;
-  return story;
-}
 
 std::string IdOf(const Core& core) {
   uint64_t hash = model::Hash("csnake-finding-1");
@@ -60,12 +39,14 @@ std::vector<Cluster> FindClusters(const model::Catalogue& catalogue, const std::
                                   const std::vector<Cycle>& cycles) {
   const Cores cores(catalogue, edges);
   std::vector<Story> stories;
-  for (const Cycle& cycle : cycles) stories.push_back(StoryOf(cycle, edges, cores));
+  for (const Cycle& cycle : cycles)
+    stories.push_back({cores.Of(cycle.edges), cycle.verdict == model::Verdict::kDamped, !cycle.doubt.empty(),
+                       ClarityOf(catalogue, edges, cycle)});
   std::vector<size_t> order(cycles.size());
   std::iota(order.begin(), order.end(), size_t{0});
   std::ranges::stable_sort(order, {}, [&](size_t cycle) {
     const Story& story = stories[cycle];
-    return std::tuple(story.damped, story.doubtful, story.core.size(), story.injected, cycles[cycle].edges.size());
+    return std::tuple(story.damped, story.doubtful, story.core.size(), story.clarity.steps, cycles[cycle].edges.size());
   });
 
   Leaders leaders;
@@ -89,8 +70,7 @@ std::vector<Cluster> FindClusters(const model::Catalogue& catalogue, const std::
     std::ranges::sort(cluster.cycles);
     const auto first = std::ranges::min_element(cluster.cycles, {}, [&](size_t cycle) {
       const Story& story = stories[cycle];
-      return std::tuple(story.damped, story.doubtful, story.core != core, story.without_error, story.usual_errors,
-                        story.injected, story.mediators, cycles[cycle].edges.size());
+      return std::tuple(story.damped, story.doubtful, story.core != core, story.clarity);
     });
     std::rotate(cluster.cycles.begin(), first, first + 1);
   }

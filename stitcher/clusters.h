@@ -20,8 +20,7 @@ namespace csnake::stitcher {
 // Every cycle is in exactly one cluster. Its leader is the one that is not damped, has no doubtful link, the
 // fewest functions, the fewest injected faults, then edges, then is best ranked. `Cluster::id` is made of the
 // leader's functions alone. The first of a cluster represents it: of those with the leader's functions the
-// one that explains most. It has an error between, best one that no healthy run shows, few hops, and these
-// leave out no error that had to happen.
+// clearest one (clarity.h).
 // Clusters are in the order of their representatives, damped ones last. `cycles` is ranked and indexes `edges`.
 std::vector<model::Cluster> FindClusters(const model::Catalogue& catalogue, const std::vector<model::Edge>& edges,
                                          const std::vector<model::Cycle>& cycles);

@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "stitcher/clarity.h"
 #include "stitcher/fingerprint.h"
 
 namespace csnake::stitcher {
@@ -14,8 +15,6 @@ using model::Cluster;
 using model::Fault;
 using model::Findings;
 using Errors = std::set<Fault>;
-
-bool IsFailure(const Fault& fault) { return model::IsError(fault.kind) && !model::HasOutcomes(fault.kind); }
 
 // That are hops; where none is, those that had to happen on the way.
 Errors ErrorsOn(const Findings& findings, const model::Cycle& cycle) {
@@ -91,10 +90,12 @@ void JoinByConditions(std::vector<Part>& parts, std::vector<Group>& groups) {
   });
 }
 
-Cluster Joined(const Findings& findings, const Group& group) {
-  Cluster joined{
-      .id = "c-" + model::ToHex(model::HashMix(model::Hash("csnake-finding-2"), group.error.site.value)).substr(0, 12),
-      .cycles = {}};
+std::string IdOf(const Fault& error) {
+  return "c-" + model::ToHex(model::HashMix(model::Hash("csnake-finding-2"), error.site.value)).substr(0, 12);
+}
+
+Cluster Joined(const model::Catalogue& catalogue, const Findings& findings, const Group& group) {
+  Cluster joined{.id = IdOf(group.error), .cycles = {}};
   std::set<Fault> loops;
   for (const Part& part : group.parts) {
     const Cluster& cluster = findings.clusters[part.cluster];
@@ -102,19 +103,25 @@ Cluster Joined(const Findings& findings, const Group& group) {
     joined.cycles.insert(joined.cycles.end(), cluster.cycles.begin(), cluster.cycles.end());
   }
   joined.loops.assign(loops.begin(), loops.end());
-  const auto shows = [&](const Part& part) {
-    return ErrorsOn(findings, findings.cycles[findings.clusters[part.cluster].cycles.front()]).contains(group.error);
-  };
-  const auto best = std::ranges::find_if(group.parts, shows);
-  const size_t first =
-      findings.clusters[(best == group.parts.end() ? group.parts.front() : *best).cluster].cycles.front();
+  const auto story = [&](const Part& part) { return findings.clusters[part.cluster].cycles.front(); };
+  const size_t first = story(*std::ranges::min_element(group.parts, {}, [&](const Part& part) {
+    const model::Cycle& cycle = findings.cycles[story(part)];
+    return std::pair(ClarityOf(catalogue, findings.edges, cycle), !ErrorsOn(findings, cycle).contains(group.error));
+  }));
   std::ranges::sort(joined.cycles, {}, [first](size_t cycle) { return std::pair(cycle != first, cycle); });
   return joined;
 }
 
 }  // namespace
 
-void JoinFindings(Findings& findings) {
+bool HadId(const Findings& findings, const Cluster& cluster, std::string_view id) {
+  return std::ranges::any_of(cluster.cycles, [&](size_t cycle) {
+    return std::ranges::any_of(ErrorsOn(findings, findings.cycles[cycle]),
+                               [&](const Fault& error) { return IdOf(error) == id; });
+  });
+}
+
+void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
   std::vector<Part> parts;
   std::vector<Group> groups;
   for (size_t i = 0; i < findings.clusters.size(); ++i)
@@ -127,7 +134,7 @@ void JoinFindings(Findings& findings) {
   std::set<size_t> replaced;
   for (const Group& group : groups) {
     for (const Part& part : group.parts) replaced.insert(part.cluster);
-    joined.emplace(std::ranges::min(group.parts, {}, &Part::cluster).cluster, Joined(findings, group));
+    joined.emplace(std::ranges::min(group.parts, {}, &Part::cluster).cluster, Joined(catalogue, findings, group));
   }
   std::vector<Cluster> clusters;
   for (size_t i = 0; i < findings.clusters.size(); ++i) {
@@ -136,6 +143,12 @@ void JoinFindings(Findings& findings) {
     else if (!replaced.contains(i))
       clusters.push_back(std::move(findings.clusters[i]));
   }
+  const auto is_sure = [&](const Cluster& cluster) { return IsSure(findings.cycles[cluster.cycles.front()]); };
+  const auto sure = std::ranges::find_if(clusters, is_sure);
+  std::ranges::stable_sort(sure, std::find_if_not(sure, clusters.end(), is_sure), {}, [&](const Cluster& cluster) {
+    const Clarity clarity = ClarityOf(catalogue, findings.edges, findings.cycles[cluster.cycles.front()]);
+    return std::tuple(clarity.missing, clarity.steps, -std::ssize(cluster.loops));
+  });
   findings.clusters = std::move(clusters);
 }
 

@@ -17,7 +17,12 @@
 namespace csnake::stitcher {
 
 // Joins plausible findings without a doubtful link. Cluster::id is made of the error then, loops are those of all, and
-// the representative is the best one that shows the error. The order of the findings stays.
-void JoinFindings(model::Findings& findings);
+// the representative is the clearest one (clarity.h). Among themselves they are ordered by their stories, short ones
+// first, and then by how many loops they bring back; all other findings keep their order.
+void JoinFindings(const model::Catalogue& catalogue, model::Findings& findings);
+
+// Whether `id` is made of any error of the finding. While a campaign runs another error may come to name a finding,
+// and the id that was told earlier still has to lead there.
+bool HadId(const model::Findings& findings, const model::Cluster& cluster, std::string_view id);
 
 }  // namespace csnake::stitcher

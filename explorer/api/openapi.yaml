@@ -298,6 +298,7 @@ components:
         trigger: {$ref: "#/components/schemas/Trigger"}
         recovered_ms: {type: number, description: "The longest trigger that was survived; 0: none that was tried"}
         stayed_ms: {type: number, description: The shortest that was not}
+        rough: {type: boolean, description: The budget ended before the search between the two did}
         with: {$ref: "#/components/schemas/Share"}
         without: {$ref: "#/components/schemas/Share"}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}

@@ -36,7 +36,10 @@ bool IsShown(char32_t value) {
   return !control && !turns && value != 0xFFFE && value != 0xFFFF;
 }
 
-size_t ColumnsOf(char32_t value) { return value >= 0x1100 && value != 0x2026 && value != 0xFFFD ? 2 : 1; }
+size_t ColumnsOf(char32_t value) {
+  const bool sign = (value >= 0x2000 && value < 0x2600) || value == 0xFFFD;  // Punctuation, arrows, boxes, bars.
+  return value >= 0x1100 && !sign ? 2 : 1;
+}
 
 }  // namespace
 

@@ -4,13 +4,13 @@ foreach(scenario cachedb campaign catch2 containers exit_codes first_use history
   set_tests_properties(scenario.${scenario} PROPERTIES RUN_SERIAL ON)
 endforeach()
 # The compilers in front of build systems. 77: what it needs is not installed.
-foreach(scenario build_systems ccache commands one_parse programs)
+foreach(scenario build_systems ccache commands one_parse ordinary programs)
   add_test(NAME scenario.${scenario} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${scenario}.sh)
 endforeach()
 foreach(scenario build_systems catch2 ccache commands history)
   set_tests_properties(scenario.${scenario} PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()
-foreach(scenario build_systems cachedb campaign catch2 ccache commands containers exit_codes first_use history one_parse programs replay resume shards slow_calls soak)
+foreach(scenario build_systems cachedb campaign catch2 ccache commands containers exit_codes first_use history one_parse ordinary programs replay resume shards slow_calls soak)
   set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 300
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()

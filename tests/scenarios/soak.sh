@@ -99,3 +99,12 @@ csnake cycles --json >json
 grep -q '"verdict":"confirmed"' json && grep -q '"with":"3/3","without":"0/3"' json || die "$(<json)"
 expect 0 "^ trigger" csnake show "$(prints json | head -n 1)"
 expect 0 "trial 1 of 1: stayed" csnake repro "$(prints json | head -n 1)"
+expect 0 "No finding matches" csnake cycles --status plausible
+expect 0 "confirmed" csnake cycles --status confirmed
+echo '{"schema": 1, "findings": []}' >nothing.json
+expect 0 "confirmed" csnake cycles --new-since nothing.json
+csnake baseline init >/dev/null
+expect 0 "No finding matches" csnake cycles --new-since csnake-baseline.json
+# An outage that no cycle explains is aimed at by its trigger: nothing else is tried.
+expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(prints json | head -n 1)"
+expect 5 "no soak reaches the chosen faults" csnake soak --soak patient --fresh --fault 0000000000000001

@@ -31,6 +31,10 @@ constexpr Setting kSettings[] = {
      [](Settings& s, int value) { s.options.cost.sync_us = value; }},
     {"--queue-capacity", "requests that may wait at a node", 1, 10'000,
      [](Settings& s, int value) { s.options.queue_capacity = static_cast<size_t>(value); }},
+    {"--election-ms", "a follower that hears nothing for so long campaigns", 50, 60'000,
+     [](Settings& s, int value) { s.options.election_ms = value; }},
+    {"--chunk-us", "what it costs to send a chunk of a snapshot", 0, 1'000'000,
+     [](Settings& s, int value) { s.options.cost.chunk_us = value; }},
     {"--log-max", "entries that a node keeps for those who are behind", 50, 1'000'000,
      [](Settings& s, int value) { s.options.log_max = static_cast<size_t>(value); }},
 };

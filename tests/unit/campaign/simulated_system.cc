@@ -19,6 +19,8 @@ class SimulatedSoak final : public runner::Soak {
     for (const model::SiteId site :
          {kServeLoop, kAskLoop, kTimeoutError, kStrayError, kJobLoop, kSyncLoop, kTickLoop, kFailError})
       Count(site, 0);
+    if (world.started_ == options_.bad_start)
+      for (int i = 0; i < options_.served; ++i) Ask(1);
   }
 
   Result<runner::SoakState> Now() override {

@@ -62,7 +62,7 @@ Verdict VerdictOf(const model::Findings& findings, const std::string& id) {
 
 TEST(SoakStoryTest, AnOutageIsExplainedByTheCycleOfItsTriggerAndItsErrors) {
   model::Findings findings = TwoFindings();
-  AddSoaks({Outage(kApply, {kTimeout, kGivenUp})}, {}, findings);
+  AddSoaks({}, {Outage(kApply, {kTimeout, kGivenUp})}, {}, findings);
   ASSERT_EQ(findings.clusters.size(), 2U);
   EXPECT_EQ(findings.clusters.front().id, "slow");  // Confirmed first.
   EXPECT_EQ(findings.clusters.front().confirmation, 0U);
@@ -70,9 +70,9 @@ TEST(SoakStoryTest, AnOutageIsExplainedByTheCycleOfItsTriggerAndItsErrors) {
   EXPECT_EQ(VerdictOf(findings, "errors"), Verdict::kPlausible);
 }
 
-TEST(SoakStoryTest, TheCycleThatHoldsTheTriggerExplainsBetterThanAShorterOne) {
+TEST(SoakStoryTest, ACycleWithALoopExplainsBetterThanErrorsAlone) {
   model::Findings findings = TwoFindings();
-  AddSoaks({Outage(kApply, {kTimeout, kRefused, kGivenUp})}, {}, findings);
+  AddSoaks({}, {Outage(kApply, {kTimeout, kRefused, kGivenUp})}, {}, findings);
   EXPECT_EQ(findings.clusters.front().id, "slow")
       << "not that of two errors, which comes first in the list and is as short";
 }
@@ -87,21 +87,31 @@ TEST(SoakStoryTest, WhatKeepsOccurringExplainsBetterThanWhatCanBeginItToo) {
   model::Confirmation outage = Outage(kApply, {kTimeout, kApply});
   outage.trigger = {.event = "pause", .length_ns = 300'000'000};
   outage.others = {{.fault = kOther}};
-  AddSoaks({outage}, {}, findings);
+  AddSoaks({}, {outage}, {}, findings);
   EXPECT_EQ(findings.clusters.front().id, "slow");
   EXPECT_EQ(VerdictOf(findings, "begins"), Verdict::kPlausible);
 }
 
+TEST(SoakStoryTest, TheWorkThatGrewMostExplainsBetterThanTheTrigger) {
+  model::Findings findings = TwoFindings();
+  findings.edges.push_back(EdgeOf(kOther, kTimeout, model::EdgeType::kErrorByDelay));
+  findings.edges.push_back(EdgeOf(kTimeout, kOther, model::EdgeType::kGrowthByError));
+  findings.cycles.push_back({.fingerprint = "grew", .edges = {4, 5}});
+  findings.clusters.push_back({.id = "grew", .cycles = {2}});
+  AddSoaks({}, {Outage(kApply, {kTimeout, kOther, kApply})}, {}, findings);
+  EXPECT_EQ(findings.clusters.front().id, "grew");
+}
+
 TEST(SoakStoryTest, AnOutageThatNoCycleExplainsIsAFindingOfItsOwn) {
   model::Findings findings = TwoFindings();
-  AddSoaks({Outage(kOther, {kTimeout})}, {}, findings);
+  AddSoaks({}, {Outage(kOther, {kTimeout})}, {}, findings);
   ASSERT_EQ(findings.clusters.size(), 3U);
   const model::Cycle& first = findings.cycles[findings.clusters.front().cycles.front()];
   EXPECT_EQ(first.verdict, Verdict::kConfirmed);
   EXPECT_TRUE(first.edges.empty());
   // Its identity is what keeps occurring, not what began it.
   model::Findings again = TwoFindings();
-  AddSoaks({Outage(kApply, {kTimeout}), Outage(kRefused, {kTimeout})}, {}, again);
+  AddSoaks({}, {Outage(kApply, {kTimeout}), Outage(kRefused, {kTimeout})}, {}, again);
   EXPECT_EQ(again.clusters[1].id, findings.clusters.front().id);
 }
 
@@ -109,7 +119,7 @@ TEST(SoakStoryTest, TheSameCascadeUnderAnotherLoadHasItsStoryToo) {
   model::Findings findings = TwoFindings();
   model::Confirmation other = Outage(kApply, {kTimeout});
   other.setup.name = "readers";
-  AddSoaks({Outage(kApply, {kTimeout}), other}, {}, findings);
+  AddSoaks({}, {Outage(kApply, {kTimeout}), other}, {}, findings);
   ASSERT_EQ(findings.clusters.size(), 3U);
   for (const size_t i : {0, 1}) {
     EXPECT_EQ(findings.clusters[i].id, "slow");
@@ -120,8 +130,8 @@ TEST(SoakStoryTest, TheSameCascadeUnderAnotherLoadHasItsStoryToo) {
 
 TEST(SoakStoryTest, ItsIdDoesNotDependOnTheErrorsThatChanceShowed) {
   model::Findings once, again;
-  AddSoaks({Outage(kRefused, {kOther, kTimeout})}, {}, once);
-  AddSoaks({Outage(kRefused, {kTimeout, kGivenUp, kOther})}, {}, again);
+  AddSoaks({}, {Outage(kRefused, {kOther, kTimeout})}, {}, once);
+  AddSoaks({}, {Outage(kRefused, {kTimeout, kGivenUp, kOther})}, {}, again);
   EXPECT_EQ(once.clusters.at(0).id, again.clusters.at(0).id);
 }
 
@@ -130,21 +140,21 @@ TEST(SoakStoryTest, AnErrorThatWasOnlyForcedExplainsNothing) {
   model::Findings findings = TwoFindings();
   model::Confirmation outage = Outage(kApply, {kGivenUp});
   outage.others = {{.fault = kTimeout}};
-  AddSoaks({outage}, {}, findings);
+  AddSoaks({}, {outage}, {}, findings);
   EXPECT_EQ(findings.clusters.size(), 3U);
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
 }
 
 TEST(SoakStoryTest, AFindingWhoseConditionsWereThereAndThatCameBackRecovers) {
   model::Findings findings = TwoFindings();
-  AddSoaks({}, {TrialOf(kApply, Outcome::kRecovered, {kTimeout})}, findings);
+  AddSoaks({}, {}, {TrialOf(kApply, Outcome::kRecovered, {kTimeout})}, findings);
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kRecovers);
   EXPECT_EQ(VerdictOf(findings, "errors"), Verdict::kPlausible);
 }
 
 TEST(SoakStoryTest, ATrialWithoutItsErrorsSaysNothingAboutAFinding) {
   model::Findings findings = TwoFindings();
-  AddSoaks({}, {TrialOf(kApply, Outcome::kRecovered, {})}, findings);
+  AddSoaks({}, {}, {TrialOf(kApply, Outcome::kRecovered, {})}, findings);
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
 }
 

@@ -67,6 +67,10 @@ TEST(SoakStrategyTest, ARetryStormIsConfirmedWithItsTippingPoint) {
   EXPECT_EQ(storm.persists.front().site, kTimeoutError);
   EXPECT_GT(storm.trigger.length_ns, storm.recovered_ns);
   EXPECT_GT(storm.recovered_ns, 0);
+  EXPECT_FALSE(storm.rough);
+  EXPECT_LE((storm.course.trigger_end - storm.course.trigger_begin - 2) * storm.course.window_ns,
+            storm.trigger.length_ns)
+      << "the timeline shows the trigger that is named";
   ASSERT_EQ(storm.log.size(), 1U) << "a line that healthy systems write as often tells nothing";
   EXPECT_EQ(storm.log[0].text, "request # timed out");
   EXPECT_GT(storm.log[0].per_second, 100);
@@ -78,6 +82,7 @@ TEST(SoakStrategyTest, OutagesOfTwoSweepsStayApart) {
   for (const char* event : {"restart", "pause"})
     for (int i = 0; i < kSeries; ++i) {
       model::Trial trial{.setup = {"steady", {}},
+                         .trigger = {},
                          .repeat = i,
                          .fresh = true,
                          .outcome = IsControl(i) ? model::Outcome::kRecovered : model::Outcome::kStayed};
@@ -116,6 +121,50 @@ TEST(SoakStrategyTest, FaultsOfFindingsComeFirst) {
     EXPECT_EQ(strategy.Next(nullptr)->trigger,
               (model::Trigger{.fault = model::Fault{kTickLoop, model::Kind::kDelay}, .length_ns = length_ns}));
   EXPECT_EQ(strategy.Next(nullptr)->trigger.fault->site, kServeLoop);
+}
+
+// Two loops in one soak.
+class TwoLoopsTest : public testing::Test {
+ protected:
+  TwoLoopsTest() {
+    strategy_.Offer({"steady", {}}, {},
+                    {.reached = {{.fault = {kServeLoop, model::Kind::kDelay}, .per_second = 5},
+                                 {.fault = {kAskLoop, model::Kind::kDelay}, .per_second = 5}},
+                     .window_ns = kLookNs});
+  }
+  TrialRequest Next() { return strategy_.Next(nullptr).value(); }
+  void Learn(const TrialRequest& request, model::Outcome outcome, std::vector<model::Fault> rose = {}) {
+    model::Trial trial = Told(request, outcome);
+    trial.rose = std::move(rose);
+    strategy_.Learn(request, trial);
+  }
+  SoakStrategy strategy_{{}};
+};
+
+TEST_F(TwoLoopsTest, TheFirstTriggerThatRaisesAnErrorIsLengthenedAtOnce) {
+  Learn(Next(), model::Outcome::kRecovered, {{kTimeoutError, model::Kind::kThrow}});
+  const TrialRequest longer = Next();
+  EXPECT_EQ(longer.trigger.fault->site, kServeLoop);
+  EXPECT_EQ(longer.trigger.length_ns, kTriggerNs[1]);
+  Learn(longer, model::Outcome::kRecovered);
+  EXPECT_EQ(Next().trigger.fault->site, kAskLoop);
+}
+
+TEST_F(TwoLoopsTest, WhenATriggerWasChanceAnotherOneOfTheOutageIsConfirmed) {
+  const TrialRequest chance = Next(), cause = Next();
+  Learn(chance, model::Outcome::kStayed);
+  Learn(cause, model::Outcome::kStayed);
+  const TrialRequest first = Next();
+  EXPECT_FALSE(strategy_.Next(nullptr)) << "the first fresh system goes alone";
+  Learn(first, model::Outcome::kRecovered);
+  for (int i = 0; i < kSeries; ++i) {
+    const TrialRequest request = Next();
+    Learn(request, request.control ? model::Outcome::kRecovered : model::Outcome::kStayed);
+  }
+  const auto confirmed = ConfirmationsOf(strategy_.trials());
+  ASSERT_EQ(confirmed.size(), 1U);
+  EXPECT_EQ(confirmed[0].trigger.fault, cause.trigger.fault);
+  EXPECT_TRUE(confirmed[0].rough) << "no shorter trigger was tried yet";
 }
 
 // Time-outs of seconds are tripped by long pauses alone, and a budget of minutes must reach those.

@@ -27,7 +27,8 @@ class Trials {
   }
   model::Trial Nothing(double seconds = 0.6) { return Make({.length_ns = static_cast<int64_t>(seconds * 1e9)}, false); }
   model::Trial Make(const model::Trigger& trigger, bool fresh) {
-    auto trial = executor_.Execute({.setup = {"steady", {}}, .trigger = trigger, .fresh = fresh});
+    auto trial = executor_.Execute(
+        {.setup = {"steady", {}}, .trigger = trigger, .fresh = fresh, .control = fresh && trigger.IsNothing()});
     EXPECT_TRUE(trial) << (trial ? "" : trial.error().message);
     return trial ? *trial : model::Trial{};
   }
@@ -49,6 +50,22 @@ class Trials {
 
 // Three attempts, and the server also serves who gave up: overloaded once, it stays so.
 constexpr SimulatedOptions kVulnerable{.requests = 500, .served = 900, .attempts = 3};
+
+TEST(TrialExecutorTest, ASystemThatTipsOverWhileItStartsIsStartedAgain) {
+  SimulatedOptions options = kVulnerable;
+  options.bad_start = 2;
+  Trials trials(options);
+  EXPECT_EQ(trials.Slow(2, true).outcome, Outcome::kStayed);
+  EXPECT_EQ(trials.Slow(2, true).outcome, Outcome::kStayed) << "its outage was taken for its health";
+  EXPECT_EQ(trials.started(), 3);
+}
+
+TEST(TrialExecutorTest, AControlIsWatchedAsLongAsTheSystemThatStayed) {
+  Trials trials(kVulnerable);
+  const model::Trial stayed = trials.Slow(1, true), control = trials.Make({.length_ns = kSecond}, true);
+  EXPECT_EQ(control.outcome, Outcome::kRecovered);
+  EXPECT_GE(10 * control.watched_ns, 9 * stayed.watched_ns);
+}
 
 TEST(TrialExecutorTest, ASystemWithoutRetriesRecovers) {
   Trials trials({.requests = 500, .served = 900});

@@ -47,6 +47,7 @@ TEST(Verdict, WhatTheBaselineKnowsPasses) {
   plausible.verdict = model::Verdict::kPlausible;
   plausible.margin.reset();
   EXPECT_EQ(Conclude(JudgeAll({.baseline = {.stories = {plausible}}}, {kStorm})), Ending::kPass);
+  EXPECT_TRUE(ToText(JudgeAll({.baseline = {.stories = {plausible}}}, {kStorm})).contains("only as plausible"));
 }
 
 TEST(Verdict, ADecisionHoldsUntilItExpires) {

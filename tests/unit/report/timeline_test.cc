@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "report/fold.h"
+
 namespace csnake::report {
 namespace {
 
@@ -20,9 +22,9 @@ model::Course Outage(size_t after) {
 
 TEST(TimelineTest, TellsTheRateBeforeAndWhatNeverCameBack) {
   const std::string text = DrawTimeline(Outage(20), NameOf, 100);
-  EXPECT_NE(text.find("health            500/s"), std::string::npos) << text;
+  EXPECT_NE(text.find("health\n      500/s"), std::string::npos) << text;
   EXPECT_NE(text.find("48/s"), std::string::npos) << text;
-  EXPECT_NE(text.find("^ trigger, 300 ms"), std::string::npos) << text;
+  EXPECT_NE(text.find("\n" + std::string(22, ' ') + "^ trigger; each column is 100 ms"), std::string::npos) << text;
 }
 
 TEST(TimelineTest, ALongWatchStillFitsTheTerminal) {
@@ -32,6 +34,16 @@ TEST(TimelineTest, ALongWatchStillFitsTheTerminal) {
         std::ranges::count_if(line, [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; });
     EXPECT_LE(characters, 80) << line;
   }
+}
+
+TEST(FoldTest, ALongLineGoesOnBelowItsLastColumn) {
+  EXPECT_EQ(Fold("c-1  one two three four\n\nunbreakable_very_long_word end", 18),
+            "c-1  one two three\n     four\n\nunbreakable_very_long_word\nend");
+}
+
+TEST(FoldTest, ATimelineStaysAsItIs) {
+  const std::string text = DrawTimeline(Outage(5'000), NameOf, 80);
+  EXPECT_EQ(Fold(text, 80), text);
 }
 
 TEST(TimelineTest, NumbersAreForPeople) {

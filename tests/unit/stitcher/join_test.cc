@@ -37,7 +37,7 @@ struct World {
   }
   // The loops of each finding.
   std::vector<std::vector<uint64_t>> Joined() {
-    JoinFindings(findings);
+    JoinFindings({}, findings);
     std::vector<std::vector<uint64_t>> loops;
     for (const model::Cluster& cluster : findings.clusters) {
       loops.emplace_back();
@@ -86,7 +86,7 @@ TEST(JoinFindings, AnAnswerJoinsOnlyLoopsThatNoFailureBringsBack) {
   world.Add(3, {Answer(50)});
   world.Add(4, {Answer(60)});
   world.Add(5, {Answer(60)});
-  EXPECT_EQ(world.Joined(), (Loops{{1, 3}, {2}, {4, 5}}));
+  EXPECT_EQ(world.Joined(), (Loops{{1, 3}, {4, 5}, {2}}));
 }
 
 TEST(JoinFindings, WhatHadToHappenOnTheWayCountsWhereNoErrorIsAHop) {
@@ -94,8 +94,8 @@ TEST(JoinFindings, WhatHadToHappenOnTheWayCountsWhereNoErrorIsAHop) {
   world.Add(1, {});
   world.Add(2, {Failure(10)});
   World without = world;
-  EXPECT_EQ(without.Joined(), (Loops{{1}, {2}}));
-  EXPECT_EQ(without.findings.clusters[0].id, "1") << "nothing else names it";
+  EXPECT_EQ(without.Joined(), (Loops{{2}, {1}})) << "a story with an error comes first";
+  EXPECT_EQ(without.findings.clusters[1].id, "1") << "nothing else names it";
   world.findings.edges[0].mediators = {{Failure(10), {}}};
   EXPECT_EQ(world.Joined(), (Loops{{1, 2}}));
 }
@@ -108,6 +108,31 @@ TEST(JoinFindings, TheIdIsThatOfTheErrorWhicheverLoopsWereSeen) {
   one.Joined();
   other.Joined();
   EXPECT_EQ(one.findings.clusters[0].id, other.findings.clusters[0].id);
+}
+
+TEST(JoinFindings, TheShortestStoryWithAFailureLeads) {
+  World world;
+  world.findings.clusters.push_back(
+      {.id = "1", .cycles = {world.Way(1, {Failure(10), Answer(50)})}, .loops = {Loop(1)}});
+  world.Add(2, {Answer(50), Failure(10)});
+  world.Add(3, {Failure(20), Failure(10)});
+  ASSERT_EQ(world.Joined(), (Loops{{1, 2, 3}}));
+  EXPECT_EQ(model::FaultsOf(world.findings, world.findings.cycles[world.findings.clusters[0].cycles.front()]),
+            (std::vector{Loop(3), Failure(20)}));
+}
+
+TEST(JoinFindings, AnIdThatWasToldEarlierStillLeadsToTheFinding) {
+  World early, late;
+  early.Add(1, {Failure(10)});
+  late.Add(1, {Failure(10), Failure(20)});
+  late.Add(2, {Failure(20)});
+  late.Add(3, {Failure(30)});
+  early.Joined();
+  late.Joined();
+  const std::string& told = early.findings.clusters[0].id;
+  EXPECT_NE(late.findings.clusters[0].id, told);
+  EXPECT_TRUE(HadId(late.findings, late.findings.clusters[0], told));
+  EXPECT_FALSE(HadId(late.findings, late.findings.clusters[1], told));
 }
 
 TEST(JoinFindings, WhatSoakTrialsJudgedAndWhatDiesOutOrIsDoubtfulStandsAlone) {

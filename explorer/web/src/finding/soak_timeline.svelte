@@ -11,7 +11,6 @@
   const windows = $derived(Math.max(1, ...timeline.rates.map((one) => one.per_second.length)));
   const begin = $derived(timeline.trigger[0] ?? 0);
   const end = $derived(timeline.trigger[1] ?? 0);
-  const spread = $derived((end - begin) * timeline.window_ms);
   const seconds = $derived((windows * timeline.window_ms) / 1000);
   const ticks = $derived.by(() => {
     const step = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600].find((one) => seconds / one <= 9) ?? 7200;
@@ -41,7 +40,7 @@
 <div class="timeline" role="group" aria-label="The soak trial over time">
   <div class="notes">
     <span class="trigger" style:left="{(begin / windows) * 100}%">
-      <Phrase phrase={triggerPhrase(trigger, trigger.site ? faultOf(trigger.site) : undefined)} />{#if spread > 1.8 * trigger.ms && trigger.ms > 0}, within {span(spread)}{/if}
+      <Phrase phrase={triggerPhrase(trigger, trigger.site ? faultOf(trigger.site) : undefined)} />
     </span>
     <span class="after">nothing is injected any more</span>
   </div>

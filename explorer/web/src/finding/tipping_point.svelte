@@ -14,6 +14,7 @@
 {:else if soak.stayed_ms > 0}
   <p>The shortest trigger that was tried, <strong>{span(soak.stayed_ms)}</strong>, already keeps the system down.</p>
 {/if}
+{#if soak.rough}<p class="muted">The search for the tipping point has not ended: <code>csnake soak</code> goes on with it.</p>{/if}
 
 <style>
   .tipping { display: grid; grid-template-columns: 1fr 40px 1fr; align-items: center; text-align: center; border-radius: 6px; overflow: hidden; border: 1px solid var(--edge); }
