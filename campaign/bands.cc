@@ -100,13 +100,9 @@ bool Bands::Regular(const RateLog& log) const {
   return 2 * regular >= turning;
 }
 
-UsualRates Bands::ToKeep(const RateLog& log, double processors) const {
+UsualRates Bands::ToKeep(const RateLog& log) const {
   const auto known = log.faults().begin() + static_cast<std::ptrdiff_t>(usual_.size());
-  return {.width = width_,
-          .windows = windows_,
-          .processors = processors,
-          .faults = {log.faults().begin(), known},
-          .rates = usual_};
+  return {.width = width_, .windows = windows_, .faults = {log.faults().begin(), known}, .rates = usual_};
 }
 
 }  // namespace csnake::campaign

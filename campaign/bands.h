@@ -42,7 +42,7 @@ class Bands {
   bool Steady(size_t fault) const { return fault < usual_.size() && usual_[fault].steady; }
   // Whether the work of the system is regular in windows of this width: half of the loops that turn are.
   bool Regular(const RateLog& log) const;
-  UsualRates ToKeep(const RateLog& log, double processors) const;
+  UsualRates ToKeep(const RateLog& log) const;
 
  private:
   double Deviation(size_t fault, double windows) const;

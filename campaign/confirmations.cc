@@ -112,12 +112,20 @@ void AddOtherTrials(std::span<const Trial> trials, model::Confirmation& outage) 
   outage.rough = outage.trigger.length_ns > 0 && tipping.Next().has_value();
   if (tipping.stayed_ns() > 0) outage.trigger.length_ns = tipping.stayed_ns();
   // The timeline is of the trigger that the sentence names.
+  const model::Course fresh = outage.course;
   int64_t watched_ns = 0;
   for (const Trial& trial : trials)
     if (trial.setup == outage.setup && trial.trigger == outage.trigger && trial.outcome == Outcome::kStayed &&
         trial.watched_ns > watched_ns) {
       watched_ns = trial.watched_ns;
       outage.course = trial.course;
+    }
+  // What is usual a fresh system tells: a used one may still have been making up for the trial before.
+  for (model::RateLine& rate : outage.course.rates)
+    if (const auto usual = std::ranges::find(fresh.rates, rate.fault, &model::RateLine::fault);
+        usual != fresh.rates.end()) {
+      rate.usual_low = usual->usual_low;
+      rate.usual_high = usual->usual_high;
     }
 }
 

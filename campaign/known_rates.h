@@ -25,9 +25,8 @@ struct UsualRate {
 };
 
 struct UsualRates {
-  size_t width = 1;       // Of a window, in looks.
-  size_t windows = 0;     // That the rates were learnt from.
-  double processors = 0;  // That the system uses, in cores.
+  size_t width = 1;    // Of a window, in looks.
+  size_t windows = 0;  // That the rates were learnt from.
   std::vector<model::Fault> faults = {};
   std::vector<UsualRate> rates = {};  // Of `faults`, in their order.
 };

@@ -86,9 +86,8 @@ class SoakSession {
     {
       std::vector<std::jthread> workers;
       std::unique_lock lock(mutex_);
-      jobs_ = options_.jobs > 0 ? options_.jobs : 1;  // Until it is known how much a system takes.
       while (!Done()) {
-        while (static_cast<int>(workers.size()) < jobs_ && !ended_) workers.emplace_back([this] { Work(); });
+        while (static_cast<int>(workers.size()) < Allowed() && !ended_) workers.emplace_back([this] { Work(); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
         if (Stopped() || OutOfTime(options_.budget_ns / kOverrun)) halt_ = runner::kStopStarting;
         Report();
@@ -105,6 +104,7 @@ class SoakSession {
     return options_.budget_ns > 0 &&
            SteadyClock::now() - begin_ >= std::chrono::nanoseconds(options_.budget_ns + more_ns);
   }
+  int Allowed() const { return options_.jobs > 0 ? options_.jobs : jobs_.Allowed(); }
   bool Done() const { return working_ == 0 && (ended_ || failed_ || Stopped() || OutOfTime()); }
 
   // One system after the other, one trial after the other.
@@ -113,6 +113,15 @@ class SoakSession {
     std::optional<model::SoakSetup> running;
     std::unique_lock lock(mutex_);
     while (!failed_ && !ended_ && !Stopped() && !OutOfTime()) {
+      jobs_.Add(executor.TakeUsage());
+      if (working_ >= Allowed()) {
+        running.reset();
+        lock.unlock();
+        executor.EndSystem();
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+        lock.lock();
+        continue;
+      }
       ++working_;
       // A system that runs already has its first turn before another setup is started.
       const bool survey = surveyed_ < setups_.size() && !(running && strategy_.HasTurn(*running));
@@ -148,10 +157,6 @@ class SoakSession {
     }
     running = one.setup;
     for (const std::string& note : survey->notes) notes_.push_back(one.setup.name + ": " + note);
-    if (options_.jobs == 0) {
-      const double each = std::max(kLeastProcessors, survey->processors);
-      jobs_ = std::max(jobs_, static_cast<int>(kProcessorShare * std::thread::hardware_concurrency() / each));
-    }
     strategy_.Offer(one.setup, one.soak->events, *survey);
     return true;
   }
@@ -266,7 +271,7 @@ class SoakSession {
   runner::Attempt latest_;  // Trial.
   int surveying_ = 0;
   int working_ = 0;
-  int jobs_ = 1;
+  Jobs jobs_{std::thread::hardware_concurrency()};
   size_t made_ = 0;
   bool ended_ = false;  // The strategy has nothing left.
 };

@@ -53,6 +53,10 @@ Result<void> SoakExecutor::Look() {
   world_.rest_until(running.log.end() == running.log.first() ? 0 : running.log.TimeAt(running.log.end() - 1) + kLookNs);
   auto state = running.system->Now();
   if (!state) return std::unexpected(state.error());
+  if (running.state.at_ns > 0) {
+    usage_.cpu_ns += state->cpu_ns - running.state.cpu_ns;
+    usage_.wall_ns += state->at_ns - running.state.at_ns;
+  }
   running.log.Add(*state);
   running.state = *std::move(state);
   return {};
@@ -119,7 +123,6 @@ Result<bool> SoakExecutor::IsAsBefore() {
   Running& running = *running_;
   if (!running.before) return false;
   running.width = running.before->width;
-  running.processors = running.before->processors;
   const Bands bands = BandsNow();
   const size_t begin = running.log.end() - 1;
   for (size_t windows = 0; windows < 2 * kLearnWindows; ++windows) {
@@ -161,7 +164,6 @@ Result<void> SoakExecutor::AwaitLoad() {
 Result<void> SoakExecutor::FindPace() {
   Running& running = *running_;
   const size_t begin = running.log.end() - 1;
-  const int64_t cpu_ns = running.state.cpu_ns;
   for (const size_t width : kWidths) {
     running.width = width;
     const size_t most = begin + kLearnWindowsMax * width;
@@ -188,8 +190,6 @@ Result<void> SoakExecutor::FindPace() {
     running.notes.push_back(running.state.lost_program +
                             " has fault points, but does not follow csnake: it runs for another user, in a container, "
                             "or with an emptied environment");
-  running.processors = static_cast<double>(running.state.cpu_ns - cpu_ns) /
-                       static_cast<double>(running.state.at_ns - running.log.TimeAt(begin));
   return {};
 }
 
@@ -271,9 +271,7 @@ Result<Survey> SoakExecutor::Learn(const model::SoakSetup& setup) {
   const auto calls = CountCalls();
   if (!calls) return std::unexpected(calls.error());
   const Bands bands = BandsNow();
-  Survey survey{.window_ns = static_cast<int64_t>(running.width) * kLookNs,
-                .processors = running.processors,
-                .notes = running.notes};
+  Survey survey{.window_ns = static_cast<int64_t>(running.width) * kLookNs, .notes = running.notes};
   for (size_t i = 0; i < running.log.faults().size(); ++i) {
     const model::Fault& fault = running.log.faults()[i];
     const auto found = calls->find(fault);
@@ -394,7 +392,7 @@ Result<model::Trial> SoakExecutor::Execute(const TrialRequest& request) {
     if (auto good = Start(request.setup); !good) return std::unexpected(good.error());
   Running& running = *running_;
   const Bands bands = BandsNow();
-  rates_.Keep(running.setup, bands.ToKeep(running.log, running.processors));
+  rates_.Keep(running.setup, bands.ToKeep(running.log));
   const std::vector<store::LiveProcess> before = running.state.processes;
   size_t begin = running.log.end() - 1;
   if (request.trigger.fault) {

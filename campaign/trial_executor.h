@@ -11,9 +11,11 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "campaign/bands.h"
+#include "campaign/jobs.h"
 #include "campaign/judge.h"
 #include "campaign/known_rates.h"
 #include "campaign/rate_log.h"
@@ -48,7 +50,6 @@ struct Reached {
 struct Survey {
   std::vector<Reached> reached = {};
   int64_t window_ns = 0;  // The system's own pace.
-  double processors = 0;  // That it uses, in cores.
   // What speaks against trials in it: it degrades by itself, errors from the start.
   std::vector<std::string> notes = {};
 };
@@ -77,6 +78,8 @@ class SoakExecutor final : public TrialExecutor {
 
   model::Result<Survey> Learn(const model::SoakSetup& setup) override;
   model::Result<model::Trial> Execute(const TrialRequest& request) override;
+  Usage TakeUsage() { return std::exchange(usage_, {}); }  // Of its systems since the last call.
+  void EndSystem() { running_.reset(); }                   // The next trial starts a new one.
 
  private:
   // A system while it runs, and what is known of its rates.
@@ -88,9 +91,8 @@ class SoakExecutor final : public TrialExecutor {
     runner::SoakState state = {};                   // As of the last look.
     std::shared_ptr<const UsualRates> before = {};  // Of healthy systems of this setup, if it does what they did.
     std::vector<Span> quiet = {};
-    size_t width = 1;       // Of a window, in looks.
-    double processors = 0;  // That it uses, in cores.
-    int64_t logs_ns = 0;    // Since when its logs are counted.
+    size_t width = 1;     // Of a window, in looks.
+    int64_t logs_ns = 0;  // Since when its logs are counted.
     std::vector<std::string> notes = {};
   };
 
@@ -126,6 +128,7 @@ class SoakExecutor final : public TrialExecutor {
   KnownRates& rates_;
   const std::atomic<int>& stop_;
   std::unique_ptr<Running> running_;
+  Usage usage_;
 };
 
 // The rates that tell a trial: health first, then `faults`, in windows from `begin` to `end`.

@@ -101,9 +101,10 @@ inline constexpr int64_t kWorthBeginningNs = 5 * kSecond;  // With less time lef
 // --- several systems at once ---
 // One of so many parts of a budget more, for trials to end that have begun: a confirmation can take minutes.
 inline constexpr int64_t kOverrun = 10;
-inline constexpr double kProcessorShare = 0.55;  // Of all cores, that healthy systems may use together.
-// Cores that a system counts for at least: with the looks at it, and with what it takes while it is down.
-inline constexpr double kLeastProcessors = 0.15;
+inline constexpr double kProcessorShare = 0.6;  // Of all cores, that running systems may use together.
+inline constexpr double kLeastProcessors =
+    0.16;  // Cores that a system counts for at least: it may tip over any moment.
+inline constexpr int64_t kUsageNs = 60 * kSecond;  // Of systems' time, over which their use of processors is averaged.
 
 // --- experiments with tests: measured by replays of whole campaigns, on how many planted
 // cycles a quarter of the runs finds ---

@@ -73,7 +73,9 @@ double HealthBefore(const model::Course& course) {
   if (before.empty()) return 0;
   const auto middle = before.begin() + static_cast<ptrdiff_t>(before.size() / 2);
   std::ranges::nth_element(before, middle);
-  return *middle;
+  // Above its band the system was making up for an earlier trial.
+  const double most = course.rates.front().usual_high;
+  return most > 0 ? std::min(*middle, most) : *middle;
 }
 
 bool HadItsLoad(const Guard& guard, const model::Trial& trial) {

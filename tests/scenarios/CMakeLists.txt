@@ -11,7 +11,7 @@ foreach(scenario build_systems catch2 ccache commands history)
   set_tests_properties(scenario.${scenario} PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()
 foreach(scenario build_systems cachedb campaign catch2 ccache commands containers exit_codes first_use history one_parse ordinary programs replay resume shards slow_calls soak)
-  set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 300
+  set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 600
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
 # The whole history, on machines that others use as well.

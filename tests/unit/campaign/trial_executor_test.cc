@@ -60,6 +60,17 @@ TEST(TrialExecutorTest, ASystemThatTipsOverWhileItStartsIsStartedAgain) {
   EXPECT_EQ(trials.started(), 3);
 }
 
+TEST(JobsTest, FewerSystemsRunWhileOutagesTakeTheProcessors) {
+  Jobs jobs(8);
+  EXPECT_EQ(jobs.Allowed(), 1);
+  jobs.Add({.cpu_ns = 5 * kSecond, .wall_ns = 10 * kSecond});
+  EXPECT_EQ(jobs.Allowed(), 9);
+  for (int i = 0; i < 20; ++i) jobs.Add({.cpu_ns = 20 * kSecond, .wall_ns = 10 * kSecond});
+  EXPECT_EQ(jobs.Allowed(), 2);
+  for (int i = 0; i < 40; ++i) jobs.Add({.cpu_ns = 5 * kSecond, .wall_ns = 10 * kSecond});
+  EXPECT_EQ(jobs.Allowed(), 9);
+}
+
 TEST(TrialExecutorTest, AControlIsWatchedAsLongAsTheSystemThatStayed) {
   Trials trials(kVulnerable);
   const model::Trial stayed = trials.Slow(1, true), control = trials.Make({.length_ns = kSecond}, true);
@@ -171,7 +182,8 @@ TEST(TrialExecutorTest, ASurveyTellsWhatIsReachedAndHowOften) {
   SoakExecutor executor(config, catalogue, world.World(), rates, kGoOn);
   const auto survey = executor.Learn({"steady", {}});
   ASSERT_TRUE(survey);
-  EXPECT_NEAR(survey->processors, 0.1, 0.02);
+  const Usage usage = executor.TakeUsage();
+  EXPECT_NEAR(static_cast<double>(usage.cpu_ns) / static_cast<double>(usage.wall_ns), 0.1, 0.02);
   const auto serve = std::ranges::find(survey->reached, model::Fault{kServeLoop, model::Kind::kDelay}, &Reached::fault);
   ASSERT_NE(serve, survey->reached.end());
   EXPECT_NEAR(serve->per_second, 400, 40);

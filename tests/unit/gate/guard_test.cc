@@ -53,6 +53,8 @@ TEST(Guard, SaysWhetherATrialHadTheLoadOfTheOutage) {
   EXPECT_FALSE(HadItsLoad(guard, {.course = with_health({300, 310, 900}, 2)}));
   EXPECT_FALSE(HadItsLoad(guard, {.course = {}}));
   EXPECT_TRUE(HadItsLoad(GuardOf(code, Outage(code), "c-aa", "s"), {.course = {}}));  // The soak has no sign of health.
+  outage.course.rates.front().usual_high = 400;
+  EXPECT_EQ(GuardOf(code, outage, "c-aa", "s").health, 400) << "more than that was a backlog, not its load";
 }
 
 TEST(Guard, OfAnEventNeedsNoPlace) {
