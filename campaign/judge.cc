@@ -29,7 +29,9 @@ class Judging {
     Judged judged;
     const int64_t elapsed = Between(watched_.trigger_end, watched_.now);
     const int64_t trigger = Between(watched_.trigger_begin, watched_.trigger_end);
-    const bool early = elapsed < ShortestStayNs(trigger, WindowNs(), watched_.fresh);
+    // One window more, and the log would forget the trigger.
+    const bool last = watched_.now - watched_.trigger_begin + 2 * bands_.width() + 1 >= kLooksKept;
+    const bool early = !last && elapsed < ShortestStayNs(trigger, WindowNs(), watched_.fresh);
     if (early && watched_.control) return judged;
     if (const auto at = QuietSince()) return {.outcome = Outcome::kRecovered, .recovered_at = *at};
     if (early) return judged;
@@ -58,7 +60,7 @@ class Judging {
       judged.stopped = stopped.empty() ? std::vector{*watched_.slowed} : stopped;
       judged.note =
           std::to_string(judged.stopped.size()) + " of " + std::to_string(Busy(begin)) + " busy loops stopped";
-    } else if (elapsed >= WatchMostNs(trigger, WindowNs(), watched_.fresh)) {
+    } else if (last || elapsed >= WatchMostNs(trigger, WindowNs(), watched_.fresh)) {
       judged.outcome = fails ? Outcome::kDown : Outcome::kUndecided;
       judged.note = fails ? "errors keep occurring, though nothing has more to do than before"
                           : "rates are neither back in their band nor do errors keep occurring";

@@ -66,14 +66,14 @@ struct Place {
 std::optional<Place> FindExplanation(const model::Catalogue& catalogue, const model::Findings& findings,
                                      const model::Confirmation& outage) {
   std::optional<Place> best;
-  std::tuple<int, int, bool, size_t, stitcher::Clarity> least;
+  std::tuple<int, int, int, bool, size_t, stitcher::Clarity> least;
   for (size_t c = 0; c < findings.clusters.size(); ++c) {
     const model::Cluster& cluster = findings.clusters[c];
     for (size_t i = 0; i < cluster.cycles.size(); ++i) {
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];
       if (!Explains(findings, cycle, outage)) continue;
       const stitcher::Clarity clarity = stitcher::ClarityOf(catalogue, findings.edges, cycle);
-      const std::tuple cost(clarity.missing, clarity.steps, cluster.confirmation.has_value(),
+      const std::tuple cost(clarity.missing, clarity.steps, clarity.calls, cluster.confirmation.has_value(),
                             PlaceOfLoops(findings, cycle, outage), clarity);
       if (best && cost >= least) continue;
       best = Place{c, i};

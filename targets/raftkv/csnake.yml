@@ -11,5 +11,5 @@ soaks:
     run: [build/soak, --safeguards, "0", --sync-us, "2000", --queue-capacity, "4"]
     health: "ops/s: {number}"
   - name: restarts
-    run: [build/soak, --safeguards, "0", --nodes, "5", --log-max, "250", --election-ms, "600", --chunk-us, "32000"]
+    run: [build/soak, --safeguards, "0", --nodes, "5", --log-max, "250", --election-ms, "600", --chunk-us, "38000"]
     health: "ops/s: {number}"

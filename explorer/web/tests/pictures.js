@@ -1,15 +1,12 @@
-// pictures.js — every screen as a picture, in both themes: node tests/pictures.js ANSWERS.json FOLDER [WIDTHxHEIGHT [whole]]
+// pictures.js — every screen as a picture, in both themes: node tests/pictures.js ADDRESS FOLDER [WIDTHxHEIGHT [whole]]
 //
-// ANSWERS.json: what a page of `csnake explore --save` holds. `whole`: down to the end of each screen.
-import { mkdirSync, readFileSync } from 'node:fs';
+// ADDRESS: what `csnake explore` prints. `whole`: down to the end of each screen.
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { launch, open, readPage } from './browser.js';
-import { serve } from './server.js';
+import { launch, open } from './browser.js';
 
-const [file, folder, size = '1280x870', whole] = process.argv.slice(2);
-const answers = JSON.parse(readFileSync(file, 'utf8'));
-answers['/api/overview'].read_only = false;  // As `csnake explore` shows it.
-const { findings } = answers['/api/findings'];
+const [address, folder, size = '1280x800', whole] = process.argv.slice(2);
+const { findings } = await (await fetch(new URL('/api/findings', address))).json();
 const outage = findings.find((row) => row.verdict === 'confirmed' && row.faults.length > 0) ?? findings[0];
 const loop = findings.find((row) => row !== outage && row.verdict === 'plausible');
 const screens = {
@@ -17,17 +14,21 @@ const screens = {
   health: 'health', compare: 'compare', ...(outage?.faults[0] && { place: `sites/${outage.faults[0].site}` }),
 };
 mkdirSync(folder, { recursive: true });
-const server = await serve(readPage(), answers);
 const browser = await launch();
 const [width, height] = size.split('x').map(Number);
 for (const colorScheme of ['light', 'dark']) {
-  const { page, wrong } = await open(browser, server.url, { viewport: { width, height }, colorScheme });
+  const { page, wrong } = await open(browser, address, { viewport: { width, height }, colorScheme });
+  const picture = async (name) => {
+    await page.waitForTimeout(1500);
+    await page.screenshot({ path: join(folder, `${name}_${colorScheme}.png`), fullPage: whole !== undefined });
+  };
   for (const [name, path] of Object.entries(screens)) {
     await page.evaluate((to) => { location.hash = `#/${to}`; scrollTo(0, 0); }, path);
-    await page.waitForTimeout(name === 'map' ? 1500 : 400);
-    await page.screenshot({ path: join(folder, `${name}_${colorScheme}.png`), fullPage: whole !== undefined });
+    await picture(name);
+    if (name !== 'runs' && name !== 'trials') continue;
+    await page.keyboard.press('Enter');  // The first of the list.
+    await picture(name.slice(0, -1));
   }
   if (wrong.length > 0) console.log(wrong);
 }
 await browser.close();
-server.close();

@@ -58,7 +58,7 @@ TEST(BandsTest, WhatAHealthySystemNeverDidInMinutesIsOutsideWhenItComesAFewTimes
   EXPECT_GT(Bands(log, std::span(&brief, 1), 1).Most(0, 350), 5);
   const Bands known(log, std::span(&minutes, 1), 1);
   EXPECT_LT(known.Most(0, 350), 5);
-  const UsualRates kept = known.ToKeep(log, 1);
+  const UsualRates kept = known.ToKeep(log);
   EXPECT_LT(Bands(log, std::span(&brief, 1), 1, &kept).Most(0, 350), 5) << "the next system of this kind knows it, too";
 }
 

@@ -168,13 +168,12 @@ model::Catalogue SimulatedCatalogue() {
                                    {kJobLoop, Kind::kDelay},
                                    {kSyncLoop, Kind::kDelay},
                                    {kTickLoop, Kind::kDelay},
-                                   {kFailError, Kind::kErrorReturn}})
+                                   {kFailError, Kind::kErrorReturn},
+                                   {kAttemptsLimit, Kind::kDetector},
+                                   {kRetryBranch, Kind::kDetector}})
     catalogue.sites[site].id = site, catalogue.sites[site].kind = kind;
-  for (const model::SiteId site : {kAttemptsLimit, kRetryBranch})
-    catalogue.sites[site] = {.id = site,
-                             .kind = Kind::kDetector,
-                             .basis = site == kAttemptsLimit ? "looks at a count, and what it guards changes a state"
-                                                             : "looks at a count, and what it guards leaves early"};
+  catalogue.sites[kAttemptsLimit].basis = "looks at a count, and what it guards changes a state";
+  catalogue.sites[kRetryBranch].basis = "looks at a count, and what it guards leaves early";
   return catalogue;
 }
 

@@ -60,6 +60,12 @@ TEST(TrialExecutorTest, ASystemThatTipsOverWhileItStartsIsStartedAgain) {
   EXPECT_EQ(trials.started(), 3);
 }
 
+TEST(TrialExecutorTest, AWatchEndsBeforeItsBeginningIsForgotten) {
+  const model::Trial trial = Trials({.locks_out = true}).Slow(8, true);
+  EXPECT_EQ(trial.outcome, Outcome::kDown);
+  EXPECT_LT(trial.watched_ns + 8 * kSecond, static_cast<int64_t>(kLooksKept) * kLookNs);
+}
+
 TEST(JobsTest, FewerSystemsRunWhileOutagesTakeTheProcessors) {
   Jobs jobs(8);
   EXPECT_EQ(jobs.Allowed(), 1);

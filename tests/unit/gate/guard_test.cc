@@ -49,10 +49,11 @@ TEST(Guard, SaysWhetherATrialHadTheLoadOfTheOutage) {
   const Guard guard = GuardOf(code, outage, "c-aa", "s");
   EXPECT_EQ(guard.health, 490);
   EXPECT_EQ(GuardFromText(ToText(guard), "g.yml")->health, 490);
-  EXPECT_TRUE(HadItsLoad(guard, {.course = with_health({430, 420, 0}, 2)}));
-  EXPECT_FALSE(HadItsLoad(guard, {.course = with_health({300, 310, 900}, 2)}));
-  EXPECT_FALSE(HadItsLoad(guard, {.course = {}}));
-  EXPECT_TRUE(HadItsLoad(GuardOf(code, Outage(code), "c-aa", "s"), {.course = {}}));  // The soak has no sign of health.
+  EXPECT_TRUE(HadItsLoad(guard, {.setup = {}, .trigger = {}, .course = with_health({430, 420, 0}, 2)}));
+  EXPECT_FALSE(HadItsLoad(guard, {.setup = {}, .trigger = {}, .course = with_health({300, 310, 900}, 2)}));
+  EXPECT_FALSE(HadItsLoad(guard, {.setup = {}, .trigger = {}, .course = {}}));
+  EXPECT_TRUE(HadItsLoad(GuardOf(code, Outage(code), "c-aa", "s"),
+                         {.setup = {}, .trigger = {}, .course = {}}));  // The soak has no sign of health.
   outage.course.rates.front().usual_high = 400;
   EXPECT_EQ(GuardOf(code, outage, "c-aa", "s").health, 400) << "more than that was a backlog, not its load";
 }
