@@ -301,6 +301,8 @@ Result<SoakReport> RunSoaks(const config::Config& config, SoakOptions options, s
   if (!setups) return std::unexpected(setups.error());
   const auto catalogue = runner::JoinCampaign(config, options.seed, campaign, sink);
   if (!catalogue) return std::unexpected(catalogue.error());
+  if (options.fresh)
+    if (auto good = campaign.ForgetTrials(); !good) return std::unexpected(good.error());
   const auto analysis = Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   options.sweep.first = FaultsOfFindings(analysis->findings);

@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <array>
 #include <chrono>
+#include <filesystem>
 #include <fstream>
 #include <mutex>
 #include <random>
@@ -52,7 +53,8 @@ Result<explorer::Command> Repeat(const config::Config& config, const store::Camp
                                  const model::Experiment& experiment) {
   auto repro = runner::ReproCommand(config, campaign, experiment, "$(mktemp -d)");
   if (!repro) return std::unexpected(repro.error());
-  return explorer::Command{std::move(repro->directory), std::move(repro->environment), std::move(repro->arguments)};
+  return explorer::Command{std::filesystem::path(repro->directory).lexically_proximate(config.root),
+                           std::move(repro->environment), std::move(repro->arguments)};
 }
 
 // Says of each finding what the baseline knows, and what that has besides; nothing without one.

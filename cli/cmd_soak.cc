@@ -39,7 +39,7 @@ class SoakCommand final : public Command {
                    "Trials without any trigger in each soak, and nothing else: how often is an outage a false alarm?")
         ->check(CLI::Range(1, 100'000));
     AddShard(app, shard_);
-    app.add_flag("--fresh", fresh_, "Forget the trials that are stored");
+    app.add_flag("--fresh", options_.fresh, "Forget the stored trials, of all soaks");
   }
 
   int Run(const Globals& globals) override {
@@ -48,8 +48,6 @@ class SoakCommand final : public Command {
     if (const auto good = ReadOptions(*config); !good) return Report(good.error());
     auto campaign = store::Campaign::Open(config->root, store::OpenMode::kWrite);
     if (!campaign) return Report(campaign.error());
-    if (fresh_)
-      if (const auto good = (*campaign)->ForgetTrials(); !good) return Report(good.error());
     CatchInterrupts();
     ProgressLine progress(globals.verbosity, config->root);
     if (globals.seed_given) options_.seed = globals.seed;
@@ -108,7 +106,6 @@ class SoakCommand final : public Command {
   campaign::SoakOptions options_;
   std::string finding_, budget_, shard_, jobs_ = "auto";
   std::vector<std::string> faults_;
-  bool fresh_ = false;
 };
 
 }  // namespace

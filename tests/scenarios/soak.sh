@@ -99,6 +99,7 @@ csnake cycles --json >json
 grep -q '"verdict":"confirmed"' json && grep -q '"with":"3/3","without":"0/3"' json || die "$(<json)"
 expect 0 "^ trigger" csnake show "$(prints json | head -n 1)"
 expect 0 "trial 1 of 1: stayed" csnake repro "$(prints json | head -n 1)"
+expect 5 "no soak of csnake.yml matches" csnake soak --fresh --soak nosuch  # A typing error forgets nothing.
 expect 0 "No finding matches" csnake cycles --status plausible
 expect 0 "confirmed" csnake cycles --status confirmed
 echo '{"schema": 1, "findings": []}' >nothing.json

@@ -29,6 +29,11 @@ for (const colorScheme of ['light', 'dark'])
     assert.deepEqual(all, []);
   }, story(), { colorScheme, bypassCSP: true }));
 
+test('the command of a run can be pasted into a shell', () => withPage(async (page) => {
+  await visit(page, 'runs/r2');
+  await see(page, `CSNAKE_SPOOL="$(mktemp -d)" REPL_TIMEOUT='3 s' build/blockstore_test`);
+}));
+
 test('of a long list only what is seen is in the page, and no screen is longer than the window', () => withPage(async (page) => {
   for (const [path, text] of [['findings', '200 findings'], ['map', '20,000 effects']]) {
     await visit(page, path);

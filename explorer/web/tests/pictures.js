@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { launch, open } from './browser.js';
 
 const [address, folder, size = '1280x800', whole] = process.argv.slice(2);
-const { findings } = await (await fetch(new URL('/api/findings', address))).json();
+const headers = { 'X-CSnake-Token': new URL(address).searchParams.get('token') };
+const { findings } = await (await fetch(new URL('/api/findings', address), { headers })).json();
 const outage = findings.find((row) => row.verdict === 'confirmed' && row.faults.length > 0) ?? findings[0];
 const loop = findings.find((row) => row !== outage && row.verdict === 'plausible');
 const screens = {

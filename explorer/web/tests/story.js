@@ -53,7 +53,7 @@ export function story() {
       causes: [{ fault: error, type: 'S+(I)', workload: throttled, injected: '5/5', plain: '0/5', q: 0.001 }], effects: [{ fault: error, type: 'E(D)', workload: many, injected: '5/5', plain: '0/5', q: 0.001 }] },
     '/api/runs': { total: 2, runs, sites: { [loop.site]: loop } },
     '/api/runs/r1': { run: runs[0], command: ['build/blockstore_test', `--gtest_filter=${many}`], events: [], sites: {} },
-    '/api/runs/r2': { run: runs[1], command: ['build/blockstore_test', `--gtest_filter=${many}`], environment: ['REPL_TIMEOUT=3'], injection: { hits: 41, fired: 41, first_ms: 12, last_ms: 520, slept_ms: 500 },
+    '/api/runs/r2': { run: runs[1], command: ['build/blockstore_test', `--gtest_filter=${many}`], environment: ['CSNAKE_SPOOL=$(mktemp -d)', 'REPL_TIMEOUT=3 s'], injection: { hits: 41, fired: 41, first_ms: 12, last_ms: 520, slept_ms: 500 },
       events: [{ site: error.site, count: 12, usual: 0, first_ms: 130, last_ms: 900 }], losses: [{ severity: 'note', text: 'Frames lay deeper than the shadow stack follows.', count: 3 }], output: 'Segmentation fault', sites: { [loop.site]: loop, [error.site]: error } },
     '/api/trials': { sites: { [loop.site]: loop, [error.site]: error }, trials: [
       { soak: 'writers', settings: { replicas: '3' }, trigger: proof.trigger, repeat: 0, fresh: true, outcome: 'stayed', watched_ms: 13000, persists: [error.site], timeline: proof.timeline },

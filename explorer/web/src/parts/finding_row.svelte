@@ -18,7 +18,7 @@
   <VerdictMark verdict={standingOf(finding)} />
   <a href={href(`findings/${finding.id}`)} aria-current={current ? 'true' : undefined}>
     <span class="title cut"><Phrase phrase={grouped ? shortHeadline(finding) : headlineOfRow(finding)} /></span>
-    <span class="path cut">{path.length > 0 ? `${path.join(' → ')} → again` : `soak ${finding.soak?.name ?? ''}`}</span>
+    <span class="path cut">{[finding.soak && `soak ${finding.soak.name}`, path.length > 0 && `${path.join(' → ')} → again`].filter(Boolean).join(': ')}</span>
   </a>
   <span class="state">{note !== undefined ? note : live.now?.running && live.now.finding === finding.id ? 'Tried now' : finding.triage && finding.triage.state !== 'open' ? finding.triage.state.replace('-', ' ') : finding.status ? statuses[finding.status] : ''}</span>
   <span class="tipping">{#if finding.soak && finding.soak.recovered_ms > 0}{span(finding.soak.recovered_ms)} is survived{:else if !finding.soak}{plural(finding.workloads.length, 'test')}{/if}</span>

@@ -38,7 +38,7 @@
 {:else if overview}
   <article class="page">
     <h1>{verdict}</h1>
-    <p class="lead muted">{plural(overview.done.runs, 'run')} of {plural(overview.done.workloads, 'test')} and {plural(overview.done.trials, 'soak trial')}{overview.done.wall_ms ? ` in ${span(overview.done.wall_ms)}` : ''}{overview.created_s ? `, begun ${date(overview.created_s)}` : ''}.
+    <p class="lead muted">{plural(overview.done.runs, 'run')} of {plural(overview.done.workloads, 'test')}{overview.done.wall_ms ? ` in ${span(overview.done.wall_ms)}` : ''}, and {plural(overview.done.trials, 'soak trial')}{overview.created_s ? `, begun ${date(overview.created_s)}` : ''}.
       {#if !overview.complete}The search reached a bound: there may be more.{/if}</p>
     <Running />
     {#each groups as group (group.standing)}

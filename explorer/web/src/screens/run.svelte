@@ -8,13 +8,12 @@
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
   import { capital, phraseOf } from '../words/phrases';
-  import { doseText, faultPhrase } from '../words/runs';
+  import { doseText, faultPhrase, shellLine } from '../words/runs';
   import { count, plural, span } from '../words/units';
 
   let { id }: { id: string } = $props();
   const answer = answerOf(() => api.run(id));
   const detail = $derived(answer.value);
-  const quote = (word: string) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll(`'`, `'\\''`)}'`);
   useKeys('This run', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs')) }]);
 </script>
 
@@ -28,8 +27,8 @@
       {#if detail.injection}The fault was reached {plural(detail.injection.hits ?? 0, 'time')} and made {plural(detail.injection.fired ?? 0, 'time')}{detail.injection.slept_ms ? `, ${span(detail.injection.slept_ms)} of sleep in all` : ''}.{/if}</p>
     <section>
       <h2>Command</h2>
-      <Command text={[...(detail.environment ?? []).map(quote), ...detail.command.map(quote)].join(' ')} />
-      {#if detail.directory}<p class="muted">in <code>{detail.directory}</code></p>{/if}
+      <Command text={shellLine(detail.environment ?? [], detail.command)} />
+      {#if detail.directory}<p class="muted">in {#if detail.directory === '.'}the project's folder{:else}<code>{detail.directory}</code>{/if}</p>{/if}
     </section>
     {#if detail.losses?.length}<section><h2>What was not recorded</h2><Notices notices={detail.losses} /></section>{/if}
     {#if detail.output}<section><h2>End of its output</h2><!-- svelte-ignore a11y_no_noninteractive_tabindex --><pre class="card" tabindex="0">{detail.output}</pre></section>{/if}

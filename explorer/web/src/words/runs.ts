@@ -27,3 +27,14 @@ export function trialId(trial: Trial): string {
   for (const letter of JSON.stringify([soak, settings, trigger.site, trigger.kind, trigger.event, trigger.process, trigger.ms, fresh, repeat])) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
+
+const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll(`'`, `'\\''`)}'`);
+
+// For a POSIX shell, which makes the folder of the spools. A variable's name must stand outside the quotes.
+export function shellLine(environment: string[], command: string[]): string {
+  const variable = (entry: string) => {
+    const name = /^\w+=/.exec(entry)?.[0] ?? '';
+    return name + (name === 'CSNAKE_SPOOL=' ? '"$(mktemp -d)"' : quote(entry.slice(name.length)));
+  };
+  return [...environment.map(variable), ...command.map(quote)].join(' ');
+}
