@@ -1,12 +1,13 @@
 #include "campaign/confirmations.h"
 
 #include <algorithm>
-#include <functional>
 #include <iterator>
 #include <map>
+#include <numeric>
 #include <tuple>
 #include <utility>
 
+#include "campaign/log_lines.h"
 #include "campaign/tipping_point.h"
 #include "campaign/tuning.h"
 
@@ -18,6 +19,20 @@ using model::Outcome;
 using model::Trial;
 
 static_assert(kSeries == 2 * kFresh);
+
+// At the end of the watch, its sign of health is clearly less than before.
+bool HealthFell(const model::Course& course) {
+  if (course.rates.empty() || course.rates.front().fault) return false;
+  const model::RateLine& health = course.rates.front();
+  const auto late = std::span(health.per_second).last(health.per_second.size() / 3);
+  return kClearlyMore * std::reduce(late.begin(), late.end()) < health.usual_low * static_cast<double>(late.size());
+}
+
+bool IsControlOf(const Trial& control, const Trial& triggered) {
+  return control.fresh && triggered.fresh && IsControl(control.repeat) && !IsControl(triggered.repeat) &&
+         control.setup == triggered.setup && control.repeat / kSeries == triggered.repeat / kSeries &&
+         control.trigger.length_ns == triggered.trigger.length_ns;
+}
 
 // Errors tell outages apart better than work, which much has in common.
 std::vector<Fault> ErrorsOf(const std::vector<Fault>& faults) {
@@ -64,8 +79,7 @@ std::vector<model::LogLine> LogOf(const std::vector<const Trial*>& stayed, const
     const model::LogLine told{line.text, mean(stayed, line.text, true), mean(controls, line.text, false)};
     if (told.per_second > kClearlyMore * told.usual) lines.push_back(told);
   }
-  std::ranges::stable_sort(lines, std::greater(), &model::LogLine::per_second);
-  lines.resize(std::min(lines.size(), kLogLinesShown));
+  KeepCommonest(lines, kLogLinesShown);
   return lines;
 }
 
@@ -77,20 +91,23 @@ std::optional<model::Confirmation> Conclude(const std::vector<const Trial*>& ser
     if (IsControl(trial->repeat)) {
       controls.push_back(trial);
       ++outage.without_of;
-      outage.without += IsDown(trial->outcome) ? 1 : 0;
     } else {
       ++outage.with_of;
       if (trial->outcome == Outcome::kStayed) stayed.push_back(trial);
     }
   }
   outage.with = static_cast<int>(stayed.size());
+  outage.persists = InMost(stayed);
+  for (const Trial* control : controls) outage.without += FailsToo(*control, outage.persists) ? 1 : 0;
   if (outage.with != kFresh || outage.with_of != kFresh || outage.without != 0 || outage.without_of != kFresh)
     return std::nullopt;
   if (!stayed.front()->trigger.IsFromOutside()) return std::nullopt;
   outage.setup = stayed.front()->setup;
   outage.trigger = stayed.front()->trigger;
   outage.course = stayed.front()->course;
-  outage.persists = InMost(stayed);
+  for (const Trial* control : controls)
+    std::erase_if(outage.persists,
+                  [&](const Fault& fault) { return std::ranges::count(control->persists, fault) > 0; });
   outage.log = LogOf(stayed, controls);
   return outage;
 }
@@ -98,7 +115,7 @@ std::optional<model::Confirmation> Conclude(const std::vector<const Trial*>& ser
 void AddOtherTrials(std::span<const Trial> trials, model::Confirmation& outage) {
   TippingPoint tipping;
   for (const Trial& trial : trials) {
-    if (trial.setup != outage.setup) continue;
+    if (trial.setup != outage.setup || trial.trigger.IsNothing()) continue;
     const bool stayed = trial.outcome == Outcome::kStayed;
     if (SameTrigger(trial.trigger, outage.trigger)) {
       if (stayed || trial.outcome == Outcome::kRecovered) tipping.Add(trial.trigger.length_ns, stayed);
@@ -148,6 +165,24 @@ bool SameCascade(const std::vector<Fault>& a, const std::vector<Fault>& b) {
   return common > 0 && common >= kSameCascade * static_cast<double>(std::min(errors_a.size(), errors_b.size()));
 }
 
+bool FailsToo(const Trial& control, const std::vector<Fault>& persists) {
+  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
+  if (control.persists.empty() || !control.stopped.empty() || HealthFell(control.course)) return true;
+  const auto errors = ErrorsOf(persists), common = Common(errors, control.persists);
+  // The first error is the one that the outage is told by.
+  return !common.empty() && (common.front() == errors.front() ||
+                             static_cast<double>(common.size()) >= kSameCascade * static_cast<double>(errors.size()));
+}
+
+bool FailsByItself(std::span<const Trial> trials, const model::SoakSetup& setup) {
+  const auto fails = [&](const Trial& control) {
+    return control.fresh && control.setup == setup && std::ranges::any_of(trials, [&](const Trial& triggered) {
+             return IsControlOf(control, triggered) && FailsToo(control, triggered.persists);
+           });
+  };
+  return std::ranges::count_if(trials, fails) >= kDegraded;
+}
+
 std::vector<model::Confirmation> ConfirmationsOf(std::span<const Trial> trials) {
   // A later sweep, such as that of a changed build, counts its outages from 0 again: a series may have the number of
   // another one.
@@ -157,14 +192,11 @@ std::vector<model::Confirmation> ConfirmationsOf(std::span<const Trial> trials) 
       series[{trial.setup, trial.repeat / kSeries, trial.trigger}].push_back(&trial);
   for (auto& [key, one] : series)
     for (const Trial& trial : trials)
-      if (trial.fresh && IsControl(trial.repeat) && trial.setup == one.front()->setup &&
-          trial.repeat / kSeries == one.front()->repeat / kSeries &&
-          trial.trigger.length_ns == one.front()->trigger.length_ns)
-        one.push_back(&trial);
+      if (IsControlOf(trial, *one.front())) one.push_back(&trial);
   std::vector<model::Confirmation> confirmations;
   for (const auto& [key, one] : series) {
     auto outage = Conclude(one);
-    if (!outage) continue;
+    if (!outage || FailsByItself(trials, outage->setup)) continue;
     AddOtherTrials(trials, *outage);
     const bool known = std::ranges::any_of(confirmations, [&](const model::Confirmation& other) {
       return other.setup == outage->setup && SameTrigger(other.trigger, outage->trigger) &&

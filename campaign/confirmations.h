@@ -18,16 +18,18 @@ namespace csnake::campaign {
 inline constexpr int kSeries = 6;
 inline bool IsControl(int repeat) { return repeat % 2 != 0; }
 
-// It did not come back, whatever the reason.
-inline bool IsDown(model::Outcome outcome) {
-  return outcome == model::Outcome::kStayed || outcome == model::Outcome::kDown;
-}
-
 // The same but for the length.
 bool SameTrigger(const model::Trigger& a, const model::Trigger& b);
 // Whether both tell of one outage: they share half of the errors that keep occurring.
 bool SameCascade(const std::vector<model::Fault>& a, const std::vector<model::Fault>& b);
 std::vector<model::Fault> Common(const std::vector<model::Fault>& a, const std::vector<model::Fault>& b);
+
+// Whether a system without a trigger has the outage in which `persists` keep occurring, or fails otherwise. That rates
+// left their band is not enough: a control is watched for much longer than the bands were learnt, and shows
+// housekeeping that they never saw.
+bool FailsToo(const model::Trial& control, const std::vector<model::Fault>& persists);
+// Whether kDegraded of its controls failed. Such a soak confirms nothing.
+bool FailsByItself(std::span<const model::Trial> trials, const model::SoakSetup& setup);
 
 // In the order in which their series began.
 std::vector<model::Confirmation> ConfirmationsOf(std::span<const model::Trial> trials);

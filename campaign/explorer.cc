@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <tuple>
 
 #include "campaign/tuning.h"
@@ -15,7 +16,7 @@ using model::Fault;
 using runner::Wanted;
 
 Explorer::Explorer(const ExperimentPlan& plan, uint64_t seed, Order order)
-    : left_(plan.experiments), seed_(seed), order_(order) {
+    : left_(plan.experiments), suspects_(plan.suspects), length_ns_(plan.length_ns), seed_(seed), order_(order) {
   std::map<Fault, std::set<std::string>> tests;
   size_t widest = 1;
   for (const Experiment& experiment : left_) {
@@ -72,6 +73,15 @@ void Explorer::TakeAtRandom(size_t most, std::vector<Wanted>& next) {
   for (size_t i = 0; i < std::min(most, left_.size()); ++i) Take(left_[i], "drawn at random", next);
 }
 
+void Explorer::TakeSuspects(size_t most, std::vector<Wanted>& next) {
+  std::vector<Experiment> wanted;
+  std::ranges::copy_if(left_, std::back_inserter(wanted),
+                       [&](const Experiment& e) { return suspects_.contains(e.fault.site); });
+  std::ranges::stable_sort(wanted, {}, [&](const Experiment& e) { return length_ns_[e.workload]; });
+  for (size_t i = 0; i < std::min(most, wanted.size()); ++i)
+    Take(wanted[i], "it keeps occurring in an outage that no cycle explains yet", next);
+}
+
 void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>& next) {
   std::map<Fault, std::vector<const Experiment*>> untried;
   for (const Experiment& experiment : left_)
@@ -107,6 +117,7 @@ void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>&
 void Explorer::TakePromising(const Known& known, size_t most, std::vector<Wanted>& next) {
   for (const Fault& fault : fresh_) record_[fault].at_first = known.outcomes.EffectsOf(fault).size();
   fresh_.clear();
+  TakeSuspects(most, next);
   TakeUntried(known, most, next);
   if (next.size() == most) return;
 

@@ -3,7 +3,8 @@
 //
 //   possible experiments (plan.h) => Next() => run, analysed => Known (analysis.h) => Next() => ...
 //
-// Every fault comes once before any comes again: first those that others have caused, since they may lie on a cycle,
+// What keeps occurring in an outage that no cycle explains comes first, in the shortest tests. Then:
+// every fault comes once before any comes again: first those that others have caused, since they may lie on a cycle,
 // then delays, in tests that have had a small part of their own experiments. After that, what promises most new
 // effects: an effect that many faults have in a test is likely for one more, but less so for a fault that has had few
 // of those that were expected of it. A test that takes twice as long as most must promise twice as much.
@@ -40,6 +41,7 @@ class Explorer {
     double expected = 0;  // New ones, of its further experiments.
   };
 
+  void TakeSuspects(size_t most, std::vector<runner::Wanted>& next);
   void TakeUntried(const Known& known, size_t most, std::vector<runner::Wanted>& next);
   void TakePromising(const Known& known, size_t most, std::vector<runner::Wanted>& next);
   void TakeAtRandom(size_t most, std::vector<runner::Wanted>& next);
@@ -48,6 +50,8 @@ class Explorer {
   uint64_t Draw(const model::Experiment& experiment) const;  // Uniform over all 64-bit numbers.
 
   std::vector<model::Experiment> left_;
+  std::set<model::SiteId> suspects_;
+  std::map<std::string, int64_t> length_ns_;       // Of each test.
   std::set<model::Experiment> taken_;              // Still in left_.
   std::map<std::string, size_t> possible_, made_;  // Experiments of each test.
   std::map<std::string, double> slow_;     // How many times as long as most others a test takes; 1 for all that do not.

@@ -13,6 +13,14 @@ using model::Code;
 using model::Result;
 using std::chrono::steady_clock;
 
+// The runs before the soak trials and those after them are one campaign.
+void AddEarlier(const runner::Summary& earlier, runner::Summary& later) {
+  later.profile_runs += earlier.profile_runs;
+  later.injection_runs += earlier.injection_runs;
+  later.stored_before = earlier.stored_before;
+  for (const auto& [loss, times] : earlier.losses) later.losses[loss] += times;
+}
+
 class Phases {
  public:
   Phases(const config::Config& config, CampaignOptions options, store::Campaign& campaign, runner::ProgressSink& sink,
@@ -27,20 +35,25 @@ class Phases {
   Result<CampaignReport> Run() {
     if (auto good = Narrow(); !good) return std::unexpected(good.error());
     const bool soaks = options_.with_soaks && !config_.soaks.empty();
-    if (auto good = Tests(soaks ? budget_.time_ns / 2 : budget_.time_ns, soaks || renewal_.only); !good)
+    if (auto good = Tests(soaks ? budget_.time_ns / 2 - later_ns() : budget_.time_ns, soaks || renewal_.only); !good)
       return std::unexpected(good.error());
     if (!soaks || report_.interrupted || NothingToSoak()) return std::move(report_);
     Soaks();
     if (report_.interrupted || report_.failed || report_.tests.complete || budget_.runs > 0 ||
         left_ns() < kWorthBeginningNs)
       return std::move(report_);
-    Say("the soak trials left time for more experiments with the tests");
+    Say("the rest of the time goes to experiments with the tests");
     if (auto good = Tests(left_ns(), true); !good) return std::unexpected(good.error());
     return std::move(report_);
   }
 
  private:
   int64_t left_ns() const { return budget_.time_ns - std::chrono::nanoseconds(steady_clock::now() - begin_).count(); }
+  // Of the tests' half, what waits for the soak trials: it is better spent on what keeps occurring in their outages.
+  int64_t later_ns() const {
+    const int64_t part_ns = budget_.time_ns / kExplaining;
+    return report_.tests.complete || budget_.runs > 0 || NothingToSoak() || part_ns < kWorthKeepingNs ? 0 : part_ns;
+  }
   void Say(const std::string& text) { sink_.OnMessage(runner::Severity::kNote, text); }
   bool NothingToSoak() const {
     return renewal_.sweep.only && renewal_.sweep.only->empty() && renewal_.sweep.events.empty();
@@ -67,6 +80,7 @@ class Phases {
       return {};
     }
     if (!made) return std::unexpected(made.error());
+    if (report_.soaks) AddEarlier(report_.tests.runs, made->runs);
     report_.tests = *std::move(made);
     report_.interrupted = report_.tests.runs.interrupted;
     return {};
@@ -76,7 +90,7 @@ class Phases {
     SoakOptions options{.soaks = "", .sweep = renewal_.sweep, .seed = options_.tests.run.seed};
     options.sweep.shard = options_.tests.aim.shard;
     if (budget_.time_ns > 0)
-      options.budget_ns = std::max(kWorthBeginningNs, left_ns());
+      options.budget_ns = std::max(kWorthBeginningNs, left_ns() - later_ns());
     else if (budget_.runs > 0)
       options.budget_ns = kSoaksNs;
     auto soaked = RunSoaks(config_, options, campaign_, sink_, stop_);

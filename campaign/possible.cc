@@ -2,7 +2,10 @@
 
 #include <vector>
 
+#include "campaign/analysis.h"
+#include "campaign/confirmations.h"
 #include "campaign/experiments.h"
+#include "campaign/soak_story.h"
 #include "model/ordinary.h"
 #include "runner/profile.h"
 #include "runner/project.h"
@@ -32,6 +35,15 @@ Result<std::vector<runner::WorkloadProfile>> ReadProfiles(const store::Campaign&
     profiles.push_back(*std::move(profile));
   }
   return profiles;
+}
+
+Result<std::set<model::SiteId>> ReadSuspects(const store::Campaign& campaign, const config::Config& config) {
+  const auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  if (ConfirmationsOf(*trials).empty()) return {};  // Spares the analysis.
+  const auto analysis = Analyze(campaign, config, {});
+  if (!analysis) return std::unexpected(analysis.error());
+  return SuspectsOf(analysis->findings);
 }
 
 }  // namespace
@@ -82,6 +94,9 @@ Result<Possible> FindPossible(const config::Config& config, const std::string& t
     return Fail(Code::kNothingToTest,
                 "no test reaches a fault that is wanted and may be injected; `csnake sites list --why` tells what was "
                 "left out");
+  auto suspects = ReadSuspects(campaign, config);
+  if (!suspects) return std::unexpected(suspects.error());
+  possible.plan.suspects = *std::move(suspects);
   if (auto good = CountRuns(campaign, possible); !good) return std::unexpected(good.error());
   return possible;
 }

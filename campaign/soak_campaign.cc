@@ -222,10 +222,6 @@ class SoakSession {
   }
 
   SoakReport Conclude() {
-    for (const model::SoakSetup& setup : strategy_.Degrading())
-      notes_.push_back(setup.name +
-                       ": errors feed themselves without any trigger, so its trials say nothing; lower its load, or "
-                       "give it the machine alone: csnake soak --fresh --jobs 1");
     SoakReport report{.notes = std::move(notes_),
                       .made = made_,
                       .left = strategy_.left(),
@@ -239,7 +235,12 @@ class SoakSession {
       if (std::ranges::any_of(setups_, [&](const Setup& one) { return one.setup == trial.setup; }))
         report.trials.push_back(std::move(trial));
     for (const Setup& one : setups_)
-      if (FollowsAnswers(report.trials, one.setup))
+      if (FailsByItself(report.trials, one.setup))
+        report.notes.push_back(
+            one.setup.name +
+            ": errors feed themselves without any trigger, so its trials say nothing; lower its load, or "
+            "give it the machine alone: csnake soak --fresh --jobs 1");
+      else if (FollowsAnswers(report.trials, one.setup))
         report.notes.push_back(one.setup.name +
                                ": its load waits for answers, so it falls when the system is slow and hides tipping "
                                "points; send requests at a fixed rate");

@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "campaign/tuning.h"
 #include "model/ids.h"
 #include "stitcher/clarity.h"
 
@@ -157,6 +158,17 @@ void AddSoaks(const model::Catalogue& catalogue, std::vector<model::Confirmation
       first.verdict = Verdict::kRecovers;
   std::ranges::stable_sort(findings.clusters, {},
                            [&](const model::Cluster& cluster) { return RankOf(findings, cluster); });
+}
+
+std::set<model::SiteId> SuspectsOf(const model::Findings& findings) {
+  std::set<model::SiteId> suspects;
+  for (const model::Cluster& cluster : findings.clusters) {
+    if (!cluster.confirmation || !findings.cycles[cluster.cycles.front()].edges.empty()) continue;
+    size_t errors = 0, loops = 0;
+    for (const Fault& fault : findings.confirmations[*cluster.confirmation].persists)
+      if (model::IsError(fault.kind) ? errors++ < kSuspectErrors : loops++ < kSuspectLoops) suspects.insert(fault.site);
+  }
+  return suspects;
 }
 
 }  // namespace csnake::campaign

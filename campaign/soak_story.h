@@ -6,6 +6,7 @@
 // such a cycle becomes a finding of its own: it lists what keeps occurring. Pure.
 #pragma once
 
+#include <set>
 #include <vector>
 
 #include "model/cycle.h"
@@ -16,5 +17,8 @@ namespace csnake::campaign {
 // Call it once, on findings as the stitcher returned them.
 void AddSoaks(const model::Catalogue& catalogue, std::vector<model::Confirmation> confirmations,
               const std::vector<model::Trial>& trials, model::Findings& findings);
+
+// The errors and loops that stand out in outages which no cycle explains: experiments with them may find that cycle.
+std::set<model::SiteId> SuspectsOf(const model::Findings& findings);
 
 }  // namespace csnake::campaign

@@ -156,15 +156,9 @@ void SoakStrategy::Postpone(const model::SoakSetup& setup) {
 // Its load is too much for it: nothing that is found there means anything.
 void SoakStrategy::Abandon(const model::SoakSetup& setup) {
   std::erase_if(sweep_, [&](const Planned& one) { return one.request.setup == setup; });
+  degrading_.insert(setup);
   for (Outage& outage : outages_)
-    if (outage.setup == setup && outage.state != Outage::State::kConfirmed) outage.state = Outage::State::kRefuted;
-}
-
-std::vector<model::SoakSetup> SoakStrategy::Degrading() const {
-  std::vector<model::SoakSetup> setups;
-  for (const auto& [setup, times] : degraded_)
-    if (times >= kDegraded) setups.push_back(setup);
-  return setups;
+    if (outage.setup == setup) outage.state = Outage::State::kRefuted;
 }
 
 void SoakStrategy::Refute(Outage& outage) {
@@ -194,8 +188,8 @@ void SoakStrategy::LearnFresh(Outage& outage, bool control, const model::Trial& 
     outage.with += stayed ? 1 : 0;
   } else {
     ++outage.without_of;
-    outage.without += IsDown(trial.outcome) ? 1 : 0;
-    if (IsDown(trial.outcome) && ++degraded_[outage.setup] >= kDegraded) Abandon(outage.setup);
+    outage.without += FailsToo(trial, outage.persists) ? 1 : 0;
+    if (FailsByItself(trials_, outage.setup)) Abandon(outage.setup);
   }
   if (outage.state != Outage::State::kConfirming) return;
   if (trial.outcome == Outcome::kDown) outage.lengthened = kLengthenedMax;  // A longer trigger does no less damage.
@@ -247,6 +241,7 @@ void SoakStrategy::LearnTipping(Outage& outage, const model::Trial& trial) {
 void SoakStrategy::Learn(const TrialRequest& request, const model::Trial& trial) {
   --pending_;
   trials_.push_back(trial);
+  if (degrading_.contains(trial.setup)) return;
   if (request.outage >= 0) {
     Outage& outage = outages_[static_cast<size_t>(request.outage)];
     if (request.fresh)

@@ -65,9 +65,6 @@ class SoakStrategy {
   // Whether trials of the first turn are left in this setup.
   bool HasTurn(const model::SoakSetup& setup) const;
 
-  // Setups that fail without a trigger, too. They are not tried any more.
-  std::vector<model::SoakSetup> Degrading() const;
-
   size_t left() const { return sweep_.size(); }  // Trials of the sweep; others may follow from them.
   size_t pending() const { return pending_; }    // Asked for and not learnt.
   const std::vector<Outage>& outages() const { return outages_; }
@@ -100,7 +97,7 @@ class SoakStrategy {
   std::deque<Planned> sweep_;  // Sorted by place.
   std::vector<Outage> outages_;
   std::vector<model::Trial> trials_;
-  std::map<model::SoakSetup, int> degraded_;  // Fresh systems without a trigger that stayed down.
+  std::set<model::SoakSetup> degrading_;  // They fail without a trigger, too, and are not tried any more.
   std::map<std::pair<model::SoakSetup, model::Fault>, model::Trigger> raised_;  // By which trigger first.
   size_t pending_ = 0;
 };

@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "campaign/judge.h"
+#include "campaign/log_lines.h"
 #include "campaign/tuning.h"
 #include "model/timeouts.h"
 #include "runner/process.h"
@@ -201,10 +202,12 @@ void SoakExecutor::CountLogsFromNow() {
 std::vector<model::LogLine> SoakExecutor::RepeatedLogLines() const {
   const double seconds = static_cast<double>(running_->state.at_ns - running_->logs_ns) / kSecond;
   std::vector<model::LogLine> lines;
-  for (const auto& [text, times] : running_->system->TakeLogs())
-    if (times >= kRepeatedLine && seconds > 0) lines.push_back({.text = text, .per_second = times / seconds});
-  std::ranges::stable_sort(lines, std::greater(), &model::LogLine::per_second);
-  lines.resize(std::min(lines.size(), kLogLines));
+  const runner::LogCounts counts = running_->system->TakeLogs();
+  for (const auto& [text, count] : counts)
+    if (count.times >= kRepeatedLine && seconds > 0)
+      lines.push_back({.text = text, .per_second = count.times / seconds});
+  std::ranges::stable_sort(lines, {}, [&](const model::LogLine& line) { return counts.at(line.text).order; });
+  KeepCommonest(lines, kLogLines);
   return lines;
 }
 
@@ -363,7 +366,7 @@ Result<void> SoakExecutor::Watch(const Bands& bands, Watched watched, const std:
   const size_t now = running.log.end() - 1;
   if (const auto lost = Lost(before); lost && judged.outcome != Outcome::kRecovered) {
     judged.outcome = Outcome::kDown;
-    judged.note = *lost + " ended and was not started again";
+    judged.note = lost->substr(lost->rfind('/') + 1) + " ended and was not started again";
   }
   trial.outcome = *judged.outcome;
   trial.note = judged.note;

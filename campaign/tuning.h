@@ -25,10 +25,9 @@ inline constexpr size_t kLearnWindowsMax = 60;  // A system that is not steady b
 inline constexpr size_t kQuietWindows = 60;     // The newest quiet windows that a band is made of.
 // A loop that turned in each of so many windows does so all the time; fewer may be its start.
 inline constexpr size_t kSteadyWindows = 30;
-// Half the width of the band. Rates have heavier tails than a normal distribution,
+// Half the width of the band. Rates have heavier tails than a normal distribution, so every verdict also asks for the
+// same rate outside in several parts of a watch.
 inline constexpr double kDeviations = 4;
-// so every verdict also asks for the same rate
-// outside in several parts of a watch.
 inline constexpr double kClearlyMore = 1.5;   // Above the band and below this factor is a shift, not an outage.
 inline constexpr double kClearlyLess = 0.25;  // Work that fell below this share has stopped.
 // Events expected in a part of a watch, before fewer of them mean anything.
@@ -44,9 +43,8 @@ inline constexpr size_t kStayWindows = 10;       // Outside after so many window
 inline constexpr int64_t kStayNs = 6 * kSecond;  // so long and
 // so many times as long as the trigger: a backlog takes time to go.
 inline constexpr double kStayTriggers = 2;
-// Fresh soaks, which confirm, are watched longer: a backlog that 9 of 10 parts
+// Fresh soaks, which confirm, are watched longer: at 90 % load a backlog takes ten times its trigger to go.
 inline constexpr int64_t kFreshStayNs = 10 * kSecond;
-// of the capacity leave one part to work off takes ten times its trigger.
 inline constexpr double kFreshStayTriggers = 12;
 // The last part of a watch has less than this share of an earlier one: it ends.
 inline constexpr double kFading = 0.5;
@@ -56,15 +54,14 @@ inline constexpr double kPatience = 4;  // So many times the shortest watch for 
 // A line, or an error new to it, that a system has so often in a watch repeats.
 inline constexpr double kRepeatedLine = 3;
 inline constexpr size_t kLogLines = 100;      // Patterns that are kept of a trial.
-inline constexpr size_t kLogLinesShown = 20;  // Of an outage.
+inline constexpr size_t kLogLinesShown = 30;  // Of an outage.
 
 // --- triggers ---
 // Of a sweep's rounds: time-outs are of this size.
 inline constexpr int64_t kTriggerNs[] = {600 * kMillisecond, 2 * kSecond, 6 * kSecond};
-// So many triggers led to one outage: what else is tried in this soak tells little
+// So many triggers led to one outage: what else is tried in this soak tells little that is new, and each try takes a
+// fresh system. Other soaks come first.
 inline constexpr size_t kFragile = 5;
-// that is new, and each try takes a fresh
-// system. Other soaks come first.
 // Faults of a setup before another has its turn: a minute, some times what a start takes.
 inline constexpr size_t kTurn = 32;
 inline constexpr int64_t kCallsNs = 3 * kLookNs;  // An error that nobody could make for so long is not tried.
@@ -76,10 +73,9 @@ inline constexpr int kStarts = 3;
 inline constexpr int kDegraded = 2;
 // Fresh soaks with the trigger and without, for a confirmation.
 inline constexpr int kFresh = 3;
-// Confirmations begin with so many times the length that stayed once: near the
+// Confirmations begin with so many times the length that stayed once: near the tipping point chance decides, and
+// bisection finds the shortest afterwards.
 inline constexpr int64_t kSurely = 2;
-// tipping point chance decides, and bisection
-// finds the shortest afterwards.
 inline constexpr double kSameCascade = 0.5;  // Two outages share this part of what persists: one cascade.
 
 // --- a load that waits for answers (load_check.h) ---
@@ -97,6 +93,11 @@ inline constexpr int64_t kShortestNs = 20 * kMillisecond;
 // --- phases of a campaign ---
 inline constexpr int64_t kSoaksNs = 600 * kSecond;         // Of soak trials, when the budget is one of runs alone.
 inline constexpr int64_t kWorthBeginningNs = 5 * kSecond;  // With less time left, nothing is begun.
+inline constexpr int64_t kWorthKeepingNs = 60 * kSecond;   // Less is not kept for later.
+// One of so many parts of a budget is kept until after the soaks, for experiments that explain their outages,
+inline constexpr int64_t kExplaining = 6;
+// with so many of the errors and of the loops that keep occurring in each. Chosen so that a few minutes do; not fitted.
+inline constexpr size_t kSuspectErrors = 3, kSuspectLoops = 9;
 
 // --- several systems at once ---
 // One of so many parts of a budget more, for trials to end that have begun: a confirmation can take minutes.

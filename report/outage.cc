@@ -105,14 +105,15 @@ std::string Tell(const model::Confirmation& outage, const NameOfFault& name, siz
           outage.course,
           [&](const model::RateLine& rate) { return rate.fault ? name(*rate.fault) : std::string("health"); }, width) +
       "\n";
-  std::vector<std::string> persists, others, log;
-  for (const model::Fault& fault : outage.persists) persists.push_back(name(fault));
+  std::vector<std::string> errors, work, others, log;
+  for (const model::Fault& fault : outage.persists) (model::IsError(fault.kind) ? errors : work).push_back(name(fault));
   for (const model::Trigger& trigger : outage.others) others.push_back(NameOf(trigger, name));
   for (const model::LogLine& line : outage.log)
     log.push_back(fmt::format("{:>8}/s, {} without the trigger: {}", FormatRate(line.per_second),
                               FormatRate(line.usual), CleanText(line.text)));
   // Each round of an outage writes the same lines once: the one that explains it may be any of them.
-  return text + List("keeps occurring, strongest first:", persists) + List("its logs repeat:", log, log.size()) +
+  return text + List("keeps occurring, strongest first:", errors) +
+         List("has more to do, by the largest factor first:", work) + List("its logs repeat:", log, log.size()) +
          List("also begins with:", others);
 }
 

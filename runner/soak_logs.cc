@@ -43,7 +43,7 @@ void Count(const std::string& path, int64_t& read_to, LogCounts& counts) {
   for (size_t line = 0, line_end = 0; line < text.size(); line = line_end + 1) {
     line_end = text.find('\n', line);
     if (std::string pattern = PatternOf(std::string_view(text).substr(line, line_end - line)); !pattern.empty())
-      counts[std::move(pattern)] += each;
+      counts.try_emplace(std::move(pattern), LogCount{.order = counts.size()}).first->second.times += each;
   }
 }
 

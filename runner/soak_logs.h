@@ -14,8 +14,12 @@
 
 namespace csnake::runner {
 
-// How often each line came, by its pattern.
-using LogCounts = std::map<std::string, double>;
+struct LogCount {
+  double times = 0;
+  size_t order = 0;  // In which patterns were first read: one file after the other.
+};
+// Of each line, by its pattern.
+using LogCounts = std::map<std::string, LogCount>;
 
 // A line with its numbers, addresses and times as '#', so that lines which differ in nothing else are
 // one. Empty for what is no text.

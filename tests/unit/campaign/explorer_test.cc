@@ -67,6 +67,17 @@ TEST(Explorer, FirstWhatOthersHaveCausedThenDelays) {
   EXPECT_EQ(first[1].fault, FaultNamed(50, model::Kind::kDelay));
 }
 
+TEST(Explorer, SuspectsComeBeforeAllOthersAndInShortTestsFirst) {
+  ExperimentPlan plan = Possible(9, 2);
+  plan.length_ns = {{"w0", 20}, {"w1", 10}};
+  plan.suspects = {FaultNamed(4).site};
+  const auto first = ExperimentsOf(Explorer(plan, 1).Next({}, 3));
+  ASSERT_EQ(first.size(), 3U);
+  EXPECT_EQ(first[0], (Experiment{FaultNamed(4), {}, "w1"}));
+  EXPECT_EQ(first[1], (Experiment{FaultNamed(4), {}, "w0"}));
+  EXPECT_NE(first[2].fault, FaultNamed(4));
+}
+
 TEST(Explorer, ThenWhatIsLikelyToHaveNewEffects) {
   Explorer explorer(Possible(9, 3), 1);
   Known known;

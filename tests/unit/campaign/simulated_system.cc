@@ -79,7 +79,7 @@ class SimulatedSoak final : public runner::Soak {
     if (slowed > 0 && options_.dies) dead_ = true;
     if (slowed > 0 && options_.locks_out) locked_out_ = true;
     Count(kTickLoop, 10 * kStepS);
-    log_["tick #"] += 10 * kStepS;
+    log_["tick #"].times += 10 * kStepS;
     Count(kStrayError, options_.stray_errors * kStepS);
     if (options_.bursts > 0 && std::bernoulli_distribution(options_.bursts * kStepS)(world_.random_))
       Count(kJobLoop, 200);
@@ -100,7 +100,7 @@ class SimulatedSoak final : public runner::Soak {
       const Request late = *waiting_.front();
       if (late.answered) continue;
       Add(kTimeoutError);
-      ++log_["request # timed out"];
+      ++log_["request # timed out"].times;
       Add(kRetryBranch, 1);
       if (late.attempt < options_.attempts)
         Ask(late.attempt + 1);

@@ -121,7 +121,7 @@ TEST(SoakStoryTest, TheSameCascadeUnderAnotherLoadHasItsStoryToo) {
   other.setup.name = "readers";
   AddSoaks({}, {Outage(kApply, {kTimeout}), other}, {}, findings);
   ASSERT_EQ(findings.clusters.size(), 3U);
-  for (const size_t i : {0, 1}) {
+  for (const size_t i : {0U, 1U}) {
     EXPECT_EQ(findings.clusters[i].id, "slow");
     EXPECT_EQ(findings.clusters[i].confirmation, i);
     EXPECT_FALSE(findings.cycles[findings.clusters[i].cycles.front()].edges.empty());
@@ -156,6 +156,12 @@ TEST(SoakStoryTest, ATrialWithoutItsErrorsSaysNothingAboutAFinding) {
   model::Findings findings = TwoFindings();
   AddSoaks({}, {}, {TrialOf(kApply, Outcome::kRecovered, {})}, findings);
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
+}
+
+TEST(SoakStory, WhatKeepsOccurringIsSuspectUntilACycleExplainsIt) {
+  model::Findings findings = TwoFindings();
+  AddSoaks({}, {Outage(kApply, {kTimeout, kApply}), Outage(kOther, {kRefused, kOther})}, {}, findings);
+  EXPECT_EQ(SuspectsOf(findings), (std::set{kRefused.site, kOther.site}));
 }
 
 }  // namespace

@@ -92,6 +92,46 @@ TEST(SoakStrategyTest, OutagesOfTwoSweepsStayApart) {
   EXPECT_EQ(ConfirmationsOf(trials).size(), 2U);
 }
 
+// Series in which every system with the trigger stayed down.
+class ControlsTest : public testing::Test {
+ protected:
+  static constexpr model::Fault kTimeout{{1}, model::Kind::kDetector, 1}, kRefusal{{2}, model::Kind::kThrow},
+      kHousekeeping{{3}, model::Kind::kDetector, 1};
+
+  void AddSeries(const std::vector<model::Fault>& in_controls, double health_of_controls = 100) {
+    for (int i = 0; i < kSeries; ++i) {
+      model::Trial trial{
+          .setup = {"steady", {}}, .trigger = {}, .repeat = static_cast<int>(trials_.size()), .fresh = true};
+      trial.trigger.event = IsControl(i) ? "" : "pause";
+      trial.persists = IsControl(i) ? in_controls : std::vector{kTimeout, kRefusal, kHousekeeping};
+      trial.outcome = trial.persists.empty() ? model::Outcome::kRecovered : model::Outcome::kStayed;
+      trial.course.rates = {{.per_second = {100, 100, IsControl(i) ? health_of_controls : 0}, .usual_low = 100}};
+      trials_.push_back(trial);
+    }
+  }
+  std::vector<model::Trial> trials_;
+};
+
+TEST_F(ControlsTest, HousekeepingThatTheBandsNeverSawIsNoOutageAndNoPartOfOne) {
+  AddSeries({kHousekeeping});
+  const auto confirmed = ConfirmationsOf(trials_);
+  ASSERT_EQ(confirmed.size(), 1U);
+  EXPECT_EQ(confirmed[0].persists, (std::vector{kTimeout, kRefusal}));
+  EXPECT_TRUE(confirmed[0].others.empty()) << "nothing is no trigger";
+}
+
+TEST_F(ControlsTest, ControlsThatLoseTheirHealthFail) {
+  AddSeries({kHousekeeping}, 20);
+  EXPECT_TRUE(ConfirmationsOf(trials_).empty());
+}
+
+TEST_F(ControlsTest, ControlsOfAnotherSeriesCount) {
+  AddSeries({});
+  EXPECT_EQ(ConfirmationsOf(trials_).size(), 1U);
+  AddSeries({kTimeout});
+  EXPECT_TRUE(ConfirmationsOf(trials_).empty());
+}
+
 TEST(SoakStrategyTest, NothingIsConfirmedInASystemThatRecovers) {
   for (uint64_t seed = 1; seed <= 5; ++seed)
     EXPECT_TRUE(Sweep({.requests = 500, .served = 900, .stray_errors = 1, .bursts = 0.2}, {}, seed).confirmed.empty())

@@ -44,13 +44,21 @@ TEST(SoakLogs, TakeWhatIsNewAndWhole) {
   const std::array self{getpid()};
   log.Write("take 1\ntake 2\nlat");
   table.Write("take 3\n");
-  EXPECT_EQ(logs.Take(self)["take #"], 2) << "what is not appended to is no log";
+  EXPECT_EQ(logs.Take(self)["take #"].times, 2) << "what is not appended to is no log";
   EXPECT_EQ(logs.Take(self).count("take #"), 0U);
   log.Write("e 4\n");
-  EXPECT_EQ(logs.Take(self)["late #"], 1);
+  EXPECT_EQ(logs.Take(self)["late #"].times, 1);
   log.Truncate();
   log.Write("new 5\n");
-  EXPECT_EQ(logs.Take(self)["new #"], 1);
+  EXPECT_EQ(logs.Take(self)["new #"].times, 1);
+}
+
+TEST(SoakLogs, LinesKnowInWhichOrderTheyFirstCame) {
+  const support::Scratch scratch;
+  const Log log(scratch.path() / "log");
+  log.Write("timed out 1\nloading 1\nloading 2\ntimed out 2\n");
+  const LogCounts counts = SoakLogs().Take(std::array{getpid()});
+  EXPECT_LT(counts.at("timed out #").order, counts.at("loading #").order);
 }
 
 TEST(SoakLogs, OfTooMuchTheNewestStandsForAll) {
@@ -60,7 +68,7 @@ TEST(SoakLogs, OfTooMuchTheNewestStandsForAll) {
   for (int i = 0; i < 400'000; ++i) text += "again 12\n";
   log.Write(text);
   SoakLogs logs;
-  EXPECT_NEAR(logs.Take(std::array{getpid()})["again #"], 400'000, 100);
+  EXPECT_NEAR(logs.Take(std::array{getpid()})["again #"].times, 400'000, 100);
 }
 
 }  // namespace
