@@ -78,8 +78,10 @@ void Explorer::TakeSuspects(size_t most, std::vector<Wanted>& next) {
   std::ranges::copy_if(left_, std::back_inserter(wanted),
                        [&](const Experiment& e) { return suspects_.contains(e.fault.site); });
   std::ranges::stable_sort(wanted, {}, [&](const Experiment& e) { return length_ns_[e.workload]; });
-  for (size_t i = 0; i < std::min(most, wanted.size()); ++i)
+  for (size_t i = 0; i < std::min(most, wanted.size()); ++i) {
     Take(wanted[i], "it keeps occurring in an outage that no cycle explains yet", next);
+    next.back().always = true;
+  }
 }
 
 void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>& next) {

@@ -3,8 +3,9 @@
 //
 //   possible experiments (plan.h) => Next() => run, analysed => Known (analysis.h) => Next() => ...
 //
-// What keeps occurring in an outage that no cycle explains comes first, in the shortest tests. Then:
-// every fault comes once before any comes again: first those that others have caused, since they may lie on a cycle,
+// What keeps occurring in an outage that no cycle explains comes first, in the shortest tests, and is repeated
+// at once (Wanted::always).
+// Every fault comes once before any comes again: first those that others have caused, since they may lie on a cycle,
 // then delays, in tests that have had a small part of their own experiments. After that, what promises most new
 // effects: an effect that many faults have in a test is likely for one more, but less so for a fault that has had few
 // of those that were expected of it. A test that takes twice as long as most must promise twice as much.

@@ -88,6 +88,9 @@ TestStrategy::Wanted TestStrategy::Explore(const Known& known, Means means, int6
   const int64_t all = explored + std::min(most, static_cast<int64_t>(explorer_.left()));
   const int64_t round = std::min(most, std::max({kLeastRound, all / kFirstRounds, explored / kGrowth}));
   if (round > 0) std::ranges::move(explorer_.Next(known, static_cast<size_t>(round)), std::back_inserter(wanted));
+  // Among the many statistical tests of a large system a single run proves nothing.
+  for (runner::Wanted& one : wanted)
+    if (one.always) one.runs = repeat_min_;
   settlings_ = 0;
   return wanted;
 }
@@ -140,7 +143,9 @@ TestStrategy::Wanted TestStrategy::Settle(const Known& known) {
     if (MayFeedItself(found, cluster))
       for (const Experiment& experiment : ExperimentsOf(found, found.cycles[cluster.cycles.front()]))
         ask(experiment, "a finding rests on it");
-  for (const Experiment& experiment : known.in_doubt) ask(experiment, "beyond doubt, it might close a loop");
+  for (const Experiment& experiment : known.in_doubt)
+    if (runs_.contains(experiment))  // Others lie outside of the aim.
+      ask(experiment, "beyond doubt, it might close a loop");
   return wanted;
 }
 

@@ -164,7 +164,7 @@ model::Result<EdgeReport> FindEdges(const store::Reader& reader, double fdr) {
   for (const auto& [experiment, effects] : report.outcomes.rows())
     for (const auto& [fault, effect] : effects)
       if (effect.conclusion == model::Conclusion::kShown)
-        report.edges.emplace_back(effect.edge).mediators = MediatorsOf(effect, report.outcomes);
+        report.edges.emplace_back(effect.edge).mediators = MediatorsOf(effect, report.outcomes, *catalogue);
   FindRefuted(report.edges, report.outcomes, SleptIn(workloads), NestedIn(workloads));
   std::ranges::move(PredicateEdges(*catalogue, report.edges), std::back_inserter(report.edges));
   return report;

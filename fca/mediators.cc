@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/timeouts.h"
+
 namespace csnake::fca {
 
 using model::Conclusion;
@@ -9,7 +11,17 @@ using model::Edge;
 using model::Effect;
 using model::Outcomes;
 
-std::vector<model::Mediator> MediatorsOf(const Effect& effect, const Outcomes& outcomes) {
+namespace {
+
+bool IsTimeout(const model::Catalogue& catalogue, const model::Fault& fault) {
+  const model::Site* site = catalogue.Find(fault.site);
+  return site != nullptr && model::TellingRank(*site) == 0 && model::IsHandledCase(*site, fault.value != 0);
+}
+
+}  // namespace
+
+std::vector<model::Mediator> MediatorsOf(const Effect& effect, const Outcomes& outcomes,
+                                         const model::Catalogue& catalogue) {
   const Edge& edge = effect.edge;
   const auto& having_it = outcomes.In(edge.workload).at(edge.effect);
   const auto is_mediator = [&](const Effect& other) {
@@ -18,6 +30,7 @@ std::vector<model::Mediator> MediatorsOf(const Effect& effect, const Outcomes& o
     const bool is_certain = other.conclusion == Conclusion::kShown && model::IsError(fault.kind) &&
                             error.plain_mean == 0 && error.injected_with == error.injected_runs;
     if (!is_certain || fault == edge.cause || fault == edge.effect) return false;
+    if (edge.cause == edge.effect && edge.cause.kind == model::Kind::kDelay && IsTimeout(catalogue, fault)) return true;
     const auto& caused = outcomes.EffectsOf(fault);
     if (const auto found = caused.find(edge.effect); found == caused.end() || found->second != Conclusion::kShown)
       return false;

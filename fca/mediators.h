@@ -12,6 +12,9 @@
 //     occurs without the fault;
 //   - nothing in this test had b without m, or m itself injected.
 // So an error that comes of the same cause by the side is left out as soon as another experiment shows b without it.
+//
+// Of a time-out that trips when a slow loop makes more work for itself, only the first is asked: forced while no time
+// has passed, a time-out often does no harm (design 48).
 #pragma once
 
 #include <vector>
@@ -22,6 +25,7 @@ namespace csnake::fca {
 
 // Of one of the table's effects, in the order in which they came. Cost: effects of the experiment x experiments that
 // have the effect.
-std::vector<model::Mediator> MediatorsOf(const model::Effect& effect, const model::Outcomes& outcomes);
+std::vector<model::Mediator> MediatorsOf(const model::Effect& effect, const model::Outcomes& outcomes,
+                                         const model::Catalogue& catalogue);
 
 }  // namespace csnake::fca

@@ -18,6 +18,7 @@ const Fault kSlow{model::SiteId{1}, Kind::kDelay, 0};
 const Fault kTimeout{model::SiteId{2}, Kind::kThrow, 0};
 const Fault kDoubt{model::SiteId{3}, Kind::kThrow, 0};
 const Fault kOther{model::SiteId{4}, Kind::kThrow, 0};
+const Fault kExpired{model::SiteId{6}, Kind::kDetector, 1};
 const Fault kWork{model::SiteId{5}, Kind::kDelay, 0};
 
 Edge EdgeBetween(const Fault& cause, const Fault& effect, const std::string& workload) {
@@ -41,12 +42,16 @@ std::vector<Edge> Campaign() {
 // Of the first edge. `open`: inconclusive ones. Time-outs came `timeout_ns` after the begin, doubts after 20.
 std::vector<model::Mediator> FirstMediators(const std::vector<Edge>& edges, const std::vector<Edge>& open = {},
                                             int64_t timeout_ns = 10) {
-  const std::map<Fault, int64_t> first_ns = {{kDoubt, 20}, {kTimeout, timeout_ns}, {kOther, 5}, {kWork, 0}};
+  const std::map<Fault, int64_t> first_ns = {
+      {kDoubt, 20}, {kTimeout, timeout_ns}, {kOther, 5}, {kWork, 0}, {kExpired, 5}};
+  model::Catalogue catalogue;
+  catalogue.sites[kExpired.site].kind = Kind::kDetector;
+  catalogue.sites[kExpired.site].basis = "looks at time, and what it guards leaves early after handling it";
   model::Outcomes outcomes;
   for (const Edge& edge : edges) outcomes.Add({.edge = edge, .first_ns = first_ns.at(edge.effect)});
   for (const Edge& edge : open)
     outcomes.Add({.edge = edge, .conclusion = model::Conclusion::kInconclusive, .first_ns = first_ns.at(edge.effect)});
-  return MediatorsOf(outcomes.rows().at(ExperimentOf(edges.front())).at(edges.front().effect), outcomes);
+  return MediatorsOf(outcomes.rows().at(ExperimentOf(edges.front())).at(edges.front().effect), outcomes, catalogue);
 }
 
 TEST(Mediators, AnErrorThatAlwaysCameFirstAndCausesTheEffect) {
@@ -57,6 +62,12 @@ TEST(Mediators, NotWhenItDoesNotCauseTheEffect) {
   auto edges = Campaign();
   edges.pop_back();
   EXPECT_TRUE(FirstMediators(edges).empty());
+}
+
+TEST(Mediators, ATimeOutWithinALoopThatFeedsItselfNeedNotDoHarmAlone) {
+  EXPECT_EQ(FirstMediators({EdgeBetween(kWork, kWork, "load"), EdgeBetween(kWork, kExpired, "load")}).size(), 1U);
+  EXPECT_TRUE(FirstMediators({EdgeBetween(kWork, kWork, "load"), EdgeBetween(kWork, kOther, "load")}).empty());
+  EXPECT_TRUE(FirstMediators({EdgeBetween(kSlow, kWork, "load"), EdgeBetween(kSlow, kExpired, "load")}).empty());
 }
 
 TEST(Mediators, NotWhenItCameLater) { EXPECT_TRUE(FirstMediators(Campaign(), {}, 30).empty()); }
