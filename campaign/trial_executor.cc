@@ -96,7 +96,11 @@ Result<void> SoakExecutor::Launch(const model::SoakSetup& setup) {
 // seem to be survived.
 Result<void> SoakExecutor::Start(const model::SoakSetup& setup) {
   for (int starts = 1;; ++starts) {
-    if (auto good = Launch(setup); !good) return good;
+    if (auto good = Launch(setup); !good) {
+      // It has run before, so its port was taken or the machine busy: hours of trials should not end for that.
+      if (running_ && running_->before && !running_->state.running && starts < kStarts) continue;
+      return good;
+    }
     const auto known = IsAsBefore();
     if (!known) return std::unexpected(known.error());
     if (*known) return {};

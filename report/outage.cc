@@ -57,6 +57,12 @@ std::string Survived(const model::Confirmation& outage) {
                                  : " Nothing shorter that was tried is survived.";
 }
 
+// The name of a loop, from that of its fault: nothing delays it any more.
+std::string WithoutDelay(const std::string& name) {
+  constexpr std::string_view kDelayIn = "delay in ";
+  return name.starts_with(kDelayIn) ? name.substr(kDelayIn.size()) : name;
+}
+
 std::string List(const std::string& title, const std::vector<std::string>& lines, size_t most = kListed) {
   std::string text = lines.empty() ? "" : "  " + title + "\n";
   for (size_t i = 0; i < std::min(lines.size(), most); ++i) text += "    " + lines[i] + "\n";
@@ -106,7 +112,11 @@ std::string Tell(const model::Confirmation& outage, const NameOfFault& name, siz
           [&](const model::RateLine& rate) { return rate.fault ? name(*rate.fault) : std::string("health"); }, width) +
       "\n";
   std::vector<std::string> errors, work, others, log;
-  for (const model::Fault& fault : outage.persists) (model::IsError(fault.kind) ? errors : work).push_back(name(fault));
+  for (const model::Fault& fault : outage.persists)
+    if (model::IsError(fault.kind))
+      errors.push_back(name(fault));
+    else
+      work.push_back(WithoutDelay(name(fault)));
   for (const model::Trigger& trigger : outage.others) others.push_back(NameOf(trigger, name));
   for (const model::LogLine& line : outage.log)
     log.push_back(fmt::format("{:>8}/s, {} without the trigger: {}", FormatRate(line.per_second),

@@ -205,3 +205,19 @@ test('a saved page works from a file without a network', async () => {
     rmSync(folder, { recursive: true });
   }
 });
+
+test('a crowded map follows the hand, and what was dragged out of sight is drawn again', () => withPage(async (page) => {
+  const middleIs = (drawn) => page.waitForFunction((wanted) => {
+    const canvas = document.querySelector('canvas');
+    return canvas?.getContext('2d').getImageData(canvas.width / 2 - 50, canvas.height / 2 - 50, 100, 100).data.some(Boolean) === wanted;
+  }, drawn);
+  await visit(page, 'map');
+  await middleIs(true);
+  await page.keyboard.press('e');
+  await page.mouse.move(300, 400);
+  await page.mouse.down();
+  await page.mouse.move(1250, 400);
+  await middleIs(false);
+  await page.mouse.move(300, 400);
+  await middleIs(true);
+}, synthetic(10_000)));

@@ -29,6 +29,7 @@ class SimulatedSoak final : public runner::Soak {
                             .counts = counts_,
                             .processes = {{.pid = 1, .order = 1, .program = "server", .alive = !dead_}}};
     state.health = good_ / std::max(0.01, static_cast<double>(at_ns_ - health_since_ns_) / 1e9);
+    state.running = world_.started_ != options_.failed_start;
     state.cpu_ns = at_ns_ / 10;
     if (at_ns_ - health_since_ns_ > 1'000'000'000) good_ = 0, health_since_ns_ = at_ns_;
     return state;

@@ -60,6 +60,13 @@ TEST(TrialExecutorTest, ASystemThatTipsOverWhileItStartsIsStartedAgain) {
   EXPECT_EQ(trials.started(), 3);
 }
 
+TEST(TrialExecutorTest, ASystemThatRanBeforeAndDoesNotStartIsStartedAgain) {
+  Trials trials({.failed_start = 2});
+  trials.Slow(0.6, true);
+  EXPECT_EQ(trials.Slow(0.6, true).outcome, Outcome::kRecovered);
+  EXPECT_EQ(trials.started(), 3);
+}
+
 TEST(TrialExecutorTest, AWatchEndsBeforeItsBeginningIsForgotten) {
   const model::Trial trial = Trials({.locks_out = true}).Slow(8, true);
   EXPECT_EQ(trial.outcome, Outcome::kDown);

@@ -18,6 +18,7 @@ const faultSize = 2.6;  // As the world is measured.
 const mostHeads = 2000;  // Beyond that arrows are plain thin lines.
 const beside = 2.5;  // So far an arrow keeps to its right: the way back has room. One of the loop has a larger head.
 const frame = 8;  // Milliseconds that the arrows of one may take.
+const rest = 150;  // Milliseconds without a move, after which a picture that was slid is drawn anew.
 const named = 1.9;  // From this scale on faults have room for their names.
 const colourNames = ['text', 'muted', 'edge', 'surface', 'accent'] as const;
 type Colours = Record<(typeof colourNames)[number], Colour>;
@@ -55,6 +56,7 @@ export class MapCanvas {
   #loop: number[] = [];
   #pointed = -1;  // The node under the pointer.
   #frame = 0;
+  #resting = 0;
   #stale = true;  // The camera or the scene changed since the ink was laid.
   #watch = new ResizeObserver(() => this.#resize());
 
@@ -81,6 +83,7 @@ export class MapCanvas {
   destroy(): void {
     this.#watch.disconnect();
     cancelAnimationFrame(this.#frame);
+    clearTimeout(this.#resting);
     this.#canvas.remove();
   }
 
@@ -103,8 +106,9 @@ export class MapCanvas {
       if (!dragged && Math.hypot(x - held.x, y - held.y) < 4) return;
       dragged = true;
       this.#camera.pan(x - held.x, y - held.y);
+      if (this.#arrows.arrows.length > mostHeads) this.#slide(x - held.x, y - held.y);
+      else this.#later(true);
       held = { x, y };
-      this.#later(true);
     };
     canvas.onpointerup = ({ offsetX: x, offsetY: y }) => {
       held = undefined;
@@ -119,6 +123,21 @@ export class MapCanvas {
       this.#camera.zoom(Math.exp(-event.deltaY * (event.deltaMode === 0 ? 0.002 : 0.05)), event.offsetX, event.offsetY);
       this.#later(true);
     };
+  }
+
+  // A crowded picture takes several frames to draw: under the hand it is moved as it is.
+  #slide(dx: number, dy: number): void {
+    const context = this.#context;
+    cancelAnimationFrame(this.#frame);
+    this.#frame = 0;
+    this.#stale = true;
+    context.save();
+    context.resetTransform();
+    context.globalCompositeOperation = 'copy';
+    context.drawImage(this.#canvas, Math.round(dx * devicePixelRatio), Math.round(dy * devicePixelRatio));
+    context.restore();
+    clearTimeout(this.#resting);
+    this.#resting = window.setTimeout(() => this.#later(true), rest);
   }
 
   #point(node: number): void {
