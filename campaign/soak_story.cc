@@ -136,6 +136,7 @@ void AddSoaks(const model::Catalogue& catalogue, std::vector<model::Confirmation
       // The same cascade under another load: it stands there once for each.
       if (findings.clusters[place->cluster].confirmation) {
         const model::Cluster& told = findings.clusters[place->cluster];
+        if (place->cycle == 0 && findings.confirmations[*told.confirmation].setup == outage.setup) continue;
         findings.clusters.push_back(
             {.id = told.id, .cycles = {told.cycles[place->cycle]}, .confirmation = i, .loops = told.loops});
         findings.cycles[findings.clusters.back().cycles[0]].verdict = Verdict::kConfirmed;

@@ -158,6 +158,12 @@ TEST(SoakStoryTest, ATrialWithoutItsErrorsSaysNothingAboutAFinding) {
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
 }
 
+TEST(SoakStory, OneStoryInOneSoakIsListedOnce) {
+  model::Findings findings = TwoFindings();
+  AddSoaks({}, {Outage(kApply, {kTimeout, kApply}), Outage(kOther, {kTimeout, kApply})}, {}, findings);
+  EXPECT_EQ(findings.clusters.size(), 2U);
+}
+
 TEST(SoakStory, WhatKeepsOccurringIsSuspectUntilACycleExplainsIt) {
   model::Findings findings = TwoFindings();
   AddSoaks({}, {Outage(kApply, {kTimeout, kApply}), Outage(kOther, {kRefused, kOther})}, {}, findings);
