@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "campaign/feedback.h"
 #include "campaign/log_lines.h"
 #include "campaign/tipping_point.h"
 #include "campaign/tuning.h"
@@ -197,6 +198,9 @@ std::vector<model::Confirmation> ConfirmationsOf(std::span<const Trial> trials) 
   for (const auto& [key, one] : series) {
     auto outage = Conclude(one);
     if (!outage || FailsByItself(trials, outage->setup)) continue;
+    if (std::ranges::any_of(
+            one, [&](const Trial* trial) { return !IsControl(trial->repeat) && LacksFeedback(trials, *trial); }))
+      continue;
     AddOtherTrials(trials, *outage);
     const bool known = std::ranges::any_of(confirmations, [&](const model::Confirmation& other) {
       return other.setup == outage->setup && SameTrigger(other.trigger, outage->trigger) &&

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <iterator>
 #include <tuple>
+#include <utility>
 
 #include "campaign/confirmations.h"
+#include "campaign/feedback.h"
 #include "campaign/tuning.h"
 
 namespace csnake::campaign {
@@ -30,6 +32,7 @@ Trigger Surely(Trigger stayed) {
 void SoakStrategy::Offer(const model::SoakSetup& setup, const std::vector<config::SoakEvent>& events,
                          const Survey& survey) {
   const auto length = [&](size_t round) { return std::max(kTriggerNs[round], 2 * survey.window_ns); };
+  reached_[setup] = survey.reached;
   std::vector<Planned> planned;
   const auto plan = [&](int round, size_t order, Trigger trigger, int repeat = 0) {
     planned.push_back({round, 0, order, {.setup = setup, .trigger = std::move(trigger), .repeat = repeat}});
@@ -70,7 +73,18 @@ void SoakStrategy::Offer(const model::SoakSetup& setup, const std::vector<config
   std::ranges::stable_sort(sweep_, {}, &Planned::Place);
 }
 
+// One at a time: mostly the first gives the answer.
+std::optional<TrialRequest> SoakStrategy::AskStall(Outage& outage, const Trigger& stall) {
+  if (std::exchange(outage.stall, stall) == stall) return std::nullopt;
+  std::erase_if(sweep_,
+                [&](const Planned& one) { return one.request.setup == outage.setup && one.request.trigger == stall; });
+  return TrialRequest{.setup = outage.setup, .trigger = stall};
+}
+
 std::optional<TrialRequest> SoakStrategy::NextOf(Outage& outage) {
+  if (outage.state == Outage::State::kConfirming && outage.with > 0)
+    if (const auto stall = NextStall(trials_, trials_[outage.first_fresh], reached_.at(outage.setup)))
+      return AskStall(outage, *stall);
   const auto place = static_cast<int>(&outage - outages_.data());
   // The first fresh system goes alone: most of what stayed by chance ends there.
   if (outage.state == Outage::State::kConfirming && outage.asked < (outage.with > 0 ? kSeries : 1)) {
@@ -156,7 +170,7 @@ void SoakStrategy::Postpone(const model::SoakSetup& setup) {
 // Its load is too much for it: nothing that is found there means anything.
 void SoakStrategy::Abandon(const model::SoakSetup& setup) {
   std::erase_if(sweep_, [&](const Planned& one) { return one.request.setup == setup; });
-  degrading_.insert(setup);
+  reached_.erase(setup);
   for (Outage& outage : outages_)
     if (outage.setup == setup) outage.state = Outage::State::kRefuted;
 }
@@ -182,17 +196,17 @@ void SoakStrategy::Refute(Outage& outage) {
 }
 
 void SoakStrategy::LearnFresh(Outage& outage, bool control, const model::Trial& trial) {
-  const bool stayed = trial.outcome == Outcome::kStayed;
+  const bool damaged = trial.outcome == Outcome::kDown || LacksFeedback(trials_, trial);
   if (!control) {
-    ++outage.with_of;
-    outage.with += stayed ? 1 : 0;
+    if (outage.with_of++ == 0) outage.first_fresh = trials_.size() - 1;
+    outage.with += trial.outcome == Outcome::kStayed && !damaged ? 1 : 0;
   } else {
     ++outage.without_of;
     outage.without += FailsToo(trial, outage.persists) ? 1 : 0;
     if (FailsByItself(trials_, outage.setup)) Abandon(outage.setup);
   }
   if (outage.state != Outage::State::kConfirming) return;
-  if (trial.outcome == Outcome::kDown) outage.lengthened = kLengthenedMax;  // A longer trigger does no less damage.
+  if (damaged) outage.lengthened = kLengthenedMax;  // A longer trigger does no less damage.
   if (outage.with < outage.with_of || outage.without > 0) return Refute(outage);
   if (outage.with < kFresh || outage.without_of < kFresh) return;
   const bool has_length = outage.trigger.length_ns > 0;
@@ -202,6 +216,7 @@ void SoakStrategy::LearnFresh(Outage& outage, bool control, const model::Trial& 
 
 void SoakStrategy::LearnStay(const model::Trial& trial) {
   DropLonger(trial.setup, trial.trigger);
+  if (LacksFeedback(trials_, trial)) return;
   for (Outage& outage : outages_) {
     if (outage.setup != trial.setup || outage.state == Outage::State::kRefuted ||
         !SameCascade(outage.persists, trial.persists))
@@ -241,7 +256,7 @@ void SoakStrategy::LearnTipping(Outage& outage, const model::Trial& trial) {
 void SoakStrategy::Learn(const TrialRequest& request, const model::Trial& trial) {
   --pending_;
   trials_.push_back(trial);
-  if (degrading_.contains(trial.setup)) return;
+  if (!reached_.contains(trial.setup)) return;
   if (request.outage >= 0) {
     Outage& outage = outages_[static_cast<size_t>(request.outage)];
     if (request.fresh)

@@ -5,7 +5,8 @@
 //   sweep      events, then faults of findings, at each length; then all loops, then errors that come from outside,
 //              longer triggers in later rounds, but at once after a trigger that was the first to raise an error.
 //              Setups take turns of kTurn faults, so that each has what promises most in it early
-//   confirm    what stayed: kFresh fresh systems with the trigger and as many without, in turn
+//   confirm    what stayed: kFresh fresh systems with the trigger and as many without, in turn; after the
+//              first, stalls of the loops that have more to do (feedback.h)
 //   tipping    the longest trigger that is survived, the shortest that is not (tipping_point.h)
 //
 // What stayed is confirmed at once; a second outage of a setup waits until each setup had its first turn. The
@@ -47,7 +48,9 @@ struct Outage {
   std::vector<model::Trigger> others = {};  // That led to the same.
   int asked = 0;                            // Fresh soaks, with and without in turn.
   int with = 0, with_of = 0, without = 0, without_of = 0;
-  int lengthened = 0;  // How often its trigger was doubled, because a fresh soak survived it.
+  int lengthened = 0;         // How often its trigger was doubled, because a fresh soak survived it.
+  size_t first_fresh = 0;     // Index into SoakStrategy::trials(), once `with` > 0.
+  model::Trigger stall = {};  // That was asked for last.
   bool tipping_asked = false;
   TippingPoint tipping = {};
 };
@@ -81,6 +84,7 @@ class SoakStrategy {
   };
 
   std::optional<TrialRequest> NextOf(Outage& outage);
+  std::optional<TrialRequest> AskStall(Outage& outage, const model::Trigger& stall);
   // `one_each`: only the first outage of each setup.
   std::optional<TrialRequest> NextOf(Outage::State state, bool one_each = false);
   std::optional<TrialRequest> NextOfSweep(const model::SoakSetup* running);
@@ -97,7 +101,7 @@ class SoakStrategy {
   std::deque<Planned> sweep_;  // Sorted by place.
   std::vector<Outage> outages_;
   std::vector<model::Trial> trials_;
-  std::set<model::SoakSetup> degrading_;  // They fail without a trigger, too, and are not tried any more.
+  std::map<model::SoakSetup, std::vector<Reached>> reached_;  // Of the setups that have not been abandoned.
   std::map<std::pair<model::SoakSetup, model::Fault>, model::Trigger> raised_;  // By which trigger first.
   size_t pending_ = 0;
 };

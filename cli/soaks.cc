@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <span>
 
 #include "campaign/confirmations.h"
+#include "campaign/feedback.h"
 #include "report/json_parts.h"
 #include "report/outage.h"
 #include "report/story.h"
@@ -28,22 +30,31 @@ std::string Slowest(std::vector<model::Trial> trials, const report::NameOfFault&
   return text;
 }
 
-// Work that stopped, and errors that only a wrong decision of the code itself brings about.
+// Empty when the trial shows no damage.
+std::string WhyDamage(const campaign::SoakReport& report, const model::Trial& trial) {
+  if (trial.outcome == model::Outcome::kDown) return trial.note.substr(0, trial.note.find('\n'));
+  if (campaign::LacksFeedback(report.trials, trial))
+    return "errors keep occurring and make more work, but stalls of that work do not bring them about";
+  const bool explained = std::ranges::any_of(report.confirmed, [&](const model::Confirmation& outage) {
+    return campaign::SameCascade(outage.persists, trial.persists);
+  });
+  return trial.outcome == model::Outcome::kStayed && !trial.trigger.IsFromOutside() && !explained
+             ? "errors keep occurring, which no delay and no failing call brings about"
+             : "";
+}
+
+// Each trigger once.
 std::string Damage(const campaign::SoakReport& report, const report::NameOfFault& name) {
-  const auto explained = [&](const model::Trial& trial) {
-    return std::ranges::any_of(report.confirmed, [&](const model::Confirmation& outage) {
-      return campaign::SameCascade(outage.persists, trial.persists);
-    });
-  };
   std::string text;
   size_t number = 0;
+  std::set<std::pair<model::SoakSetup, model::Trigger>> told;
   for (const model::Trial& trial : report.trials) {
-    const bool decided =
-        trial.outcome == model::Outcome::kStayed && !trial.trigger.IsFromOutside() && !explained(trial);
-    if (trial.fresh || (trial.outcome != model::Outcome::kDown && !decided) || ++number > kListed) continue;
-    text += fmt::format("  after {} ({}): {}\n", report::NameOf(trial.trigger, name), report::NameOf(trial.setup),
-                        decided ? "errors keep occurring, which no delay and no failing call brings about"
-                                : trial.note.substr(0, trial.note.find('\n')));
+    const std::string why = trial.trigger.IsNothing() ? "" : WhyDamage(report, trial);
+    model::Trigger any_length = trial.trigger;
+    any_length.length_ns = 0;
+    if (why.empty() || !told.emplace(trial.setup, any_length).second || ++number > kListed) continue;
+    text += fmt::format("  after {} ({}): {}\n", report::NameOf(trial.trigger, name), report::NameOf(trial.setup), why);
+    if (!trial.persists.empty()) text += "    keeps occurring: " + name(trial.persists.front()) + "\n";
   }
   if (number > kListed) text += fmt::format("  and {} more\n", number - kListed);
   return text.empty() ? "" : "does not come back (damage, not a cascade):\n" + text;

@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "campaign/confirmations.h"
+#include "campaign/feedback.h"
 #include "campaign/tuning.h"
 #include "simulated_system.h"
 
@@ -205,6 +206,38 @@ TEST_F(TwoLoopsTest, WhenATriggerWasChanceAnotherOneOfTheOutageIsConfirmed) {
   ASSERT_EQ(confirmed.size(), 1U);
   EXPECT_EQ(confirmed[0].trigger.fault, cause.trigger.fault);
   EXPECT_TRUE(confirmed[0].rough) << "no shorter trigger was tried yet";
+}
+
+// After a stall of the server, clients fail and ask more often.
+class FeedbackTest : public TwoLoopsTest {
+ protected:
+  static constexpr model::Fault kError{kTimeoutError, model::Kind::kThrow}, kAsk{kAskLoop, model::Kind::kDelay};
+
+  // Whether it was confirmed at any time: a budget may end after each trial.
+  bool EverConfirmed(const std::vector<model::Fault>& persists, const std::vector<model::Fault>& raised_by_clients) {
+    while (const auto request = strategy_.Next(nullptr)) {
+      const bool server = request->trigger.fault && request->trigger.fault->site == kServeLoop;
+      model::Trial trial = Told(*request, server ? model::Outcome::kStayed : model::Outcome::kRecovered);
+      if (server) trial.persists = persists;
+      if (request->trigger.fault == kAsk) trial.rose = raised_by_clients;
+      strategy_.Learn(*request, trial);
+      if (!ConfirmationsOf(strategy_.trials()).empty()) return true;
+    }
+    return false;
+  }
+};
+
+TEST_F(FeedbackTest, RetriesThatHarmNobodyAreDamage) {
+  EXPECT_FALSE(EverConfirmed({kError, kAsk}, {kAsk}));
+  EXPECT_TRUE(LacksFeedback(strategy_.trials(), strategy_.trials().front()));
+  EXPECT_EQ(strategy_.outages().size(), 1U) << "damage is not tried again with longer triggers";
+}
+
+TEST_F(FeedbackTest, WorkThatBringsTheErrorBackIsACascade) { EXPECT_TRUE(EverConfirmed({kError, kAsk}, {kError})); }
+
+TEST_F(FeedbackTest, WorkThatAHealthySystemDoesNotHaveCannotBeRuledOut) {
+  EXPECT_TRUE(EverConfirmed({kError, kAsk, {kTickLoop, model::Kind::kDelay}}, {}));
+  EXPECT_EQ(strategy_.trials().size(), 1U + kSeries) << "no stall is spent on it";
 }
 
 // Time-outs of seconds are tripped by long pauses alone, and a budget of minutes must reach those.
