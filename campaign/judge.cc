@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
+#include <tuple>
 
 #include "campaign/tuning.h"
 #include "model/ordinary.h"
@@ -182,6 +183,16 @@ class Judging {
     return busy;
   }
 
+  // How much more time is spent in a loop than before the trigger; 0 for next to none. A loop that waits for work has
+  // its thread all the time, before and after, and one that decodes messages hardly takes any.
+  double MoreTime(size_t fault, size_t begin) const {
+    const size_t end = watched_.trigger_begin;
+    const double before =
+        log_.Occupancy(fault, end - std::min(end - log_.first(), kLearnWindows * bands_.width()), end);
+    const double now = log_.Occupancy(fault, begin, watched_.now);
+    return IsWork(fault) && now > kClearlyMore * before && now - before >= kLeastOccupancy ? now - before : 0;
+  }
+
   void Sort(std::vector<size_t>& faults, size_t begin) const {
     // By the factor, not by the difference: loops that every message passes are the busiest, and explain nothing.
     const auto more = [&](size_t fault) {
@@ -191,7 +202,8 @@ class Judging {
     const auto rank = [&](size_t fault) {
       return IsWork(fault) ? 2 : model::HasOutcomes(log_.faults()[fault].kind) ? 1 : 0;
     };
-    std::ranges::stable_sort(faults, {}, [&](size_t fault) { return std::pair(rank(fault), -more(fault)); });
+    std::ranges::stable_sort(
+        faults, {}, [&](size_t fault) { return std::tuple(rank(fault), -MoreTime(fault, begin), -more(fault)); });
   }
 
   const RateLog& log_;

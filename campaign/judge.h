@@ -32,7 +32,8 @@ struct Watched {
 
 struct Judged {
   std::optional<model::Outcome> outcome = {};  // Absent: watch on.
-  // Faults of the log that keep occurring above their band, strongest first, errors before work.
+  // Faults of the log that keep occurring above their band, strongest first, errors before work; of work first
+  // that which takes the most time more than before.
   std::vector<size_t> persists = {};
   std::vector<size_t> stopped = {};  // kDown: loops that turned all the time and do so no more.
   size_t recovered_at = 0;           // kRecovered: the look since which nothing was outside.

@@ -17,8 +17,13 @@ bool RateLog::IsHandledCase(size_t fault) const {
   return site != nullptr && model::IsHandledCase(*site, faults_[fault].value != 0);
 }
 
+double RateLog::Occupancy(size_t fault, size_t begin, size_t end) const {
+  const auto length_ns = static_cast<double>(TimeAt(end) - TimeAt(begin));
+  return length_ns > 0 ? static_cast<double>(At(fault, end).time_ns - At(fault, begin).time_ns) / length_ns : 0;
+}
+
 void RateLog::Add(const runner::SoakState& state) {
-  Look look{.at_ns = state.at_ns, .health = state.health, .totals = std::vector<uint64_t>(faults_.size())};
+  Look look{.at_ns = state.at_ns, .health = state.health, .totals = std::vector<Total>(faults_.size())};
   for (const auto& [monitor, count] : state.counts) {
     const auto [at, is_new] = index_.try_emplace({monitor.site, monitor.value});
     if (is_new) {
@@ -26,11 +31,14 @@ void RateLog::Add(const runner::SoakState& state) {
       if (site != nullptr && site->excluded.empty() && site->kind != model::Kind::kBranch) {
         at->second = faults_.size();
         faults_.push_back({monitor.site, site->kind, monitor.value});
-        look.totals.push_back(0);
+        look.totals.emplace_back();
       }
     }
-    if (at->second) look.totals[*at->second] += count;
+    if (at->second) look.totals[*at->second].count += count;
   }
+  for (const auto& [site, time_ns] : state.times)
+    if (const auto at = index_.find({site, 0}); at != index_.end() && at->second)
+      look.totals[*at->second].time_ns = time_ns;
   looks_.push_back(std::move(look));
   if (looks_.size() <= kLooksKept) return;
   looks_.pop_front();

@@ -3,7 +3,7 @@
 //   runner::Soak::Now(), every 100 ms => RateLog => bands.h, judge.h
 //
 // Between two looks a and b lies the time in which Count(fault, a, b) events happened, in all processes together.
-// Threads: one at a time. Cost: 8 bytes for each fault and look that is kept.
+// Threads: one at a time. Cost: 16 bytes for each fault and look that is kept.
 #pragma once
 
 #include <cstdint>
@@ -38,18 +38,24 @@ class RateLog {
   // Everything that was reached, occurred or not; new ones come at the end.
   const std::vector<model::Fault>& faults() const { return faults_; }
   double Count(size_t fault, size_t begin, size_t end) const {
-    return static_cast<double>(At(fault, end) - At(fault, begin));
+    return static_cast<double>(At(fault, end).count - At(fault, begin).count);
   }
+  // Of a loop: seconds a second that were spent in it, which is how many threads were in it on average. 0 for no time.
+  double Occupancy(size_t fault, size_t begin, size_t end) const;
 
  private:
+  struct Total {
+    uint64_t count = 0;
+    uint64_t time_ns = 0;
+  };
   struct Look {
     int64_t at_ns = 0;
     std::optional<double> health;
-    std::vector<uint64_t> totals;  // Of the faults known then.
+    std::vector<Total> totals;  // Of the faults known then.
   };
-  uint64_t At(size_t fault, size_t look) const {
+  Total At(size_t fault, size_t look) const {
     const Look& one = looks_[look - forgotten_];
-    return fault < one.totals.size() ? one.totals[fault] : 0;
+    return fault < one.totals.size() ? one.totals[fault] : Total{};
   }
 
   const model::Catalogue* catalogue_;

@@ -14,7 +14,7 @@ inline constexpr int64_t kSecond = 1'000 * kMillisecond;
 inline constexpr int64_t kStartNs = 600 * kSecond;  // A soak that has not begun by then never will.
 // Between two looks; the narrowest window. Systems answer in less.
 inline constexpr int64_t kLookNs = 100 * kMillisecond;
-inline constexpr size_t kLooksKept = 3'000;  // Five minutes; at 2,000 rates some 50 MB.
+inline constexpr size_t kLooksKept = 3'000;  // Five minutes; at 2,000 rates some 100 MB.
 // Windows, in looks. The first in which most work is regular is taken.
 inline constexpr size_t kWidths[] = {1, 2, 5, 10, 20};
 inline constexpr double kRegular = 0.5;  // Regular: a standard deviation of at most half the mean.
@@ -49,6 +49,8 @@ inline constexpr double kFreshStayTriggers = 12;
 // The last part of a watch has less than this share of an earlier one: it ends.
 inline constexpr double kFading = 0.5;
 inline constexpr double kPatience = 4;  // So many times the shortest watch for "stayed", then undecided.
+// Seconds a second in a loop. With less it keeps nobody waiting, and its time does not rank it. Chosen, not fitted.
+inline constexpr double kLeastOccupancy = 0.01;
 
 // --- logs ---
 // A line, or an error new to it, that a system has so often in a watch repeats.

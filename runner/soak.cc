@@ -105,6 +105,7 @@ class RunningSoak : public Soak {
     auto counts = counts_.Read();
     if (!counts) return std::unexpected(counts.error());
     state.counts = *std::move(counts);
+    state.times = counts_.times();
     state.processes = counts_.processes();
     state.cpu_ns = tree_.CpuNs();
     state.lost_program = process_.LostProgram();

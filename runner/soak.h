@@ -27,6 +27,7 @@ namespace csnake::runner {
 struct SoakState {
   int64_t at_ns = 0;          // CLOCK_MONOTONIC.
   store::Counts counts = {};  // Since the processes began.
+  store::LoopTimes times = {};
   std::vector<store::LiveProcess> processes = {};
   std::optional<double> health = {};  // The newest value; absent: none is configured, or none came yet.
   int64_t health_at_ns = 0;           // When it was seen: one that grows old says that nothing is printed any more.

@@ -64,7 +64,7 @@ void LiveCounts::ReadProcess(LiveProcess& process) {
                         return other.pid == process.pid && other.order > process.order;
                       });
   process.alive = writes && StillRuns(process);
-  spool->Read(process.order, counts_, !writes);
+  spool->Read(process.order, counts_, times_, !writes);
   if (writes) return;
   if (ended_ == Ended::kDelete) {
     std::error_code ignored;  // It is known, and so not read again.

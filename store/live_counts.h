@@ -45,6 +45,10 @@ struct Monitor {
 // Since each process began. A site that was reached and never occurred is there with 0.
 using Counts = std::map<Monitor, uint64_t>;
 
+// Of each loop, in ns, since the system began and over all threads and processes: how long its iterations took, waiting
+// included. A lower bound: the last iteration of an execution is not timed (model::Observation::timed).
+using LoopTimes = std::map<model::SiteId, uint64_t>;
+
 class LiveSpool;
 
 // A system may start processes without end. Of those that have ended, the last kEndedMax have their own counts; what
@@ -68,6 +72,7 @@ class LiveCounts {
   model::Result<Counts> Read();
   // As of the last Read(), by order of start: the living ones and the last that have ended.
   const std::vector<LiveProcess>& processes() const { return processes_; }
+  const LoopTimes& times() const { return times_; }  // As of the last Read().
 
  private:
   void Find(const std::vector<std::string>& paths);
@@ -82,6 +87,7 @@ class LiveCounts {
   std::map<std::string, int> instances_;  // Started so far, by program.
   std::vector<LiveProcess> processes_;
   Counts counts_;  // Spools point into it.
+  LoopTimes times_;
 };
 
 }  // namespace csnake::store

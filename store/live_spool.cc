@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstring>
+#include <utility>
 
 #include "store/spool_checks.h"
 
@@ -79,13 +80,13 @@ void LiveSpool::FindSlots(Chunk& chunk, uint32_t process, Counts& counts) {
     std::memcpy(&slot, memory_ + at, sizeof slot);
     // The child of a fork has the slots of its parent, empty, before it has reached anything.
     if (!HasSoundCounts(slot) || (slot.count == 0 && slot.entries == 0)) continue;
-    counters_.push_back({at, &counts[{process, model::SiteId{slot.site}, slot.value}]});
+    counters_.push_back({at, &counts[{process, model::SiteId{slot.site}, slot.value}], model::SiteId{slot.site}});
     chunk.known[i] = true;
     ++chunk.found;
   }
 }
 
-void LiveSpool::Read(uint32_t process, Counts& counts, bool last) {
+void LiveSpool::Read(uint32_t process, Counts& counts, LoopTimes& times, bool last) {
   if (!Grow()) return;
   FindChunks();
   for (Chunk& chunk : chunks_) {
@@ -93,7 +94,11 @@ void LiveSpool::Read(uint32_t process, Counts& counts, bool last) {
     if (last || Load<uint32_t>(used_at) != chunk.found) FindSlots(chunk, process, counts);
   }
   for (const Counter& counter : counters_) *counter.sum = 0;
-  for (const Counter& counter : counters_) *counter.sum += Load<uint64_t>(counter.at);
+  for (Counter& counter : counters_) {
+    *counter.sum += Load<uint64_t>(counter.at);
+    const auto timed_ns = Load<uint64_t>(counter.at + offsetof(csnake_spool_slot, timed_ns));
+    if (timed_ns > counter.timed_ns) times[counter.site] += timed_ns - std::exchange(counter.timed_ns, timed_ns);
+  }
 }
 
 }  // namespace csnake::store

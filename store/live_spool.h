@@ -25,8 +25,9 @@ class LiveSpool {
   // False for good once it has ended. The same process may run another program by then.
   bool ProcessRuns() const;
 
-  // Sets what `process` has in `counts`, which must be the same object each time. `last`: nobody writes any more.
-  void Read(uint32_t process, Counts& counts, bool last);
+  // Sets what `process` has in `counts`, which must be the same object each time, and adds to `times` what is new.
+  // `last`: nobody writes any more.
+  void Read(uint32_t process, Counts& counts, LoopTimes& times, bool last);
 
  private:
   struct Chunk {
@@ -38,6 +39,8 @@ class LiveSpool {
   struct Counter {
     uint64_t at;    // In the file.
     uint64_t* sum;  // In Counts.
+    model::SiteId site;
+    uint64_t timed_ns = 0;  // That LoopTimes has of it.
   };
 
   LiveSpool(int file, const csnake_spool_header& header);

@@ -29,6 +29,10 @@ class SimulatedSoak final : public runner::Soak {
                             .counts = counts_,
                             .processes = {{.pid = 1, .order = 1, .program = "server", .alive = !dead_}}};
     state.health = good_ / std::max(0.01, static_cast<double>(at_ns_ - health_since_ns_) / 1e9);
+    // The server works for its time; clients are in their loop all the time, mostly waiting.
+    state.times = {
+        {kServeLoop, counts_[{.process = 1, .site = kServeLoop}] * static_cast<uint64_t>(1e9 / options_.served)},
+        {kAskLoop, 8 * static_cast<uint64_t>(at_ns_)}};
     state.running = world_.started_ != options_.failed_start;
     state.cpu_ns = at_ns_ / 10;
     if (at_ns_ - health_since_ns_ > 1'000'000'000) good_ = 0, health_since_ns_ = at_ns_;

@@ -51,6 +51,13 @@ class Trials {
 // Three attempts, and the server also serves who gave up: overloaded once, it stays so.
 constexpr SimulatedOptions kVulnerable{.requests = 500, .served = 900, .attempts = 3};
 
+TEST(TrialExecutorTest, TheLoopThatTakesMoreTimeComesBeforeOneThatGrewByMore) {
+  std::vector<model::SiteId> loops;
+  for (const model::Fault& fault : Trials(kVulnerable).Slow(2).persists)
+    if (fault.kind == model::Kind::kDelay) loops.push_back(fault.site);
+  EXPECT_EQ(loops, (std::vector{kServeLoop, kAskLoop})) << "asking triples, serving not even doubles";
+}
+
 TEST(TrialExecutorTest, ASystemThatTipsOverWhileItStartsIsStartedAgain) {
   SimulatedOptions options = kVulnerable;
   options.bad_start = 2;

@@ -103,6 +103,18 @@ TEST_F(LiveCountsTest, AddsUpCallersAndTellsValuesAndProcessesApart) {
   EXPECT_TRUE(live_.processes()[1].alive);
 }
 
+TEST_F(LiveCountsTest, AddsUpTheTimeOfALoopOnce) {
+  SpoolBuilder spool = Own();
+  spool.Slot(5, 3, 1, 2).timed_ns = 100;
+  spool.Slot(5, 4, 1, 2).timed_ns = 20;
+  Write("1.spool", spool.Bytes());
+  Read();
+  EXPECT_EQ(live_.times(), (LoopTimes{{{5}, 120}}));
+  Change("1.spool", kFirstSlot + offsetof(csnake_spool_slot, timed_ns), Raw(int64_t{150}));
+  Read();
+  EXPECT_EQ(live_.times(), (LoopTimes{{{5}, 170}}));
+}
+
 TEST_F(LiveCountsTest, FollowsWhatAProcessWrites) {
   Write("1.spool", "");
   EXPECT_TRUE(Read().empty());
