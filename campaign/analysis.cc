@@ -7,6 +7,7 @@
 #include <optional>
 #include <span>
 #include <tuple>
+#include <utility>
 
 #include "campaign/confirmations.h"
 #include "campaign/soak_story.h"
@@ -141,6 +142,12 @@ Result<Known> Learn(const store::Reader& runs, const config::Config& config) {
   auto findings = Stitch(*catalogue, *report, *settings);
   if (!findings) return std::unexpected(findings.error());
   Known known{.outcomes = std::move(report->outcomes), .findings = *std::move(findings)};
+  const std::vector<model::Cluster> of_loops = known.findings.clusters;
+  stitcher::JoinFindings(*catalogue, known.findings);
+  for (const auto* clusters : {&std::as_const(known.findings.clusters), &of_loops})
+    for (const model::Cluster& cluster : *clusters)
+      if (known.findings.cycles[cluster.cycles.front()].verdict == model::Verdict::kPlausible)
+        known.stories.push_back(cluster.cycles.front());
   std::vector<model::Edge> edges = std::move(report->edges);
   for (const auto& [experiment, effects] : known.outcomes.rows())
     for (const auto& [fault, effect] : effects)

@@ -44,6 +44,9 @@ struct Known {
   model::Outcomes outcomes = {};
   std::set<model::Fault> open = {};  // The faults that may lie on a cycle.
   model::Findings findings = {};
+  // Cycles that are worth repeats: those that tell the plausible findings, then the best of each of their loops. Also
+  // doubtful ones: further runs may come by the same way.
+  std::vector<size_t> stories = {};
   // Were their edges beyond doubt, there might be another cycle. Most promising first.
   std::vector<model::Experiment> in_doubt = {};
 };

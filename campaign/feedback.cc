@@ -25,18 +25,24 @@ bool MayFeedItself(std::span<const Trial> trials, const Trial& outage) {
   return std::ranges::any_of(trials, [&](const Trial& stall) {
     const auto& fault = stall.trigger.fault;
     return stall.setup == outage.setup && fault && IsLoop(*fault) && persists(*fault) &&
-           (stall.outcome != model::Outcome::kRecovered ||
+           (stall.outcome == model::Outcome::kStayed || stall.outcome == model::Outcome::kDown ||
             std::ranges::any_of(stall.rose, [&](const Fault& rose) { return !IsLoop(rose) && persists(rose); }));
   });
 }
 
 }  // namespace
 
+bool IsSurvivedStall(const Trial& trial) {
+  return trial.outcome == model::Outcome::kRecovered && trial.trigger.fault && IsLoop(*trial.trigger.fault) &&
+         trial.trigger.length_ns >= StallNs({});
+}
+
 bool LacksFeedback(std::span<const Trial> trials, const Trial& trial) {
   if (trial.outcome != model::Outcome::kStayed || MayFeedItself(trials, trial)) return false;
   return std::ranges::all_of(trial.persists | std::views::filter(IsLoop), [&](const Fault& loop) {
     return std::ranges::any_of(trials, [&](const Trial& stall) {
-      return stall.setup == trial.setup && stall.trigger.fault == loop && stall.trigger.length_ns >= StallNs(trial);
+      return stall.setup == trial.setup && stall.trigger.fault == loop && IsSurvivedStall(stall) &&
+             stall.trigger.length_ns >= StallNs(trial);
     });
   });
 }

@@ -16,6 +16,9 @@
 
 namespace csnake::campaign {
 
+// Whether it is a stall that was survived, and long enough to speak against feedback.
+bool IsSurvivedStall(const model::Trial& trial);
+
 // Whether `trial` stayed down, and `trials` show that none of its extra work brings its errors about.
 bool LacksFeedback(std::span<const model::Trial> trials, const model::Trial& trial);
 

@@ -194,7 +194,7 @@ class Judging {
   }
 
   void Sort(std::vector<size_t>& faults, size_t begin) const {
-    // By the factor, not by the difference: loops that every message passes are the busiest, and explain nothing.
+    // Where time does not tell: by the factor, not by the difference: loops that every message passes are the busiest, and explain nothing.
     const auto more = [&](size_t fault) {
       return log_.Count(fault, begin, watched_.now) / (1 + Windows(begin, watched_.now) * bands_.Mean(fault));
     };

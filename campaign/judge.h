@@ -6,7 +6,7 @@
 // A rate is outside its band only when it is so in *every* part of the time looked at: with a thousand rates some
 // are always outside for a moment. "Stayed" takes more work than before, and errors or work that a healthy system
 // hardly has: only then something feeds itself. Less work than before is damage, and so are errors alone: a client
-// that lost its lease fails for ever.
+// that lost its lease fails for ever. Whether the work brings the errors back, one trial cannot tell: feedback.h.
 // Pure. Cost: linear in the number of rates.
 #pragma once
 

@@ -1,5 +1,7 @@
 #include "campaign/rate_log.h"
 
+#include <algorithm>
+
 #include "campaign/tuning.h"
 #include "model/timeouts.h"
 
@@ -24,6 +26,9 @@ double RateLog::Occupancy(size_t fault, size_t begin, size_t end) const {
 
 void RateLog::Add(const runner::SoakState& state) {
   Look look{.at_ns = state.at_ns, .health = state.health, .totals = std::vector<Total>(faults_.size())};
+  if (health_at_ns_ > 0) health_gap_ns_ = std::max(health_gap_ns_, state.health_at_ns - health_at_ns_);
+  health_at_ns_ = state.health_at_ns;
+  if (health_gap_ns_ > 0 && state.at_ns - health_at_ns_ > kSilentGaps * health_gap_ns_) look.health = 0;
   for (const auto& [monitor, count] : state.counts) {
     const auto [at, is_new] = index_.try_emplace({monitor.site, monitor.value});
     if (is_new) {

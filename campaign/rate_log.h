@@ -30,6 +30,7 @@ class RateLog {
   size_t first() const { return forgotten_; }
   size_t end() const { return forgotten_ + looks_.size(); }
   int64_t TimeAt(size_t look) const { return looks_[look - forgotten_].at_ns; }
+  // 0 when the soak has fallen silent: its last word was healthy, but it hangs.
   std::optional<double> HealthAt(size_t look) const { return looks_[look - forgotten_].health; }
 
   // Whether it is a case of a condition that is handled (model/timeouts.h).
@@ -64,6 +65,8 @@ class RateLog {
   std::map<std::pair<model::SiteId, uint8_t>, std::optional<size_t>> index_;
   std::deque<Look> looks_;
   size_t forgotten_ = 0;
+  int64_t health_at_ns_ = 0;
+  int64_t health_gap_ns_ = 0;  // The longest between two signs of health.
 };
 
 }  // namespace csnake::campaign

@@ -9,6 +9,7 @@
 #include "campaign/analysis.h"
 #include "campaign/changes.h"
 #include "campaign/confirmations.h"
+#include "campaign/feedback.h"
 #include "campaign/trigger_cover.h"
 #include "runner/origin.h"
 #include "runner/project.h"
@@ -74,13 +75,15 @@ Result<SweepOptions> SweepFor(const Affected& affected, const store::Campaign& c
   return sweep;
 }
 
-// Forgets trials that are made again, and those with other triggers that led to the same outages.
+// Forgets trials that are made again, and those with other triggers that led to the same outages; and long stalls,
+// which would speak against the feedback of a new outage (feedback.h) though the old build survived them.
 Result<void> ForgetTrials(const SweepOptions& sweep, const std::vector<model::Confirmation>& outages,
                           store::Campaign& campaign) {
   const auto again = [&](const model::Trigger& trigger) {
     return trigger.fault ? sweep.only->contains(trigger.fault->site) : sweep.events.contains(trigger.event);
   };
   return campaign.ForgetTrials([&](const model::Trial& trial) {
+    if (!sweep.only->empty() && IsSurvivedStall(trial)) return true;
     return again(trial.trigger) || (trial.outcome == model::Outcome::kStayed &&
                                     std::ranges::any_of(outages, [&](const model::Confirmation& outage) {
                                       return again(outage.trigger) && outage.setup == trial.setup &&

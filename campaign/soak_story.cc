@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "campaign/confirmations.h"
 #include "campaign/tuning.h"
 #include "model/ids.h"
 #include "stitcher/clarity.h"
@@ -48,18 +49,16 @@ std::string FingerprintOf(const model::Confirmation& outage) {
   return model::ToHex(hash);
 }
 
-// Where its loops stand among what persists, the last of them: work that grew by the largest factor comes first there.
-// The trigger says little, since a stall of any loop on the same thread or under the same lock does the same.
-size_t PlaceOfLoops(const model::Findings& findings, const model::Cycle& cycle, const model::Confirmation& outage) {
-  size_t last = 0;
+// Where its error and its loop stand among what persists: time-outs come first there, and the loops that take the most
+// time. The trigger says little, since a stall of any loop on the same thread or under the same lock does the same.
+size_t PlaceOf(const model::Findings& findings, const model::Cycle& cycle, const model::Confirmation& outage) {
+  size_t sum = 0;
   for (const Fault& fault : MeasuredFaults(findings, cycle))
-    if (fault.kind == model::Kind::kDelay)
-      last = std::max(last, static_cast<size_t>(std::ranges::find(outage.persists, fault) - outage.persists.begin()));
-  return last;
+    sum += static_cast<size_t>(std::ranges::find(outage.persists, fault) - outage.persists.begin());
+  return sum;
 }
 
-// The cluster and its cycle that tell the outage with the fewest steps; rather one that tells no other outage yet, and
-// one whose work grew most.
+// The cluster and its cycle that tell the outage with the fewest steps, and by what is strongest in it.
 struct Place {
   size_t cluster = 0;
   size_t cycle = 0;  // In Cluster::cycles.
@@ -67,15 +66,17 @@ struct Place {
 std::optional<Place> FindExplanation(const model::Catalogue& catalogue, const model::Findings& findings,
                                      const model::Confirmation& outage) {
   std::optional<Place> best;
-  std::tuple<int, int, int, bool, size_t, stitcher::Clarity> least;
+  std::tuple<int, int, bool, size_t, stitcher::Clarity> least;
   for (size_t c = 0; c < findings.clusters.size(); ++c) {
     const model::Cluster& cluster = findings.clusters[c];
+    // Two outages with other errors must not share an id: the gate would take the second for known.
+    if (cluster.confirmation && !SameCascade(findings.confirmations[*cluster.confirmation].persists, outage.persists))
+      continue;
     for (size_t i = 0; i < cluster.cycles.size(); ++i) {
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];
       if (!Explains(findings, cycle, outage)) continue;
       const stitcher::Clarity clarity = stitcher::ClarityOf(catalogue, findings.edges, cycle);
-      const std::tuple cost(clarity.missing, clarity.steps, clarity.calls, cluster.confirmation.has_value(),
-                            PlaceOfLoops(findings, cycle, outage), clarity);
+      const std::tuple cost(clarity.missing, clarity.steps, clarity.vague, PlaceOf(findings, cycle, outage), clarity);
       if (best && cost >= least) continue;
       best = Place{c, i};
       least = cost;

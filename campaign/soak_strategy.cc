@@ -195,8 +195,23 @@ void SoakStrategy::Refute(Outage& outage) {
   outages_.push_back(std::move(next));
 }
 
+bool SoakStrategy::IsDamage(const model::Trial& trial) const {
+  return LacksFeedback(trials_, trial) && !NextStall(trials_, trial, reached_.at(trial.setup));
+}
+
+// After a stall, which may have been the last that a confirmation waited for.
+void SoakStrategy::RefuteDamage() {
+  for (size_t i = 0; i < outages_.size(); ++i) {  // Refute() appends.
+    Outage& outage = outages_[i];
+    if (outage.state != Outage::State::kConfirming || outage.with == 0 || !IsDamage(trials_[outage.first_fresh]))
+      continue;
+    outage.lengthened = kLengthenedMax;
+    Refute(outage);
+  }
+}
+
 void SoakStrategy::LearnFresh(Outage& outage, bool control, const model::Trial& trial) {
-  const bool damaged = trial.outcome == Outcome::kDown || LacksFeedback(trials_, trial);
+  const bool damaged = trial.outcome == Outcome::kDown || IsDamage(trial);
   if (!control) {
     if (outage.with_of++ == 0) outage.first_fresh = trials_.size() - 1;
     outage.with += trial.outcome == Outcome::kStayed && !damaged ? 1 : 0;
@@ -216,7 +231,7 @@ void SoakStrategy::LearnFresh(Outage& outage, bool control, const model::Trial& 
 
 void SoakStrategy::LearnStay(const model::Trial& trial) {
   DropLonger(trial.setup, trial.trigger);
-  if (LacksFeedback(trials_, trial)) return;
+  if (IsDamage(trial)) return;
   for (Outage& outage : outages_) {
     if (outage.setup != trial.setup || outage.state == Outage::State::kRefuted ||
         !SameCascade(outage.persists, trial.persists))
@@ -265,6 +280,7 @@ void SoakStrategy::Learn(const TrialRequest& request, const model::Trial& trial)
       LearnTipping(outage, trial);
     return;
   }
+  RefuteDamage();
   if (trial.outcome == Outcome::kStayed) LearnStay(trial);
   if (trial.outcome == Outcome::kRecovered && trial.trigger.fault) LearnRecovery(trial);
   if (trial.outcome == Outcome::kNotMade || (trial.outcome == Outcome::kRecovered && !trial.trigger.event.empty()))

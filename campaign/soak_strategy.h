@@ -93,6 +93,8 @@ class SoakStrategy {
   void LearnStay(const model::Trial& trial);
   void LearnRecovery(const model::Trial& trial);
   void Refute(Outage& outage);
+  bool IsDamage(const model::Trial& trial) const;  // It lacks feedback in every process.
+  void RefuteDamage();
   void Postpone(const model::SoakSetup& setup);
   void Abandon(const model::SoakSetup& setup);
   void DropLonger(const model::SoakSetup& setup, const model::Trigger& trigger);

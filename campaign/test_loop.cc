@@ -5,8 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "stitcher/join.h"
-
 namespace csnake::campaign {
 
 namespace {
@@ -34,16 +32,12 @@ class Told {
 
 model::Result<bool> RunLoop(TestStrategy& strategy, TestExecutor& executor, const config::Config& config,
                             const OnFinding& found) {
-  const auto catalogue = executor.runs().ReadCatalogue();
-  if (!catalogue) return std::unexpected(catalogue.error());
   Told told;
   for (bool first = true;; first = false) {
     const auto known = Learn(executor.runs(), config);
     if (!known) return std::unexpected(known.error());
-    model::Findings joined = known->findings;
-    stitcher::JoinFindings(*catalogue, joined);
-    for (const model::Cluster* cluster : told.Add(strategy, joined))
-      if (!first && found) found(joined, *cluster);
+    for (const model::Cluster* cluster : told.Add(strategy, known->findings))
+      if (!first && found) found(known->findings, *cluster);
     const Step step = strategy.Next(*known, executor.means());
     if (step.wanted.empty()) return true;
     const auto on = executor.Execute(step);

@@ -8,15 +8,6 @@ namespace csnake::campaign {
 
 using model::Experiment;
 
-namespace {
-
-// Also doubtful ones: further runs may come by the same way.
-bool MayFeedItself(const model::Findings& findings, const model::Cluster& cluster) {
-  return findings.cycles[cluster.cycles.front()].verdict == model::Verdict::kPlausible;
-}
-
-}  // namespace
-
 TestStrategy::TestStrategy(const ExperimentPlan& plan, const config::Config& config, uint64_t seed,
                            Explorer::Order order)
     : explorer_(plan, seed, order),
@@ -98,11 +89,10 @@ TestStrategy::Wanted TestStrategy::Explore(const Known& known, Means means, int6
 // Of each finding all that it rests on or nothing.
 void TestStrategy::Confirm(const Known& known, int64_t most, Wanted& wanted) {
   const model::Findings& found = known.findings;
-  for (const model::Cluster& cluster : found.clusters) {
-    if (!MayFeedItself(found, cluster)) continue;
+  for (const size_t story : known.stories) {
     Wanted more;
     int64_t cost = 0;
-    for (const Experiment& experiment : ExperimentsOf(found, found.cycles[cluster.cycles.front()])) {
+    for (const Experiment& experiment : ExperimentsOf(found, found.cycles[story])) {
       if (RunsOf(experiment) >= repeat_min_ ||
           std::ranges::find(wanted, experiment, &runner::Wanted::experiment) != wanted.end())
         continue;
@@ -139,10 +129,9 @@ TestStrategy::Wanted TestStrategy::Settle(const Known& known) {
       wanted.push_back({.experiment = experiment, .runs = runs, .always = true, .why = why});
   };
   const model::Findings& found = known.findings;
-  for (const model::Cluster& cluster : found.clusters)
-    if (MayFeedItself(found, cluster))
-      for (const Experiment& experiment : ExperimentsOf(found, found.cycles[cluster.cycles.front()]))
-        ask(experiment, "a finding rests on it");
+  for (const size_t story : known.stories)
+    for (const Experiment& experiment : ExperimentsOf(found, found.cycles[story]))
+      ask(experiment, "a finding rests on it");
   for (const Experiment& experiment : known.in_doubt)
     if (runs_.contains(experiment))  // Others lie outside of the aim.
       ask(experiment, "beyond doubt, it might close a loop");

@@ -375,7 +375,9 @@ Result<void> SoakExecutor::Watch(const Bands& bands, Watched watched, const std:
   trial.outcome = *judged.outcome;
   trial.note = judged.note;
   trial.watched_ns = running.log.TimeAt(now) - running.log.TimeAt(end);
-  const std::vector<size_t> rose = Above(running.log, bands, begin, std::min(now, end + kQuietAfter * bands.width()));
+  // Up to the recovery: a time-out may trip only while the backlog goes.
+  const size_t wake = std::max(judged.recovered_at, end + kQuietAfter * bands.width());
+  const std::vector<size_t> rose = Above(running.log, bands, begin, std::min(now, wake));
   for (const size_t fault : rose) trial.rose.push_back(faults[fault]);
   for (const size_t fault : judged.persists) trial.persists.push_back(faults[fault]);
   for (const size_t fault : judged.stopped) trial.stopped.push_back(faults[fault]);

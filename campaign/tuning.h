@@ -18,6 +18,8 @@ inline constexpr size_t kLooksKept = 3'000;  // Five minutes; at 2,000 rates som
 // Windows, in looks. The first in which most work is regular is taken.
 inline constexpr size_t kWidths[] = {1, 2, 5, 10, 20};
 inline constexpr double kRegular = 0.5;  // Regular: a standard deviation of at most half the mean.
+// So many times the longest gap between two signs of health without one: the soak has fallen silent.
+inline constexpr int64_t kSilentGaps = 3;
 
 // --- the band of a rate ---
 inline constexpr size_t kLearnWindows = 12;     // Before the first trigger: enough for a variance.

@@ -60,6 +60,12 @@ std::string Line(const campaign::Analysis& analysis, const model::Cluster& clust
     const model::Confirmation& outage = analysis.findings.confirmations[*cluster.confirmation];
     text += fmt::format("{:<27}in {}: {}\n", "", report::NameOf(outage.setup), report::Sentence(outage, name));
   }
+  const auto ran_once = [&](size_t index) {
+    const model::Edge& edge = analysis.findings.edges[index];
+    return !model::IsStructural(edge.type) && edge.injected_runs == 1;
+  };
+  if (first.verdict == model::Verdict::kPlausible && std::ranges::any_of(first.edges, ran_once))
+    text += fmt::format("{:<27}a step rests on a single run so far; `csnake run` repeats it\n", "");
   return text;
 }
 
@@ -88,10 +94,7 @@ std::string Outage(const campaign::Analysis& analysis, const model::Cycle& cycle
   for (const model::Cluster& cluster : analysis.findings.clusters)
     if (cluster.confirmation && &analysis.findings.cycles[cluster.cycles.front()] == &cycle)
       return report::HeadingOf(analysis.findings, cycle) + ": confirmed\n\n" +
-             report::Tell(
-                 analysis.findings.confirmations[*cluster.confirmation],
-                 [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); },
-                 TerminalWidth()) +
+             report::Tell(analysis.catalogue, analysis.findings.confirmations[*cluster.confirmation], TerminalWidth()) +
              "\n";
   return "";
 }

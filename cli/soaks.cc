@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 #include <span>
 
 #include "campaign/confirmations.h"
@@ -33,31 +32,38 @@ std::string Slowest(std::vector<model::Trial> trials, const report::NameOfFault&
 // Empty when the trial shows no damage.
 std::string WhyDamage(const campaign::SoakReport& report, const model::Trial& trial) {
   if (trial.outcome == model::Outcome::kDown) return trial.note.substr(0, trial.note.find('\n'));
-  if (campaign::LacksFeedback(report.trials, trial))
-    return "errors keep occurring and make more work, but stalls of that work do not bring them about";
   const bool explained = std::ranges::any_of(report.confirmed, [&](const model::Confirmation& outage) {
     return campaign::SameCascade(outage.persists, trial.persists);
   });
-  return trial.outcome == model::Outcome::kStayed && !trial.trigger.IsFromOutside() && !explained
-             ? "errors keep occurring, which no delay and no failing call brings about"
-             : "";
+  if (trial.outcome != model::Outcome::kStayed || explained) return "";
+  if (campaign::LacksFeedback(report.trials, trial))
+    return "errors keep occurring and make more work, but stalls of that work do not bring them about";
+  return trial.trigger.IsFromOutside() ? "" : "errors keep occurring, which no delay and no failing call brings about";
 }
 
-// Each trigger once.
-std::string Damage(const campaign::SoakReport& report, const report::NameOfFault& name) {
-  std::string text;
-  size_t number = 0;
-  std::set<std::pair<model::SoakSetup, model::Trigger>> told;
+// Each trigger once, whatever its length.
+std::vector<const model::Trial*> Damaged(const campaign::SoakReport& report) {
+  std::vector<const model::Trial*> damaged;
   for (const model::Trial& trial : report.trials) {
-    const std::string why = trial.trigger.IsNothing() ? "" : WhyDamage(report, trial);
-    model::Trigger any_length = trial.trigger;
-    any_length.length_ns = 0;
-    if (why.empty() || !told.emplace(trial.setup, any_length).second || ++number > kListed) continue;
-    text += fmt::format("  after {} ({}): {}\n", report::NameOf(trial.trigger, name), report::NameOf(trial.setup), why);
-    if (!trial.persists.empty()) text += "    keeps occurring: " + name(trial.persists.front()) + "\n";
+    const auto same = [&](const model::Trial* other) {
+      return other->setup == trial.setup && campaign::SameTrigger(other->trigger, trial.trigger);
+    };
+    if (!trial.trigger.IsNothing() && !WhyDamage(report, trial).empty() && std::ranges::none_of(damaged, same))
+      damaged.push_back(&trial);
   }
-  if (number > kListed) text += fmt::format("  and {} more\n", number - kListed);
-  return text.empty() ? "" : "does not come back (damage, not a cascade):\n" + text;
+  return damaged;
+}
+
+std::string Damage(const campaign::SoakReport& report, const report::NameOfFault& name) {
+  const auto damaged = Damaged(report);
+  std::string text = damaged.empty() ? "" : "does not come back (damage, not a cascade):\n";
+  for (const model::Trial* trial : std::span(damaged).first(std::min(kListed, damaged.size()))) {
+    text += fmt::format("  after {} ({}): {}\n", report::NameOf(trial->trigger, name), report::NameOf(trial->setup),
+                        WhyDamage(report, *trial));
+    if (!trial->persists.empty() && model::IsError(trial->persists.front().kind))
+      text += "    keeps occurring: " + name(trial->persists.front()) + "\n";
+  }
+  return damaged.size() > kListed ? text + fmt::format("  and {} more\n", damaged.size() - kListed) : text;
 }
 
 std::string VerdictOf(const campaign::SoakReport& report) {
@@ -84,8 +90,9 @@ std::string TrialList(const model::Catalogue& catalogue, const std::vector<model
                         trial.outcome == model::Outcome::kRecovered ? report::FormatSpan(trial.recovery_ns) : "",
                         trial.fresh ? "fresh " : "", report::NameOf(trial.setup), report::NameOf(trial.trigger, name));
     for (const model::Fault& fault : std::span(trial.persists).first(std::min(kPersisting, trial.persists.size())))
-      text += "      keeps occurring: " + name(fault) + "\n";
-    for (const model::Fault& fault : trial.stopped) text += "      stopped: " + name(fault) + "\n";
+      text += "      keeps occurring: " + report::DescribeEffect(catalogue, fault) + "\n";
+    for (const model::Fault& fault : trial.stopped)
+      text += "      stopped: " + report::DescribeEffect(catalogue, fault) + "\n";
     if (!trial.note.empty()) text += "      " + trial.note.substr(0, trial.note.find('\n')) + "\n";
   }
   return text;
@@ -96,7 +103,7 @@ std::string SoakText(const model::Catalogue& catalogue, const campaign::SoakRepo
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : report.confirmed)
-    text += "\nconfirmed:\n" + report::Tell(outage, name, width);
+    text += "\nconfirmed:\n" + report::Tell(catalogue, outage, width);
   for (const campaign::Outage& outage : report.unconfirmed)
     text += fmt::format("stayed down, not confirmed yet: after {} ({})\n", report::NameOf(outage.trigger, name),
                         report::NameOf(outage.setup));
@@ -112,12 +119,19 @@ std::string SoakJson(const campaign::SoakReport& report) {
   using Json = nlohmann::ordered_json;
   Json confirmed = Json::array();
   for (const model::Confirmation& outage : report.confirmed) confirmed.push_back(report::SoakJson(outage));
+  Json damage = Json::array();
+  for (const model::Trial* trial : Damaged(report))
+    damage.push_back({{"name", trial->setup.name},
+                      {"settings", trial->setup.settings},
+                      {"trigger", report::TriggerJson(trial->trigger)},
+                      {"why", WhyDamage(report, *trial)}});
   const Json json = {{"verdict", VerdictOf(report)},
                      {"interrupted", report.interrupted},
                      {"trials", {{"made", report.made}, {"stored", report.trials.size()}, {"left", report.left}}},
                      {"refuted", report.refuted.size()},
                      {"unconfirmed", report.unconfirmed.size()},
                      {"notes", report.notes},
+                     {"damage", std::move(damage)},
                      {"confirmed", std::move(confirmed)}};
   return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }

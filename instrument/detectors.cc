@@ -211,7 +211,7 @@ Detector Judge(const Subject& subject, const Guarding& guarding) {
       if (subject.kind < Kind::kSize ||
           ((subject.kind == Kind::kSize || !subject.values.empty()) && ComparesOwnProgress(condition, then)))
         return {looks + ", but bounds a loop", ""};
-      return {"", looks + ", and a loop waits for it"};
+      return {"", looks + ", and " + std::string(model::kWaits)};
     }
     if (IsClamp(then, condition)) return {looks + ", but only takes the smaller or larger one", ""};
   }

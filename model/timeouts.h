@@ -9,9 +9,10 @@ namespace csnake::model {
 
 // Beginning and end of Site::basis of such a detector: "looks at time, and what it guards
 // leaves early after handling it".
-inline constexpr std::string_view kLooksAtTime = "looks at time", kLooksAtLimit = "looks at a limit";
+inline constexpr std::string_view kLooksAtTime = "looks at time", kLooksAtLimit = "looks at a limit",
+                                  kLooksAtCount = "looks at a count";
 inline constexpr std::string_view kGivesUp = "leaves early after handling it",
-                                  kOnlyLeaves = "what it guards leaves early";
+                                  kOnlyLeaves = "what it guards leaves early", kWaits = "a loop waits for it";
 
 // How well a fault that keeps occurring tells why a system stays down, best first: 0 for a time-out, 1 for a
 // detector that looks at time or at a limit and does anything but leave early (a link is closed, a buffer is

@@ -14,18 +14,6 @@ using Json = nlohmann::ordered_json;
 
 Json Milliseconds(int64_t ns) { return static_cast<double>(ns) / 1e6; }
 
-Json TriggerJson(const model::Trigger& trigger) {
-  Json json = {{"ms", Milliseconds(trigger.length_ns)}};
-  if (trigger.fault) {
-    json["site"] = model::ToHex(trigger.fault->site.value);
-    json["kind"] = model::ToName(trigger.fault->kind);
-  } else {
-    json["event"] = trigger.event;
-  }
-  if (!trigger.program.empty()) json["process"] = {{"program", trigger.program}, {"instance", trigger.instance}};
-  return json;
-}
-
 Json TimelineJson(const model::Course& course) {
   Json rates = Json::array();
   for (const model::RateLine& rate : course.rates) {
@@ -60,6 +48,18 @@ Json FaultJson(const model::Catalogue& catalogue, const model::Fault& fault) {
   Json json = site ? SiteJson(catalogue, *site) : Json{{"site", model::ToHex(fault.site.value)}};
   json["kind"] = model::ToName(fault.kind);
   if (model::HasOutcomes(fault.kind)) json["value"] = fault.value != 0;
+  return json;
+}
+
+Json TriggerJson(const model::Trigger& trigger) {
+  Json json = {{"ms", Milliseconds(trigger.length_ns)}};
+  if (trigger.fault) {
+    json["site"] = model::ToHex(trigger.fault->site.value);
+    json["kind"] = model::ToName(trigger.fault->kind);
+  } else {
+    json["event"] = trigger.event;
+  }
+  if (!trigger.program.empty()) json["process"] = {{"program", trigger.program}, {"instance", trigger.instance}};
   return json;
 }
 

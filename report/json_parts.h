@@ -15,6 +15,8 @@ nlohmann::ordered_json SiteJson(const model::Catalogue& catalogue, const model::
 // the catalogue has no such site.
 nlohmann::ordered_json FaultJson(const model::Catalogue& catalogue, const model::Fault& fault);
 
+// `ms`; `site` and `kind`, or `event`; `process` where several reach it.
+nlohmann::ordered_json TriggerJson(const model::Trigger& trigger);
 // What soak trials confirmed.
 nlohmann::ordered_json SoakJson(const model::Confirmation& outage);
 

@@ -7,6 +7,7 @@
 #include <span>
 
 #include "report/internal/characters.h"
+#include "report/story.h"
 #include "report/timeline.h"
 
 namespace csnake::report {
@@ -57,12 +58,6 @@ std::string Survived(const model::Confirmation& outage) {
                                  : " Nothing shorter that was tried is survived.";
 }
 
-// The name of a loop, from that of its fault: nothing delays it any more.
-std::string WithoutDelay(const std::string& name) {
-  constexpr std::string_view kDelayIn = "delay in ";
-  return name.starts_with(kDelayIn) ? name.substr(kDelayIn.size()) : name;
-}
-
 std::string List(const std::string& title, const std::vector<std::string>& lines, size_t most = kListed) {
   std::string text = lines.empty() ? "" : "  " + title + "\n";
   for (size_t i = 0; i < std::min(lines.size(), most); ++i) text += "    " + lines[i] + "\n";
@@ -102,21 +97,21 @@ std::string Sentence(const model::Confirmation& outage, const NameOfFault& name)
   return text + Survived(outage);
 }
 
-std::string Tell(const model::Confirmation& outage, const NameOfFault& name, size_t width) {
+std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width) {
+  const auto name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
   std::string text = fmt::format("  {} was healthy. {}\n", NameOf(outage.setup), Sentence(outage, name));
   text += fmt::format("  {} of {} fresh systems stayed down with it, {} of {} without it.\n\n", outage.with,
                       outage.with_of, outage.without, outage.without_of);
-  text +=
-      DrawTimeline(
-          outage.course,
-          [&](const model::RateLine& rate) { return rate.fault ? name(*rate.fault) : std::string("health"); }, width) +
-      "\n";
+  text += DrawTimeline(
+              outage.course,
+              [&](const model::RateLine& rate) {
+                return rate.fault ? DescribeEffect(catalogue, *rate.fault) : std::string("health");
+              },
+              width) +
+          "\n";
   std::vector<std::string> errors, work, others, log;
   for (const model::Fault& fault : outage.persists)
-    if (model::IsError(fault.kind))
-      errors.push_back(name(fault));
-    else
-      work.push_back(WithoutDelay(name(fault)));
+    (model::IsError(fault.kind) ? errors : work).push_back(DescribeEffect(catalogue, fault));
   for (const model::Trigger& trigger : outage.others) others.push_back(NameOf(trigger, name));
   for (const model::LogLine& line : outage.log)
     log.push_back(fmt::format("{:>8}/s, {} without the trigger: {}", FormatRate(line.per_second),

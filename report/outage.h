@@ -21,6 +21,6 @@ std::string NameOf(const model::Trigger& trigger, const NameOfFault& name);
 // One sentence, for lists: trigger, what keeps occurring, tipping point.
 std::string Sentence(const model::Confirmation& outage, const NameOfFault& name);
 // The whole outage for a terminal of `width` characters.
-std::string Tell(const model::Confirmation& outage, const NameOfFault& name, size_t width);
+std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width);
 
 }  // namespace csnake::report

@@ -94,14 +94,6 @@ std::string DoseOf(const model::Findings& findings, size_t index) {
   return fmt::format(" ({}{})", DoseText(edge.dose), shortest == edge.dose ? "" : "; enough: " + DoseText(shortest));
 }
 
-// As an effect a delay is more work, not a slower one.
-std::string DescribeEffect(const model::Catalogue& catalogue, const model::Fault& effect) {
-  const model::Site* site = catalogue.Find(effect.site);
-  if (effect.kind != model::Kind::kDelay || !site) return Describe(catalogue, effect);
-  return fmt::format("the {} in {} ({}:{})", model::WorkOf(*site), FunctionName(catalogue, effect), site->file,
-                     site->line);
-}
-
 std::string SourceLines(std::string_view root, const model::Site& site, int context) {
   std::ifstream in(std::string(root) + "/" + site.file);
   std::string out, line;
@@ -140,6 +132,13 @@ std::string Describe(const model::Catalogue& catalogue, const model::Fault& faul
   const std::string what =
       site && model::IsSlowCall(*site) ? "slow " + CalledIn(site->text) : std::string(Noun(fault.kind));
   return fmt::format("{} in {}{}", what, FunctionName(catalogue, fault), place);
+}
+
+std::string DescribeEffect(const model::Catalogue& catalogue, const model::Fault& effect) {
+  const model::Site* site = catalogue.Find(effect.site);
+  if (effect.kind != model::Kind::kDelay || !site) return Describe(catalogue, effect);
+  return fmt::format("the {} in {} ({}:{})", model::WorkOf(*site), FunctionName(catalogue, effect), site->file,
+                     site->line);
 }
 
 std::string_view Explain(model::Reason reason) {

@@ -12,6 +12,8 @@ namespace csnake::report {
 // "delay in kv::Log::Apply (src/apply.cc:120)", "slow fsync in kv::Log::Sync (src/log.cc:80)".
 // A negation tells its outcome.
 std::string Describe(const model::Catalogue& catalogue, const model::Fault& fault);
+// As an effect a delay is more work, not a slower one: "the loop in kv::Log::Apply (src/apply.cc:120)".
+std::string DescribeEffect(const model::Catalogue& catalogue, const model::Fault& effect);
 
 // Of a fault: "delay", "error return".
 std::string_view Noun(model::Kind kind);

@@ -87,9 +87,9 @@ static uint64_t Hit(csnake_page_fault* fault, uint64_t site) {
   return __atomic_add_fetch(&fault->reached, 1, __ATOMIC_RELAXED);
 }
 
-static void NoteInSpool(const csnake_frame* own) {
+static void NoteInSpool(const csnake_frame* own, int64_t clock_ns) {
   csnake_spool_header* spool = csnake_spool();
-  const int64_t now = csnake_now();
+  const int64_t now = clock_ns > spool->start_ns ? clock_ns - spool->start_ns : 1;
   csnake_spool_state state;
   csnake_capture(own, &state);
   ++spool->injection_fired;
@@ -104,11 +104,10 @@ static void NoteInSpool(const csnake_frame* own) {
 }
 
 /* The fault is made now. */
-static void Note(csnake_page_fault* fault, uint64_t site, const csnake_frame* own) {
-  const int64_t now = csnake_clock();
+static void Note(csnake_page_fault* fault, uint64_t site, const csnake_frame* own, int64_t now) {
   ++csnake_raised;
   Lock();
-  if (IsNoted(site)) NoteInSpool(own);
+  if (IsNoted(site)) NoteInSpool(own, now);
   CSNAKE_STORE(fault->fired, fault->fired + 1);
   if (!fault->first_ns) CSNAKE_STORE(fault->first_ns, now);
   CSNAKE_STORE(fault->last_ns, now);
@@ -121,7 +120,7 @@ int csnake_fires(const csnake_frame* own, csnake_site* site, unsigned open, int 
     if (!(open & 1u << i) || (int)fault->value == natural) continue;
     const uint64_t hit = Hit(fault, site->id);
     if (hit < fault->first_hit || hit - fault->first_hit >= fault->hits || !hit) continue;
-    Note(fault, site->id, own);
+    Note(fault, site->id, own, csnake_clock());
     return 1;
   }
   return 0;
@@ -168,7 +167,7 @@ void csnake_delay(const csnake_frame* own, csnake_site* site, unsigned open, int
     const int64_t now = csnake_clock();
     const int64_t sleep_ns = GrantSleep(fault, now);
     if (sleep_ns <= 0) continue;
-    Note(fault, site->id, own);
+    Note(fault, site->id, own, now);
     if (owed_ns) {
       CountSleep(fault, site->id, sleep_ns);
       *owed_ns += sleep_ns;

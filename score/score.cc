@@ -39,6 +39,17 @@ class Matcher {
     return false;
   }
 
+  bool Tells(const model::Cycle& story, const Entry& entry) const {
+    bool loop = false, error = false;
+    for (const size_t index : story.edges) {
+      const model::Edge& edge = findings_.edges[index];
+      if (!IsStructural(edge.type) &&
+          std::ranges::any_of(entry.hops, [&](const Hop& hop) { return Is(edge.cause, hop); }))
+        (model::IsError(edge.cause.kind) ? error : loop) = true;
+    }
+    return entry.role != Role::kDecoy && loop && error;
+  }
+
   bool Confirms(const model::Confirmation& outage, const Entry& entry) const {
     std::vector<model::Fault> faults = outage.persists;
     // A loop that begins it belongs to it. An error that was only forced does not: where everything brings the
@@ -296,6 +307,7 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
   for (size_t c = 0; c < score.clusters; ++c) {
     const model::Cluster& cluster = findings.clusters[c];
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
+    score.well_told += std::ranges::any_of(*truth, [&](const Entry& entry) { return matcher.Tells(first, entry); });
     if (is_true[c] || (cluster.confirmation && confirmed_true.contains(*cluster.confirmation))) continue;
     std::vector<std::string> held;
     for (const Entry* entry : decoys[c]) held.push_back(entry->id);

@@ -48,6 +48,7 @@ struct Score {
   std::vector<ScoredEntry> entries;
   size_t cycles = 0;
   size_t clusters = 0;                       // That are reported.
+  size_t well_told = 0;                      // Of these: their story names a loop and an error of one real cycle.
   size_t doubtful = 0;                       // Set apart: they rest on a doubtful link.
   size_t doubtful_true = 0;                  // Of these: hold a planted or an unplanted cycle.
   size_t damped = 0;                         // Set apart for another reason.

@@ -48,6 +48,7 @@ std::string ToText(const Score& score, const Effort& effort) {
       score.Found(Role::kPlanted), score.Count(Role::kPlanted), score.Found(Role::kUnplanted),
       score.Count(Role::kUnplanted), score.Found(Role::kDecoy), score.Count(Role::kDecoy), score.cycles, score.clusters,
       score.clusters - score.false_clusters.size(), score.Limited(), score.doubtful, score.damped);
+  text += fmt::format("{} of {} stories name a loop and an error of one real cycle\n", score.well_told, score.clusters);
   if (score.soaked)
     text += fmt::format(
         "soak trials: {} of {} planted cycles confirmed, {} of {} unplanted ones, {} of {} decoys; {} outages, {} of "
@@ -89,6 +90,7 @@ std::string ToJson(const Score& score, const Effort& effort) {
               {"cycles", score.cycles},
               {"clusters", score.clusters},
               {"true_clusters", score.clusters - score.false_clusters.size()},
+              {"well_told_clusters", score.well_told},
               {"limited_clusters", score.Limited()},
               {"doubtful_clusters", score.doubtful},
               {"doubtful_true_clusters", score.doubtful_true},

@@ -1,26 +1,55 @@
 #include "stitcher/clarity.h"
 
+#include <algorithm>
+
 #include "model/timeouts.h"
 #include "model/work.h"
 
 namespace csnake::stitcher {
 
+Alarm AlarmOf(const model::Catalogue& catalogue, const model::Fault& fault) {
+  if (fault.kind == model::Kind::kThrow) return Alarm::kLoud;
+  if (fault.kind == model::Kind::kErrorReturn) return Alarm::kQuiet;
+  const model::Site* site = catalogue.Find(fault.site);
+  if (site == nullptr || !model::IsHandledCase(*site, fault.value != 0)) return Alarm::kNone;
+  const std::string& basis = site->basis;
+  if (basis.ends_with(model::kWaits)) return Alarm::kNone;
+  if (basis.starts_with(model::kLooksAtTime)) return Alarm::kLoud;
+  return basis.starts_with(model::kLooksAtLimit) || basis.starts_with(model::kLooksAtCount) ? Alarm::kQuiet
+                                                                                            : Alarm::kNone;
+}
+
+std::set<model::Fault> ErrorsOn(const std::vector<model::Edge>& edges, const model::Cycle& cycle) {
+  std::set<model::Fault> hops, mediators;
+  for (const size_t index : cycle.edges) {
+    if (model::IsError(edges[index].cause.kind)) hops.insert(edges[index].cause);
+    for (const model::Mediator& mediator : edges[index].mediators) mediators.insert(mediator.fault);
+  }
+  return hops.empty() ? mediators : hops;
+}
+
 Clarity ClarityOf(const model::Catalogue& catalogue, const std::vector<model::Edge>& edges, const model::Cycle& cycle) {
-  Clarity clarity{.vague = true};
-  bool has_loop = false, has_error = false, has_mediator = false;
+  const auto errors = ErrorsOn(edges, cycle);
+  Clarity clarity{.vague = std::ranges::all_of(
+                      errors, [&](const model::Fault& error) { return AlarmOf(catalogue, error) == Alarm::kNone; })};
+  bool has_loop = false, has_error = false;
   for (const size_t index : cycle.edges) {
     const model::Edge& edge = edges[index];
-    clarity.left_out += model::IsStructural(edge.type) ? 1 : static_cast<int>(edge.mediators.size());
+    ++(model::IsStructural(edge.type) ? clarity.inferred : clarity.steps);
     if (model::IsStructural(edge.type)) continue;
     const model::Site* site = catalogue.Find(edge.cause.site);
-    ++clarity.steps;
     (model::IsError(edge.cause.kind) ? has_error : has_loop) = true;
-    has_mediator |= !edge.mediators.empty();
-    if (IsFailure(edge.cause) || (site && site->basis.starts_with(model::kLooksAtTime))) clarity.vague = false;
-    clarity.usual += model::IsError(edge.effect.kind) && edge.plain_mean > 0;
+    const bool usual = model::IsError(edge.effect.kind) && edge.plain_mean > 0;
+    clarity.usual += usual;
+    // Each healthy start has its election.
+    const bool timeout = edge.effect.kind == model::Kind::kDetector && AlarmOf(catalogue, edge.effect) == Alarm::kLoud;
+    clarity.vague |= usual && !timeout;
+    if (model::IsOfDelay(edge)) clarity.mediators += edge.mediators.size();
     clarity.calls += site && (model::IsSlowCall(*site) || model::IsHandler(*site));
+    clarity.thin += edge.injected_runs < model::kTellingRuns;
+    if (edge.type == model::EdgeType::kGrowthByError) clarity.light -= edge.gain.low;
   }
-  clarity.missing = has_loop && has_error ? 0 : has_error || has_mediator ? 1 : 2;
+  clarity.missing = has_loop && has_error ? 0 : errors.empty() ? 2 : 1;
   return clarity;
 }
 

@@ -1,10 +1,11 @@
 // stitcher/clarity.h — which of several cycles explains a finding best?
 //
 // One order for all who choose a story: the ways of one loop (clusters.h), the loops of one error (join.h), and the
-// cycles through an outage (campaign/soak_story.h). docs/design/0047 tells what it was measured on.
+// cycles through an outage (campaign/soak_story.h). docs/design/0050 tells what it was measured on.
 #pragma once
 
 #include <compare>
+#include <set>
 #include <vector>
 
 #include "model/cycle.h"
@@ -12,25 +13,34 @@
 
 namespace csnake::stitcher {
 
+// An alarm is an error by which a system says that something went wrong. Most errors that follow a slow loop are none:
+// a status is tested, a flag is set, a socket was closed by the one who gave up. Best first.
+enum class Alarm : uint8_t {
+  kLoud,   // An exception; a time-out: a condition on time that does more than wait or leave early.
+  kQuiet,  // An error return, or such a condition on a count or a limit.
+  kNone,
+};
+Alarm AlarmOf(const model::Catalogue& catalogue, const model::Fault& fault);
+
+// The errors that are hops of a cycle; where none is, those that had to happen on the way.
+std::set<model::Fault> ErrorsOn(const std::vector<model::Edge>& edges, const model::Cycle& cycle);
+
 // Less is clearer; earlier fields count first.
 struct Clarity {
-  int missing = 0;  // 0: it has a slow loop and an error; 1: no loop, or the error only as a mediator; 2: no error.
-  int steps = 0;    // Injected faults.
-  // No failure and no time-out is on the way: conditions merely answer otherwise, which is mostly a consequence.
-  bool vague = false;
-  int usual = 0;     // Errors that healthy runs show as well.
-  int calls = 0;     // Slow calls and handlers: a loop says whose work it is.
-  int left_out = 0;  // Structural hops and mediators: what the reader has to follow besides.
+  int missing = 0;     // 0: it has a slow loop and an error; 1: no loop, or the error only as a mediator; 2: no error.
+  int steps = 0;       // Injected faults.
+  bool vague = false;  // None of its errors is an alarm, or healthy runs show one that is no time-out.
+  int inferred = 0;    // Structural hops: the loop has to wait for another one, and has no more to do itself.
+  int usual = 0;       // Errors that healthy runs show as well.
+  int calls = 0;       // Slow calls and handlers: a loop says whose work it is.
+  int thin = 0;        // Hops that rest on fewer than model::kTellingRuns runs.
+  double light = 0;    // Seconds of work that one error brings back at least, negated: a costly loop explains more.
+  size_t mediators = 0;  // Errors between a slow loop and the error that is told.
 
   auto operator<=>(const Clarity&) const = default;
 };
 
 // `cycle` indexes `edges`. Pure; linear in the cycle.
 Clarity ClarityOf(const model::Catalogue& catalogue, const std::vector<model::Edge>& edges, const model::Cycle& cycle);
-
-// An exception, an error return or a failed call, as against a condition that answers otherwise.
-inline bool IsFailure(const model::Fault& fault) {
-  return model::IsError(fault.kind) && !model::HasOutcomes(fault.kind);
-}
 
 }  // namespace csnake::stitcher

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <vector>
 
 #include "stitcher/clarity.h"
+#include "stitcher/cycles.h"
 #include "stitcher/fingerprint.h"
 
 namespace csnake::stitcher {
@@ -16,99 +18,139 @@ using model::Fault;
 using model::Findings;
 using Errors = std::set<Fault>;
 
-// That are hops; where none is, those that had to happen on the way.
-Errors ErrorsOn(const Findings& findings, const model::Cycle& cycle) {
-  Errors hops, mediators;
-  for (const size_t index : cycle.edges) {
-    const model::Edge& edge = findings.edges[index];
-    if (model::IsError(edge.cause.kind)) hops.insert(edge.cause);
-    for (const model::Mediator& mediator : edge.mediators) mediators.insert(mediator.fault);
-  }
-  return hops.empty() ? mediators : hops;
-}
-
 bool IsSure(const model::Cycle& cycle) { return cycle.verdict == model::Verdict::kPlausible && cycle.doubt.empty(); }
 
-struct Part {
-  size_t cluster = 0;
-  Errors errors;  // By which its loops come back.
+struct Way {
+  size_t cycle = 0;
+  Clarity clarity;
+  Errors errors;
 };
 
-Part PartOf(const Findings& findings, size_t cluster) {
-  Part part{.cluster = cluster, .errors = {}};
-  size_t fewest = 0;
-  for (const size_t index : findings.clusters[cluster].cycles) {
-    if (!IsSure(findings.cycles[index])) continue;
-    Errors errors = ErrorsOn(findings, findings.cycles[index]);
-    if (errors.empty() || (fewest > 0 && errors.size() > fewest)) continue;
-    if (errors.size() != fewest) part.errors.clear();
-    fewest = errors.size();
-    part.errors.merge(errors);
+// As numbered in the header.
+constexpr int kLastTier = 3;
+int TierOf(const Clarity& clarity) {
+  if (clarity.vague || clarity.steps > 2) return kLastTier;
+  return clarity.missing == 0 && clarity.inferred == 0 ? 1 : 2;
+}
+
+// A finding of one loop.
+struct Part {
+  size_t cluster = 0;
+  int tier = kLastTier;
+  std::vector<Way> ways = {};  // The sure ones that have an error, clearest first.
+  Errors names = {};           // That may name its finding: of its clearest ways.
+
+  const Way& WayBy(const Fault& name) const {
+    return *std::ranges::find_if(ways, [&](const Way& way) { return way.errors.contains(name); });
   }
+};
+
+Part PartOf(const model::Catalogue& catalogue, const Findings& findings, size_t cluster) {
+  Part part{.cluster = cluster};
+  for (const size_t index : findings.clusters[cluster].cycles) {
+    const model::Cycle& cycle = findings.cycles[index];
+    if (Errors errors = ErrorsOn(findings.edges, cycle); IsSure(cycle) && !errors.empty())
+      part.ways.push_back({index, ClarityOf(catalogue, findings.edges, cycle), std::move(errors)});
+  }
+  if (part.ways.empty()) return part;
+  std::ranges::stable_sort(part.ways, {}, [](const Way& way) { return std::pair(TierOf(way.clarity), way.clarity); });
+  const Clarity& best = part.ways.front().clarity;
+  const bool has_loop = CountInjectedDelays(findings.edges, findings.cycles[part.ways.front().cycle]) > 0;
+  if (has_loop) part.tier = TierOf(best);
+  for (const Way& way : part.ways)
+    if (TierOf(way.clarity) == TierOf(best) && way.clarity.steps <= best.steps)
+      part.names.insert(way.errors.begin(), way.errors.end());
   return part;
 }
 
 struct Group {
   Fault error;
-  std::vector<Part> parts;
-  Errors errors;  // Of all.
+  Way story = {};
+  std::vector<size_t> clusters = {};
+  Errors names = {};  // Of all its loops.
+  Errors near = {};   // Also those that bring one of its loops back in one step.
+
+  void Add(const Part& part) {
+    clusters.push_back(part.cluster);
+    names.insert(part.names.begin(), part.names.end());
+    near.insert(part.names.begin(), part.names.end());
+    for (const Way& way : part.ways)
+      if (way.clarity.steps <= 2) near.insert(way.errors.begin(), way.errors.end());
+  }
 };
 
-// Takes out of `parts` those that share an error, the one that most have first.
-template <typename MayJoin>
-void Take(std::vector<Part>& parts, MayJoin may_join, std::vector<Group>& groups) {
-  while (true) {
-    std::map<Fault, size_t> having;
-    for (const Part& part : parts)
-      for (const Fault& error : part.errors)
-        if (may_join(error)) ++having[error];
-    if (having.empty()) return;
-    Group group;
-    group.error = std::ranges::max_element(having, [](const auto& a, const auto& b) {
-                    return a.second != b.second ? a.second < b.second : FaultKey(a.first) > FaultKey(b.first);
-                  })->first;
-    std::erase_if(parts, [&](const Part& part) {
-      if (!part.errors.contains(group.error)) return false;
-      group.errors.insert(part.errors.begin(), part.errors.end());
-      group.parts.push_back(part);
-      return true;
-    });
-    groups.push_back(std::move(group));
-  }
+// The error that names the next finding, of `parts` that all have a name. Of two that the same loops have, the one that
+// the slow loop brings first.
+Fault BestName(const model::Catalogue& catalogue, const std::vector<Part>& parts) {
+  std::map<Fault, int> having;
+  std::map<Fault, size_t> before;
+  for (const Part& part : parts)
+    for (const Fault& error : part.names) {
+      ++having[error];
+      before[error] += part.WayBy(error).clarity.mediators;
+    }
+  return std::ranges::min(having | std::views::keys, {}, [&](const Fault& error) {
+    return std::tuple(AlarmOf(catalogue, error), -having[error], before[error], FaultKey(error));
+  });
 }
 
-// Parts whose conditions answer otherwise on the ways of a group, to the one with which they have most in common.
-void JoinByConditions(std::vector<Part>& parts, std::vector<Group>& groups) {
+// Takes those out of `parts` that `error` names.
+Group Take(std::vector<Part>& parts, const Fault& error) {
+  Group group{.error = error};
   std::erase_if(parts, [&](const Part& part) {
-    const auto common = [&](const Group& group) {
-      return std::ranges::count_if(part.errors, [&](const Fault& error) { return group.errors.contains(error); });
-    };
-    const auto best = std::ranges::max_element(groups, {}, common);
-    if (best == groups.end() || common(*best) == 0) return false;
-    best->parts.push_back(part);
+    if (!part.names.contains(error)) return false;
+    const Way& way = part.WayBy(error);
+    if (group.clusters.empty() || way.clarity < group.story.clarity) group.story = way;
+    group.Add(part);
     return true;
   });
+  return group;
+}
+
+// False when it shares no error with any. It adds none to the group, so the order of parts does not matter.
+bool Attach(const Part& part, std::vector<Group>& groups) {
+  for (const Way& way : part.ways) {
+    if (TierOf(way.clarity) > part.tier) break;
+    auto group = std::ranges::find_if(groups, [&](const Group& one) { return way.errors.contains(one.error); });
+    if (group == groups.end())
+      group = std::ranges::find_if(groups, [&](const Group& one) {
+        const Errors& errors = part.tier == kLastTier ? one.near : one.names;
+        return std::ranges::any_of(way.errors, [&](const Fault& error) { return errors.contains(error); });
+      });
+    if (group == groups.end()) continue;
+    group->clusters.push_back(part.cluster);
+    return true;
+  }
+  return false;
+}
+
+std::vector<Group> GroupsOf(const model::Catalogue& catalogue, const Findings& findings) {
+  std::map<int, std::vector<Part>> tiers;
+  for (size_t i = 0; i < findings.clusters.size(); ++i)
+    if (IsSure(findings.cycles[findings.clusters[i].cycles.front()]))
+      if (Part part = PartOf(catalogue, findings, i); !part.names.empty()) tiers[part.tier].push_back(std::move(part));
+  std::vector<Group> groups;
+  for (auto& [tier, parts] : tiers) {
+    std::erase_if(parts, [&](const Part& part) { return Attach(part, groups); });
+    while (!parts.empty()) groups.push_back(Take(parts, BestName(catalogue, parts)));
+  }
+  return groups;
 }
 
 std::string IdOf(const Fault& error) {
   return "c-" + model::ToHex(model::HashMix(model::Hash("csnake-finding-2"), error.site.value)).substr(0, 12);
 }
 
-Cluster Joined(const model::Catalogue& catalogue, const Findings& findings, const Group& group) {
+Cluster Joined(const Findings& findings, const Group& group) {
   Cluster joined{.id = IdOf(group.error), .cycles = {}};
   std::set<Fault> loops;
-  for (const Part& part : group.parts) {
-    const Cluster& cluster = findings.clusters[part.cluster];
+  for (const size_t index : group.clusters) {
+    const Cluster& cluster = findings.clusters[index];
     loops.insert(cluster.loops.begin(), cluster.loops.end());
     joined.cycles.insert(joined.cycles.end(), cluster.cycles.begin(), cluster.cycles.end());
   }
   joined.loops.assign(loops.begin(), loops.end());
-  const auto story = [&](const Part& part) { return findings.clusters[part.cluster].cycles.front(); };
-  const size_t first = story(*std::ranges::min_element(group.parts, {}, [&](const Part& part) {
-    const model::Cycle& cycle = findings.cycles[story(part)];
-    return std::pair(ClarityOf(catalogue, findings.edges, cycle), !ErrorsOn(findings, cycle).contains(group.error));
-  }));
-  std::ranges::sort(joined.cycles, {}, [first](size_t cycle) { return std::pair(cycle != first, cycle); });
+  std::ranges::sort(joined.cycles, {}, [&](size_t cycle) { return std::pair(cycle != group.story.cycle, cycle); });
   return joined;
 }
 
@@ -116,25 +158,17 @@ Cluster Joined(const model::Catalogue& catalogue, const Findings& findings, cons
 
 bool HadId(const Findings& findings, const Cluster& cluster, std::string_view id) {
   return std::ranges::any_of(cluster.cycles, [&](size_t cycle) {
-    return std::ranges::any_of(ErrorsOn(findings, findings.cycles[cycle]),
+    return std::ranges::any_of(ErrorsOn(findings.edges, findings.cycles[cycle]),
                                [&](const Fault& error) { return IdOf(error) == id; });
   });
 }
 
 void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
-  std::vector<Part> parts;
-  std::vector<Group> groups;
-  for (size_t i = 0; i < findings.clusters.size(); ++i)
-    if (IsSure(findings.cycles[findings.clusters[i].cycles.front()])) parts.push_back(PartOf(findings, i));
-  Take(parts, IsFailure, groups);
-  JoinByConditions(parts, groups);
-  Take(parts, [](const Fault&) { return true; }, groups);
-
   std::map<size_t, Cluster> joined;  // By the place of the first that it replaces.
   std::set<size_t> replaced;
-  for (const Group& group : groups) {
-    for (const Part& part : group.parts) replaced.insert(part.cluster);
-    joined.emplace(std::ranges::min(group.parts, {}, &Part::cluster).cluster, Joined(catalogue, findings, group));
+  for (const Group& group : GroupsOf(catalogue, findings)) {
+    replaced.insert(group.clusters.begin(), group.clusters.end());
+    joined.emplace(std::ranges::min(group.clusters), Joined(findings, group));
   }
   std::vector<Cluster> clusters;
   for (size_t i = 0; i < findings.clusters.size(); ++i) {
@@ -147,7 +181,7 @@ void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
   const auto sure = std::ranges::find_if(clusters, is_sure);
   std::ranges::stable_sort(sure, std::find_if_not(sure, clusters.end(), is_sure), {}, [&](const Cluster& cluster) {
     const Clarity clarity = ClarityOf(catalogue, findings.edges, findings.cycles[cluster.cycles.front()]);
-    return std::tuple(clarity.missing, clarity.steps, -std::ssize(cluster.loops));
+    return std::tuple(clarity.missing, TierOf(clarity), clarity.steps, -std::ssize(cluster.loops));
   });
   findings.clusters = std::move(clusters);
 }

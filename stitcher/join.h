@@ -6,9 +6,11 @@
 // serve it have more to do. Each of them can be the one that was slow. The error that returns is the same, and its
 // handling is what a repair acts on.
 //
-// A loop comes back by the errors on its ways with the fewest of them. Findings with such a *failure* in common
-// (exception, error return, failed call) are joined, the failure that most have first, so that none is joined by two
-// errors. A condition that merely answers otherwise joins a loop that no failure brings back.
+// The clearest ways (clarity.h) make the findings, and the other loops join them where they can:
+//   1. slow loop -> alarm -> more work for the same loop. Loud alarms first, then the one that most loops have;
+//   2. slow loop -> alarm -> it has to wait for other work. It joins a finding that has this alarm;
+//   3. all else. It joins the finding that shares an error with the clearest of its ways that shares any.
+// What can join nothing becomes a finding, as in 1. So the long chains that chance shows add no finding of their own.
 // What soak trials judged stands alone: they made one loop bring the system down, and not the others.
 #pragma once
 
@@ -17,7 +19,7 @@
 namespace csnake::stitcher {
 
 // Joins plausible findings without a doubtful link. Cluster::id is made of the error then, loops are those of all, and
-// the representative is the clearest one (clarity.h). Among themselves they are ordered by their stories, short ones
+// the representative is the clearest one (clarity.h). Among themselves they are ordered by their stories, clear ones
 // first, and then by how many loops they bring back; all other findings keep their order.
 void JoinFindings(const model::Catalogue& catalogue, model::Findings& findings);
 

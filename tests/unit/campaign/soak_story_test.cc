@@ -92,7 +92,7 @@ TEST(SoakStoryTest, WhatKeepsOccurringExplainsBetterThanWhatCanBeginItToo) {
   EXPECT_EQ(VerdictOf(findings, "begins"), Verdict::kPlausible);
 }
 
-TEST(SoakStoryTest, TheWorkThatGrewMostExplainsBetterThanTheTrigger) {
+TEST(SoakStoryTest, TheStrongestWorkExplainsBetterThanTheTrigger) {
   model::Findings findings = TwoFindings();
   findings.edges.push_back(EdgeOf(kOther, kTimeout, model::EdgeType::kErrorByDelay));
   findings.edges.push_back(EdgeOf(kTimeout, kOther, model::EdgeType::kGrowthByError));
@@ -126,6 +126,15 @@ TEST(SoakStoryTest, TheSameCascadeUnderAnotherLoadHasItsStoryToo) {
     EXPECT_EQ(findings.clusters[i].confirmation, i);
     EXPECT_FALSE(findings.cycles[findings.clusters[i].cycles.front()].edges.empty());
   }
+}
+
+TEST(SoakStoryTest, AnotherOutageOfTheSameSoakIsNotHiddenByItsStory) {
+  const auto error = [](uint64_t site) { return model::Fault{{site}, model::Kind::kThrow}; };
+  model::Findings findings = TwoFindings();
+  AddSoaks({}, {Outage(kApply, {kTimeout, error(91), error(92)}), Outage(kApply, {kTimeout, error(93), error(94)})}, {},
+           findings);
+  EXPECT_EQ(findings.clusters.at(1).confirmation, 1U);
+  EXPECT_NE(findings.clusters[0].id, findings.clusters[1].id);
 }
 
 TEST(SoakStoryTest, ItsIdDoesNotDependOnTheErrorsThatChanceShowed) {

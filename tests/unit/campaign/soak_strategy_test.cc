@@ -231,6 +231,7 @@ TEST_F(FeedbackTest, RetriesThatHarmNobodyAreDamage) {
   EXPECT_FALSE(EverConfirmed({kError, kAsk}, {kAsk}));
   EXPECT_TRUE(LacksFeedback(strategy_.trials(), strategy_.trials().front()));
   EXPECT_EQ(strategy_.outages().size(), 1U) << "damage is not tried again with longer triggers";
+  EXPECT_EQ(std::ranges::count(strategy_.trials(), true, &model::Trial::fresh), 1);
 }
 
 TEST_F(FeedbackTest, WorkThatBringsTheErrorBackIsACascade) { EXPECT_TRUE(EverConfirmed({kError, kAsk}, {kError})); }

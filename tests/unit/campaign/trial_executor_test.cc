@@ -51,6 +51,15 @@ class Trials {
 // Three attempts, and the server also serves who gave up: overloaded once, it stays so.
 constexpr SimulatedOptions kVulnerable{.requests = 500, .served = 900, .attempts = 3};
 
+TEST(RateLogTest, ASoakThatFallsSilentHasNoHealth) {
+  const model::Catalogue catalogue;
+  RateLog log(catalogue);
+  for (int64_t s = 1; s <= 8; ++s)
+    log.Add({.at_ns = s * kSecond, .health = 50, .health_at_ns = std::min<int64_t>(s, 3) * kSecond});
+  EXPECT_EQ(log.HealthAt(4), 50);
+  EXPECT_EQ(log.HealthAt(7), 0);
+}
+
 TEST(TrialExecutorTest, TheLoopThatTakesMoreTimeComesBeforeOneThatGrewByMore) {
   std::vector<model::SiteId> loops;
   for (const model::Fault& fault : Trials(kVulnerable).Slow(2).persists)

@@ -354,6 +354,7 @@ TEST_F(FindingsTest, UnplantedCyclesMakeAClusterTrueAndAreNoPartOfRecall) {
   ASSERT_TRUE(score) << score.error().message;
   EXPECT_EQ(score->Count(Role::kPlanted), 1u);
   EXPECT_EQ(score->Found(Role::kUnplanted), 1u);
+  EXPECT_EQ(score->well_told, 1u) << "the second story has no error";
   EXPECT_DOUBLE_EQ(score->Recall(), 1);
   EXPECT_DOUBLE_EQ(score->Precision(), 1);
   EXPECT_NE(ToText(*score, {}).find("1 of 1 planted cycles found, 1 of 2 unplanted ones, 0 of 0 decoys"),

@@ -71,7 +71,7 @@ TEST(Faults, DelayStopsAtItsTotal) {
   EXPECT_EQ(trace.run.injection.fired, 4u);
   EXPECT_EQ(trace.run.injection.hits, 4u);
   EXPECT_EQ(trace.run.injection.slept_ns, 3'500'000);
-  EXPECT_GT(trace.run.injection.last_ns, trace.run.injection.first_ns);
+  EXPECT_GE(trace.run.injection.last_ns - trace.run.injection.first_ns, 3'000'000);
   EXPECT_EQ(trace.Count(kLoop), 10u);
 }
 

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "stitcher/clarity.h"
+
 namespace csnake::stitcher {
 namespace {
 
@@ -86,7 +88,7 @@ TEST(JoinFindings, AnAnswerJoinsOnlyLoopsThatNoFailureBringsBack) {
   world.Add(3, {Answer(50)});
   world.Add(4, {Answer(60)});
   world.Add(5, {Answer(60)});
-  EXPECT_EQ(world.Joined(), (Loops{{1, 3}, {4, 5}, {2}}));
+  EXPECT_EQ(world.Joined(), (Loops{{1, 3}, {2}, {4, 5}})) << "a story with an alarm comes first";
 }
 
 TEST(JoinFindings, WhatHadToHappenOnTheWayCountsWhereNoErrorIsAHop) {
@@ -110,15 +112,55 @@ TEST(JoinFindings, TheIdIsThatOfTheErrorWhicheverLoopsWereSeen) {
   EXPECT_EQ(one.findings.clusters[0].id, other.findings.clusters[0].id);
 }
 
-TEST(JoinFindings, TheShortestStoryWithAFailureLeads) {
+TEST(JoinFindings, TheStoryHasTheErrorThatNamesItAndTheCostliestLoop) {
   World world;
   world.findings.clusters.push_back(
       {.id = "1", .cycles = {world.Way(1, {Failure(10), Answer(50)})}, .loops = {Loop(1)}});
   world.Add(2, {Answer(50), Failure(10)});
   world.Add(3, {Failure(20), Failure(10)});
+  world.findings.edges.back().type = model::EdgeType::kGrowthByError;
+  world.findings.edges.back().gain.low = 0.1;
   ASSERT_EQ(world.Joined(), (Loops{{1, 2, 3}}));
   EXPECT_EQ(model::FaultsOf(world.findings, world.findings.cycles[world.findings.clusters[0].cycles.front()]),
-            (std::vector{Loop(3), Failure(20)}));
+            (std::vector{Loop(3), Failure(10)}));
+}
+
+TEST(Alarms, AConditionIsOneWhenItsCaseIsHandled) {
+  const auto of = [](const char* basis, uint8_t answer = 1) {
+    model::Catalogue catalogue;
+    catalogue.sites[{1}].kind = Kind::kDetector;
+    catalogue.sites[{1}].basis = basis;
+    return AlarmOf(catalogue, {{1}, Kind::kDetector, answer});
+  };
+  EXPECT_EQ(of("looks at time, and what it guards changes a state"), Alarm::kLoud);
+  EXPECT_EQ(of("looks at time, and what it guards changes a state", 0), Alarm::kNone);
+  EXPECT_EQ(of("looks at time, and what it guards leaves early"), Alarm::kNone);
+  EXPECT_EQ(of("looks at time, and a loop waits for it"), Alarm::kNone);
+  EXPECT_EQ(of("looks at a count, and what it guards changes a state"), Alarm::kQuiet);
+  EXPECT_EQ(of("looks at a state, and what it guards changes a state"), Alarm::kNone);
+}
+
+// Whoever gives up closes its socket, and everybody who reads one gets an error.
+TEST(JoinFindings, ALoudAlarmNamesItsLoopsBeforeAnErrorThatMoreLoopsHave) {
+  const Fault thrown{model::SiteId{5}, Kind::kThrow};
+  World world, alone;
+  world.Add(1, {Failure(10)});
+  world.Add(2, {Failure(10)});
+  world.Add(3, {Failure(10), thrown});
+  alone.Add(3, {thrown});
+  ASSERT_EQ(world.Joined(), (Loops{{1, 2}, {3}}));
+  alone.Joined();
+  EXPECT_EQ(world.findings.clusters[1].id, alone.findings.clusters[0].id);
+}
+
+TEST(JoinFindings, ALongChainAddsAFindingOnlyWhenItSharesNoError) {
+  World world;
+  world.Add(1, {Failure(10)});
+  const auto way = [&](uint64_t loop) { return world.Way(loop, {Failure(20 + loop), Failure(30 + loop)}); };
+  world.findings.clusters.push_back(
+      {.id = "2", .cycles = {way(2), world.Way(2, {Failure(40), Failure(41), Failure(10)})}, .loops = {Loop(2)}});
+  world.findings.clusters.push_back({.id = "3", .cycles = {way(3)}, .loops = {Loop(3)}});
+  EXPECT_EQ(world.Joined(), (Loops{{1, 2}, {3}}));
 }
 
 TEST(JoinFindings, AnIdThatWasToldEarlierStillLeadsToTheFinding) {
