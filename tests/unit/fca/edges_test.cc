@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "fca/evidence.h"
 #include "tests/unit/fca/edges_fixture.h"
 
 namespace csnake::fca {
@@ -13,6 +14,19 @@ using model::EdgeType;
 TEST_F(EdgesTest, NothingHappensNoEdges) {
   EXPECT_EQ(Story(), "");
   EXPECT_EQ(Find().tests, 20u * 10 * 20);
+}
+
+TEST_F(EdgesTest, WhatIsTooSmallForAnEdgeIsStillEvidence) {
+  Profile({100, 100, 100, 100, 100});
+  Inject({110, 110});
+  world.Inject("w", "A").Fires(0).Iterates("L", 500);
+  EXPECT_EQ(Story(), "");
+  const auto evidence = EvidenceFor(world.Reader(), {world.FaultOf("A")}, {world.FaultOf("L")}).value();
+  ASSERT_EQ(evidence.size(), 1U);
+  EXPECT_EQ(evidence[0].runs, 3);
+  EXPECT_EQ(evidence[0].fired, 2);
+  EXPECT_DOUBLE_EQ(evidence[0].mean, 110);
+  EXPECT_DOUBLE_EQ(evidence[0].plain_mean, 100);
 }
 
 TEST_F(EdgesTest, ErrorThatOnlyTheInjectionShows) {
