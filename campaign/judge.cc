@@ -59,12 +59,14 @@ class Judging {
     } else if (!stopped.empty() || damaged) {
       judged.outcome = Outcome::kDown;
       judged.stopped = stopped.empty() ? std::vector{*watched_.slowed} : stopped;
-      judged.note =
-          std::to_string(judged.stopped.size()) + " of " + std::to_string(Busy(begin)) + " busy loops stopped";
+      judged.note = stopped.empty()
+                        ? "the loop that was slow never turned again"
+                        : std::to_string(stopped.size()) + " of " + std::to_string(Busy(begin)) + " busy loops stopped";
     } else if (last || elapsed >= WatchMostNs(trigger, WindowNs(), watched_.fresh)) {
-      judged.outcome = fails ? Outcome::kDown : Outcome::kUndecided;
-      judged.note = fails ? "errors keep occurring, though nothing has more to do than before"
-                          : "rates are neither back in their band nor do errors keep occurring";
+      const bool harmed = fails && (watched_.control || !IsHousekeeping(judged.persists, begin));
+      judged.outcome = harmed ? Outcome::kDown : Outcome::kUndecided;
+      judged.note = harmed ? "errors keep occurring, though nothing has more to do than before"
+                           : "rates are not back in their band, but nothing keeps failing";
     }
     return judged;
   }
@@ -90,6 +92,16 @@ class Judging {
     const double count = log_.Count(fault, begin, end);
     return IsWork(fault) && bands_.Steady(fault) && expected >= kBusy && count < kClearlyLess * expected &&
            count < bands_.Least(fault, Windows(begin, end));
+  }
+
+  // Conditions answer otherwise, nothing fails, and the soak is as healthy as before: a buffer has filled since the bands
+  // were learnt, and is trimmed from now on.
+  bool IsHousekeeping(const std::vector<size_t>& persists, size_t begin) const {
+    double sum = 0;
+    for (size_t look = begin; look < watched_.now; ++look) sum += log_.HealthAt(look).value_or(0);
+    const double before = log_.HealthAt(watched_.trigger_begin).value_or(0);
+    return before > 0 && kClearlyMore * sum >= before * static_cast<double>(watched_.now - begin) &&
+           std::ranges::all_of(persists, [&](size_t fault) { return model::HasOutcomes(log_.faults()[fault].kind); });
   }
 
   bool IsStuck(size_t fault, size_t begin) const {

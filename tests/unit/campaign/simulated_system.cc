@@ -83,6 +83,7 @@ class SimulatedSoak final : public runner::Soak {
     if (slowed > 0 && options_.breaks) broken_ = true;
     if (slowed > 0 && options_.dies) dead_ = true;
     if (slowed > 0 && options_.locks_out) locked_out_ = true;
+    if (options_.trims && slept_ns_ > 0) Add(kAttemptsLimit, 1);
     Count(kTickLoop, 10 * kStepS);
     log_["tick #"].times += 10 * kStepS;
     Count(kStrayError, options_.stray_errors * kStepS);

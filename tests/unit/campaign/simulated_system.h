@@ -26,6 +26,7 @@ struct SimulatedOptions {
   bool breaks = false;        // The first slow-down stops the server for ever.
   bool dies = false;          // ... or ends its process,
   bool locks_out = false;     // ... or has half of all requests refused from then on.
+  bool trims = false;         // ... or finds a limit reached from then on, which harms nobody.
   double storm_period_s = 0;  // After a slow-down of 2 s it synchronises all again each such period, for half of it.
   int bad_start = 0;  // The system that is started as this one, from 1, begins with a second of requests in its queue.
   int failed_start = 0;  // ... or ends at once.

@@ -170,6 +170,11 @@ TEST(TrialExecutorTest, ErrorsThatMakeNoWorkAreDamageAndNoCascade) {
   EXPECT_NE(trial.note.find("more to do"), std::string::npos) << trial.note;
 }
 
+TEST(TrialExecutorTest, ABufferThatHasFilledIsNoDamage) {
+  const model::Trial trial = Trials({.trims = true}).Slow(0.6);
+  EXPECT_EQ(trial.outcome, Outcome::kUndecided) << trial.note;
+}
+
 TEST(TrialExecutorTest, AServerThatDiesIsDamageAndNoCascade) {
   Trials trials({.requests = 500, .served = 900, .dies = true});
   const model::Trial trial = trials.Slow(0.6);
