@@ -22,6 +22,12 @@ int64_t StallNs(const Trial& outage) { return std::max(std::end(kTriggerNs)[-1],
 bool MayFeedItself(std::span<const Trial> trials, const Trial& outage) {
   if (std::ranges::all_of(outage.persists, IsLoop) || std::ranges::none_of(outage.persists, IsLoop)) return true;
   const auto persists = [&](const Fault& fault) { return std::ranges::count(outage.persists, fault) > 0; };
+  // Damage is done by a failure that ends with the trigger. Where every failure goes on, so may what caused them: a
+  // server that polls is overloaded without turning any faster.
+  const auto ended = [&](const Fault& fault) {
+    return !IsLoop(fault) && !model::HasOutcomes(fault.kind) && !persists(fault);
+  };
+  if (std::ranges::none_of(outage.rose, ended)) return true;
   return std::ranges::any_of(trials, [&](const Trial& stall) {
     const auto& fault = stall.trigger.fault;
     return stall.setup == outage.setup && fault && IsLoop(*fault) && persists(*fault) &&

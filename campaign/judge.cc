@@ -53,6 +53,7 @@ class Judging {
     const bool works_more = std::ranges::any_of(judged.persists, [&](size_t fault) { return IsWork(fault); });
     if (fails && works_more && !damaged) {
       judged.outcome = Outcome::kStayed;
+      AddSaturated(judged.persists, begin);
       if (watched_.fresh) AddRecurring(judged.persists);
       DropWork(judged.persists, begin);
       Sort(judged.persists, begin);
@@ -153,6 +154,15 @@ class Judging {
   // Errors do; work does when the healthy system hardly ever had it: more of what is done anyway may be one more timer.
   bool FeedsItself(size_t fault, size_t begin) const {
     return !IsWork(fault) || Windows(begin, watched_.now) * bands_.Mean(fault) < 1;
+  }
+
+  // A server that was busy before cannot do clearly more when it is overloaded. For the loop whose stall began the outage
+  // it is enough to be above its band: without it only the clients' retries would be left, which look like damage.
+  void AddSaturated(std::vector<size_t>& persists, size_t begin) const {
+    const auto loop = watched_.slowed;
+    if (loop && std::ranges::count(persists, *loop) == 0 &&
+        log_.Count(*loop, begin, watched_.now) > bands_.Most(*loop, Windows(begin, watched_.now)))
+      persists.push_back(*loop);
   }
 
   // An outage may come round too slowly for its errors to lie in every part of a watch: the time-out that begins each

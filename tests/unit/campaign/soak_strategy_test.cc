@@ -213,12 +213,14 @@ class FeedbackTest : public TwoLoopsTest {
  protected:
   static constexpr model::Fault kError{kTimeoutError, model::Kind::kThrow}, kAsk{kAskLoop, model::Kind::kDelay};
 
+  model::Fault began_with_{kFailError, model::Kind::kThrow};
+
   // Whether it was confirmed at any time: a budget may end after each trial.
   bool EverConfirmed(const std::vector<model::Fault>& persists, const std::vector<model::Fault>& raised_by_clients) {
     while (const auto request = strategy_.Next(nullptr)) {
       const bool server = request->trigger.fault && request->trigger.fault->site == kServeLoop;
       model::Trial trial = Told(*request, server ? model::Outcome::kStayed : model::Outcome::kRecovered);
-      if (server) trial.persists = persists;
+      if (server) trial.persists = persists, trial.rose = {began_with_};
       if (request->trigger.fault == kAsk) trial.rose = raised_by_clients;
       strategy_.Learn(*request, trial);
       if (!ConfirmationsOf(strategy_.trials()).empty()) return true;
@@ -232,6 +234,11 @@ TEST_F(FeedbackTest, RetriesThatHarmNobodyAreDamage) {
   EXPECT_TRUE(LacksFeedback(strategy_.trials(), strategy_.trials().front()));
   EXPECT_EQ(strategy_.outages().size(), 1U) << "damage is not tried again with longer triggers";
   EXPECT_EQ(std::ranges::count(strategy_.trials(), true, &model::Trial::fresh), 1);
+}
+
+TEST_F(FeedbackTest, WhereTheFirstFailureGoesOnTheServerMayStillBeOverloaded) {
+  began_with_ = kError;
+  EXPECT_TRUE(EverConfirmed({kError, kAsk}, {}));
 }
 
 TEST_F(FeedbackTest, WorkThatBringsTheErrorBackIsACascade) { EXPECT_TRUE(EverConfirmed({kError, kAsk}, {kError})); }

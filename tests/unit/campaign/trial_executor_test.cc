@@ -170,6 +170,11 @@ TEST(TrialExecutorTest, ErrorsThatMakeNoWorkAreDamageAndNoCascade) {
   EXPECT_NE(trial.note.find("more to do"), std::string::npos) << trial.note;
 }
 
+TEST(TrialExecutorTest, ASaturatedServerBelongsToItsOutage) {
+  const model::Trial trial = Trials({.requests = 700, .served = 900, .attempts = 3}).Slow(2);
+  EXPECT_EQ(std::ranges::count(trial.persists, kServeLoop, &model::Fault::site), 1);
+}
+
 TEST(TrialExecutorTest, ABufferThatHasFilledIsNoDamage) {
   const model::Trial trial = Trials({.trims = true}).Slow(0.6);
   EXPECT_EQ(trial.outcome, Outcome::kUndecided) << trial.note;
