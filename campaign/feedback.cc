@@ -17,17 +17,27 @@ bool IsLoop(const Fault& fault) { return fault.kind == model::Kind::kDelay; }
 // Long enough to trip every time-out that a sweep or the outage's own trigger can trip.
 int64_t StallNs(const Trial& outage) { return std::max(std::end(kTriggerNs)[-1], outage.trigger.length_ns); }
 
-// True when a stall of one of its loops raised one of its errors or was not survived; and when it has no errors or no
-// loops to ask about.
-bool MayFeedItself(std::span<const Trial> trials, const Trial& outage) {
-  if (std::ranges::all_of(outage.persists, IsLoop) || std::ranges::none_of(outage.persists, IsLoop)) return true;
-  const auto persists = [&](const Fault& fault) { return std::ranges::count(outage.persists, fault) > 0; };
-  // Damage is done by a failure that ends with the trigger. Where every failure goes on, so may what caused them: a
-  // server that polls is overloaded without turning any faster.
+// One failure ended with the trigger, and another one began only then: time-outs gave way to refusals. Otherwise the
+// system fails as it did while it was slow, and may still be: a server that polls is overloaded without turning faster.
+bool FailsOtherwise(const Trial& outage) {
   const auto ended = [&](const Fault& fault) {
-    return !IsLoop(fault) && !model::HasOutcomes(fault.kind) && !persists(fault);
+    return !IsLoop(fault) && !model::HasOutcomes(fault.kind) && std::ranges::count(outage.persists, fault) == 0;
   };
-  if (std::ranges::none_of(outage.rose, ended)) return true;
+  const model::Course& course = outage.course;
+  const auto began = [&](const model::RateLine& rate) {
+    // The trigger's last window holds some of the time after it.
+    const auto during = rate.per_second | std::views::take(std::max(0, course.trigger_end - 1)) |
+                        std::views::drop(course.trigger_begin);
+    return rate.fault && !IsLoop(*rate.fault) &&
+           std::ranges::all_of(during, [&](double per_second) { return per_second <= rate.usual_high; });
+  };
+  return std::ranges::any_of(outage.rose, ended) && std::ranges::any_of(course.rates, began);
+}
+
+// True when a stall of one of its loops raised one of its errors or was not survived; and when nothing suggests damage.
+bool MayFeedItself(std::span<const Trial> trials, const Trial& outage) {
+  if (std::ranges::none_of(outage.persists, IsLoop) || !FailsOtherwise(outage)) return true;
+  const auto persists = [&](const Fault& fault) { return std::ranges::count(outage.persists, fault) > 0; };
   return std::ranges::any_of(trials, [&](const Trial& stall) {
     const auto& fault = stall.trigger.fault;
     return stall.setup == outage.setup && fault && IsLoop(*fault) && persists(*fault) &&

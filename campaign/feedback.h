@@ -3,7 +3,8 @@
 // A client that lost its lease is refused for ever, and asks three times where it asked once: errors and more work, as
 // in a cascade. But the work only follows from the errors. An experiment tells the two apart: each loop that has more
 // to do is stalled in a healthy system. If none of them brings any of the errors about, nothing feeds itself.
-// A loop that a healthy system does not run cannot be stalled, so an outage with one stands (docs/design/0049).
+// In doubt the outage stands: when it fails in the same way as while its trigger lasted, and when one of its loops
+// cannot be stalled because a healthy system does not run it (docs/design/0049).
 // Pure. Cost: trials x loops.
 #pragma once
 

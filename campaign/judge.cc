@@ -45,8 +45,10 @@ class Judging {
     const auto stopped = InEveryPart(begin, watched_.now, 3, [&](size_t fault, size_t from, size_t to) {
       return HasStopped(fault, from, to) && log_.Count(fault, from, to) == 0;
     });
-    // A loop that was slow and never turned again is stuck or gone; so is a system most of whose loops stopped.
-    const bool damaged = 2 * stopped.size() > Busy(begin) || (watched_.slowed && IsStuck(*watched_.slowed, begin));
+    // A loop that was slow and never turned again is stuck or gone; so is a system most of whose loops stopped. One that
+    // went on after its stall and stops later has lost its work to the outage.
+    const bool damaged =
+        2 * stopped.size() > Busy(begin) || (watched_.slowed && IsStuck(*watched_.slowed, watched_.trigger_end));
     const bool fails = std::ranges::any_of(judged.persists, [&](size_t fault) { return FeedsItself(fault, begin); });
     // What feeds itself makes work: under the load of before there is more to do than before. Errors alone come
     // from something that is broken.

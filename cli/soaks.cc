@@ -5,8 +5,7 @@
 #include <algorithm>
 #include <span>
 
-#include "campaign/confirmations.h"
-#include "campaign/feedback.h"
+#include "campaign/damage.h"
 #include "report/json_parts.h"
 #include "report/outage.h"
 #include "report/story.h"
@@ -29,39 +28,13 @@ std::string Slowest(std::vector<model::Trial> trials, const report::NameOfFault&
   return text;
 }
 
-// Empty when the trial shows no damage.
-std::string WhyDamage(const campaign::SoakReport& report, const model::Trial& trial) {
-  if (trial.outcome == model::Outcome::kDown) return trial.note.substr(0, trial.note.find('\n'));
-  const bool explained = std::ranges::any_of(report.confirmed, [&](const model::Confirmation& outage) {
-    return campaign::SameCascade(outage.persists, trial.persists);
-  });
-  if (trial.outcome != model::Outcome::kStayed || explained) return "";
-  if (campaign::LacksFeedback(report.trials, trial))
-    return "errors keep occurring and make more work, but stalls of that work do not bring them about";
-  return trial.trigger.IsFromOutside() ? "" : "errors keep occurring, which no delay and no failing call brings about";
-}
-
-// Each trigger once, whatever its length.
-std::vector<const model::Trial*> Damaged(const campaign::SoakReport& report) {
-  std::vector<const model::Trial*> damaged;
-  for (const model::Trial& trial : report.trials) {
-    const auto same = [&](const model::Trial* other) {
-      return other->setup == trial.setup && campaign::SameTrigger(other->trigger, trial.trigger);
-    };
-    if (!trial.trigger.IsNothing() && !WhyDamage(report, trial).empty() && std::ranges::none_of(damaged, same))
-      damaged.push_back(&trial);
-  }
-  return damaged;
-}
-
 std::string Damage(const campaign::SoakReport& report, const report::NameOfFault& name) {
-  const auto damaged = Damaged(report);
+  const auto damaged = campaign::DamageOf(report.trials, report.confirmed);
   std::string text = damaged.empty() ? "" : "does not come back (damage, not a cascade):\n";
-  for (const model::Trial* trial : std::span(damaged).first(std::min(kListed, damaged.size()))) {
-    text += fmt::format("  after {} ({}): {}\n", report::NameOf(trial->trigger, name), report::NameOf(trial->setup),
-                        WhyDamage(report, *trial));
-    if (!trial->persists.empty() && model::IsError(trial->persists.front().kind))
-      text += "    keeps occurring: " + name(trial->persists.front()) + "\n";
+  for (const auto& [trial, why] : std::span(damaged).first(std::min(kListed, damaged.size()))) {
+    text += fmt::format("  after {} ({}): {}\n", report::NameOf(trial.trigger, name), report::NameOf(trial.setup), why);
+    if (!trial.persists.empty() && model::IsError(trial.persists.front().kind))
+      text += "    keeps occurring: " + name(trial.persists.front()) + "\n";
   }
   return damaged.size() > kListed ? text + fmt::format("  and {} more\n", damaged.size() - kListed) : text;
 }
@@ -120,11 +93,11 @@ std::string SoakJson(const campaign::SoakReport& report) {
   Json confirmed = Json::array();
   for (const model::Confirmation& outage : report.confirmed) confirmed.push_back(report::SoakJson(outage));
   Json damage = Json::array();
-  for (const model::Trial* trial : Damaged(report))
-    damage.push_back({{"name", trial->setup.name},
-                      {"settings", trial->setup.settings},
-                      {"trigger", report::TriggerJson(trial->trigger)},
-                      {"why", WhyDamage(report, *trial)}});
+  for (const auto& [trial, why] : campaign::DamageOf(report.trials, report.confirmed))
+    damage.push_back({{"name", trial.setup.name},
+                      {"settings", trial.setup.settings},
+                      {"trigger", report::TriggerJson(trial.trigger)},
+                      {"why", why}});
   const Json json = {{"verdict", VerdictOf(report)},
                      {"interrupted", report.interrupted},
                      {"trials", {{"made", report.made}, {"stored", report.trials.size()}, {"left", report.left}}},

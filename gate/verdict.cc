@@ -56,6 +56,25 @@ std::vector<std::string> SlowerRecoveries(std::span<const Recovery> before, std:
   return notes;
 }
 
+// Each trigger once. One that was survived when it lasted as long or longer was only there when the system tipped over.
+std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& tried) {
+  std::vector<Margin> down;
+  for (const Story& trial : tried.stayed) {
+    const Margin& margin = *trial.margin;
+    const auto same = [&](const auto& other) {
+      return other.soak == margin.soak && other.trigger == margin.trigger && other.process == margin.process;
+    };
+    const auto tells = [&](const Story& story) {
+      return story.margin && (same(*story.margin) || IsSame(story, trial, tried.code));
+    };
+    const auto refutes = [&](const Recovery& one) { return same(one) && one.trigger_ms >= margin.stayed_ms; };
+    if (std::ranges::none_of(down, same) && std::ranges::none_of(stories, tells) &&
+        std::ranges::none_of(tried.survived, refutes))
+      down.push_back(margin);
+  }
+  return down;
+}
+
 const Decision* FindDecision(std::span<const Decision> decisions, const std::string& id) {
   const auto found = std::ranges::find(decisions, id, &Decision::id);
   return found == decisions.end() ? nullptr : &*found;
@@ -139,6 +158,7 @@ Judgement Judge(const Known& known, std::span<const Story> stories, const Tried&
   }
   std::ranges::stable_sort(judgement.findings, {},
                            [](const Finding& one) { return std::pair(!one.fatal, one.status); });
+  judgement.stayed_down = StayedDown(stories, tried);
   judgement.notes = SlowerRecoveries(known.baseline.recoveries, tried.survived);
   std::ranges::move(Unused(known, judgement.findings), std::back_inserter(judgement.notes));
   return judgement;

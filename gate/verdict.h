@@ -39,6 +39,9 @@ struct Finding {
 struct Judgement {
   std::vector<Finding> findings = {};   // New ones first, then known, fixed, not checked.
   std::vector<std::string> notes = {};  // About recovery times, and decisions that nothing needs.
+  // Triggers after which a system stayed down, and of which no finding tells: damage, or a cascade that is not confirmed
+  // yet. They fail no build, but the verdict names them: telling the two apart can go wrong.
+  std::vector<Margin> stayed_down = {};
 };
 
 // What is known from before. Nothing of it need exist.

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <ranges>
 
 #include "gate/verdict.h"
+#include "report/timeline.h"
 
 namespace csnake::gate {
 namespace {
@@ -59,6 +61,22 @@ std::string Lines(const Finding& finding) {
   return text;
 }
 
+std::string StayedDownLine(const Margin& one) {
+  return fmt::format("stayed down  {} after {}{}{}\n", one.soak,
+                     one.stayed_ms == 0 ? "" : report::FormatSpan(one.stayed_ms * 1'000'000) + " of ", one.trigger,
+                     one.process.empty() ? "" : ", in process " + one.process);
+}
+
+// The end of the verdict of a build that passes.
+std::string Caveat(const Judgement& judgement) {
+  const size_t count = judgement.stayed_down.size();
+  if (count == 0) return "";
+  return fmt::format(
+      ". But the system stayed down after {} trigger{} that no finding explains: damage, or a cascade that is not "
+      "confirmed yet; `csnake soak` tells more",
+      count, count == 1 ? "" : "s");
+}
+
 size_t Count(const Judgement& judgement, Status status) {
   return static_cast<size_t>(std::ranges::count(judgement.findings, status, &Finding::status));
 }
@@ -85,6 +103,7 @@ std::string ToText(const Judgement& judgement) {
   for (const Status status : {Status::kKnown, Status::kFixed, Status::kNotChecked})
     if (const size_t count = Count(judgement, status); count > kListed)
       text += fmt::format("{} {} in all\n", count, ToName(status));
+  for (const Margin& one : judgement.stayed_down | std::views::take(kListed)) text += StayedDownLine(one);
   for (const std::string& note : judgement.notes) text += "note: " + note + "\n";
   return text;
 }
@@ -106,7 +125,8 @@ std::string Sentence(const Judgement& judgement, const std::string& pictures) {
       return fmt::format(
           "INCONCLUSIVE: {} would fail the build, but could not be tried again{}. Try: csnake repro {}\n",
           open->story.id, open->note.empty() ? "" : ": " + open->note, open->story.id);
-  return fmt::format("PASSED: no confirmed cascade that the project does not know of; {}\n", Counts(judgement));
+  return fmt::format("PASSED: no confirmed cascade that the project does not know of; {}{}\n", Counts(judgement),
+                     Caveat(judgement));
 }
 
 std::string ToJson(const Judgement& judgement) {
@@ -125,9 +145,14 @@ std::string ToJson(const Judgement& judgement) {
                           {"expired", one.expired}};
     findings.push_back(std::move(json));
   }
+  Json down = Json::array();
+  for (const Margin& one : judgement.stayed_down)
+    down.push_back(
+        {{"soak", one.soak}, {"trigger", one.trigger}, {"process", one.process}, {"stayed_ms", one.stayed_ms}});
   const Json json = {{"schema", 1},
                      {"verdict", ToName(Conclude(judgement))},
                      {"findings", std::move(findings)},
+                     {"stayed_down", std::move(down)},
                      {"notes", judgement.notes}};
   return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }

@@ -1,4 +1,4 @@
-# Lines of targets/scoreboard => docs/scoreboard.md on stdout, and the chart in the file `svg`.
+# Lines of targets/scoreboard => a page like docs/scoreboard.md on stdout, and the chart in the file `svg`.
 #   SYSTEM level|fixed LEVEL found planted unplanted_found unplanted decoys_reported decoys clusters true limited experiments runs [s]
 #   SYSTEM policy POLICY SHARE SEED found planted ... as above
 

@@ -5,7 +5,7 @@
 mkdir -p "$work/shop/src" && cd "$work/shop"
 cat >src/shop.cc <<'CODE'
 // A thousand requests a second can be served, 300 come. Who waits for 100 ms gives up and asks again, up to ATTEMPTS times; what was
-// given up is served all the same.
+// given up is served all the same. A watchdog fails while the server stands still, and only then: that must not hide the storm.
 #include <atomic>
 #include <chrono>
 #include <cstdio>
@@ -21,6 +21,7 @@ struct Request { Clock::time_point until; int attempt; std::atomic<bool> answere
 std::mutex mutex;
 std::deque<std::shared_ptr<Request>> queue, waiting;
 std::atomic<int> served{0};
+std::atomic<Clock::time_point> last_turn{Clock::now()};
 void Ask(int attempt) {
   auto request = std::make_shared<Request>();
   request->until = Clock::now() + milliseconds(100);
@@ -39,8 +40,13 @@ std::shared_ptr<Request> Next() {
 void Serve() {
   while (true) {
     std::this_thread::sleep_for(milliseconds(1));
+    last_turn = Clock::now();
     if (auto request = Next()) { request->answered = true; ++served; }
   }
+}
+int CheckServer() {
+  if (Clock::now() - last_turn.load() > milliseconds(300)) return -1;
+  return 0;
 }
 int Await(const Request& request) {
   if (!request.answered) return -1;
@@ -62,6 +68,7 @@ int main(int, char** argv) {
   for (int i = 1;; ++i) {
     std::this_thread::sleep_until(due += std::chrono::microseconds(3333));
     Ask(1);
+    if (CheckServer() != 0) std::puts("the server stands still");
     if (i % 300 == 0) { std::printf("ops/s: %d\n", served.exchange(0)); std::fflush(stdout); }
   }
 }

@@ -7,6 +7,7 @@
 #include <iterator>
 
 #include "campaign/confirmations.h"
+#include "campaign/damage.h"
 #include "campaign/feedback.h"
 #include "campaign/tuning.h"
 #include "simulated_system.h"
@@ -214,13 +215,15 @@ class FeedbackTest : public TwoLoopsTest {
   static constexpr model::Fault kError{kTimeoutError, model::Kind::kThrow}, kAsk{kAskLoop, model::Kind::kDelay};
 
   model::Fault began_with_{kFailError, model::Kind::kThrow};
+  model::Course course_{
+      .trigger_begin = 1, .trigger_end = 4, .rates = {{.fault = kError, .per_second = {0, 0, 0, 9, 9}}}};
 
   // Whether it was confirmed at any time: a budget may end after each trial.
   bool EverConfirmed(const std::vector<model::Fault>& persists, const std::vector<model::Fault>& raised_by_clients) {
     while (const auto request = strategy_.Next(nullptr)) {
       const bool server = request->trigger.fault && request->trigger.fault->site == kServeLoop;
       model::Trial trial = Told(*request, server ? model::Outcome::kStayed : model::Outcome::kRecovered);
-      if (server) trial.persists = persists, trial.rose = {began_with_};
+      if (server) trial.persists = persists, trial.rose = {began_with_}, trial.course = course_;
       if (request->trigger.fault == kAsk) trial.rose = raised_by_clients;
       strategy_.Learn(*request, trial);
       if (!ConfirmationsOf(strategy_.trials()).empty()) return true;
@@ -234,6 +237,22 @@ TEST_F(FeedbackTest, RetriesThatHarmNobodyAreDamage) {
   EXPECT_TRUE(LacksFeedback(strategy_.trials(), strategy_.trials().front()));
   EXPECT_EQ(strategy_.outages().size(), 1U) << "damage is not tried again with longer triggers";
   EXPECT_EQ(std::ranges::count(strategy_.trials(), true, &model::Trial::fresh), 1);
+  EXPECT_EQ(DamageOf(strategy_.trials(), {}).size(), 1U) << "its two lengths are told once";
+}
+
+TEST(DamageTest, ADeathWithoutATriggerIsToldUnlessItIsOfAControl) {
+  std::vector<model::Trial> trials(1);
+  trials[0].outcome = model::Outcome::kDown;
+  trials[0].note = "the soak ended\nits last words";
+  ASSERT_EQ(DamageOf(trials, {}).size(), 1U);
+  EXPECT_EQ(DamageOf(trials, {}).front().why, "the soak ended");
+  trials[0].fresh = true, trials[0].repeat = 1;
+  EXPECT_TRUE(DamageOf(trials, {}).empty());
+}
+
+TEST_F(FeedbackTest, AFailureThatPassesDoesNotHideTimeOutsThatGoOn) {
+  course_.rates.front().per_second[2] = 9;
+  EXPECT_TRUE(EverConfirmed({kError, kAsk}, {}));
 }
 
 TEST_F(FeedbackTest, WhereTheFirstFailureGoesOnTheServerMayStillBeOverloaded) {

@@ -162,6 +162,32 @@ TEST(TrialExecutorTest, ADeadlockIsDamageAndNoCascade) {
   EXPECT_EQ(trial.outcome, Outcome::kDown) << trial.note;
 }
 
+// A storm after a stall from look 60 to 66, in a loop that then turns until `last_turn`.
+std::optional<Outcome> StormInWhichTheSlowedLoopStops(size_t last_turn) {
+  const model::Catalogue catalogue = SimulatedCatalogue();
+  RateLog log(catalogue);
+  runner::SoakState state;
+  for (size_t look = 0; look <= 200; ++look) {
+    const auto add = [&](model::SiteId site, uint64_t count) { state.counts[{.process = 1, .site = site}] += count; };
+    add(kJobLoop, look <= 60 || (look > 66 && look <= last_turn) ? 10 : 0);
+    add(kTickLoop, 10);
+    add(kAskLoop, look <= 60 ? 50 : 150);
+    add(kTimeoutError, look <= 60 ? 0 : 100);
+    state.at_ns += kLookNs;
+    log.Add(state);
+  }
+  const Span quiet{0, 60};
+  const auto slowed = std::ranges::find(log.faults(), kJobLoop, &model::Fault::site) - log.faults().begin();
+  return Judge(log, Bands(log, std::span(&quiet, 1), 1),
+               {.trigger_begin = 60, .trigger_end = 66, .now = 200, .slowed = static_cast<size_t>(slowed)})
+      .outcome;
+}
+
+TEST(JudgeTest, ALoopThatTheOutageLeavesWithoutWorkIsNoLostWorker) {
+  EXPECT_EQ(StormInWhichTheSlowedLoopStops(66), Outcome::kDown);
+  EXPECT_EQ(StormInWhichTheSlowedLoopStops(80), Outcome::kStayed);
+}
+
 // Writers whose lease ended while the system was slow are refused for ever. Nobody has more to do for it.
 TEST(TrialExecutorTest, ErrorsThatMakeNoWorkAreDamageAndNoCascade) {
   Trials trials({.requests = 500, .served = 900, .locks_out = true});

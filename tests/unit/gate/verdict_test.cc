@@ -41,6 +41,25 @@ TEST(Verdict, ANewConfirmedCascadeFailsOnceItHappenedAgain) {
   EXPECT_EQ(Conclude(judgement), Ending::kInconclusive);
 }
 
+TEST(Verdict, ASystemThatStayedDownNeverPassesInSilence) {
+  const Story trial{.keeps = kStorm.keeps, .margin = kStorm.margin};
+  const Judgement judgement = Judge({}, {}, {.stayed = {trial, trial}}, kRules);
+  EXPECT_EQ(Conclude(judgement), Ending::kPass);
+  EXPECT_TRUE(ToText(judgement).contains(kStorm.margin->trigger));
+  EXPECT_TRUE(Sentence(judgement, "").contains("stayed down after 1 trigger "));
+  EXPECT_EQ(nlohmann::json::parse(ToJson(judgement))["stayed_down"].size(), 1U);
+}
+
+TEST(Verdict, WhatAFindingTellsOrAnotherSystemSurvivedDidNotStayDown) {
+  const Margin margin{.soak = kStorm.margin->soak, .trigger = "event pause", .stayed_ms = 600};
+  Tried tried{.stayed = {{.keeps = kStorm.keeps, .margin = margin}}};
+  EXPECT_TRUE(Judge({}, std::vector{kStorm}, tried, kRules).stayed_down.empty());
+  tried.survived = {{.soak = margin.soak, .trigger = margin.trigger, .trigger_ms = 599}};
+  EXPECT_EQ(Judge({}, {}, tried, kRules).stayed_down, std::vector{margin});
+  tried.survived.front().trigger_ms = 600;
+  EXPECT_TRUE(Judge({}, {}, tried, kRules).stayed_down.empty());
+}
+
 TEST(Verdict, WhatTheBaselineKnowsPasses) {
   EXPECT_EQ(Conclude(JudgeAll({.baseline = {.stories = {kStorm}}}, {kStorm})), Ending::kPass);
   Story plausible = kStorm;
