@@ -68,9 +68,11 @@ class GuardCommand final : public Command {
     const std::string file = "csnake-guards/" + story.id + ".yml";
     std::error_code ignored;
     std::filesystem::create_directories(std::filesystem::path(config.root) / "csnake-guards", ignored);
-    const auto guard =
-        gate::GuardOf(now->analysis.catalogue, campaign::Surely(now->analysis.findings.confirmations[*outage]),
-                      story.id, story.words);
+    auto guard = gate::GuardOf(now->analysis.catalogue, campaign::Surely(now->analysis.findings.confirmations[*outage]),
+                               story.id, story.words);
+    // A guard is run in other checkouts.
+    if (std::string& program = guard.trigger.program; !program.empty())
+      program = std::filesystem::proximate(program, config.root, ignored);
     if (auto good = WriteText(std::filesystem::path(config.root) / file, gate::ToText(guard)); !good)
       return std::unexpected(good.error());
     return fmt::format(
@@ -97,6 +99,9 @@ class GuardCommand final : public Command {
     model::Confirmation outage;
     outage.setup = guard->setup;
     outage.trigger = *trigger;
+    std::error_code ignored;
+    if (std::string& program = outage.trigger.program; !program.empty())
+      program = std::filesystem::weakly_canonical(std::filesystem::path(config.root) / program, ignored);
     return Judge(config, project.catalogue, outage, *guard);
   }
 

@@ -47,8 +47,10 @@ std::vector<Place> KeepsOf(const model::Catalogue& catalogue, const std::vector<
   return errors.empty() ? work : errors;
 }
 
+// Without its folder: a baseline is read in other checkouts.
 std::string ProcessOf(const model::Trigger& trigger) {
-  return trigger.program.empty() ? "" : fmt::format("{} of {}", trigger.instance, trigger.program);
+  if (trigger.program.empty()) return "";
+  return fmt::format("{} of {}", trigger.instance, trigger.program.substr(trigger.program.rfind('/') + 1));
 }
 
 Margin MarginOf(const model::Catalogue& catalogue, const model::SoakSetup& setup, const model::Trigger& trigger) {

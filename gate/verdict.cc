@@ -64,8 +64,10 @@ std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& trie
     const auto same = [&](const auto& other) {
       return other.soak == margin.soak && other.trigger == margin.trigger && other.process == margin.process;
     };
+    // Either way round: a short trial shows only some of the errors of its outage.
     const auto tells = [&](const Story& story) {
-      return story.margin && (same(*story.margin) || IsSame(story, trial, tried.code));
+      return story.margin &&
+             (same(*story.margin) || IsSame(story, trial, tried.code) || IsSame(trial, story, tried.code));
     };
     const auto refutes = [&](const Recovery& one) { return same(one) && one.trigger_ms >= margin.stayed_ms; };
     if (std::ranges::none_of(down, same) && std::ranges::none_of(stories, tells) &&

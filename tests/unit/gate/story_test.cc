@@ -44,6 +44,11 @@ model::Findings Resend() {
   return findings;
 }
 
+TEST(Stories, AProcessHasTheSameNameInEveryCheckout) {
+  const model::Trial trial{.setup = {}, .trigger = {.fault = kDrain, .program = "/a/build/server", .instance = 2}};
+  EXPECT_EQ(StoryOf(Code(), trial).margin->process, "2 of server");
+}
+
 TEST(Stories, NameTheLoopsThatWereSlowed) {
   const auto stories = StoriesOf(Code(), Resend());
   ASSERT_EQ(stories.size(), 1U);
