@@ -73,7 +73,7 @@ Result<void> SoakExecutor::LookUntil(int64_t until_ns) {
 std::string SoakExecutor::HowItEnded() const {
   const std::string output = running_->system->Output();
   return "ended by itself (" + running_->state.ending + ")" +
-         (output.empty() ? ", without a word" : "; it printed last:\n" + output);
+         (output.empty() ? ", without a word" : "\nit printed last:\n" + output);
 }
 
 Result<void> SoakExecutor::Launch(const model::SoakSetup& setup) {

@@ -16,7 +16,8 @@ namespace csnake::runner {
 namespace {
 
 constexpr int64_t kReadMax = 1 << 20;
-constexpr size_t kPatternMax = 200;  // A log line that is longer says its kind before.
+constexpr size_t kPatternMax = 200;
+constexpr std::string_view kCut = " ... ";
 
 bool IsHexadecimal(std::string_view word) {
   const bool has_digit = std::ranges::any_of(word, [](unsigned char c) { return std::isdigit(c) != 0; });
@@ -52,7 +53,7 @@ void Count(const std::string& path, int64_t& read_to, LogCounts& counts) {
 std::string PatternOf(std::string_view line) {
   std::string pattern;
   size_t at = 0;
-  while (at < line.size() && pattern.size() < kPatternMax) {
+  while (at < line.size()) {
     if (line.substr(at).starts_with("\x1b[")) {  // A colour.
       at = std::min(line.find('m', at), line.size() - 1) + 1;
       continue;
@@ -78,7 +79,9 @@ std::string PatternOf(std::string_view line) {
     }
     at = end;
   }
-  return pattern.substr(0, kPatternMax);
+  if (pattern.size() <= kPatternMax) return pattern;
+  // Both ends stay: "Client <all its fields> is closed: its buffer is full".
+  return pattern.replace(kPatternMax / 2, pattern.size() - kPatternMax + kCut.size(), kCut);
 }
 
 LogCounts SoakLogs::Take(std::span<const pid_t> processes) {

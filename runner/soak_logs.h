@@ -22,7 +22,7 @@ struct LogCount {
 using LogCounts = std::map<std::string, LogCount>;
 
 // A line with its numbers, addresses and times as '#', so that lines which differ in nothing else are
-// one. Empty for what is no text.
+// one. Of more than 200 bytes the middle is left out. Empty for what is no text.
 std::string PatternOf(std::string_view line);
 
 // Threads: one at a time.

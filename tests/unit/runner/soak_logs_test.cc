@@ -19,6 +19,8 @@ TEST(PatternOf, LinesThatDifferInNumbersAreOne) {
   EXPECT_EQ(PatternOf("added node12b"), "added node#b");
   EXPECT_EQ(PatternOf(std::string_view("SET\0\1", 5)), "") << "no text";
   EXPECT_LE(PatternOf(std::string(1000, 'x')).size(), 200U);
+  const std::string cut = PatternOf("client " + std::string(1000, 'x') + " is over its limit");
+  EXPECT_TRUE(cut.starts_with("client x") && cut.ends_with("x is over its limit")) << cut;
 }
 
 // A log that this process writes.
