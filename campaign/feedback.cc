@@ -25,10 +25,10 @@ bool FailsOtherwise(const Trial& outage) {
   };
   const model::Course& course = outage.course;
   const auto began = [&](const model::RateLine& rate) {
-    // The trigger's last window holds some of the time after it.
-    const auto during = rate.per_second | std::views::take(std::max(0, course.trigger_end - 1)) |
+    // The trigger ends in its last window, or just before it.
+    const auto during = rate.per_second | std::views::take(std::max(0, course.trigger_end - 2)) |
                         std::views::drop(course.trigger_begin);
-    return rate.fault && !IsLoop(*rate.fault) &&
+    return rate.fault && !IsLoop(*rate.fault) && !during.empty() &&
            std::ranges::all_of(during, [&](double per_second) { return per_second <= rate.usual_high; });
   };
   return std::ranges::any_of(outage.rose, ended) && std::ranges::any_of(course.rates, began);

@@ -216,7 +216,7 @@ class FeedbackTest : public TwoLoopsTest {
 
   model::Fault began_with_{kFailError, model::Kind::kThrow};
   model::Course course_{
-      .trigger_begin = 1, .trigger_end = 4, .rates = {{.fault = kError, .per_second = {0, 0, 0, 9, 9}}}};
+      .trigger_begin = 1, .trigger_end = 5, .rates = {{.fault = kError, .per_second = {0, 0, 0, 1, 9, 9}}}};
 
   // Whether it was confirmed at any time: a budget may end after each trial.
   bool EverConfirmed(const std::vector<model::Fault>& persists, const std::vector<model::Fault>& raised_by_clients) {
@@ -252,6 +252,11 @@ TEST(DamageTest, ADeathWithoutATriggerIsToldUnlessItIsOfAControl) {
 
 TEST_F(FeedbackTest, AFailureThatPassesDoesNotHideTimeOutsThatGoOn) {
   course_.rates.front().per_second[2] = 9;
+  EXPECT_TRUE(EverConfirmed({kError, kAsk}, {}));
+}
+
+TEST_F(FeedbackTest, ATriggerThatIsTooShortToTellRulesNothingOut) {
+  course_.trigger_end = 3;
   EXPECT_TRUE(EverConfirmed({kError, kAsk}, {}));
 }
 
