@@ -1,7 +1,5 @@
 #include "gate/story.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <functional>
 #include <iterator>
@@ -10,6 +8,7 @@
 
 #include "report/outage.h"
 #include "report/story.h"
+#include "report/timeline.h"
 
 namespace csnake::gate {
 namespace {
@@ -47,16 +46,10 @@ std::vector<Place> KeepsOf(const model::Catalogue& catalogue, const std::vector<
   return errors.empty() ? work : errors;
 }
 
-// Without its folder: a baseline is read in other checkouts.
-std::string ProcessOf(const model::Trigger& trigger) {
-  if (trigger.program.empty()) return "";
-  return fmt::format("{} of {}", trigger.instance, trigger.program.substr(trigger.program.rfind('/') + 1));
-}
-
 Margin MarginOf(const model::Catalogue& catalogue, const model::SoakSetup& setup, const model::Trigger& trigger) {
   return {.soak = report::NameOf(setup),
           .trigger = NameOf(catalogue, trigger),
-          .process = ProcessOf(trigger),
+          .process = report::ProcessOf(trigger),
           .stayed_ms = trigger.length_ns / kMillisecond};
 }
 
@@ -78,6 +71,8 @@ std::string WordsOf(const model::Catalogue& catalogue, const model::Findings& fi
 }
 
 }  // namespace
+
+std::string Span(int64_t ms) { return report::FormatSpan(ms * kMillisecond); }
 
 std::string NameOf(const model::Catalogue& catalogue, const model::Trigger& trigger) {
   if (!trigger.event.empty()) return "event " + trigger.event;
@@ -111,7 +106,7 @@ Story StoryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
 Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
   return {.soak = report::NameOf(trial.setup),
           .trigger = NameOf(catalogue, trial.trigger),
-          .process = ProcessOf(trial.trigger),
+          .process = report::ProcessOf(trial.trigger),
           .trigger_ms = trial.trigger.length_ns / kMillisecond,
           .recovered_ms = trial.recovery_ns / kMillisecond};
 }

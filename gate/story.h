@@ -77,4 +77,7 @@ Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial
 
 std::string NameOf(const model::Catalogue& catalogue, const model::Trigger& trigger);
 
+// A time of a margin or a recovery in words: "600 ms", "2.0 s".
+std::string Span(int64_t ms);
+
 }  // namespace csnake::gate

@@ -5,12 +5,9 @@
 #include <algorithm>
 
 #include "gate/compare.h"
-#include "report/timeline.h"
 
 namespace csnake::gate {
 namespace {
-
-std::string Span(int64_t ms) { return report::FormatSpan(ms * 1'000'000); }
 
 bool IsSameTrigger(const std::string& before, const std::string& now, const Places& code) {
   if (before == now) return true;

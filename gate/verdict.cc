@@ -7,16 +7,12 @@
 #include <iterator>
 #include <set>
 
-#include "report/timeline.h"
-
 namespace csnake::gate {
 namespace {
 
 constexpr double kClearly = 1.5;      // Tipping points are known to this factor (campaign/tuning.h): less is no change.
 constexpr double kClearlySlower = 2;  // Recovery times of single trials vary more than that seldom,
 constexpr int64_t kClearlySlowerMs = 2'000;  // and short ones always.
-
-std::string Span(int64_t ms) { return report::FormatSpan(ms * 1'000'000); }
 
 // What was survived before is not any more.
 std::string ShrunkMargin(const Story& before, const Story& now) {

@@ -6,7 +6,6 @@
 #include <ranges>
 
 #include "gate/verdict.h"
-#include "report/timeline.h"
 
 namespace csnake::gate {
 namespace {
@@ -62,9 +61,8 @@ std::string Lines(const Finding& finding) {
 }
 
 std::string StayedDownLine(const Margin& one) {
-  return fmt::format("stayed down  {} after {}{}{}\n", one.soak,
-                     one.stayed_ms == 0 ? "" : report::FormatSpan(one.stayed_ms * 1'000'000) + " of ", one.trigger,
-                     one.process.empty() ? "" : ", in process " + one.process);
+  return fmt::format("stayed down  {} after {}{}{}\n", one.soak, one.stayed_ms == 0 ? "" : Span(one.stayed_ms) + " of ",
+                     one.trigger, one.process.empty() ? "" : ", in process " + one.process);
 }
 
 // The end of the verdict of a build that passes.

@@ -73,15 +73,18 @@ std::string NameOf(const model::SoakSetup& setup) {
   return text;
 }
 
+std::string ProcessOf(const model::Trigger& trigger) {
+  if (trigger.program.empty()) return "";
+  return fmt::format("{} of {}", trigger.instance, trigger.program.substr(trigger.program.rfind('/') + 1));
+}
+
 std::string NameOf(const model::Trigger& trigger, const NameOfFault& name) {
   if (!trigger.event.empty())
     return trigger.length_ns > 0 ? fmt::format("{} of {}", trigger.event, FormatSpan(trigger.length_ns))
                                  : "event " + trigger.event;
   if (!trigger.fault) return "nothing";
   std::string text = fmt::format("{} of {}", FormatSpan(trigger.length_ns), name(*trigger.fault));
-  if (!trigger.program.empty())
-    text +=
-        fmt::format(" in process {} of {}", trigger.instance, trigger.program.substr(trigger.program.rfind('/') + 1));
+  if (!trigger.program.empty()) text += " in process " + ProcessOf(trigger);
   return text;
 }
 

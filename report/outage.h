@@ -23,4 +23,8 @@ std::string Sentence(const model::Confirmation& outage, const NameOfFault& name)
 // The whole outage for a terminal of `width` characters.
 std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width);
 
+// "2 of server"; empty when the trigger names no program. Without a folder: it stands in baselines, which are read in
+// other checkouts.
+std::string ProcessOf(const model::Trigger& trigger);
+
 }  // namespace csnake::report
