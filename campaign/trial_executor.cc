@@ -1,5 +1,7 @@
 #include "campaign/trial_executor.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <functional>
 #include <iterator>
@@ -8,6 +10,7 @@
 #include "campaign/judge.h"
 #include "campaign/log_lines.h"
 #include "campaign/tuning.h"
+#include "model/ordinary.h"
 #include "model/timeouts.h"
 #include "runner/process.h"
 
@@ -43,6 +46,26 @@ runner::Armed ToArm(const model::Trigger& trigger, uint32_t process) {
   else
     armed.dose.hits = std::numeric_limits<int64_t>::max();
   return armed;
+}
+
+// What is learnt counts as healthy, so a system that is down from the start comes back from every trigger. Whether its
+// most frequent error is a failure or an ordinary answer, only the user knows.
+std::optional<std::string> ErrorsFromTheStart(const model::Catalogue& catalogue, const RateLog& log,
+                                              const Bands& bands) {
+  const model::Site* site = nullptr;
+  double most = model::kOrdinaryCount;
+  for (size_t i = 0; i < log.faults().size(); ++i) {
+    const model::Fault& fault = log.faults()[i];
+    const double per_second = bands.Mean(i) * kSecond / (static_cast<double>(bands.width()) * kLookNs);
+    if (!model::IsError(fault.kind) || model::HasOutcomes(fault.kind) || per_second < most) continue;
+    site = catalogue.Find(fault.site);
+    most = per_second;
+  }
+  if (site == nullptr) return std::nullopt;
+  return fmt::format(
+      "the error at {}:{} occurs {:.0f} times a second without any trigger. Unless it is an ordinary answer, the "
+      "system is unhealthy from the start and its trials say nothing: lower its load",
+      site->file, site->line, most);
 }
 
 }  // namespace
@@ -288,6 +311,12 @@ Result<Survey> SoakExecutor::Learn(const model::SoakSetup& setup) {
                                                       : found->second;
     if (per_second > 0) std::ranges::move(ReachedBy(fault, per_second), std::back_inserter(survey.reached));
   }
+  if (survey.reached.empty())
+    return Fail(Code::kUnavailable, Named(setup) +
+                                        " stands still without any trigger: it runs, but reaches no fault point any "
+                                        "more. Does it hang, or has its load ended? It printed last:\n" +
+                                        running.system->Output());
+  if (auto note = ErrorsFromTheStart(catalogue_, running.log, bands)) survey.notes.push_back(*std::move(note));
   return survey;
 }
 
@@ -409,6 +438,10 @@ Result<model::Trial> SoakExecutor::Execute(const TrialRequest& request) {
     if (!made) return std::unexpected(made.error());
     if (!*made && running.state.running) {
       trial.outcome = Outcome::kNotMade;
+      trial.note = ProcessOf(request.trigger)
+                       ? "the load of this soak did not reach the fault point in time"
+                       : "the soak started no process " + std::to_string(request.trigger.instance) + " of " +
+                             request.trigger.program;
       return trial;
     }
   } else if (!request.trigger.event.empty()) {

@@ -79,6 +79,7 @@ project: {include: ["src/**"]}
 soaks:
   - {name: patient, run: [./shop, "1"], warmup: 1s, health: "ops/s: {number}"}
   - {name: hasty, run: [./shop, "6"], warmup: 1s, health: "ops/s: {number}"}
+  - {name: hangs, run: [sh, -c, "./shop 1 & sleep 1; kill -STOP $!; sleep 600"], warmup: 2s}
   - {name: dies, run: [sh, -c, "echo out of shelves; exit 3"], warmup: 1s}
 CODE
 csnake-c++ -std=c++20 -O1 src/shop.cc -o shop -pthread
@@ -86,6 +87,7 @@ serve=$(csnake sites list --kind delay | awk '/Serve/ { print $1; exit }')
 [[ -n $serve ]] || die "no loop in Serve: $(csnake sites list)"
 
 expect 3 "out of shelves" csnake soak --soak dies
+expect 3 "stands still" csnake soak --soak hangs
 expect 5 "no soak of csnake.yml matches" csnake soak --soak nosuch
 csnake soak --soak "patient|dies" --fault "$serve" --budget 20s >said
 grep -q "The system came back each time" said || die "$(<said)"

@@ -32,6 +32,7 @@ class Trials {
     EXPECT_TRUE(trial) << (trial ? "" : trial.error().message);
     return trial ? *trial : model::Trial{};
   }
+  std::vector<std::string> Notes() { return executor_.Learn({"steady", {}}).value().notes; }
   int started() const { return world_.started(); }
   int64_t now_ns() const { return world_.now_ns(); }
 
@@ -50,6 +51,13 @@ class Trials {
 
 // Three attempts, and the server also serves who gave up: overloaded once, it stays so.
 constexpr SimulatedOptions kVulnerable{.requests = 500, .served = 900, .attempts = 3};
+
+TEST(TrialExecutorTest, ASystemThatIsUnhealthyFromTheStartIsTold) {
+  EXPECT_TRUE(Trials(kVulnerable).Notes().empty());
+  const auto notes = Trials({.requests = 2000}).Notes();
+  ASSERT_EQ(notes.size(), 1U);
+  EXPECT_TRUE(notes.front().contains("unhealthy from the start"));
+}
 
 TEST(RateLogTest, ASoakThatFallsSilentHasNoHealth) {
   const model::Catalogue catalogue;
