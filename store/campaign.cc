@@ -7,6 +7,7 @@
 #include <charconv>
 #include <chrono>
 #include <filesystem>
+#include <mutex>
 
 #include "store/convert.h"
 #include "store/folder.h"
@@ -27,6 +28,7 @@ constexpr std::string_view kVersionKey = "m/version";
 constexpr std::string_view kRuns = "r/";
 constexpr std::string_view kOutputs = "o/";
 constexpr std::string_view kTrials = "t/";
+constexpr std::string_view kRecords = "n/";
 constexpr auto kSyncInterval = std::chrono::seconds(1);
 
 std::unexpected<model::Error> ToError(const rocksdb::Status& status, const std::string& path, std::string_view tried) {
@@ -80,6 +82,7 @@ struct Campaign::Engine {
   std::optional<model::Error> failed;  // The first failed write. RocksDB must not be asked to write or sync after it.
   std::chrono::steady_clock::time_point synced;
   uint64_t version = 0;  // Campaign::Version().
+  std::recursive_mutex writing;
 
   Result<std::optional<std::string>> Get(std::string_view key) const {
     std::string value;
@@ -91,6 +94,7 @@ struct Campaign::Engine {
 
   Result<void> Write(rocksdb::WriteBatch& batch) {
     if (!writable) return Fail(Code::kUnavailable, "the campaign " + path + " is open for reading only");
+    const std::scoped_lock one_at_a_time(writing);
     if (failed) return std::unexpected(*failed);
     rocksdb::Status status = database->Write({}, &batch);  // In the kernel's hands: survives this process.
     const auto now = std::chrono::steady_clock::now();
@@ -105,6 +109,7 @@ struct Campaign::Engine {
 
   // Of what an analysis of the runs depends on.
   Result<void> WriteAnalysed(rocksdb::WriteBatch& batch) {
+    const std::scoped_lock one_at_a_time(writing);
     batch.Put(kVersionKey, std::to_string(++version));
     return Write(batch);
   }
@@ -232,6 +237,18 @@ Result<std::vector<model::Trial>> Campaign::ReadTrials() const {
   }
   if (!at->status().ok()) return ToError(at->status(), engine_->path, "reading the campaign");
   return trials;
+}
+
+Result<std::optional<std::string>> Campaign::ReadRecord(std::string_view name) const {
+  return engine_->Get(std::string(kRecords).append(name));
+}
+
+Result<void> Campaign::WriteRecord(std::string_view name, std::string_view bytes) {
+  const std::string key = std::string(kRecords).append(name);
+  if (!bytes.empty()) return engine_->Put(key, bytes);
+  rocksdb::WriteBatch batch;
+  batch.Delete(key);
+  return engine_->Write(batch);
 }
 
 Result<void> Campaign::WriteMeta(const Meta& meta) { return engine_->Put(kMetaKey, EncodeMeta(meta)); }

@@ -6,7 +6,7 @@
 // A run or trial that was acknowledged survives kill -9 of this process at once and a power cut after at most a second.
 // One writer at a time; readers work beside it and see the campaign as it was when they opened it.
 //
-// Threads: const calls may run concurrently, also with one writing thread.
+// Threads: calls may run concurrently; writes are made one after the other.
 // Cost: some 20 MB of memory; a run of 1,000 observations takes about 20 KB on disk.
 #pragma once
 
@@ -82,6 +82,9 @@ class Campaign final : public Reader {
   model::Result<std::string> ReadOutput(const RunKey& key) const;
   // Soak trials, sorted by setup, trigger, fresh, repeat. Errors: kCorrupt names the trial.
   model::Result<std::vector<model::Trial>> ReadTrials() const;
+  // A named record beside runs and trials; absent when it was never written. Each kind of record has a header of its
+  // own in store/ that encodes it. Readers that do not know a name ignore it, so a new kind needs no new format.
+  model::Result<std::optional<std::string>> ReadRecord(std::string_view name) const;
 
   // Writers replace what was there; equal bytes are not written again. Errors: kUnavailable, disk full or opened with
   // kRead: the store stays readable.
@@ -91,6 +94,8 @@ class Campaign final : public Reader {
   model::Result<void> WriteRun(const model::Run& run, std::string_view output = {});
   // Replaces the trial of the same setup, trigger, fresh and repeat.
   model::Result<void> WriteTrial(const model::Trial& trial);
+  // Empty bytes delete the record.
+  model::Result<void> WriteRecord(std::string_view name, std::string_view bytes);
   // Deletes all trials, or those of which `which` says so, and nothing else.
   model::Result<void> ForgetTrials();
   model::Result<void> ForgetTrials(const std::function<bool(const model::Trial&)>& which);

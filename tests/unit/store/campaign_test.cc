@@ -229,6 +229,15 @@ TEST_F(CampaignTest, AFullDiskIsAnErrorAndTheStoreStaysReadable) {
   EXPECT_TRUE(campaign->WriteRun(ProfileRun("B", 0)));
 }
 
+TEST_F(CampaignTest, ANamedRecordIsKeptUntilItIsEmptied) {
+  ASSERT_TRUE(Open(OpenMode::kWrite)->WriteRecord("inputs", "bytes"));
+  const auto campaign = Open(OpenMode::kWrite);
+  EXPECT_EQ(campaign->ReadRecord("inputs").value(), "bytes");
+  EXPECT_EQ(campaign->ReadRecord("other").value(), std::nullopt);
+  ASSERT_TRUE(campaign->WriteRecord("inputs", ""));
+  EXPECT_EQ(campaign->ReadRecord("inputs").value(), std::nullopt);
+}
+
 TEST(Losses, EveryLossHasASentence) {
   for (const Loss& loss : Losses()) {
     EXPECT_EQ(FindLoss(loss.name), &loss);
