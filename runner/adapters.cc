@@ -7,6 +7,7 @@
 #include <regex>
 #include <span>
 
+#include "input/limits.h"
 #include "runner/adapters/adapter.h"
 
 namespace csnake::runner {
@@ -80,6 +81,10 @@ Result<std::vector<Target>> ListTargets(const config::Config& config, RunDirecto
     const size_t before = targets.size();
     if (auto good = (*adapter)->list({config, test, directories}, targets); !good) return std::unexpected(good.error());
     if (auto good = Choose(test, before, targets); !good) return std::unexpected(good.error());
+    if (targets.size() > input::kTestsMax)
+      return Fail(Code::kInvalidArgument,
+                  "tests: " + std::to_string(targets.size()) + " tests are listed, and the limit is " +
+                      std::to_string(input::kTestsMax) + "; choose among them with `match` in csnake.yml");
   }
   if (targets.empty())
     return Fail(Code::kNothingToTest, config.tests.empty()
