@@ -3,6 +3,7 @@ add_subdirectory(support)
 add_subdirectory(unit)
 add_subdirectory(reports)
 add_subdirectory(layers)
+add_subdirectory(lint)
 add_subdirectory(${PROJECT_SOURCE_DIR}/explorer/web ${PROJECT_BINARY_DIR}/explorer/web)  # The page's tests.
 if(CSNAKE_FUZZ)
   add_subdirectory(fuzz)

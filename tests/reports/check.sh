@@ -1,7 +1,7 @@
 #!/bin/bash
 # check.sh REPORT_SAMPLES DIR — writes the reports of all samples and has other people's programs read them.
 #
-# 77, which ctest shows as skipped: something is not installed; the last lines say what. The rest was read all the same.
+# It also fails when something is not installed; the last lines say what. The rest was read all the same.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 out=$2/samples missing=()
@@ -30,5 +30,5 @@ if [[ -f $npm/installed.json ]] && command -v chromium >/dev/null; then node "$h
 if (( ${#missing[@]} )); then
   echo "NOT ALL WAS READ. Missing:"
   printf '  %s\n' "${missing[@]}"
-  exit 77
+  exit 1
 fi

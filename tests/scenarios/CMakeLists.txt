@@ -3,12 +3,9 @@ foreach(scenario cachedb campaign catch2 containers exit_codes first_use history
   add_test(NAME scenario.${scenario} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${scenario}.sh)
   set_tests_properties(scenario.${scenario} PROPERTIES RUN_SERIAL ON)
 endforeach()
-# The compilers in front of build systems. 77: what it needs is not installed.
+# The compilers in front of build systems.
 foreach(scenario build_systems ccache commands one_parse ordinary programs)
   add_test(NAME scenario.${scenario} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${scenario}.sh)
-endforeach()
-foreach(scenario build_systems catch2 ccache commands history)
-  set_tests_properties(scenario.${scenario} PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()
 foreach(scenario build_systems cachedb campaign catch2 ccache commands containers exit_codes first_use history one_parse ordinary programs replay resume shards slow_calls soak)
   set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 600
@@ -17,6 +14,6 @@ endforeach()
 # The whole history, on machines that others use as well.
 foreach(load idle processors disk)
   add_test(NAME scenario.history.${load} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/history.sh ${load})
-  set_tests_properties(scenario.history.${load} PROPERTIES LABELS slow TIMEOUT 3600 RUN_SERIAL ON SKIP_RETURN_CODE 77
+  set_tests_properties(scenario.history.${load} PROPERTIES LABELS slow TIMEOUT 3600 RUN_SERIAL ON
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()

@@ -58,12 +58,8 @@ cmp plain/config.h ours/config.h || die "configure came to other answers"
 (cd ours && make >make.log 2>&1 && ./program) || die "$(cat ours/make.log)"
 has program.c ours/program
 
-# Meson, where it is installed.
-if command -v meson >/dev/null; then
-  cd "$work/meson"
-  CC=csnake-cc CXX=csnake-c++ meson setup build >log 2>&1 || die "$(cat log)"
-  meson test -C build >log 2>&1 || die "$(cat log)"
-  has main.cc build/program
-else
-  echo "meson is not installed: that part is left out"
-fi
+# Meson.
+cd "$work/meson"
+CC=csnake-cc CXX=csnake-c++ meson setup build >log 2>&1 || die "$(cat log)"
+meson test -C build >log 2>&1 || die "$(cat log)"
+has main.cc build/program

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A campaign over tests in Catch2: from the listing to the finding, with faults in the tests' bodies alone.
 . "$(dirname "$0")/lib.sh"
-[[ -f /usr/include/catch2/catch.hpp ]] || { echo "catch2 is not installed"; exit 77; }
+[[ -f /usr/include/catch2/catch.hpp ]] || { echo "catch2 is not installed"; exit 1; }
 cp -r "$here/relay" "$work/r"
 cd "$work/r"
 csnake-c++ -std=c++20 -O1 -Isrc src/relay.cc test/relay_catch2_test.cc -o relay_test -pthread

@@ -1,7 +1,7 @@
 #!/bin/bash
 # ccache in front: a hit when nothing changed, none when csnake.yml, the wrapper or the source did.
 . "$(dirname "$0")/lib.sh"
-command -v ccache >/dev/null || { echo "SKIPPED: ccache is not installed"; exit 77; }
+command -v ccache >/dev/null || { echo "ccache is not installed"; exit 1; }
 cp -r "$here/commands/." "$work"
 cd "$work"
 export CCACHE_DIR=$work/cache CCACHE_SLOPPINESS=include_file_mtime,include_file_ctime

@@ -67,9 +67,8 @@ expect 0 "csnake gate" csnake help ci
 csnake help schema >schema.json && grep -q '"\$schema"' schema.json || die "no schema"
 bash -c 'source <(csnake completion bash); COMP_WORDS=(csnake run --bud); COMP_CWORD=2; _csnake; [[ ${COMPREPLY[*]} == --budget ]]' || die "bash completes nothing"
 for shell in bash zsh fish; do
-  if command -v "$shell" >/dev/null; then csnake completion "$shell" >script && "$shell" -n script || die "$shell does not take its completion"; fi
+  [[ -z ${CSNAKE_INSTALLED:-} ]] || command -v "$shell" >/dev/null || continue # A package is tried on a bare system.
+  csnake completion "$shell" >script && "$shell" -n script || die "$shell is missing, or does not take its completion"
 done
-if command -v help2man >/dev/null || [[ -n ${CSNAKE_INSTALLED:-} ]]; then
-  [[ -n $(ls "$share"/man/man1/csnake-run.1* 2>/dev/null) ]] || die "no man page"
-fi
+[[ -n $(ls "$share"/man/man1/csnake-run.1* 2>/dev/null) ]] || die "no man page; is help2man installed?"
 echo "first use: good"

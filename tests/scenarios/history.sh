@@ -3,7 +3,7 @@
 #   history.sh                        the first commits
 #   history.sh idle|processors|disk   all, while others keep nothing, the processors or the disk busy
 . "$(dirname "$0")/lib.sh"
-command -v git >/dev/null || { echo "git is not installed"; exit 77; }
+command -v git >/dev/null || { echo "git is not installed"; exit 1; }
 export GIT_AUTHOR_NAME=Ann GIT_AUTHOR_EMAIL=ann@example.org GIT_COMMITTER_NAME=Ann GIT_COMMITTER_EMAIL=ann@example.org GIT_CONFIG_GLOBAL=/dev/null
 cp -r "$here/history" "$work/shop" && cd "$work/shop"
 printf '%s\n' .csnake/ shop '*.log' '*.xml' >.gitignore

@@ -14,7 +14,7 @@ namespace {
 class RevisionTest : public testing::Test {
  protected:
   void SetUp() override {
-    if (!Shell("git --version")) GTEST_SKIP() << "git is not installed";
+    ASSERT_TRUE(Shell("git --version")) << "git is not installed";
     ASSERT_TRUE(Shell("git init -q -b main . && git config user.name a && git config user.email a@b"));
     Write("int a;\nint b;\n");
     ASSERT_TRUE(Shell("git add . && git commit -qm one"));

@@ -1,0 +1,115 @@
+"""Turns files into jobs, each one call of a checker. To add a checker, give it a line in jobs_for()."""
+import re
+import shutil
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path, PurePath
+
+from new_files import LintError
+
+HERE = Path(__file__).resolve().parent
+PAGE = "explorer/web"
+LANGUAGES = {"c++": ".c .cc .cpp .cxx .h .hpp", "shell": ".sh .bash", "python": ".py",
+             "web": ".js .mjs .cjs .ts .mts .svelte"}
+INTERPRETERS = {"shell": rb"(ba|da)?sh", "python": rb"python[0-9.]*", "web": rb"node"}
+# The analyzer's default of 225,000 nodes for each function would take a minute for one file of tests.
+ANALYZER = "mode=shallow,max-nodes=10000"
+
+
+def by_exit_code(code: int, output: str) -> str:
+    return (output or f"ended with {code}") if code != 0 else ""
+
+
+@dataclass
+class Job:
+    checker: str
+    command: list[str]
+    folder: str = "."
+    findings: Callable[[int, str], str] = by_exit_code  # From the exit code and the output; empty when it passed.
+
+
+def language_of(path: Path) -> str | None:
+    for language, endings in LANGUAGES.items():
+        if path.suffix in endings.split():
+            return language
+    with path.open("rb") as file:
+        first_line = file.readline(200)
+    return next((language for language, name in INTERPRETERS.items()
+                 if re.match(rb"#!.*[/ ]" + name + rb"(\s|$)", first_line)), None)
+
+
+def is_test(path: str) -> bool:
+    return bool({"test", "tests"} & set(PurePath(path).parts)) or PurePath(path).stem.endswith("_test")
+
+
+def tool(name: str | Path) -> str:
+    if found := shutil.which(str(name)):
+        return found
+    raise LintError(f"{name} is not installed; ./dev lint installs it")
+
+
+def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
+    """A header is checked with the sources that include it, and alone only when none of them does."""
+    if not (build / "compile_commands.json").exists():
+        raise LintError(f"{build} has no compile_commands.json; ./dev build writes it")
+    headers = [path for path in files if path.endswith((".h", ".hpp"))]
+    units = [path for path in files if path not in headers]
+    included = {name for path in units for name in re.findall(r'^#include "(.*)"', (root / path).read_text(), re.M)}
+    units += [path for path in headers if path not in included]
+    command = [tool("clang-tidy-19"), "--quiet", "-p", str(build),
+               "--header-filter=(^|/)(" + "|".join(re.escape(path) for path in headers or ["no header"]) + ")$"]
+    flags = ["-Xclang", "-analyzer-config", "-Xclang", ANALYZER, "-fno-caret-diagnostics"]
+    jobs = []
+    for path in sorted(units, key=lambda unit: -(root / unit).stat().st_size):
+        # A system under test is not in the compilation database; its headers are in its own folders.
+        own = [root / "runtime", *(root / up / sub for up in PurePath(path).parents for sub in ("", "src", "include"))]
+        extra = [f"--extra-arg={flag}" for flag in flags + [f"-iquote{folder}" for folder in own]]
+        jobs.append(Job("clang-tidy", [*command, *extra, path]))
+    return jobs
+
+
+def svelte_check(root: Path, files: list[str]) -> Job:
+    """svelte-check reads the whole page, so only the lines about `files` count."""
+    names = tuple(f'"{PurePath(path).relative_to(PAGE)}"' for path in files)
+
+    def findings(code: int, output: str) -> str:
+        if " COMPLETED " not in output:
+            return output or f"ended with {code}"
+        return "\n".join(line for line in output.splitlines() if line.split(" ", 2)[-1].startswith(names))
+    program = tool(root / PAGE / "node_modules/.bin/svelte-check")
+    return Job("svelte-check", [program, "--output", "machine"], PAGE, findings)
+
+
+def eslint(files: list[str]) -> Job:
+    config = ["--config", str(HERE / "eslint.config.js"), "--max-warnings=0"]
+    return Job("eslint", [tool(HERE / "node_modules/.bin/eslint"), *config, "--", *files])
+
+
+def shellcheck(files: list[str]) -> Job:
+    return Job("shellcheck", [tool("shellcheck"), "--external-sources", "--source-path=SCRIPTDIR", "--", *files])
+
+
+def mypy(build: Path, files: list[str]) -> list[Job]:
+    """Each folder has a call of its own, because scripts of different folders may have the same module name."""
+    command = [tool("mypy"), "--strict", "--scripts-are-modules", "--follow-imports=silent", "--ignore-missing-imports"]
+    return [Job("mypy", [*command, f"--cache-dir={build / 'mypy' / folder}", "--",
+                         *(path for path in files if PurePath(path).parent == folder)])
+            for folder in sorted({PurePath(path).parent for path in files})]
+
+
+def jobs_for(root: Path, build: Path, files: list[str]) -> list[Job]:
+    of = {language: [path for path in files if language_of(root / path) == language] for language in LANGUAGES}
+    jobs = []
+    if page := [path for path in of["web"] if path.startswith(f"{PAGE}/src/") and not is_test(path)]:
+        jobs.append(svelte_check(root, page))
+    if of["web"]:
+        jobs.append(eslint(of["web"]))
+    if of["c++"]:
+        jobs += clang_tidy(root, build, of["c++"])
+    if of["shell"]:
+        jobs.append(shellcheck(of["shell"]))
+    if of["python"]:
+        jobs.append(Job("flake8", [tool("flake8"), "--max-line-length=120", "--", *of["python"]]))
+    if typed := [path for path in of["python"] if not is_test(path)]:
+        jobs += mypy(build, typed)
+    return jobs
