@@ -139,6 +139,7 @@ void FunctionRewriter::VisitFailingCases(const clang::SwitchStmt* stmt) {
     model::Site& site = AddSite(model::Kind::kDetector, label->getBeginLoc(), text, *detector.verdict);
     if (!detector.verdict->empty()) continue;
     site.basis = detector.basis;
+    site.role = detector.role;
     point.detectors.push_back({site.id, label, CellForAgain()});
   }
 }

@@ -6,13 +6,13 @@
 
 #include "instrument/conditions.h"
 #include "instrument/guards.h"
-#include "model/timeouts.h"
 
 namespace csnake::instrument {
 namespace {
 
 using clang::Expr;
 using clang::Stmt;
+using model::Reaction;
 using Kind = Subject::Kind;
 
 constexpr const char* kOnlyNumbers =
@@ -129,30 +129,38 @@ bool LooksOnly(const clang::FunctionDecl* function) {
   return method && method->isConst() && !method->getParent()->isLambda();
 }
 
+struct Handled {
+  Reaction reaction = Reaction::kNone;
+  const char* words = "";  // The end of "what it guards ...".
+
+  bool empty() const { return reaction == Reaction::kNone; }
+};
+
 // Why what is done is handling ("...and leaves early"), or empty when it is not; then `reason` says what it is.
-std::string Handling(const Effects& effects, const Subject& subject, const clang::FunctionDecl* function,
-                     std::string& reason) {
+Handled Handling(const Effects& effects, const Subject& subject, const clang::FunctionDecl* function,
+                 std::string& reason) {
   const bool acts = effects.writes || effects.changes || effects.calls;
   const bool surely_time = subject.kind >= Kind::kTime && subject.values.empty();
   if (effects.selects && (LooksOnly(function) || (!acts && !surely_time))) {
     reason = "selects the value that is returned";
-    return "";
+    return {};
   }
   if (effects.skips && subject.kind == Kind::kState) {
     reason = "only skips an element";
-    return "";
+    return {};
   }
   if (subject.local && !acts) {
     reason = "only ends a loop";
-    return "";
+    return {};
   }
-  if (effects.leaves) return acts ? std::string(model::kGivesUp) : "leaves early";
-  if (effects.writes) return "changes a state";
-  if (effects.changes) return "changes an object";
-  if (effects.calls && subject.kind >= Kind::kTime) return "calls what handles it";
+  if (effects.leaves && acts) return {Reaction::kGivesUp, "leaves early after handling it"};
+  if (effects.leaves) return {Reaction::kOnlyLeaves, "leaves early"};
+  if (effects.writes) return {Reaction::kHandles, "changes a state"};
+  if (effects.changes) return {Reaction::kHandles, "changes an object"};
+  if (effects.calls && subject.kind >= Kind::kTime) return {Reaction::kHandles, "calls what handles it"};
   reason =
       effects.calls ? "guards calls alone, and leaves no state behind" : "guards nothing that outlives the function";
-  return "";
+  return {};
 }
 
 // Whether the condition compares a variable of the function's own that the loop changes: a walk over
@@ -202,8 +210,7 @@ Detector Judge(const Subject& subject, const Guarding& guarding) {
   const Expr* condition = ConditionAndBranches(guarding.owner, then, otherwise);
   if (subject.kind == Kind::kNone && !subject.numbers)
     return subject.unfit.empty() ? Detector{} : Detector{subject.unfit, ""};
-  const std::string looks =
-      subject.kind == Kind::kTime ? std::string(model::kLooksAtTime) : "looks at " + std::string(ToText(subject.kind));
+  const std::string looks = "looks at " + std::string(ToText(subject.kind));
   if (subject.kind != Kind::kNone) {
     if (guarding.error) return {looks + ", but guards an error, which is hooked", ""};
     if (guarding.predicate) return {looks + ", but asks a predicate, which is hooked", ""};
@@ -211,17 +218,18 @@ Detector Judge(const Subject& subject, const Guarding& guarding) {
       if (subject.kind < Kind::kSize ||
           ((subject.kind == Kind::kSize || !subject.values.empty()) && ComparesOwnProgress(condition, then)))
         return {looks + ", but bounds a loop", ""};
-      return {"", looks + ", and " + std::string(model::kWaits)};
+      return {"", looks + ", and a loop waits for it", {subject.kind, Reaction::kWaits}};
     }
     if (IsClamp(then, condition)) return {looks + ", but only takes the smaller or larger one", ""};
   }
   std::string reason;
-  std::string handling = Handling(EffectsOfBranch(then, guarding.once), subject, guarding.function, reason);
+  Handled handling = Handling(EffectsOfBranch(then, guarding.once), subject, guarding.function, reason);
   if (handling.empty() && otherwise)
     handling = Handling(EffectsOfBranch(otherwise, guarding.once), subject, guarding.function, reason);
   if (subject.kind != Kind::kNone)
-    return handling.empty() ? Detector{looks + ", but " + reason, ""}
-                            : Detector{"", looks + ", and what it guards " + handling};
+    return handling.empty()
+               ? Detector{looks + ", but " + reason, ""}
+               : Detector{"", looks + ", and what it guards " + handling.words, {subject.kind, handling.reaction}};
   const bool covered = guarding.error || guarding.predicate || !llvm::isa<clang::IfStmt>(guarding.owner);
   return handling.empty() || covered ? Detector{} : Detector{kOnlyNumbers, ""};
 }
@@ -246,7 +254,9 @@ Detector ClassifyFailingCase(const std::vector<const Stmt*>& guarded, bool error
                      : all.calls   ? "calls what handles it"
                                    : "";
   if (*does == 0) return {"looks at a result, but nothing that outlives the function follows its failure", ""};
-  return {"", std::string("looks at a result, and the case of its failure ") + does};
+  return {"",
+          std::string("looks at a result, and the case of its failure ") + does,
+          {Kind::kResult, all.leaves ? Reaction::kGivesUp : Reaction::kHandles}};
 }
 
 Detector ClassifyDetector(const Subjects& subjects, const Guarding& guarding) {
@@ -262,6 +272,7 @@ Detector ClassifyDetector(const Subjects& subjects, const Guarding& guarding) {
   timed.values = subject.values;
   timed.excluded = seen.verdict.value_or(kOnlyNumbers);
   timed.otherwise = seen.basis;
+  timed.otherwise_role = seen.role;
   return timed;
 }
 

@@ -10,17 +10,20 @@
 
 #include "instrument/classify.h"
 #include "instrument/subjects.h"
+#include "model/role.h"
 
 namespace csnake::instrument {
 
 struct Detector {
-  Verdict verdict;    // nullopt: not even a candidate.
-  std::string basis;  // Of a detector: what it looks at, and what makes the guarded code handling.
+  Verdict verdict;        // nullopt: not even a candidate.
+  std::string basis;      // Of a detector: what it looks at, and what makes the guarded code handling.
+  model::Role role = {};  // The same, for the analysis.
   // Not empty: it looks at time if one of these values is a clock's, which other units know. Else
   // `excluded` and `otherwise` hold.
   std::set<std::string> values = {};
   std::string excluded = {};
   std::string otherwise = {};
+  model::Role otherwise_role = {};
 };
 
 // What stands around the condition of an if, while or do statement of `function`.

@@ -338,8 +338,10 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
   if (!detector.verdict->empty()) return;
   site.branch = point->second.number;
   site.basis = detector.basis;
+  site.role = detector.role;
   if (!detector.values.empty())
-    unit_.across.open[site.id] = {detector.values, detector.basis, detector.excluded, detector.otherwise};
+    unit_.across.open[site.id] = {detector.values,    detector.basis, detector.excluded,
+                                  detector.otherwise, detector.role,  detector.otherwise_role};
   point->second.detector = site.id;
   path_.push_back(owner);
   point->second.cell = CellForAgain();

@@ -5,7 +5,7 @@
 
 #include "instrument/function_rewriter.h"
 #include "instrument/loop_kinds.h"
-#include "model/work.h"
+#include "instrument/work.h"
 
 namespace csnake::instrument {
 namespace {
@@ -122,7 +122,8 @@ void FunctionRewriter::VisitLoop(const Stmt* loop) {
   site.pause = PauseOf(loop);
   const bool suspends = coroutine_ && Suspends(loop);
   const bool awaits = suspends && CanAwait(unit_.context, loop, unit_.sleep);
-  if (suspends && excluded.empty()) site.basis = awaits ? model::kAwaits : model::kStalls;
+  if (suspends && excluded.empty())
+    SetWork(site, awaits ? model::Work::kAwaitingCoroutine : model::Work::kStallingCoroutine);
   if (excluded.empty()) always_slowed_ |= AlwaysWithin(loop) == body_, slowed_.insert(loop);
 
   size_t body_wrap = kNowhere;

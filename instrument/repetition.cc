@@ -9,7 +9,7 @@
 #include "instrument/function_rewriter.h"
 #include "instrument/handlers.h"
 #include "instrument/loop_kinds.h"
-#include "model/work.h"
+#include "instrument/work.h"
 
 namespace csnake::instrument {
 namespace {
@@ -208,7 +208,11 @@ void FunctionRewriter::HookHandlerOfOthers() {
   const std::string title = TitleOf(unit_, function_);
   const model::Site& site = AddSite(model::Kind::kDelay, function_->getLocation(),
                                     TextOf(unit_.context, {function_->getBeginLoc(), body_->getLBracLoc()}, 100), "");
-  unit_.across.open[site.id] = {{title}, std::string(model::kHandler), "no table, dispatcher or event loop has it", ""};
+  unit_.across.open[site.id] = {{title},
+                                BasisOf(model::Work::kHandler),
+                                "no table, dispatcher or event loop has it",
+                                "",
+                                {.work = model::Work::kHandler}};
   unit_.constants += "extern " + DeclareMark(title) + ";\n";
   unit_.edits.Before(body_wrap_) +=
       "if (&" + MarkOf(title) + ") csnake_call(" + Frame() + ", &" + SiteName(site.id) + "); ";
@@ -235,9 +239,9 @@ void FunctionRewriter::HookRepetition() {
   model::Site& site = AddSite(model::Kind::kDelay, where, text, excluded);
   if (!excluded.empty()) return;
   if (!repeats)
-    site.basis = model::kHandler;
+    SetWork(site, model::Work::kHandler);
   else if (coroutine_)
-    site.basis = model::kStalls;
+    SetWork(site, model::Work::kStallingCoroutine);
   site.pause = PauseOf(body_);
   const std::string name = std::to_string(++unit_.names_used);
   const std::string target = Frame() + ", &" + SiteName(site.id);

@@ -7,7 +7,7 @@
 // the type and value category of the call behind it.
 #include "instrument/function_rewriter.h"
 #include "instrument/loop_kinds.h"
-#include "model/work.h"
+#include "instrument/work.h"
 
 namespace csnake::instrument {
 namespace {
@@ -65,7 +65,7 @@ void FunctionRewriter::VisitSlowCall(const clang::CallExpr* call) {
   model::Site& site =
       AddSite(model::Kind::kDelay, call->getExprLoc(), TextOf(unit_.context, call->getSourceRange()), excluded);
   if (!excluded.empty()) return;
-  site.basis = model::kSlowCall;
+  SetWork(site, model::Work::kSlowCall);
   always_slowed_ |= around == body_;
   const size_t begin = OffsetOf(call->getBeginLoc());
   other_loops_.push_back(begin);

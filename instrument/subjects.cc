@@ -146,6 +146,8 @@ std::string_view ToText(Kind kind) {
       return "time";
     case Kind::kWait:
       return "how a timed wait ended";
+    case Kind::kResult:
+      return "a result";
   }
   return "";
 }

@@ -16,12 +16,13 @@
 
 #include "instrument/scope.h"
 #include "instrument/value_flow.h"
+#include "model/role.h"
 
 namespace csnake::instrument {
 
 struct Subject {
   // The later one of two in a condition is its subject.
-  enum class Kind { kNone, kState, kCount, kLimit, kSize, kTime, kWait };
+  using Kind = model::Checks;
   Kind kind = Kind::kNone;
   // The count of a function's own variable: its limit ends a loop, unless something is done about it.
   bool local = false;

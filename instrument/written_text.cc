@@ -23,19 +23,58 @@ std::string_view FirstWord(std::string_view text) {
   return text.substr(0, static_cast<size_t>(std::ranges::find_if_not(text, IsLetter) - text.begin()));
 }
 
+// Where the string or character literal ends whose quote stands at `at`. A quote that is not closed on its line
+// is a character like any other.
+size_t EndOfLiteral(std::string_view text, size_t at) {
+  const size_t open = text.find('(', at);
+  if (text[at] == '"' && at > 0 && text[at - 1] == 'R' && open != std::string_view::npos) {
+    const std::string close = ")" + std::string(text.substr(at + 1, open - at - 1)) + '"';
+    if (const size_t end = text.find(close, open); end != std::string_view::npos) return end + close.size();
+  }
+  for (size_t i = at + 1; i < text.size() && text[i] != '\n'; i += text[i] == '\\' ? 2 : 1)
+    if (text[i] == text[at]) return i + 1;
+  return at + 1;
+}
+
+// Where the literal, word, number or single character ends that begins at `at`. What stands inside a literal is
+// no comment, no keyword and no parenthesis.
+size_t EndOfToken(std::string_view text, size_t at) {
+  if (text[at] == '"' || text[at] == '\'') return EndOfLiteral(text, at);
+  if (!IsLetter(text[at])) return at + 1;
+  const bool number = text[at] >= '0' && text[at] <= '9';  // 1'000
+  while (at < text.size() && (IsLetter(text[at]) || (number && text[at] == '\''))) ++at;
+  return at;
+}
+
+std::string WithoutComments(std::string_view text) {
+  std::string code;
+  for (size_t at = 0; at < text.size();) {
+    const std::string_view two = text.substr(at, 2);
+    if (two == "//") {
+      at = text.find('\n', at);
+    } else if (two == "/*") {
+      at = std::min(text.find("*/", at + 2), text.size()) + 2;
+    } else {
+      const size_t end = EndOfToken(text, at);
+      code += text.substr(at, end - at);
+      at = end;
+    }
+  }
+  return code;
+}
+
 // Where the word stands by itself, or npos.
 size_t FindWord(std::string_view text, std::string_view word) {
   if (word.empty()) return std::string_view::npos;
-  for (size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1))
-    if ((at == 0 || !IsLetter(text[at - 1])) && (at + word.size() == text.size() || !IsLetter(text[at + word.size()])))
-      return at;
+  for (size_t at = 0; at < text.size(); at = EndOfToken(text, at))
+    if (FirstWord(text.substr(at)) == word) return at;
   return std::string_view::npos;
 }
 
 // Up to a character of `ends` outside of parentheses, or to the parenthesis that closes what is around.
 std::string_view Piece(std::string_view text, std::string_view ends) {
   int depth = 0;
-  for (size_t i = 0; i < text.size(); ++i) {
+  for (size_t i = 0; i < text.size(); i = EndOfToken(text, i)) {
     if (depth == 0 && ends.find(text[i]) != std::string_view::npos) return text.substr(0, i);
     if (text[i] == '(') ++depth;
     if (text[i] == ')' && --depth < 0) return text.substr(0, i);
@@ -76,24 +115,15 @@ std::string WrittenText::From(const std::string& file, int line, int lines) cons
     std::ifstream in(file);
     for (std::string text; std::getline(in, text);) known->second.push_back(std::move(text));
   }
+  std::string text;
+  for (int i = line; i >= 1 && i < line + lines && static_cast<size_t>(i) <= known->second.size(); ++i)
+    text += known->second[static_cast<size_t>(i - 1)] + '\n';
   std::string joined;
-  bool comment = false;
-  for (int i = line; i >= 1 && i < line + lines && static_cast<size_t>(i) <= known->second.size(); ++i) {
-    const std::string& text = known->second[static_cast<size_t>(i - 1)];
-    for (size_t at = 0; at < text.size(); ++at) {
-      const std::string_view two = std::string_view(text).substr(at, 2);
-      if (comment)
-        comment = two != "*/", at += comment ? 0 : 1;
-      else if (two == "/*")
-        comment = true, ++at;
-      else if (two == "//")
-        break;
-      else if (text[at] != ' ' && text[at] != '\t' && text[at] != '\r')
-        joined += text[at];
-      else if (!joined.empty() && joined.back() != ' ')
-        joined += ' ';
-    }
-    if (!joined.empty() && joined.back() != ' ') joined += ' ';
+  for (const char c : WithoutComments(text)) {
+    if (c != ' ' && c != '\t' && c != '\r' && c != '\n')
+      joined += c;
+    else if (!joined.empty() && joined.back() != ' ')
+      joined += ' ';
   }
   return joined;
 }

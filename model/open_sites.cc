@@ -34,13 +34,26 @@ std::set<std::string> UnescapeFrom(const std::vector<std::string_view>& fields, 
   return texts;
 }
 
-bool DecodeRecord(const std::vector<std::string_view>& f, Across& across) {
-  if (f[0] == kHead) return f.size() == 2 && f[1] == "1";
+bool DecodeOpenSite(const std::vector<std::string_view>& f, bool has_roles, Across& part) {
+  const size_t names = has_roles ? 7 : 5;
+  if (f.size() < names) return false;
+  const auto id = FromHex(f[1]);
+  const auto role = has_roles ? DecodeRole(f[5]) : RoleOfVersion4(Unescape(f[2]));
+  const auto otherwise = has_roles ? DecodeRole(f[6]) : RoleOfVersion4(Unescape(f[4]));
+  if (!id || !role || !otherwise) return false;
+  part.open[SiteId{*id}] = {UnescapeFrom(f, names), Unescape(f[2]), Unescape(f[3]), Unescape(f[4]), *role, *otherwise};
+  return true;
+}
+
+// The head of a text sets `has_roles` for the records after it.
+bool DecodeRecord(const std::vector<std::string_view>& f, bool& has_roles, Across& across) {
+  if (f[0] == kHead && f.size() == 2) {
+    has_roles = f[1] == "2";
+    return has_roles || f[1] == "1";
+  }
   Across part;
-  if (f[0] == "O" && f.size() >= 5) {
-    const auto id = FromHex(f[1]);
-    if (!id) return false;
-    part.open[SiteId{*id}] = {UnescapeFrom(f, 5), Unescape(f[2]), Unescape(f[3]), Unescape(f[4])};
+  if (f[0] == "O") {
+    if (!DecodeOpenSite(f, has_roles, part)) return false;
   } else if (f[0] == "V" && f.size() >= 2) {
     part.flows[Unescape(f[1])] = UnescapeFrom(f, 2);
   } else if (f[0] == "L" && f.size() >= 3 && (f[2] == "0" || f[2] == "1")) {
@@ -116,12 +129,13 @@ void Decide(const Across& across, Catalogue& catalogue) {
     const bool is = std::ranges::any_of(open.asks, [&](const std::string& name) { return known.contains(name); });
     site.excluded = is ? "" : open.excluded;
     site.basis = is ? open.basis : open.otherwise;
+    site.role = is ? open.role : open.otherwise_role;
   }
 }
 
 std::string Encode(const Across& across) {
   if (across.empty()) return "";
-  std::string text = std::string(kHead) + "\t1\n";
+  std::string text = std::string(kHead) + "\t2\n";
   const auto add = [&text](const std::string& head, const std::set<std::string>& names) {
     text += head;
     for (const std::string& name : names) text += "\t" + Escape(name);
@@ -129,7 +143,7 @@ std::string Encode(const Across& across) {
   };
   for (const auto& [id, open] : across.open)
     add("O\t" + ToHex(id.value) + "\t" + Escape(open.basis) + "\t" + Escape(open.excluded) + "\t" +
-            Escape(open.otherwise),
+            Escape(open.otherwise) + "\t" + EncodeRole(open.role) + "\t" + EncodeRole(open.otherwise_role),
         open.asks);
   for (const auto& [value, sources] : across.flows) add("V\t" + Escape(value), sources);
   for (const auto& [name, look] : across.looks) add("L\t" + Escape(name) + (look.answers ? "\t1" : "\t0"), look.calls);
@@ -143,9 +157,10 @@ bool IsAcross(std::string_view text) { return text.starts_with(kHead); }
 Result<Across> DecodeAcross(std::string_view text) {
   Across across;
   int number = 0;
+  bool has_roles = false;
   for (const std::string_view line : Split(text, '\n')) {
     ++number;
-    if (line.empty() || DecodeRecord(Split(line, '\t'), across)) continue;
+    if (line.empty() || DecodeRecord(Split(line, '\t'), has_roles, across)) continue;
     return Fail(Code::kCorrupt, "open sites: record " + std::to_string(number) +
                                     " cannot be read; rebuild the target with this version of csnake-c++");
   }

@@ -1,7 +1,7 @@
 // model/open_sites.h — what one unit must know of others to tell whether a place is a fault point.
 //
 //   instrument/, unit by unit => Across beside the catalogue => Decide(), when all units are read
-//     => Site::excluded, Site::basis
+//     => Site::excluded, Site::basis, Site::role
 //
 // A unit sees `now - c->seen > limit` and neither who writes `seen` nor what `now()` returns. So it hooks the
 // comparison, notes what it compares, and each unit notes where its values come from: a name for a field, a variable, a
@@ -23,9 +23,11 @@ namespace csnake::model {
 struct OpenSite {
   // Of a detector: the values that it compares. Of a negation: the function that it calls. Of a delay: its function.
   std::set<std::string> asks;
-  std::string basis;      // Site::basis when a value is a clock's, or the function is a predicate or a handler.
-  std::string excluded;   // Else these are Site::excluded ...
-  std::string otherwise;  // ... and Site::basis.
+  std::string basis;         // Site::basis when a value is a clock's, or the function is a predicate or a handler.
+  std::string excluded;      // Else these are Site::excluded ...
+  std::string otherwise;     // ... and Site::basis.
+  Role role = {};            // Site::role that goes with `basis`.
+  Role otherwise_role = {};  // Site::role that goes with `otherwise`.
 
   bool operator==(const OpenSite&) const = default;
 };

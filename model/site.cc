@@ -22,8 +22,10 @@ bool ToInt(std::string_view text, int& value) {
   return error == std::errc() && end == text.data() + text.size() && !text.empty();
 }
 
-bool DecodeSite(const std::vector<std::string_view>& f, Catalogue& catalogue) {
-  if (f.size() != 16) return false;
+bool DecodeSite(const std::vector<std::string_view>& f, bool has_role, Catalogue& catalogue) {
+  if (f.size() != (has_role ? 17 : 16)) return false;
+  const auto role = has_role ? DecodeRole(f[16]) : RoleOfVersion4(Unescape(f[14]));
+  if (!role) return false;
   const auto id = FromHex(f[1]);
   const auto kind = KindFromName(f[2]);
   const auto function = FromHex(f[6]);
@@ -46,6 +48,7 @@ bool DecodeSite(const std::vector<std::string_view>& f, Catalogue& catalogue) {
   site.in_loop = in_loop != 0;
   site.excluded = Unescape(f[13]);
   site.basis = Unescape(f[14]);
+  site.role = *role;
   site.asks = FunctionId{*asks};
   Catalogue part;
   part.sites.emplace(site.id, std::move(site));
@@ -161,7 +164,7 @@ uint64_t Catalogue::Fingerprint() const {
 }
 
 std::string Encode(const Catalogue& catalogue) {
-  std::string text = "csnake-catalogue\t4\n";
+  std::string text = "csnake-catalogue\t5\n";
   const auto add = [&text](std::initializer_list<std::string> fields) {
     for (bool first = true; const std::string& field : fields) {
       if (!std::exchange(first, false)) text += '\t';
@@ -179,7 +182,8 @@ std::string Encode(const Catalogue& catalogue) {
     add({"S", ToHex(id.value), std::string(ToName(s.kind)), Escape(s.file), std::to_string(s.line),
          std::to_string(s.column), ToHex(s.function.value), Escape(s.text), std::to_string(s.guard),
          std::to_string(s.guard_forced_to ? 1 : 0), std::to_string(s.branch), std::to_string(static_cast<int>(s.pause)),
-         std::to_string(s.in_loop ? 1 : 0), Escape(s.excluded), Escape(s.basis), ToHex(s.asks.value)});
+         std::to_string(s.in_loop ? 1 : 0), Escape(s.excluded), Escape(s.basis), ToHex(s.asks.value),
+         EncodeRole(s.role)});
   for (const auto& [file, reason] : catalogue.units) add({"U", Escape(file), Escape(reason)});
   for (const std::string& term : catalogue.mutated) add({"M", Escape(term)});
   return text;
@@ -188,13 +192,14 @@ std::string Encode(const Catalogue& catalogue) {
 Result<Catalogue> DecodeCatalogue(std::string_view text) {
   Catalogue catalogue;
   int number = 0;
+  bool has_roles = false;
   for (const std::string_view line : Split(text, '\n')) {
     ++number;
     if (line.empty()) continue;
     const auto fields = Split(line, '\t');
     bool good = false;
     if (fields[0] == "S")
-      good = DecodeSite(fields, catalogue);
+      good = DecodeSite(fields, has_roles, catalogue);
     else if (fields[0] == "F")
       good = DecodeFunction(fields, catalogue);
     else if (fields[0] == "B")
@@ -203,8 +208,10 @@ Result<Catalogue> DecodeCatalogue(std::string_view text) {
       good = fields.size() == 2 && (catalogue.mutated.insert(Unescape(fields[1])), true);
     else if (fields[0] == "U")
       good = DecodeUnit(fields, catalogue);
-    else if (fields[0] == "csnake-catalogue")
-      good = fields.size() == 2 && fields[1] == "4";
+    if (fields[0] == "csnake-catalogue" && fields.size() == 2) {
+      has_roles = fields[1] == "5";
+      good = has_roles || fields[1] == "4";
+    }
     if (!good)
       return Fail(Code::kCorrupt, "site catalogue: record " + std::to_string(number) +
                                       " cannot be read; rebuild the target with this version of csnake-c++");

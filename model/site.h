@@ -11,6 +11,7 @@
 
 #include "model/formula.h"
 #include "model/ids.h"
+#include "model/role.h"
 
 namespace csnake::model {
 
@@ -56,6 +57,7 @@ struct Site {
   bool in_loop = false;  // A throw or error return in a `for` over elements: one may fail after others did not.
   std::string excluded;  // Why this candidate is not hooked; empty when it is.
   std::string basis;     // Of a hooked one: what made it a fault point, where the kind alone does not say that.
+  Role role = {};        // The same as values. Code decides by these; `basis` and `excluded` are only shown.
 
   bool paced() const { return pause != Pause::kNone; }  // Its rate is set by a clock.
 
@@ -110,7 +112,7 @@ struct Catalogue {
 
 // The text that the instrumenter embeds in an object file, one record a line; docs/formats/catalogue.md.
 std::string Encode(const Catalogue& catalogue);
-// Errors: kCorrupt with the line number.
+// Reads versions 4 and 5. Errors: kCorrupt with the line number.
 Result<Catalogue> DecodeCatalogue(std::string_view text);
 
 }  // namespace csnake::model

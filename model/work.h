@@ -8,17 +8,8 @@
 
 namespace csnake::model {
 
-// Site::basis of such sites; that of a plain loop is empty.
-// Calls of a function outside the target.
-inline constexpr std::string_view kSlowCall = "may have to wait for a disk, a network or another system";
-// Calls of a function.
-inline constexpr std::string_view kHandler = "is called by a table, a dispatcher or an event loop";
-// Iterations that suspend.
-inline constexpr std::string_view kStalls = "is in a coroutine: a delay stalls its thread, with all that runs there";
-inline constexpr std::string_view kAwaits = "is in a coroutine: a delay awaits faults.sleep, and its thread goes on";
-
-inline bool IsSlowCall(const Site& site) { return site.basis == kSlowCall; }
-inline bool IsHandler(const Site& site) { return site.basis == kHandler; }
+inline bool IsSlowCall(const Site& site) { return site.role.work == Work::kSlowCall; }
+inline bool IsHandler(const Site& site) { return site.role.work == Work::kHandler; }
 
 // "loop", "call", "handler"
 inline std::string_view WorkOf(const Site& site) {

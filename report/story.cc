@@ -237,7 +237,7 @@ std::string Show(const model::Catalogue& catalogue, const model::Findings& findi
     const model::Edge& edge = findings.edges[cycle.edges[i]];
     text += fmt::format("  {}. {}{}\n", i, Describe(catalogue, edge.cause), DoseOf(findings, cycle.edges[i]));
     const model::Site* site = catalogue.Find(edge.cause.site);
-    if (site && site->basis == model::kStalls) text += fmt::format("     it {}\n", site->basis);
+    if (site && site->role.work == model::Work::kStallingCoroutine) text += fmt::format("     it {}\n", site->basis);
     if (site && context > 0) text += SourceLines(source_root, *site, context);
     text += fmt::format("     {} {}\n", Effect(edge), DescribeEffect(catalogue, edge.effect));
     text += fmt::format("     in {}\n", Evidence(edge));

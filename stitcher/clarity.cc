@@ -12,11 +12,10 @@ Alarm AlarmOf(const model::Catalogue& catalogue, const model::Fault& fault) {
   if (fault.kind == model::Kind::kErrorReturn) return Alarm::kQuiet;
   const model::Site* site = catalogue.Find(fault.site);
   if (site == nullptr || !model::IsHandledCase(*site, fault.value != 0)) return Alarm::kNone;
-  const std::string& basis = site->basis;
-  if (basis.ends_with(model::kWaits)) return Alarm::kNone;
-  if (basis.starts_with(model::kLooksAtTime)) return Alarm::kLoud;
-  return basis.starts_with(model::kLooksAtLimit) || basis.starts_with(model::kLooksAtCount) ? Alarm::kQuiet
-                                                                                            : Alarm::kNone;
+  const model::Role& role = site->role;
+  if (role.reaction == model::Reaction::kWaits) return Alarm::kNone;
+  if (role.checks == model::Checks::kTime) return Alarm::kLoud;
+  return role.checks == model::Checks::kLimit || role.checks == model::Checks::kCount ? Alarm::kQuiet : Alarm::kNone;
 }
 
 std::set<model::Fault> ErrorsOn(const std::vector<model::Edge>& edges, const model::Cycle& cycle) {

@@ -178,8 +178,8 @@ model::Catalogue SimulatedCatalogue() {
                                    {kAttemptsLimit, Kind::kDetector},
                                    {kRetryBranch, Kind::kDetector}})
     catalogue.sites[site].id = site, catalogue.sites[site].kind = kind;
-  catalogue.sites[kAttemptsLimit].basis = "looks at a count, and what it guards changes a state";
-  catalogue.sites[kRetryBranch].basis = "looks at a count, and what it guards leaves early";
+  catalogue.sites[kAttemptsLimit].role = {model::Checks::kCount, model::Reaction::kHandles};
+  catalogue.sites[kRetryBranch].role = {model::Checks::kCount, model::Reaction::kOnlyLeaves};
   return catalogue;
 }
 

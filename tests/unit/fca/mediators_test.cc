@@ -46,7 +46,7 @@ std::vector<model::Mediator> FirstMediators(const std::vector<Edge>& edges, cons
       {kDoubt, 20}, {kTimeout, timeout_ns}, {kOther, 5}, {kWork, 0}, {kExpired, 5}};
   model::Catalogue catalogue;
   catalogue.sites[kExpired.site].kind = Kind::kDetector;
-  catalogue.sites[kExpired.site].basis = "looks at time, and what it guards leaves early after handling it";
+  catalogue.sites[kExpired.site].role = {model::Checks::kTime, model::Reaction::kGivesUp};
   model::Outcomes outcomes;
   for (const Edge& edge : edges) outcomes.Add({.edge = edge, .first_ns = first_ns.at(edge.effect)});
   for (const Edge& edge : open)

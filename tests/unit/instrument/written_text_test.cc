@@ -51,6 +51,22 @@ TEST_F(Written, WhatHasNoMacroStaysAsItIs) {
   EXPECT_EQ(text_.Of(Kind::kDetector, file_, 99, "a > 1"), "a > 1");
 }
 
+TEST_F(Written, WhatStandsInALiteralIsNoCommentAndNoCode) {
+  const auto shown = [&](Kind kind, const std::string& line, const std::string& expanded) {
+    std::ofstream(file_) << line << "\n  return 0;\n";
+    return WrittenText().Of(kind, file_, 1, expanded);
+  };
+  for (const std::string condition :
+       {R"(Is(url, "ftp://"))", R"(Is(path, "/*"))", R"(Is(s, "\"//"))", R"(c == '"' && Is(s, "//"))",
+        R"(n > 1'000 && Is(s, "'//"))", R"-(Is(s, R"x(")//)x"))-", R"(Is(s, "return 1;"))", "c == ')'"}) {
+    const std::string line = "  if (" + condition + " && FULL) return E_FULL;  // it's \"full";
+    EXPECT_EQ(shown(Kind::kErrorReturn, line, "return -28"), "return E_FULL") << line;
+    EXPECT_EQ(shown(Kind::kDetector, line, condition + " && 1"), condition + " && FULL") << line;
+  }
+  EXPECT_EQ(shown(Kind::kThrow, R"(throw Error(CODE, "a;b");)", R"(throw Error(1, "a;b"))"),
+            R"(throw Error(CODE, "a;b"))");
+}
+
 TEST_F(Written, AMacroBringsStatementsAlong) {
   EXPECT_FALSE(text_.Has(file_, 2, "if (level < verbosity) break"));
   EXPECT_FALSE(text_.Has(file_, 6, "for (int i = 0;"));

@@ -152,7 +152,7 @@ TEST(TimeoutsTest, WhatGivesUpTellsMoreThanWhatWaits) {
   const auto rank = [](const char* basis, Kind kind = Kind::kDetector) {
     Site site;
     site.kind = kind;
-    site.basis = basis;
+    site.role = RoleOfVersion4(basis);
     return TellingRank(site);
   };
   EXPECT_EQ(rank("looks at time, and what it guards leaves early after handling it"), 0);

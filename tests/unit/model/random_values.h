@@ -108,6 +108,7 @@ class RandomValues {
       site.pause = static_cast<Pause>(Below(3));
       site.excluded = Text();
       site.basis = Text();
+      site.role = {static_cast<Checks>(Below(8)), static_cast<Reaction>(Below(5)), static_cast<Work>(Below(5))};
       catalogue.sites.emplace(site.id, site);
     }
     for (size_t i = Below(3); i > 0; --i) catalogue.mutated.insert(Text());

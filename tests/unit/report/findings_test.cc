@@ -179,7 +179,7 @@ TEST(StoryTest, SaysInAFewWordsWhatHappens) {
   EXPECT_EQ(happening(Kind::kErrorReturn, "return -EAGAIN"), "Queue::RunNext returns the error -EAGAIN");
   EXPECT_EQ(happening(Kind::kLibraryError, "recv(fd, at, left, 0)"), "Queue::RunNext gets an error from recv");
   EXPECT_EQ(happening(Kind::kNegation, "IsStale(node)", 1), "Queue::RunNext finds IsStale(node) true");
-  catalogue.sites[{1}].basis = model::kSlowCall;
+  catalogue.sites[{1}].role.work = model::Work::kSlowCall;
   catalogue.sites[{1}].text = "::fsync(fd_)";
   EXPECT_EQ(ToPlain(HappeningOf(catalogue, {{1}, Kind::kDelay})), "Queue::RunNext waits for a slow fsync");
   EXPECT_EQ(Describe(catalogue, {{1}, Kind::kDelay}), "slow fsync in net::Queue::RunNext::lambda1 (:0)");

@@ -129,7 +129,7 @@ TEST(Alarms, AConditionIsOneWhenItsCaseIsHandled) {
   const auto of = [](const char* basis, uint8_t answer = 1) {
     model::Catalogue catalogue;
     catalogue.sites[{1}].kind = Kind::kDetector;
-    catalogue.sites[{1}].basis = basis;
+    catalogue.sites[{1}].role = model::RoleOfVersion4(basis);
     return AlarmOf(catalogue, {{1}, Kind::kDetector, answer});
   };
   EXPECT_EQ(of("looks at time, and what it guards changes a state"), Alarm::kLoud);
