@@ -19,7 +19,8 @@ struct Usage {
 
 class Jobs {
  public:
-  explicit Jobs(unsigned cores) : cores_(cores) {}
+  // `most` bounds the number whatever the processors can take; 0: no bound.
+  explicit Jobs(double cores, int most = 0) : cores_(cores), most_(most) {}
 
   void Add(Usage usage) {
     if (usage.wall_ns <= 0) return;
@@ -29,12 +30,14 @@ class Jobs {
   }
   // At least 1, and 1 until something was added.
   int Allowed() const {
-    return seen_ns_ == 0 ? 1
-                         : std::max(1, static_cast<int>(kProcessorShare * cores_ / std::max(kLeastProcessors, each_)));
+    if (seen_ns_ == 0) return 1;
+    const int fit = std::max(1, static_cast<int>(kProcessorShare * cores_ / std::max(kLeastProcessors, each_)));
+    return most_ > 0 ? std::min(fit, most_) : fit;
   }
 
  private:
-  unsigned cores_;
+  double cores_;
+  int most_;
   double each_ = 0;  // Cores of one system: a moving average over time.
   int64_t seen_ns_ = 0;
 };

@@ -13,6 +13,7 @@
 #include "campaign/confirmations.h"
 #include "campaign/load_check.h"
 #include "campaign/tuning.h"
+#include "config/processors.h"
 #include "runner/origin.h"
 #include "runner/process.h"
 #include "runner/run_directories.h"
@@ -47,6 +48,13 @@ Result<std::vector<Setup>> Chosen(const config::Config& config, const std::strin
                                         ? "csnake.yml names no soak: a command that keeps the system under steady "
                                           "load, such as its stress test. `csnake help config` shows one"
                                         : "no soak of csnake.yml matches `" + expression + "`");
+}
+
+// The most systems that run.jobs allows at once; 0: it sets no bound.
+int SystemsMax(int jobs, const std::vector<Setup>& setups) {
+  int cpus = 1;
+  for (const Setup& one : setups) cpus = std::max(cpus, one.soak->cpus);
+  return jobs > 0 ? std::max(1, jobs / cpus) : 0;
 }
 
 void RestUntil(int64_t until_ns) {
@@ -272,7 +280,7 @@ class SoakSession {
   runner::Attempt latest_;  // Trial.
   int surveying_ = 0;
   int working_ = 0;
-  Jobs jobs_{std::thread::hardware_concurrency()};
+  Jobs jobs_{config::UsableProcessors().count, SystemsMax(config_.jobs, setups_)};
   size_t made_ = 0;
   bool ended_ = false;  // The strategy has nothing left.
 };

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/command.h"
+#include "config/processors.h"
 #include "runner/adapters.h"
 #include "runner/programs.h"
 #include "runner/run_directories.h"
@@ -32,6 +33,11 @@ Check CheckWrapper(const char* name) {
   const auto path = std::filesystem::read_symlink("/proc/self/exe", error).parent_path() / name;
   const bool good = access(path.c_str(), X_OK) == 0;
   return {name, good, good ? path.string() : path.string() + " is missing: build CSnake with LLVM 19 (./dev build)"};
+}
+
+Check CheckProcessors() {
+  const config::Processors& processors = config::UsableProcessors();
+  return {"processors", true, fmt::format("{:.4g} ({})", processors.count, processors.source)};
 }
 
 bool IsFault(const std::pair<const model::SiteId, model::Site>& entry) {
@@ -122,7 +128,8 @@ class DoctorCommand final : public Command {
   const char* example() const override { return "csnake doctor"; }
 
   int Run(const Globals& globals) override {
-    std::vector<Check> checks = {CheckCompiler(), CheckWrapper("csnake-cc"), CheckWrapper("csnake-c++")};
+    std::vector<Check> checks = {CheckCompiler(), CheckWrapper("csnake-cc"), CheckWrapper("csnake-c++"),
+                                 CheckProcessors()};
     const auto config = LoadConfig(globals);
     checks.push_back({"csnake.yml", config.has_value(), config ? config->file : config.error().message});
     if (config) CheckProject(*config, checks);

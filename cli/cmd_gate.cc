@@ -46,12 +46,14 @@ class GateCommand final : public Command {
     app.add_option("--changed-since", since_,
                    "Tries only what changed since this git revision concerns; auto: since the branch began")
         ->type_name("REF");
+    app.add_option("--jobs", jobs_, "Tests that run at once, and the most soak systems: a number or auto");
     AddShard(app, shard_);
   }
 
   int Run(const Globals& globals) override {
     std::vector<std::pair<std::string, std::string>> flags;
     if (!baseline_.empty()) flags.emplace_back("gate.baseline", baseline_);
+    if (!jobs_.empty()) flags.emplace_back("run.jobs", jobs_);
     const auto config = LoadConfig(globals, std::move(flags));
     if (!config) return Report(config.error());
     const auto known = ReadKnown(*config);
@@ -212,7 +214,7 @@ class GateCommand final : public Command {
     return kInconclusive;
   }
 
-  std::string baseline_, budget_, since_, shard_, annotate_ = "auto";
+  std::string baseline_, budget_, since_, shard_, jobs_, annotate_ = "auto";
   std::vector<std::string> reports_;
 };
 

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <cstdlib>
 #include <set>
 
 #include "campaign/analysis.h"
@@ -33,8 +32,10 @@ class SoakCommand final : public Command {
     app.add_option("--fault", faults_,
                    "Only this fault: a site's id, as `csnake sites list` shows it; may be given again")
         ->type_name("ID");
-    app.add_option("--jobs", jobs_, "Systems that run at once: a number, or auto: as many as the processors can take")
-        ->capture_default_str();
+    app.add_option(
+        "--jobs", jobs_,
+        "Systems that run at once: a number, or auto: as many as the processors can take (default: auto, but "
+        "at most run.jobs of csnake.yml)");
     app.add_option("--untriggered", options_.sweep.untriggered,
                    "Trials without any trigger in each soak, and nothing else: how often is an outage a false alarm?")
         ->check(CLI::Range(1, 100'000));
@@ -43,7 +44,9 @@ class SoakCommand final : public Command {
   }
 
   int Run(const Globals& globals) override {
-    const auto config = LoadConfig(globals);
+    std::vector<std::pair<std::string, std::string>> flags;
+    if (!jobs_.empty()) flags.emplace_back("run.jobs", jobs_);
+    const auto config = LoadConfig(globals, std::move(flags));
     if (!config) return Report(config.error());
     if (const auto good = ReadOptions(*config); !good) return Report(good.error());
     auto campaign = store::Campaign::Open(config->root, store::OpenMode::kWrite);
@@ -76,11 +79,7 @@ class SoakCommand final : public Command {
                            "cannot read --budget " + budget_ + ": write a time, such as 10m");
       options_.budget_ns = budget->time_ns;
     }
-    if (jobs_ != "auto") {
-      options_.jobs = std::atoi(jobs_.c_str());
-      if (options_.jobs < 1)
-        return model::Fail(model::Code::kInvalidArgument, "cannot read --jobs " + jobs_ + ": write a number or auto");
-    }
+    if (!jobs_.empty()) options_.jobs = config.jobs;
     const auto shard = campaign::ShardFromText(shard_);
     if (!shard) return std::unexpected(shard.error());
     options_.sweep.shard = *shard;
@@ -104,7 +103,7 @@ class SoakCommand final : public Command {
   }
 
   campaign::SoakOptions options_;
-  std::string finding_, budget_, shard_, jobs_ = "auto";
+  std::string finding_, budget_, shard_, jobs_;
   std::vector<std::string> faults_;
 };
 

@@ -23,7 +23,7 @@ void AddShard(CLI::App& app, std::string& shard) {
 }
 
 void TestFlags::Add(CLI::App& app) {
-  app.add_option("--jobs", jobs, "Tests that run at once: a number or auto");
+  app.add_option("--jobs", jobs, "Tests that run at once, and the most soak systems: a number or auto");
   app.add_option("--tests", tests, "Only tests whose name matches this regular expression")->type_name("RE");
 }
 

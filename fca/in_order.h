@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "config/processors.h"
+
 namespace csnake::fca {
 
 // Calls `make(i)` for i in 0..count-1, on as many threads as there are cores, and `take(made)` in the order of i, one
@@ -31,7 +33,7 @@ void InOrder(size_t count, const Make& make, const Take& take) {
     }
   };
   std::vector<std::jthread> threads;
-  for (size_t i = 1; i < std::min<size_t>(count, std::max(1U, std::thread::hardware_concurrency())); ++i)
+  for (size_t i = 1; i < std::min(count, static_cast<size_t>(config::UsableProcessors().Threads())); ++i)
     threads.emplace_back(work);
   work();
 }

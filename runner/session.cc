@@ -1,9 +1,10 @@
 #include "runner/session.h"
 
 #include <algorithm>
-#include <thread>
+#include <cmath>
 #include <utility>
 
+#include "config/processors.h"
 #include "runner/process.h"
 #include "store/losses.h"
 
@@ -49,7 +50,7 @@ int JobsOf(const config::Config& config, const RunOptions& options, Phase phase)
   if (options.jobs > 0) return options.jobs;
   if (config.jobs > 0) return config.jobs;
   const int each = phase == Phase::kProfile ? 2 : 8;  // Experiments mostly wait for what their fault delays.
-  return each * static_cast<int>(std::max(1U, std::thread::hardware_concurrency()));
+  return static_cast<int>(std::ceil(each * config::UsableProcessors().count));
 }
 
 int64_t TimeoutOf(const config::Config& config, const WorkloadProfile& profile, const model::Dose& dose) {

@@ -12,6 +12,7 @@
 #include <string>
 
 #include "config/config.h"
+#include "config/processors.h"
 #include "explorer/api/request.h"
 #include "explorer/api/triage.h"
 #include "explorer/server/server.h"
@@ -165,6 +166,17 @@ void Listing(std::string_view bytes) {
   (void)runner::ParseGtestList(bytes);
   (void)runner::ParseCatch2Version(bytes);
   for (const std::string& name : runner::ParseCatch2List(bytes)) (void)runner::Catch2Filter(name);
+}
+
+void Cgroups(std::string_view bytes) {
+  for (const std::string_view fuzzed : {"/proc/self/mountinfo", "/proc/self/cgroup", "/cg/cpu.max"}) {
+    const config::Processors processors = config::ProcessorsOf(4, [&](const std::string& path) -> std::string {
+      if (path == fuzzed) return std::string(bytes);
+      if (path == "/proc/self/mountinfo") return "1 1 0:1 / /cg rw - cgroup2 none rw";
+      return path == "/proc/self/cgroup" ? "0::/" : "1 2";
+    });
+    if (processors.Threads() < 1 || processors.Threads() > 4) std::abort();
+  }
 }
 
 void Target(std::string_view bytes) {

@@ -14,6 +14,7 @@ void Formula(std::string_view bytes);    // model::ParseFormula, likewise.
 void Run(std::string_view bytes);        // store::DecodeRun
 void Config(std::string_view bytes);     // config::Load
 void Listing(std::string_view bytes);    // What test programs print of their tests.
+void Cgroups(std::string_view bytes);    // config::ProcessorsOf; the bytes are each file in turn.
 void Target(std::string_view bytes);     // explorer::ParseTarget, and the cookies of a request.
 // explorer::Server: what comes over a socket, from the request line to the body.
 void Request(std::string_view bytes);

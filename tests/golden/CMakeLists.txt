@@ -1,6 +1,6 @@
 # One construct a file under cases/: compiled plain and by the wrapper, run unarmed, then once for each fault point.
 add_executable(golden_test case_file.cc golden_test.cc ids_test.cc programs.cc table.cc)
-target_link_libraries(golden_test PRIVATE csnake_options csnake_test_support csnake::store GTest::gtest)
+target_link_libraries(golden_test PRIVATE csnake_options csnake_test_support csnake::config csnake::store GTest::gtest)
 target_compile_definitions(golden_test PRIVATE
   GOLDEN_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases" GOLDEN_CLANG="${CMAKE_C_COMPILER}"
   GOLDEN_CLANGXX="${CMAKE_CXX_COMPILER}" GOLDEN_WRAPPERS="$<TARGET_FILE_DIR:csnake-cc>")

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "programs.h"
+#include "config/processors.h"
 
 namespace csnake::golden {
 namespace {
@@ -52,7 +53,7 @@ void KeepRow(const Row& row) {
 
 int PrintTable(const std::string& program) {
   const Scratch scratch;
-  const unsigned shards = std::max(1u, std::thread::hardware_concurrency());
+  const unsigned shards = static_cast<unsigned>(config::UsableProcessors().Threads());
   std::vector<int> codes(shards, 1);
   {
     std::vector<std::jthread> running;

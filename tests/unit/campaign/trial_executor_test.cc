@@ -97,6 +97,17 @@ TEST(TrialExecutorTest, AWatchEndsBeforeItsBeginningIsForgotten) {
   EXPECT_LT(trial.watched_ns + 8 * kSecond, static_cast<int64_t>(kLooksKept) * kLookNs);
 }
 
+TEST(JobsTest, RunJobsBoundsTheSystemsAndForcesNone) {
+  const auto allowed = [](double cores, int most) {
+    Jobs jobs(cores, most);
+    jobs.Add({.cpu_ns = kSecond, .wall_ns = kSecond});
+    return jobs.Allowed();
+  };
+  EXPECT_GT(allowed(64, 0), 2);
+  EXPECT_EQ(allowed(64, 2), 2);
+  EXPECT_EQ(allowed(0.5, 16), 1);
+}
+
 TEST(JobsTest, FewerSystemsRunWhileOutagesTakeTheProcessors) {
   Jobs jobs(8);
   EXPECT_EQ(jobs.Allowed(), 1);
