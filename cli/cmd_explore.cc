@@ -6,7 +6,6 @@
 #include <array>
 #include <chrono>
 #include <filesystem>
-#include <fstream>
 #include <mutex>
 #include <random>
 #include <thread>
@@ -14,8 +13,10 @@
 #include "campaign/analysis.h"
 #include "campaign/refusals.h"
 #include "cli/command.h"
+#include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/known.h"
+#include "cli/output.h"
 #include "explorer/api/api.h"
 #include "explorer/api/saved_page.h"
 #include "explorer/api/triage.h"
@@ -176,11 +177,8 @@ class ExploreCommand final : public Command {
     const auto page = explorer::SavedPage(explorer::Page(), snapshot,
                                           explorer::MarksOf(snapshot, *decisions, triage->ReadHistory()), conclusions);
     if (!page) return Report(page.error());
-    std::ofstream out(file_, std::ios::binary);
-    out << *page << std::flush;
-    if (!out)
-      return Report(
-          {model::Code::kUnavailable, "cannot write " + file_ + "; check the folder, permissions and free space"});
+    if (const auto good = WriteTo(file_, *page); !good) return Report(good.error());
+    if (IsStdout(file_)) return kPass;
     Print(fmt::format("{}: {:.1f} MB, opens in any browser without network\n", file_,
                       static_cast<double>(page->size()) / 1e6));
     return kPass;
@@ -209,7 +207,7 @@ class ExploreCommand final : public Command {
     server->Start([&](const explorer::Request& request) { return api.Answer(request); });
     const std::string address = fmt::format("http://{}:{}/?token={}", address_, port, token);
     Print(address + "\n");
-    std::fflush(stdout);
+    if (std::fflush(stdout) != 0) return kInconclusive;  // Nobody could learn the token; main() tells the cause.
     std::fprintf(stderr, "Ctrl-C ends it.\n");
     if (open_) OpenBrowser(address);
     while (Interrupted() == 0) std::this_thread::sleep_for(std::chrono::milliseconds(100));

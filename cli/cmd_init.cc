@@ -2,11 +2,10 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <cerrno>
-#include <cstring>
 #include <filesystem>
 
 #include "cli/command.h"
+#include "cli/output.h"
 #include "cli/project_scan.h"
 #include "store/folder.h"
 
@@ -18,14 +17,10 @@ using model::Fail;
 
 // Errors: kInvalidArgument  it exists; kUnavailable  it cannot be written.
 model::Result<void> WriteNew(const std::string& path, const std::string& text) {
-  std::FILE* const file = std::fopen(path.c_str(), "wxe");
-  if (file == nullptr && errno == EEXIST)
+  if (std::error_code ignored; std::filesystem::exists(path, ignored))
     return Fail(Code::kInvalidArgument,
                 path + " exists already: edit it (`csnake help config` explains the keys), or move it away");
-  if (file == nullptr) return Fail(Code::kUnavailable, "cannot write " + path + ": " + std::strerror(errno));
-  const bool good = std::fwrite(text.data(), 1, text.size(), file) == text.size();
-  if (std::fclose(file) == 0 && good) return {};
-  return Fail(Code::kUnavailable, "cannot write " + path + ": " + std::strerror(errno));
+  return WriteFile(path, text);
 }
 
 class InitCommand final : public Command {

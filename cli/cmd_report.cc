@@ -8,6 +8,7 @@
 #include "campaign/analysis.h"
 #include "cli/command.h"
 #include "cli/files.h"
+#include "cli/output.h"
 #include "report/formats.h"
 
 namespace csnake::cli {
@@ -42,7 +43,7 @@ class ReportCommand final : public Command {
       if (path.empty()) continue;
       const auto good = WriteTo(path, format.render(*subject));
       if (!good) return Report(good.error());
-      if (path != "-") written += fmt::format("{}{}", written.empty() ? "" : ", ", path);
+      if (!IsStdout(path)) written += fmt::format("{}{}", written.empty() ? "" : ", ", path);
     }
     if (!written.empty())
       Print(fmt::format("{} finding{} written to {}\n", report::FindingsOf(*subject).size(),

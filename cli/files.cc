@@ -1,12 +1,10 @@
 #include "cli/files.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 
 #include "cli/command.h"
+#include "cli/output.h"
 
 namespace csnake::cli {
 
@@ -32,19 +30,11 @@ model::Result<void> WriteTo(const std::string& path, const std::string& text) {
     Print(text);
     return {};
   }
-  namespace fs = std::filesystem;
   std::error_code error;
-  if (const fs::path folder = fs::path(path).parent_path(); !folder.empty()) fs::create_directories(folder, error);
-  const std::string part = path + ".part" + std::to_string(::getpid());
-  std::ofstream out(part, std::ios::binary);
-  const bool written = static_cast<bool>((out << text).flush());
-  out.close();
-  if (written) fs::rename(part, path, error);
-  if (written && !error) return {};
-  std::error_code ignored;
-  fs::remove(part, ignored);
-  return model::Fail(model::Code::kUnavailable,
-                     "cannot write " + path + (error ? ": " + error.message() : "") + "; choose another path");
+  const std::filesystem::path folder = std::filesystem::path(path).parent_path();
+  if (!folder.empty()) std::filesystem::create_directories(folder, error);
+  if (error) return model::Fail(model::Code::kUnavailable, "cannot write " + path + ": " + error.message());
+  return WriteFile(path, text);
 }
 
 }  // namespace csnake::cli

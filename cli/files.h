@@ -13,7 +13,7 @@ namespace csnake::cli {
 model::Result<report::Subject> SubjectOf(const config::Config& config, const campaign::Analysis& analysis,
                                          const std::string& finding);
 
-// "-": to stdout. Folders that are missing are made; the file is there as a whole or not at all.
+// "-": to stdout. Else WriteFile(), after the folders that are missing are made.
 // Errors: kUnavailable.
 model::Result<void> WriteTo(const std::string& path, const std::string& text);
 

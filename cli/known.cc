@@ -8,6 +8,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "cli/output.h"
+
 namespace csnake::cli {
 namespace {
 
@@ -77,16 +79,7 @@ Result<std::string> ReadText(const std::string& path) {
   return text.str();
 }
 
-Result<void> WriteText(const std::string& path, std::string_view text) {
-  const std::string temporary = path + ".new";
-  std::ofstream out(temporary, std::ios::trunc);
-  out << text;
-  out.close();
-  if (out && std::rename(temporary.c_str(), path.c_str()) == 0) return {};
-  const std::string why = std::strerror(errno);
-  std::remove(temporary.c_str());
-  return Fail(Code::kUnavailable, "cannot write " + path + ": " + why);
-}
+Result<void> WriteText(const std::string& path, std::string_view text) { return WriteFile(path, text); }
 
 std::string Today() {
   const std::time_t now = std::time(nullptr);

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <sstream>
 #include <string_view>
 #include <vector>
 
 #include "cli/command.h"
+#include "cli/standard_streams.h"
 #include "cli/usage.h"
 
 namespace {
@@ -38,9 +40,7 @@ std::vector<char*> WithoutSeparator(int argc, char** argv) {
   return words;
 }
 
-}  // namespace
-
-int main(int argc, char** argv) {
+int RunCommand(int argc, char** argv) {
   using namespace csnake::cli;
   CLI::App app{
       "CSnake finds self-sustaining cascading failures: it runs your own tests with one fault each and stitches "
@@ -70,7 +70,10 @@ int main(int argc, char** argv) {
     const std::vector<char*> words = WithoutSeparator(argc, argv);
     app.parse(static_cast<int>(words.size()), words.data());
   } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? kPass : kUsage;
+    std::ostringstream help;
+    const int code = app.exit(error, help);
+    Print(help.str());
+    return code == 0 ? kPass : kUsage;
   }
   try {
     for (const auto& command : commands)
@@ -79,4 +82,16 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "csnake: defect: %s; please report it with the command you gave\n", error.what());
   }
   return kDefect;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  using namespace csnake::cli;
+  WatchStandardStreams();
+  const int code = RunCommand(argc, argv);
+  const auto printed = CheckStdout();
+  if (printed) return code;
+  const int unprinted = Report(printed.error());
+  return code >= kDefect ? code : unprinted;  // A defect or a signal is the greater news.
 }

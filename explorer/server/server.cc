@@ -90,6 +90,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
  private:
   void OnRead(beast::error_code error) {
+    head_only_ = parser_->get().method() == http::verb::head;
     const bool gone = error == http::error::end_of_stream || error == http::error::partial_message;
     if (!gone && error.category() == http::make_error_code(http::error::end_of_stream).category()) {
       keep_ = false;
@@ -127,9 +128,9 @@ class Connection : public std::enable_shared_from_this<Connection> {
       response.body = std::make_shared<const std::string>(EventText(*response.body));
     }
     head_ = HeadOf(response, keep_);
-    body_ = std::move(response.body);
+    body_ = head_only_ ? std::make_shared<const std::string>() : std::move(response.body);
     sent_ = 0;
-    if (response.stream) Listen();
+    if (response.stream && !head_only_) Listen();
     WriteRest();
   }
 
@@ -185,6 +186,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::optional<http::request_parser<http::string_body>> parser_;
   std::array<char, 64> unread_{};
   bool keep_ = false;
+  bool head_only_ = false;  // A client would take a body for the beginning of the next answer.
   bool writing_ = false;
   std::string head_;
   std::shared_ptr<const std::string> body_;

@@ -74,6 +74,14 @@ TEST_F(ServerTest, AnswersSeveralRequestsOfAConnection) {
     EXPECT_NE(answer.find(header), std::string::npos) << answer;
 }
 
+TEST_F(ServerTest, AnAnswerToHeadHasNoBody) {
+  const Client client(port_);
+  client.Send("HEAD /one HTTP/1.1\r\nHost: here\r\n\r\n");
+  const std::string answers = client.Ask("/two");
+  EXPECT_NE(answers.find("\r\n\r\nHTTP/1.1 200"), std::string::npos) << answers;
+  EXPECT_EQ(answers.find("here /one"), std::string::npos) << answers;
+}
+
 TEST_F(ServerTest, RefusesWhatIsMalformedOrTooLarge) {
   const std::pair<std::string, std::string> cases[] = {
       {"nonsense\r\n\r\n", " 400 "},

@@ -1,0 +1,57 @@
+#include "store/replace_file.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <random>
+#include <string>
+#include <tuple>
+
+namespace csnake::store {
+namespace {
+
+// Best effort: only root may give a file away, and some file systems have neither owners nor modes.
+void CopyAccess(const struct stat& old, int file) {
+  if (fchown(file, old.st_uid, old.st_gid) != 0) std::ignore = fchown(file, static_cast<uid_t>(-1), old.st_gid);
+  std::ignore = fchmod(file, old.st_mode & ALLPERMS);
+}
+
+}  // namespace
+
+std::error_code LastError() { return {errno, std::generic_category()}; }
+
+std::error_code WriteAll(int file, std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t written = write(file, bytes.data(), bytes.size());
+    if (written >= 0) {
+      bytes.remove_prefix(static_cast<size_t>(written));
+    } else if (errno == EAGAIN) {
+      pollfd room{.fd = file, .events = POLLOUT, .revents = 0};
+      poll(&room, 1, -1);
+    } else {
+      return LastError();  // Also EINTR: Ctrl-C must end the wait for a pipe that nobody reads.
+    }
+  }
+  return {};
+}
+
+std::error_code ReplaceFile(const std::filesystem::path& path, std::string_view bytes) {
+  // The name is short, since that of `path` may be as long as the file system allows.
+  std::random_device random;
+  const std::filesystem::path unfinished =
+      path.parent_path() / (".csnake-" + std::to_string(getpid()) + "-" + std::to_string(random()));
+  const int file = open(unfinished.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, DEFFILEMODE);
+  if (file < 0) return LastError();
+  if (struct stat old = {}; stat(path.c_str(), &old) == 0) CopyAccess(old, file);
+  std::error_code error = WriteAll(file, bytes);
+  if (!error && fsync(file) != 0 && errno != EINVAL) error = LastError();
+  if (close(file) != 0 && !error) error = LastError();
+  if (!error) std::filesystem::rename(unfinished, path, error);
+  if (error) unlink(unfinished.c_str());
+  return error;
+}
+
+}  // namespace csnake::store

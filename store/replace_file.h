@@ -1,0 +1,22 @@
+// store/replace_file.h — writes bytes so that every failure has a cause and no file is left half written.
+//
+// Not here: links, pipes and devices as the target of a report (cli/output.h).
+#pragma once
+
+#include <filesystem>
+#include <string_view>
+#include <system_error>
+
+namespace csnake::store {
+
+// errno as an error code.
+std::error_code LastError();
+
+// Goes on after a short write, and waits for a non-blocking descriptor that is full.
+std::error_code WriteAll(int file, std::string_view bytes);
+
+// Writes a new file beside `path`, syncs it and renames it to `path`. The new file gets the mode of the old one, and
+// its owner where that is allowed. After an error the folder is as it was.
+std::error_code ReplaceFile(const std::filesystem::path& path, std::string_view bytes);
+
+}  // namespace csnake::store
