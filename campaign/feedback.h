@@ -4,7 +4,7 @@
 // in a cascade. But the work only follows from the errors. An experiment tells the two apart: each loop that has more
 // to do is stalled in a healthy system. If none of them brings any of the errors about, nothing feeds itself.
 // In doubt the outage stands: when it fails in the same way as while its trigger lasted, and when one of its loops
-// cannot be stalled because a healthy system does not run it (docs/design/0049).
+// cannot be stalled because a healthy system does not run it (docs/soak-trials.md#damage).
 // Pure. Cost: trials x loops.
 #pragma once
 

@@ -2,7 +2,7 @@
 # Debian, and a tarball, which brings its libraries along and needs nothing but a clang 19. `./dev package` makes both.
 install(FILES ${PROJECT_SOURCE_DIR}/runtime/csnake.h DESTINATION include)
 install(FILES ${PROJECT_SOURCE_DIR}/config/schema.json DESTINATION share/csnake)
-install(FILES ${PROJECT_SOURCE_DIR}/docs/start.md ${PROJECT_SOURCE_DIR}/docs/building.md DESTINATION share/doc/csnake)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/csnake)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/csnake RENAME copyright)
 
 # Where a tarball has its libraries. Those libraries look there for their own, too, so it must not be a RUNPATH.

@@ -1,4 +1,4 @@
-# check_readmes.cmake — fails when a top folder has no README.md, or one of more than 40 lines (docs/: 20 more, for the glossary).
+# check_readmes.cmake — fails when a top folder has no README.md, or one of more than 40 lines.
 #
 #   cmake -DROOT=<tree> -P check_readmes.cmake
 #
@@ -26,9 +26,6 @@ foreach(folder IN LISTS folders)
   file(READ ${readme} text)
   string(REGEX REPLACE "[^\n]" "" text "${text}")
   string(LENGTH "${text}" lines)
-  if(folder STREQUAL docs)
-    math(EXPR lines "${lines} - 20")  # The glossary.
-  endif()
   if(lines GREATER lines_max)
     string(APPEND violations "${folder}/README.md has ${lines} lines, more than ${lines_max}.\n")
   endif()

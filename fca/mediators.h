@@ -14,7 +14,7 @@
 // So an error that comes of the same cause by the side is left out as soon as another experiment shows b without it.
 //
 // Of a time-out that trips when a slow loop makes more work for itself, only the first is asked: forced while no time
-// has passed, a time-out often does no harm (design 48).
+// has passed, a time-out often does no harm.
 #pragma once
 
 #include <vector>

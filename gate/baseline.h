@@ -3,7 +3,7 @@
 //   StoriesOf() => Baseline => ToText() => a file in git => BaselineFromText() => compare.h
 //
 // One finding a line, sorted by id, so that a change of the file reads well in a review and merges seldom
-// conflict. Pure. Format: docs/gate.md.
+// conflict. Pure. Format: docs/formats.md#baseline-file.
 #pragma once
 
 #include <string>

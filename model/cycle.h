@@ -108,7 +108,7 @@ std::string_view ToName(Verdict verdict);  // "plausible", "damped", "confirmed"
 
 // Why a finding has its verdict; each belongs to one. The first six are what the edges of a cycle tell:
 // stitcher/verdict.h. To add one: a name in ToName(), a verdict in VerdictOf(), a clause in report/story.cc, a row in
-// docs/formats/findings.md. Numbers are frozen: they stand in stores.
+// docs/formats.md#findings. Numbers are frozen: they stand in stores.
 enum class Reason : uint8_t {
   kNone = 0,           // Not judged.
   kThreshold = 1,      // Plausible: an error lies on the way, so a small load says nothing about a larger one.
@@ -127,7 +127,7 @@ std::string_view ToName(
 Verdict VerdictOf(Reason reason);
 
 struct Cycle {
-  std::string fingerprint = {};  // 16 hexadecimal digits; docs/formats/findings.md.
+  std::string fingerprint = {};  // 16 hexadecimal digits; docs/formats.md#findings.
   // Indices into the edge list; edges[i].effect == edges[i+1].cause, cyclic, from an injected delay when there is one.
   // None: a soak trial showed an outage that no cycle explains.
   std::vector<size_t> edges = {};

@@ -19,7 +19,7 @@ constexpr std::array<Format, 8> kFormats = {{
     {"gitlab", "gl-code-quality-report.json", "GitLab code quality", ToCodeQuality},
     {"github", "-", "Annotations for the log of a GitHub workflow", ToAnnotations},
     {"md", "csnake-report.md", "Markdown, for the summary of a job", ToSummary},
-    {"json", "csnake-findings.json", "The stable machine form (docs/formats/findings.md)", ToFindingsJson},
+    {"json", "csnake-findings.json", "The stable machine form (docs/formats.md#findings)", ToFindingsJson},
     {"issue", "csnake-issue.md", "One finding as an issue for your tracker", ToIssue},
 }};
 

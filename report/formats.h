@@ -35,7 +35,7 @@ std::string ToCodeQuality(const Subject& subject);
 std::string ToSummary(const Subject& subject);
 // The first finding, as an issue in the project's own tracker.
 std::string ToIssue(const Subject& subject);
-// The stable machine form (docs/formats/findings.md) with what the gate says.
+// The stable machine form (docs/formats.md#findings) with what the gate says.
 std::string ToFindingsJson(const Subject& subject);
 // Commands in the log of a GitHub workflow, which shows them at the lines that they name.
 std::string ToAnnotations(const Subject& subject);

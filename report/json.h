@@ -1,4 +1,4 @@
-// report/json.h — the stable machine form of findings: docs/formats/findings.md. Additions are allowed, renames not.
+// report/json.h — the stable machine form of findings: docs/formats.md#findings. Additions are allowed, renames not.
 #pragma once
 
 #include <string>

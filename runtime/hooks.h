@@ -13,7 +13,7 @@
  *
  * Two things stand for a running function. Its path is what it knows of itself, a local variable whose address goes
  * nowhere, so that the optimiser keeps it in registers or folds it away. Its frame is what functions called from it see;
- * only functions that call what may look have one, others pass 0. Costs: docs/performance.md. */
+ * only functions that call what may look have one, others pass 0. Costs: docs/results.md#overhead. */
 #ifndef CSNAKE_RUNTIME_HOOKS_H_
 #define CSNAKE_RUNTIME_HOOKS_H_
 

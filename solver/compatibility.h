@@ -9,7 +9,7 @@
 // Rule above all: what one real execution showed is never refused. So a state whose own conditions contradict
 // each other (a wrapped integer, a formula that is too coarse) counts as "any state", and so does a list
 // known to be incomplete. Of an edge that fewer than three runs have shown only conditions on stable terms
-// count (docs/design/0028). Equal callers: up to a function that is called by itself or by its own lambda,
+// count. Equal callers: up to a function that is called by itself or by its own lambda,
 // which is a loop. Where no caller of the one side is one of the other a link is doubtful, not refused:
 // another run may come by another way (docs/method.md#links). "Any state" links with every state; what is
 // known of that other state still holds along the chain.

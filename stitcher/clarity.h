@@ -1,7 +1,7 @@
 // stitcher/clarity.h — which of several cycles explains a finding best?
 //
 // One order for all who choose a story: the ways of one loop (clusters.h), the loops of one error (join.h), and the
-// cycles through an outage (campaign/soak_story.h). docs/design/0050 tells what it was measured on.
+// cycles through an outage (campaign/soak_story.h). It was chosen on all nine targets.
 #pragma once
 
 #include <compare>

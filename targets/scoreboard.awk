@@ -1,4 +1,4 @@
-# Lines of targets/scoreboard => a page like docs/scoreboard.md on stdout, and the chart in the file `svg`.
+# Lines of targets/scoreboard => a page of tables on stdout, and the chart in the file `svg`.
 #   SYSTEM level|fixed LEVEL found planted unplanted_found unplanted decoys_reported decoys clusters true limited experiments runs [s]
 #   SYSTEM policy POLICY SHARE SEED found planted ... as above
 
@@ -26,7 +26,7 @@ END {
 
   print "# Scoreboard\n"
   print "Made by `./dev scoreboard`: one recorded exhaustive campaign for each system, replayed. Planted cycles and decoys stand in"
-  print "`targets/*/truth.yml`; a cluster is true when it holds a planted cycle (docs/formats/truth.md), or one that nobody planted and that"
+  print "`targets/*/truth.yml`; a cluster is true when it holds a planted cycle (docs/formats.md#known-truth), or one that nobody planted and that"
   print "`prove` shows nevertheless (unplanted). Any other counts as false, also where it may be real. Limited: false ones that hold a decoy which does come back, but whose growth back-off, a budget"
   print "or a flag limits; no test of one hop can tell, a confirming run can.\n"
   if (note != "") print note "\n"

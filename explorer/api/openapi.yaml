@@ -210,7 +210,7 @@ components:
       properties: {decisions: {type: object, description: By finding id, additionalProperties: {$ref: "#/components/schemas/Triage"}}}
     Finding:
       type: object
-      description: A cluster of `csnake cycles --json` (docs/formats/findings.md) with what a reader needs to judge it.
+      description: A cluster of `csnake cycles --json` (docs/formats.md#findings) with what a reader needs to judge it.
       required: [id, verdict, rank, story, cycles_total, cycles, sites]
       properties:
         id: {$ref: "#/components/schemas/FindingId"}

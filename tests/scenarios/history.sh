@@ -1,5 +1,5 @@
 #!/bin/bash
-# A project's life with the gate, in a real git repository: what its pipeline says about each commit. docs/gate.md has the table.
+# A project's life with the gate, in a real git repository: what its pipeline says about each commit.
 #   history.sh                        the first commits
 #   history.sh idle|processors|disk   all, while others keep nothing, the processors or the disk busy
 . "$(dirname "$0")/lib.sh"
