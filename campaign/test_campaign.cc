@@ -27,8 +27,8 @@ Outlook Look(const Possible& possible, double run_ns) {
   return {possible.plan.faults, all, made, static_cast<int64_t>(static_cast<double>(all - made) * kRunsEach * run_ns)};
 }
 
-TestStrategy StrategyFor(const config::Config& config, const Possible& possible) {
-  TestStrategy strategy(possible.plan, config, possible.seed);
+TestStrategy StrategyFor(const config::Config& config, const Possible& possible, Explorer::Order order) {
+  TestStrategy strategy(possible.plan, config, possible.seed, order);
   for (const auto& [experiment, runs] : possible.runs) strategy.Has(experiment, runs);
   return strategy;
 }
@@ -91,7 +91,7 @@ Result<void> Experiments(const config::Config& config, const TestOptions& option
   if (const auto recalled = Recall(session, *possible); !recalled) return std::unexpected(recalled.error());
   const Purse purse(options.budget, deadline, run_ns);
   Processes executor(session, campaign, purse);
-  TestStrategy strategy = StrategyFor(config, *possible);
+  TestStrategy strategy = StrategyFor(config, *possible, options.order);
   const auto done = RunLoop(strategy, executor, config, options.found);
   if (!done) return std::unexpected(done.error());
   const Means means = executor.means();
@@ -150,7 +150,7 @@ Result<Preview> PreviewTests(const config::Config& config, const TestOptions& op
     preview.experiments.push_back({std::move(wanted), stored == possible->runs.end() ? 0 : stored->second});
   };
   Means means = Purse(options.budget, steady_clock::now() + nanoseconds(options.budget.time_ns), run_ns).Look(0);
-  TestStrategy strategy = StrategyFor(config, *possible);
+  TestStrategy strategy = StrategyFor(config, *possible, options.order);
   for (Step step = strategy.Next(*known, means); step.phase == runner::Phase::kInjection && !step.wanted.empty();
        step = strategy.Next(*known, means)) {
     const auto cost = static_cast<int64_t>(step.wanted.size());

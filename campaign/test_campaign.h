@@ -32,6 +32,7 @@ struct TestOptions {
   config::Budget budget = {};  // Of this call, profile included; no limit: everything that is possible.
   std::function<void(const Outlook&)> planned = {};  // Called before the first experiment.
   OnFinding found = {};
+  Explorer::Order order = Explorer::Order::kPromise;
 };
 
 struct TestReport {

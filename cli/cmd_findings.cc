@@ -9,6 +9,7 @@
 #include "campaign/refusals.h"
 #include "campaign/replay.h"
 #include "cli/command.h"
+#include "cli/finding_counts.h"
 #include "cli/known.h"
 #include "model/cycle.h"
 #include "report/fold.h"
@@ -40,10 +41,6 @@ std::string Summary(const campaign::Analysis& analysis) {
       findings.ReportedClusters(), findings.clusters.size() - findings.ReportedClusters(), findings.cycles.size(),
       findings.edges.size(), analysis.experiments, analysis.tests,
       findings.complete ? "" : "; the search reached its bound, there may be more");
-}
-
-std::string_view StatusOf(const model::Cycle& best) {
-  return model::IsDoubtful(best) ? "doubtful" : model::ToName(best.verdict);
 }
 
 // One line, and what soak trials showed.
@@ -287,8 +284,8 @@ class ScoreCommand final : public Command {
     app.add_option("--policy", policy_,
                    "As if a budget had been spent by it, out of what is stored: where most is to be learnt, or at "
                    "random; naive: all runs, "
-                   "for faults that trigger themselves")
-        ->check(CLI::IsMember({"promise", "random", "naive"}));
+                   "for faults that trigger themselves; exhaustive: all runs; 3pa: as promise")
+        ->check(CLI::IsMember({"promise", "random", "naive", "exhaustive", "3pa"}));
     app.add_option("--share", replay_.share, "Of the stored runs with a fault")
         ->check(CLI::Range(0.001, 1.0))
         ->capture_default_str();
@@ -299,7 +296,7 @@ class ScoreCommand final : public Command {
   int Run(const Globals& globals) override {
     const auto config = LoadConfig(globals);
     if (!config) return Report(config.error());
-    const bool replayed = !policy_.empty() && policy_ != "naive";
+    const bool replayed = !policy_.empty() && policy_ != "naive" && policy_ != "exhaustive";
     if (policy_ == "random") replay_.order = campaign::Explorer::Order::kRandom;
     if (globals.seed_given) replay_.seed = globals.seed;
     const auto analysis = replayed             ? campaign::Replay(*config, replay_, options_)

@@ -2,10 +2,12 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "campaign/analysis.h"
 #include "campaign/phases.h"
+#include "cli/finding_counts.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
 #include "cli/soaks.h"
@@ -26,6 +28,8 @@ class RunCommand final : public Command {
   void AddFlags(CLI::App& app) override {
     tests_.Add(app);
     aim_.Add(app);
+    app.add_option("--repeat", repeats_, "Runs of each experiment that shows an effect (default: run.repeat.min)")
+        ->check(CLI::Range(1, 1000));
     app.add_flag("--no-soak", tests_only_, "Tests alone, without soak trials");
     app.add_flag("--fresh", fresh_, "Forget what is stored and start anew");
     app.add_flag("--dry-run", dry_, "Tell how much there is to do, by the stored profile; csnake plan lists it");
@@ -36,6 +40,10 @@ class RunCommand final : public Command {
     auto opened = Open(globals, tests_, mode);
     if (!opened) return Report(opened.error());
     if (const auto good = aim_.Apply(opened->config, opened->options); !good) return Report(good.error());
+    if (repeats_ > 0) {
+      opened->config.repeat_min = repeats_;
+      opened->config.repeat_max = std::max(repeats_, opened->config.repeat_max);
+    }
     return dry_ ? DryRun(*opened) : Work(globals, *opened);
   }
 
@@ -100,7 +108,8 @@ class RunCommand final : public Command {
   }
 
   static std::string ToJson(const campaign::CampaignReport& report, const campaign::Analysis& analysis) {
-    const size_t reported = analysis.findings.ReportedClusters();
+    nlohmann::ordered_json findings = {{"reported", analysis.findings.ReportedClusters()}};
+    for (const auto& [status, count] : CountByStatus(analysis.findings)) findings[status] = count;
     const auto& [runs, outlook, complete] = report.tests;
     const nlohmann::ordered_json json = {
         {"complete", complete},
@@ -111,15 +120,13 @@ class RunCommand final : public Command {
          {{"made", outlook.made},
           {"possible", outlook.possible},
           {"remaining_s", outlook.remaining_ns / 1'000'000'000}}},
-        {"findings",
-         {{"reported", reported},
-          {"confirmed", analysis.findings.confirmations.size()},
-          {"damped", analysis.findings.clusters.size() - reported}}}};
+        {"findings", findings}};
     return json.dump(1) + "\n";
   }
 
   TestFlags tests_;
   AimFlags aim_;
+  int repeats_ = 0;
   bool fresh_ = false, dry_ = false, tests_only_ = false;
 };
 

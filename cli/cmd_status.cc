@@ -9,6 +9,7 @@
 #include "campaign/analysis.h"
 #include "campaign/possible.h"
 #include "cli/command.h"
+#include "cli/finding_counts.h"
 #include "cli/progress.h"
 #include "cli/sizes.h"
 #include "runner/project.h"
@@ -41,8 +42,8 @@ model::Result<Status> Look(const config::Config& config, const store::Campaign& 
   auto analysis = campaign::Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   status.analysis = *std::move(analysis);
-  for (const model::Cluster& cluster : status.analysis.findings.clusters)
-    ++status.findings[std::string(model::ToName(status.analysis.findings.cycles[cluster.cycles.front()].verdict))];
+  status.findings = CountByStatus(status.analysis.findings);
+  std::erase_if(status.findings, [](const auto& entry) { return entry.second == 0; });
   return status;
 }
 

@@ -31,6 +31,10 @@ void AimFlags::Add(CLI::App& app) {
   app.add_option(
       "--budget", budget,
       "Longest time, most runs with a fault, or both: 2h, 500runs, 500runs/30m; all: everything (default: 30m)");
+  app.add_option("--policy", policy,
+                 "Which experiments come first. promise (the default; 3pa is another name): the most promising; "
+                 "random: any; exhaustive: as promise, and the default budget is all")
+      ->check(CLI::IsMember({"promise", "random", "exhaustive", "3pa"}));
   app.add_option("--kind", aim.kind, "Only faults of this kind")
       ->check(CLI::IsMember({"throw", "error_return", "library_error", "negation", "detector", "delay"}));
   app.add_option("--file", aim.file, "Only faults in files that match this pattern")->type_name("GLOB");
@@ -46,7 +50,8 @@ model::Result<void> AimFlags::Apply(const config::Config& config, campaign::Test
   const auto part = campaign::ShardFromText(shard);
   if (!part) return std::unexpected(part.error());
   options.aim.shard = *part;
-  options.budget = config.profile.budget.value_or(kBudget);
+  if (policy == "random") options.order = campaign::Explorer::Order::kRandom;
+  options.budget = config.profile.budget.value_or(policy == "exhaustive" ? config::Budget{} : kBudget);
   if (budget.empty()) return {};
   const auto parsed = config::ParseBudget(budget);
   if (!parsed)

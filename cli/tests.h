@@ -26,7 +26,7 @@ struct TestFlags {
 // Which faults, and how much of it.
 struct AimFlags {
   campaign::Aim aim;
-  std::string budget, shard;
+  std::string budget, shard, policy;
 
   void Add(CLI::App& app);
   // Errors: kInvalidArgument  no budget, or no shard.
