@@ -98,6 +98,10 @@ class SoakSession {
         while (static_cast<int>(workers.size()) < Allowed() && !ended_) workers.emplace_back([this] { Work(); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
         if (Stopped() || OutOfTime(options_.budget_ns / kOverrun)) halt_ = runner::kStopStarting;
+        if (options_.until_confirmed && HasWholeOutage()) {
+          ended_ = true;
+          halt_ = runner::kStopStarting;
+        }
         Report();
       }
       lock.unlock();
@@ -114,6 +118,11 @@ class SoakSession {
   }
   int Allowed() const { return options_.jobs > 0 ? options_.jobs : jobs_.Allowed(); }
   bool Done() const { return working_ == 0 && (ended_ || failed_ || Stopped() || OutOfTime()); }
+
+  bool HasWholeOutage() const {
+    return std::ranges::count(strategy_.outages(), Outage::State::kConfirmed, &Outage::state) > 0 &&
+           !ConfirmationsOf(strategy_.trials()).empty();
+  }
 
   // One system after the other, one trial after the other.
   void Work() {

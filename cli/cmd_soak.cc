@@ -39,6 +39,8 @@ class SoakCommand final : public Command {
     app.add_option("--untriggered", options_.sweep.untriggered,
                    "Trials without any trigger in each soak, and nothing else: how often is an outage a false alarm?")
         ->check(CLI::Range(1, 100'000));
+    app.add_flag("--until-confirmed", options_.until_confirmed,
+                 "End when the first metastable failure is confirmed and its tipping point is known");
     AddShard(app, shard_);
     app.add_flag("--fresh", options_.fresh, "Forget the stored trials, of all soaks");
   }
