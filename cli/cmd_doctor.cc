@@ -12,6 +12,7 @@
 #include "runner/programs.h"
 #include "runner/run_directories.h"
 #include "store/binary_catalogue.h"
+#include "store/live_counts.h"
 
 namespace csnake::cli {
 namespace {
@@ -95,20 +96,26 @@ std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
   return "";
 }
 
-// Whether a fault can be made while it runs: in its own command, or in one of `programs`.
-bool HasHooks(const config::Config& config, const config::Soak& soak) {
+// In which a fault can be made while it runs: those of its own command, and of `programs`.
+std::vector<store::Module> ModulesOf(const config::Config& config, const config::Soak& soak) {
   std::vector<std::string> paths;
   for (const std::string& program : config.programs) paths.push_back(runner::AbsolutePath(config, program));
   for (const std::string& word : runner::FirstWordsOf(soak))
     if (auto path = runner::FindProgram(word, runner::AbsolutePath(config, soak.dir), soak.env))
       paths.push_back(*std::move(path));
-  return std::ranges::any_of(paths, [](const std::string& path) { return store::ReadModules(path).has_value(); });
+  std::vector<store::Module> all;
+  for (const std::string& path : paths)
+    if (auto modules = store::ReadModules(path)) std::ranges::move(*modules, std::back_inserter(all));
+  return all;
 }
 
 Check CheckSoak(const config::Config& config, const config::Soak& soak) {
   const std::string name = "soak " + soak.name;
   if (const std::string problem = ProblemOf(config, soak); !problem.empty()) return {name, false, problem};
-  if (!HasHooks(config, soak))
+  const auto modules = ModulesOf(config, soak);
+  if (const auto old = std::ranges::find(modules, true, &store::Module::old_wrappers); old != modules.end())
+    return {name, false, fmt::format("{} {}", old->path, store::kOldWrappersInSoak)};
+  if (modules.empty())
     return {name, false,
             soak.run[0] +
                 " has no hooks, and csnake.yml names no program with hooks that it starts: list the servers under "

@@ -1,5 +1,7 @@
 #include "runner/execute.h"
 
+#include <algorithm>
+
 #include "runner/process.h"
 #include "runner/run_page.h"
 #include "runtime/spool.h"
@@ -36,6 +38,13 @@ model::Result<RunPage> MakePage(const RunRequest& request, const std::string& sp
   return page;
 }
 
+// A program of older wrappers never maps the page, and takes part all the same.
+uint64_t NotFollowing(const Exit& exit, const model::Run& run) {
+  const auto old = run.losses.find(std::string(store::kOldWrappers));
+  const auto lost = static_cast<uint64_t>(exit.lost);
+  return old == run.losses.end() ? lost : lost - std::min(lost, old->second);
+}
+
 }  // namespace
 
 std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunRequest& request, std::string_view spool) {
@@ -55,8 +64,9 @@ model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::strin
   Command command{request.target->arguments, TargetEnvironment(),
                   workload.directory.empty() ? root : workload.directory, *directory + "/output", request.timeout_ns};
   for (const std::string& entry : workload.environment) SetVariable(command.environment, entry);
-  SetVariable(command.environment, CSNAKE_ENV_SPOOL "=" + *directory + "/spool");
-  if (request.fault) SetVariable(command.environment, CSNAKE_ENV_ASSERT "=continue");
+  // With CSNAKE_FAULT, a process that cannot reach the page would make the fault a second time.
+  for (const auto& [name, value] : RuntimeVariables(request, *directory + "/spool"))
+    if (name != CSNAKE_ENV_FAULT || request.old_wrappers) SetVariable(command.environment, name + "=" + value);
   for (const char* name : {"TMPDIR", "TEST_TMPDIR"})
     SetVariable(command.environment, name + ("=" + *directory + "/tmp"));
   const auto page = MakePage(request, *directory + "/spool");
@@ -75,8 +85,10 @@ model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::strin
   outcome.run.ending = exit->ending;
   outcome.run.status = exit->status;
   outcome.wall_ns = exit->wall_ns;
-  outcome.lost_program = exit->lost_program;
-  if (exit->lost > 0) outcome.run.losses[std::string(store::kNotFollowed)] += static_cast<uint64_t>(exit->lost);
+  if (const uint64_t lost = NotFollowing(*exit, outcome.run); lost > 0) {
+    outcome.lost_program = exit->lost_program;
+    outcome.run.losses[std::string(store::kNotFollowed)] += lost;
+  }
   // No hook ran, or the body did not end: it lasted as long as the process.
   if (outcome.run.body_ns == 0) outcome.run.body_ns = std::max<int64_t>(1, exit->wall_ns - outcome.run.start_ns);
   return outcome;

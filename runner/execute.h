@@ -27,6 +27,7 @@ struct RunRequest {
   int repeat = 0;
   Body body = Body::kHook;
   int64_t timeout_ns = 0;
+  bool old_wrappers = false;  // A program of the workload knows no shared page, and needs CSNAKE_FAULT.
 };
 
 struct RunOutcome {

@@ -5,6 +5,8 @@
 #include <numeric>
 #include <vector>
 
+#include "store/losses.h"
+
 namespace csnake::runner {
 namespace {
 
@@ -50,6 +52,7 @@ model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign,
     bodies.push_back(run.body_ns);
     durations.push_back(run.start_ns + run.body_ns);
     hooked = hooked || run.start_ns > 0;
+    profile.old_wrappers = profile.old_wrappers || run.losses.contains(std::string(store::kOldWrappers));
     profile.extent.Add(run);
     for (const auto& [key, seen] : run.observations) {
       if (IsOutsideBody(run, seen, catalogue.Find(key.site))) continue;

@@ -29,6 +29,7 @@ struct WorkloadProfile {
   Body body = Body::kHook;  // kProcess: no body hook ran in any run.
   Extent extent = {};
   std::map<model::SiteId, SiteProfile> sites = {};  // Reached in at least one run, occurred or not.
+  bool old_wrappers = false;                        // As in RunRequest.
 };
 
 // `catalogue` is that of the campaign. Errors: those of the reader.

@@ -160,8 +160,11 @@ model::Result<RunRequest> Session::RequestFor(const std::string& workload, const
   if (!target) return std::unexpected(target.error());
   const auto profile = ProfileOf(workload);
   if (!profile) return std::unexpected(profile.error());
-  return RunRequest{
-      .target = *target, .dose = dose, .body = (*profile)->body, .timeout_ns = TimeoutOf(config_, **profile, dose)};
+  return RunRequest{.target = *target,
+                    .dose = dose,
+                    .body = (*profile)->body,
+                    .timeout_ns = TimeoutOf(config_, **profile, dose),
+                    .old_wrappers = (*profile)->old_wrappers};
 }
 
 model::Result<bool> Session::IsDull(const model::Experiment& experiment, const model::Run& first) {

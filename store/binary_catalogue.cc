@@ -17,6 +17,7 @@ using model::Fail;
 using model::Result;
 
 constexpr std::string_view kSection = "csnake_info";
+constexpr std::string_view kOldSymbol = "csnake_unregister";  // Only the runtime that writes spool 3 has it.
 
 // The description of the GNU build-id note in a note section, empty when there is none.
 std::string_view BuildIdNote(std::string_view notes) {
@@ -76,6 +77,7 @@ Result<Module> ReadModule(const std::string& path) {
   Module module{path, {}, {}};
   bool found = false;
   for (const ElfSection& section : *sections) {
+    if (section.name == ".dynstr" && section.bytes.contains(kOldSymbol)) module.old_wrappers = true;
     if (section.name != kSection) continue;
     found = true;
     if (auto good = MergeTexts(section.bytes, module); !good) return std::unexpected(good.error());

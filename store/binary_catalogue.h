@@ -17,7 +17,8 @@ namespace csnake::store {
 struct Module {
   std::string path;
   model::Catalogue catalogue;
-  model::Across across;  // For who merges several modules, and then decides again.
+  model::Across across;       // For who merges several modules, and then decides again.
+  bool old_wrappers = false;  // It writes spool 3: tests work, soak trials do not.
 };
 
 // Merges all texts in the section (one or two per translation unit, apart by NUL bytes), and

@@ -27,6 +27,13 @@ bool StillRuns(const LiveProcess& process) {
   return now.empty() || then.empty() || now == then || now == then + " (deleted)";
 }
 
+model::Error CannotBeTriggered(const csnake_spool_header& header) {
+  std::error_code ended;
+  const auto path = std::filesystem::read_symlink("/proc/" + std::to_string(header.pid) + "/exe", ended);
+  return {model::Code::kMismatch,
+          (ended ? "a program of the soak" : path.string()) + " " + std::string(kOldWrappersInSoak)};
+}
+
 }  // namespace
 
 LiveCounts::LiveCounts(std::string directory, Ended ended) : directory_(std::move(directory)), ended_(ended) {}
@@ -34,13 +41,14 @@ LiveCounts::LiveCounts(LiveCounts&&) noexcept = default;
 LiveCounts& LiveCounts::operator=(LiveCounts&&) noexcept = default;
 LiveCounts::~LiveCounts() = default;
 
-void LiveCounts::Find(const std::vector<std::string>& paths) {
+model::Result<void> LiveCounts::Find(const std::vector<std::string>& paths) {
   const size_t before = processes_.size();
   for (const std::string& path : paths) {
     if (known_.contains(path)) continue;
     auto spool = LiveSpool::Open(path);
     if (!spool) continue;
     const csnake_spool_header& header = spool->header();
+    if (IsFromOldWrappers(header)) return std::unexpected(CannotBeTriggered(header));
     const bool follows = header.order != 0 && header.order < kCannotFollow &&
                          std::ranges::find(processes_, header.order, &LiveProcess::order) == processes_.end();
     const uint32_t order = follows ? header.order : ++cannot_follow_;
@@ -53,6 +61,7 @@ void LiveCounts::Find(const std::vector<std::string>& paths) {
   by_order(found);
   for (LiveProcess& process : found) process.instance = ++instances_[process.program];
   by_order(processes_);
+  return {};
 }
 
 void LiveCounts::ReadProcess(LiveProcess& process) {
@@ -85,7 +94,7 @@ void LiveCounts::Join(std::vector<LiveProcess>::iterator ended) {
 model::Result<Counts> LiveCounts::Read() {
   const auto paths = SpoolsIn(directory_);
   if (!paths) return std::unexpected(paths.error());
-  Find(*paths);
+  if (auto found = Find(*paths); !found) return std::unexpected(found.error());
   for (LiveProcess& process : processes_) ReadProcess(process);
   while (processes_.size() > spools_.size() + kEndedMax)
     Join(

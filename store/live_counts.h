@@ -12,6 +12,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "model/run.h"
@@ -49,6 +50,10 @@ using Counts = std::map<Monitor, uint64_t>;
 // included. A lower bound: the last iteration of an execution is not timed (model::Observation::timed).
 using LoopTimes = std::map<model::SiteId, uint64_t>;
 
+// What is wrong with a program of older wrappers in a soak; the program's name goes before it.
+inline constexpr std::string_view kOldWrappersInSoak =
+    "was built by an older csnake-cc and cannot take a trigger while it runs; rebuild it from scratch";
+
 class LiveSpool;
 
 // A system may start processes without end. Of those that have ended, the last kEndedMax have their own counts; what
@@ -68,14 +73,15 @@ class LiveCounts {
   ~LiveCounts();
 
   // A spool that makes no sense, or only half so, is left out until it does.
-  // Errors: kUnavailable  the directory cannot be listed.
+  // Errors: kUnavailable  the directory cannot be listed;
+  //         kMismatch     a process writes spool 3, so no fault can be armed in it while it runs.
   model::Result<Counts> Read();
   // As of the last Read(), by order of start: the living ones and the last that have ended.
   const std::vector<LiveProcess>& processes() const { return processes_; }
   const LoopTimes& times() const { return times_; }  // As of the last Read().
 
  private:
-  void Find(const std::vector<std::string>& paths);
+  model::Result<void> Find(const std::vector<std::string>& paths);
   void ReadProcess(LiveProcess& process);
   void Join(std::vector<LiveProcess>::iterator ended);
 

@@ -28,6 +28,9 @@ constexpr std::array kLosses = {
     Loss{kNotFollowed, Severity::kWarning,
          "Processes with fault points did not follow their run, so nothing was injected in them, and perhaps nothing "
          "recorded: they run as another user or in a container, and cannot reach the folder in CSNAKE_SPOOL."},
+    Loss{kOldWrappers, Severity::kNote,
+         "An older csnake-cc built a program of the run, so each of its processes makes the fault, not only the first: "
+         "rebuild it from scratch."},
 };
 
 }  // namespace

@@ -29,6 +29,7 @@ inline constexpr std::string_view kSpoolDamaged = "spool_damaged";
 inline constexpr std::string_view kSpoolMissing = "spool_missing";
 inline constexpr std::string_view kFaultUnknown = "fault_unknown";
 inline constexpr std::string_view kNotFollowed = "not_followed";
+inline constexpr std::string_view kOldWrappers = "old_wrappers";
 
 std::span<const Loss> Losses();
 const Loss* FindLoss(std::string_view name);  // nullptr for a name of another version.

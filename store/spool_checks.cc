@@ -7,7 +7,7 @@
 namespace csnake::store {
 
 bool IsSound(const csnake_spool_header& header) {
-  return header.magic == CSNAKE_SPOOL_MAGIC && header.version == CSNAKE_SPOOL_VERSION &&
+  return header.magic == CSNAKE_SPOOL_MAGIC && (header.version == CSNAKE_SPOOL_VERSION || IsFromOldWrappers(header)) &&
          header.header_bytes == CSNAKE_SPOOL_HEADER_BYTES && header.start_ns > 0 && header.start_ns < kTimeMax;
 }
 

@@ -94,7 +94,7 @@ class SpoolReader {
     Lose(kSpoolFull, header.lost_slots);
     Lose(kStatesPoolFull, header.lost_states);
     Lose(kFramesTooDeep, header.lost_frames);
-    if (header.order == 0) Lose(kNotFollowed, 1);
+    if (header.order == 0) Lose(IsFromOldWrappers(header) ? kOldWrappers : kNotFollowed, 1);
     if (header.fault_site == 0) return;
     model::Injection& injection = run_.injection;
     if (header.injection_hits > kCountMax || header.injection_fired > header.injection_hits ||
