@@ -8,6 +8,7 @@
 #pragma once
 
 #include <span>
+#include <string_view>
 
 #include "model/soak.h"
 
@@ -16,5 +17,8 @@ namespace csnake::campaign {
 // Whether the sign of health fell in kTellingTrials trials or more, and in most of them nothing failed and little was
 // made up for.
 bool FollowsAnswers(std::span<const model::Trial> trials, const model::SoakSetup& setup);
+inline constexpr std::string_view kFollowsAnswers =
+    "its load waits for answers, so it falls when the system is slow and hides tipping points; send requests at a "
+    "fixed rate";
 
 }  // namespace csnake::campaign

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "campaign/confirmations.h"
+#include "store/sweeps.h"
 
 namespace csnake::campaign {
 namespace {
@@ -136,6 +137,9 @@ Result<Merged> Merge(const store::Campaign& in, const std::string& name, store::
   const auto trials = MergeTrials(in, out);
   if (!trials) return std::unexpected(trials.error());
   merged.trials = *trials;
+  const auto sweeps = store::ReadSweeps(in);
+  if (!sweeps) return std::unexpected(sweeps.error());
+  if (auto good = store::WriteSweeps(*sweeps, out); !good) return std::unexpected(good.error());
   if (*before && merged.runs + merged.trials > 0)  // An empty campaign took the time over with the rest.
     if (auto good = AddTime(in, out); !good) return std::unexpected(good.error());
   return merged;

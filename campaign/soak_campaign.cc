@@ -12,6 +12,7 @@
 #include "campaign/analysis.h"
 #include "campaign/confirmations.h"
 #include "campaign/load_check.h"
+#include "campaign/sweep_log.h"
 #include "campaign/tuning.h"
 #include "config/processors.h"
 #include "runner/origin.h"
@@ -73,7 +74,7 @@ class SoakSession {
  public:
   SoakSession(const config::Config& config, const SoakOptions& options, const model::Catalogue& catalogue,
               store::Campaign& campaign, runner::ProgressSink& sink, const std::atomic<int>& stop,
-              std::vector<Setup> setups)
+              std::vector<Setup> setups, SweepLog log)
       : config_(config),
         options_(options),
         catalogue_(catalogue),
@@ -81,7 +82,8 @@ class SoakSession {
         sink_(sink),
         stop_(stop),
         setups_(std::move(setups)),
-        strategy_(options.sweep) {}
+        strategy_(options.sweep),
+        log_(std::move(log)) {}
 
   Result<SoakReport> Run() {
     auto directories = runner::RunDirectories::Make();
@@ -106,6 +108,7 @@ class SoakSession {
       }
       lock.unlock();
     }
+    if (const auto good = log_.End(strategy_, campaign_); !good) Fails(good.error());
     if (failed_) return std::unexpected(*failed_);
     return Conclude();
   }
@@ -166,6 +169,7 @@ class SoakSession {
     --surveying_;
     if (!survey) {
       running.reset();
+      if (survey.error().code != Code::kInterrupted) log_.Failed(one.setup, survey.error().message);
       if (survey.error().code != Code::kUnavailable || ++unusable_ == setups_.size())
         Fails(survey.error());
       else
@@ -173,6 +177,7 @@ class SoakSession {
       return true;
     }
     running = one.setup;
+    log_.Started(one.setup, survey->notes);
     for (const std::string& note : survey->notes) notes_.push_back(one.setup.name + ": " + note);
     strategy_.Offer(one.setup, one.soak->events, *survey);
     return true;
@@ -197,6 +202,8 @@ class SoakSession {
     const auto written = trial ? campaign_.WriteTrial(*trial) : Result<void>();
     lock.lock();
     if (!trial || !written) {
+      log_.Dropped(request->setup);
+      if (!trial && trial.error().code != Code::kInterrupted) log_.Failed(request->setup, trial.error().message);
       Fails(trial ? written.error() : trial.error());
       return true;
     }
@@ -258,9 +265,7 @@ class SoakSession {
             ": errors feed themselves without any trigger, so its trials say nothing; lower its load, or "
             "give it the machine alone: csnake soak --fresh --jobs 1");
       else if (FollowsAnswers(report.trials, one.setup))
-        report.notes.push_back(one.setup.name +
-                               ": its load waits for answers, so it falls when the system is slow and hides tipping "
-                               "points; send requests at a fixed rate");
+        report.notes.push_back(one.setup.name + ": " + std::string(kFollowsAnswers));
     report.confirmed = ConfirmationsOf(report.trials);
     return report;
   }
@@ -280,6 +285,7 @@ class SoakSession {
   std::mutex mutex_;  // Everything below.
   std::condition_variable changed_;
   SoakStrategy strategy_;
+  SweepLog log_;
   std::map<store::TrialKey, model::Trial> known_;
   std::set<size_t> announced_;  // Outages of the strategy, by their place.
   std::vector<std::string> notes_;
@@ -324,7 +330,11 @@ Result<SoakReport> RunSoaks(const config::Config& config, SoakOptions options, s
   const auto analysis = Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   options.sweep.first = FaultsOfFindings(analysis->findings);
-  return SoakSession(config, options, *catalogue, campaign, sink, stop, *std::move(setups)).Run();
+  std::vector<model::SoakSetup> swept;
+  for (const Setup& one : *setups) swept.push_back(one.setup);
+  auto log = SweepLog::Begin(swept, options.sweep, campaign);
+  if (!log) return std::unexpected(log.error());
+  return SoakSession(config, options, *catalogue, campaign, sink, stop, *std::move(setups), *std::move(log)).Run();
 }
 
 void AimAt(const model::Findings& findings, size_t finding, SweepOptions& sweep) {

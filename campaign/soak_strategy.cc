@@ -155,6 +155,12 @@ bool SoakStrategy::HasTurn(const model::SoakSetup& setup) const {
       sweep_, [&](const Planned& one) { return one.round == 0 && one.turn == 0 && one.request.setup == setup; });
 }
 
+std::map<model::SoakSetup, size_t> SoakStrategy::LeftBySetup() const {
+  std::map<model::SoakSetup, size_t> left;
+  for (const Planned& one : sweep_) ++left[one.request.setup];
+  return left;
+}
+
 void SoakStrategy::DropLonger(const model::SoakSetup& setup, const Trigger& trigger) {
   std::erase_if(sweep_, [&](const Planned& one) {
     return one.request.setup == setup && SameTrigger(one.request.trigger, trigger);

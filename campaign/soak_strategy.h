@@ -70,6 +70,7 @@ class SoakStrategy {
 
   size_t left() const { return sweep_.size(); }  // Trials of the sweep; others may follow from them.
   size_t pending() const { return pending_; }    // Asked for and not learnt.
+  std::map<model::SoakSetup, size_t> LeftBySetup() const;
   const std::vector<Outage>& outages() const { return outages_; }
   // All that were learnt, in order: confirmations.h says what they confirm.
   const std::vector<model::Trial>& trials() const { return trials_; }

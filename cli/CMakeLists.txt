@@ -23,4 +23,5 @@ target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::config csnake::store csnake::runner csnake::fca
                       csnake::solver csnake::stitcher csnake::campaign csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)
 target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc tests.cc)
+target_sources(csnake PRIVATE assess.cc log.cc reports.cc retry.cc)
 install(TARGETS csnake RUNTIME)

@@ -20,7 +20,7 @@ class CompletionCommand final : public Command {
   }
   int Run(const Globals&) override {
     const Node tree = TreeOf(*app_->get_parent());
-    Print(shell_ == "bash" ? BashCompletion(tree) : shell_ == "zsh" ? ZshCompletion(tree) : FishCompletion(tree));
+    PrintData(shell_ == "bash" ? BashCompletion(tree) : shell_ == "zsh" ? ZshCompletion(tree) : FishCompletion(tree));
     return kPass;
   }
 

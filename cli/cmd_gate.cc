@@ -1,27 +1,44 @@
 // gate: may this build pass?
-#include <fmt/format.h>
-
 #include <CLI/CLI.hpp>
 #include <cstdlib>
 
-#include "campaign/again.h"
-#include "campaign/experiments.h"
 #include "campaign/phases.h"
+#include "cli/assess.h"
 #include "cli/command.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
-#include "cli/known.h"
+#include "cli/log.h"
+#include "cli/output.h"
 #include "cli/progress.h"
+#include "cli/reports.h"
+#include "cli/retry.h"
 #include "cli/tests.h"
 #include "report/drawing.h"
-#include "report/formats.h"
-#include "runner/project.h"
 
 namespace csnake::cli {
 namespace {
 
-using gate::Again;
+using model::Code;
+using model::Fail;
 using model::Result;
+
+// Returns the folder with a picture of each finding that fails the build; empty when none does.
+Result<std::string> WritePictures(const config::Config& config, const report::Subject& subject) {
+  const std::string folder = ".csnake/gate";
+  bool drawn = false;
+  for (const report::Finding& finding : report::FindingsOf(subject)) {
+    if (!finding.judged || !finding.judged->fails) continue;
+    const std::string path = config.root + "/" + folder + "/" + finding.cluster->id + ".svg";
+    if (auto good = WriteTo(path, report::ToSvg(subject, finding)); !good) return std::unexpected(good.error());
+    drawn = true;
+  }
+  return drawn ? folder : "";
+}
+
+int ExitCodeOf(gate::Ending ending) {
+  if (ending == gate::Ending::kInconclusive) return kInconclusive;
+  return ending == gate::Ending::kFail ? kFindings : kPass;
+}
 
 class GateCommand final : public Command {
  public:
@@ -51,34 +68,63 @@ class GateCommand final : public Command {
   }
 
   int Run(const Globals& globals) override {
+    json_ = globals.json();
+    if (const auto good = ChooseReports(); !good) return EndEarly(nullptr, good.error());
     std::vector<std::pair<std::string, std::string>> flags;
     if (!baseline_.empty()) flags.emplace_back("gate.baseline", baseline_);
     if (!jobs_.empty()) flags.emplace_back("run.jobs", jobs_);
     const auto config = LoadConfig(globals, std::move(flags));
-    if (!config) return Report(config.error());
-    const auto known = ReadKnown(*config);
-    if (!known) return Report(known.error());
-    CatchInterrupts();
-    const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kWrite);
-    if (!campaign) return Report(campaign.error());
-    ProgressLine progress(globals.verbosity, config->root);
-    if (const auto good = Try(*config, **campaign, progress); !good) return Report(good.error());
-    if (const auto good = CheckBuild(**campaign, *config); !good) return Report(good.error());
-    const auto now = ReadNow(**campaign, *config);
-    if (!now) return Report(now.error());
-    gate::Judgement judgement =
-        gate::Judge(*known, now->stories, now->tried, {.fail_on = config->gate.fail_on, .today = Today()});
-    for (gate::Finding& finding : judgement.findings)
-      if (finding.fatal)
-        if (const auto good = TryAgain(*config, *now, **campaign, progress, finding); !good)
-          return Report(good.error());
-    const auto pictures = WriteReports(*config, *now, judgement);
-    return pictures ? Tell(globals, **campaign, judgement, *pictures) : Report(pictures.error());
+    if (!config) return EndEarly(nullptr, config.error());
+    // A job that is killed at its time limit must not leave the reports of an earlier build behind.
+    const auto begun =
+        WriteReports(Replaceable(wanted_), UnjudgedSubject(&*config, "the gate did not come to its end"));
+    if (!begun) return EndEarly(&*config, begun.error());
+    auto assessment = Check(globals, *config);
+    return assessment ? Tell(*config, *assessment) : EndEarly(&*config, assessment.error());
   }
 
  private:
+  // Keeps those that can be written, also when another one is wrong.
+  Result<void> ChooseReports() {
+    Result<void> good;
+    for (const std::string& text : reports_) {
+      const size_t equals = text.find('=');
+      const WantedReport one{report::FindFormat(text.substr(0, equals)), text.substr(equals + 1)};
+      if (one.format == nullptr || equals == std::string::npos || one.path.empty())
+        good = Fail(Code::kInvalidArgument,
+                    "--report " + text + ": write KIND=PATH; `csnake report --help` lists the kinds");
+      else if (one.format->render == report::ToAnnotations && IsStdout(one.path))
+        annotate_ = "always";
+      else if (TakesStdout({&one, 1}) && (json_ || TakesStdout(wanted_)))
+        good = Fail(Code::kInvalidArgument,
+                    "--report " + text + ": --json or another report has stdout already; name a file");
+      else
+        wanted_.push_back(one);
+    }
+    return good;
+  }
+
+  Result<Assessment> Check(const Globals& globals, const config::Config& config) const {
+    const auto known = ReadKnown(config);
+    if (!known) return std::unexpected(known.error());
+    CatchInterrupts();
+    const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kWrite);
+    if (!campaign) return std::unexpected(campaign.error());
+    ProgressLine progress(globals.verbosity, config.root);
+    const auto tried = Try(config, **campaign, progress);
+    if (!tried) return std::unexpected(tried.error());
+    auto assessment = Assess(config, *known, **campaign, !shard_.empty());
+    if (!assessment) return std::unexpected(tried->failed.value_or(assessment.error()));
+    if (assessment->other_build) return std::unexpected(*assessment->other_build);
+    // What the tests and the other soaks showed stands, and may fail the build.
+    if (tried->failed) gate::AddGap(tried->failed->message, assessment->judgement);
+    if (auto good = RetryFatal(config, **campaign, progress, *assessment); !good) return std::unexpected(good.error());
+    return assessment;
+  }
+
   // Flags go over the profile that --profile named.
-  Result<void> Try(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink) const {
+  Result<campaign::CampaignReport> Try(const config::Config& config, store::Campaign& campaign,
+                                       runner::ProgressSink& sink) const {
     const auto budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_);
     const std::string& since = since_.empty() ? config.profile.changed_since : since_;
     if (!budget_.empty() && !budget)
@@ -93,127 +139,53 @@ class GateCommand final : public Command {
     campaign::CampaignOptions options{.since = since};
     options.tests.budget = budget.value_or(config::Budget{});
     options.tests.aim.shard = *shard;
-    const auto report = campaign::RunCampaign(config, std::move(options), campaign, sink, Interrupted());
-    if (!report) return std::unexpected(report.error());
-    if (report->failed) return std::unexpected(*report->failed);
+    auto report = campaign::RunCampaign(config, std::move(options), campaign, sink, Interrupted());
+    if (!report) return report;
+    if (report->failed && report->failed->code != Code::kUnavailable) return std::unexpected(*report->failed);
     if (report->interrupted)
       return model::Fail(model::Code::kInterrupted, "interrupted before the verdict; the same command goes on");
-    return {};
+    return report;
   }
 
-  // A verdict about another build would be none.
-  static Result<void> CheckBuild(const store::Campaign& campaign, const config::Config& config) {
-    const auto meta = campaign.ReadMeta();
-    if (!meta) return std::unexpected(meta.error());
-    if (!*meta) return model::Fail(model::Code::kNothingToTest, "nothing was tried yet; `csnake run` makes a campaign");
-    return runner::CheckBelongs(**meta, config.root);
-  }
-
-  // What nobody can make happen twice fails no build.
-  static Result<void> TryAgain(const config::Config& config, const Now& now, store::Campaign& campaign,
-                               runner::ProgressSink& sink, gate::Finding& finding) {
-    const model::Findings& findings = now.analysis.findings;
-    const model::Cluster& cluster = findings.clusters[*finding.now];
-    sink.OnMessage(runner::Severity::kNote, finding.story.id + ": making it happen again before the verdict");
-    const auto tried = cluster.confirmation
-                           ? TriggerAgain(config, now, findings.confirmations[*cluster.confirmation], finding)
-                           : InjectAgain(config, now, cluster, campaign, sink, finding);
-    if (tried || tried.error().code == model::Code::kInterrupted) return tried;
-    finding.again = Again::kCannot;
-    finding.note = tried.error().message;
-    return {};
-  }
-
-  // A confirmed outage: in fresh systems.
-  static Result<void> TriggerAgain(const config::Config& config, const Now& now, const model::Confirmation& outage,
-                                   gate::Finding& finding) {
-    const auto make = [&](const model::Confirmation& one) {
-      return campaign::Repeat(config, now.analysis.catalogue, one, Interrupted());
-    };
-    const auto answer = campaign::HappensAgain(campaign::Surely(outage), {}, make);
-    if (!answer) return std::unexpected(answer.error());
-    switch (answer->again) {
-      case campaign::Again::kHappens:
-        finding.again = Again::kHappened;
-        break;
-      case campaign::Again::kRecovers:
-        finding.again = Again::kDidNot;
-        break;
-      case campaign::Again::kUndecided:
-        finding.again = Again::kCannot, finding.note = answer->why;
-        break;
+  int Tell(const config::Config& config, Assessment& assessment) const {
+    auto subject = JudgedSubject(config, assessment, "");
+    if (!subject) return EndEarly(&config, subject.error());
+    gate::Judgement& judgement = assessment.judgement;
+    const auto pictures = WritePictures(config, *subject);
+    if (!pictures) PrintToLog("csnake: warning: " + pictures.error().message + "\n");
+    if (const auto written = WriteReports(wanted_, *subject); !written) {
+      PrintToLog("csnake: " + written.error().message + "\n");
+      gate::AddGap(written.error().message, judgement);
+      subject->verdict = gate::VerdictOf(judgement);
+      (void)WriteReports(Replaceable(wanted_), *subject);  // It fails for the same cause, which was told.
     }
-    return {};
+    Annotate(*subject);
+    Answer(json_ ? gate::ToJson(judgement)
+                 : gate::ToText(judgement) + gate::Sentence(judgement, pictures.value_or("")));
+    return ExitCodeOf(gate::Conclude(judgement));
   }
 
-  // A stitched one, where gate.fail_on asks for it: its experiments get as many runs again.
-  static Result<void> InjectAgain(const config::Config& config, const Now& now, const model::Cluster& cluster,
-                                  store::Campaign& campaign, runner::ProgressSink& sink, gate::Finding& finding) {
-    const model::Findings& findings = now.analysis.findings;
-    const auto experiments = campaign::ExperimentsOf(findings, findings.cycles[cluster.cycles.front()]);
-    const auto made = campaign::RunAgain(config, experiments, config.repeat_min, campaign, sink, Interrupted());
-    if (!made) return std::unexpected(made.error());
-    if (made->interrupted) return model::Fail(model::Code::kInterrupted, "interrupted before the verdict");
-    const auto again = campaign::Analyze(campaign, config, {});
-    if (!again) return std::unexpected(again.error());
-    const auto stories = gate::StoriesOf(again->catalogue, again->findings);
-    const bool there = std::ranges::any_of(stories, [&](const gate::Story& story) {
-      return gate::MayFeedItself(story) && gate::IsSame(finding.story, story, now.tried.code);
-    });
-    finding.again = there ? Again::kHappened : Again::kDidNot;
-    return {};
+  // `config` is null when there is none.
+  int EndEarly(const config::Config* config, const model::Error& error) const {
+    const int code = Report(error);
+    const report::Subject subject = UnjudgedSubject(config, error.message);
+    if (const auto written = WriteReports(wanted_, subject); !written && written.error().message != error.message)
+      Report(written.error());
+    Annotate(subject);
+    Answer(json_ ? gate::InconclusiveJson(error.message) : "INCONCLUSIVE: the gate ended before it could judge\n");
+    return code;
   }
 
-  // Returns the folder with a picture of each finding that fails the build; empty when none does.
-  Result<std::string> WriteReports(const config::Config& config, const Now& now,
-                                   const gate::Judgement& judgement) const {
-    const std::string folder = ".csnake/gate";
-    auto subject = SubjectOf(config, now.analysis, "");
-    if (!subject) return std::unexpected(subject.error());
-    subject->judged = gate::JudgedOf(judgement);
-    for (const std::string& wanted : reports_) {
-      const size_t equals = wanted.find('=');
-      const report::Format* format = report::FindFormat(wanted.substr(0, equals));
-      if (format == nullptr || equals == std::string::npos)
-        return model::Fail(model::Code::kInvalidArgument,
-                           "--report " + wanted + ": write KIND=PATH; `csnake report --help` lists the kinds");
-      if (auto good = WriteTo(wanted.substr(equals + 1), format->render(*subject)); !good)
-        return std::unexpected(good.error());
-    }
+  // GitHub reads commands from stderr too.
+  void Annotate(const report::Subject& subject) const {
     if (annotate_ == "always" || (annotate_ == "auto" && std::getenv("GITHUB_ACTIONS") != nullptr))
-      Print(report::ToAnnotations(*subject));
-    bool drawn = false;
-    for (const report::Finding& finding : report::FindingsOf(*subject)) {
-      if (!finding.judged || !finding.judged->fails) continue;
-      const std::string path = config.root + "/" + folder + "/" + finding.cluster->id + ".svg";
-      if (auto good = WriteTo(path, report::ToSvg(*subject, finding)); !good) return std::unexpected(good.error());
-      drawn = true;
-    }
-    return drawn ? folder : "";
+      PrintCommands(report::ToAnnotations(subject), json_ || TakesStdout(wanted_));
   }
 
-  static int Tell(const Globals& globals, const store::Campaign& campaign, const gate::Judgement& judgement,
-                  const std::string& pictures) {
-    const auto workloads = campaign.ReadWorkloads();
-    if (!workloads) return Report(workloads.error());
-    if (globals.json()) {
-      Print(gate::ToJson(judgement));
-    } else {
-      for (const store::Workload& workload : *workloads)
-        if (!workload.excluded.empty()) Print(fmt::format("left out: {}: {}\n", workload.name, workload.excluded));
-      Print(gate::ToText(judgement) + gate::Sentence(judgement, pictures));
-    }
-    switch (gate::Conclude(judgement)) {
-      case gate::Ending::kPass:
-        return kPass;
-      case gate::Ending::kFail:
-        return kFindings;
-      case gate::Ending::kInconclusive:
-        break;
-    }
-    return kInconclusive;
-  }
+  void Answer(const std::string& text) const { TakesStdout(wanted_) ? PrintToLog(text) : Print(text); }
 
+  bool json_ = false;
+  std::vector<WantedReport> wanted_;
   std::string baseline_, budget_, since_, shard_, jobs_, annotate_ = "auto";
   std::vector<std::string> reports_;
 };

@@ -41,7 +41,7 @@ class InitCommand final : public Command {
     if (!print_ && std::filesystem::exists(path, error)) return Report(WriteNew(path, "").error());
     const auto scan = ScanProject(root, ctest_.empty() ? "" : (std::filesystem::path(root) / ctest_).string());
     if (!scan) return Report(scan.error());
-    if (print_) return Print(Compose(*scan)), kPass;
+    if (print_) return PrintData(Compose(*scan)), kPass;
     if (auto good = WriteNew(path, Compose(*scan)); !good) return Report(good.error());
     if (auto good = store::MakeFolder(root); !good) return Report(good.error());
     std::string next;

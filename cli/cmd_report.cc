@@ -2,13 +2,15 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <fstream>
 #include <map>
+#include <vector>
 
-#include "campaign/analysis.h"
+#include "cli/assess.h"
 #include "cli/command.h"
-#include "cli/files.h"
+#include "cli/log.h"
 #include "cli/output.h"
+#include "cli/reports.h"
+#include "cli/retry.h"
 #include "report/formats.h"
 
 namespace csnake::cli {
@@ -27,31 +29,49 @@ class ReportCommand final : public Command {
                    fmt::format("{} [=PATH; {}]", format.help, format.file == "-" ? "to stdout" : format.file));
   }
 
+  // Ends with 0 whatever the verdict is: only the gate judges. The reports say the verdict.
   int Run(const Globals& globals) override {
+    std::vector<WantedReport> wanted;
+    for (const report::Format& format : report::Formats())
+      if (const std::string& path = paths_[format.name]; !path.empty()) wanted.push_back({&format, path});
     const auto config = LoadConfig(globals);
-    if (!config) return Report(config.error());
-    const auto analysis = campaign::AnalyzeStored(*config, {});
-    if (!analysis) return Report(analysis.error());
-    auto subject = SubjectOf(*config, *analysis, finding_);
+    if (!config) return EndEarly(wanted, nullptr, config.error());
+    if (wanted.empty()) wanted.push_back({report::FindFormat("html"), std::string(report::FindFormat("html")->file)});
+    const auto assessment = Recall(*config);
+    if (!assessment) return EndEarly(wanted, &*config, assessment.error());
+    const auto subject = JudgedSubject(*config, *assessment, finding_);
     if (!subject) return Report(subject.error());
-    bool chosen = false;
-    for (const auto& [format, path] : paths_) chosen = chosen || !path.empty();
-    if (!chosen) paths_["html"] = report::FindFormat("html")->file;
+    if (const auto good = WriteReports(wanted, *subject); !good) return Report(good.error());
     std::string written;
-    for (const report::Format& format : report::Formats()) {
-      const std::string& path = paths_[format.name];
-      if (path.empty()) continue;
-      const auto good = WriteTo(path, format.render(*subject));
-      if (!good) return Report(good.error());
-      if (!IsStdout(path)) written += fmt::format("{}{}", written.empty() ? "" : ", ", path);
-    }
-    if (!written.empty())
-      Print(fmt::format("{} finding{} written to {}\n", report::FindingsOf(*subject).size(),
-                        report::FindingsOf(*subject).size() == 1 ? "" : "s", written));
+    for (const WantedReport& one : wanted)
+      if (!IsStdout(one.path)) written += fmt::format("{}{}", written.empty() ? "" : ", ", one.path);
+    if (gate::Conclude(assessment->judgement) == gate::Ending::kInconclusive)
+      PrintToLog("csnake: " + gate::Sentence(assessment->judgement, ""));
+    if (written.empty()) return kPass;
+    const std::string text =
+        report::Counted(report::FindingsOf(*subject).size(), "finding") + " written to " + written + "\n";
+    TakesStdout(wanted) ? PrintToLog(text) : Print(text);
     return kPass;
   }
 
  private:
+  static model::Result<Assessment> Recall(const config::Config& config) {
+    const auto known = ReadKnown(config);
+    if (!known) return std::unexpected(known.error());
+    const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
+    if (!campaign) return std::unexpected(campaign.error());
+    auto assessment = Assess(config, *known, **campaign);
+    if (!assessment) return assessment;
+    if (auto good = RecallRetries(**campaign, *assessment); !good) return std::unexpected(good.error());
+    return assessment;
+  }
+
+  static int EndEarly(const std::vector<WantedReport>& wanted, const config::Config* config,
+                      const model::Error& error) {
+    if (const auto good = WriteReports(wanted, UnjudgedSubject(config, error.message)); !good) Report(good.error());
+    return Report(error);
+  }
+
   std::string finding_;
   std::map<std::string_view, std::string> paths_;  // By format; empty: not asked for.
 };

@@ -97,8 +97,10 @@ model::Result<std::regex> ToRegex(const std::string& flag, const std::string& te
 // Prints the error on stderr and returns the exit code for it.
 int Report(const model::Error& error);
 
-// To stdout.
+// To stdout, so that no CI service finds a command in it (log.h).
 void Print(const std::string& text);
+// To stdout, byte for byte: the contents of a file.
+void PrintData(const std::string& text);
 // Characters in a line of the terminal on stdout; 110 where there is none.
 size_t TerminalWidth();
 

@@ -4,6 +4,8 @@
 #include <filesystem>
 
 #include "cli/command.h"
+#include "cli/log.h"
+#include "report/log_text.h"
 
 namespace csnake::cli {
 
@@ -42,7 +44,7 @@ model::Result<std::regex> ToRegex(const std::string& flag, const std::string& te
 }
 
 int Report(const model::Error& error) {
-  std::fprintf(stderr, "csnake: %s\n", error.message.c_str());
+  PrintToLog("csnake: " + error.message + "\n");
   switch (error.code) {
     case model::Code::kInvalidArgument:
     case model::Code::kNotFound:
@@ -63,7 +65,9 @@ int Report(const model::Error& error) {
   return kDefect;
 }
 
-void Print(const std::string& text) { std::fwrite(text.data(), 1, text.size(), stdout); }
+void Print(const std::string& text) { PrintData(report::ToLogText(text)); }
+
+void PrintData(const std::string& text) { std::fwrite(text.data(), 1, text.size(), stdout); }
 
 size_t TerminalWidth() {
   winsize size{};

@@ -27,7 +27,7 @@ model::Result<report::Subject> SubjectOf(const config::Config& config, const cam
 
 model::Result<void> WriteTo(const std::string& path, const std::string& text) {
   if (path == "-") {
-    Print(text);
+    PrintData(text);
     return {};
   }
   std::error_code error;

@@ -5,6 +5,7 @@
 
 #include <cstdio>
 
+#include "cli/log.h"
 #include "store/activity.h"
 
 namespace csnake::cli {
@@ -88,13 +89,13 @@ void ProgressLine::OnFinding(const std::string& story, const std::string& comman
   ++findings_;
   if (verbosity_ < 0) return;
   Erase();
-  std::fprintf(stderr, "found: %s\n       %s\n", story.c_str(), command.c_str());
+  PrintToLog(fmt::format("found: {}\n       {}\n", story, command));
 }
 
 void ProgressLine::OnMessage(runner::Severity severity, const std::string& text) {
   if (verbosity_ < 0 && severity == runner::Severity::kNote) return;
   Erase();
-  std::fprintf(stderr, "csnake: %s%s\n", severity == runner::Severity::kWarning ? "warning: " : "", text.c_str());
+  PrintToLog(fmt::format("csnake: {}{}\n", severity == runner::Severity::kWarning ? "warning: " : "", text));
 }
 
 }  // namespace csnake::cli

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "gate/compare.h"
 
@@ -74,6 +75,12 @@ model::Result<Tried> ReadTried(const store::Campaign& campaign) {
       tried.stayed.push_back(StoryOf(*catalogue, trial));
   }
   return tried;
+}
+
+void AddBasis(const model::Catalogue& catalogue, model::Basis basis, Tried& tried) {
+  for (const model::SoakBasis& soak : basis.soaks)
+    for (const model::Trial& trial : soak.unconfirmed) tried.unconfirmed.push_back(StoryOf(catalogue, trial));
+  tried.basis = std::move(basis);
 }
 
 std::string WhyNotChecked(const Story& before, const Tried& tried) {

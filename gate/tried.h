@@ -3,11 +3,13 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "gate/story.h"
+#include "model/basis.h"
 #include "store/campaign.h"
 
 namespace csnake::gate {
@@ -18,12 +20,17 @@ struct Tried {
   std::map<Place, std::set<std::string>> made = {};  // Where a fault was made, and in which tests.
   std::vector<Recovery> survived = {};               // Triggers of soak trials after which the system came back.
   std::vector<Story> stayed = {};                    // StoryOf() those from outside after which it did not.
+  std::vector<Story> unconfirmed = {};               // Of these: fresh systems have not decided on them.
+  std::optional<model::Basis> basis = {};            // Absent: AddBasis() was not called.
 
-  bool nothing() const { return made.empty() && survived.empty(); }
+  bool nothing() const { return made.empty() && survived.empty() && stayed.empty(); }
 };
 
 // Time: reads every run once. Errors: those of the store.
 model::Result<Tried> ReadTried(const store::Campaign& campaign);
+
+// Adds what only campaign/ can tell.
+void AddBasis(const model::Catalogue& catalogue, model::Basis basis, Tried& tried);
 
 // Why a story of an older build that is not found now may still be there; empty: it would have been found, so it is
 // fixed. That takes faults in all of its loops, in the tests that showed it; or its trigger once more in its soak, and

@@ -7,6 +7,8 @@
 #include <iterator>
 #include <set>
 
+#include "gate/gaps.h"
+
 namespace csnake::gate {
 namespace {
 
@@ -135,7 +137,7 @@ std::map<std::string, report::Judged> JudgedOf(const Judgement& judgement) {
         judged.status = report::Status::kNotChecked;
         break;
     }
-    judged.fails = one.fatal && one.again == Again::kHappened;
+    judged.fails = one.fails();
     judged.reason = one.note;
     if (!one.now) judged.story = one.story.words;
     if (!one.decision) continue;
@@ -157,17 +159,27 @@ Judgement Judge(const Known& known, std::span<const Story> stories, const Tried&
   std::ranges::stable_sort(judgement.findings, {},
                            [](const Finding& one) { return std::pair(!one.fatal, one.status); });
   judgement.stayed_down = StayedDown(stories, tried);
+  judgement.basis = tried.basis;
+  if (tried.basis) judgement.gaps = GapsOf(*tried.basis, rules);
+  std::ranges::move(UnconfirmedGaps(judgement.stayed_down, known, tried, rules), std::back_inserter(judgement.gaps));
   judgement.notes = SlowerRecoveries(known.baseline.recoveries, tried.survived);
   std::ranges::move(Unused(known, judgement.findings), std::back_inserter(judgement.notes));
   return judgement;
+}
+
+void AddGap(const std::string& gap, Judgement& judgement) {
+  if (std::ranges::none_of(judgement.gaps, [&](const std::string& other) { return other.ends_with(gap); }))
+    judgement.gaps.push_back(gap);
 }
 
 Ending Conclude(const Judgement& judgement) {
   const auto any = [&](Again again) {
     return std::ranges::any_of(judgement.findings, [&](const Finding& one) { return one.fatal && one.again == again; });
   };
-  if (any(Again::kHappened)) return Ending::kFail;
-  return any(Again::kCannot) || any(Again::kNotTried) ? Ending::kInconclusive : Ending::kPass;
+  if (!judgement.other_build.empty()) return Ending::kInconclusive;
+  if (std::ranges::any_of(judgement.findings, &Finding::fails)) return Ending::kFail;
+  return any(Again::kCannot) || any(Again::kNotTried) || !judgement.gaps.empty() ? Ending::kInconclusive
+                                                                                 : Ending::kPass;
 }
 
 }  // namespace csnake::gate

@@ -6,24 +6,26 @@
 //
 // A build fails for a new story that soak trials confirmed and that happened again just now. Nothing else fails it:
 // flaky tests are left out, a busy machine does not make an outage twice, moved and renamed code keeps its findings.
-// gate.fail_on can ask for more. Pure.
+// gate.fail_on can ask for more. A build passes only if it has no gap (gaps.h). Pure.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "gate/baseline.h"
 #include "gate/compare.h"
 #include "gate/triage.h"
 #include "report/judged.h"
+#include "report/verdict.h"
 
 namespace csnake::gate {
 
-// Whether it was possible to make a finding happen once more.
-enum class Again { kNotTried, kHappened, kDidNot, kCannot };
+// Whether it was possible to make a finding happen once more. kStored: a report runs nothing, so the stored trials stand.
+enum class Again { kNotTried, kHappened, kDidNot, kCannot, kStored };
 
 struct Finding {
   Story story = {};  // As it is now; of what is gone, as the baseline has it.
@@ -34,14 +36,19 @@ struct Finding {
   bool fatal = false;  // It fails the build, unless it does not happen again.
   Again again = Again::kNotTried;
   std::string note = {};  // What came of that; how its margin shrank; why it was not checked.
+
+  bool fails() const { return fatal && (again == Again::kHappened || again == Again::kStored); }
 };
 
 struct Judgement {
   std::vector<Finding> findings = {};   // New ones first, then known, fixed, not checked.
   std::vector<std::string> notes = {};  // About recovery times, and decisions that nothing needs.
   // Triggers after which a system stayed down, and of which no finding tells: damage, or a cascade that is not confirmed
-  // yet. They fail no build, but the verdict names them: telling the two apart can go wrong.
+  // yet, which is a gap too. They fail no build, but the verdict names them: telling the two apart can go wrong.
   std::vector<Margin> stayed_down = {};
+  std::vector<std::string> gaps = {};  // What had to be checked and was not (gaps.h).
+  std::string other_build = {};        // Why the campaign is not of the build that is asked about; empty: it is.
+  std::optional<model::Basis> basis = {};
 };
 
 // What is known from before. Nothing of it need exist.
@@ -50,9 +57,12 @@ struct Known {
   std::vector<Decision> decisions = {};
 };
 
+inline constexpr std::string_view kNewConfirmed = "new-confirmed";
+
 struct Rules {
-  std::vector<std::string> fail_on = {"new-confirmed"};  // "new-" and a verdict.
-  std::string today = {};                                // "2027-01-31".
+  std::vector<std::string> fail_on = {std::string(kNewConfirmed)};  // "new-" and a verdict.
+  std::string today = {};                                           // "2027-01-31".
+  bool one_shard = false;  // The campaign is one shard: no trigger of a soak need fall into it.
 };
 
 // For reports: what they show beside each finding, by its id.
@@ -60,7 +70,10 @@ std::map<std::string, report::Judged> JudgedOf(const Judgement& judgement);
 
 Judgement Judge(const Known& known, std::span<const Story> stories, const Tried& tried, const Rules& rules);
 
-enum class Ending { kPass, kFail, kInconclusive };
+// Adds a gap, unless another one ends with the same words.
+void AddGap(const std::string& gap, Judgement& judgement);
+
+using report::Ending;
 
 // After `again` of the fatal findings was filled in.
 Ending Conclude(const Judgement& judgement);
@@ -73,5 +86,11 @@ std::string Sentence(const Judgement& judgement, const std::string& pictures);
 // "1 new, 3 known, 1 fixed"; "no finding".
 std::string Counts(const Judgement& judgement);
 std::string ToJson(const Judgement& judgement);
+// The same form for a gate that ended before it could judge.
+std::string InconclusiveJson(const std::string& why);
+// For reports.
+report::Verdict VerdictOf(const Judgement& judgement);
+// "600 ms of PLACE, in process 2 of server".
+std::string TriggerText(const Margin& margin);
 
 }  // namespace csnake::gate

@@ -6,27 +6,21 @@
 #include <ranges>
 
 #include "gate/verdict.h"
+#include "report/log_text.h"
+#include "report/verdict_json.h"
 
 namespace csnake::gate {
 namespace {
 
 constexpr size_t kListed = 10;  // Findings of a status, but new ones: a build log is read by people.
 
-std::string_view ToName(Ending ending) {
-  switch (ending) {
-    case Ending::kPass:
-      return "pass";
-    case Ending::kFail:
-      return "fail";
-    case Ending::kInconclusive:
-      return "inconclusive";
-  }
-  return "unknown";
-}
+using Json = nlohmann::ordered_json;
+using report::OneLine;
 
 std::string_view Explain(Again again) {
   switch (again) {
     case Again::kNotTried:
+    case Again::kStored:
       return "";
     case Again::kHappened:
       return "it was made to happen again just now";
@@ -50,9 +44,9 @@ std::string DecisionText(const Finding& finding) {
 
 std::string Lines(const Finding& finding) {
   std::string text = fmt::format("{:<11}  {:<9}  {}  {}\n", ToName(finding.status),
-                                 model::ToName(finding.story.verdict), finding.story.id, finding.story.words);
+                                 model::ToName(finding.story.verdict), finding.story.id, OneLine(finding.story.words));
   const auto add = [&](std::string_view line) {
-    if (!line.empty()) text += fmt::format("{:<13}{}\n", "", line);
+    if (!line.empty()) text += fmt::format("{:<13}{}\n", "", OneLine(line));
   };
   if (finding.decision) add(DecisionText(finding));
   add(finding.note);
@@ -60,9 +54,42 @@ std::string Lines(const Finding& finding) {
   return text;
 }
 
-std::string StayedDownLine(const Margin& one) {
-  return fmt::format("stayed down  {} after {}{}{}\n", one.soak, one.stayed_ms == 0 ? "" : Span(one.stayed_ms) + " of ",
-                     one.trigger, one.process.empty() ? "" : ", in process " + one.process);
+// At most `most` lines, each behind `head`.
+std::string Listed(std::string_view head, const std::vector<std::string>& lines, size_t most = kListed) {
+  std::string text;
+  for (const std::string& line : lines | std::views::take(most)) text += fmt::format("{:<13}{}\n", head, OneLine(line));
+  if (lines.size() > most) text += fmt::format("{:<13}and {} more; --json lists all\n", head, lines.size() - most);
+  return text;
+}
+
+// With the fatal findings that nobody could try again.
+std::vector<std::string> AllGaps(const Judgement& judgement) {
+  if (!judgement.other_build.empty()) return {judgement.other_build};
+  std::vector<std::string> gaps;
+  for (const Finding& one : judgement.findings)
+    if (one.fatal && (one.again == Again::kCannot || one.again == Again::kNotTried))
+      gaps.push_back(fmt::format("{} would fail the build, but could not be tried again{}. Try: csnake repro {}",
+                                 one.story.id, one.note.empty() ? "" : ": " + one.note, one.story.id));
+  gaps.insert(gaps.end(), judgement.gaps.begin(), judgement.gaps.end());
+  return gaps;
+}
+
+// The start of the verdict: what it rests on.
+std::string BasisText(const model::Basis& basis) {
+  std::string text;
+  for (const model::LeftOut& one : basis.left_out) text += OneLine("left out: " + one.test + ": " + one.why) + "\n";
+  return text + Listed("rests on", report::RestsOn(basis), 2 * kListed) +
+         Listed("limit", report::Limits(basis), 2 * kListed);
+}
+
+std::string Dump(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n"; }
+
+Json JsonOf(const report::Verdict& verdict, Json findings, const std::vector<std::string>& notes) {
+  Json json = {{"schema", 1}};
+  json.update(report::VerdictJson(verdict));
+  json["findings"] = std::move(findings);
+  json["notes"] = notes;
+  return json;
 }
 
 // The end of the verdict of a build that passes.
@@ -91,7 +118,7 @@ std::string Counts(const Judgement& judgement) {
 }
 
 std::string ToText(const Judgement& judgement) {
-  std::string text;
+  std::string text = judgement.basis ? BasisText(*judgement.basis) : "";
   size_t listed = 0;
   for (size_t i = 0; i < judgement.findings.size(); ++i) {
     const Finding& finding = judgement.findings[i];
@@ -101,34 +128,56 @@ std::string ToText(const Judgement& judgement) {
   for (const Status status : {Status::kKnown, Status::kFixed, Status::kNotChecked})
     if (const size_t count = Count(judgement, status); count > kListed)
       text += fmt::format("{} {} in all\n", count, ToName(status));
-  for (const Margin& one : judgement.stayed_down | std::views::take(kListed)) text += StayedDownLine(one);
-  for (const std::string& note : judgement.notes) text += "note: " + note + "\n";
-  return text;
+  std::vector<std::string> down;
+  for (const Margin& one : judgement.stayed_down) down.push_back(one.soak + " after " + TriggerText(one));
+  text += Listed("stayed down", down);
+  for (const std::string& note : judgement.notes) text += "note: " + OneLine(note) + "\n";
+  return text + Listed("not checked", judgement.gaps);
 }
 
 std::string Sentence(const Judgement& judgement, const std::string& pictures) {
-  const auto first = [&](Again again) {
-    return std::ranges::find_if(judgement.findings,
-                                [&](const Finding& one) { return one.fatal && one.again == again; });
-  };
-  const auto end = judgement.findings.end();
-  if (const auto bad = first(Again::kHappened); bad != end)
+  if (Conclude(judgement) == Ending::kInconclusive) {
+    const auto gaps = AllGaps(judgement);
+    // What a soak printed follows the first line of its failure.
+    std::string first = gaps.front().substr(0, gaps.front().find('\n'));
+    if (first.size() < gaps.front().size()) first += " ...";
+    return fmt::format("INCONCLUSIVE: {}{}\n", OneLine(first),
+                       gaps.size() > 1 ? fmt::format(" (and {} more not checked)", gaps.size() - 1) : "");
+  }
+  if (const auto bad = std::ranges::find_if(judgement.findings, &Finding::fails); bad != judgement.findings.end())
     return fmt::format(
         "FAILED: {}: {}{}. See it happen: csnake repro {}\n",
         bad->expired ? "a decision expired, and the cascade is still there" : "a new cascade keeps itself going",
-        bad->story.words, pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, bad->story.id),
+        OneLine(bad->story.words), pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, bad->story.id),
         bad->story.id);
-  for (const Again again : {Again::kCannot, Again::kNotTried})
-    if (const auto open = first(again); open != end)
-      return fmt::format(
-          "INCONCLUSIVE: {} would fail the build, but could not be tried again{}. Try: csnake repro {}\n",
-          open->story.id, open->note.empty() ? "" : ": " + open->note, open->story.id);
-  return fmt::format("PASSED: no confirmed cascade that the project does not know of; {}{}\n", Counts(judgement),
-                     Caveat(judgement));
+  return fmt::format("PASSED: no confirmed cascade that the project does not know of; {}{}{}\n", Counts(judgement),
+                     judgement.basis ? "; checked with " + report::Totals(*judgement.basis) : "", Caveat(judgement));
+}
+
+std::string TriggerText(const Margin& margin) {
+  return fmt::format("{}{}{}", margin.stayed_ms == 0 ? "" : Span(margin.stayed_ms) + " of ", margin.trigger,
+                     margin.process.empty() ? "" : ", in process " + margin.process);
+}
+
+report::Verdict VerdictOf(const Judgement& judgement) {
+  report::Verdict verdict{.ending = Conclude(judgement),
+                          .sentence = OneLine(Sentence(judgement, "")),
+                          .gaps = AllGaps(judgement),
+                          .basis = judgement.basis};
+  for (const Margin& one : judgement.stayed_down)
+    verdict.stayed_down.push_back({.soak = one.soak,
+                                   .trigger = one.trigger,
+                                   .process = one.process,
+                                   .stayed_ms = one.stayed_ms,
+                                   .words = one.soak + " stayed down after " + TriggerText(one)});
+  return verdict;
+}
+
+std::string InconclusiveJson(const std::string& why) {
+  return Dump(JsonOf(report::Inconclusive(why), Json::array(), {}));
 }
 
 std::string ToJson(const Judgement& judgement) {
-  using Json = nlohmann::ordered_json;
   Json findings = Json::array();
   for (const Finding& one : judgement.findings) {
     Json json = {
@@ -143,16 +192,7 @@ std::string ToJson(const Judgement& judgement) {
                           {"expired", one.expired}};
     findings.push_back(std::move(json));
   }
-  Json down = Json::array();
-  for (const Margin& one : judgement.stayed_down)
-    down.push_back(
-        {{"soak", one.soak}, {"trigger", one.trigger}, {"process", one.process}, {"stayed_ms", one.stayed_ms}});
-  const Json json = {{"schema", 1},
-                     {"verdict", ToName(Conclude(judgement))},
-                     {"findings", std::move(findings)},
-                     {"stayed_down", std::move(down)},
-                     {"notes", judgement.notes}};
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+  return Dump(JsonOf(VerdictOf(judgement), std::move(findings), judgement.notes));
 }
 
 }  // namespace csnake::gate

@@ -6,8 +6,12 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "model/ids.h"
+#include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/json.h"
+#include "report/log_text.h"
+#include "report/verdict_json.h"
 
 namespace csnake::report {
 namespace {
@@ -37,6 +41,20 @@ std::string Escape(std::string_view text, bool property) {
   return escaped;
 }
 
+// What concerns the whole build stands at the first line of csnake.yml.
+Json IssueOfBuild(const Subject& subject, const char* check, const char* severity, const std::string& text) {
+  return {{"description", OneLine(text)},
+          {"check_name", check},
+          {"fingerprint", model::ToHex(model::Hash(text, model::Hash(subject.folder)))},
+          {"severity", severity},
+          {"location", {{"path", FromTop(subject, subject.config_file)}, {"lines", {{"begin", 1}}}}}};
+}
+
+std::string AnnotationOfBuild(const Subject& subject, const char* level, const char* title, const std::string& text) {
+  return fmt::format("::{} file={},line=1,title={}::{}\n", level, Escape(FromTop(subject, subject.config_file), true),
+                     Escape(title, true), Escape(CleanText(text), false));
+}
+
 }  // namespace
 
 std::span<const Format> Formats() { return kFormats; }
@@ -56,12 +74,12 @@ Place PlaceOf(const Subject& subject, const Finding& finding) {
   for (const model::Fault& fault : faults)
     if (const model::Site* site = subject.catalogue.Find(fault.site))
       return {site->file, std::max(1, site->line), std::max(1, site->column)};
-  return {"csnake.yml"};  // It names the event that begins the outage.
+  return {subject.config_file};  // It names the event that begins the outage.
 }
 
 std::string ToFindingsJson(const Subject& subject) {
   const std::string text = ToJson(subject.catalogue, subject.findings, subject.campaign);
-  if (subject.judged.empty() && subject.only.empty()) return text;
+  if (subject.judged.empty() && subject.only.empty() && !subject.verdict) return text;
   Json json = Json::parse(text);
   Json clusters = Json::array();
   for (Json& cluster : json["clusters"]) {
@@ -77,6 +95,10 @@ std::string ToFindingsJson(const Subject& subject) {
     clusters.push_back(std::move(cluster));
   }
   json["clusters"] = std::move(clusters);
+  if (subject.verdict) {
+    json.update(VerdictJson(*subject.verdict));
+    if (!subject.verdict->basis) json["complete"] = false;
+  }
   return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
@@ -91,8 +113,13 @@ std::string ToCodeQuality(const Subject& subject) {
                       {"severity", finding.fails()       ? "critical"
                                    : finding.confirmed() ? "major"
                                                          : "minor"},
-                      {"location", {{"path", place.file}, {"lines", {{"begin", place.line}}}}}});
+                      {"location", {{"path", FromTop(subject, place.file)}, {"lines", {{"begin", place.line}}}}}});
   }
+  if (!subject.verdict) return Dump(issues);
+  for (const std::string& gap : subject.verdict->gaps)
+    issues.push_back(IssueOfBuild(subject, "csnake-inconclusive", "critical", "Inconclusive, not checked: " + gap));
+  for (const StayedDown& one : subject.verdict->stayed_down)
+    issues.push_back(IssueOfBuild(subject, "csnake-stayed-down", "major", one.words));
   return Dump(issues);
 }
 
@@ -103,10 +130,15 @@ std::string ToAnnotations(const Subject& subject) {
       continue;
     const Place place = PlaceOf(subject, finding);
     text += fmt::format(
-        "::{} file={},line={},title={}::{}\n", finding.fails() ? "error" : "warning", Escape(place.file, true),
-        place.line, Escape(ToPlain(finding.title), true),
+        "::{} file={},line={},title={}::{}\n", finding.fails() ? "error" : "warning",
+        Escape(FromTop(subject, place.file), true), place.line, Escape(ToPlain(finding.title), true),
         Escape(ToPlain(finding.sentence) + "\nSee it happen: csnake repro " + finding.cycle->fingerprint, false));
   }
+  if (!subject.verdict) return text;
+  for (const std::string& gap : subject.verdict->gaps)
+    text += AnnotationOfBuild(subject, "error", "CSnake is inconclusive: not checked", gap);
+  for (const StayedDown& one : subject.verdict->stayed_down)
+    text += AnnotationOfBuild(subject, "warning", "A system stayed down", one.words);
   return text;
 }
 

@@ -40,7 +40,7 @@ std::string ToFindingsJson(const Subject& subject);
 // Commands in the log of a GitHub workflow, which shows them at the lines that they name.
 std::string ToAnnotations(const Subject& subject);
 
-// Where programs that want one place show a finding.
+// Where programs that want one place show a finding. `file` is relative to project.root: see FromTop().
 struct Place {
   std::string file;
   int line = 1;

@@ -24,7 +24,7 @@ void AddHead(Node html, const std::string& title) {
   Add(head, "style", {}, PageStyle());
 }
 
-std::string Summary(const std::vector<Finding>& findings) {
+std::string Summary(const Subject& subject, const std::vector<Finding>& findings) {
   const auto confirmed = static_cast<size_t>(std::ranges::count_if(findings, &Finding::confirmed));
   const size_t plausible = findings.size() - confirmed;
   std::string text;
@@ -35,7 +35,7 @@ std::string Summary(const std::vector<Finding>& findings) {
     text +=
         fmt::format("{} may keep {} going: each step was seen in a test, the whole loop in none.",
                     plausible == 1 ? "One" : fmt::format("{}", plausible), plausible == 1 ? "itself" : "themselves");
-  return text.empty() ? "No failure that keeps itself going was found." : text;
+  return text.empty() && subject.checked() ? "No failure that keeps itself going was found." : text;
 }
 
 void AddList(Node main, const std::vector<Finding>& findings) {
@@ -59,6 +59,14 @@ void AddGone(Node main, const Subject& subject) {
   }
 }
 
+void AddSections(Node main, const Verdict& verdict) {
+  for (const Section& section : SectionsOf(verdict)) {
+    Add(main, "h3", {}, section.title);
+    Node list = Add(main, "ul", {{"style", "overflow-wrap:anywhere"}});
+    for (const std::string& line : section.lines) Add(list, "li", {}, line);
+  }
+}
+
 void AddFooter(Node main, const Subject& subject, size_t left_out) {
   Node footer = Add(main, "footer");
   if (left_out > 0)
@@ -68,14 +76,16 @@ void AddFooter(Node main, const Subject& subject, size_t left_out) {
   const size_t others = subject.findings.clusters.size() - subject.findings.ReportedClusters();
   if (others > 0 && subject.only.empty())
     Add(footer, "p", {}, fmt::format("{} other loops die out or recover; csnake cycles lists them.", others));
-  Add(footer, "p", {}, fmt::format("Made by CSnake {} from campaign {}.", CSNAKE_VERSION, subject.campaign));
+  Add(footer, "p", {},
+      fmt::format("Made by CSnake {}{}.", CSNAKE_VERSION,
+                  subject.campaign.empty() ? "" : " from campaign " + subject.campaign));
 }
 
 }  // namespace
 
 std::string ToHtml(const Subject& subject) {
   std::vector<Finding> findings = FindingsOf(subject);
-  const std::string summary = Summary(findings);
+  const std::string summary = Summary(subject, findings);
   const size_t left_out = findings.size() - std::min(kArticles, findings.size());
   findings.resize(findings.size() - left_out);
   pugi::xml_document document;
@@ -84,9 +94,12 @@ std::string ToHtml(const Subject& subject) {
   Node main = Add(Add(html, "body"), "main");
   if (subject.only.empty()) {
     Add(main, "h1", {}, "Failures of " + subject.project + " that keep themselves going");
-    Add(main, "p", {}, summary);
+    if (subject.verdict)
+      Add(Add(main, "p", {{"style", "overflow-wrap:anywhere"}}), "strong", {}, subject.verdict->sentence);
+    if (!summary.empty()) Add(main, "p", {}, summary);
     if (!findings.empty()) AddList(main, findings);
     AddGone(main, subject);
+    if (subject.verdict) AddSections(main, *subject.verdict);
   }
   for (const Finding& finding : findings) AddArticle(main, subject, finding);
   AddFooter(main, subject, left_out);

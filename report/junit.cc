@@ -1,10 +1,12 @@
 // JUnit XML. Most readers know no more than passed, failed and skipped: a finding that fails the build is a failure,
-// one that someone suppressed or that no run confirmed is skipped, and a known one passes.
+// one that someone suppressed or that no run confirmed is skipped, and a known one passes. What had to be checked and
+// was not is an error.
 #include <fmt/format.h>
 
 #include "report/formats.h"
 #include "report/internal/markup.h"
 #include "report/internal/phrase.h"
+#include "report/log_text.h"
 #include "report/story.h"
 
 namespace csnake::report {
@@ -13,6 +15,7 @@ namespace {
 struct Counts {
   int tests = 0;
   int failures = 0;
+  int errors = 0;
   int skipped = 0;
 };
 
@@ -32,7 +35,7 @@ void AddCase(Node suite, const Subject& subject, const Finding& finding, Counts&
                   {{"classname", "csnake." + finding.cluster->id},
                    {"name", ToPlain(finding.title)},
                    {"time", 0},
-                   {"file", place.file},
+                   {"file", FromTop(subject, place.file)},
                    {"line", place.line}});
   ++counts.tests;
   if (finding.fails()) {
@@ -50,10 +53,34 @@ void AddCase(Node suite, const Subject& subject, const Finding& finding, Counts&
   }
 }
 
+void AddVerdictCases(Node suite, const Verdict& verdict, Counts& counts) {
+  const auto add = [&](const char* group, const std::string& name) {
+    ++counts.tests;
+    return Add(suite, "testcase", {{"classname", group}, {"name", name}, {"time", 0}});
+  };
+  for (const std::string& gap : verdict.gaps) {
+    Node test = add("csnake.inconclusive", fmt::format("not checked ({})", ++counts.errors));
+    Add(test, "error", {{"message", OneLine(gap)}, {"type", "inconclusive"}}, gap);
+  }
+  for (const StayedDown& one : verdict.stayed_down) {
+    ++counts.skipped;
+    Add(add("csnake.stayed-down", OneLine(one.words)), "skipped",
+        {{"message", "no finding explains it: damage, or a cascade that is not confirmed yet"}});
+  }
+}
+
+std::string VerdictText(const Verdict& verdict) {
+  std::string text = verdict.sentence + "\n";
+  if (!verdict.basis) return text;
+  for (const std::string& line : RestsOn(*verdict.basis)) text += "rests on: " + OneLine(line) + "\n";
+  for (const std::string& line : Limits(*verdict.basis)) text += "limit: " + OneLine(line) + "\n";
+  return text;
+}
+
 void SetCounts(Node node, const Counts& counts) {
   node.append_attribute("tests").set_value(counts.tests);
   node.append_attribute("failures").set_value(counts.failures);
-  node.append_attribute("errors").set_value(0);
+  node.append_attribute("errors").set_value(counts.errors);
   node.append_attribute("skipped").set_value(counts.skipped);
   node.append_attribute("time").set_value(0);
 }
@@ -66,11 +93,13 @@ std::string ToJunit(const Subject& subject) {
   Node suite = Add(suites, "testsuite", {{"name", "failures of " + subject.project + " that keep themselves going"}});
   Counts counts;
   for (const Finding& finding : FindingsOf(subject)) AddCase(suite, subject, finding, counts);
+  if (subject.verdict) AddVerdictCases(suite, *subject.verdict, counts);
   if (counts.tests == 0) {  // Some readers take an empty suite for a broken one.
     Add(suite, "testcase",
         {{"classname", "csnake"}, {"name", "no failure that keeps itself going was found"}, {"time", 0}});
     counts.tests = 1;
   }
+  if (subject.verdict) Add(suite, "system-out", {}, VerdictText(*subject.verdict));
   SetCounts(suites, counts);
   SetCounts(suite, counts);
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + ToText(document) + "\n";

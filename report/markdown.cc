@@ -6,6 +6,7 @@
 
 #include "report/formats.h"
 #include "report/internal/characters.h"
+#include "report/internal/markdown_text.h"
 #include "report/internal/phrase.h"
 #include "report/outage.h"
 #include "report/story.h"
@@ -49,7 +50,7 @@ std::string StepList(const Subject& subject, const model::Cycle& cycle) {
     const Step step = StepOf(subject.catalogue, edge.cause);
     text += fmt::format("{}. {} {} ({}). Then {}.<br>{}\n", i + 1, ToMarkdown(Code(step.who)), ToMarkdown(step.does),
                         ToMarkdown(Code(step.place)), ToMarkdown(EffectOf(subject.catalogue, edge)),
-                        ToMarkdown(Evidence(edge)));
+                        PlainToMarkdown(Evidence(edge)));
   }
   return text;
 }
@@ -58,7 +59,7 @@ std::string OutageList(const Subject& subject, const model::Confirmation& outage
   constexpr size_t kShown = 6;
   std::string text = fmt::format(
       "- {} was healthy before. {} of {} fresh systems stayed down with the trigger, {} of {} without it.\n",
-      ToMarkdown(NameOf(outage.setup)), outage.with, outage.with_of, outage.without, outage.without_of);
+      PlainToMarkdown(NameOf(outage.setup)), outage.with, outage.with_of, outage.without, outage.without_of);
   if (outage.trigger.length_ns > 0 && outage.recovered_ns > 0)
     text += fmt::format("- Tipping point: {} is survived, {} is not.\n", FormatSpan(outage.recovered_ns),
                         FormatSpan(outage.trigger.length_ns));
@@ -94,32 +95,50 @@ std::string Heading(const Finding& finding) {
   return fmt::format("{}{}", finding.confirmed() ? "" : "Plausible: ", ToMarkdown(finding.title));
 }
 
+std::string List(std::string_view title, const std::vector<std::string>& lines) {
+  constexpr size_t kMost = 30;  // GitHub takes a summary of 1 MB at most.
+  if (lines.empty()) return "";
+  std::string text = fmt::format("{}:\n\n", title);
+  for (size_t i = 0; i < std::min(kMost, lines.size()); ++i) text += "- " + PlainToMarkdown(lines[i]) + "\n";
+  if (lines.size() > kMost) text += fmt::format("- and {} more\n", lines.size() - kMost);
+  return text + "\n";
+}
+
+std::string VerdictText(const Verdict& verdict) {
+  std::string text = PlainToMarkdown(verdict.sentence) + "\n\n";
+  for (const Section& section : SectionsOf(verdict)) text += List(section.title, section.lines);
+  return text;
+}
+
 }  // namespace
 
 std::string ToSummary(const Subject& subject) {
   const auto findings = FindingsOf(subject);
   const auto confirmed = std::ranges::count_if(findings, &Finding::confirmed);
-  std::string text = fmt::format("## CSnake: {} confirmed, {} plausible\n\n", confirmed,
-                                 static_cast<int64_t>(findings.size()) - confirmed);
-  if (findings.empty()) text += "No failure that keeps itself going was found.\n";
+  std::string text =
+      fmt::format("## CSnake: {}{} confirmed, {} plausible\n\n",
+                  subject.verdict && subject.verdict->ending == Ending::kInconclusive ? "inconclusive; " : "",
+                  confirmed, static_cast<int64_t>(findings.size()) - confirmed);
+  if (subject.verdict) text += VerdictText(*subject.verdict);
+  if (findings.empty() && subject.checked()) text += "No failure that keeps itself going was found.\n";
   for (size_t i = 0; i < findings.size(); ++i) {
     const Finding& finding = findings[i];
-    const std::string status = finding.judged ? "*" + ToMarkdown(StatusText(*finding.judged)) + "*\n\n" : "";
+    const std::string status = finding.judged ? "*" + PlainToMarkdown(StatusText(*finding.judged)) + "*\n\n" : "";
     if (i < kToldWhole)
       text += fmt::format("### {}\n\n{}{}\n", Heading(finding), status, Body(subject, finding));
     else
       text += fmt::format("- `{}` {}\n", finding.cluster->id, Heading(finding));
   }
   for (const auto& [id, judged] : GoneOf(subject))
-    text += fmt::format("- {}: `{}` {}{}\n", judged->status == Status::kFixed ? "Fixed" : "Not checked", id,
-                        ToMarkdown(ToPlain(judged->story)),
-                        judged->reason.empty() ? "" : "; " + ToMarkdown(judged->reason));
+    text += fmt::format("- {}: {} {}{}\n", judged->status == Status::kFixed ? "Fixed" : "Not checked",
+                        ToMarkdown(Code(id)), PlainToMarkdown(ToPlain(judged->story)),
+                        judged->reason.empty() ? "" : "; " + PlainToMarkdown(judged->reason));
   return text;
 }
 
 std::string ToIssue(const Subject& subject) {
   const auto findings = FindingsOf(subject);
-  if (findings.empty()) return "";
+  if (findings.empty()) return subject.checked() ? "" : ToSummary(subject);
   const Finding& finding = findings.front();
   const std::string trust =
       finding.confirmed() ? "CSnake made this happen: nothing is injected after the trigger, and the system stays down."

@@ -1,12 +1,14 @@
 // SARIF 2.1.0: a result for each finding, a code flow along its steps.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "report/formats.h"
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/story.h"
+#include "report/verdict_json.h"
 
 namespace csnake::report {
 namespace {
@@ -16,11 +18,25 @@ using Json = nlohmann::ordered_json;
 constexpr const char* kConfirmed = "CSN1001";
 constexpr const char* kPlausible = "CSN1002";
 
-// Of a plain message, where `[text](target)` would be a link.
+// Of a plain message, where `[text](target)` would be a link, and `{0}` a placeholder.
 Json Message(std::string text) {
   text = CleanText(text);
   for (size_t at = text.find("]("); at != std::string::npos; at = text.find("](", at + 3)) text.insert(at + 1, " ");
+  for (size_t at = text.find_first_of("{}"); at != std::string::npos; at = text.find_first_of("{}", at + 2))
+    text.insert(at, 1, text[at]);
   return {{"text", std::move(text)}};
+}
+
+// Clang counts a column in bytes, and SARIF in units of UTF-16.
+int Utf16Column(std::string_view line, int column) {
+  const auto bytes = static_cast<size_t>(column - 1);
+  if (bytes > line.size()) return column;
+  int units = 1;
+  for (const char c : CleanText(line.substr(0, bytes))) {
+    const auto byte = static_cast<unsigned char>(c);
+    units += byte >= 0xF0 ? 2 : (byte & 0xC0U) == 0x80 ? 0 : 1;
+  }
+  return units;
 }
 
 std::string ToUri(std::string_view path) {
@@ -33,12 +49,13 @@ std::string ToUri(std::string_view path) {
 }
 
 Json PhysicalLocation(const Subject& subject, const Place& place, const model::Site* site) {
-  Json artifact = {{"uri", ToUri(place.file)}};
+  Json artifact = {{"uri", ToUri(FromTop(subject, place.file))}};
   if (!place.file.starts_with('/')) artifact["uriBaseId"] = "%SRCROOT%";
   Json region = {{"startLine", place.line}, {"startColumn", place.column}};
   Json location = {{"artifactLocation", std::move(artifact)}};
   if (site)
     if (const Excerpt line = ExcerptOf(subject, *site, 0); !line.lines.empty()) {
+      region["startColumn"] = Utf16Column(line.lines.front(), place.column);
       region["snippet"] = {{"text", CleanText(line.lines.front())}};
       const Excerpt around = ExcerptOf(subject, *site, 3);
       std::string text;
@@ -95,6 +112,24 @@ void AddJudged(Json& result, const Judged& judged) {
   result["suppressions"] = Json::array({std::move(suppression)});
 }
 
+// GitHub reads neither `suppressions` nor `baselineState`, so the level has to say what the project lives with.
+const char* LevelOf(const Finding& finding) {
+  if (finding.judged && finding.judged->status == Status::kSuppressed) return "note";
+  return finding.fails() ? "error" : "warning";
+}
+
+// Without it, a run without results would say that the build is clean.
+Json Invocation(const Verdict& verdict) {
+  Json notifications = Json::array();
+  for (const std::string& gap : verdict.gaps)
+    notifications.push_back({{"level", "error"}, {"message", Message("Not checked: " + gap + ".")}});
+  for (const StayedDown& one : verdict.stayed_down)
+    notifications.push_back({{"level", "warning"}, {"message", Message(one.words + ".")}});
+  return {{"executionSuccessful", verdict.ending != Ending::kInconclusive},
+          {"toolExecutionNotifications", std::move(notifications)},
+          {"properties", VerdictJson(verdict)}};
+}
+
 Json Result(const Subject& subject, const Finding& finding) {
   const Place place = PlaceOf(subject, finding);
   const model::Site* site = nullptr;
@@ -105,7 +140,7 @@ Json Result(const Subject& subject, const Finding& finding) {
   Json result = {
       {"ruleId", finding.confirmed() ? kConfirmed : kPlausible},
       {"ruleIndex", finding.confirmed() ? 0 : 1},
-      {"level", finding.confirmed() ? "error" : "warning"},
+      {"level", LevelOf(finding)},
       {"message", Message(ToPlain(finding.title + ". " + finding.sentence))},
       {"locations", Json::array({Json{{"physicalLocation", PhysicalLocation(subject, place, site)}}})},
       {"partialFingerprints",
@@ -145,14 +180,16 @@ std::string ToSarif(const Subject& subject) {
                  {"version", CSNAKE_VERSION},
                  {"semanticVersion", CSNAKE_VERSION},
                  {"rules", std::move(rules)}};
-  Json run = {{"tool", {{"driver", std::move(driver)}}},
-              {"automationDetails",
-               {{"id", "csnake/" + CleanText(subject.project) + "/"},
-                {"description", Message("Campaign " + subject.campaign + ".")}}},
-              {"originalUriBaseIds",
-               {{"%SRCROOT%", {{"description", {{"text", "The folder that project.root of csnake.yml names."}}}}}}},
-              {"columnKind", "utf16CodeUnits"},
-              {"results", std::move(results)}};
+  Json run = {
+      {"tool", {{"driver", std::move(driver)}}},
+      {"automationDetails",
+       {{"id", "csnake/" + CleanText(subject.project) + "/"},
+        {"description", Message(subject.campaign.empty() ? "No campaign." : "Campaign " + subject.campaign + ".")}}},
+      {"originalUriBaseIds",
+       {{"%SRCROOT%", {{"description", {{"text", "The top of the repository; without one, project.root."}}}}}}},
+      {"columnKind", "utf16CodeUnits"},
+      {"results", std::move(results)}};
+  if (subject.verdict) run["invocations"] = Json::array({Invocation(*subject.verdict)});
   const Json json = {{"$schema", "https://json.schemastore.org/sarif-2.1.0.json"},
                      {"version", "2.1.0"},
                      {"runs", Json::array({std::move(run)})}};

@@ -67,6 +67,11 @@ std::string_view ToName(Status status) {
   return "unknown";
 }
 
+std::string FromTop(const Subject& subject, const std::string& file) {
+  if (subject.folder.empty()) return file;
+  return (std::filesystem::path(subject.folder) / file).lexically_normal().string();
+}
+
 std::vector<Finding> FindingsOf(const Subject& subject) {
   std::vector<Finding> findings;
   const size_t reported = subject.findings.ReportedClusters();

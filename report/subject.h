@@ -6,12 +6,14 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "model/cycle.h"
 #include "model/site.h"
 #include "report/judged.h"
+#include "report/verdict.h"
 
 namespace csnake::report {
 
@@ -26,7 +28,16 @@ struct Subject {
   std::map<std::string, std::string> sources = {};
   // Cluster::id of the one finding to tell, whatever its verdict; empty: all.
   std::string only = {};
+  std::optional<Verdict> verdict = {};     // On the whole build. Absent: no gate has looked.
+  std::string folder = {};                 // project.root as seen from the top of its repository; empty: it is the top.
+  std::string config_file = "csnake.yml";  // Relative to project.root.
+
+  // That no finding occurs is good news only if the build was checked.
+  bool checked() const { return !verdict || verdict->gaps.empty(); }
 };
+
+// CI services look for a file from the top of the repository. `file` is relative to project.root, or absolute.
+std::string FromTop(const Subject& subject, const std::string& file);
 
 struct Finding {
   const model::Cluster* cluster = nullptr;

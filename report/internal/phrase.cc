@@ -97,19 +97,6 @@ std::string ToPlain(std::string_view phrase) {
   return text;
 }
 
-std::string ToMarkdown(std::string_view phrase) {
-  std::string text;
-  bool code = false;
-  for (const char c : CleanText(phrase)) {
-    if (c == '`')
-      code = !code;
-    else if (!code && std::string_view("\\*_<>[]#|~&@$").contains(c))
-      text += '\\';
-    text += c;
-  }
-  return text;
-}
-
 std::string NameWithClass(std::string_view function) {
   const auto names = Names(function);
   if (names.empty()) return std::string(function);

@@ -15,8 +15,6 @@ namespace csnake::report {
 std::string Code(std::string_view text);
 // Without the backquotes.
 std::string ToPlain(std::string_view phrase);
-// Code as code; in all else nothing is markup.
-std::string ToMarkdown(std::string_view phrase);
 
 // "fsync" of "fsync(fd)" and "::fsync(fd)". Empty when the text is no call.
 std::string CalledIn(std::string_view text);

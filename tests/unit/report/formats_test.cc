@@ -11,6 +11,7 @@
 #include "report/drawing.h"
 #include "report/graph.h"
 #include "report/internal/characters.h"
+#include "report/internal/markdown_text.h"
 #include "report/internal/phrase.h"
 #include "report/trace.h"
 #include "tests/reports/samples.h"

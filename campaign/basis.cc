@@ -1,0 +1,173 @@
+#include "campaign/basis.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "campaign/confirmations.h"
+#include "campaign/feedback.h"
+#include "campaign/load_check.h"
+#include "campaign/possible.h"
+#include "campaign/shard.h"
+#include "runner/soak.h"
+#include "store/losses.h"
+
+namespace csnake::campaign {
+namespace {
+
+using model::Outcome;
+using model::Result;
+using model::Trial;
+
+// The first loss that may have cost the run events; null when there is none.
+const store::Loss* LossOf(const model::Run& run) {
+  for (const auto name :
+       {store::kSpoolFull, store::kSpoolUnreadable, store::kSpoolDamaged, store::kSpoolMissing, store::kNotFollowed})
+    if (run.losses.contains(std::string(name))) return store::FindLoss(name);
+  return nullptr;
+}
+
+// Tests that take no part count too: one whose record was lost is left out because it seems to reach no site.
+Result<void> AddTests(const store::Campaign& campaign, model::Basis& basis) {
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  std::set<model::Fault> faults;
+  for (const store::Workload& workload : *workloads) {
+    const size_t before = basis.runs;
+    const auto good = campaign.ForEachRun(workload.name, [&](const model::Run& run) {
+      ++basis.runs;
+      if (run.fault && run.injection.fired > 0 && workload.excluded.empty()) faults.insert(*run.fault);
+      const store::Loss* loss = LossOf(run);
+      if (loss == nullptr) return;
+      if (!run.observations.empty())
+        ++basis.thin_runs;
+      else if (basis.empty_runs++ == 0)
+        basis.empty_why = loss->sentence;
+    });
+    if (!good) return good;
+    if (basis.runs == before)
+      ++basis.unprofiled;
+    else if (workload.excluded.empty())
+      ++basis.tests;
+    else
+      basis.left_out.push_back({workload.name, workload.excluded});
+  }
+  basis.faults = faults.size();
+  return {};
+}
+
+Result<void> AddExperiments(const config::Config& config, const store::Campaign& campaign, model::Basis& basis) {
+  const auto possible = FindPossible(config, "", {}, std::nullopt, campaign);
+  if (!possible && possible.error().code == model::Code::kNothingToTest) return {};  // No experiment is possible.
+  if (!possible) return std::unexpected(possible.error());
+  basis.experiments = possible->runs.size();
+  basis.experiments_left = possible->plan.experiments.size() - possible->runs.size();
+  return {};
+}
+
+// Whether the series of fresh systems that `fresh` belongs to came to an answer. A control that fails too is no
+// answer: it shows only that the machine was busy, or the load too high.
+bool IsAnswered(const Trial& fresh, std::span<const Trial> trials) {
+  if (fresh.outcome == Outcome::kRecovered || fresh.outcome == Outcome::kDown || LacksFeedback(trials, fresh))
+    return true;
+  const auto supports = [&](const Trial& other) {
+    if (!other.fresh || other.repeat / kSeries != fresh.repeat / kSeries) return false;
+    if (!IsControl(other.repeat)) return other.trigger == fresh.trigger && other.outcome == Outcome::kStayed;
+    return other.trigger.length_ns == fresh.trigger.length_ns && !FailsToo(other, fresh.persists);
+  };
+  return std::ranges::count_if(trials, supports) >= kSeries;
+}
+
+// `trials` are of one setup. One series answers for all triggers that lead to the same outage.
+std::vector<Trial> Unconfirmed(std::span<const Trial> trials) {
+  std::vector<const Trial*> answered, stayed;
+  for (const Trial& trial : trials) {
+    if (!trial.trigger.IsFromOutside()) continue;
+    if (trial.fresh && IsAnswered(trial, trials)) answered.push_back(&trial);
+    if (trial.outcome == Outcome::kStayed && !LacksFeedback(trials, trial)) stayed.push_back(&trial);
+  }
+  const auto has_answer = [&](const Trial* trial) {
+    return std::ranges::any_of(answered, [&](const Trial* one) { return SameTrigger(one->trigger, trial->trigger); });
+  };
+  std::vector<Trial> open;
+  for (const Trial* trial : stayed)
+    if (std::ranges::none_of(stayed, [&](const Trial* other) {
+          return (other == trial || SameCascade(other->persists, trial->persists)) && has_answer(other);
+        }))
+      open.push_back(*trial);
+  return open;
+}
+
+void AddTrials(std::span<const Trial> trials, model::SoakBasis& soak) {
+  for (const Trial& trial : trials) {
+    if (trial.trigger.IsNothing()) continue;
+    if (trial.outcome == Outcome::kNotMade)
+      ++soak.not_made;
+    else
+      ++(trial.outcome == Outcome::kUndecided ? soak.undecided : soak.trials);
+  }
+  soak.fails_by_itself = FailsByItself(trials, soak.setup);
+  soak.unconfirmed = Unconfirmed(trials);
+  if (FollowsAnswers(trials, soak.setup)) soak.notes.emplace_back(kFollowsAnswers);
+}
+
+// Each shard has a sweep of its own.
+void AddSweep(const store::Sweep& sweep, model::SoakBasis& soak) {
+  if (sweep.left || sweep.left_chosen > 0)
+    soak.left = soak.left.value_or(0) + std::max(sweep.left.value_or(0), sweep.left_chosen);
+  if (soak.failure.empty()) soak.failure = sweep.failure;
+  soak.owed = soak.owed || sweep.owed;
+  for (const std::string& note : sweep.notes)
+    if (std::ranges::find(soak.notes, note) == soak.notes.end()) soak.notes.push_back(note);
+}
+
+std::vector<std::string> MissingShards(std::span<const store::Sweep> sweeps) {
+  constexpr size_t kMost = 1000;  // --shard takes any number.
+  if (sweeps.empty()) return {};
+  const uint64_t shards = std::ranges::max_element(sweeps, {}, &store::Sweep::at_ns)->shards;
+  std::set<uint64_t> there;
+  for (const store::Sweep& sweep : sweeps)
+    if (sweep.shards == shards) there.insert(sweep.shard);
+  std::vector<std::string> missing;
+  for (uint64_t number = 1; number <= shards && missing.size() < kMost; ++number)
+    if (!there.contains(number)) missing.push_back(ToText(Shard{number, shards}));
+  return missing;
+}
+
+}  // namespace
+
+std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setups, std::span<const Trial> trials,
+                                          std::span<const store::Sweep> sweeps) {
+  std::map<model::SoakSetup, std::vector<Trial>> trials_of;
+  for (const Trial& trial : trials) trials_of[trial.setup].push_back(trial);
+  std::map<model::SoakSetup, std::vector<const store::Sweep*>> sweeps_of;
+  for (const store::Sweep& sweep : sweeps) sweeps_of[sweep.setup].push_back(&sweep);
+  std::vector<model::SoakBasis> soaks;
+  for (const model::SoakSetup& setup : setups) {
+    model::SoakBasis soak{.setup = setup};
+    for (const store::Sweep* sweep : sweeps_of[setup]) AddSweep(*sweep, soak);
+    AddTrials(trials_of[setup], soak);
+    soaks.push_back(std::move(soak));
+  }
+  return soaks;
+}
+
+Result<model::Basis> ReadBasis(const config::Config& config, const store::Campaign& campaign) {
+  model::Basis basis;
+  if (auto good = AddTests(campaign, basis); !good) return std::unexpected(good.error());
+  if (auto good = AddExperiments(config, campaign, basis); !good) return std::unexpected(good.error());
+  const auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  const auto sweeps = store::ReadSweeps(campaign);
+  if (!sweeps) return std::unexpected(sweeps.error());
+  std::vector<model::SoakSetup> setups;
+  for (const config::Soak& soak : config.soaks) std::ranges::move(runner::SetupsOf(soak), std::back_inserter(setups));
+  basis.soaks = SoakBasesOf(setups, *trials, *sweeps);
+  if (!setups.empty()) basis.missing_shards = MissingShards(*sweeps);
+  return basis;
+}
+
+}  // namespace csnake::campaign

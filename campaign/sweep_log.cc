@@ -1,0 +1,78 @@
+#include "campaign/sweep_log.h"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <utility>
+
+namespace csnake::campaign {
+
+model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups, const SweepOptions& options,
+                                        store::Campaign& campaign) {
+  const auto stored = store::ReadSweeps(campaign);
+  if (!stored) return std::unexpected(stored.error());
+  const auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  SweepLog log;
+  log.triggers_ = options.untriggered == 0;
+  log.chosen_ = log.triggers_ && options.only.has_value();
+  for (const model::SoakSetup& setup : setups)
+    log.entries_[setup].sweep = {.setup = setup, .shard = options.shard.number, .shards = options.shard.of};
+  for (const store::Sweep& sweep : *stored)
+    if (const auto found = log.entries_.find(sweep.setup);
+        found != log.entries_.end() && Shard{sweep.shard, sweep.shards} == options.shard)
+      found->second.sweep = sweep;
+  std::set<model::SoakSetup> tried;
+  for (const model::Trial& trial : *trials) tried.insert(trial.setup);
+  for (auto& [setup, entry] : log.entries_) {
+    if (log.chosen_) entry.changed = entry.sweep.owed = true;
+    if (tried.contains(setup) || !entry.sweep.left) continue;
+    entry.sweep.left.reset();  // It may speak of trials that were forgotten since.
+    entry.changed = true;
+  }
+  if (auto good = log.Write(campaign); !good) return std::unexpected(good.error());
+  return log;
+}
+
+void SweepLog::Started(const model::SoakSetup& setup, std::vector<std::string> notes) {
+  Entry& entry = entries_.at(setup);
+  entry.started = entry.changed = true;
+  entry.sweep.failure.clear();
+  entry.sweep.notes = std::move(notes);
+}
+
+void SweepLog::Failed(const model::SoakSetup& setup, const std::string& why) {
+  Entry& entry = entries_.at(setup);
+  entry.changed = true;
+  entry.sweep.failure = why;
+}
+
+model::Result<void> SweepLog::End(const SoakStrategy& strategy, store::Campaign& campaign) {
+  std::set<model::SoakSetup> tried;
+  for (const model::Trial& trial : strategy.trials())
+    if (trial.outcome != model::Outcome::kNotMade) tried.insert(trial.setup);
+  auto left_in = strategy.LeftBySetup();
+  for (auto& [setup, entry] : entries_) {
+    if (!entry.started || !triggers_) continue;
+    const size_t left = left_in[setup] + entry.dropped;
+    store::Sweep& sweep = entry.sweep;
+    sweep.owed = (chosen_ || sweep.owed) && left > 0 && !tried.contains(setup);
+    sweep.left_chosen = chosen_ ? left : 0;
+    if (!chosen_) sweep.left = left;
+  }
+  return Write(campaign);
+}
+
+model::Result<void> SweepLog::Write(store::Campaign& campaign) {
+  const int64_t now_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+  std::vector<store::Sweep> sweeps;
+  for (auto& [setup, entry] : entries_) {
+    if (!entry.changed) continue;
+    // A cached campaign may come from a machine whose clock is ahead.
+    entry.sweep.at_ns = std::max(now_ns, entry.sweep.at_ns + 1);
+    sweeps.push_back(entry.sweep);
+  }
+  return store::WriteSweeps(sweeps, campaign);
+}
+
+}  // namespace csnake::campaign

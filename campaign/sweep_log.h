@@ -1,0 +1,46 @@
+// campaign/sweep_log.h — notes how a sweep went in each soak, for the verdict (store/sweeps.h).
+//
+// Threads: one at a time.
+#pragma once
+
+#include <map>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "campaign/soak_strategy.h"
+#include "model/soak.h"
+#include "store/sweeps.h"
+
+namespace csnake::campaign {
+
+class SweepLog {
+ public:
+  // Begins a sweep of `setups`. If it is one over chosen faults, the store says from now on that its trials are owed,
+  // so that a sweep that is killed leaves the truth behind. Errors: those of the store.
+  static model::Result<SweepLog> Begin(std::span<const model::SoakSetup> setups, const SweepOptions& options,
+                                       store::Campaign& campaign);
+
+  void Started(const model::SoakSetup& setup, std::vector<std::string> notes);
+  void Failed(const model::SoakSetup& setup, const std::string& why);
+  // A soak that the sweep did not get to keeps what was stored about it. Errors: those of the store.
+  model::Result<void> End(const SoakStrategy& strategy, store::Campaign& campaign);
+
+  // A trial was asked for and has no result, because it was interrupted or could not be made.
+  void Dropped(const model::SoakSetup& setup) { ++entries_.at(setup).dropped; }
+
+ private:
+  struct Entry {
+    store::Sweep sweep;
+    bool started = false;
+    bool changed = false;
+    size_t dropped = 0;
+  };
+  model::Result<void> Write(store::Campaign& campaign);
+
+  std::map<model::SoakSetup, Entry> entries_;
+  bool chosen_ = false;    // The sweep is over chosen faults.
+  bool triggers_ = false;  // False: it only counts false alarms.
+};
+
+}  // namespace csnake::campaign

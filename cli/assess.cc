@@ -1,0 +1,60 @@
+#include "cli/assess.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "campaign/basis.h"
+#include "gate/gaps.h"
+#include "runner/project.h"
+
+namespace csnake::cli {
+namespace {
+
+using model::Code;
+using model::Result;
+
+// A verdict about another build would be none.
+Result<void> CheckBuild(const store::Campaign& campaign, const config::Config& config) {
+  const auto meta = campaign.ReadMeta();
+  if (!meta) return std::unexpected(meta.error());
+  const std::optional<store::Meta>& stored = *meta;
+  if (!stored) return model::Fail(Code::kNothingToTest, "nothing was tried yet; `csnake run` makes a campaign");
+  return runner::CheckBelongs(*stored, config.root);
+}
+
+// A campaign without any result is told by its cause, where that is known.
+model::Error WhyNothing(const model::Error& error, const model::Basis& basis, const gate::Rules& rules) {
+  const auto gaps = gate::GapsOf(basis, rules);
+  if (error.code != Code::kNothingToTest || gaps.empty()) return error;
+  model::Error told{.code = Code::kUnavailable, .message = "the stored campaign has no result"};
+  for (const std::string& gap : gaps) told.message += "; " + gap;
+  // Only a profile, or a budget that ended during it: there is nothing to judge yet, and nothing went wrong.
+  const bool failed = std::ranges::any_of(basis.soaks, [](const auto& soak) { return !soak.failure.empty(); });
+  return failed || basis.empty_runs > 0 ? told : error;
+}
+
+}  // namespace
+
+Result<Assessment> Assess(const config::Config& config, const gate::Known& known, const store::Campaign& campaign,
+                          bool one_shard) {
+  const auto belongs = CheckBuild(campaign, config);
+  if (!belongs && belongs.error().code != Code::kMismatch) return std::unexpected(belongs.error());
+  auto basis = campaign::ReadBasis(config, campaign);
+  if (!basis) return std::unexpected(basis.error());
+  const gate::Rules rules{.fail_on = config.gate.fail_on, .today = Today(), .one_shard = one_shard};
+  auto now = ReadNow(campaign, config);
+  if (!now) return std::unexpected(belongs ? WhyNothing(now.error(), *basis, rules) : belongs.error());
+  gate::AddBasis(now->analysis.catalogue, *std::move(basis), now->tried);
+  Assessment assessment{.now = *std::move(now), .judgement = {}};
+  assessment.judgement = gate::Judge(known, assessment.now.stories, assessment.now.tried, rules);
+  if (!assessment.now.analysis.findings.complete)
+    assessment.judgement.notes.emplace_back("the search for cycles reached its bound: there may be more findings");
+  if (!belongs) {
+    assessment.other_build = belongs.error();
+    assessment.judgement.other_build = belongs.error().message;
+  }
+  return assessment;
+}
+
+}  // namespace csnake::cli

@@ -1,0 +1,27 @@
+// cli/assess.h — judges the stored campaign. `csnake gate` and `csnake report` both do it here, so they agree.
+//
+//   stored campaign + csnake.yml + baseline + triage => Assess() => Assessment => retry.h, reports.h
+#pragma once
+
+#include <optional>
+
+#include "cli/known.h"
+#include "config/config.h"
+#include "gate/verdict.h"
+#include "store/campaign.h"
+
+namespace csnake::cli {
+
+struct Assessment {
+  Now now;
+  gate::Judgement judgement;  // Nobody has tried its fatal findings again yet.
+  // Why the campaign says nothing about the programs as they are now. The judgement is inconclusive then.
+  std::optional<model::Error> other_build = {};
+};
+
+// `one_shard`: the campaign is meant to be one shard of a plan.
+// Errors: kNothingToTest  nothing was tried; kUnavailable  all that was tried recorded nothing; those of ReadNow().
+model::Result<Assessment> Assess(const config::Config& config, const gate::Known& known,
+                                 const store::Campaign& campaign, bool one_shard = false);
+
+}  // namespace csnake::cli

@@ -1,0 +1,20 @@
+// cli/retry.h — a finding fails a build only if it happens again. This connects gate/, which says what is fatal, with
+// campaign/, which runs it.
+#pragma once
+
+#include "cli/assess.h"
+#include "config/config.h"
+#include "runner/progress.h"
+#include "store/campaign.h"
+
+namespace csnake::cli {
+
+// Tries each fatal finding again, and stores what came of it. Errors: kInterrupted; those of the store.
+model::Result<void> RetryFatal(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink,
+                               Assessment& assessment);
+
+// Runs nothing: takes what the last gate stored. Where that says nothing, the stored trials stand.
+// Errors: those of the store.
+model::Result<void> RecallRetries(const store::Campaign& campaign, Assessment& assessment);
+
+}  // namespace csnake::cli

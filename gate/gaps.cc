@@ -1,0 +1,89 @@
+#include "gate/gaps.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "report/outage.h"
+#include "report/verdict.h"
+
+namespace csnake::gate {
+namespace {
+
+using report::Counted;
+
+// Of a soak without a trial that has a result.
+std::string WhyNoTrial(const model::SoakBasis& soak, const Rules& rules) {
+  if (soak.undecided > 0)
+    return fmt::format("has no trial with a result: {} ended undecided; `csnake soak -v` says why",
+                       Counted(soak.undecided, "trial"));
+  if (soak.not_made > 0)
+    return fmt::format("has no trial: its load did not reach the fault point in {}; does it stand still?",
+                       Counted(soak.not_made, "attempt"));
+  if (soak.left == 0U)
+    return rules.one_shard ? "" : "has no trial: none was planned, as no trigger that its load reaches was chosen";
+  return "has no trial: the budget ended first, or it was never started; `csnake soak` or a larger budget makes them";
+}
+
+// Empty when the soak has no gap.
+std::string GapOf(const model::SoakBasis& soak, const Rules& rules) {
+  if (!soak.failure.empty()) return "did not run: " + soak.failure;
+  if (soak.fails_by_itself)
+    return "fails without any trigger, so its trials say nothing; lower its load, or give it the machine alone: "
+           "`csnake soak --fresh --jobs 1`";
+  if (soak.trials == 0) return WhyNoTrial(soak, rules);
+  if (soak.owed)
+    return "has only earlier trials: its last sweep ended before it made one; `csnake soak` or a larger budget "
+           "makes them";
+  return "";
+}
+
+// Whether the project lives with this outage, so that it would not fail the build if it were confirmed.
+bool IsKnown(const Story& outage, const Known& known, const Tried& tried, const Rules& rules) {
+  return std::ranges::any_of(known.baseline.stories, [&](const Story& story) {
+    if (!IsSame(story, outage, tried.code)) return false;
+    const auto decision = std::ranges::find(known.decisions, story.id, &Decision::id);
+    return decision == known.decisions.end() || !IsExpired(*decision, rules.today);
+  });
+}
+
+}  // namespace
+
+std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules) {
+  std::vector<std::string> gaps;
+  for (const model::SoakBasis& soak : basis.soaks)
+    if (const std::string gap = GapOf(soak, rules); !gap.empty())
+      gaps.push_back(report::NameOf(soak.setup) + " " + gap);
+  if (basis.empty_runs > 0)
+    gaps.push_back(fmt::format("{} of {} recorded nothing. {} `csnake run --fresh` makes the runs again",
+                               basis.empty_runs, Counted(basis.runs, "run"), basis.empty_why));
+  const bool tests_can_fail =
+      std::ranges::any_of(rules.fail_on, [](const std::string& rule) { return rule != kNewConfirmed; });
+  if (tests_can_fail && basis.faults == 0 && basis.experiments_left + basis.unprofiled > 0)
+    gaps.emplace_back(
+        "gate.fail_on asks for findings of the tests, and no fault was injected in a test; `csnake run` or a larger "
+        "budget does that");
+  return gaps;
+}
+
+std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, const Known& known, const Tried& tried,
+                                         const Rules& rules) {
+  std::vector<std::string> gaps;
+  if (std::ranges::find(rules.fail_on, kNewConfirmed) == rules.fail_on.end()) return gaps;
+  for (const Margin& down : stayed_down) {
+    const auto is_open = [&](const Story& outage) {
+      const Margin margin = outage.margin.value_or(Margin{});
+      return margin.soak == down.soak && margin.trigger == down.trigger && margin.process == down.process &&
+             !IsKnown(outage, known, tried, rules);
+    };
+    if (std::ranges::any_of(tried.unconfirmed, is_open))
+      gaps.push_back(fmt::format(
+          "{} stayed down after {}, and fresh systems have neither confirmed nor refuted that; `csnake soak` or a "
+          "larger budget goes on with it, `csnake soak --fresh` starts anew",
+          down.soak, TriggerText(down)));
+  }
+  return gaps;
+}
+
+}  // namespace csnake::gate

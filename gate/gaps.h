@@ -1,0 +1,23 @@
+// gate/gaps.h — what had to be checked and was not. A build with a gap does not pass.
+//
+// A budget always leaves work undone, and that is no gap. A gap is a check that csnake.yml asks for and that has no
+// result at all, or a result that nobody can rely on. Pure.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "gate/verdict.h"
+#include "model/basis.h"
+
+namespace csnake::gate {
+
+// One sentence for each gap, with what to do about it.
+std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules);
+
+// The same of outages that may be new cascades. `stayed_down` are the triggers that no finding explains.
+std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, const Known& known, const Tried& tried,
+                                         const Rules& rules);
+
+}  // namespace csnake::gate

@@ -1,0 +1,52 @@
+// model/basis.h — what a verdict rests on: how much a stored campaign tried, and what it planned and did not do.
+//
+//   store/ + csnake.yml => campaign/basis.h => Basis => gate/gaps.h (is it enough?) and report/verdict.h (in words)
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/soak.h"
+
+namespace csnake::model {
+
+// A soak of csnake.yml under one choice of its `vary` settings. Trials without a trigger are not counted.
+struct SoakBasis {
+  SoakSetup setup;
+  size_t trials = 0;                // The trigger was made, and the system recovered or stayed down.
+  size_t undecided = 0;             // The trigger was made, and the time for a trial ended first.
+  size_t not_made = 0;              // The load did not reach the fault point.
+  std::optional<size_t> left = {};  // Planned trials that the budget left. Absent: the campaign does not say.
+  std::string failure = {};         // Why its last sweep could not go on; empty: it could.
+  bool owed = false;                // A change calls for trials, and none of them was made.
+  bool fails_by_itself = false;     // Systems without a trigger fail too, so its trials confirm nothing.
+  std::vector<std::string> notes = {};
+  // The system stayed down after these, and fresh systems have neither confirmed nor refuted that.
+  std::vector<Trial> unconfirmed = {};
+};
+
+// A test that takes no part.
+struct LeftOut {
+  std::string test;
+  std::string why;
+};
+
+struct Basis {
+  size_t tests = 0;       // That take part.
+  size_t unprofiled = 0;  // Tests that were never run.
+  std::vector<LeftOut> left_out = {};
+  size_t faults = 0;            // That were injected in a test.
+  size_t runs = 0;              // Stored ones, with and without a fault.
+  size_t empty_runs = 0;        // Of these: their record was lost.
+  std::string empty_why = {};   // How the first of them lost it.
+  size_t thin_runs = 0;         // Of the others: a part of their record was lost.
+  size_t experiments = 0;       // That have a run.
+  size_t experiments_left = 0;  // That are possible and have none.
+  std::vector<SoakBasis> soaks = {};
+  std::vector<std::string> missing_shards = {};  // "2/3": other shards made soak trials, and this one did not.
+};
+
+}  // namespace csnake::model

@@ -1,0 +1,92 @@
+#include "report/verdict.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <utility>
+
+#include "report/log_text.h"
+#include "report/outage.h"
+
+namespace csnake::report {
+namespace {
+
+std::string TrialsText(const model::SoakBasis& soak) {
+  std::string text = NameOf(soak.setup) + ": " + Counted(soak.trials, "trial");
+  if (soak.undecided > 0) text += fmt::format(", and {} undecided", soak.undecided);
+  if (soak.not_made > 0) text += fmt::format(", and {} whose fault point was not reached", soak.not_made);
+  return text;
+}
+
+}  // namespace
+
+std::string_view ToName(Ending ending) {
+  switch (ending) {
+    case Ending::kPass:
+      return "pass";
+    case Ending::kFail:
+      return "fail";
+    case Ending::kInconclusive:
+      break;
+  }
+  return "inconclusive";
+}
+
+Verdict Inconclusive(std::string_view why) {
+  return {.sentence = "INCONCLUSIVE: " + OneLine(why), .gaps = {std::string(why)}};
+}
+
+std::string Counted(size_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+std::string Totals(const model::Basis& basis) {
+  size_t trials = 0;
+  for (const model::SoakBasis& soak : basis.soaks) trials += soak.trials;
+  return fmt::format("{}, {} and {}", Counted(basis.tests, "test"), Counted(basis.faults, "injected fault"),
+                     Counted(trials, "soak trial"));
+}
+
+std::vector<std::string> RestsOn(const model::Basis& basis) {
+  std::vector<std::string> lines = {fmt::format("{}: {} injected in {}, {}", Counted(basis.tests, "test"),
+                                                Counted(basis.faults, "fault"),
+                                                Counted(basis.experiments, "experiment"), Counted(basis.runs, "run"))};
+  for (const model::SoakBasis& soak : basis.soaks) lines.push_back(TrialsText(soak));
+  return lines;
+}
+
+std::vector<std::string> Limits(const model::Basis& basis) {
+  std::vector<std::string> lines;
+  if (basis.soaks.empty()) lines.emplace_back("csnake.yml names no soak, so no cascade can be confirmed");
+  if (basis.unprofiled > 0) lines.push_back("never run: " + Counted(basis.unprofiled, "test"));
+  if (basis.experiments_left > 0)
+    lines.push_back(fmt::format("not made: {} of {}", basis.experiments_left,
+                                Counted(basis.experiments + basis.experiments_left, "possible experiment")));
+  if (basis.thin_runs > 0)
+    lines.push_back(Counted(basis.thin_runs, "run") + " lost a part of the record; `csnake runs` lists the losses");
+  if (!basis.missing_shards.empty())
+    lines.push_back(
+        fmt::format("not made or not merged: the soak trials of shard {}", fmt::join(basis.missing_shards, ", ")));
+  for (const model::SoakBasis& soak : basis.soaks) {
+    if (const size_t left = soak.left.value_or(0); left > 0)
+      lines.push_back(fmt::format("not made: {} of {}", Counted(left, "planned trial"), NameOf(soak.setup)));
+    for (const std::string& note : soak.notes) lines.push_back(NameOf(soak.setup) + ": " + note);
+  }
+  return lines;
+}
+
+std::vector<Section> SectionsOf(const Verdict& verdict) {
+  std::vector<Section> sections = {{"Not checked", verdict.gaps}, {"Stayed down, and no finding explains it", {}}};
+  for (const StayedDown& one : verdict.stayed_down) sections.back().lines.push_back(one.words);
+  if (verdict.basis) {
+    sections.push_back({"The verdict rests on", RestsOn(*verdict.basis)});
+    sections.push_back({"Its limits", Limits(*verdict.basis)});
+    Section left_out{"Tests that take no part", {}};
+    for (const model::LeftOut& one : verdict.basis->left_out) left_out.lines.push_back(one.test + ": " + one.why);
+    sections.push_back(std::move(left_out));
+  }
+  std::erase_if(sections, [](const Section& section) { return section.lines.empty(); });
+  return sections;
+}
+
+}  // namespace csnake::report
