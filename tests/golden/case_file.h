@@ -21,6 +21,7 @@
 //   // paced                the loop on this line sleeps or waits with a limit; `not paced`: it does not; `sleeps`: in each iteration
 //   // from kv::Read         all that was recorded for the site on this line has this nearest instrumented caller
 //   // asks kv::IsStale     the negation on this line asks the same as all others with this claim, and only they; `asks nothing`
+//   // role time waits loop  a hooked site on this line has this role, as a catalogue writes it
 //   // when (< i"n" 0)      the formula of a branch on this line
 #pragma once
 
@@ -31,7 +32,7 @@
 
 namespace csnake::golden {
 
-enum class Claim { kHooked, kExcluded, kIterations, kOccurs, kInside, kPaced, kInLoop, kFrom, kAsks, kWhen };
+enum class Claim { kHooked, kExcluded, kIterations, kOccurs, kInside, kPaced, kInLoop, kFrom, kAsks, kWhen, kRole };
 
 struct Expectation {
   std::string file;  // Relative to the folder of cases.

@@ -121,6 +121,7 @@ class Golden : public testing::TestWithParam<std::string> {
   void CheckLoops();
   void CheckPredicates();
   void CheckFormulas();
+  void CheckRoles();
 
   CaseFile case_;
   Scratch scratch_;
@@ -238,6 +239,17 @@ void Golden::CheckLoops() {
   }
 }
 
+// A site has a role exactly when it has a sentence that says it, and claimed roles are there.
+void Golden::CheckRoles() {
+  std::set<std::pair<std::string, std::string>> roles;
+  for (const auto& [id, site] : catalogue_.sites) {
+    EXPECT_EQ(site.basis.empty(), site.role == model::Role()) << Place(site) << ": " << site.basis;
+    if (site.excluded.empty()) roles.emplace(Place(site), model::EncodeRole(site.role));
+  }
+  for (const Expectation& e : case_.expectations)
+    if (e.claim == Claim::kRole) EXPECT_TRUE(roles.contains({Place(e), e.text})) << Place(e) << ": no role " << e.text;
+}
+
 void Golden::CheckPredicates() {
   std::map<std::string, std::set<model::FunctionId>> asked = {{"nothing", {model::FunctionId{}}}};
   for (const Expectation& e : case_.expectations) {
@@ -281,6 +293,7 @@ TEST_P(Golden, Case) {
   CheckCounts();
   CheckLoops();
   CheckPredicates();
+  CheckRoles();
   CheckFormulas();
 }
 

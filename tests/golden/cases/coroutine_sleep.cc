@@ -17,7 +17,7 @@ struct Task {
 
 // The name is not known here yet: the thread sleeps.
 static Task Early(int n) {
-  while (n-- > 0) {  // [delay] // iterations 2
+  while (n-- > 0) {  // [delay] // iterations 2 // role none none stalling_coroutine
     co_await std::suspend_never();
     std::puts("early");
   }
@@ -39,7 +39,7 @@ struct Sleep {
 }  // namespace kv
 
 static Task Serve(int n) {
-  while (n-- > 0) {  // [delay] sleeps 1000 us, others go on, served // iterations 1
+  while (n-- > 0) {  // [delay] sleeps 1000 us, others go on, served // iterations 1 // role none none awaiting_coroutine
     co_await std::suspend_never();
     std::puts("served");
   }

@@ -15,7 +15,7 @@ struct server {
 static const int pending_max = 16;
 
 static void tick(struct server *s) {
-  if (time(NULL) - s->heard > 3600) {  // [detector=1] stepped down 1
+  if (time(NULL) - s->heard > 3600) {  // [detector=1] stepped down 1 // role time handles loop
     s->role = FOLLOWER;
     s->stepped_down = 1;
   }
@@ -23,7 +23,7 @@ static void tick(struct server *s) {
 }
 
 static void submit(struct server *s) {
-  if (s->pending >= pending_max) {  // [detector=1] refused
+  if (s->pending >= pending_max) {  // [detector=1] refused // role count gives_up loop
     printf("refused\n");
     return;
   }
@@ -31,14 +31,14 @@ static void submit(struct server *s) {
 }
 
 static void receive(struct server *s) {
-  if (s->role != LEADER) return;  // [detector=1] pending 1
+  if (s->role != LEADER) return;  // [detector=1] pending 1 // role state only_leaves loop
   s->pending = 0;
 }
 
 static void await(int fd) {
   struct pollfd p = {.fd = fd, .events = POLLIN, .revents = 0};
   const int n = poll(&p, 1, 2000);  // [library_error]
-  if (n == 0) {  // [detector=1] timed out
+  if (n == 0) {  // [detector=1] timed out // role wait gives_up loop
     printf("timed out\n");
     return;
   }
@@ -54,6 +54,6 @@ int main(void) {
   receive(&s);
   printf("pending %d\n", s.pending);
   if (pipe(ends) != 0) return 1;  // [library_error]
-  if (write(ends[1], "x", 1) == 1) await(ends[0]);  // [delay] // [library_error]
+  if (write(ends[1], "x", 1) == 1) await(ends[0]);  // [delay] // [library_error] // role none none slow_call
   return 0;
 }

@@ -11,7 +11,7 @@ static int made = 0;
 static void Until() {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(20);
   int polls = 0;
-  while (std::chrono::steady_clock::now() < deadline) {  // [detector=0] polls 0 // [delay]
+  while (std::chrono::steady_clock::now() < deadline) {  // [detector=0] polls 0 // [delay] // role time waits loop
     ++polls;
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
   }

@@ -6,7 +6,7 @@ typedef void command(int *asked);
 extern command *const commands[];
 
 void get(int *asked) { printf("get %d\n", ++*asked); }  // [delay] // iterations 2 // inside 15
-void put(int *asked) { printf("put %d\n", ++*asked); }  // [delay] // iterations 1
+void put(int *asked) { printf("put %d\n", ++*asked); }  // [delay] // iterations 1 // role none none handler
 void reply(int *asked) { printf("reply %d\n", *asked); }  // [!delay] no table
 void other_type(long asked) { printf("%ld\n", asked); }
 

@@ -24,7 +24,7 @@ static const struct {
   command *handle;
 } commands[] = {{"get", get}, {"sync", sync_all}, {"flags", &flags}};
 
-static void writable(struct pollfd *entry) { printf("events %d\n", entry->revents & POLLIN); } /* [delay] */ /* iterations 1 */
+static void writable(struct pollfd *entry) { printf("events %d\n", entry->revents & POLLIN); } /* [delay] */ /* iterations 1 */  /* role none none handler */
 
 static void dispatch(struct client *c, const char *const *names) {
   for (; *names; ++names) /* [delay] */ /* iterations 5 */

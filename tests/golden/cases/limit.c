@@ -47,7 +47,7 @@ static void check_soft(struct client *c) {
 }
 
 static void arrive(void) {
-  if (clients >= clients_max) {  // [detector=1] refused 1
+  if (clients >= clients_max) {  // [detector=1] refused 1 // role count gives_up loop
     refused++;
     return;
   }

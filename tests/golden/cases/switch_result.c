@@ -33,7 +33,7 @@ int main(void) {
   printf("ask %d\n", asked);
   for (int i = asked; i < asked + 2; ++i) {  // [delay]
     switch (transfer(i)) {
-      case -1:  // [detector=1] again
+      case -1:  // [detector=1] again // role result handles loop
         printf("again\n");
         break;
       default:

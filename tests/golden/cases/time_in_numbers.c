@@ -26,7 +26,7 @@ static void check(struct peer *p, long long now) {
 static void wait_for(struct peer *p) {
   long long timer;
   start_timer(&timer);
-  if (server.now - timer > 100000) p->lost = 1;  // [detector=1] lost 1
+  if (server.now - timer > 100000) p->lost = 1;  // [detector=1] lost 1 // role time handles loop
   printf("lost %d\n", p->lost);
 }
 
