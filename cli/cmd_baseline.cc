@@ -44,7 +44,7 @@ class BaselineCommand final : public Command {
  public:
   const char* name() const override { return "baseline"; }
   const char* help() const override {
-    return "The committed list of findings that the project knows of: they do not fail the gate";
+    return "Maintain the baseline file: the committed list of known findings, which do not fail the gate";
   }
   const char* example() const override { return "csnake baseline init && git add csnake-baseline.json"; }
   void AddFlags(CLI::App& app) override {
@@ -53,7 +53,7 @@ class BaselineCommand final : public Command {
                    "finding; prune: remove what is fixed")
         ->required()
         ->check(CLI::IsMember({"init", "update", "accept", "prune"}));
-    app.add_option("FP", finding_, "Of `accept`: the finding's id or fingerprint, or a beginning of it");
+    app.add_option("FP", finding_, "For `accept`: the finding's id or fingerprint, or a prefix of it");
   }
   int Run(const Globals& globals) override {
     auto project = Open(globals);
@@ -108,7 +108,8 @@ class TriageCommand final : public Command {
  public:
   const char* name() const override { return "triage"; }
   const char* help() const override {
-    return "Decide about findings: a committed file with a reason for each, and a day on which it expires";
+    return "Maintain the triage file: committed decisions about findings, each with a reason and an optional expiry "
+           "date";
   }
   const char* example() const override {
     return "csnake triage set c-3f2a accepted --reason 'back-off comes with 2.4' --expires 2027-01-31";
@@ -117,13 +118,14 @@ class TriageCommand final : public Command {
     app.add_option("ACTION", action_, "set FP STATE; clear FP; list")
         ->check(CLI::IsMember({"set", "clear", "list"}))
         ->capture_default_str();
-    app.add_option("FP", finding_, "The finding's id or fingerprint, or a beginning of it");
+    app.add_option("FP", finding_, "The finding's id or fingerprint, or a prefix of it");
     app.add_option("STATE", state_,
-                   "false-positive: it cannot happen; expected: it is meant so; accepted: a defect that you live with")
+                   "false-positive: it cannot happen; expected: it is intended; accepted: a defect that you live with")
         ->check(CLI::IsMember({"false-positive", "expected", "accepted"}));
-    app.add_option("--reason", decision_.reason, "Why; for whoever reads the build log next year");
-    app.add_option("--owner", decision_.owner, "Who knows more");
-    app.add_option("--expires", decision_.expires, "Last day on which it holds, such as 2027-01-31")->type_name("DAY");
+    app.add_option("--reason", decision_.reason, "The reason for the decision, which the build log shows");
+    app.add_option("--owner", decision_.owner, "The person or team to ask about it");
+    app.add_option("--expires", decision_.expires, "Last day on which the decision holds, such as 2027-01-31")
+        ->type_name("DAY");
   }
   int Run(const Globals& globals) override {
     if (action_ == "list") return Finish(List(globals));
@@ -196,7 +198,7 @@ class DiffCommand final : public Command {
  public:
   const char* name() const override { return "diff"; }
   const char* help() const override {
-    return "Two campaigns: which findings are new, known, fixed, or were not checked";
+    return "Compare two campaigns: which findings are new, known, fixed, or not checked";
   }
   const char* example() const override { return "csnake diff ../release-2.3 ."; }
   void AddFlags(CLI::App& app) override {

@@ -19,7 +19,7 @@ class CleanCommand final : public Command {
   }
   const char* example() const override { return "csnake clean --all --dry-run"; }
   void AddFlags(CLI::App& app) override {
-    app.add_flag("--all", all_, "Also the runs and soak trials, which took their time");
+    app.add_flag("--all", all_, "Also delete the runs and soak trials");
     app.add_flag("--dry-run", dry_, "Only say what would be deleted");
   }
 

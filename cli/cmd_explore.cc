@@ -142,19 +142,18 @@ class ExploreCommand final : public Command {
  public:
   const char* name() const override { return "explore"; }
   const char* help() const override {
-    return "The findings in a browser: why the system can stay down, with the evidence in the source";
+    return "Explore the findings in a browser: each sustaining loop, with its evidence in the source";
   }
   const char* example() const override { return "csnake explore --open"; }
   void AddFlags(CLI::App& app) override {
     app.add_option("--port", port_, "Port to listen on; 0: a free one")->capture_default_str();
     app.add_option(
            "--address", address_,
-           "Address to listen on. Others than this one let other machines in who know the token; nothing is encrypted")
+           "Address to listen on. Any but the default admits other machines that know the token, without encryption")
         ->capture_default_str();
     app.add_flag("--open", open_, "Open the browser");
     app.add_flag("--read-only", read_only_, "Decisions about findings are shown and cannot be changed");
-    app.add_option("--save", file_, "Write the page with all that it shows into one HTML file, and end")
-        ->type_name("FILE");
+    app.add_option("--save", file_, "Write the page and its data into one HTML file, and exit")->type_name("FILE");
   }
 
   int Run(const Globals& globals) override {

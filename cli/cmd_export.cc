@@ -21,20 +21,19 @@ class ExportCommand final : public Command {
  public:
   const char* name() const override { return "export"; }
   const char* help() const override {
-    return "A finding as a picture (svg) or over time (trace, for Perfetto); edges for other programs (dot, graphml, "
-           "csv)";
+    return "Export a finding as a picture (svg) or a timeline (trace, for Perfetto), or edges as dot, graphml or csv";
   }
   const char* example() const override { return "csnake export svg --cycle a3f1 > outage.svg"; }
   void AddFlags(CLI::App& app) override {
     app.add_option("FORMAT", format_, "What to write")
         ->required()
         ->check(CLI::IsMember({"dot", "graphml", "csv", "svg", "trace"}));
-    app.add_option(
-           "--cycle", finding_,
-           "This finding (default: svg and trace the first, others all); of trace also FP/EDGE, as repro has it")
+    app.add_option("--cycle", finding_,
+                   "Only this finding (default: the first for svg and trace, else all); trace also takes FP/EDGE")
         ->type_name("FP");
-    app.add_flag("--all", all_, "Every edge, also those of no finding; of svg a file for each finding");
-    app.add_option("--output,-o", path_, "Instead of stdout; of `svg --all` a folder")->type_name("PATH");
+    app.add_flag("--all", all_, "Every edge, also those outside any finding; for svg, one file for each finding");
+    app.add_option("--output,-o", path_, "Write to this file instead of stdout; for `svg --all`, a folder")
+        ->type_name("PATH");
   }
 
   int Run(const Globals& globals) override {

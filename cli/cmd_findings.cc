@@ -23,10 +23,11 @@ namespace csnake::cli {
 namespace {
 
 void AddAnalysisFlags(CLI::App& app, campaign::AnalysisOptions& options) {
-  app.add_option("--compat", options.compat, "How links are checked")
+  app.add_option("--compat", options.compat,
+                 "How strictly the conditions of two edges must agree before they are linked")
       ->check(CLI::IsMember({"none", "trace", "paths", "chain"}));
   app.add_option("--length-max", options.length_max, "Most edges in a cycle")->check(CLI::Range(1, 32));
-  app.add_option("--fdr", options.fdr, "False discovery rate over all tests of the campaign")
+  app.add_option("--fdr", options.fdr, "False discovery rate for the edges of the whole campaign")
       ->check(CLI::Range(0.0001, 0.5));
 }
 
@@ -140,13 +141,13 @@ int WithAnalysis(const Globals& globals, const campaign::AnalysisOptions& option
 class AnalyzeCommand final : public Command {
  public:
   const char* name() const override { return "analyze"; }
-  const char* help() const override { return "Edges and cycles from the stored runs; runs nothing"; }
+  const char* help() const override { return "Find edges and cycles in the stored runs, without running anything"; }
   const char* example() const override { return "csnake analyze --compat paths -v"; }
   void AddFlags(CLI::App& app) override {
     AddAnalysisFlags(app, options_);
     app.add_flag("--calibrate", calibrate_,
-                 "How often an edge is false here: analyses further runs without a fault as if one had been made "
-                 "(csnake profile --repeat 35 makes them)");
+                 "Measure the rate of false edges: analyse spare baseline runs as if they had a fault (`csnake profile "
+                 "--repeat 35` makes them)");
   }
   int Run(const Globals& globals) override {
     if (calibrate_) return RunCalibration(globals);
@@ -185,13 +186,13 @@ class AnalyzeCommand final : public Command {
 class CyclesCommand final : public Command {
  public:
   const char* name() const override { return "cycles"; }
-  const char* help() const override { return "The findings: one line each, or --json for programs"; }
+  const char* help() const override { return "List the findings, one line each; --json is for programs"; }
   const char* example() const override { return "csnake cycles --json > findings.json"; }
   void AddFlags(CLI::App& app) override {
     AddAnalysisFlags(app, options_);
-    app.add_option("--status", statuses_, "Only findings with this verdict; may be given again")
+    app.add_option("--status", statuses_, "Only findings with this verdict; repeatable")
         ->check(CLI::IsMember({"confirmed", "plausible", "doubtful", "damped", "recovers"}));
-    app.add_option("--new-since", baseline_, "Only findings that this baseline does not know")
+    app.add_option("--new-since", baseline_, "Only findings that are not in this baseline file")
         ->check(CLI::ExistingFile);
   }
   int Run(const Globals& globals) override {
@@ -240,14 +241,13 @@ class CyclesCommand final : public Command {
 class ShowCommand final : public Command {
  public:
   const char* name() const override { return "show"; }
-  const char* help() const override { return "One finding: hops with source, tests, numbers and conditions"; }
+  const char* help() const override { return "Show one finding: its cycle with source, tests, numbers and conditions"; }
   const char* example() const override { return "csnake show a3f1 --source 3"; }
   void AddFlags(CLI::App& app) override {
     AddAnalysisFlags(app, options_);
-    app.add_option("FP", fingerprint_, "Id of a finding, or fingerprint of a cycle, or a beginning of either")
-        ->required();
+    app.add_option("FP", fingerprint_, "Id of a finding, or fingerprint of a cycle, or a prefix of either")->required();
     app.add_option("--source", lines_, "Source lines around each fault")->check(CLI::Range(0, 50));
-    app.add_flag("--evidence", evidence_, "For each step every experiment that showed it");
+    app.add_flag("--evidence", evidence_, "List every experiment behind each edge");
   }
   int Run(const Globals& globals) override {
     return WithAnalysis(
@@ -277,16 +277,15 @@ class ShowCommand final : public Command {
 class ScoreCommand final : public Command {
  public:
   const char* name() const override { return "score"; }
-  const char* help() const override { return "Findings against a known truth"; }
+  const char* help() const override { return "Compare the findings with a list of known cycles"; }
   const char* example() const override { return "csnake score --truth truth.yml"; }
   void AddFlags(CLI::App& app) override {
     AddAnalysisFlags(app, options_);
     app.add_option("--policy", policy_,
-                   "As if a budget had been spent by it, out of what is stored: where most is to be learnt, or at "
-                   "random; naive: all runs, "
-                   "for faults that trigger themselves; exhaustive: all runs; 3pa: as promise")
+                   "Replay a share of the stored runs in this order: most promising first, or random; naive: use all "
+                   "runs, but only look for faults that cause themselves; exhaustive: all runs; 3pa: as promise")
         ->check(CLI::IsMember({"promise", "random", "naive", "exhaustive", "3pa"}));
-    app.add_option("--share", replay_.share, "Of the stored runs with a fault")
+    app.add_option("--share", replay_.share, "Share of the stored runs with a fault that --policy may use")
         ->check(CLI::Range(0.001, 1.0))
         ->capture_default_str();
     app.add_option("--truth", truth_, "truth.yml of the target")->required()->type_name("FILE");

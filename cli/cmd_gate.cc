@@ -44,24 +44,24 @@ class GateCommand final : public Command {
  public:
   const char* name() const override { return "gate"; }
   const char* help() const override {
-    return "The verdict of a build: fails for a new cascade that soak trials confirmed and that happens again now";
+    return "Judge a build in CI: fail for a new confirmed metastable failure that can be reproduced now";
   }
   const char* example() const override { return "csnake gate --changed-since auto --budget 15m"; }
   void AddFlags(CLI::App& app) override {
-    app.add_option("--baseline", baseline_, "Findings that the project knows of (default: gate.baseline of csnake.yml)")
+    app.add_option("--baseline", baseline_,
+                   "The baseline file of known findings (default: gate.baseline of csnake.yml)")
         ->type_name("FILE");
     app.add_option("--report", reports_,
-                   "Also writes a report, such as sarif=csnake.sarif or html=csnake.html; may be given again")
+                   "Also write a report, such as sarif=csnake.sarif or html=csnake.html; repeatable")
         ->type_name("KIND=PATH");
-    app.add_option("--annotate", annotate_, "Marks findings at their lines: auto does so in a GitHub workflow")
+    app.add_option("--annotate", annotate_, "Mark findings at their source lines: auto does so in a GitHub workflow")
         ->check(CLI::IsMember({"auto", "always", "never"}))
         ->capture_default_str();
     app.add_option("--budget", budget_,
-                   "First tries what there is to try, for so long: 15m, 500runs/15m. Without it, and without a profile "
-                   "that has one, "
-                   "the stored campaign is judged as it is");
+                   "First run a campaign within this limit: 15m, 500runs/15m. Without a budget, here or in the "
+                   "profile, the stored campaign is judged as it is");
     app.add_option("--changed-since", since_,
-                   "Tries only what changed since this git revision concerns; auto: since the branch began")
+                   "Try only what the changes since this git revision affect; auto: since the branch began")
         ->type_name("REF");
     app.add_option("--jobs", jobs_, "Tests that run at once, and the most soak systems: a number or auto");
     AddShard(app, shard_);

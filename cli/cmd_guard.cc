@@ -25,16 +25,16 @@ class GuardCommand final : public Command {
  public:
   const char* name() const override { return "guard"; }
   const char* help() const override {
-    return "Keep a repaired cascade from coming back: writes one soak trial as a test, and runs it";
+    return "Write or run a guard: one soak trial saved as a regression test for a repaired finding";
   }
   const char* example() const override {
     return "csnake guard c-3f2a && csnake guard --run csnake-guards/c-3f2a90b1c4d5.yml";
   }
   void AddFlags(CLI::App& app) override {
     app.add_option("FP", finding_,
-                   "Writes the guard of this confirmed finding: its id or fingerprint, or a beginning of it");
+                   "Write the guard of this confirmed finding: its id or fingerprint, or a prefix of it");
     app.add_option("--run", file_,
-                   "Runs a guard: ends with 0 when the system recovers, with 1 when the cascade is back")
+                   "Run this guard: exit code 0 when the system recovers, 1 when the metastable failure is back")
         ->type_name("FILE");
   }
   int Run(const Globals& globals) override {

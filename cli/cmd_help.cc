@@ -23,7 +23,7 @@ struct Topic {
 
 constexpr std::array kTopics = {
     Topic{"ci", "Recipes for GitHub Actions, GitLab CI, Jenkins and Buildkite", CiTopic},
-    Topic{"config", "Every key of csnake.yml: its value now, where that comes from, what it means", nullptr},
+    Topic{"config", "Every key of csnake.yml: its value, where that comes from, and what it means", nullptr},
     Topic{"exit-codes", "What the end of a command means", ExitCodesTopic},
     Topic{"faults", "Kinds of faults, and how to choose among them", FaultsTopic},
     Topic{"schema", "JSON Schema of csnake.yml, for editors", config::Schema},

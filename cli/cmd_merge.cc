@@ -14,7 +14,7 @@ class MergeCommand final : public Command {
  public:
   const char* name() const override { return "merge"; }
   const char* help() const override {
-    return "Join the shards of a plan, or whatever campaigns several machines made of one commit";
+    return "Join the shards of a plan, or any campaigns that several machines ran on one commit";
   }
   const char* example() const override { return "csnake merge . shard-1 shard-2 shard-3 && csnake gate"; }
   void AddFlags(CLI::App& app) override {

@@ -30,12 +30,14 @@ model::Result<std::string> OrdinaryText(const store::Campaign& campaign, bool ea
 class ProfileCommand final : public Command {
  public:
   const char* name() const override { return "profile"; }
-  const char* help() const override { return "Run every test without faults, several times; finds red and flaky ones"; }
+  const char* help() const override {
+    return "Make the baseline runs: run every test several times without a fault, and find failing and flaky tests";
+  }
   const char* example() const override { return "csnake profile --repeat 10 --tests 'Failover'"; }
   void AddFlags(CLI::App& app) override {
     flags_.Add(app);
-    app.add_option("--repeat", repeats_, "Runs of each")->check(CLI::Range(1, 1000));
-    app.add_flag("--fresh", fresh_, "Forget what is stored and start anew");
+    app.add_option("--repeat", repeats_, "Baseline runs of each test")->check(CLI::Range(1, 1000));
+    app.add_flag("--fresh", fresh_, "Discard the stored campaign and start again");
   }
 
   int Run(const Globals& globals) override {
@@ -71,13 +73,13 @@ class PlanCommand final : public Command {
  public:
   const char* name() const override { return "plan"; }
   const char* help() const override {
-    return "The experiments that run would make next, each with the reason; runs nothing";
+    return "List the experiments that `csnake run` would make next, with reasons, without running them";
   }
   const char* example() const override { return "csnake plan --budget 500runs --kind delay"; }
   void AddFlags(CLI::App& app) override {
     tests_.Add(app);
     aim_.Add(app);
-    app.add_option("--explain", explain_, "All experiments with this fault: made, planned, or not within the budget")
+    app.add_option("--explain", explain_, "List all experiments with this fault: done, planned, or beyond the budget")
         ->type_name("ID");
   }
 

@@ -19,10 +19,10 @@ namespace {
 class ReportCommand final : public Command {
  public:
   const char* name() const override { return "report"; }
-  const char* help() const override { return "Findings as files: a page to read, SARIF, JUnit, Markdown and others"; }
+  const char* help() const override { return "Write the findings as HTML, SARIF, JUnit, Markdown or other files"; }
   const char* example() const override { return "csnake report --html --sarif=build/csnake.sarif"; }
   void AddFlags(CLI::App& app) override {
-    app.add_option("FP", finding_, "Only this finding: its fingerprint or a beginning of it");
+    app.add_option("FP", finding_, "Only this finding: its fingerprint, or a prefix of it");
     // A flag with a default value: `--html` and `--html=PATH` both work, and a path behind a space is the finding's.
     for (const report::Format& format : report::Formats())
       app.add_flag(fmt::format("--{}{{{}}}", format.name, format.file), paths_[format.name],

@@ -21,13 +21,13 @@ class ReproCommand final : public Command {
  public:
   const char* name() const override { return "repro"; }
   const char* help() const override {
-    return "Make a finding happen again: the soak trial of a confirmed one, or the exact commands of its experiments";
+    return "Reproduce a finding: the soak trial of a confirmed one, or the exact commands of its experiments";
   }
   const char* example() const override { return "csnake repro a3f1/0 --times 5"; }
   void AddFlags(CLI::App& app) override {
     app.add_option("FP", finding_, "Fingerprint, or fingerprint/EDGE counted from 0")->required();
     app.add_option("--times", times_, "How often to run it; 0 only prints")->check(CLI::Range(0, 1000));
-    app.add_flag("--gdb", gdb_, "Start the test of one step, FP/EDGE, in gdb with its fault armed");
+    app.add_flag("--gdb", gdb_, "Start the test of one edge, FP/EDGE, in gdb with its fault armed");
   }
 
   int Run(const Globals& globals) override {

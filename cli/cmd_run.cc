@@ -21,8 +21,7 @@ class RunCommand final : public Command {
  public:
   const char* name() const override { return "run"; }
   const char* help() const override {
-    return "The campaign: tests without faults, then with one fault each, where most is to be learnt, then soak "
-           "trials; goes on where it was";
+    return "Run or resume a campaign: baseline runs, then tests with one fault each, then soak trials";
   }
   const char* example() const override { return "csnake run --budget 2h --file 'src/replication/**'"; }
   void AddFlags(CLI::App& app) override {
@@ -30,9 +29,9 @@ class RunCommand final : public Command {
     aim_.Add(app);
     app.add_option("--repeat", repeats_, "Runs of each experiment that shows an effect (default: run.repeat.min)")
         ->check(CLI::Range(1, 1000));
-    app.add_flag("--no-soak", tests_only_, "Tests alone, without soak trials");
-    app.add_flag("--fresh", fresh_, "Forget what is stored and start anew");
-    app.add_flag("--dry-run", dry_, "Tell how much there is to do, by the stored profile; csnake plan lists it");
+    app.add_flag("--no-soak", tests_only_, "Run tests only, no soak trials");
+    app.add_flag("--fresh", fresh_, "Discard the stored campaign and start again");
+    app.add_flag("--dry-run", dry_, "Only estimate the work from the stored baseline runs; `csnake plan` lists it");
   }
 
   int Run(const Globals& globals) override {

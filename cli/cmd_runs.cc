@@ -45,7 +45,7 @@ class RunsCommand final : public Command {
  public:
   const char* name() const override { return "runs"; }
   const char* help() const override {
-    return "Stored runs and soak trials: how each ended, how long it took, what was lost; -v: what it printed";
+    return "List stored runs and soak trials with their result, time and lost data; -v adds their output";
   }
   const char* example() const override { return "csnake runs --test Failover --failed -v"; }
   void AddFlags(CLI::App& app) override {

@@ -59,20 +59,20 @@ Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std:
 class SitesCommand final : public Command {
  public:
   const char* name() const override { return "sites"; }
-  const char* help() const override { return "Fault points of the instrumented programs"; }
+  const char* help() const override { return "List the fault points of the instrumented programs"; }
   const char* example() const override { return "csnake sites list --kind throw --why"; }
   void AddFlags(CLI::App& app) override {
     app.add_option("--kind", kind_, "Only this kind")
         ->check(CLI::IsMember({"throw", "error_return", "library_error", "negation", "detector", "delay"}));
     app.add_option("--file", file_, "Only files that match this pattern")->type_name("GLOB");
     app.add_option("--function", function_, "Only functions that match this pattern")->type_name("GLOB");
-    app.add_flag("--why", why_, "Also what is left out, with the reason, and what made others fault points");
+    app.add_flag("--why", why_, "Also list what was left out, and give the reason for each decision");
     app.require_subcommand(1);
-    app.add_subcommand("list", "One line each")
+    app.add_subcommand("list", "List all fault points, one line each")
         ->fallthrough()
         ->add_option("BINARY", binaries_, "Programs instead of those in csnake.yml");
-    show_ = app.add_subcommand("show", "One fault point with its guard condition")->fallthrough();
-    show_->add_option("ID", id_, "Site id or a beginning of it")->required();
+    show_ = app.add_subcommand("show", "Show one fault point with its guard condition")->fallthrough();
+    show_->add_option("ID", id_, "A fault point's id, or a prefix of it")->required();
   }
   int Run(const Globals& globals) override {
     config::Config config;

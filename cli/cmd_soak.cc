@@ -20,29 +20,27 @@ class SoakCommand final : public Command {
  public:
   const char* name() const override { return "soak"; }
   const char* help() const override {
-    return "Soak trials: keep the system under steady load, trigger one fault for a moment, and see whether it ever "
-           "comes back";
+    return "Run soak trials: apply one short trigger to the system under steady load, and see whether it recovers";
   }
   const char* example() const override { return "csnake soak --budget 10m --soak writers"; }
   void AddFlags(CLI::App& app) override {
-    app.add_option("FP", finding_, "Only the faults of this finding: its fingerprint or a beginning of it");
-    app.add_option("--budget", budget_, "Longest time, such as 10m; without it until every fault had its turn");
+    app.add_option("FP", finding_, "Only the faults of this finding: its fingerprint, or a prefix of it");
+    app.add_option("--budget", budget_, "Time limit, such as 10m; without it, every trigger is tried");
     app.add_option("--soak", options_.soaks, "Only soaks of csnake.yml whose name matches this regular expression")
         ->type_name("RE");
-    app.add_option("--fault", faults_,
-                   "Only this fault: a site's id, as `csnake sites list` shows it; may be given again")
+    app.add_option("--fault", faults_, "Only this fault point: its id from `csnake sites list`; repeatable")
         ->type_name("ID");
     app.add_option(
         "--jobs", jobs_,
         "Systems that run at once: a number, or auto: as many as the processors can take (default: auto, but "
         "at most run.jobs of csnake.yml)");
     app.add_option("--untriggered", options_.sweep.untriggered,
-                   "Trials without any trigger in each soak, and nothing else: how often is an outage a false alarm?")
+                   "Only run this many controls (trials without a trigger) in each soak, to measure false alarms")
         ->check(CLI::Range(1, 100'000));
     app.add_flag("--until-confirmed", options_.until_confirmed,
                  "End when the first metastable failure is confirmed and its tipping point is known");
     AddShard(app, shard_);
-    app.add_flag("--fresh", options_.fresh, "Forget the stored trials, of all soaks");
+    app.add_flag("--fresh", options_.fresh, "Discard the stored trials of all soaks");
   }
 
   int Run(const Globals& globals) override {

@@ -63,7 +63,7 @@ std::string Next(const config::Config& config, const Status& status) {
 class StatusCommand final : public Command {
  public:
   const char* name() const override { return "status"; }
-  const char* help() const override { return "What is stored, how far the campaign is, and what comes next"; }
+  const char* help() const override { return "Show what is stored, how far the campaign is, and what comes next"; }
   const char* example() const override { return "csnake status"; }
 
   int Run(const Globals& globals) override {

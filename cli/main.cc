@@ -19,12 +19,17 @@ void AddGlobals(CLI::App& app, Globals& globals) {
   app.add_option("-C", globals.directory, "Work as if started in this directory")->type_name("DIR");
   app.add_option("--config", globals.config_file, "Configuration file instead of the nearest csnake.yml")
       ->type_name("FILE");
-  app.add_option("--profile", globals.profile, "Options of this name from `profiles` in csnake.yml")->type_name("NAME");
-  app.add_option("--format", globals.format, "Form of the answer on stdout")->check(CLI::IsMember({"text", "json"}));
+  app.add_option("--profile", globals.profile, "Use the options of this entry of `profiles` in csnake.yml")
+      ->type_name("NAME");
+  app.add_option("--format", globals.format, "Output format on stdout")
+      ->check(CLI::IsMember({"text", "json"}))
+      ->capture_default_str();
   app.add_flag_callback("--json", [&globals] { globals.format = "json"; }, "The same as --format json");
   app.add_option("--color", globals.color, "Colours on the terminal")
-      ->check(CLI::IsMember({"auto", "always", "never"}));
-  app.add_option("--seed", globals.seed, "Seed of everything that is drawn by lot")
+      ->check(CLI::IsMember({"auto", "always", "never"}))
+      ->capture_default_str();
+  app.add_option("--seed", globals.seed, "Seed of all random choices")
+      ->capture_default_str()
       ->each([&globals](const std::string&) { globals.seed_given = true; });
   app.add_flag_callback("-q", [&globals] { globals.verbosity = -1; }, "No progress");
   app.add_flag_function(
@@ -43,8 +48,8 @@ std::vector<char*> WithoutSeparator(int argc, char** argv) {
 int RunCommand(int argc, char** argv) {
   using namespace csnake::cli;
   CLI::App app{
-      "CSnake finds self-sustaining cascading failures: it runs your own tests with one fault each and stitches "
-      "what it sees into cycles."};
+      "CSnake finds metastable failures in C and C++ systems: outages that continue after their trigger is gone. It "
+      "runs your tests with one fault each, links the effects into cycles, and confirms them under steady load."};
   app.footer("First steps: csnake init; csnake build -- make; csnake doctor; csnake run; csnake cycles");
   app.name("csnake");
   app.formatter(PlainFormatter());

@@ -16,9 +16,8 @@ constexpr config::Budget kBudget{.runs = 0, .time_ns = 1'800'000'000'000};  // W
 }  // namespace
 
 void AddShard(CLI::App& app, std::string& shard) {
-  app.add_option(
-         "--shard", shard,
-         "Only one of several parts of the plan, such as 2/3: each machine makes one, and csnake merge joins them")
+  app.add_option("--shard", shard,
+                 "Only one part of the plan, such as 2/3: each machine runs one, and `csnake merge` joins them")
       ->type_name("I/N");
 }
 
@@ -30,7 +29,7 @@ void TestFlags::Add(CLI::App& app) {
 void AimFlags::Add(CLI::App& app) {
   app.add_option(
       "--budget", budget,
-      "Longest time, most runs with a fault, or both: 2h, 500runs, 500runs/30m; all: everything (default: 30m)");
+      "Limit on time, on runs with a fault, or on both: 2h, 500runs, 500runs/30m; all: no limit (default: 30m)");
   app.add_option("--policy", policy,
                  "Which experiments come first. promise (the default; 3pa is another name): the most promising; "
                  "random: any; exhaustive: as promise, and the default budget is all")
@@ -40,7 +39,7 @@ void AimFlags::Add(CLI::App& app) {
   app.add_option("--file", aim.file, "Only faults in files that match this pattern")->type_name("GLOB");
   app.add_option("--function", aim.function, "Only faults in functions that match this pattern")->type_name("GLOB");
   app.add_option("--fault", aim.faults,
-                 "Only this fault: a site's id, as csnake sites list shows it, or a beginning; may be given again")
+                 "Only this fault point: its id from `csnake sites list`, or a prefix; repeatable")
       ->type_name("ID");
   AddShard(app, shard);
 }
