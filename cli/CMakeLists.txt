@@ -4,7 +4,7 @@ add_executable(csnake main.cc common.cc cmd_build.cc cmd_doctor.cc cmd_explore.c
                progress.cc soaks.cc)
 # Texts of `csnake help TOPIC`.
 set(topics "")
-foreach(pair "ci|CiTopic" "exit-codes|ExitCodesTopic" "faults|FaultsTopic" "soak|SoakTopic")
+foreach(pair "ci|CiTopic" "faults|FaultsTopic" "soak|SoakTopic")
   string(REPLACE "|" ";" pair ${pair})
   list(GET pair 0 topic)
   list(GET pair 1 function)
@@ -24,4 +24,5 @@ target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::config
                       csnake::solver csnake::stitcher csnake::campaign csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)
 target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc tests.cc)
 target_sources(csnake PRIVATE assess.cc log.cc reports.cc retry.cc)
+target_sources(csnake PRIVATE exit_codes.cc reference.cc)
 install(TARGETS csnake RUNTIME)

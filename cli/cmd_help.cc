@@ -7,6 +7,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/command.h"
+#include "cli/exit_codes.h"
+#include "cli/reference.h"
 #include "cli/topics.h"
 #include "cli/tree.h"
 #include "config/nearest.h"
@@ -24,10 +26,11 @@ struct Topic {
 constexpr std::array kTopics = {
     Topic{"ci", "Recipes for GitHub Actions, GitLab CI, Jenkins and Buildkite", CiTopic},
     Topic{"config", "Every key of csnake.yml: its value, where that comes from, and what it means", nullptr},
-    Topic{"exit-codes", "What the end of a command means", ExitCodesTopic},
+    Topic{"exit-codes", "What each exit code means", nullptr},
     Topic{"faults", "Kinds of faults, and how to choose among them", FaultsTopic},
+    Topic{"reference", "All commands, keys, environment variables and exit codes, as Markdown", nullptr},
     Topic{"schema", "JSON Schema of csnake.yml, for editors", config::Schema},
-    Topic{"soak", "How to write a soak, which proves findings", SoakTopic}};
+    Topic{"soak", "How to write a soak, the steady load under which findings are confirmed", SoakTopic}};
 
 class HelpCommand final : public Command {
  public:
@@ -41,8 +44,10 @@ class HelpCommand final : public Command {
 
   int Run(const Globals& globals) override {
     const CLI::App& root = *app_->get_parent();
-    if (topic_.empty()) return Print(root.help() + "\nTopics of csnake help:\n" + List()), kPass;
+    if (topic_.empty()) return Print(Overview(root) + "\nTopics of csnake help:\n" + List()), kPass;
     if (topic_ == "config") return Config(globals);
+    if (topic_ == "exit-codes") return Print(ExitCodesTopic()), kPass;
+    if (topic_ == "reference") return Print(Reference(TreeOf(root))), kPass;
     const auto topic = std::ranges::find(kTopics, topic_, &Topic::name);
     if (topic != kTopics.end()) return Print(std::string(topic->text())), kPass;
     std::vector<std::string_view> known;
@@ -57,6 +62,11 @@ class HelpCommand final : public Command {
   }
 
  private:
+  // App::help() would print the help of the command that was given, which is this one.
+  static std::string Overview(const CLI::App& root) {
+    return root.get_formatter()->make_help(&root, root.get_name(), CLI::AppFormatMode::Normal);
+  }
+
   static std::string List() {
     std::string text;
     for (const Topic& topic : kTopics) text += fmt::format("  {:<26}  {}\n", topic.name, topic.help);
@@ -81,7 +91,7 @@ class HelpCommand final : public Command {
     Print(globals.json() ? nlohmann::ordered_json{{"schema", 1}, {"file", config->file}, {"keys", keys}}.dump(1) + "\n"
                          : text +
                                "\nFlags win over variables, these over csnake.yml, that over the defaults. Entries of "
-                               "tests and soaks: docs/start.md.\n");
+                               "tests and soaks: csnake help reference.\n");
     return kPass;
   }
 

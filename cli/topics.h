@@ -8,7 +8,6 @@
 namespace csnake::cli {
 
 std::string_view CiTopic();
-std::string_view ExitCodesTopic();
 std::string_view FaultsTopic();
 std::string_view SoakTopic();
 

@@ -7,7 +7,7 @@
 namespace csnake::cli {
 // The parser describes a value as "TYPE", "{a,b}" or "TYPE:{a,b}".
 Option Read(const CLI::Option& option) {
-  Option read{.help = option.get_description()};
+  Option read{.help = option.get_description(), .argument = option.get_name(true), .preset = option.get_default_str()};
   for (const std::string& name : option.get_snames()) read.names.push_back("-" + name);
   for (const std::string& name : option.get_lnames()) read.names.push_back("--" + name);
   if (option.get_items_expected_max() == 0) return read;
@@ -23,7 +23,7 @@ Option Read(const CLI::Option& option) {
 }
 
 Node TreeOf(const CLI::App& app) {
-  Node node{.name = app.get_name(), .help = app.get_description()};
+  Node node{.name = app.get_name(), .help = app.get_description(), .footer = app.get_footer()};
   for (const CLI::Option* option : app.get_options()) node.options.push_back(Read(*option));
   for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; }))
     node.commands.push_back(TreeOf(*command));

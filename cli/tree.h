@@ -20,6 +20,8 @@ struct Option {
   std::string help = {};
   std::string value = {};                 // What it takes, "FILE"; empty: nothing.
   std::vector<std::string> choices = {};  // The only values that there are.
+  std::string argument = {};              // The name of an argument in its place: "FP".
+  std::string preset = {};                // The default value; empty: none is shown.
 
   bool TakesFile() const { return value == "FILE" || value == "DIR"; }
 };
@@ -29,6 +31,7 @@ struct Node {
   std::string help = {};
   std::vector<Option> options = {};
   std::vector<Node> commands = {};  // Sorted by name.
+  std::string footer = {};          // The last lines of its help: an example.
 };
 
 Node TreeOf(const CLI::App& app);

@@ -1,0 +1,36 @@
+// cli/variables.h — the environment variables that set no key of csnake.yml. Those that do are in config/settings.cc.
+//
+// The scenario `reference` fails when the sources name a CSNAKE_ variable that is in neither table.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+namespace csnake::cli {
+
+struct Variable {
+  std::string_view name;
+  std::string_view reader;
+  std::string_view meaning;
+};
+
+inline constexpr auto kVariables = std::to_array<Variable>({
+    {"CSNAKE_CONFIG", "compiler wrappers", "The csnake.yml to use instead of the nearest one. `csnake build` sets it."},
+    {"CSNAKE_CLANG", "compiler wrappers", "The C compiler that `csnake-cc` calls (default: `clang-19`)."},
+    {"CSNAKE_CLANGXX", "compiler wrappers", "The C++ compiler that `csnake-c++` calls (default: `clang++-19`)."},
+    {"CSNAKE_DROP", "compiler wrappers", "Options to leave out, separated by spaces, such as those only GCC knows."},
+    {"CSNAKE_STRICT", "compiler wrappers", "`1`: a file that cannot be fully instrumented is an error, not a note."},
+    {"CSNAKE_DEBUG", "compiler wrappers", "Any value: print the compiler's errors for instrumented text."},
+    {"CSNAKE_KEEP", "compiler wrappers", "A folder that gets a copy of the instrumented text of each file."},
+    {"CSNAKE_ONE_PARSE", "compiler wrappers", "`0`: instrument and compile in two separate parses, which is slower."},
+    {"CSNAKE_SPOOL", "instrumented programs", "The folder to record into. Without it nothing is recorded."},
+    {"CSNAKE_FAULT", "instrumented programs",
+     "The fault to inject: `site:value:first_hit:hits:delay_ns:total_ns`. `csnake repro` prints it."},
+    {"CSNAKE_BODY", "instrumented programs",
+     "`hook`: the fault is armed only inside a test's body. `process` (default): from the start."},
+    {"CSNAKE_ASSERT", "instrumented programs", "`continue`: a fatal assertion does not end the test's body."},
+    {"GITHUB_ACTIONS", "csnake gate", "When it is set, `--annotate auto` marks findings at their source lines."},
+    {"TMPDIR", "all", "The folder for temporary files, if it is writable; else `/tmp` or `/var/tmp`."},
+});
+
+}  // namespace csnake::cli
