@@ -2,17 +2,41 @@
 #
 #   cmake -DROOT=<tree> -P check_references.cmake
 #
-# Pointers are: paths from the root in any text (`fca/between.h`, `docs/method.md#gain`), and relative links of Markdown
-# files. Sections have titles, not numbers: "method 3" is refused, because nothing says when it stops being true.
+# Pointers are: paths from the root in any text (`fca/between.h`, `docs/method.md#gain`), and the relative links and
+# pictures of every Markdown file; addresses of other hosts are not fetched. Sections have titles, not numbers:
+# "method 3" is refused, because nothing says when it stops being true.
 cmake_minimum_required(VERSION 3.25)
 set(rooms model config runtime instrument store runner campaign fca solver stitcher report gate explorer cli docs cmake)
 list(JOIN rooms "|" room)
 set(violations "")
 
+# Sets `result` to a Markdown file without its code blocks, in which "# ..." is no title and "[a](b)" no link.
+function(prose_of file result)
+  file(READ ${file} text)
+  string(ASCII 1 fence)
+  string(REPLACE "```" "${fence}" text "${text}")
+  string(REGEX REPLACE "${fence}[^${fence}]*${fence}" "" text "${text}")
+  string(REPLACE "](" "link<" text "${text}")
+  string(REGEX REPLACE "\n\\[[^]\n]+\\]: +([^ \n]+)" "\nlink<\\1)" text "\n${text}")
+  string(REGEX REPLACE "[][;]" "" text "${text}") # A list cannot hold these.
+  set(${result} "${text}" PARENT_SCOPE)
+endfunction()
+
+# Sets `result` to the targets of a Markdown file's links and pictures, those in HTML too.
+function(links_of file result)
+  prose_of(${file} text)
+  string(REGEX REPLACE "`[^`\n]*`" "" text "${text}")
+  string(REGEX MATCHALL "(link<|(href|src|srcset)=\")[^ \")\n]+" links "${text}")
+  list(TRANSFORM links REPLACE "^[a-z]+(<|=\")" "")
+  list(FILTER links EXCLUDE REGEX "^[a-z]+:")
+  set(${result} "${links}" PARENT_SCOPE)
+endfunction()
+
 # Sets `result` to the titles of a Markdown file as its anchors.
 function(anchors_of file result)
-  file(STRINGS ${file} titles REGEX "^#+ " ENCODING UTF-8)
-  list(TRANSFORM titles REPLACE "^#+ +" "")
+  prose_of(${file} text)
+  string(REGEX MATCHALL "\n#+ [^\n]*" titles "${text}")
+  list(TRANSFORM titles REPLACE "^\n#+ +" "")
   list(TRANSFORM titles TOLOWER)
   list(TRANSFORM titles REPLACE "[^a-z0-9_ -]" "")
   list(TRANSFORM titles REPLACE " " "-")
@@ -39,11 +63,17 @@ foreach(folder IN LISTS rooms ITEMS tests/unit)
   list(APPEND patterns ${ROOT}/${folder}/*.md ${ROOT}/${folder}/*.h ${ROOT}/${folder}/*.cc ${ROOT}/${folder}/*.c
        ${ROOT}/${folder}/*.proto)
 endforeach()
+file(GLOB folders RELATIVE ${ROOT} ${ROOT}/*)
+list(FILTER folders EXCLUDE REGEX "^([.].*|build.*|out)$")
+foreach(folder IN LISTS folders)
+  list(APPEND patterns ${ROOT}/${folder}/*.md)
+endforeach()
 file(GLOB_RECURSE files RELATIVE ${ROOT} ${patterns})
-file(GLOB more RELATIVE ${ROOT} ${ROOT}/*.md ${ROOT}/*/README.md ${ROOT}/tests/golden/*.cc)
+file(GLOB more RELATIVE ${ROOT} ${ROOT}/*.md ${ROOT}/tests/golden/*.cc ${ROOT}/dev ${ROOT}/cli/topics/*.txt
+     ${ROOT}/config/schema.json)
 list(APPEND files ${more})
 list(REMOVE_DUPLICATES files)
-list(FILTER files EXCLUDE REGEX "node_modules/|/build/")
+list(FILTER files EXCLUDE REGEX "node_modules/|/build/|^tests/layers/breach/")
 foreach(file IN LISTS files)
   file(READ ${ROOT}/${file} text)
   string(REGEX MATCHALL "[^a-zA-Z0-9_./-](${room})/[a-zA-Z0-9_./-]*[.](h|cc|c|md|proto|cmake|txt)(#[a-z0-9_-]+)?[^a-zA-Z0-9_/*]" found " ${text} ")
@@ -54,10 +84,8 @@ foreach(file IN LISTS files)
   endforeach()
   if(file MATCHES "[.]md$")
     get_filename_component(folder ${ROOT}/${file} DIRECTORY)
-    string(REPLACE "](" "link<" links "${text}") # A list cannot hold a lone bracket.
-    string(REGEX MATCHALL "link<[a-zA-Z0-9_./-]*(#[a-z0-9_-]+)?\\)" found "${links}")
+    links_of(${ROOT}/${file} found)
     foreach(pointer IN LISTS found)
-      string(REGEX REPLACE "^link<(.*).$" "\\1" pointer "${pointer}")
       set(path ${folder}/${pointer})
       if(pointer MATCHES "^#")
         set(path ${ROOT}/${file}${pointer})

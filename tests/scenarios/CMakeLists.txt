@@ -21,3 +21,10 @@ endforeach()
 add_test(NAME scenario.reference COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/reference.sh)
 set_tests_properties(scenario.reference PROPERTIES LABELS scenario TIMEOUT 120
                      ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+# The commands of docs/getting-started.md. Its soak trials take minutes, so only the slow test runs them.
+add_test(NAME scenario.getting_started
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/getting_started.py --until "6. Confirm it under load")
+add_test(NAME scenario.getting_started.soak COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/getting_started.py)
+set_tests_properties(scenario.getting_started scenario.getting_started.soak PROPERTIES LABELS scenario TIMEOUT 900
+                     RUN_SERIAL ON ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+set_tests_properties(scenario.getting_started.soak PROPERTIES LABELS slow)
