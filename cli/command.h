@@ -1,7 +1,7 @@
 // cli/command.h — one subcommand is one small class: name, help, flags, Run.
 //
 // To add a subcommand: 1. cmd_<name>.cc with a Command and its Make function, 2. declare it below, 3. list it in
-// main.cc, 4. a row in docs/start.md, 5. a scenario.
+// main.cc, 4. `csnake help reference > docs/reference.md`, 5. a scenario.
 #pragma once
 
 #include <cstdint>
