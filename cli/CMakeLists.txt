@@ -18,7 +18,7 @@ endforeach()
 target_sources(csnake PRIVATE cmd_clean.cc cmd_completion.cc cmd_help.cc cmd_init.cc cmd_status.cc completion.cc compose.cc project_scan.cc
                tree.cc usage.cc ${topics})
 target_sources(csnake PRIVATE cmd_baseline.cc cmd_gate.cc cmd_guard.cc cmd_merge.cc known.cc)
-target_sources(csnake PRIVATE cmd_export.cc cmd_report.cc files.cc output.cc standard_streams.cc)
+target_sources(csnake PRIVATE cmd_export.cc cmd_report.cc files.cc open_campaign.cc output.cc standard_streams.cc)
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::config csnake::store csnake::runner csnake::fca
                       csnake::solver csnake::stitcher csnake::campaign csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)

@@ -8,6 +8,7 @@
 #include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/log.h"
+#include "cli/open_campaign.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/reports.h"
@@ -108,7 +109,7 @@ class GateCommand final : public Command {
     const auto known = ReadKnown(config);
     if (!known) return std::unexpected(known.error());
     CatchInterrupts();
-    const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kWrite);
+    const auto campaign = OpenForGate(config, !budget_.empty() || !since_.empty());
     if (!campaign) return std::unexpected(campaign.error());
     ProgressLine progress(globals.verbosity, config.root);
     const auto tried = Try(config, **campaign, progress);

@@ -6,6 +6,7 @@
 #include "cli/command.h"
 #include "cli/log.h"
 #include "report/log_text.h"
+#include "store/analysis_cache.h"
 
 namespace csnake::cli {
 
@@ -31,6 +32,9 @@ model::Result<config::Config> LoadConfig(const Globals& globals,
     return model::Fail(
         model::Code::kInvalidArgument,
         "no csnake.yml in " + config->root + " or above it: `csnake init` writes one; or name it with --config");
+  // The libraries that compute it again do not print, and every command passes here.
+  if (config && store::IsAnalysisDamaged(config->root))
+    PrintToLog("csnake: the cache .csnake/analysis is damaged; the analysis is computed again from the runs\n");
   return config;
 }
 

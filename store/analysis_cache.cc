@@ -1,19 +1,21 @@
 #include "store/analysis_cache.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <filesystem>
 #include <fstream>
-#include <iterator>
+#include <sstream>
+#include <tuple>
 
+#include "store/internal/checksum.h"
 #include "store/internal/convert_fault.h"
+#include "store/replace_file.h"
 
 namespace csnake::store {
 namespace {
 
 using store::Put;
 using store::Take;
+
+constexpr std::string_view kMark = "csnake analysis 1\n";
 
 std::string PathOf(const std::string& project_root) { return project_root + "/.csnake/analysis"; }
 
@@ -128,15 +130,31 @@ bool Take(const schema::Analysis& stored, StoredAnalysis& analysis) {
   return true;
 }
 
+std::optional<std::string> ReadBytes(const std::string& project_root) {
+  std::ifstream in(PathOf(project_root), std::ios::binary);
+  if (!in) return std::nullopt;
+  std::ostringstream bytes;
+  bytes << in.rdbuf();
+  return std::move(bytes).str();
+}
+
 }  // namespace
 
 std::optional<StoredAnalysis> ReadAnalysis(const std::string& project_root, const std::string& key) {
-  std::ifstream in(PathOf(project_root), std::ios::binary);
-  const std::string bytes{std::istreambuf_iterator<char>(in), {}};
+  const std::string file = ReadBytes(project_root).value_or("");
+  const auto bytes = WithoutChecksum(kMark, file);
   schema::Analysis stored;
   StoredAnalysis analysis;
-  if (!stored.ParseFromString(bytes) || stored.key() != key || !Take(stored, analysis)) return std::nullopt;
+  if (!bytes || !stored.ParseFromString(std::string(*bytes)) || stored.key() != key || !Take(stored, analysis))
+    return std::nullopt;
   return analysis;
+}
+
+bool IsAnalysisDamaged(const std::string& project_root) {
+  const auto file = ReadBytes(project_root);
+  if (!file || WithoutChecksum(kMark, *file)) return false;
+  schema::Analysis unmarked;  // Earlier releases wrote no checksum. Their analysis is out of date, not damaged.
+  return !unmarked.ParseFromString(*file) || unmarked.key().empty();
 }
 
 void WriteAnalysis(const std::string& project_root, const std::string& key, const StoredAnalysis& analysis) {
@@ -165,13 +183,7 @@ void WriteAnalysis(const std::string& project_root, const std::string& key, cons
     for (const model::Fault& loop : cluster.loops) Put(loop, *stored.add_loops());
   }
   for (const std::string& term : analysis.unstable_terms) out.add_unstable_terms(term);
-  const std::string unfinished = PathOf(project_root) + "." + std::to_string(getpid());
-  std::ofstream file(unfinished, std::ios::binary);
-  const bool written = out.SerializeToOstream(&file) && file.flush();
-  file.close();
-  std::error_code error;
-  if (written) std::filesystem::rename(unfinished, PathOf(project_root), error);
-  if (!written || error) std::filesystem::remove(unfinished, error);
+  std::ignore = ReplaceFile(PathOf(project_root), WithChecksum(kMark, out.SerializeAsString()));
 }
 
 }  // namespace csnake::store

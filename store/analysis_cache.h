@@ -27,6 +27,9 @@ struct StoredAnalysis {
 // `key` says of what: runs, options and program. Indices into edges and cycles are checked.
 std::optional<StoredAnalysis> ReadAnalysis(const std::string& project_root, const std::string& key);
 
+// Whether the file is there and does not match its checksum.
+bool IsAnalysisDamaged(const std::string& project_root);
+
 // Replaces what is there at once, or leaves it when that cannot be done (no permission, full disk).
 void WriteAnalysis(const std::string& project_root, const std::string& key, const StoredAnalysis& analysis);
 

@@ -1,163 +1,34 @@
 #include "store/campaign.h"
 
 #include <rocksdb/db.h>
-#include <rocksdb/table.h>
 
 #include <algorithm>
-#include <charconv>
-#include <chrono>
-#include <filesystem>
-#include <mutex>
 
 #include "store/convert.h"
-#include "store/folder.h"
+#include "store/internal/database.h"
+#include "store/internal/engine.h"
+#include "store/internal/keys.h"
 #include "store/trial_key.h"
 #include "store/write_lock.h"
 
 namespace csnake::store {
-namespace {
 
 using model::Code;
 using model::Fail;
 using model::Result;
 
-constexpr std::string_view kMetaKey = "m/meta";
-constexpr std::string_view kCatalogueKey = "m/catalogue";
-constexpr std::string_view kWorkloadsKey = "m/workloads";
-constexpr std::string_view kVersionKey = "m/version";
-constexpr std::string_view kRuns = "r/";
-constexpr std::string_view kOutputs = "o/";
-constexpr std::string_view kTrials = "t/";
-constexpr std::string_view kRecords = "n/";
-constexpr auto kSyncInterval = std::chrono::seconds(1);
-
-std::unexpected<model::Error> ToError(const rocksdb::Status& status, const std::string& path, std::string_view tried) {
-  const std::string text = std::string(tried) + " " + path + ": ";
-  if (status.IsNoSpace() || status.subcode() == rocksdb::Status::SubCode::kNoSpace)
-    return Fail(Code::kUnavailable, text +
-                                        "the disk is full; free space and run the same command again: what was "
-                                        "stored is kept");
-  if (status.IsCorruption())
-    return Fail(Code::kCorrupt, text + status.ToString() + "; start anew with `csnake run --fresh`");
-  return Fail(Code::kUnavailable, text + status.ToString() +
-                                      "; check permissions and free space, then run the same "
-                                      "command again: what was stored is kept");
-}
-
-rocksdb::Options SmallOptions() {
-  rocksdb::Options options;
-  options.write_buffer_size = 8U << 20;
-  options.max_write_buffer_number = 2;
-  options.max_background_jobs = 2;
-  options.max_open_files = 256;
-  options.compression = rocksdb::kZSTD;
-  options.keep_log_file_num = 1;
-  options.info_log_level = rocksdb::InfoLogLevel::ERROR_LEVEL;
-  options.stats_dump_period_sec = 0;
-  options.stats_persist_period_sec = 0;
-  rocksdb::BlockBasedTableOptions table;
-  table.block_size = 32U << 10;
-  table.block_cache = rocksdb::NewLRUCache(8U << 20);
-  options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
-  return options;
-}
-
-// A writer may delete a file between a reader's listing and opening it: try again.
-rocksdb::Status OpenToRead(const std::string& path, rocksdb::DB** raw) {
-  rocksdb::Status status;
-  for (int attempt = 0; attempt < 5; ++attempt) {
-    status = rocksdb::DB::OpenForReadOnly(SmallOptions(), path, raw);
-    if (status.ok()) break;
-  }
-  return status;
-}
-
-}  // namespace
-
-struct Campaign::Engine {
-  std::unique_ptr<WriteLock> lock;  // Declared first: released after the database is closed.
-  std::unique_ptr<rocksdb::DB> database;
-  std::string path;
-  bool writable = false;
-  std::optional<model::Error> failed;  // The first failed write. RocksDB must not be asked to write or sync after it.
-  std::chrono::steady_clock::time_point synced;
-  uint64_t version = 0;  // Campaign::Version().
-  std::recursive_mutex writing;
-
-  Result<std::optional<std::string>> Get(std::string_view key) const {
-    std::string value;
-    const rocksdb::Status status = database->Get({}, key, &value);
-    if (status.IsNotFound()) return std::nullopt;
-    if (!status.ok()) return ToError(status, path, "reading the campaign");
-    return value;
-  }
-
-  Result<void> Write(rocksdb::WriteBatch& batch) {
-    if (!writable) return Fail(Code::kUnavailable, "the campaign " + path + " is open for reading only");
-    const std::scoped_lock one_at_a_time(writing);
-    if (failed) return std::unexpected(*failed);
-    rocksdb::Status status = database->Write({}, &batch);  // In the kernel's hands: survives this process.
-    const auto now = std::chrono::steady_clock::now();
-    if (status.ok() && now - synced >= kSyncInterval) {
-      status = database->SyncWAL();
-      synced = now;
-    }
-    if (status.ok()) return {};
-    failed = ToError(status, path, "writing to the campaign").error();
-    return std::unexpected(*failed);
-  }
-
-  // Of what an analysis of the runs depends on.
-  Result<void> WriteAnalysed(rocksdb::WriteBatch& batch) {
-    const std::scoped_lock one_at_a_time(writing);
-    batch.Put(kVersionKey, std::to_string(++version));
-    return Write(batch);
-  }
-
-  Result<void> Put(std::string_view key, std::string_view value, bool analysed = false) {
-    if (const auto stored = Get(key); writable && stored && *stored == value) return {};
-    rocksdb::WriteBatch batch;
-    batch.Put(key, value);
-    return analysed ? WriteAnalysed(batch) : Write(batch);
-  }
-};
-
 Campaign::Campaign(std::unique_ptr<Engine> engine) : engine_(std::move(engine)) {}
 
-Campaign::~Campaign() {
-  if (engine_->writable && !engine_->failed) engine_->database->SyncWAL().PermitUncheckedError();
-}
+Campaign::~Campaign() = default;
 
 std::string Campaign::PathOf(const std::string& project_root) { return project_root + "/.csnake/campaign"; }
 
+std::string Campaign::AsidePathOf(const std::string& project_root) { return PathOf(project_root) + ".damaged"; }
+
 Result<std::unique_ptr<Campaign>> Campaign::Open(const std::string& project_root, OpenMode mode) {
-  auto engine = std::make_unique<Engine>();
-  engine->path = PathOf(project_root);
-  engine->writable = mode != OpenMode::kRead;
-  rocksdb::DB* raw = nullptr;
-  rocksdb::Status status;
-  std::error_code error;
-  if (!engine->writable) {
-    if (!std::filesystem::exists(engine->path + "/CURRENT", error))
-      return Fail(Code::kNotFound, "there is no campaign in " + project_root + "; `csnake run` makes one");
-    status = OpenToRead(engine->path, &raw);
-  } else {
-    if (auto good = MakeFolder(project_root); !good) return std::unexpected(good.error());
-    auto lock = WriteLock::Take(engine->path + ".lock");
-    if (!lock) return std::unexpected(lock.error());
-    engine->lock = *std::move(lock);
-    if (mode == OpenMode::kFresh) std::filesystem::remove_all(engine->path, error);
-    if (error) return Fail(Code::kUnavailable, "cannot delete " + engine->path + ": " + error.message());
-    rocksdb::Options options = SmallOptions();
-    options.create_if_missing = true;
-    status = rocksdb::DB::Open(options, engine->path, &raw);
-  }
-  if (!status.ok()) return ToError(status, engine->path, "opening the campaign");
-  engine->database.reset(raw);
-  const auto version = engine->Get(kVersionKey);
-  if (!version) return std::unexpected(version.error());
-  if (*version) std::from_chars((*version)->data(), (*version)->data() + (*version)->size(), engine->version);
-  return std::unique_ptr<Campaign>(new Campaign(std::move(engine)));
+  auto engine = Engine::Open(project_root, mode);
+  if (!engine) return std::unexpected(engine.error());
+  return std::unique_ptr<Campaign>(new Campaign(*std::move(engine)));
 }
 
 bool Campaign::IsWritten(const std::string& project_root) { return WriteLock::IsHeld(PathOf(project_root) + ".lock"); }

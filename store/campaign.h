@@ -7,7 +7,8 @@
 // One writer at a time; readers work beside it and see the campaign as it was when they opened it.
 //
 // Threads: calls may run concurrently; writes are made one after the other.
-// Cost: some 20 MB of memory; a run of 1,000 observations takes about 20 KB on disk.
+// Cost: some 20 MB of memory; a run of 1,000 observations takes about 20 KB on disk. Open() reads every record once,
+// to prove that none is missing or changed.
 #pragma once
 
 #include <map>
@@ -48,18 +49,20 @@ struct Meta {
 };
 
 enum class OpenMode {
-  kRead,   // Must exist.
-  kWrite,  // Made when it does not exist; locked against other writers.
-  kFresh,  // As kWrite, and everything stored before is deleted.
+  kRead,      // Must exist.
+  kWrite,     // Made when it does not exist; locked against other writers.
+  kFresh,     // As kWrite, and everything stored before is deleted.
+  kPutAside,  // As kFresh, but what was stored is moved to AsidePathOf(), where it replaces what was put aside before.
 };
 
 class Campaign final : public Reader {
  public:
   // Errors: kNotFound     kRead, and there is no campaign;
   //         kUnavailable  another csnake writes to it (the message names its process), disk full, no permission;
-  //         kCorrupt      it cannot be opened.
+  //         kCorrupt      a file of it is damaged (the message says how); no file was changed.
   static model::Result<std::unique_ptr<Campaign>> Open(const std::string& project_root, OpenMode mode);
   static std::string PathOf(const std::string& project_root);
+  static std::string AsidePathOf(const std::string& project_root);
   // Whether a process has it open for writing now.
   static bool IsWritten(const std::string& project_root);
 
@@ -73,7 +76,7 @@ class Campaign final : public Reader {
   model::Result<void> ForEachProfileRun(std::string_view workload,
                                         const std::function<void(const model::Run&)>& visit) const;
 
-  // Another number after every write on which an analysis of the runs depends: not of trials, nor of the origin.
+  // A digest of what an analysis of the runs depends on: not of trials, nor of the origin.
   uint64_t Version() const;
   model::Result<std::optional<Meta>> ReadMeta() const;  // Absent in a campaign that has not begun.
   model::Result<bool> HasRun(const RunKey& key) const;

@@ -1,15 +1,13 @@
 #include "store/folder.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
-
 #include <array>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 
 #include "store/campaign.h"
+#include "store/internal/files.h"
+#include "store/replace_file.h"
 #include "store/write_lock.h"
 
 namespace csnake::store {
@@ -20,6 +18,7 @@ using model::Code;
 using model::Fail;
 
 const std::array kParts = {Part{"campaign", "runs and soak trials"},
+                           Part{"campaign.damaged", "a campaign that the gate could not read and put aside"},
                            Part{"analysis", "what the runs say, kept to answer at once", true},
                            Part{"logs", "output of tests that failed without any fault", true}};
 
@@ -43,10 +42,11 @@ model::Result<void> MakeFolder(const std::string& project_root) {
   const fs::path folder = fs::path(project_root) / ".csnake";
   std::error_code error;
   const bool fresh = fs::create_directories(folder, error);
+  if (fresh) error = ReplaceFile(folder / ".gitignore", "*\n");
+  if (std::error_code ignored; fresh && error) fs::remove(folder, ignored);  // So that the next call makes both.
   if (error)
     return Fail(Code::kUnavailable,
                 "cannot make " + folder.string() + ": " + error.message() + "; check permissions and free space");
-  if (fresh) std::ofstream(folder / ".gitignore") << "*\n";
   return {};
 }
 
@@ -66,25 +66,15 @@ model::Result<void> Delete(const std::string& project_root, const std::vector<Pa
   if (parts.empty()) return {};
   const auto lock = WriteLock::Take(LockOf(project_root));
   if (!lock) return std::unexpected(lock.error());
-  for (const Part& part : parts) {
-    const fs::path path = fs::path(project_root) / ".csnake" / part.name;
-    std::error_code error;
-    fs::remove_all(path, error);
-    if (error) return Fail(Code::kUnavailable, "cannot delete " + path.string() + ": " + error.message());
-  }
+  for (const Part& part : parts)
+    if (auto good = DeleteFolder(fs::path(project_root) / ".csnake" / part.name); !good) return good;
   return {};
 }
 
 std::string WriterOf(const std::string& project_root) {
-  const int file = open(LockOf(project_root).c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return "";
-  std::string writer;
-  if (flock(file, LOCK_SH | LOCK_NB) != 0) {
-    std::ifstream text(LockOf(project_root));
-    writer.assign(std::istreambuf_iterator<char>(text), {});
-  }
-  close(file);
-  return writer;
+  if (!WriteLock::IsHeld(LockOf(project_root))) return "";
+  std::ifstream text(LockOf(project_root));
+  return {std::istreambuf_iterator<char>(text), {}};
 }
 
 }  // namespace csnake::store

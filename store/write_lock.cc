@@ -18,19 +18,25 @@ model::Result<std::unique_ptr<WriteLock>> WriteLock::Take(const std::string& pat
     return model::Fail(
         model::Code::kUnavailable,
         "cannot make " + path + ": " + std::generic_category().message(errno) + "; check permissions and free space");
-  bool taken = false;
+  int refused = EWOULDBLOCK;
   // Again after a moment: IsHeld() of another process may look just now.
-  for (int attempt = 0; !taken && attempt < 5; ++attempt) {
+  for (int attempt = 0; refused == EWOULDBLOCK && attempt < 5; ++attempt) {
     if (attempt > 0) std::this_thread::sleep_for(std::chrono::milliseconds(2));
-    taken = flock(file, LOCK_EX | LOCK_NB) == 0;
+    refused = flock(file, LOCK_EX | LOCK_NB) == 0 ? 0 : errno;
   }
-  if (!taken) {
+  if (refused != 0 && refused != EWOULDBLOCK) {
+    close(file);
+    return model::Fail(model::Code::kUnavailable,
+                       "cannot lock " + path + ": " + std::generic_category().message(refused) +
+                           "; keep .csnake on a file system that has locks (it may be a symbolic link)");
+  }
+  if (refused != 0) {
     std::array<char, 32> text{};
     const ssize_t size = pread(file, text.data(), text.size() - 1, 0);
     close(file);
+    const std::string process = size > 0 ? " (process " + std::string(text.data()) + ")" : "";
     return model::Fail(model::Code::kUnavailable,
-                       "another csnake (process " + std::string(text.data(), size > 0 ? static_cast<size_t>(size) : 0) +
-                           ") works on this campaign; wait for it to end, or stop it");
+                       "another csnake" + process + " works on this campaign; wait for it to end, or stop it");
   }
   const std::string pid = std::to_string(getpid());
   // Only for the message above: a full disk must not prevent the lock.

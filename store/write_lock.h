@@ -11,7 +11,7 @@ namespace csnake::store {
 // Held until destruction or the end of the process, however it ends.
 class WriteLock {
  public:
-  // Errors: kUnavailable  another process holds it (named in the message), or the file cannot be made.
+  // Errors: kUnavailable  another process holds it (named in the message), or the file cannot be made or locked.
   static model::Result<std::unique_ptr<WriteLock>> Take(const std::string& path);
   ~WriteLock();
   // Whether some process holds it now. Holds nobody up.

@@ -2,7 +2,7 @@
 #   build/fuzz/bin/fuzz_Spool -max_total_time=600
 add_library(fuzz_targets STATIC targets.cc)
 target_link_libraries(fuzz_targets PRIVATE csnake_options PUBLIC csnake::store csnake::config csnake::runner csnake::explorer csnake::gate csnake_test_support)
-foreach(name Spool Program Catalogue Formula Run Config Listing Cgroups Target Request Triage)
+foreach(name Spool Program Catalogue Formula Run Seal Config Listing Cgroups Target Request Triage)
   add_executable(fuzz_${name} main.cc)
   target_compile_definitions(fuzz_${name} PRIVATE FUZZED=${name})
   target_link_libraries(fuzz_${name} PRIVATE csnake_options fuzz_targets -fsanitize=fuzzer)

@@ -22,6 +22,8 @@
 #include "runtime/spool.h"
 #include "store/binary_catalogue.h"
 #include "store/convert.h"
+#include "store/internal/checksum.h"
+#include "store/internal/seal.h"
 #include "store/live_counts.h"
 #include "store/spool_reader.h"
 #include "tests/support/scratch.h"
@@ -156,6 +158,14 @@ void Formula(std::string_view bytes) {
 }
 
 void Run(std::string_view bytes) { (void)store::DecodeRun(bytes, "fuzz"); }
+
+void Seal(std::string_view bytes) {
+  (void)store::DecodeSeal(bytes);
+  (void)store::DecodeSeal(store::WithChecksum("csnake seal 1\n", bytes));
+  const std::string stored = store::WithChecksum("csnake tally 1\n", bytes);
+  if (const auto tally = store::DecodeTally(stored))
+    Require(store::Encode(*tally) == stored, "a tally is not encoded as it was stored");
+}
 
 void Config(std::string_view bytes) {
   (void)config::Load(

@@ -12,6 +12,7 @@ void Program(std::string_view bytes);    // store::ReadBinaryCatalogue
 void Catalogue(std::string_view bytes);  // model::DecodeCatalogue; what it accepts is encoded and decoded to the same.
 void Formula(std::string_view bytes);    // model::ParseFormula, likewise.
 void Run(std::string_view bytes);        // store::DecodeRun
+void Seal(std::string_view bytes);       // store::DecodeSeal and DecodeTally, also behind a checksum that fits.
 void Config(std::string_view bytes);     // config::Load
 void Listing(std::string_view bytes);    // What test programs print of their tests.
 void Cgroups(std::string_view bytes);    // config::ProcessorsOf; the bytes are each file in turn.

@@ -28,3 +28,10 @@ add_test(NAME scenario.getting_started.soak COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/
 set_tests_properties(scenario.getting_started scenario.getting_started.soak PROPERTIES LABELS scenario TIMEOUT 900
                      RUN_SERIAL ON ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 set_tests_properties(scenario.getting_started.soak PROPERTIES LABELS slow)
+# Store and disk. full_disk needs user namespaces, which many containers forbid.
+foreach(scenario damaged_store full_disk output)
+  add_test(NAME scenario.${scenario} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${scenario}.sh)
+  set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON
+                       ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()
+set_tests_properties(scenario.full_disk PROPERTIES LABELS slow)

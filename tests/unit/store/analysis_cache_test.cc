@@ -81,22 +81,28 @@ TEST_F(AnalysisCacheTest, AnotherKeyIsAbsent) {
   EXPECT_EQ(ReadAnalysis(root_, "key"), std::nullopt);
 }
 
-TEST_F(AnalysisCacheTest, NoCutOrChangedFileIsTakenForAnAnalysisOfOtherShape) {
+TEST_F(AnalysisCacheTest, EveryCutOrChangedFileIsAbsentAndNamed) {
+  EXPECT_FALSE(IsAnalysisDamaged(root_));
   WriteAnalysis(root_, "key", Sample());
+  EXPECT_FALSE(IsAnalysisDamaged(root_));
   const fs::path path = root_ / ".csnake" / "analysis";
   std::ifstream in(path, std::ios::binary);
   const std::string whole{std::istreambuf_iterator<char>(in), {}};
   for (size_t at = 0; at < whole.size(); ++at) {
-    std::ofstream(path, std::ios::binary) << whole.substr(0, at);
-    EXPECT_NE(ReadAnalysis(root_, "key"), Sample()) << at;
     std::string changed = whole;
-    changed[at] = static_cast<char>(changed[at] ^ 0x15);
-    std::ofstream(path, std::ios::binary) << changed;
-    const auto read = ReadAnalysis(root_, "key");  // Must not crash; indices stay in range.
-    if (!read) continue;
-    for (const model::Cycle& cycle : read->findings.cycles)
-      for (const size_t edge : cycle.edges) EXPECT_LT(edge, read->findings.edges.size());
+    changed[at] = static_cast<char>(changed[at] ^ (1 << at % 8));
+    for (const std::string& bytes : {whole.substr(0, at), changed}) {
+      std::ofstream(path, std::ios::binary) << bytes;
+      EXPECT_EQ(ReadAnalysis(root_, "key"), std::nullopt) << at;
+      EXPECT_TRUE(IsAnalysisDamaged(root_)) << at;
+    }
   }
+}
+
+TEST_F(AnalysisCacheTest, OneWithoutAChecksumIsOutOfDateAndNotDamaged) {
+  std::ofstream(root_ / ".csnake" / "analysis", std::ios::binary) << "\x0a\x03key";
+  EXPECT_EQ(ReadAnalysis(root_, "key"), std::nullopt);
+  EXPECT_FALSE(IsAnalysisDamaged(root_));
 }
 
 TEST_F(AnalysisCacheTest, CannotBeWrittenIsNoError) {
