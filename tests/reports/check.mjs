@@ -51,6 +51,16 @@ async function checkDiagrams(page, path) {
   return wrong;
 }
 
+// No text of a user may become an element or a link. Our own Markdown has no link, and no HTML but line breaks.
+async function checkMarkdown(path) {
+  const { marked } = await import(pathToFileURL(join(npm, 'node_modules/marked/lib/marked.esm.js')).href);
+  const wrong = [];
+  marked.walkTokens(marked.lexer(readFileSync(path, 'utf8')), (token) => {
+    if (['html', 'link', 'image', 'table'].includes(token.type) && token.raw !== '<br>') wrong.push(`${token.type}: ${token.raw}`);
+  });
+  return wrong;
+}
+
 // The validator ends with 0 whatever it finds: what it says is a SARIF file of its own. It also wants the address of a tool's home page, and
 // CSnake has none.
 function checkSarif(path) {
@@ -80,6 +90,7 @@ const page = await browser.newPage();
 await page.addScriptTag({ path: join(npm, 'node_modules/mermaid/dist/mermaid.min.js') });
 for (const path of [...files('md'), ...files('issue')]) await check(path, () => checkDiagrams(page, path));
 await browser.close();
+for (const path of [...files('md'), ...files('issue')]) await check(path, checkMarkdown);
 for (const path of files('sarif')) await check(path, checkSarif);
 for (const path of [...files('run-trace'), ...files('trial-trace')]) await check(path, checkTrace);
 console.log(`check.mjs: ${read} readings, ${refused.length} refused`);

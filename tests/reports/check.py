@@ -37,12 +37,13 @@ def has(module):
 
 
 def check_junit(path):
-    from junitparser import Failure, JUnitXml, Skipped
+    from junitparser import Error, Failure, JUnitXml, Skipped
     suites = JUnitXml.fromfile(str(path))
     cases = [case for suite in suites for case in suite]
     assert cases and suites.tests == len(cases), (suites.tests, len(cases))
     count = lambda kind: sum(isinstance(result, kind) for case in cases for result in case.result)
     assert suites.failures == count(Failure) and suites.skipped == count(Skipped)
+    assert suites.errors == count(Error) == (path.stem == "unchecked")
     if path.stem == "judged":
         assert (suites.failures, suites.skipped) == (1, 3), (suites.failures, suites.skipped)
 

@@ -188,9 +188,19 @@ Sample Hostile() {
   return sample;
 }
 
+Sample Unchecked() {
+  const std::string name = "` <img src=x onerror=alert(1)> [l](http://l.invalid) {0}\n::error::x";
+  Verdict verdict = Inconclusive("soak " + name + " did not run: port in use");
+  verdict.stayed_down = {
+      {.soak = "soak readers", .trigger = "event restart", .words = "soak readers stayed down after event restart"}};
+  verdict.basis = {
+      .tests = 1, .left_out = {{name, name}}, .soaks = {{.setup = {name, {}}, .left = 3, .notes = {name}}}};
+  return {.verdict = std::move(verdict)};
+}
+
 std::vector<std::pair<std::string, Sample>> AllSamples() {
   std::vector<std::pair<std::string, Sample>> samples = {
-      {"empty", {}}, {"judged", Judgements()}, {"hostile", Hostile()}};
+      {"empty", {}}, {"judged", Judgements()}, {"hostile", Hostile()}, {"unchecked", Unchecked()}};
   for (const int steps : {1, 2, 3, 5, 8}) samples.emplace_back("cycle" + std::to_string(steps), CycleOf(steps));
   for (const int steps : {0, 4}) samples.emplace_back("outage" + std::to_string(steps), OutageOf(steps));
   return samples;

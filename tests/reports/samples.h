@@ -2,6 +2,7 @@
 // would write to break a format.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -15,6 +16,7 @@ struct Sample {
   model::Findings findings = {};
   std::map<std::string, Judged> judged = {};
   std::map<std::string, std::string> sources = {};
+  std::optional<Verdict> verdict = {};
 
   Subject subject() const {
     return {.catalogue = catalogue,
@@ -22,7 +24,8 @@ struct Sample {
             .project = "blockstore",
             .campaign = "blockstore-1-1797500000",
             .judged = judged,
-            .sources = sources};
+            .sources = sources,
+            .verdict = verdict};
   }
 };
 
@@ -34,6 +37,8 @@ Sample OutageOf(int steps);
 Sample Judgements();
 // Names, source and decisions that try to end a string, a tag, a cell, a command.
 Sample Hostile();
+// No finding, a soak that did not run, and a trigger after which another one stayed down.
+Sample Unchecked();
 
 // Every sample by name, also one without findings.
 std::vector<std::pair<std::string, Sample>> AllSamples();

@@ -2,5 +2,6 @@ csnake_unit_test(campaign SOURCES again_test.cc bands_test.cc changes_test.cc ex
                                   simulated_system.cc soak_story_test.cc soak_strategy_test.cc source_text_test.cc test_campaign_test.cc test_loop_test.cc
                                   tipping_point_test.cc trial_executor_test.cc ../fca/memory_reader.cc
                  LINK csnake::campaign csnake_test_support)
+target_sources(campaign_test PRIVATE basis_test.cc)
 target_compile_definitions(campaign_test PRIVATE FAKE_TARGET="$<TARGET_FILE:fake_target>")
 add_dependencies(campaign_test fake_target)

@@ -1,0 +1,171 @@
+// What a stored campaign says about itself: trials of each soak, sweeps, lost runs.
+#include "campaign/basis.h"
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "campaign/confirmations.h"
+#include "campaign/merge.h"
+#include "campaign/sweep_log.h"
+#include "store/losses.h"
+#include "store/retries.h"
+#include "tests/support/scratch.h"
+
+namespace csnake::campaign {
+namespace {
+
+using model::Outcome;
+using model::Trial;
+
+model::SoakSetup Writers() { return {"writers", {}}; }
+
+Trial TrialOf(Outcome outcome, const std::string& event = "restart") {
+  Trial trial{.setup = Writers(), .trigger = {.event = event}, .outcome = outcome};
+  if (outcome == Outcome::kStayed) trial.persists = {{{7}, model::Kind::kThrow, 0}};
+  return trial;
+}
+
+// A trial that stayed down, and the first `fresh` trials of the series that confirms it.
+std::vector<Trial> OutageWith(int fresh) {
+  std::vector<Trial> trials = {TrialOf(Outcome::kStayed)};
+  for (int i = 0; i < fresh; ++i) {
+    trials.push_back(IsControl(i) ? TrialOf(Outcome::kRecovered, "") : TrialOf(Outcome::kStayed));
+    trials.back().fresh = true;
+    trials.back().repeat = i;
+  }
+  return trials;
+}
+
+model::SoakBasis BasisOf(const std::vector<Trial>& trials) {
+  return SoakBasesOf(std::vector{Writers()}, trials, {}).at(0);
+}
+
+TEST(SoakBasis, OnlyATriggerWithAResultIsATrial) {
+  Trial other = TrialOf(Outcome::kRecovered);
+  other.setup.settings["replicas"] = "3";
+  const auto soak = BasisOf({TrialOf(Outcome::kRecovered), TrialOf(Outcome::kDown), TrialOf(Outcome::kNotMade),
+                             TrialOf(Outcome::kUndecided), TrialOf(Outcome::kRecovered, ""), other});
+  EXPECT_EQ(soak.trials, 2U);
+  EXPECT_EQ(soak.not_made, 1U);
+  EXPECT_EQ(soak.undecided, 1U);
+  EXPECT_TRUE(soak.unconfirmed.empty());
+}
+
+TEST(SoakBasis, AnOutageIsUnconfirmedUntilItsSeriesIsWhole) {
+  for (int fresh = 0; fresh < kSeries; ++fresh) EXPECT_FALSE(BasisOf(OutageWith(fresh)).unconfirmed.empty()) << fresh;
+  auto trials = OutageWith(kSeries);
+  trials.push_back(TrialOf(Outcome::kStayed, "another way to the same outage"));
+  EXPECT_TRUE(BasisOf(trials).unconfirmed.empty());
+}
+
+TEST(SoakBasis, AFreshSystemThatRecoversIsAnAnswerAndAControlThatFailsIsNone) {
+  auto refuted = OutageWith(1);
+  refuted.back().outcome = Outcome::kRecovered;
+  EXPECT_TRUE(BasisOf(refuted).unconfirmed.empty());
+  auto busy = OutageWith(kSeries);
+  busy.back().outcome = Outcome::kDown;
+  EXPECT_FALSE(BasisOf(busy).unconfirmed.empty());
+}
+
+class StoredBasis : public testing::Test {
+ protected:
+  std::unique_ptr<store::Campaign> Open(const std::string& name) const {
+    auto campaign = store::Campaign::Open(scratch_.NewFolder(name), store::OpenMode::kWrite).value();
+    EXPECT_TRUE(campaign->WriteMeta({.project = "kv", .seed = 1}));
+    return campaign;
+  }
+  static model::Basis Read(const store::Campaign& campaign) {
+    config::Config config;
+    config.soaks.emplace_back().name = "writers";
+    return ReadBasis(config, campaign).value();
+  }
+  // A sweep that plans two trials and makes `made` of them.
+  static void Sweep(store::Campaign& campaign, const SweepOptions& options, int made) {
+    SweepLog log = SweepLog::Begin(std::vector{Writers()}, options, campaign).value();
+    SoakStrategy strategy({});
+    strategy.Offer(Writers(), {{.name = "a"}, {.name = "b"}}, {});
+    log.Started(Writers(), {"not steady"});
+    for (int i = 0; i < made; ++i) {
+      const TrialRequest request = strategy.Next(nullptr).value_or(TrialRequest{});
+      const Trial trial = TrialOf(Outcome::kRecovered, request.trigger.event);
+      strategy.Learn(request, trial);
+      ASSERT_TRUE(campaign.WriteTrial(trial));
+    }
+    ASSERT_TRUE(log.End(strategy, campaign));
+  }
+
+ private:
+  support::Scratch scratch_;
+};
+
+TEST_F(StoredBasis, AFailureLastsUntilTheSoakStartsAgain) {
+  const auto campaign = Open("one");
+  SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
+  log.Failed(Writers(), "port in use");
+  ASSERT_TRUE(log.End(SoakStrategy({}), *campaign));
+  EXPECT_EQ(Read(*campaign).soaks.at(0).failure, "port in use");
+  Sweep(*campaign, {}, 1);
+  const auto soak = Read(*campaign).soaks.at(0);
+  EXPECT_EQ(soak.failure, "");
+  EXPECT_EQ(soak.left, 1U);
+  EXPECT_EQ(soak.notes, std::vector<std::string>{"not steady"});
+}
+
+TEST_F(StoredBasis, EarlierTrialsDoNotStandForThoseOfAChange) {
+  const auto campaign = Open("one");
+  Sweep(*campaign, {}, 1);
+  const SweepOptions change{.only = std::set<model::SiteId>{{1}}};
+  ASSERT_TRUE(SweepLog::Begin(std::vector{Writers()}, change, *campaign));
+  EXPECT_TRUE(Read(*campaign).soaks.at(0).owed) << "the sweep was killed";
+  Sweep(*campaign, change, 0);
+  EXPECT_TRUE(Read(*campaign).soaks.at(0).owed) << "the budget ended";
+  Sweep(*campaign, change, 2);
+  EXPECT_FALSE(Read(*campaign).soaks.at(0).owed);
+  EXPECT_EQ(Read(*campaign).soaks.at(0).left, 1U) << "what the whole sweep left is still left";
+}
+
+TEST_F(StoredBasis, ShardsAddUpAndAMissingOneIsNamed) {
+  const auto one = Open("one"), three = Open("three"), all = Open("all");
+  Sweep(*all, {}, 0);
+  Sweep(*one, {.shard = {1, 3}}, 1);
+  Sweep(*three, {.shard = {3, 3}}, 0);
+  for (const auto* shard : {&one, &three, &one}) ASSERT_TRUE(Merge(**shard, "shard", *all));
+  EXPECT_EQ(Read(*all).soaks.at(0).left, 3U);
+  EXPECT_EQ(Read(*all).missing_shards, std::vector<std::string>{"2/3"});
+  Sweep(*all, {}, 2);
+  EXPECT_EQ(Read(*all).soaks.at(0).left, 0U);
+  EXPECT_TRUE(Read(*all).missing_shards.empty());
+}
+
+TEST_F(StoredBasis, ARunWithALostRecordCountsAlsoInATestThatIsLeftOut) {
+  const auto campaign = Open("one");
+  ASSERT_TRUE(campaign->WriteWorkloads({{.name = "lost", .adapter = "", .binary = "", .excluded = "reaches no site"},
+                                        {.name = "never", .adapter = "", .binary = "", .excluded = "not run yet"}}));
+  model::Run run;
+  run.workload = "lost";
+  ASSERT_TRUE(campaign->WriteRun(run));
+  run.repeat = 1;
+  run.losses[std::string(store::kSpoolUnreadable)] = 1;
+  ASSERT_TRUE(campaign->WriteRun(run));
+  const model::Basis basis = Read(*campaign);
+  EXPECT_EQ(basis.runs, 2U);
+  EXPECT_EQ(basis.empty_runs, 1U);
+  EXPECT_EQ(basis.unprofiled, 1U);
+  EXPECT_EQ(basis.left_out.size(), 1U);
+}
+
+TEST_F(StoredBasis, RetriesCountOnlyForTheCampaignThatTheGateJudged) {
+  const auto campaign = Open("one");
+  const std::vector<store::Retry> retries = {{"c-1", store::Retry::Outcome::kDidNot}};
+  ASSERT_TRUE(store::WriteRetries(retries, *campaign));
+  EXPECT_EQ(store::ReadRetries(*campaign).value(), retries);
+  ASSERT_TRUE(campaign->WriteTrial(TrialOf(Outcome::kStayed)));
+  EXPECT_TRUE(store::ReadRetries(*campaign).value().empty());
+}
+
+}  // namespace
+}  // namespace csnake::campaign
