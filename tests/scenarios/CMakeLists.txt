@@ -35,3 +35,9 @@ foreach(scenario damaged_store full_disk output)
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
 set_tests_properties(scenario.full_disk PROPERTIES LABELS slow)
+# The verdict in every report, and the recipes of `csnake help ci`. Debian's Python has the YAML module.
+foreach(scenario recipes verdict)
+  add_test(NAME scenario.${scenario} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/verdict/${scenario}_test.py)
+  set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON
+                       ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()
