@@ -236,7 +236,7 @@ Result<const model::Cycle*> FindCycle(const Analysis& analysis, const std::strin
     return &analysis.findings.cycles[cluster.cycles.front()];
   if (std::ranges::count_if(cluster.cycles, begins) > 1)
     return Fail(Code::kInvalidArgument,
-                "several ways of " + cluster.id + " begin with `" + prefix + "`: give more of the fingerprint");
+                "several cycles of " + cluster.id + " begin with `" + prefix + "`: give more of the fingerprint");
   return &analysis.findings.cycles[*std::ranges::find_if(cluster.cycles, begins)];
 }
 

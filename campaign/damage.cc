@@ -14,8 +14,11 @@ std::string WhyDamage(std::span<const model::Trial> trials, const model::Trial& 
   if (trial.outcome == model::Outcome::kDown) return trial.note.substr(0, trial.note.find('\n'));
   if (trial.outcome != model::Outcome::kStayed || trial.trigger.IsNothing()) return "";
   if (LacksFeedback(trials, trial))
-    return "errors keep occurring and make more work, but stalls of that work do not bring them about";
-  return trial.trigger.IsFromOutside() ? "" : "errors keep occurring, which no delay and no failing call brings about";
+    return "errors keep occurring and make more work, but there is no sustaining loop: stalling that work does not "
+           "cause them";
+  return trial.trigger.IsFromOutside()
+             ? ""
+             : "errors keep occurring, but only after a forced internal error, which may be an impossible state";
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ Result<runner::Summary> RunAgain(const config::Config& config, std::span<const m
     const auto runs = StoredRuns(campaign, experiment);
     if (!runs) return std::unexpected(runs.error());
     wanted.push_back(
-        {.experiment = experiment, .runs = *runs + more, .always = true, .why = "somebody wants to see it again"});
+        {.experiment = experiment, .runs = *runs + more, .always = true, .why = "a repetition was requested"});
   }
   const runner::RunOptions options;
   auto session = runner::Session::Begin(config, options, campaign, sink, stop);

@@ -107,8 +107,8 @@ void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>&
     if (next.size() == most) return;
     const Experiment& experiment = **std::ranges::min_element(*experiments, {}, part);
     Take(experiment,
-         caused.contains(experiment.fault) ? "others have caused this fault, and it was not made yet"
-                                           : "this fault was not made yet",
+         caused.contains(experiment.fault) ? "other faults cause this fault, and it was not injected yet"
+                                           : "this fault was not injected yet",
          next);
   }
 }

@@ -63,13 +63,13 @@ class Judging {
       judged.outcome = Outcome::kDown;
       judged.stopped = stopped.empty() ? std::vector{*watched_.slowed} : stopped;
       judged.note = stopped.empty()
-                        ? "the loop that was slow never turned again"
+                        ? "the stalled loop never ran again"
                         : std::to_string(stopped.size()) + " of " + std::to_string(Busy(begin)) + " busy loops stopped";
     } else if (last || elapsed >= WatchMostNs(trigger, WindowNs(), watched_.fresh)) {
       const bool harmed = fails && (watched_.control || !IsHousekeeping(judged.persists, begin));
       judged.outcome = harmed ? Outcome::kDown : Outcome::kUndecided;
       judged.note = harmed ? "errors keep occurring, though nothing has more to do than before"
-                           : "rates are not back in their band, but nothing keeps failing";
+                           : "rates are not back in their baseline range, but nothing keeps failing";
     }
     return judged;
   }

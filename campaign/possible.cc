@@ -92,7 +92,7 @@ Result<Possible> FindPossible(const config::Config& config, const std::string& t
                 "no fault that is wanted and reached falls into shard " + ToText(aim.shard) + ": take fewer shards");
   if (possible.plan.experiments.empty())
     return Fail(Code::kNothingToTest,
-                "no test reaches a fault that is wanted and may be injected; `csnake sites list --why` tells what was "
+                "no test reaches a fault that is wanted and may be injected; `csnake sites list --why` lists what was "
                 "left out");
   auto suspects = ReadSuspects(campaign, config);
   if (!suspects) return std::unexpected(suspects.error());

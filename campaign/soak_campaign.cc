@@ -262,7 +262,7 @@ class SoakSession {
       if (FailsByItself(report.trials, one.setup))
         report.notes.push_back(
             one.setup.name +
-            ": errors feed themselves without any trigger, so its trials say nothing; lower its load, or "
+            ": errors sustain themselves without any trigger, so its trials say nothing; lower its load, or "
             "give it the machine alone: csnake soak --fresh --jobs 1");
       else if (FollowsAnswers(report.trials, one.setup))
         report.notes.push_back(one.setup.name + ": " + std::string(kFollowsAnswers));

@@ -134,7 +134,7 @@ TestStrategy::Wanted TestStrategy::Settle(const Known& known) {
       ask(experiment, "a finding rests on it");
   for (const Experiment& experiment : known.in_doubt)
     if (runs_.contains(experiment))  // Others lie outside of the aim.
-      ask(experiment, "beyond doubt, it might close a loop");
+      ask(experiment, "if more runs show it, it might close a cycle");
   return wanted;
 }
 

@@ -48,7 +48,7 @@ std::string Summary(const campaign::Analysis& analysis) {
 std::string Line(const campaign::Analysis& analysis, const model::Cluster& cluster, bool verbose) {
   const model::Cycle& first = analysis.findings.cycles[cluster.cycles.front()];
   const std::string ways =
-      verbose && cluster.cycles.size() > 1 ? fmt::format("  (+{} other ways)", cluster.cycles.size() - 1) : "";
+      verbose && cluster.cycles.size() > 1 ? fmt::format("  (+{} other cycles)", cluster.cycles.size() - 1) : "";
   const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
   std::string text = fmt::format("{}  {:<9}  {}{}\n", cluster.id, StatusOf(first),
                                  first.edges.empty() ? report::StoryOf(analysis.catalogue, analysis.findings, cluster)
@@ -63,7 +63,7 @@ std::string Line(const campaign::Analysis& analysis, const model::Cluster& clust
     return !model::IsStructural(edge.type) && edge.injected_runs == 1;
   };
   if (first.verdict == model::Verdict::kPlausible && std::ranges::any_of(first.edges, ran_once))
-    text += fmt::format("{:<27}a step rests on a single run so far; `csnake run` repeats it\n", "");
+    text += fmt::format("{:<27}an edge rests on a single run so far; `csnake run` repeats it\n", "");
   return text;
 }
 
@@ -122,7 +122,7 @@ std::string AllEvidence(const campaign::Analysis& analysis, const model::Cycle& 
   std::string text;
   for (size_t i = 0; i < cycle.edges.size(); ++i) {
     const model::Edge& hop = analysis.findings.edges[cycle.edges[i]];
-    text += fmt::format("\nall evidence of step {}:\n", i);
+    text += fmt::format("\nall evidence of edge {}:\n", i);
     for (const model::Edge& edge : analysis.findings.edges)
       if (edge.cause == hop.cause && edge.effect == hop.effect) text += "  " + report::Evidence(edge) + "\n";
   }
@@ -205,8 +205,8 @@ class CyclesCommand final : public Command {
         Print((analysis.findings.cycles.empty() ? "No cycle found. " : "No finding matches. In all: ") + summary);
       else
         PrintFolded(Listing(analysis, globals.verbosity > 0) +
-                    "\nEach is a failure that may feed itself: its last step brings back the first. Confirmed: it was "
-                    "made to happen. Plausible: tests showed each step. More: csnake show ID\n" +
+                    "\nEach may be a metastable failure: its cycle leads back to its first fault. Confirmed: soak "
+                    "trials reproduced it. Plausible: tests showed each edge. More: csnake show ID\n" +
                     summary);
       return kPass;
     });

@@ -42,7 +42,7 @@ class ReproCommand final : public Command {
     }
     if (gdb_ && edge < 0)
       return Report(
-          {model::Code::kInvalidArgument, "--gdb takes one step of a finding: csnake repro " + finding_ + "/0 --gdb"});
+          {model::Code::kInvalidArgument, "--gdb takes one edge of a finding: csnake repro " + finding_ + "/0 --gdb"});
     const auto config = LoadConfig(globals);
     if (!config) return Report(config.error());
     const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
@@ -56,7 +56,7 @@ class ReproCommand final : public Command {
         return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
     if ((*cycle)->edges.empty())
       return Report({model::Code::kNotFound,
-                     "no test showed this outage, so it has no steps; without /EDGE its soak trial is repeated"});
+                     "no test showed this outage, so it has no edges; without /EDGE its soak trial is repeated"});
     if (edge >= static_cast<int>((*cycle)->edges.size()))
       return Report({model::Code::kNotFound, fmt::format("the finding has edges 0 to {}", (*cycle)->edges.size() - 1)});
     for (size_t i = 0; i < (*cycle)->edges.size(); ++i) {

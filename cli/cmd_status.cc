@@ -53,8 +53,8 @@ std::string Next(const config::Config& config, const Status& status) {
   if (!status.stale.empty()) return "csnake run --fresh: " + status.stale;
   if (analysis.experiments < status.possible) return "csnake run: continues where it was";
   if (config.soaks.empty() && status.findings.contains("plausible"))
-    return "csnake help soak: a command that keeps the system under load lets csnake prove what it found";
-  if (!config.soaks.empty() && analysis.trials == 0) return "csnake soak: makes happen what was found";
+    return "csnake help soak: a command that keeps the system under load lets csnake confirm its findings";
+  if (!config.soaks.empty() && analysis.trials == 0) return "csnake soak: tries to confirm the findings";
   if (!analysis.findings.clusters.empty())
     return "csnake show " + analysis.findings.clusters.front().id + ": the first finding";
   return "no finding: tests with more load, several nodes or a failure on the way would show more";

@@ -66,7 +66,7 @@ std::string Compose(const Scan& scan) {
   if (!scan.exclude.empty())
     text += fmt::format("  exclude: {}  # code of others, which gets none\n", List(scan.exclude));
   text +=
-      "\n# Tests that start the parts of the system which talk to each other teach most; those of data structures "
+      "\n# Tests in which the parts of the system talk to each other show the most; tests of data structures show "
       "nothing.\n";
   for (const std::string& note : scan.notes) text += "# " + note + "\n";
   if (scan.tests.empty())

@@ -16,13 +16,13 @@ const char* ToWord(runner::Phase phase) {
     case runner::Phase::kListing:
       return "listing tests";
     case runner::Phase::kProfile:
-      return "runs without faults";
+      return "baseline runs";
     case runner::Phase::kPlan:
       return "planning";
     case runner::Phase::kInjection:
       return "runs with one fault each";
     case runner::Phase::kRepeats:
-      return "runs that make sure";
+      return "repeated runs";
     case runner::Phase::kSoak:
       return "soak trials";
   }

@@ -30,7 +30,7 @@ std::string Slowest(std::vector<model::Trial> trials, const report::NameOfFault&
 
 std::string Damage(const campaign::SoakReport& report, const report::NameOfFault& name) {
   const auto damaged = campaign::DamageOf(report.trials, report.confirmed);
-  std::string text = damaged.empty() ? "" : "does not come back (damage, not a cascade):\n";
+  std::string text = damaged.empty() ? "" : "does not come back (damage, not a metastable failure):\n";
   for (const auto& [trial, why] : std::span(damaged).first(std::min(kListed, damaged.size()))) {
     text += fmt::format("  after {} ({}): {}\n", report::NameOf(trial.trigger, name), report::NameOf(trial.setup), why);
     if (!trial.persists.empty() && model::IsError(trial.persists.front().kind))

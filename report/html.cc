@@ -29,13 +29,14 @@ std::string Summary(const Subject& subject, const std::vector<Finding>& findings
   const size_t plausible = findings.size() - confirmed;
   std::string text;
   if (confirmed > 0)
-    text = fmt::format("{} made to happen: a short trigger, and the system does not recover. ",
-                       confirmed == 1 ? "One failure was" : fmt::format("{} failures were", confirmed));
+    text = fmt::format(
+        "{} confirmed: after a short trigger the system does not recover. ",
+        confirmed == 1 ? "One metastable failure was" : fmt::format("{} metastable failures were", confirmed));
   if (plausible > 0)
-    text +=
-        fmt::format("{} may keep {} going: each step was seen in a test, the whole loop in none.",
-                    plausible == 1 ? "One" : fmt::format("{}", plausible), plausible == 1 ? "itself" : "themselves");
-  return text.empty() && subject.checked() ? "No failure that keeps itself going was found." : text;
+    text += fmt::format("{} may sustain {}: each edge was seen in a test, the whole cycle in none.",
+                        plausible == 1 ? "One cycle" : fmt::format("{} cycles", plausible),
+                        plausible == 1 ? "itself" : "themselves");
+  return text.empty() && subject.checked() ? "No metastable failure was found." : text;
 }
 
 void AddList(Node main, const std::vector<Finding>& findings) {
@@ -50,7 +51,7 @@ void AddList(Node main, const std::vector<Finding>& findings) {
 void AddGone(Node main, const Subject& subject) {
   const auto gone = GoneOf(subject);
   if (gone.empty()) return;
-  Add(main, "h3", {}, "Of the baseline, and not found now");
+  Add(main, "h3", {}, "In the baseline file, but not found now");
   Node list = Add(main, "ul");
   for (const auto& [id, judged] : gone) {
     Node item = Add(list, "li", {}, judged->status == Status::kFixed ? "Fixed: " : "Not checked: ");
@@ -75,7 +76,7 @@ void AddFooter(Node main, const Subject& subject, size_t left_out) {
   if (!subject.findings.complete) Add(footer, "p", {}, "The search reached its bound: there may be more findings.");
   const size_t others = subject.findings.clusters.size() - subject.findings.ReportedClusters();
   if (others > 0 && subject.only.empty())
-    Add(footer, "p", {}, fmt::format("{} other loops die out or recover; csnake cycles lists them.", others));
+    Add(footer, "p", {}, fmt::format("{} other findings die out or recover; csnake cycles lists them.", others));
   Add(footer, "p", {},
       fmt::format("Made by CSnake {}{}.", CSNAKE_VERSION,
                   subject.campaign.empty() ? "" : " from campaign " + subject.campaign));
@@ -93,7 +94,7 @@ std::string ToHtml(const Subject& subject) {
   AddHead(html, "CSnake: " + subject.project);
   Node main = Add(Add(html, "body"), "main");
   if (subject.only.empty()) {
-    Add(main, "h1", {}, "Failures of " + subject.project + " that keep themselves going");
+    Add(main, "h1", {}, "Metastable failures of " + subject.project);
     if (subject.verdict)
       Add(Add(main, "p", {{"style", "overflow-wrap:anywhere"}}), "strong", {}, subject.verdict->sentence);
     if (!summary.empty()) Add(main, "p", {}, summary);

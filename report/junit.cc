@@ -47,7 +47,7 @@ void AddCase(Node suite, const Subject& subject, const Finding& finding, Counts&
     Add(test, "skipped", {{"message", "suppressed: " + finding.judged->reason}});
   } else if (!finding.confirmed()) {
     ++counts.skipped;
-    Add(test, "skipped", {{"message", "plausible: no run has shown the whole loop. " + ToPlain(finding.sentence)}});
+    Add(test, "skipped", {{"message", "plausible: no run has shown the whole cycle. " + ToPlain(finding.sentence)}});
   } else {
     Add(test, "system-out", {}, Details(subject, finding));
   }
@@ -95,8 +95,7 @@ std::string ToJunit(const Subject& subject) {
   for (const Finding& finding : FindingsOf(subject)) AddCase(suite, subject, finding, counts);
   if (subject.verdict) AddVerdictCases(suite, *subject.verdict, counts);
   if (counts.tests == 0) {  // Some readers take an empty suite for a broken one.
-    Add(suite, "testcase",
-        {{"classname", "csnake"}, {"name", "no failure that keeps itself going was found"}, {"time", 0}});
+    Add(suite, "testcase", {{"classname", "csnake"}, {"name", "no metastable failure was found"}, {"time", 0}});
     counts.tests = 1;
   }
   if (subject.verdict) Add(suite, "system-out", {}, VerdictText(*subject.verdict));

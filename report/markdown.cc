@@ -63,7 +63,7 @@ std::string OutageList(const Subject& subject, const model::Confirmation& outage
   if (outage.trigger.length_ns > 0 && outage.recovered_ns > 0)
     text += fmt::format("- Tipping point: {} is survived, {} is not.\n", FormatSpan(outage.recovered_ns),
                         FormatSpan(outage.trigger.length_ns));
-  if (!outage.persists.empty()) text += "- What does not end, strongest first:\n";
+  if (!outage.persists.empty()) text += "- Rates that stay elevated, strongest first:\n";
   for (size_t i = 0; i < std::min(kShown, outage.persists.size()); ++i) {
     const Step step = StepOf(subject.catalogue, outage.persists[i]);
     text += fmt::format("  - {} {} ({})\n", ToMarkdown(Code(step.who)), ToMarkdown(step.does),
@@ -120,7 +120,7 @@ std::string ToSummary(const Subject& subject) {
                   subject.verdict && subject.verdict->ending == Ending::kInconclusive ? "inconclusive; " : "",
                   confirmed, static_cast<int64_t>(findings.size()) - confirmed);
   if (subject.verdict) text += VerdictText(*subject.verdict);
-  if (findings.empty() && subject.checked()) text += "No failure that keeps itself going was found.\n";
+  if (findings.empty() && subject.checked()) text += "No metastable failure was found.\n";
   for (size_t i = 0; i < findings.size(); ++i) {
     const Finding& finding = findings[i];
     const std::string status = finding.judged ? "*" + PlainToMarkdown(StatusText(*finding.judged)) + "*\n\n" : "";
@@ -141,8 +141,9 @@ std::string ToIssue(const Subject& subject) {
   if (findings.empty()) return subject.checked() ? "" : ToSummary(subject);
   const Finding& finding = findings.front();
   const std::string trust =
-      finding.confirmed() ? "CSnake made this happen: nothing is injected after the trigger, and the system stays down."
-                          : "CSnake saw each of these steps in a test of its own. No run has shown the whole loop: it "
+      finding.confirmed() ? "CSnake reproduced this metastable failure: nothing is injected after the trigger, and the "
+                            "system stays down."
+                          : "CSnake saw each of these edges in a test of its own. No run has shown the whole cycle: it "
                             "may be limited by "
                             "something that the tests do not reach.";
   return fmt::format("# {}\n\n{}\n{}\nFinding `{}`.\n", Heading(finding), Body(subject, finding), trust,

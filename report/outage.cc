@@ -121,7 +121,7 @@ std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& o
                               FormatRate(line.usual), CleanText(line.text)));
   // Each round of an outage writes the same lines once: the one that explains it may be any of them.
   return text + List("keeps occurring, strongest first:", errors) +
-         List("has more to do, what takes the most time first:", work) + List("its logs repeat:", log, log.size()) +
+         List("has more to do, most time-consuming first:", work) + List("its logs repeat:", log, log.size()) +
          List("also begins with:", others);
 }
 

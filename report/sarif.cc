@@ -168,13 +168,14 @@ std::string ToSarif(const Subject& subject) {
   Json results = Json::array();
   for (const Finding& finding : FindingsOf(subject)) results.push_back(Result(subject, finding));
   Json rules = Json::array(
-      {Rule(kConfirmed, "ConfirmedCascade", "error", "A short trigger takes the system down, and it does not recover.",
-            "The steps of the code flow keep each other going. Limit retries, add back-off, or bound the work that an "
+      {Rule(kConfirmed, "ConfirmedCascade", "error",
+            "A metastable failure: a short trigger takes the system down, and it does not recover.",
+            "The code flow shows the sustaining loop. Limit retries, add back-off, or bound the work that an "
             "error makes. "
-            "The property 'repeat' is the command that makes it happen again."),
+            "The property 'repeat' is the command that reproduces it."),
        Rule(kPlausible, "PlausibleCascade", "warning",
-            "Each step was seen in a test, and together they may keep themselves going.",
-            "No run has shown the whole loop. If nothing limits it, such as a bounded number of retries, it can "
+            "Each edge of this cycle was seen in a test, and together they may form a sustaining loop.",
+            "No run has shown the whole cycle. If nothing limits it, such as a bounded number of retries, it can "
             "outlive its trigger.")});
   Json driver = {{"name", "CSnake"},
                  {"version", CSNAKE_VERSION},

@@ -146,21 +146,21 @@ std::string_view Explain(model::Reason reason) {
     case model::Reason::kNone:
       break;
     case model::Reason::kThreshold:
-      return "an error lies on the way, and errors have a threshold: a larger load may bring it every time";
+      return "the cycle contains an error, and errors have a threshold: a higher load may cause it in every round";
     case model::Reason::kPersists:
       return "each of its errors kept occurring after the injection was over";
     case model::Reason::kReturnsEnough:
-      return "where its loops only pass work on, as much may come out as went in";
+      return "its loops only pass work on, and each round may produce as much work as it consumes";
     case model::Reason::kRareRound:
-      return "all of its hops together happen in half of the tries at most, so a round seldom brings the next";
+      return "all of its edges occur together in at most half of the runs, so one round seldom causes the next";
     case model::Reason::kDiesOut:
-      return "its errors alone would have to keep it going, and not each kept occurring after the injection was over";
+      return "its errors alone would have to sustain it, and some of them stopped when the injection ended";
     case model::Reason::kReturnsLess:
-      return "where its loops only pass work on, less comes out than went in";
+      return "its loops only pass work on, and each round produces less work than it consumes";
     case model::Reason::kStayed:
-      return "it stayed in soak trials after a short trigger, and did not come without";
+      return "in soak trials the outage continued after a short trigger, and the controls had none";
     case model::Reason::kCameBack:
-      return "soak trials had its conditions, and the system came back";
+      return "soak trials met its conditions, and the system recovered";
     case model::Reason::kMarked:
       return "marked as expected";
   }
@@ -249,9 +249,9 @@ std::string Show(const model::Catalogue& catalogue, const model::Findings& findi
   text += fmt::format("  gain around the cycle at the load of these tests: {:.2g} ({:.2g} to {:.2g})\n", cycle.gain.mid,
                       cycle.gain.low, cycle.gain.high);
   if (!cycle.doubt.empty())
-    text += fmt::format(
-        "  doubtful: two of these steps were never seen to come by the same way ({}); a soak trial decides\n",
-        cycle.doubt);
+    text +=
+        fmt::format("  doubtful: two of these edges were never seen on the same call path ({}); a soak trial decides\n",
+                    cycle.doubt);
   if (!cycle.decided) text += "  the solver gave up on a link; it was kept\n";
   text += fmt::format("  verdict: {}", model::ToName(cycle.verdict));
   if (const model::Reason reason = model::ReasonOf(cycle); reason != model::Reason::kNone)

@@ -76,7 +76,7 @@ void AddPersisting(Node parent, const Subject& subject, const model::Confirmatio
     AddSource(Add(parent, "div", {{"class", "pair"}}), subject, *outage.trigger.fault);
   }
   if (outage.persists.empty()) return;
-  Add(parent, "h3", {}, "What does not end, strongest first");
+  Add(parent, "h3", {}, "Rates that stay elevated, strongest first");
   Node pair = Add(parent, "div", {{"class", "pair"}});
   for (size_t i = 0; i < std::min(kShown, outage.persists.size()); ++i) AddSource(pair, subject, outage.persists[i]);
   if (outage.persists.size() > kShown)
@@ -98,7 +98,7 @@ void AddLog(Node parent, const model::Confirmation& outage) {
 
 void AddConditions(Node parent, const model::Cycle& cycle) {
   if (cycle.needs.empty()) return;
-  Add(parent, "h3", {}, "Conditions under which all steps can happen together");
+  Add(parent, "h3", {}, "Conditions under which all edges can happen together");
   Node list = Add(parent, "ul");
   for (const std::string& need : cycle.needs) Add(Add(list, "li"), "code", {}, need);
 }
@@ -128,7 +128,7 @@ void AddArticle(Node main, const Subject& subject, const Finding& finding) {
   if (finding.judged) AddDecision(article, *finding.judged);
   if (!finding.confirmed())
     Add(article, "p", {{"class", "dim"}},
-        "Each step was seen in a test of its own. No run has shown the whole loop: something that the tests do not "
+        "Each edge was seen in a test of its own. No run has shown the whole cycle: something that the tests do not "
         "reach may limit it.");
   DrawFinding(article, subject, finding);
   if (finding.outage) AddFacts(article, *finding.outage);

@@ -14,8 +14,8 @@ fingerprint=$(prints first.json | head -n 1)
 expect 0 "Relay.DeliversInTime" csnake show "$fingerprint"
 expect 0 "CSNAKE_FAULT" csnake repro "$fingerprint/0" --times 0
 expect 0 " gdb --args " csnake repro "$fingerprint/0" --times 0 --gdb
-expect 2 "one step" csnake repro "$fingerprint" --gdb
-expect 0 "all evidence of step 1" csnake show "$fingerprint" --evidence
+expect 2 "one edge" csnake repro "$fingerprint" --gdb
+expect 0 "all evidence of edge 1" csnake show "$fingerprint" --evidence
 csnake run -q --jobs 2 --fresh --seed 7 >/dev/null
 csnake cycles --json >second.json
 [[ $(prints first.json) == "$(prints second.json)" ]] || die "another seed finds other cycles: $(prints first.json) / $(prints second.json)"

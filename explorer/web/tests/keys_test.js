@@ -36,7 +36,7 @@ const everywhere = {
     server.publish({ running: false, version: '2' });
     await page.getByText('New results').waitFor();
     await press(page, keys);
-    await see(page, '7 short disturbances keep');
+    await see(page, '7 short triggers keep');
   },
   'Light or dark': async (page, keys) => {
     await press(page, keys);
@@ -54,7 +54,7 @@ const screens = [
     Decide: async (page, keys) => { await press(page, keys); await page.locator('dialog[open]', { hasText: 'Accepted' }).waitFor(); },
   } } },
   { path: `findings/${confirmed}`, shows: 'does not recover', keys: { 'This finding': {
-    'Next hop': goes(`#/findings/${confirmed}?hop=0`), 'Previous hop': async (page, keys) => { await press(page, 'n n'); await goes(`#/findings/${confirmed}?hop=0`)(page, keys); },
+    'Next edge': goes(`#/findings/${confirmed}?hop=0`), 'Previous edge': async (page, keys) => { await press(page, 'n n'); await goes(`#/findings/${confirmed}?hop=0`)(page, keys); },
     'Next finding': goes('#/findings/c-000000000002'), 'Previous finding': async (page, keys) => { await press(page, 'j'); await see(page, 'may keep itself'); await goes(`#/findings/${confirmed}`)(page, keys); },
     Decide: async (page, keys) => { await press(page, keys); assert.equal(await focused(page), 'radio'); },
     'Copy the command that repeats it': copies(/^csnake repro a3f1c2d4/), 'Copy the link': copies(/#\/findings\/c-000000000001$/), 'Back to the list': goes('#/findings'),

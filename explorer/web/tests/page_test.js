@@ -116,17 +116,17 @@ test('several findings are decided at once', () => withPage(async (page, server)
 }));
 
 test('news wait until the reader wants them', () => withPage(async (page, server) => {
-  await see(page, '1 short disturbance keeps');
+  await see(page, '1 short trigger keeps');
   server.answers['/api/overview'].verdicts.confirmed = 2;
   server.publish({ running: true, version: '2', phase: 'soak trials' });
   await page.getByText('New results').waitFor();
-  await see(page, '1 short disturbance keeps');
+  await see(page, '1 short trigger keeps');
   await page.keyboard.press('r');
-  await see(page, '2 short disturbances keep');
+  await see(page, '2 short triggers keep');
 }));
 
 test('a running campaign tells how far it is, and its time goes on by itself', () => withPage(async (page, server) => {
-  await see(page, '1 short disturbance keeps');
+  await see(page, '1 short trigger keeps');
   server.publish({ running: true, version: '1', phase: 'soak trials', done: 12, total: 48, elapsed_ms: 61_000, remaining_ms: 179_000, trying: 'soak writers: delay in NameNode::ApplyReport', finding: confirmed });
   const running = page.getByRole('region', { name: 'Running now' });
   for (const text of ['Running: soak trials', '12 of 48', 'Soak writers: delay in NameNode::ApplyReport', 'and the system does not recover']) await running.getByText(text).waitFor();
@@ -139,13 +139,13 @@ test('a running campaign tells how far it is, and its time goes on by itself', (
   await see(page, 'Tried now');
   server.publish({ running: false, version: '1' });
   await visit(page, '');
-  await see(page, '1 short disturbance keeps');
+  await see(page, '1 short trigger keeps');
   assert.equal(await running.count(), 0);
 }));
 
 test('a campaign is compared with the baseline, and with another one', () => withPage(async (page) => {
   await visit(page, 'compare');
-  await see(page, 'This campaign beside the baseline');
+  await see(page, 'This campaign beside the baseline file');
   const groups = () => page.locator('main section').evaluateAll((all) => Object.fromEntries(all.map((one) => [one.querySelector('h2').firstChild.textContent.trim(), Number(one.querySelector('h2 span').textContent)])));
   assert.deepEqual(await groups(), { New: 1, Repaired: 1, 'Not checked': 0, Known: 1 });
   const answers = story(), there = { campaign: 'blockstore, seed 2', clusters: [{ ...answers[`/api/findings/${confirmed}`], verdict: 'plausible' }, { ...answers[`/api/findings/${confirmed}`], id: 'c-00000000000f', story: 'A loop that only they know' }] };

@@ -40,7 +40,7 @@ class VerdictTest(unittest.TestCase):
     def assert_all_inconclusive(self, cause):
         for kind in KINDS:
             self.assertIn(cause, self.read(kind), kind)
-            self.assertNotIn("keeps itself going was found", self.read(kind), kind)
+            self.assertNotIn("metastable failure was found", self.read(kind), kind)
         self.assertGreater(self.junit()[1], 0)
         self.assertFalse(json.loads(self.read("sarif"))["runs"][0]["invocations"][0]["executionSuccessful"])
         self.assertIn("csnake-inconclusive", [issue["check_name"] for issue in json.loads(self.read("gitlab"))])

@@ -24,7 +24,7 @@
     <div class="bar" role="progressbar" aria-label="Share that is done" aria-valuemin="0" aria-valuemax="100" aria-valuenow={Math.round(100 * share)}><span style:width="{100 * share}%"></span></div>
     {#if now.trying}
       <p><span class="muted">Trying now</span> <span class="what">{capitalised(now.trying)}</span></p>
-      {#if finding}<p><span class="muted">To make happen</span> <a href={href(`findings/${finding.id}`)}><Phrase phrase={headlineOfRow(finding)} /></a></p>{/if}
+      {#if finding}<p><span class="muted">To reproduce</span> <a href={href(`findings/${finding.id}`)}><Phrase phrase={headlineOfRow(finding)} /></a></p>{/if}
     {/if}
   </section>
 {/if}

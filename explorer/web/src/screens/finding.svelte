@@ -50,8 +50,8 @@
   $effect(() => { document.title = finding ? `${plain(title)} – CSnake` : 'CSnake'; });
 
   useKeys('This finding', [
-    { keys: ['n'], text: 'Next hop', run: () => step(1) },
-    { keys: ['p'], text: 'Previous hop', run: () => step(-1) },
+    { keys: ['n'], text: 'Next edge', run: () => step(1) },
+    { keys: ['p'], text: 'Previous edge', run: () => step(-1) },
     { keys: ['j'], text: 'Next finding', run: () => move(1) },
     { keys: ['k'], text: 'Previous finding', run: () => move(-1) },
     { keys: ['t'], text: 'Decide', run: () => document.querySelector<HTMLElement>('#decision input, #decision button')?.focus() },
@@ -74,9 +74,9 @@
           {#if live.now?.running && live.now.finding === id}<span class="status">Tried right now</span>{/if}
         </p>
         <h1><Phrase phrase={title} /></h1>
-        {#if cycle.sentence}<p class="why">{#if soak}<span class="muted">What keeps it going:</span>{' '}{/if}<Phrase phrase={marked(cycle.sentence)} /></p>{/if}
+        {#if cycle.sentence}<p class="why">{#if soak}<span class="muted">Sustaining loop:</span>{' '}{/if}<Phrase phrase={marked(cycle.sentence)} /></p>{/if}
         {#if stations.length > 0}<div class="loop"><Loop {stations} {id} /></div>
-        {:else}<p class="after">No test has shown the steps of this loop yet, so it cannot be drawn. <code>csnake run</code> tries them one by one.</p>{/if}
+        {:else}<p class="after">No test has shown the edges of its cycle yet, so it cannot be drawn. <code>csnake run</code> tries them one by one.</p>{/if}
       </div>
       <aside>
         <section id="decision">
@@ -93,7 +93,7 @@
 
     {#if soak}
       <section>
-        <header><h2>It was made to happen</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}</span></header>
+        <header><h2>Reproduced in soak trials</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}</span></header>
         <p class="after"><Phrase phrase={aftermath(soak, siteFor)} /></p>
         <SoakTimeline timeline={soak.timeline} trigger={soak.trigger} faultOf={siteFor} />
         <div class="proof">
@@ -110,7 +110,7 @@
 
     {#if hops.length > 0}
       <section>
-        <header><h2>Hop by hop</h2><span class="muted">{plural(cycle.delays + cycle.errors, 'fault')} injected, each alone, in {plural(new Set(hops.map((one) => one.edge.workload)).size, 'test')}</span></header>
+        <header><h2>Edge by edge</h2><span class="muted">{plural(cycle.delays + cycle.errors, 'fault')} injected, each alone, in {plural(new Set(hops.map((one) => one.edge.workload)).size, 'test')}</span></header>
         <ol>
           {#each hops as one, i (one.index)}
             <HopView hop={one} number={i + 1} fingerprint={cycle.fingerprint} {siteOf} meeting={cycle === finding.cycles[0] ? finding.situations?.[one.edge.to] : undefined} chosen={hop === String(one.index)} />
@@ -121,8 +121,8 @@
       <section class="columns">
         <div>
           <h2>What must hold</h2>
-          {#each cycle.needs as need (need)}<p><code>{need}</code></p>{:else}<p class="muted">No configuration in particular: the conditions of all hops can hold together.</p>{/each}
-          {#if cycle.doubt}<p class="muted">Two steps were never seen to come by the same way: {cycle.doubt}. A soak trial decides.</p>{/if}
+          {#each cycle.needs as need (need)}<p><code>{need}</code></p>{:else}<p class="muted">No configuration in particular: the conditions of all edges can hold together.</p>{/each}
+          {#if cycle.doubt}<p class="muted">Two edges were never seen on the same call path: {cycle.doubt}. A soak trial decides.</p>{/if}
           {#if cycle.decided === false}<p class="muted">The solver gave up on a link; it was kept.</p>{/if}
         </div>
         <div>
@@ -132,7 +132,7 @@
           {:else}<p class="muted">No link between these faults contradicts another.</p>{/each}
         </div>
         <div>
-          <h2>Other ways of the same loop</h2>
+          <h2>Other cycles of this finding</h2>
           {#each finding.cycles.slice(0, 5) as other, i (other.fingerprint)}
             {#if other !== cycle}<p><a href={href(`findings/${id}`, { way: String(i) })}>{other.faults.map((fault) => shortName(fault.function ?? fault.site)).join(' → ')}</a></p>{/if}
           {/each}

@@ -28,7 +28,7 @@
   // What a finding has of each facet.
   const traits: Record<string, { title: string; of: (row: FindingRow) => string[]; word: (value: string) => string }> = {
     verdict: { title: 'Verdict', of: (row) => [standingOf(row)], word: (value) => verdicts[value as Standing] },
-    status: { title: 'Against the baseline', of: (row) => (row.status ? [row.status] : []), word: (value) => statuses[value as keyof typeof statuses] },
+    status: { title: 'Against the baseline file', of: (row) => (row.status ? [row.status] : []), word: (value) => statuses[value as keyof typeof statuses] },
     decision: { title: 'Decision', of: (row) => [row.triage?.state ?? 'open'], word: (value) => decisions[value as keyof typeof decisions] ?? value },
     kind: { title: 'Kind of fault', of: (row) => row.faults.map((fault) => fault.kind), word: (value) => nouns[value as keyof typeof nouns] },
     in: { title: 'Folder', of: (row) => row.faults.map((fault) => folder(fault.file)), word: (value) => value },
@@ -112,7 +112,7 @@
           {/snippet}
         </VirtualList>
       {:else if all.length > 0}<p class="problem">No finding fits. <button onclick={() => route.adjust({})}>Show all {all.length}</button></p>
-      {:else}<p class="problem">Nothing found so far. <code>csnake run</code> looks further; <a href={href('health')}>Health</a> tells what was left out.</p>{/if}
+      {:else}<p class="problem">Nothing found so far. <code>csnake run</code> looks further; <a href={href('health')}>Health</a> lists what was left out.</p>{/if}
     </section>
   </div>
   <dialog bind:this={dialog} onclose={() => { deciding = false; }} aria-label="Decide">

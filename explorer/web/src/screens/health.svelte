@@ -36,7 +36,7 @@
       {#if health.losses.length > 0}<Notices notices={health.losses} />{:else}<p class="muted">None.</p>{/if}
     </section>
     <section>
-      <h2>Places in the source where no fault is made</h2>
+      <h2>Fault points that were left out</h2>
       {#each health.exclusions as one (one.reason)}
         <details><summary><span class="number">{count(one.count)}</span> <Phrase phrase={marked(one.reason)} /></summary>
           <ul class="examples">{#each one.examples as site (site.site + site.kind)}<li><code>{placeOf(site)}</code> <code class="muted">{site.text}</code></li>{/each}</ul></details>

@@ -62,7 +62,7 @@
 {#if answer.problem && !map}
   <p class="problem">{answer.problem}</p>
 {:else if map?.faults.length === 0}
-  <p class="problem">No fault was seen to cause another yet. <code>csnake run</code> looks for it; <a href={href('health')}>Health</a> tells what was left out.</p>
+  <p class="problem">No fault was seen to cause another yet. <code>csnake run</code> looks for it; <a href={href('health')}>Health</a> lists what was left out.</p>
 {:else if map && world}
   <div class="screen">
     <aside>

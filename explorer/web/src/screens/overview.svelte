@@ -23,11 +23,11 @@
   const confirmed = $derived(overview?.verdicts.confirmed ?? 0);
   const plausible = $derived(overview?.verdicts.plausible ?? 0);
   const verdict = $derived(
-    confirmed > 0 ? `${plural(confirmed, 'short disturbance')} ${confirmed === 1 ? 'keeps' : 'keep'} ${overview?.project} down long after ${confirmed === 1 ? 'it is' : 'they are'} over`
-    : plausible > 0 ? `${plural(plausible, 'loop')} may keep ${overview?.project} down; none was made to happen yet`
-    : `Nothing was found that keeps ${overview?.project} down`);
+    confirmed > 0 ? `${plural(confirmed, 'short trigger')} ${confirmed === 1 ? 'keeps' : 'keep'} ${overview?.project} down long after ${confirmed === 1 ? 'it is' : 'they are'} over`
+    : plausible > 0 ? `${plural(plausible, 'cycle')} may keep ${overview?.project} down; none is confirmed yet`
+    : `No metastable failure was found in ${overview?.project}`);
   const basis = $derived(overview ? [
-    { name: 'Places where a fault can be made', of: overview.done.sites, part: overview.done.sites_reached, text: 'reached by a test' },
+    { name: 'Fault points', of: overview.done.sites, part: overview.done.sites_reached, text: 'reached by a test' },
     { name: 'Tests', of: overview.done.workloads, part: overview.done.workloads - overview.done.workloads_excluded, text: 'take part' },
   ] : []);
 
@@ -55,7 +55,7 @@
           {#each basis as one (one.name)}
             <div><dt>{one.name}</dt><dd><strong>{count(one.part)}</strong> of {count(one.of)} {one.text}</dd><dd class="bar"><span style:width="{(one.part / Math.max(1, one.of)) * 100}%"></span></dd></div>
           {/each}
-          {#if overview.done.edges !== undefined}<div><dt>Causes and effects seen</dt><dd><strong>{count(overview.done.edges)}</strong> {overview.done.experiments === undefined ? '' : `in ${plural(overview.done.experiments, 'experiment')}`}</dd></div>{/if}
+          {#if overview.done.edges !== undefined}<div><dt>Edges: one fault causes another</dt><dd><strong>{count(overview.done.edges)}</strong> {overview.done.experiments === undefined ? '' : `in ${plural(overview.done.experiments, 'experiment')}`}</dd></div>{/if}
         </dl>
         <p class="muted">What no test reaches, CSnake does not see.</p>
       </section>

@@ -26,7 +26,7 @@
     <p class="muted"><a href={href('runs', { of: 'soaks' })}>Soak trials</a></p>
     <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {ends[trial.outcome]}</h1>
     <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}; {trial.fresh ? 'started for this trial' : 'already running'}.
-      {#if trial.outcome === 'recovered'}All rates were back in their usual band after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}Watched for {span(trial.watched_ms)} after the trigger.{/if} {trial.note ?? ''}</p>
+      {#if trial.outcome === 'recovered'}All rates were back in their baseline range after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}Watched for {span(trial.watched_ms)} after the trigger.{/if} {trial.note ?? ''}</p>
     {#if trial.timeline}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} {faultOf} /></section>{/if}
     <FaultList faults={(trial.persists ?? []).map(faultOf)} skip={0} />
   </article>

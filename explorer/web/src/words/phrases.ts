@@ -25,11 +25,11 @@ export const verdicts: Record<Standing, string> = {
   confirmed: 'Confirmed', plausible: 'Plausible', doubtful: 'Doubtful', damped: 'Dies out', recovers: 'Recovers', expected: 'Expected',
 };
 export const verdictMeanings: Record<Standing, string> = {
-  confirmed: 'it was made to happen, and the system did not recover',
-  plausible: 'seen step by step in tests; not yet made to happen as a whole',
-  doubtful: 'two of its steps were seen, but not one after the other; a soak trial decides',
+  confirmed: 'a metastable failure: soak trials reproduced it, and the system did not recover',
+  plausible: 'tests showed each edge of its cycle; no soak trial has reproduced it yet',
+  doubtful: 'two of its edges were seen, but never one after the other; a soak trial decides',
   damped: 'each round is weaker than the one before',
-  recovers: 'soak trials had its conditions, and the system came back',
+  recovers: 'soak trials met its conditions, and the system recovered',
   expected: 'marked as expected',
 };
 export const statuses: Record<Status, string> = { new: 'New', known: 'Known', fixed: 'Repaired', 'not-checked': 'Not checked' };
@@ -85,7 +85,7 @@ export function headline(faults: Fault[], verdict: Verdict, trigger?: Trigger, t
   const delayed = faults.filter((fault) => fault.kind === 'delay');
   const errors = faults.filter((fault) => fault.kind !== 'delay');
   const first = delayed[0] ?? errors[0];
-  if (!first) return ['An outage that no loop explains yet'];
+  if (!first) return ['An outage that no cycle explains yet'];
   if (verdict === 'damped') return capital([...named(first), ' comes back, and dies out']);
   if (verdict === 'recovers') return capital([...named(first), ' comes back, and the system recovers']);
   const through = (delayed.length > 0 ? errors : errors.slice(1)).slice(0, 2);
