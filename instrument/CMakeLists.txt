@@ -20,7 +20,7 @@ csnake_library(instrument
           local_names.cc loop_kinds.cc loops.cc made_values.cc one_parse.cc parse.cc predicates.cc repetition.cc scope.cc slow_calls.cc status_types.cc subjects.cc throwing_calls.cc
           unit.cc value_flow.cc waits.cc written_text.cc
           command_line.cc compile_entry.cc compiler.cc diagnostics.cc harness.cc line_repair.cc options.cc precompiled.cc process.cc
-          project_files.cc response_file.cc source_compilation.cc ${hooks} ${library}
+          project_files.cc recorder.cc response_file.cc source_compilation.cc ${hooks} ${library}
   PUBLIC csnake::model
   PRIVATE csnake::config clang-cpp LLVM)
 target_compile_definitions(csnake_instrument PRIVATE CSNAKE_LINKED_CLANG="${LLVM_TOOLS_BINARY_DIR}/clang")

@@ -10,6 +10,7 @@
 #include "instrument/compile_entry.h"
 #include "instrument/process.h"
 #include "instrument/project_files.h"
+#include "instrument/recorder.h"
 #include "instrument/source_compilation.h"
 #include "model/ids.h"
 
@@ -66,7 +67,8 @@ int PassThrough(const CommandLine& command, bool cxx, const std::vector<std::str
 
 // One runtime a process: a program has it in itself and shows it to its libraries; a library needs it as a library, for
 // programs that do not. Neither takes anything from it when nothing in it has hooks.
-int Link(const std::string& self, bool cxx, Product product, std::vector<std::string> arguments) {
+int Link(const std::string& self, bool cxx, const CommandLine& command, std::vector<std::string> arguments) {
+  const Product product = command.links;
   const fs::path lib = fs::path(self).parent_path().parent_path() / "lib";
   const fs::path folder = fs::is_directory(lib / "csnake") ? lib / "csnake" : lib;  // Installed, or as it was built.
   const fs::path runtime = folder / (product == Product::kProgram ? "libcsnake_rt.a" : "libcsnake_rt.so");
@@ -76,7 +78,11 @@ int Link(const std::string& self, bool cxx, Product product, std::vector<std::st
     arguments.insert(arguments.end(), {runtime.string(), "-Wl,--export-dynamic-symbol=csnake_*"});
   else
     arguments.insert(arguments.end(), {"-Wl,--push-state,--as-needed", runtime.string(), "-Wl,--pop-state"});
-  return Clang(cxx, std::move(arguments));
+  if (const int code = Clang(cxx, arguments); code != 0) return code;
+  const auto project = ProjectFiles::Find(command.input);
+  RecordLink(ExpandResponseFiles(std::move(arguments)), project ? project->root() : "",
+             command.output.empty() ? "a.out" : command.output);
+  return 0;
 }
 
 }  // namespace
@@ -88,7 +94,7 @@ int RunCompiler(const std::string& self, bool cxx, const std::vector<std::string
     std::fprintf(stderr, "csnake: note: compiled without fault points: %s\n", command.left_alone.c_str());
   if (command.sources.empty() && command.links == Product::kNothing) return PassThrough(command, cxx, arguments);
   const bool files_apart = std::ranges::find(arguments, "--") != arguments.end();  // Nothing can be added behind them.
-  if (command.sources.empty()) return Link(self, cxx, command.links, files_apart ? command.arguments : arguments);
+  if (command.sources.empty()) return Link(self, cxx, command, files_apart ? command.arguments : arguments);
 
   const auto project = ProjectFiles::Find(command.arguments[command.sources[0].index]);
   if (!project) return Complain(project.error().message);
@@ -105,7 +111,7 @@ int RunCompiler(const std::string& self, bool cxx, const std::vector<std::string
     if (const int code = compilation.Run(); code != 0) return code;
   }
   if (command.links == Product::kNothing) return command.compile_only ? 0 : Clang(cxx, LinkArguments(command, objects));
-  return Link(self, cxx, command.links, LinkArguments(command, objects));
+  return Link(self, cxx, command, LinkArguments(command, objects));
 }
 
 }  // namespace csnake::instrument

@@ -6,6 +6,7 @@
 #include "config/glob.h"
 #include "config/paths.h"
 #include "instrument/process.h"
+#include "model/ids.h"
 
 namespace csnake::instrument {
 
@@ -28,6 +29,20 @@ std::optional<std::string> ProjectFiles::Relative(const std::string& file) const
   const auto [known, fresh] = relative_.try_emplace(file);
   if (fresh) known->second = config::PathBelow(config_.root, file);
   return known->second;
+}
+
+uint64_t ProjectFiles::Digest() const {
+  uint64_t hash = model::Hash(config_.sleep);
+  const auto add = [&](const std::vector<std::string>& words) {
+    for (const std::string& word : words) hash = model::Hash(word + '\0', hash);
+    hash = model::HashMix(hash, words.size());
+  };
+  add(config_.include), add(config_.exclude), add(config_.error_types);
+  for (const config::LibraryCall& call : config_.library) {
+    add(call.calls), add(call.from), add(call.usual);
+    add({call.returns, call.throws, call.error_code, call.status, call.error, call.fails_when, call.off});
+  }
+  return hash;
 }
 
 bool ProjectFiles::Named(const std::string& file) const {

@@ -19,6 +19,9 @@ class ProjectFiles {
 
   // Of csnake.yml; empty when there is none.
   const std::string& file() const { return config_.file; }
+  const std::string& root() const { return config_.root; }
+  // Hash of the settings that decide what is hooked, and how.
+  uint64_t Digest() const;
   // Relative to project.root, or nullopt when outside. Without a csnake.yml everything is inside, by its absolute path.
   std::optional<std::string> Relative(const std::string& file) const;
   // Whether its code gets fault points: it matches project.include and not project.exclude.

@@ -11,6 +11,7 @@
 #include "instrument/one_parse.h"
 #include "instrument/precompiled.h"
 #include "instrument/process.h"
+#include "instrument/recorder.h"
 
 namespace csnake::instrument {
 namespace {
@@ -73,7 +74,12 @@ int SourceCompilation::Run() {
     if (code != 0) ExplainOptions(ReadFile(scratch_ / "errors"));
     return code != 0 ? code : Report("it cannot be preprocessed without its precompiled header");
   }
-  const std::string text = RepairLines(*preprocessed);
+  const int code = Compile(RepairLines(*preprocessed));
+  if (code == 0) RecordUnit(command_, project_, clang_, path_, *preprocessed, object_);
+  return code;
+}
+
+int SourceCompilation::Compile(const std::string& text) {
   if (CompileHooked(text)) {
     if (const int code = ShowDiagnostics(); code != 0) return code;
     return left_out_.empty() ? 0

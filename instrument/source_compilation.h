@@ -31,6 +31,8 @@ class SourceCompilation {
   int Run();
 
  private:
+  // From the preprocessed text to the object, with hooks if it can have them. Returns the exit code.
+  int Compile(const std::string& text);
   // The compiler on the source itself.
   int Plain() const;
   // Nothing when the compiler refuses it.

@@ -1,0 +1,25 @@
+// instrument/recorder.h — notes in each object, program and library what it was made from (model/build_record.h).
+//
+//   options + the files that the preprocessor entered => object;  records of the link's inputs + other code => program
+//
+// The gate reuses results of an earlier build only where these records explain the whole difference. A file that cannot
+// take a record (bitcode, a device, a full disk) gets none, which only means that the gate tries more again.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "instrument/command_line.h"
+#include "instrument/project_files.h"
+
+namespace csnake::instrument {
+
+// `text`: what the preprocessor made of `source`. `compiler`: its name.
+void RecordUnit(const CommandLine& command, const ProjectFiles& project, const std::string& compiler,
+                const std::string& source, std::string_view text, const std::string& object);
+
+// `words`: the arguments of a link that succeeded, response files expanded. `root`: project.root; may be empty.
+void RecordLink(const std::vector<std::string>& words, const std::string& root, const std::string& output);
+
+}  // namespace csnake::instrument
