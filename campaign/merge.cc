@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "campaign/confirmations.h"
+#include "impact/stale.h"
 #include "store/sweeps.h"
 
 namespace csnake::campaign {
@@ -36,6 +37,10 @@ Result<void> MergeOrigin(const store::Campaign& in, const std::string& name, sto
     if (const std::string difference = Difference(meta, **from); !difference.empty())
       return Fail(Code::kMismatch, name + " cannot be merged: the campaigns differ in " + difference);
   }
+  const auto other_input = impact::MergeInputs(in, out);
+  if (!other_input) return std::unexpected(other_input.error());
+  if (!other_input->empty())
+    return Fail(Code::kMismatch, name + " cannot be merged: the campaigns differ in " + *other_input);
   const auto code = in.ReadCatalogue();
   auto all = out.ReadCatalogue();
   if (!code || !all) return std::unexpected(code ? all.error() : code.error());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "campaign/renew.h"
 #include "campaign/tuning.h"
@@ -34,6 +35,14 @@ class Phases {
 
   Result<CampaignReport> Run() {
     if (auto good = Narrow(); !good) return std::unexpected(good.error());
+    auto report = Work();
+    if (report && IsDone(*report))
+      if (auto good = Settle(campaign_); !good) return std::unexpected(good.error());
+    return report;
+  }
+
+ private:
+  Result<CampaignReport> Work() {
     const bool soaks = options_.with_soaks && !config_.soaks.empty();
     if (auto good = Tests(soaks ? budget_.time_ns / 2 - later_ns() : budget_.time_ns, soaks || renewal_.only); !good)
       return std::unexpected(good.error());
@@ -47,7 +56,12 @@ class Phases {
     return std::move(report_);
   }
 
- private:
+  // Whether all that a change concerns has been tried. Only the gate tries without a selection by its user.
+  bool IsDone(const CampaignReport& report) const {
+    return options_.takes_over && report.tests.complete && !report.interrupted && !report.failed &&
+           (!report.soaks || report.soaks->left == 0);
+  }
+
   int64_t left_ns() const { return budget_.time_ns - std::chrono::nanoseconds(steady_clock::now() - begin_).count(); }
   // Of the tests' half, what waits for the soak trials: it is better spent on what keeps occurring in their outages.
   int64_t later_ns() const {
@@ -56,23 +70,40 @@ class Phases {
   }
   void Say(const std::string& text) { sink_.OnMessage(runner::Severity::kNote, text); }
   bool NothingToSoak() const {
-    return renewal_.sweep.only && renewal_.sweep.only->empty() && renewal_.sweep.events.empty();
+    return renewal_.sweep.only && renewal_.sweep.only->empty() && renewal_.sweep.events.empty() &&
+           renewal_.sweep.whole.empty();
   }
 
   // To what a change concerns.
   Result<void> Narrow() {
-    if (options_.since.empty()) return {};
+    if (options_.since.empty() && !options_.takes_over) return {};
     auto renewal = Renew(config_, options_.since, campaign_, sink_);
     if (!renewal) return std::unexpected(renewal.error());
     renewal_ = *std::move(renewal);
-    Say(renewal_.why);
-    options_.tests.aim.sites = renewal_.only;
+    if (!renewal_.why.empty()) Say(renewal_.why);
     options_.tests.aim.known_tests = renewal_.known_tests;
     return {};
   }
 
+  // A narrowed campaign goes on while new edges lead to further faults.
   Result<void> Tests(int64_t time_ns, bool may_be_none) {
+    const int64_t kept_ns = left_ns() - time_ns;
+    while (true) {
+      if (auto good = Experiments(time_ns, may_be_none); !good || report_.interrupted) return good;
+      const auto more = Widen(config_, renewal_, campaign_);
+      if (!more) return std::unexpected(more.error());
+      if (!*more || !report_.tests.complete) return {};
+      if (budget_.time_ns > 0) time_ns = left_ns() - kept_ns;
+      if (budget_.runs > 0)
+        options_.tests.budget.runs = budget_.runs - static_cast<int64_t>(report_.tests.runs.injection_runs);
+      report_.tests.complete = false;
+      if ((budget_.time_ns > 0 && time_ns <= 0) || (budget_.runs > 0 && options_.tests.budget.runs <= 0)) return {};
+    }
+  }
+
+  Result<void> Experiments(int64_t time_ns, bool may_be_none) {
     options_.tests.budget.time_ns = time_ns;
+    options_.tests.aim.sites = renewal_.only;
     auto made = RunTests(config_, options_.tests, campaign_, sink_, stop_);
     if (!made && may_be_none && made.error().code == Code::kNothingToTest) {
       Say("no experiments with the tests: " + made.error().message);
@@ -80,7 +111,8 @@ class Phases {
       return {};
     }
     if (!made) return std::unexpected(made.error());
-    if (report_.soaks) AddEarlier(report_.tests.runs, made->runs);
+    if (std::exchange(tested_, true)) AddEarlier(report_.tests.runs, made->runs);
+    for (const std::string& test : made->runs.changed) options_.tests.aim.known_tests.erase(test);
     report_.tests = *std::move(made);
     report_.interrupted = report_.tests.runs.interrupted;
     return {};
@@ -111,6 +143,7 @@ class Phases {
   const steady_clock::time_point begin_ = steady_clock::now();
   Renewal renewal_;
   CampaignReport report_;
+  bool tested_ = false;  // report_ has runs of an earlier round.
 };
 
 }  // namespace

@@ -17,8 +17,9 @@ namespace csnake::campaign {
 struct CampaignOptions {
   // `budget` is that of the whole campaign. With soaks, half of its time is theirs: only they confirm anything.
   TestOptions tests = {};
-  std::string since = {};  // A git revision or "auto": only what changed since then is tried. Empty: everything.
-  bool with_soaks = true;  // If any are configured.
+  std::string since = {};   // A git revision or "auto": only what changed since then is tried. Empty: everything.
+  bool takes_over = false;  // Also without `since` the campaign of another build is renewed, not refused.
+  bool with_soaks = true;   // If any are configured.
 };
 
 struct CampaignReport {

@@ -3,71 +3,35 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 
 #include "campaign/analysis.h"
-#include "campaign/changes.h"
 #include "campaign/confirmations.h"
 #include "campaign/feedback.h"
 #include "campaign/trigger_cover.h"
+#include "impact/affected.h"
+#include "impact/build_difference.h"
+#include "impact/revision_changes.h"
+#include "impact/stale.h"
 #include "runner/origin.h"
 #include "runner/project.h"
 #include "runner/revision.h"
-#include "store/subset_reader.h"
+#include "runner/soak.h"
 
 namespace csnake::campaign {
 namespace {
 
+using impact::Affected;
+using impact::Changes;
 using model::Result;
+using Names = std::set<std::string>;
 
-std::string TextOf(const std::string& path) {
-  std::ifstream in(path);
-  return {std::istreambuf_iterator<char>(in), {}};
-}
-
-// Its runs without a fault.
-store::SubsetReader Undisturbed(const store::Campaign& campaign) {
-  static const store::FirstRuns kNone;
-  return {campaign, kNone};
-}
-
-// What git cannot tell is a reason to try everything.
-Changes ChangesSince(const std::string& revision, const config::Config& config, const model::Catalogue& now) {
-  const auto commit = runner::FindRevision(config.root, revision);
-  if (!commit) return {.everything = commit.error().message};
-  const auto diff = runner::DiffSince(config.root, *commit);
-  if (!diff) return {.everything = diff.error().message};
-  auto files = runner::TrackedFiles(config.root);
-  if (!files) return {.everything = files.error().message};
-  return ChangesIn(ReadDiff(*diff), now, config, {.files = *std::move(files), .text_of = [&](const std::string& file) {
-                                                    return TextOf(config.root + "/" + file);
-                                                  }});
-}
-
-// Since the stored runs were made. The same programs: nothing, whatever git says.
-Changes ChangesSinceStored(const store::Meta& meta, const config::Config& config, const model::Catalogue& now) {
-  if (runner::CheckBelongs(meta, config.root)) return {};
-  if (meta.revision.empty()) return {.everything = "it is not known of which commit the stored campaign is"};
-  return ChangesSince(meta.revision, config, now);
-}
-
-// Whether a soak trial had one of these: the loads of soaks run code that no test enters.
-bool IsIn(const std::vector<model::Trial>& trials, const std::set<model::SiteId>& sites) {
-  const auto is_one = [&](const model::Fault& fault) { return sites.contains(fault.site); };
-  return std::ranges::any_of(trials, [&](const model::Trial& trial) {
-    return (trial.trigger.fault && is_one(*trial.trigger.fault)) || std::ranges::any_of(trial.rose, is_one) ||
-           std::ranges::any_of(trial.persists, is_one);
-  });
-}
-
-// What soak trials are worth making again.
+// What soak trials are worth making again. The loads of soaks run code that no test enters, and only a soak's survey
+// tells which.
 Result<SweepOptions> SweepFor(const Affected& affected, const store::Campaign& campaign) {
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   SweepOptions sweep{.only = std::set<model::SiteId>()};
-  if (affected.functions == 0 || (!affected.reached && !trials->empty() && !IsIn(*trials, affected.changed)))
-    return sweep;
+  if (affected.functions == 0) return sweep;
   TriggerCover triggers = CoverErrors(*trials);
   sweep.events = std::move(triggers.events);
   sweep.only = affected.sites;
@@ -92,23 +56,6 @@ Result<void> ForgetTrials(const SweepOptions& sweep, const std::vector<model::Co
   });
 }
 
-// Forgets what `changes` made worthless. From then on the campaign belongs to the programs as they are.
-Result<void> TakeOver(const Changes& changes, const model::Findings& findings, const runner::Project& project,
-                      const config::Config& config, store::Meta meta, store::Campaign& campaign) {
-  const auto affected = AffectedBy(changes, Undisturbed(campaign), findings, project.catalogue);
-  if (!affected) return std::unexpected(affected.error());
-  for (const auto* tests : {&affected->tests, &affected->changed_tests})
-    for (const std::string& test : *tests)
-      if (auto good = campaign.ForgetRuns(test); !good) return good;
-  const auto sweep = SweepFor(*affected, campaign);
-  if (!sweep) return std::unexpected(sweep.error());
-  if (auto good = ForgetTrials(*sweep, findings.confirmations, campaign); !good) return good;
-  meta.binaries = project.binaries;
-  meta.revision = runner::CleanRevision(config.root);
-  if (auto good = campaign.WriteMeta(meta); !good) return good;
-  return campaign.WriteCatalogue(project.catalogue);
-}
-
 Result<runner::Project> ReadProject(const config::Config& config, const store::Campaign& campaign,
                                     runner::ProgressSink& sink) {
   runner::Project project;
@@ -118,17 +65,145 @@ Result<runner::Project> ReadProject(const config::Config& config, const store::C
   return project;
 }
 
-std::string Tell(const Affected& affected, const SweepOptions& sweep) {
-  std::string text =
+std::string Tell(const Affected& affected) {
+  const std::string text =
       affected.functions == 0
           ? "no code with fault points changed, nor what it uses"
           : fmt::format("{} functions with fault points changed or use what changed, which concerns {} faults",
                         affected.functions, affected.sites.size());
-  if (affected.functions > 0 && !affected.reached)
-    text += sweep.only->empty() ? "; no test and no soak trial gets there" : "; no test gets there";
   return text +
          (affected.changed_tests.empty() ? "" : fmt::format("; {} tests changed", affected.changed_tests.size()));
 }
+
+class Renewer {
+ public:
+  Renewer(const config::Config& config, store::Meta meta, impact::Stale stale, store::Campaign& campaign,
+          runner::ProgressSink& sink)
+      : config_(config), meta_(std::move(meta)), stale_(std::move(stale)), campaign_(campaign), sink_(sink) {
+    for (const store::Binary& binary : meta_.binaries)
+      if (const auto file = stale_.files.find(binary.path); file != stale_.files.end()) {
+        programs_.insert(binary.path);
+        if (file->second.soaks) in_soaks_.insert(binary.path);
+        in_tests_ |= !binary.soaks_only;
+      }
+  }
+
+  Result<Renewal> Run(const std::string& since) {
+    if (since.empty()) return Everything(programs_.empty() ? "" : *programs_.begin() + " was built anew");
+    const auto project = ReadProject(config_, campaign_, sink_);
+    if (!project) return std::unexpected(project.error());
+    const auto before = Analyze(campaign_, config_, {});
+    if (!before) return std::unexpected(before.error());
+    const auto old_sources = impact::StoredSnapshot(campaign_), sources = impact::CurrentSnapshot(config_, campaign_);
+    if (!old_sources || !sources) return std::unexpected(sources ? old_sources.error() : sources.error());
+    const impact::Build now{*sources, project->catalogue};
+    const Changes stored = impact::Explain(programs_, in_soaks_, {*old_sources, before->catalogue}, now);
+    if (!stored.everything.empty()) return Everything(stored.everything);
+    const auto worthless = impact::AffectedBy(stored, campaign_, before->findings, project->catalogue);
+    if (!worthless) return std::unexpected(worthless.error());
+    Changes wanted = SinceRevision(since, now);
+    const bool more = !wanted.functions.empty() || !wanted.tests.empty();
+    wanted.Merge(stored);
+    const auto affected =
+        more ? impact::AffectedBy(wanted, campaign_, before->findings, project->catalogue) : worthless;
+    if (!affected) return std::unexpected(affected.error());
+    auto renewal = AimAt(*affected, before->findings);
+    if (!renewal) return renewal;
+    if (auto good = TakeOver(*worthless, before->findings, *project, *renewal); !good)
+      return std::unexpected(good.error());
+    return wanted.everything.empty() ? renewal : Renewal{.why = "everything is tried: " + wanted.everything};
+  }
+
+ private:
+  // Nothing is narrowed. `why` the programs' results do not count; empty: they do.
+  Result<Renewal> Everything(const std::string& why) {
+    if (in_tests_) {
+      if (auto good = campaign_.ForgetAll(); !good) return std::unexpected(good.error());
+    } else if (auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_); !emptied) {
+      return std::unexpected(emptied.error());
+    }
+    if (why.empty()) return Renewal{};
+    return Renewal{.why = (in_tests_ ? "everything is tried anew: " : "everything is tried: ") + why};
+  }
+
+  // What the user asks to be tried, as far as the difference from the stored build does not hold it already.
+  Changes SinceRevision(const std::string& since, const impact::Build& now) {
+    const auto commit = runner::FindRevision(config_.root, since);
+    if (!commit && programs_.empty()) return {.everything = commit.error().message};
+    if (!commit) {
+      sink_.OnMessage(runner::Severity::kWarning,
+                      commit.error().message + ". The change is taken to be all that differs from the stored campaign");
+      return {};
+    }
+    if (!meta_.revision.empty() && runner::IsAncestor(config_.root, meta_.revision, *commit)) return {};
+    return impact::ChangesSince(*commit, config_, now, programs_.empty());
+  }
+
+  // What earlier changes concerned, and their budgets left, is wanted too.
+  Result<Renewal> AimAt(const Affected& affected, const model::Findings& findings) const {
+    auto sweep = SweepFor(affected, campaign_);
+    if (!sweep) return std::unexpected(sweep.error());
+    const auto workloads = campaign_.ReadWorkloads();
+    if (!workloads) return std::unexpected(workloads.error());
+    const store::Inputs& owed = stale_.stored;
+    Renewal renewal{.only = affected.sites,
+                    .sweep = *std::move(sweep),
+                    .links = impact::LinksOf(findings.edges),
+                    .why = Tell(affected)};
+    renewal.only->insert(owed.owed_sites.begin(), owed.owed_sites.end());
+    renewal.sweep.only->insert(owed.owed_sites.begin(), owed.owed_sites.end());
+    renewal.sweep.events.insert(owed.owed_events.begin(), owed.owed_events.end());
+    if (!owed.owed_sites.empty())
+      renewal.why += fmt::format("; {} faults of an earlier change are left", owed.owed_sites.size());
+    for (const store::Workload& workload : *workloads)
+      if (workload.excluded.empty() && !affected.changed_tests.contains(workload.name))
+        renewal.known_tests.insert(workload.name);
+    return renewal;
+  }
+
+  // Forgets what the change made worthless. From then on the campaign belongs to the programs as they are.
+  Result<void> TakeOver(const Affected& worthless, const model::Findings& findings, const runner::Project& project,
+                        Renewal& renewal) {
+    const auto sweep = SweepFor(worthless, campaign_);
+    if (!sweep) return std::unexpected(sweep.error());
+    stale_.stored.owed_sites.insert(sweep->only->begin(), sweep->only->end());
+    stale_.stored.owed_events.insert(sweep->events.begin(), sweep->events.end());
+    if (auto good = store::WriteInputs(stale_.stored, campaign_); !good) return good;
+    for (const auto* tests : {&worthless.tests, &worthless.changed_tests})
+      for (const std::string& test : *tests)
+        if (auto good = campaign_.ForgetRuns(test); !good) return good;
+    if (auto good = ForgetTrials(*sweep, findings.confirmations, campaign_); !good) return good;
+    const auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_, programs_);
+    if (!emptied) return std::unexpected(emptied.error());
+    for (const std::string& test : *emptied) renewal.known_tests.erase(test);
+    meta_.binaries = project.binaries;
+    meta_.revision = runner::CleanRevision(config_.root);
+    if (auto good = campaign_.WriteMeta(meta_); !good) return good;
+    if (auto good = campaign_.WriteCatalogue(project.catalogue); !good) return good;
+    if (const auto builds = impact::TakeSnapshot(config_, campaign_); !builds) return std::unexpected(builds.error());
+    return SweepUntried(renewal.sweep);
+  }
+
+  // A soak without trials is new, or has lost them: nothing is known that could narrow its sweep.
+  Result<void> SweepUntried(SweepOptions& sweep) const {
+    const auto trials = campaign_.ReadTrials();
+    if (!trials) return std::unexpected(trials.error());
+    for (const config::Soak& soak : config_.soaks)
+      for (model::SoakSetup& setup : runner::SetupsOf(soak)) sweep.whole.insert(std::move(setup));
+    for (const model::Trial& trial : *trials)
+      if (trial.outcome != model::Outcome::kNotMade) sweep.whole.erase(trial.setup);
+    return {};
+  }
+
+  const config::Config& config_;
+  store::Meta meta_;
+  impact::Stale stale_;
+  store::Campaign& campaign_;
+  runner::ProgressSink& sink_;
+  Names programs_;  // With fault points, that differ from the stored ones.
+  Names in_soaks_;  // Those of them that soaks run.
+  bool in_tests_ = false;
+};
 
 }  // namespace
 
@@ -136,34 +211,33 @@ Result<Renewal> Renew(const config::Config& config, const std::string& since, st
                       runner::ProgressSink& sink) {
   const auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());
-  if (!*meta) return Renewal{.why = "everything is tried: there is no stored campaign of an earlier commit"};
-  const auto project = ReadProject(config, campaign, sink);
-  if (!project) return std::unexpected(project.error());
-  Changes stored = ChangesSinceStored(**meta, config, project->catalogue);
-  if (!stored.everything.empty()) {
-    if (auto good = campaign.ForgetAll(); !good) return std::unexpected(good.error());
-    return Renewal{.why = "everything is tried anew: " + stored.everything};
-  }
-  const auto before = Analyze(campaign, config, {});
-  if (!before) return std::unexpected(before.error());
-  Changes wanted = ChangesSince(since, config, project->catalogue);
-  wanted.functions.insert(stored.functions.begin(), stored.functions.end());
-  wanted.tests.insert(stored.tests.begin(), stored.tests.end());
-  wanted.files.insert(stored.files.begin(), stored.files.end());
-  const auto affected = AffectedBy(wanted, Undisturbed(campaign), before->findings, project->catalogue);
-  if (!affected) return std::unexpected(affected.error());
-  auto sweep = SweepFor(*affected, campaign);
-  if (!sweep) return std::unexpected(sweep.error());
-  const auto workloads = campaign.ReadWorkloads();
-  if (!workloads) return std::unexpected(workloads.error());
-  if (auto good = TakeOver(stored, before->findings, *project, config, **meta, campaign); !good)
+  if (!*meta || (*meta)->binaries.empty())
+    return Renewal{.why = since.empty() ? "" : "everything is tried: there is no stored campaign of an earlier commit"};
+  auto stale = impact::FindStale(config, campaign);
+  if (!stale) return std::unexpected(stale.error());
+  return Renewer(config, **meta, *std::move(stale), campaign, sink).Run(since);
+}
+
+Result<bool> Widen(const config::Config& config, Renewal& renewal, store::Campaign& campaign) {
+  if (!renewal.only) return false;
+  const auto now = Analyze(campaign, config, {});
+  if (!now) return std::unexpected(now.error());
+  std::set<model::SiteId> sites = impact::FollowUp(renewal.links, impact::LinksOf(now->findings.edges));
+  const size_t before = renewal.only->size();
+  renewal.only->insert(sites.begin(), sites.end());
+  std::erase_if(sites, [&](model::SiteId site) { return !renewal.sweep.only->insert(site).second; });
+  if (auto good = ForgetTrials({.only = sites}, now->findings.confirmations, campaign); !good)
     return std::unexpected(good.error());
-  if (!wanted.everything.empty()) return Renewal{.why = "everything is tried: " + wanted.everything};
-  Renewal renewal{.only = affected->sites, .why = Tell(*affected, *sweep)};
-  for (const store::Workload& workload : *workloads)
-    if (!affected->changed_tests.contains(workload.name)) renewal.known_tests.insert(workload.name);
-  renewal.sweep = *std::move(sweep);
-  return renewal;
+  return renewal.only->size() > before;
+}
+
+Result<void> Settle(store::Campaign& campaign) {
+  auto inputs = store::ReadInputs(campaign);
+  if (!inputs) return std::unexpected(inputs.error());
+  if (!*inputs) return {};
+  (*inputs)->owed_sites.clear();
+  (*inputs)->owed_events.clear();
+  return store::WriteInputs(**inputs, campaign);
 }
 
 }  // namespace csnake::campaign

@@ -1,9 +1,10 @@
 // campaign/renew.h — takes a stored campaign over to a new build of the same project.
 //
-//   campaign of an earlier commit + git diff => Renew() => the same campaign, without what the change made worthless
+//   stored campaign + impact/ => Renew() => the same campaign, without what the change made worthless
 //
-// What is forgotten is made again by the next run: tests that changed or enter a changed function, and trials of faults
-// that the change concerns. Everything else counts as tried, so a small change costs little.
+// What is forgotten is made again by the next run. Where the sources explain the whole difference between the builds,
+// that is the runs of tests that changed or enter a changed function, and the trials of faults that the change concerns,
+// so a small change costs little. Otherwise it is everything that the changed program took part in.
 #pragma once
 
 #include <optional>
@@ -12,6 +13,7 @@
 
 #include "campaign/soak_strategy.h"
 #include "config/config.h"
+#include "impact/follow_up.h"
 #include "runner/progress.h"
 #include "store/campaign.h"
 
@@ -21,13 +23,21 @@ struct Renewal {
   std::optional<std::set<model::SiteId>> only = {};  // Faults that are worth trying; absent: all.
   std::set<std::string> known_tests = {};  // With `only`: in all other tests, which are new or changed, every fault is.
   SweepOptions sweep = {};                 // The same for soak trials, where some triggers are worth trying besides.
+  impact::Links links = {};                // With `only`: the edges from before the change.
   std::string why = {};                    // What was found, or why everything has to be tried: for people.
 };
 
-// `since`: a git revision, or "auto"; what changed since the campaign was made counts, too.
+// `since`: a git revision, or "auto"; what changed since the campaign was made counts, too. Empty: nothing is narrowed.
 // What cannot be told is no error: then everything is tried, and `why` says so. Errors: those of the store and of the
 // analysis; kNothingToTest  no program has fault points.
 model::Result<Renewal> Renew(const config::Config& config, const std::string& since, store::Campaign& campaign,
                              runner::ProgressSink& sink);
+
+// Adds the faults that new edges lead to (impact/follow_up.h), for tests and soaks. Returns whether there are any.
+// Errors: those of the store and of the analysis.
+model::Result<bool> Widen(const config::Config& config, Renewal& renewal, store::Campaign& campaign);
+
+// All that Renew() asked for has been tried, so the next change does not inherit it. Errors: those of the store.
+model::Result<void> Settle(store::Campaign& campaign);
 
 }  // namespace csnake::campaign

@@ -15,6 +15,7 @@
 #include "campaign/sweep_log.h"
 #include "campaign/tuning.h"
 #include "config/processors.h"
+#include "impact/recording.h"
 #include "runner/origin.h"
 #include "runner/process.h"
 #include "runner/run_directories.h"
@@ -323,6 +324,8 @@ Result<SoakReport> RunSoaks(const config::Config& config, SoakOptions options, s
                             runner::ProgressSink& sink, const std::atomic<int>& stop) {
   auto setups = Chosen(config, options.soaks);
   if (!setups) return std::unexpected(setups.error());
+  const auto recording = impact::Recording::Begin(config, impact::User::kSoaks, campaign, sink);
+  if (!recording) return std::unexpected(recording.error());
   const auto catalogue = runner::JoinCampaign(config, options.seed, campaign, sink);
   if (!catalogue) return std::unexpected(catalogue.error());
   if (options.fresh)
@@ -334,7 +337,11 @@ Result<SoakReport> RunSoaks(const config::Config& config, SoakOptions options, s
   for (const Setup& one : *setups) swept.push_back(one.setup);
   auto log = SweepLog::Begin(swept, options.sweep, campaign);
   if (!log) return std::unexpected(log.error());
-  return SoakSession(config, options, *catalogue, campaign, sink, stop, *std::move(setups), *std::move(log)).Run();
+  if (auto good = (*recording)->Watch(); !good) return std::unexpected(good.error());
+  auto report =
+      SoakSession(config, options, *catalogue, campaign, sink, stop, *std::move(setups), *std::move(log)).Run();
+  if (const auto good = (*recording)->End(); !good && report) return std::unexpected(good.error());
+  return report;
 }
 
 void AimAt(const model::Findings& findings, size_t finding, SweepOptions& sweep) {

@@ -33,6 +33,7 @@ void SoakStrategy::Offer(const model::SoakSetup& setup, const std::vector<config
                          const Survey& survey) {
   const auto length = [&](size_t round) { return std::max(kTriggerNs[round], 2 * survey.window_ns); };
   reached_[setup] = survey.reached;
+  const bool narrowed = options_.only && !options_.whole.contains(setup);
   std::vector<Planned> planned;
   const auto plan = [&](int round, size_t order, Trigger trigger, int repeat = 0) {
     planned.push_back({round, 0, order, {.setup = setup, .trigger = std::move(trigger), .repeat = repeat}});
@@ -40,14 +41,13 @@ void SoakStrategy::Offer(const model::SoakSetup& setup, const std::vector<config
   for (int i = 0; i < options_.untriggered; ++i) plan(0, static_cast<size_t>(i), {.length_ns = length(0)}, i);
   // Users name few events, and a system that survives the longest pause survives shorter ones.
   for (const config::SoakEvent& event : events)
-    if (options_.untriggered == 0 && (!options_.only || options_.events.contains(event.name)) &&
+    if (options_.untriggered == 0 && (!narrowed || options_.events.contains(event.name)) &&
         options_.shard.Takes(model::Hash(event.name)))
       for (size_t round = event.pause.empty() ? 1 : std::size(kTriggerNs); round-- > 0;)
         plan(0, 0, {.event = event.name, .length_ns = event.pause.empty() ? 0 : length(round)});
   for (size_t i = 0; i < survey.reached.size() && options_.untriggered == 0; ++i) {
     const Reached& reached = survey.reached[i];
-    if (!options_.shard.Takes(reached.fault.site.value) ||
-        (options_.only && !options_.only->contains(reached.fault.site)))
+    if (!options_.shard.Takes(reached.fault.site.value) || (narrowed && !options_.only->contains(reached.fault.site)))
       continue;
     const bool loop = reached.fault.kind == model::Kind::kDelay;
     const auto finding = static_cast<size_t>(std::ranges::find(options_.first, reached.fault) - options_.first.begin());

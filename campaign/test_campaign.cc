@@ -5,6 +5,7 @@
 
 #include "campaign/possible.h"
 #include "campaign/tuning.h"
+#include "impact/recording.h"
 
 namespace csnake::campaign {
 namespace {
@@ -101,10 +102,8 @@ Result<void> Experiments(const config::Config& config, const TestOptions& option
   return {};
 }
 
-}  // namespace
-
-Result<TestReport> RunTests(const config::Config& config, const TestOptions& options, store::Campaign& campaign,
-                            runner::ProgressSink& sink, const std::atomic<int>& stop) {
+Result<TestReport> ProfileAndExperiment(const config::Config& config, TestOptions options, store::Campaign& campaign,
+                                        runner::ProgressSink& sink, const std::atomic<int>& stop) {
   const auto begin = steady_clock::now();
   const int64_t time_ns = options.budget.time_ns;
   const auto deadline = time_ns > 0 ? begin + nanoseconds(time_ns) : steady_clock::time_point::max();
@@ -114,6 +113,7 @@ Result<TestReport> RunTests(const config::Config& config, const TestOptions& opt
   if (auto good = session->Profile(); !good) return std::unexpected(good.error());
   const auto profiled = campaign.ReadWorkloads();
   if (!profiled) return std::unexpected(profiled.error());
+  for (const std::string& test : session->summary().changed) options.aim.known_tests.erase(test);
   session->EndAt(deadline);
   TestReport report;
   const bool any =
@@ -127,13 +127,37 @@ Result<TestReport> RunTests(const config::Config& config, const TestOptions& opt
   return report;
 }
 
+// Calls `work` with `options` that note what the tests use.
+template <typename Work>
+auto Recorded(const config::Config& config, TestOptions options, store::Campaign& campaign, runner::ProgressSink& sink,
+              const Work& work) -> decltype(work(options)) {
+  const auto recording = impact::Recording::Begin(config, impact::User::kTests, campaign, sink);
+  if (!recording) return std::unexpected(recording.error());
+  options.run.listed = [&] { return (*recording)->Watch(); };
+  auto result = work(options);
+  if (const auto good = (*recording)->End(); !good && result) return std::unexpected(good.error());
+  return result;
+}
+
+}  // namespace
+
+Result<TestReport> RunTests(const config::Config& config, const TestOptions& options, store::Campaign& campaign,
+                            runner::ProgressSink& sink, const std::atomic<int>& stop) {
+  return Recorded(config, options, campaign, sink, [&](const TestOptions& recorded) {
+    return ProfileAndExperiment(config, recorded, campaign, sink, stop);
+  });
+}
+
 Result<runner::Summary> RunProfile(const config::Config& config, const runner::RunOptions& options,
                                    store::Campaign& campaign, runner::ProgressSink& sink,
                                    const std::atomic<int>& stop) {
-  auto session = runner::Session::Begin(config, options, campaign, sink, stop);
-  if (!session) return std::unexpected(session.error());
-  if (auto good = session->Profile(); !good) return std::unexpected(good.error());
-  return std::move(session->summary());
+  return Recorded(config, {.run = options}, campaign, sink,
+                  [&](const TestOptions& recorded) -> Result<runner::Summary> {
+                    auto session = runner::Session::Begin(config, recorded.run, campaign, sink, stop);
+                    if (!session) return std::unexpected(session.error());
+                    if (auto good = session->Profile(); !good) return std::unexpected(good.error());
+                    return std::move(session->summary());
+                  });
 }
 
 Result<Preview> PreviewTests(const config::Config& config, const TestOptions& options,

@@ -6,7 +6,7 @@
 
 #include "campaign/basis.h"
 #include "gate/gaps.h"
-#include "runner/project.h"
+#include "impact/stale.h"
 
 namespace csnake::cli {
 namespace {
@@ -18,9 +18,8 @@ using model::Result;
 Result<void> CheckBuild(const store::Campaign& campaign, const config::Config& config) {
   const auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());
-  const std::optional<store::Meta>& stored = *meta;
-  if (!stored) return model::Fail(Code::kNothingToTest, "nothing was tried yet; `csnake run` makes a campaign");
-  return runner::CheckBelongs(*stored, config.root);
+  if (!*meta) return model::Fail(Code::kNothingToTest, "nothing was tried yet; `csnake run` makes a campaign");
+  return impact::CheckCurrent(config, campaign);
 }
 
 // A campaign without any result is told by its cause, where that is known.

@@ -137,7 +137,7 @@ class GateCommand final : public Command {
       return model::Fail(model::Code::kInvalidArgument,
                          "--shard says what to try, and nothing is tried without --budget or --changed-since");
     if (!budget && since.empty()) return {};
-    campaign::CampaignOptions options{.since = since};
+    campaign::CampaignOptions options{.since = since, .takes_over = true};
     options.tests.budget = budget.value_or(config::Budget{});
     options.tests.aim.shard = *shard;
     auto report = campaign::RunCampaign(config, std::move(options), campaign, sink, Interrupted());

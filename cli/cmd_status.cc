@@ -12,7 +12,7 @@
 #include "cli/finding_counts.h"
 #include "cli/progress.h"
 #include "cli/sizes.h"
-#include "runner/project.h"
+#include "impact/stale.h"
 #include "store/folder.h"
 
 namespace csnake::cli {
@@ -35,8 +35,7 @@ model::Result<Status> Look(const config::Config& config, const store::Campaign& 
   const auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());
   if (*meta)
-    if (const auto belongs = runner::CheckBelongs(**meta, config.root); !belongs)
-      status.stale = belongs.error().message;
+    if (const auto belongs = impact::CheckCurrent(config, campaign); !belongs) status.stale = belongs.error().message;
   if (const auto possible = campaign::FindPossible(config, "", {}, {}, campaign))
     status.possible = possible->plan.experiments.size();
   auto analysis = campaign::Analyze(campaign, config, {});

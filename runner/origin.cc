@@ -2,58 +2,14 @@
 
 #include <chrono>
 
-#include "model/ids.h"
-#include "runner/programs.h"
 #include "runner/revision.h"
-#include "store/binary_catalogue.h"
 
 namespace csnake::runner {
 
 using model::Result;
 
-namespace {
-
-uint64_t HashOf(const config::Soak& soak) {
-  uint64_t hash = model::Hash(soak.dir);
-  for (const std::string& word : soak.run) hash = model::Hash(word, hash);
-  for (const auto& [name, value] : soak.env) hash = model::Hash(value, model::Hash(name, hash));
-  return hash;
-}
-
-// Whether the program that the soak runs is another one than when its trials were made. One that tests use is no matter
-// here: then the campaign belongs to another build.
-bool IsBuiltAnew(const config::Config& config, const config::Soak& soak, const std::vector<store::Binary>& before) {
-  for (const std::string& word : FirstWordsOf(soak)) {
-    const auto path = FindProgram(word, AbsolutePath(config, soak.dir), soak.env);
-    if (!path) continue;
-    for (const store::Binary& binary : before)
-      if (binary.soaks_only && AbsolutePath(config, binary.path) == *path &&
-          store::BuildId(*path).value_or("") != binary.build_id)
-        return true;
-  }
-  return false;
-}
-
-Result<void> RenewSoaks(const config::Config& config, store::Meta& meta, store::Campaign& campaign,
-                        ProgressSink& sink) {
-  for (const config::Soak& soak : config.soaks) {
-    const uint64_t now = HashOf(soak);
-    const auto [stored, first] = meta.soaks.try_emplace(soak.name, now);
-    if ((first || stored->second == now) && !IsBuiltAnew(config, soak, meta.binaries)) continue;
-    stored->second = now;
-    sink.OnMessage(Severity::kNote,
-                   "soak " + soak.name + ": its command or program is another one now, so its trials are forgotten");
-    if (auto good = campaign.ForgetTrials([&](const model::Trial& trial) { return trial.setup.name == soak.name; });
-        !good)
-      return good;
-  }
-  return {};
-}
-
-}  // namespace
-
 Result<model::Catalogue> WriteOrigin(const config::Config& config, const Project& project, std::optional<uint64_t> seed,
-                                     store::Campaign& campaign, ProgressSink& sink) {
+                                     store::Campaign& campaign) {
   const auto stored = campaign.ReadMeta();
   if (!stored) return std::unexpected(stored.error());
   if (*stored)
@@ -66,7 +22,6 @@ Result<model::Catalogue> WriteOrigin(const config::Config& config, const Project
   meta.project = config.name;
   meta.seed = seed.value_or(meta.seed);
   meta.config_hash = config::HashOf(config);
-  if (auto good = RenewSoaks(config, meta, campaign, sink); !good) return std::unexpected(good.error());
   meta.binaries = project.binaries;
   if (auto good = campaign.WriteMeta(meta); !good) return std::unexpected(good.error());
   if (auto good = campaign.WriteCatalogue(project.catalogue); !good) return std::unexpected(good.error());
@@ -89,7 +44,7 @@ Result<model::Catalogue> JoinCampaign(const config::Config& config, std::optiona
   if (auto good = AddPrograms(config, project, sink); !good) return std::unexpected(good.error());
   if (auto good = AddStoredModules(campaign, config.root, project); !good) return std::unexpected(good.error());
   if (auto good = CheckInstrumented(project); !good) return std::unexpected(good.error());
-  return WriteOrigin(config, project, seed, campaign, sink);
+  return WriteOrigin(config, project, seed, campaign);
 }
 
 }  // namespace csnake::runner

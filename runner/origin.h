@@ -11,12 +11,10 @@
 
 namespace csnake::runner {
 
-// Writes project, seed and binaries to the campaign, and returns its catalogue. `seed`: absent: as stored, or 1. Trials
-// of a soak whose command or program is another one now are forgotten.
+// Writes project, seed and binaries to the campaign, and returns its catalogue. `seed`: absent: as stored, or 1.
 // Errors: kMismatch  the campaign belongs to another build; those of the store.
 model::Result<model::Catalogue> WriteOrigin(const config::Config& config, const Project& project,
-                                            std::optional<uint64_t> seed, store::Campaign& campaign,
-                                            ProgressSink& sink);
+                                            std::optional<uint64_t> seed, store::Campaign& campaign);
 
 // Adds the programs and libraries that the stored campaign knows: plugins, what a command started.
 // Those that are gone are left out.

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <atomic>
 #include <cstdlib>
+#include <fstream>
 #include <sstream>
 #include <vector>
 
+#include "model/records.h"
 #include "runner/process.h"
 #include "runner/run_directories.h"
 
@@ -17,13 +19,15 @@ using model::Fail;
 using model::Result;
 
 constexpr int64_t kTimeoutNs = 60'000'000'000;
-constexpr size_t kOutputMax = 256U << 20;
+constexpr size_t kComplaintMax = 4096;
 
-// What it prints on either stream; an error when it fails.
+// What it prints on stdout, whole; an error with its complaint when it fails. The supervisor bounds the file that it
+// makes and puts both streams into it, so stdout goes to a file of its own.
 Result<std::string> Git(const std::string& root, std::vector<std::string> arguments) {
   const auto directories = RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
-  arguments.insert(arguments.begin(), {"git", "-C", root});
+  const std::string verb = arguments.front(), answer = (*directories)->path() + "/answer";
+  arguments.insert(arguments.begin(), {"/bin/sh", "-c", "exec git --literal-pathspecs \"$@\" >\"$0\"", answer});
   const Command command{.arguments = arguments,
                         .environment = TargetEnvironment(),
                         .directory = root,
@@ -32,9 +36,33 @@ Result<std::string> Git(const std::string& root, std::vector<std::string> argume
   static const std::atomic<int> kNever = 0;
   const auto exit = Execute(command, kNever);
   if (!exit) return std::unexpected(exit.error());
-  std::string said = TailOf(command.output, kOutputMax);
-  if (exit->ending == model::Ending::kPassed) return said;
-  return Fail(Code::kNotFound, "git " + arguments[3] + ": " + said.substr(0, said.find('\n')));
+  if (exit->ending != model::Ending::kPassed) {
+    const std::string said = TailOf(command.output, kComplaintMax);
+    return Fail(Code::kNotFound, "git " + verb + ": " + said.substr(0, said.find('\n')));
+  }
+  std::ostringstream said;
+  said << std::ifstream(answer, std::ios::binary).rdbuf();
+  return std::move(said).str();
+}
+
+// Of an answer with -z.
+Result<std::vector<std::string>> Names(const Result<std::string>& said) {
+  if (!said) return std::unexpected(said.error());
+  std::vector<std::string> names;
+  for (const std::string_view name : model::Split(*said, '\0'))
+    if (!name.empty()) names.emplace_back(name);
+  return names;
+}
+
+// Where a pull request is to be merged, as GitLab, GitHub, Jenkins and Buildkite name it; then the usual branches.
+std::vector<std::string> BaseCandidates() {
+  std::vector<std::string> bases;
+  for (const char* variable :
+       {"CI_MERGE_REQUEST_DIFF_BASE_SHA", "GITHUB_BASE_REF", "CHANGE_TARGET", "BUILDKITE_PULL_REQUEST_BASE_BRANCH"})
+    if (const char* base = std::getenv(variable); base != nullptr && *base != '\0')
+      bases.insert(bases.end(), {std::string("origin/") + base, base});
+  bases.insert(bases.end(), {"origin/HEAD", "origin/main", "origin/master", "main", "master"});
+  return bases;
 }
 
 std::string FirstLine(const std::string& text) { return text.substr(0, text.find('\n')); }
@@ -80,8 +108,8 @@ Result<std::string> FindRevision(const std::string& root, const std::string& wan
     return Fail(Code::kNotFound, "git knows no commit `" + wanted +
                                      "` here; a shallow clone has only the newest ones: fetch more (fetch-depth: 0)");
   }
-  for (const char* branch : {"origin/HEAD", "origin/main", "origin/master", "main", "master"})
-    if (const auto base = Git(root, {"merge-base", "HEAD", branch})) return FirstLine(*base);
+  for (const std::string& branch : BaseCandidates())
+    if (const auto base = Git(root, {"merge-base", "--end-of-options", "HEAD", branch})) return FirstLine(*base);
   return Fail(Code::kNotFound,
               "git finds no commit that this branch has in common with origin/HEAD, main or master; name one with "
               "--changed-since, "
@@ -89,20 +117,20 @@ Result<std::string> FindRevision(const std::string& root, const std::string& wan
 }
 
 Result<std::vector<std::string>> TrackedFiles(const std::string& root) {
-  const auto said = Git(root, {"ls-files", "-z", "--", "."});
-  if (!said) return std::unexpected(said.error());
-  std::vector<std::string> files;
-  for (size_t begin = 0; begin < said->size();) {
-    const size_t end = std::min(said->find('\0', begin), said->size());
-    files.push_back(said->substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return files;
+  return Names(Git(root, {"ls-files", "-z", "--recurse-submodules", "--", "."}));
 }
 
-Result<std::string> DiffSince(const std::string& root, const std::string& revision) {
-  return Git(root, {"diff", "--unified=0", "--no-color", "--no-ext-diff", "--no-renames", "--relative",
-                    "--src-prefix=a/", "--dst-prefix=b/", revision, "--", "."});
+bool IsAncestor(const std::string& root, const std::string& older, const std::string& newer) {
+  return Git(root, {"merge-base", "--is-ancestor", "--end-of-options", older, newer}).has_value();
+}
+
+Result<std::vector<std::string>> ChangedSince(const std::string& root, const std::string& revision) {
+  return Names(Git(root, {"diff", "--name-only", "-z", "--no-renames", "--relative", "--ignore-submodules=untracked",
+                          revision, "--", "."}));
+}
+
+Result<std::string> TextAt(const std::string& root, const std::string& revision, const std::string& file) {
+  return Git(root, {"cat-file", "blob", revision + ":./" + file});
 }
 
 Result<std::vector<FileChange>> ChangesOf(const std::string& root, const std::string& file, int most) {

@@ -13,17 +13,24 @@ namespace csnake::runner {
 // The commit that the code below `root` is; empty when that is not known, or when tracked files differ from it.
 std::string CleanRevision(const std::string& root);
 
-// The commit that `wanted` means; for "auto" the one where the work began: the merge base with the default branch of
-// `origin`, or with main or master. Errors: kNotFound  git knows no such commit; a shallow clone has only the newest
+// The commit that `wanted` means; for "auto" the one where the work began: the merge base with the branch that the
+// CI service names as the target of the pull request, with the default branch of `origin`, or with main or master.
+// Errors: kNotFound  git knows no such commit; a shallow clone has only the newest
 // ones. Or it reads no repository here.
 model::Result<std::string> FindRevision(const std::string& root, const std::string& wanted);
 
 // Files that git knows below `root`, relative to it. Errors: kNotFound  `root` is in no repository.
 model::Result<std::vector<std::string>> TrackedFiles(const std::string& root);
 
-// What `git diff --unified=0` says of files below `root` since `revision`; their names are relative to `root`.
+// Whether the commit `older` is `newer` or lies in its history. False, too, when git does not know one of them.
+bool IsAncestor(const std::string& root, const std::string& older, const std::string& newer);
+
+// Tracked files and submodules below `root` that differ from `revision`, relative to `root` and never quoted.
 // Errors: kNotFound  as FindRevision().
-model::Result<std::string> DiffSince(const std::string& root, const std::string& revision);
+model::Result<std::vector<std::string>> ChangedSince(const std::string& root, const std::string& revision);
+
+// The bytes of `file`, relative to `root`, in a commit. Errors: kNotFound  it is not there.
+model::Result<std::string> TextAt(const std::string& root, const std::string& revision, const std::string& file);
 
 // What a commit made of a file: its whole text before and after. Empty: it was not there.
 struct FileChange {

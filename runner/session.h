@@ -8,6 +8,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <set>
 #include <span>
@@ -25,7 +26,8 @@ struct RunOptions {
   int jobs = 0;                  // 0: run.jobs, and for auto eight times the cores, twice in the profile.
   std::optional<uint64_t> seed;  // Absent: that of the campaign, or 1.
   std::string tests;             // Regular expression over workload names; empty: all.
-  int profile_repeats = 0;       // 0: the larger of kProfileRepeatsMin and run.repeat.min.
+  std::function<model::Result<void>()> listed = {};  // Called when the tests are known, before the first run.
+  int profile_repeats = 0;                           // 0: the larger of kProfileRepeatsMin and run.repeat.min.
 };
 
 // So many runs are wanted of an experiment.
@@ -43,6 +45,7 @@ struct Summary {
   size_t stored_before = 0;                // Runs that were wanted and already stored.
   std::vector<store::Workload> excluded;   // With the reason.
   std::vector<std::string> fell_back;      // Workloads without a body hook: armed from the process's start.
+  std::set<std::string> changed;           // Workloads that are run in another way now: their runs were forgotten.
   std::set<model::Experiment> unfired;     // The fault was never made: not repeated.
   std::set<model::Experiment> quiet;       // The first run showed nothing new: not repeated.
   std::map<std::string, uint64_t> losses;  // Of this session's runs; store/losses.h.

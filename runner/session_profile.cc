@@ -41,7 +41,8 @@ std::string Movable(const std::string& text) {
 }
 
 bool IsRunAlike(const store::Workload& a, const store::Workload& b) {
-  return std::ranges::equal(a.arguments, b.arguments, {}, Movable, Movable) &&
+  return Movable(a.directory) == Movable(b.directory) &&
+         std::ranges::equal(a.arguments, b.arguments, {}, Movable, Movable) &&
          std::ranges::equal(a.environment, b.environment, {}, Movable, Movable);
 }
 
@@ -61,7 +62,7 @@ Result<void> CheckAnyLeft(const std::vector<store::Workload>& selected) {
 }  // namespace
 
 Result<void> Session::WriteOrigin(const Project& project) {
-  auto catalogue = runner::WriteOrigin(config_, project, options_.seed, campaign_, sink_);
+  auto catalogue = runner::WriteOrigin(config_, project, options_.seed, campaign_);
   if (!catalogue) return std::unexpected(catalogue.error());
   catalogue_ = *std::move(catalogue);
   return {};
@@ -74,6 +75,7 @@ Result<void> Session::ForgetChanged(const std::vector<Target>& targets) {
     const auto now = std::ranges::find(targets, before.name, [](const Target& target) { return target.workload.name; });
     if (now == targets.end() || before.arguments.empty() || IsRunAlike(before, now->workload)) continue;
     if (auto good = campaign_.ForgetRuns(before.name); !good) return good;
+    summary_.changed.insert(before.name);
   }
   return {};
 }
@@ -168,8 +170,10 @@ Result<void> Session::Profile() {
   if (!project) return std::unexpected(project.error());
   if (auto good = AddStoredModules(campaign_, config_.root, *project); !good) return good;
   if (auto good = WriteOrigin(*project); !good) return good;
-  if (auto good = Select(project->targets, options_.tests); !good) return good;
   if (auto good = ForgetChanged(project->targets); !good) return good;
+  if (auto good = Select(project->targets, options_.tests); !good) return good;
+  if (options_.listed)
+    if (auto good = options_.listed(); !good) return good;
   stored_in_phase_ = 0;
   std::vector<Series> all;
   for (const Target& target : project->targets) {

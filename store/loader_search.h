@@ -1,4 +1,4 @@
-// store/loader_search.h — which libraries the dynamic loader would load with a program. Private to store/.
+// store/loader_search.h — which libraries the dynamic loader would load with a program.
 #pragma once
 
 #include <string>

@@ -48,11 +48,28 @@ TEST_F(RevisionTest, AutoIsWhereTheBranchBegan) {
   EXPECT_FALSE(FindRevision(root(), "--help"));
 }
 
-TEST_F(RevisionTest, ADiffHasTheLinesOfTheWorkingTree) {
-  Write("int a;\nint c;\n");
-  const auto diff = DiffSince(root(), "HEAD");
-  ASSERT_TRUE(diff) << diff.error().message;
-  EXPECT_NE(diff->find("+++ b/a.cc\n@@ -2 +2 @@"), std::string::npos) << *diff;
+TEST_F(RevisionTest, ChangedFilesHaveTheirOwnNamesAndOldTexts) {
+  ASSERT_TRUE(Shell("echo old >'größe \"a\".h' && git add -A && git commit -qm odd && echo new >'größe \"a\".h'"));
+  EXPECT_EQ(ChangedSince(root(), "HEAD").value(), std::vector<std::string>{"größe \"a\".h"});
+  EXPECT_EQ(TextAt(root(), "HEAD", "größe \"a\".h").value(), "old\n");
+  EXPECT_FALSE(TextAt(root(), "HEAD~1", "größe \"a\".h"));
+  EXPECT_TRUE(IsAncestor(root(), "HEAD~1", "HEAD"));
+  EXPECT_FALSE(IsAncestor(root(), "HEAD", "HEAD~1"));
+}
+
+TEST_F(RevisionTest, ALargeAnswerComesWhole) {
+  ASSERT_TRUE(Shell("head -c 40000000 /dev/zero >big && git add big && git commit -qm big"));
+  EXPECT_EQ(TextAt(root(), "HEAD", "big").value().size(), 40'000'000U);
+}
+
+TEST_F(RevisionTest, TheWorkBeganOnTheBranchThatThePullRequestIsFor) {
+  ASSERT_TRUE(Shell("git checkout -qb release && git commit -q --allow-empty -m two"));
+  const std::string release = CleanRevision(root());
+  ASSERT_TRUE(Shell("git checkout -qb repair && git commit -q --allow-empty -m three"));
+  setenv("CHANGE_TARGET", "release", 1);
+  const auto base = FindRevision(root(), "auto");
+  unsetenv("CHANGE_TARGET");
+  EXPECT_EQ(base.value(), release);
 }
 
 TEST_F(RevisionTest, AFileHasItsTextsBeforeAndAfterEachCommit) {

@@ -1,9 +1,9 @@
 // What a text declares, however it is written.
-#include "campaign/source_text.h"
+#include "impact/source_text.h"
 
 #include <gtest/gtest.h>
 
-namespace csnake::campaign {
+namespace csnake::impact {
 namespace {
 
 using Kind = Declaration::Kind;
@@ -89,4 +89,4 @@ TEST(SourceText, SaysWhenBracesDoNotMatch) {
 }
 
 }  // namespace
-}  // namespace csnake::campaign
+}  // namespace csnake::impact

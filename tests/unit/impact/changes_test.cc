@@ -1,13 +1,14 @@
 // From a diff to what has to be tried again.
-#include "campaign/changes.h"
+#include "impact/changes.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "campaign/trigger_cover.h"
+#include "impact/affected.h"
+#include "impact/follow_up.h"
 
-namespace csnake::campaign {
+namespace csnake::impact {
 namespace {
 
 constexpr const char* kText =
@@ -37,8 +38,15 @@ class Stored final : public store::Reader {
     run.workload = workload;
     run.observations[{.site = {workload == "T.Drains" ? 1ULL : 3ULL}, .parent_loop = {}}].count = 1;
     visit(run);
+    if (workload != "T.Serves" || !resends_after_fault) return {};
+    run.fault = model::Fault{{3}, model::Kind::kDelay, 0};
+    run.observations[{.site = {2}, .parent_loop = {}}].count = 1;
+    run.observations[{.site = {7}, .parent_loop = {}, .callers = {model::FunctionId{102}, {}}}].count = 1;
+    visit(run);
     return {};
   }
+
+  bool resends_after_fault = false;  // A delay in Serve leads into Resend, which calls a function with site 7.
 };
 
 // Drain has site 1, Resend site 2, Serve (another file) site 3.
@@ -60,23 +68,13 @@ model::Result<model::Catalogue> Stored::ReadCatalogue() const { return Code(); }
 // Where a change is, in a project whose other files are `others`.
 Changes At(const ChangedLines& lines, std::map<std::string, std::string> others = {},
            const model::Catalogue& code = Code()) {
-  config::Config config;
-  config.include = {"src/**"};
   others.emplace("src/a.cc", kText);
-  Sources sources{.files = {},
-                  .text_of = [&](const std::string& file) { return others.contains(file) ? others.at(file) : ""; }};
-  for (const auto& [file, text] : others) sources.files.push_back(file);
-  return ChangesIn(lines, code, config, sources);
-}
-
-TEST(Changes, ADiffNamesLinesOfTheNewText) {
-  const ChangedLines lines = ReadDiff(
-      "diff --git a/src/a.cc b/src/a.cc\n--- a/src/a.cc\n+++ b/src/a.cc\n"
-      "@@ -3,2 +3 @@ int Drain(int n) {\n-  while (n) { --n; }\n-  n = 2;\n+  while (n > 0) { --n; }\n"
-      "@@ -20,0 +21,3 @@\n+  // only a comment\n+\n+  Resend();\n"
-      "diff --git a/src/gone.cc b/src/gone.cc\n--- a/src/gone.cc\n+++ /dev/null\n@@ -1 +0,0 @@\n-int x;\n"
-      "diff --git a/src/c.cc b/src/c.cc\n--- a/src/c.cc\n+++ b/src/c.cc\n@@ -5 +5 @@\n-// old\n+// new\n");
-  EXPECT_EQ(lines, (ChangedLines{{"src/a.cc", {3, 23}}}));
+  Sources sources{.text_of = [&](const std::string& file) { return std::optional(others.at(file)); }};
+  for (const auto& [file, text] : others) {
+    sources.files.push_back(file);
+    if (!file.starts_with("src/")) sources.of_tests.insert(file);
+  }
+  return ChangesIn(lines, code, sources);
 }
 
 TEST(Changes, ALineBelongsToItsFunction) {
@@ -88,7 +86,7 @@ TEST(Changes, ALineBelongsToItsFunction) {
 }
 
 TEST(Changes, AConstantConcernsThoseWhoMentionIt) {
-  EXPECT_TRUE(At({{"src/a.cc", {1}}}).functions.empty()) << "nobody uses it";
+  EXPECT_NE(At({{"src/a.cc", {1}}}).everything, "") << "the program differs, and no user of it can be found";
   const Changes changes = At({{"src/a.cc", {1}}}, {{"src/b.cc", "void Serve() {\n  Try(kAttempts);\n}\n"}});
   EXPECT_EQ(changes.functions, std::set<std::string>{"Serve"});
   EXPECT_EQ(changes.everything, "");
@@ -127,7 +125,6 @@ TEST(Changes, OfTestCodeConcernTests) {
     EXPECT_EQ(changes.tests, std::set<std::set<std::string>>{test}) << line;
     EXPECT_TRUE(changes.functions.empty() && changes.everything.empty()) << line;
   }
-  EXPECT_EQ(At({{"test/slow.sh", {3}}}).files, std::set<std::string>{"test/slow.sh"});
 }
 
 TEST(Changes, AffectTheirFaultsNeighboursAndTests) {
@@ -139,23 +136,63 @@ TEST(Changes, AffectTheirFaultsNeighboursAndTests) {
   ASSERT_TRUE(affected) << affected.error().message;
   EXPECT_EQ(affected->sites, (std::set<model::SiteId>{{1}, {3}}));
   EXPECT_EQ(affected->tests, std::set<std::string>{"T.Drains"});
-  EXPECT_TRUE(affected->reached);
 }
 
 TEST(Changes, OfWhatNoTestEntersCostNoRun) {
   const auto affected = AffectedBy({.functions = {"Resend"}}, Stored(), {}, Code());
   ASSERT_TRUE(affected) << affected.error().message;
-  EXPECT_FALSE(affected->reached);
   EXPECT_TRUE(affected->tests.empty());
 }
 
 TEST(Changes, OfATestMakeItsRunsWorthless) {
-  for (const Changes& changes : {Changes{.tests = {{"T", "Serves"}}}, Changes{.files = {"serves.sh"}}}) {
+  // The second is a command that is named after no test of the sources, so it may run the changed one.
+  for (const Changes& changes : {Changes{.tests = {{"T", "Serves"}}, .all_tests = {{"T", "Drains"}, {"T", "Serves"}}},
+                                 Changes{.tests = {{"U", "New"}}, .all_tests = {{"T", "Drains"}, {"U", "New"}}}}) {
     const auto affected = AffectedBy(changes, Stored(), {}, Code());
     ASSERT_TRUE(affected) << affected.error().message;
     EXPECT_EQ(affected->changed_tests, std::set<std::string>{"T.Serves"});
     EXPECT_TRUE(affected->tests.empty() && affected->sites.empty());
   }
+}
+
+TEST(Changes, OfAnErrorHandlerConcernTheFaultsThatLeadIntoItAndWhatItCalls) {
+  Stored stored;
+  stored.resends_after_fault = true;
+  const auto affected = AffectedBy({.functions = {"Resend"}}, stored, {}, Code());
+  ASSERT_TRUE(affected) << affected.error().message;
+  EXPECT_EQ(affected->tests, std::set<std::string>{"T.Serves"});
+  EXPECT_EQ(affected->sites, (std::set<model::SiteId>{{2}, {3}, {7}}));
+}
+
+TEST(Changes, AMacroConcernsTheFilesWhoseConditionsMentionIt) {
+  const Changes changes = At({{"src/on.h", {1}}}, {{"src/on.h", "#define FAST 1\n"},
+                                                   {"src/b.cc", "void Serve() {\n#if FAST\n  Go();\n#endif\n}\n"}});
+  EXPECT_EQ(changes.functions, std::set<std::string>{"Serve"});
+}
+
+TEST(Changes, AChangedConditionConcernsItsWholeFile) {
+  const Changes changes = At({{"src/b.cc", {4}}}, {{"src/b.cc", "void Serve() {\n  Go();\n}\n#pragma pack(1)\n"}});
+  EXPECT_EQ(changes.functions, std::set<std::string>{"Serve"});
+  EXPECT_EQ(changes.everything, "");
+}
+
+TEST(Changes, APieceThatAnotherFileIncludesConcernsEverything) {
+  for (const char* piece : {"6\n", "X(Serve, 6)\n"})
+    EXPECT_NE(At({{"src/n.def", {1}}}, {{"src/n.def", piece}, {"src/b.cc", "void Serve() {\n  X();\n}\n"}}).everything,
+              "")
+        << piece;
+}
+
+TEST(Changes, AConstantOfTheProductConcernsTheTestsThatMentionIt) {
+  const Changes changes = At({{"src/a.cc", {1}}}, {{"test/t.cc", "TEST(Kv, Slow) { Drain(kAttempts); }\n"}});
+  EXPECT_EQ(changes.tests, (std::set<std::set<std::string>>{{"Kv", "Slow"}}));
+}
+
+TEST(FollowUp, ANewEdgeBringsTheWayBackToItsCause) {
+  const Links before = {{{2}, {3}}, {{3}, {1}}, {{3}, {4}}, {{5}, {6}}};
+  EXPECT_EQ(FollowUp(before, {{{1}, {2}}}), (std::set<model::SiteId>{{1}, {2}, {3}}));
+  EXPECT_EQ(FollowUp(before, {{{1}, {5}}}), (std::set<model::SiteId>{{5}}));
+  EXPECT_TRUE(FollowUp(before, before).empty());
 }
 
 // Another option of the compiler may do that.
@@ -168,29 +205,5 @@ TEST(Changes, FaultPointsThatAreNewCountAsChanged) {
   EXPECT_EQ(affected->sites, (std::set<model::SiteId>{{3}, {4}}));
 }
 
-model::Trial Recovered(const std::string& soak, const model::Trigger& trigger, std::vector<uint64_t> errors) {
-  model::Trial trial{.setup = {soak, {}}, .trigger = trigger, .outcome = model::Outcome::kRecovered};
-  for (const uint64_t id : errors) trial.rose.push_back({{id}, model::Kind::kErrorReturn, 0});
-  trial.rose.push_back({{99}, model::Kind::kDelay, 0});
-  return trial;
-}
-
-// Every error comes again under load, however many triggers raise it.
-TEST(TriggerCover, HasEveryErrorAndFewTriggers) {
-  const auto slow = [](uint64_t id) { return model::Trigger{.fault = model::Fault{{id}, model::Kind::kDelay, 0}}; };
-  const std::vector trials = {Recovered("writes", slow(1), {21}),
-                              Recovered("writes", slow(2), {21, 22}),
-                              Recovered("writes", slow(3), {22}),
-                              Recovered("writes", slow(4), {}),
-                              Recovered("writes", {.event = "restart"}, {23}),
-                              Recovered("reads", slow(2), {21}),
-                              Recovered("reads", slow(5), {21, 24}),
-                              Recovered("reads", {}, {25})};
-  const TriggerCover cover = CoverErrors(trials);
-  EXPECT_EQ(cover.sites, (std::set<model::SiteId>{{2}, {5}}));
-  EXPECT_EQ(cover.events, std::set<std::string>{"restart"});
-  EXPECT_TRUE(CoverErrors({}).sites.empty());
-}
-
 }  // namespace
-}  // namespace csnake::campaign
+}  // namespace csnake::impact

@@ -1,4 +1,4 @@
-// campaign/source_text.h — what a C or C++ source declares, and which words each declaration uses.
+// impact/source_text.h — what a C or C++ source declares, and which words each declaration uses.
 //
 //   text => SourceText => functions, variables, types, macros => users.h, which follows them to fault points
 //
@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace csnake::campaign {
+namespace csnake::impact {
 
 struct Declaration {
   enum class Kind {
@@ -25,6 +25,7 @@ struct Declaration {
   std::string owner = {};                // The class around it; may be empty.
   std::set<std::string> arguments = {};  // kMacro: the words between its parentheses; of a string there its words.
   int begin = 0, end = 0;                // Lines, from 1.
+  bool cut_off = false;                  // The text ends before its semicolon: it is a piece for another file.
   std::set<std::string> words = {};      // All that it mentions; its own names only when they stand there once more.
 };
 
@@ -53,10 +54,13 @@ class SourceText {
   // Those of lines `begin` to `end`, without comments and strings; without the first of each of `names`, too.
   std::set<std::string> Words(int begin, int end, const std::set<std::string>& names) const;
   std::set<std::string> Words() const;
+  // Those of its `#if` and `#elif` lines.
+  const std::set<std::string>& conditions() const { return conditions_; }
 
  private:
   std::vector<Token> tokens_;
   std::vector<Declaration> macros_;
+  std::set<std::string> conditions_;
 };
 
-}  // namespace csnake::campaign
+}  // namespace csnake::impact

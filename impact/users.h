@@ -1,4 +1,4 @@
-// campaign/users.h — who uses code that has no fault points?
+// impact/users.h — who uses code that has no fault points?
 //
 //   a changed helper, constant or fixture => by its names, through all who mention it => functions with fault points,
 //   and tests
@@ -9,20 +9,25 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "campaign/source_text.h"
+#include "impact/source_text.h"
 #include "model/site.h"
 
-namespace csnake::campaign {
+namespace csnake::impact {
 
-// The project's code as it is now.
+// The project's code in one build.
 struct Sources {
-  std::vector<std::string> files = {};                          // C and C++, relative to project.root.
-  std::function<std::string(const std::string&)> text_of = {};  // Empty when there is no such file.
+  std::vector<std::string> files = {};  // That the compiler read, relative to project.root.
+  std::set<std::string> of_tests = {};  // Those of them that only test code includes.
+  std::function<std::optional<std::string>(const std::string&)> text_of = {};  // Absent: it is not to be had.
 };
+
+// File => numbers of lines, from 1.
+using ChangedLines = std::map<std::string, std::set<int>>;
 
 struct Extent {
   int begin = 0, end = 0;
@@ -41,33 +46,38 @@ struct Used {
 
 class Users {
  public:
-  enum class Macros { kFunctions, kTests };  // What a macro with a body is.
-
   // Reads all of `sources`.
-  Users(const Sources& sources, const model::Catalogue& catalogue, Macros macros);
+  Users(const Sources& sources, const model::Catalogue& catalogue);
 
-  // Of what stands in a line that is in no function with fault points. Functions that such code calls count, too: it
-  // may call them in another way.
-  Used Of(const std::string& file, int line) const;
+  // Of what stands in lines of code that are in no function with fault points. Functions that such code calls count,
+  // too: it may call them in another way. Code that leads to neither has users that its text does not show.
+  Used Of(const ChangedLines& lines) const;
+  // All tests that the sources define, as in Used::tests.
+  std::set<std::set<std::string>> Tests() const;
 
  private:
   struct Part {
     std::string file = {};
     std::string function = {};  // Empty: it has no fault points.
     Declaration code = {};
+    bool of_tests = false;
 
     bool IsEnd() const { return !function.empty() || code.kind == Declaration::Kind::kMacro; }
   };
   using Places = std::set<size_t>;  // In parts_.
 
-  void AddFile(const std::string& file, const std::string& text, const model::Catalogue& catalogue, Macros macros);
+  void AddFile(const std::string& file, const std::string& text, const model::Catalogue& catalogue, bool of_tests);
+  // Returns why the users of a part cannot be found; empty: they were added.
+  std::string Add(size_t place, Used& used) const;
   Places Mentioning(size_t place) const;
   Places CalledBy(size_t place) const;
   Places Follow(Places open, Places (Users::*next)(size_t) const) const;
 
   std::vector<Part> parts_;
   std::map<std::string, Places> users_, named_;  // Of each word.
-  std::set<std::string> unreadable_;             // Files.
+  std::map<std::string, Places> in_file_;
+  std::set<std::string> unreadable_;  // Files.
+  std::string absent_;                // A file whose text is not to be had.
 };
 
-}  // namespace csnake::campaign
+}  // namespace csnake::impact

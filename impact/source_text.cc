@@ -1,4 +1,4 @@
-#include "campaign/source_text.h"
+#include "impact/source_text.h"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 #include <iterator>
 #include <span>
 
-namespace csnake::campaign {
+namespace csnake::impact {
 namespace {
 
 using Tokens = std::vector<Token>;
@@ -32,6 +32,7 @@ class Tokenizer {
     return std::move(tokens_);
   }
   std::vector<Declaration> TakeMacros() { return std::move(macros_); }
+  std::set<std::string> TakeConditions() { return std::move(conditions_); }
 
  private:
   struct Branches {
@@ -110,6 +111,7 @@ class Tokenizer {
     const std::string_view line = text_.substr(at_ + 1, end - at_ - 1);
     const Tokens words = Tokenizer(line).Run();
     const std::string_view name = words.empty() ? "" : words.front().text;
+    if (name.starts_with("if") || name.starts_with("elif")) conditions_.merge(Mentioned(words, {std::string(name)}));
     if (name == "define" && words.size() > 1) {
       Declaration& macro = macros_.emplace_back();
       macro.names = {std::string(words[1].text)};
@@ -144,6 +146,7 @@ class Tokenizer {
   int depth_ = 0;
   Tokens tokens_;
   std::vector<Declaration> macros_;
+  std::set<std::string> conditions_;
   std::vector<Branches> open_;
 };
 
@@ -333,6 +336,7 @@ class Parser {
     one.kind = kind;
     one.names = head.Names();
     one.owner = owner;
+    one.cut_off = at_ >= tokens_.size();
     one.begin = head.begin();
     one.end = tokens_[std::min(at_, tokens_.size() - 1)].line;
     one.words = Mentioned(head.tokens(), one.names);
@@ -362,6 +366,7 @@ SourceText::SourceText(std::string_view text) {
   Tokenizer tokenizer(text);
   tokens_ = tokenizer.Run();
   macros_ = tokenizer.TakeMacros();
+  conditions_ = tokenizer.TakeConditions();
 }
 
 std::optional<std::vector<Declaration>> SourceText::Declarations() const {
@@ -389,4 +394,4 @@ std::set<std::string> SourceText::Words(int begin, int end, const std::set<std::
 
 std::set<std::string> SourceText::Words() const { return Mentioned(tokens_, {}); }
 
-}  // namespace csnake::campaign
+}  // namespace csnake::impact

@@ -1,0 +1,31 @@
+// impact/affected.h — which stored runs changed code makes worthless, and which faults are worth trying again.
+//
+//   Changes + the runs and edges from before the change => AffectedBy() => campaign/renew.h
+//
+// A test that entered a changed function, with or without a fault, loses its runs. Worth trying are the faults of the
+// changed functions and of what they call, the faults under which they are entered, the faults with an edge from or to
+// them, and all faults of the findings through them. follow_up.h adds to these as new edges appear. Pure.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "impact/changes.h"
+#include "model/cycle.h"
+#include "store/reader.h"
+
+namespace csnake::impact {
+
+struct Affected {
+  size_t functions = 0;                      // That changed or use what changed, and have fault points.
+  std::set<model::SiteId> sites = {};        // To be tried again.
+  std::set<std::string> tests = {};          // Whose stored runs say nothing any more.
+  std::set<std::string> changed_tests = {};  // Nor theirs: they changed themselves, and may show anything.
+};
+
+// `campaign` and `findings`: as stored before the change. Time: reads every run when functions changed.
+// Errors: those of the reader.
+model::Result<Affected> AffectedBy(const Changes& changes, const store::Reader& campaign,
+                                   const model::Findings& findings, const model::Catalogue& now);
+
+}  // namespace csnake::impact

@@ -1,0 +1,102 @@
+#include "impact/changes.h"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "impact/line_diff.h"
+
+namespace csnake::impact {
+namespace {
+
+// Each changed declaration is followed through all sources, and so many would concern most of them anyway.
+constexpr size_t kFollowedLinesMax = 20'000;
+
+// The name of the preprocessor's directive in a line of code; empty for another line.
+std::string_view DirectiveOf(std::string_view code) {
+  if (!code.starts_with('#')) return "";
+  code.remove_prefix(std::min(code.find_first_not_of("# \t"), code.size()));
+  return code.substr(0, code.find_first_not_of("abcdefghijklmnopqrstuvwxyz"));
+}
+
+// What stands between declarations and changes none of them, provided that the code compiles. The build record tells
+// whether an `#include` brought other files.
+bool IsFrame(std::string_view code) {
+  return code.find_first_not_of("{}; \t") == std::string_view::npos || code == "public:" || code == "protected:" ||
+         code == "private:" || DirectiveOf(code) == "include";
+}
+
+// These may change what any line of the file means.
+bool ConcernsAll(std::string_view code) {
+  const std::string_view directive = DirectiveOf(code);
+  return (code.starts_with('#') && directive != "include" && directive != "define") ||
+         (code.starts_with("namespace") && !code.contains(';')) || code.starts_with("using namespace") ||
+         code == "extern \"C\" {";
+}
+
+// Adds the functions with fault points that hold one of `numbers`, and returns the other lines that need following.
+std::set<int> AddHooked(const std::string& file, const std::string& text, std::set<int> numbers,
+                        const model::Catalogue& catalogue, Changes& changes) {
+  const std::vector<std::string> code = CodeLines(text);
+  const auto code_of = [&](int line) { return std::string_view(code.at(static_cast<size_t>(line - 1))); };
+  const std::vector<Extent> hooked = HookedIn(file, SourceText(text), catalogue);
+  const auto is_hooked = [&](int line) {
+    return std::ranges::any_of(hooked, [&](const Extent& extent) { return extent.Holds(line); });
+  };
+  if (std::ranges::any_of(numbers, [&](int line) { return ConcernsAll(code_of(line)) && !is_hooked(line); }))
+    for (int line = 1; line <= std::ssize(code); ++line) numbers.insert(line);
+  std::set<int> others;
+  for (const int line : numbers) {
+    for (const Extent& extent : hooked)
+      if (extent.Holds(line)) changes.functions.insert(extent.function);
+    // A macro outlives the function in which it is defined.
+    const bool inside = is_hooked(line) && DirectiveOf(code_of(line)) != "define";
+    if (!inside && !ConcernsAll(code_of(line))) others.insert(line);
+  }
+  return others;
+}
+
+// Leaves out what is only frame. Within a declaration a brace or an `#include` is code like any other.
+void DropFrame(const std::string& text, std::set<int>& numbers) {
+  const std::vector<std::string> code = CodeLines(text);
+  const std::vector<Declaration> declarations = SourceText(text).Declarations().value_or(std::vector<Declaration>());
+  std::erase_if(numbers, [&](int line) {
+    const std::string& one = code.at(static_cast<size_t>(line - 1));
+    return one.empty() || (IsFrame(one) && std::ranges::none_of(declarations, [&](const Declaration& declaration) {
+                             return declaration.begin <= line && line <= declaration.end;
+                           }));
+  });
+}
+
+}  // namespace
+
+void Changes::Merge(const Changes& other) {
+  functions.insert(other.functions.begin(), other.functions.end());
+  tests.insert(other.tests.begin(), other.tests.end());
+  all_tests.insert(other.all_tests.begin(), other.all_tests.end());
+  if (everything.empty()) everything = other.everything;
+}
+
+Changes ChangesIn(const ChangedLines& lines, const model::Catalogue& catalogue, const Sources& sources) {
+  Changes changes;
+  ChangedLines others;
+  size_t followed = 0;
+  for (const auto& [file, numbers] : lines) {
+    if (numbers.empty()) continue;
+    const std::optional<std::string> text = sources.text_of(file);
+    if (!text) return {.everything = "the text of " + file + " that was compiled is not to be had"};
+    std::set<int> rest = AddHooked(file, *text, numbers, catalogue, changes);
+    followed += rest.size();
+    if (followed > kFollowedLinesMax) return {.everything = "the change is too large to follow"};
+    DropFrame(*text, rest);
+    if (!rest.empty()) others[file] = std::move(rest);
+  }
+  if (others.empty()) return changes;
+  const Users users(sources, catalogue);
+  const Used used = users.Of(others);
+  changes.Merge({.functions = used.functions, .tests = used.tests, .everything = used.unknown});
+  if (!changes.tests.empty()) changes.all_tests = users.Tests();
+  return changes;
+}
+
+}  // namespace csnake::impact

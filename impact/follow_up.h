@@ -1,0 +1,25 @@
+// impact/follow_up.h — which further faults a narrowed campaign must try when a change has made a new edge.
+//
+//   edges before the change + edges now => FollowUp() => more sites for campaign/phases.h, until there are none
+//
+// A new cycle has a new edge, but its other edges may lie far from the change, in runs that were forgotten with it.
+// Pure. Cost: one search of the graph for each effect of a new edge.
+#pragma once
+
+#include <set>
+#include <span>
+#include <utility>
+
+#include "model/cycle.h"
+
+namespace csnake::impact {
+
+using Links = std::set<std::pair<model::SiteId, model::SiteId>>;  // Cause and effect.
+
+Links LinksOf(std::span<const model::Edge> edges);
+
+// Of each link that is new: its effect, and the sites of a shortest way from there back to its cause, over old and new
+// links.
+std::set<model::SiteId> FollowUp(const Links& before, const Links& now);
+
+}  // namespace csnake::impact

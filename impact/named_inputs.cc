@@ -1,0 +1,184 @@
+#include "impact/named_inputs.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <sstream>
+
+#include "config/paths.h"
+#include "config/placeholders.h"
+#include "runner/programs.h"
+#include "store/loader_search.h"
+
+namespace csnake::impact {
+namespace {
+
+namespace fs = std::filesystem;
+using Words = std::vector<std::string>;
+using Environment = std::map<std::string, std::string>;
+
+uint64_t HashOf(const Words& words, uint64_t hash) {
+  for (const std::string& word : words) hash = model::Hash(word + '\0', hash);
+  return model::HashMix(hash, words.size());
+}
+
+uint64_t HashOf(const Environment& environment, uint64_t hash) {
+  for (const auto& [name, value] : environment) hash = HashOf(Words{name, value}, hash);
+  return hash;
+}
+
+uint64_t HashOf(const std::vector<config::Test>& tests) {
+  uint64_t sum = 1;  // The order of the entries does not matter.
+  for (const config::Test& test : tests) {
+    const uint64_t hash = HashOf(Words{test.adapter, test.name, test.binary, test.dir, test.match}, model::kHashSeed);
+    sum += HashOf(test.env, HashOf(test.list, HashOf(test.run, hash)));
+  }
+  return sum;
+}
+
+uint64_t HashOf(const config::Soak& soak) {
+  uint64_t hash = HashOf(Words{soak.dir, soak.health, std::to_string(soak.warmup_ns)}, model::kHashSeed);
+  hash = HashOf(soak.env, HashOf(soak.health_run, HashOf(soak.run, hash)));
+  for (const config::SoakEvent& event : soak.events)
+    hash = HashOf(event.run, HashOf(Words{event.name, event.pause, event.kill, event.restart, event.match}, hash));
+  return hash;
+}
+
+// A program that an entry starts.
+struct Started {
+  std::string word, folder;
+  const Environment* environment;
+  store::Input users;
+};
+
+std::vector<Started> StartedBy(const config::Config& config) {
+  static const Environment kNone;
+  std::vector<Started> all;
+  for (const std::string& program : config.programs)
+    all.push_back({runner::AbsolutePath(config, program), config.root, &kNone, {.tests = true, .soaks = true}});
+  for (const config::Test& test : config.tests) {
+    const auto add = [&](const std::string& word) {
+      all.push_back({word, runner::AbsolutePath(config, test.dir), &test.env, {.tests = true}});
+    };
+    if (!test.binary.empty()) add(runner::AbsolutePath(config, test.binary));
+    if (!test.run.empty() && !test.run.front().contains("{test}")) add(test.run.front());
+  }
+  for (const config::Soak& soak : config.soaks) {
+    Words words = runner::FirstWordsOf(soak);
+    if (!soak.health_run.empty()) words.push_back(soak.health_run.front());
+    for (const config::SoakEvent& event : soak.events)
+      if (!event.run.empty()) words.push_back(event.run.front());
+    for (const std::string& word : words)
+      if (!word.contains('{'))
+        all.push_back({word, runner::AbsolutePath(config, soak.dir), &soak.env, {.soaks = true}});
+  }
+  return all;
+}
+
+}  // namespace
+
+std::string NameOf(const config::Config& config, const std::string& path) {
+  return config::PathBelow(config.root, path).value_or(path);
+}
+
+std::string TextOf(const std::string& path) {
+  std::ostringstream text;
+  text << std::ifstream(path, std::ios::binary).rdbuf();
+  return std::move(text).str();
+}
+
+std::string ScriptOf(const std::string& path) {
+  constexpr uintmax_t kScriptMax = 256U << 10;
+  std::error_code ignored;
+  const std::string text =
+      fs::is_regular_file(path, ignored) && fs::file_size(path, ignored) <= kScriptMax ? TextOf(path) : "";
+  return text.contains('\0') ? "" : text;
+}
+
+void AddInput(const config::Config& config, const std::string& path, const store::Input& users, store::Inputs& inputs) {
+  Words paths = store::LoadedLibraries(path);
+  paths.push_back(path);
+  for (const std::string& one : paths) {
+    const std::string name = NameOf(config, one);
+    if (!inputs.files.contains(name)) {
+      const std::optional<std::string> digest = store::DigestOf(one);
+      if (!digest) continue;
+      inputs.files[name].digest = *digest;
+    }
+    inputs.files[name].tests |= users.tests;
+    inputs.files[name].soaks |= users.soaks;
+  }
+}
+
+store::Inputs NamedInputs(const config::Config& config) {
+  store::Inputs inputs{.tests = HashOf(config.tests),
+                       .time_limits = model::Hash(fmt::format("{} {} {}", config.timeout_factor, config.timeout_min_ns,
+                                                              config.timeout_max_ns))};
+  for (const config::Soak& soak : config.soaks) inputs.soaks[soak.name] = HashOf(soak);
+  std::map<std::string, store::Input> programs;  // Thousands of entries may start one program.
+  for (const Started& started : StartedBy(config))
+    if (const auto path = runner::FindProgram(started.word, started.folder, *started.environment)) {
+      programs[*path].tests |= started.users.tests;
+      programs[*path].soaks |= started.users.soaks;
+    }
+  for (const auto& [path, users] : programs) AddInput(config, path, users, inputs);
+  return inputs;
+}
+
+std::set<std::string> MissingPrograms(const config::Config& config) {
+  std::set<std::string> missing;
+  for (const Started& started : StartedBy(config)) {
+    const fs::path path = (fs::path(started.folder) / started.word).lexically_normal();
+    if (std::error_code ignored; started.word.contains('/') && !fs::exists(path, ignored))
+      missing.insert(NameOf(config, path.string()));
+  }
+  return missing;
+}
+
+Words WordsOf(const config::Test& test) {
+  Words words = test.run;
+  for (const auto& [name, value] : test.env) words.push_back(value);
+  return words;
+}
+
+Words WordsOf(const config::Soak& soak) {
+  Words words = soak.run;
+  words.insert(words.end(), soak.health_run.begin(), soak.health_run.end());
+  for (const auto& [name, value] : soak.env) words.push_back(value);
+  for (const config::SoakEvent& event : soak.events) words.insert(words.end(), event.run.begin(), event.run.end());
+  const Words plain = words;
+  for (const auto& [name, values] : soak.vary)
+    for (const std::string& word : plain)
+      if (word.contains("{" + name + "}"))
+        for (const std::string& value : values) words.push_back(config::Fill(word, {{name, value}}));
+  return words;
+}
+
+std::set<std::string> FilesNamedIn(std::string_view text, std::span<const std::string> folders) {
+  constexpr std::string_view kBetween = " \t\r\n\"'`=:;,&|<>()[]{}$";
+  std::set<std::string_view> words = {text.substr(0, text.find('\n'))};  // A path may have blanks in it.
+  for (size_t at = 0; at < text.size();) {
+    const size_t end = std::min(text.find_first_of(kBetween, at), text.size());
+    words.insert(text.substr(at, end - at));
+    // Of "$here/../lib.sh" the rest is a path from the script's folder.
+    if (const size_t up = text.substr(at, end - at).find("/../"); up != std::string_view::npos)
+      words.insert(text.substr(at + up + 1, end - at - up - 1));
+    at = end + 1;
+  }
+  std::set<std::string> files;
+  for (const std::string_view word : words) {
+    if (word.empty() || word.contains('\0')) continue;
+    for (const std::string& folder : folders) {
+      const fs::path path = (fs::path(folder) / word).lexically_normal();
+      if (std::error_code ignored; fs::is_regular_file(path, ignored)) files.insert(path.string());
+    }
+    if (word.contains('/')) continue;
+    if (const auto program = runner::FindProgram(std::string(word), "")) files.insert(*program);
+  }
+  return files;
+}
+
+}  // namespace csnake::impact

@@ -1,0 +1,162 @@
+#include "impact/recording.h"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <filesystem>
+#include <tuple>
+#include <utility>
+
+#include "impact/named_inputs.h"
+#include "impact/snapshot.h"
+#include "impact/stale.h"
+#include "model/records.h"
+#include "runner/programs.h"
+#include "runner/project.h"
+#include "runner/revision.h"
+
+namespace csnake::impact {
+namespace {
+
+namespace fs = std::filesystem;
+using model::Result;
+
+constexpr int kWaitMs = 20;  // The longest that End() waits for the listener.
+constexpr std::chrono::milliseconds kStoreEvery{500};
+
+// Calls `visit` with each entry of `tests`, or of `soaks`.
+void ForEachEntry(const config::Config& config, User user, const auto& visit) {
+  if (user == User::kTests) std::ranges::for_each(config.tests, visit);
+  if (user == User::kSoaks) std::ranges::for_each(config.soaks, visit);
+}
+
+// What the kernel makes up, and so differs from one look to the next.
+bool IsVirtual(const std::string& path) {
+  return path.starts_with("/proc/") || path.starts_with("/sys/") ||
+         (path.starts_with("/dev/") && !path.starts_with("/dev/shm/"));
+}
+
+bool IsProgram(const std::string& path) {
+  std::error_code ignored;
+  const fs::file_status status = fs::status(path, ignored);
+  return fs::is_regular_file(status) && (status.permissions() & fs::perms::owner_exec) != fs::perms::none;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Recording>> Recording::Begin(const config::Config& config, User user, store::Campaign& campaign,
+                                                    runner::ProgressSink& sink) {
+  const auto meta = campaign.ReadMeta();
+  if (!meta) return std::unexpected(meta.error());
+  if (auto good = runner::CheckBelongs(meta->value_or(store::Meta{}), config.root); !good)
+    return std::unexpected(good.error());
+  const auto stale = FindStale(config, campaign);
+  if (!stale) return std::unexpected(stale.error());
+  if (auto good = ForgetStale(*stale, config, campaign, sink); !good) return std::unexpected(good.error());
+  return std::unique_ptr<Recording>(new Recording(config, user, campaign, sink));
+}
+
+Result<void> Recording::Watch() {
+  const auto stored = store::ReadInputs(campaign_);
+  if (!stored) return std::unexpected(stored.error());
+  store::Inputs inputs = stored->value_or(store::Inputs{});
+  if (user_ == User::kTests) inputs.tests = NamedInputs(config_).tests;  // The listing forgot the tests that changed.
+  if (auto good = store::WriteInputs(inputs, campaign_); !good) return good;
+  const auto builds = TakeSnapshot(config_, campaign_);
+  if (!builds) return std::unexpected(builds.error());
+  for (const auto& [program, build] : *builds)
+    for (const auto& [name, file] : build.files) ignored_.insert(name);
+  ignored_.insert({NameOf(config_, config_.file), config_.gate.baseline, config_.gate.triage});
+  std::set<std::string> libraries;
+  ForEachEntry(config_, user_, [&](const auto& entry) {
+    if (const auto path = entry.env.find("LD_LIBRARY_PATH"); path != entry.env.end())
+      for (const std::string_view folder : model::Split(path->second, ':'))
+        libraries.insert((fs::path(runner::AbsolutePath(config_, entry.dir)) / folder).lexically_normal().string());
+  });
+  clock_gettime(CLOCK_REALTIME_COARSE, &began_);  // The clock of file times.
+  watch_.emplace(config_.root, libraries);
+  listener_ = std::jthread([this](const std::stop_token& stop) { Listen(stop); });
+  return {};
+}
+
+void Recording::Listen(const std::stop_token& stop) {
+  auto stored_at = std::chrono::steady_clock::time_point();
+  while (watch_ && !stop.stop_requested()) {
+    watch_->Wait(kWaitMs);
+    opened_.merge(watch_->Take());
+    const auto now = std::chrono::steady_clock::now();
+    if (opened_.size() == added_.size() || now - stored_at < kStoreEvery) continue;
+    std::ignore = Store();  // End() stores it all again, and tells of an error.
+    stored_at = now;
+  }
+}
+
+Result<void> Recording::End() {
+  if (!watch_) return {};
+  listener_ = {};
+  opened_.merge(watch_->Take());
+  if (!watch_->blind().empty()) {
+    sink_.OnMessage(runner::Severity::kWarning, "CSnake could not see which files were read (" + watch_->blind() +
+                                                    "), so the results count only until any tracked file changes");
+    for (const std::string& name : Tracked()) opened_.insert(runner::AbsolutePath(config_, name));
+    opened_.insert(config_.root);
+  }
+  if (auto good = Store(); !good) return good;
+  if (const auto builds = TakeSnapshot(config_, campaign_); !builds) return std::unexpected(builds.error());
+  return {};
+}
+
+Result<void> Recording::Store() {
+  const auto stored = store::ReadInputs(campaign_);
+  if (!stored) return std::unexpected(stored.error());
+  store::Inputs inputs = stored->value_or(store::Inputs{});
+  // Nothing was opened when all was stored already. A file that a command names may then be its output.
+  if (added_.empty() && !opened_.empty()) {
+    std::set<std::pair<std::string, std::string>> words;
+    ForEachEntry(config_, user_, [&](const auto& entry) {
+      for (const std::string& word : WordsOf(entry)) words.emplace(word, runner::AbsolutePath(config_, entry.dir));
+    });
+    for (const auto& [word, folder] : words) opened_.merge(FilesNamedIn(word, std::array{folder}));
+  }
+  while (added_.size() < opened_.size())
+    for (const std::string& path : std::set(opened_))
+      if (added_.insert(path).second) AddOpened(path, inputs);
+  // A file may be written long after it was first read.
+  for (const std::string& path : opened_)
+    if (inputs.files.contains(NameOf(config_, path)) && IsWritten(path) && !IsKept(path))
+      inputs.files.erase(NameOf(config_, path));
+  return store::WriteInputs(inputs, campaign_);
+}
+
+void Recording::AddOpened(const std::string& path, store::Inputs& inputs) {
+  const std::string name = NameOf(config_, path);
+  const fs::path last = fs::path(path).filename();
+  if (path == config_.root || last == ".git" || last == ".csnake" || ignored_.contains(name) || IsVirtual(path)) return;
+  if (IsWritten(path) && !IsKept(path)) return;
+  if (name.contains("__pycache__")) return;  // Python makes these again from the scripts, which it then does not open.
+  AddInput(config_, path, {.tests = user_ == User::kTests, .soaks = user_ == User::kSoaks}, inputs);
+  if (name.starts_with('/') && IsProgram(path)) return;  // What the system's own scripts name is not followed.
+  for (const std::string& named :
+       FilesNamedIn(ScriptOf(path), std::array{config_.root, fs::path(path).parent_path().string()}))
+    if (NameOf(config_, named).starts_with('/')) opened_.insert(named);
+}
+
+// Or gone.
+bool Recording::IsWritten(const std::string& path) const {
+  struct stat status{};
+  return stat(path.c_str(), &status) != 0 ||
+         std::tie(status.st_mtim.tv_sec, status.st_mtim.tv_nsec) > std::tie(began_.tv_sec, began_.tv_nsec);
+}
+
+// Whether it is an input even though it was written: somebody may edit a script or build a program during a campaign.
+bool Recording::IsKept(const std::string& path) { return IsProgram(path) || Tracked().contains(NameOf(config_, path)); }
+
+const std::set<std::string>& Recording::Tracked() {
+  if (tracked_) return *tracked_;
+  const std::vector<std::string> names = runner::TrackedFiles(config_.root).value_or(std::vector<std::string>());
+  return tracked_.emplace(names.begin(), names.end());
+}
+
+}  // namespace csnake::impact

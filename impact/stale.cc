@@ -1,0 +1,269 @@
+#include "impact/stale.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include "impact/infer_inputs.h"
+#include "impact/named_inputs.h"
+#include "impact/snapshot.h"
+#include "runner/programs.h"
+#include "runner/project.h"
+
+namespace csnake::impact {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Result;
+using Names = std::set<std::string>;
+
+constexpr uintmax_t kSearchedMax = 256U << 20;  // A larger file is not searched for names; it may hold any.
+
+std::string Happened(const std::string& name, const store::Input& now, const store::Inputs& stored) {
+  return name + (now.digest.empty() ? " is gone" : stored.files.contains(name) ? " changed" : " is used now");
+}
+
+// Who used the files that changed. Openings are not recorded test by test. But a file that some commands name, and whose
+// name no other input holds, is used by these commands alone.
+class UsersOfFiles {
+ public:
+  UsersOfFiles(const Stale& stale, const config::Config& config) : stale_(stale), config_(config) {}
+
+  // Those of `all` that use the file; `words_of` gives the words of each one's commands.
+  template <typename Entry>
+  Names Of(const std::string& name, const std::vector<Entry>& all, const auto& words_of) {
+    const std::string last = std::filesystem::path(name).filename().string();
+    Names naming, every;
+    for (const Entry& entry : all) {
+      every.insert(entry.name);
+      if (std::ranges::any_of(words_of(entry), [&](const std::string& word) { return word.contains(last); }))
+        naming.insert(entry.name);
+    }
+    return naming.empty() || naming == every || IsNamedByAnother(name, last) ? every : naming;
+  }
+
+ private:
+  bool IsNamedByAnother(const std::string& name, const std::string& last) const {
+    const std::string stem = last.substr(0, last.find('.', 1));  // As in `import helper`.
+    return name.starts_with('/') || std::ranges::any_of(stale_.stored.files, [&](const auto& other) {
+             if (other.first == name || other.first.starts_with('/')) return false;
+             const std::string path = runner::AbsolutePath(config_, other.first);
+             if (other.second.digest.starts_with("folder-")) return name.starts_with(other.first + "/");
+             std::error_code ignored;
+             if (std::filesystem::file_size(path, ignored) > kSearchedMax) return true;
+             const std::string text = TextOf(path);
+             return text.contains(text.contains('\0') ? last : stem);
+           });
+  }
+
+  const Stale& stale_;
+  const config::Config& config_;
+};
+
+// Test or soak => why its results are forgotten.
+using Reasons = std::map<std::string, std::string>;
+
+void Add(const Names& names, const std::string& why, Reasons& reasons) {
+  for (const std::string& name : names) reasons.emplace(name, why);
+}
+
+Result<Names> TestsThatTimedOut(const std::vector<store::Workload>& workloads, const store::Campaign& campaign) {
+  Names names;
+  const auto look = [&](const model::Run& run) {
+    if (run.ending == model::Ending::kTimedOut) names.insert(run.workload);
+  };
+  for (const store::Workload& workload : workloads)
+    if (auto good = campaign.ForEachRun(workload.name, look); !good) return std::unexpected(good.error());
+  return names;
+}
+
+Result<void> Forget(const Reasons& tests, const Reasons& soaks, store::Campaign& campaign, runner::ProgressSink& sink) {
+  std::map<std::string, size_t> counts;
+  for (const auto& [test, why] : tests) {
+    ++counts[why];
+    if (auto good = campaign.ForgetRuns(test); !good) return good;
+  }
+  for (const auto& [why, count] : counts)
+    sink.OnMessage(runner::Severity::kNote,
+                   fmt::format("{}, so the runs of {} test{} are forgotten", why, count, count == 1 ? "" : "s"));
+  for (const auto& [soak, why] : soaks)
+    sink.OnMessage(runner::Severity::kNote, fmt::format("soak {}: {}, so its trials are forgotten", soak, why));
+  if (soaks.empty()) return {};
+  return campaign.ForgetTrials([&](const model::Trial& trial) { return soaks.contains(trial.setup.name); });
+}
+
+// `no_runs`, `no_trials`: none is left, so what they used need not be remembered.
+store::Inputs Renewed(const Stale& stale, bool no_runs, bool no_trials) {
+  store::Inputs inputs = stale.stored;
+  for (const auto& [name, now] : stale.files) inputs.files[name] = now;
+  for (auto& [name, input] : inputs.files) {
+    if (stale.missing.contains(name)) continue;
+    input.tests &= !no_runs;
+    input.soaks &= !no_trials;
+  }
+  for (const auto& [name, named] : stale.named.files) {
+    store::Input& input = inputs.files[name];
+    input = {.digest = named.digest, .tests = input.tests || named.tests, .soaks = input.soaks || named.soaks};
+  }
+  std::erase_if(inputs.files, [](const auto& file) {
+    return file.second.digest.empty() || (!file.second.tests && !file.second.soaks);
+  });
+  inputs.time_limits = stale.named.time_limits;
+  for (const auto& [name, hash] : stale.named.soaks) inputs.soaks[name] = hash;
+  return inputs;
+}
+
+// A program of the soaks alone is known by its build id in the campaign's origin, too.
+Result<void> RenewOrigin(const Stale& stale, store::Campaign& campaign) {
+  auto stored = campaign.ReadMeta();
+  if (!stored) return std::unexpected(stored.error());
+  std::optional<store::Meta>& meta = *stored;
+  if (!meta) return {};
+  for (store::Binary& binary : meta->binaries)
+    if (const auto now = stale.files.find(binary.path); now != stale.files.end()) binary.build_id = now->second.digest;
+  std::erase_if(meta->binaries, [](const store::Binary& binary) { return binary.build_id.empty(); });
+  return campaign.WriteMeta(*meta);
+}
+
+}  // namespace
+
+Result<store::Inputs> StoredInputs(const config::Config& config, const store::Campaign& campaign) {
+  const auto recorded = store::ReadInputs(campaign);
+  if (!recorded) return std::unexpected(recorded.error());
+  const auto stored_meta = campaign.ReadMeta();
+  if (!stored_meta) return std::unexpected(stored_meta.error());
+  const store::Meta meta = stored_meta->value_or(store::Meta{});
+  store::Inputs inputs = recorded->value_or(store::Inputs{});
+  for (const store::Binary& binary : meta.binaries) {
+    store::Input& input = inputs.files[binary.path];
+    // Who starts a program that lies elsewhere is not seen.
+    const bool unseen = !*recorded || binary.path.starts_with('/');
+    input = {.digest = binary.build_id,
+             .tests = input.tests || !binary.soaks_only,
+             .soaks = input.soaks || binary.soaks_only || unseen};
+  }
+  if (!*recorded && !meta.binaries.empty()) InferInputs(config, meta, inputs);
+  return inputs;
+}
+
+Result<Stale> FindStale(const config::Config& config, const store::Campaign& campaign) {
+  auto stored = StoredInputs(config, campaign);
+  if (!stored) return std::unexpected(stored.error());
+  Stale stale{.stored = *std::move(stored), .named = NamedInputs(config)};
+  const Names missing = MissingPrograms(config);
+  for (const auto& [name, input] : stale.stored.files) {
+    const std::string digest = store::DigestOf(runner::AbsolutePath(config, name)).value_or("");
+    if (missing.contains(name))
+      stale.missing.insert(name);
+    else if (digest != input.digest)
+      stale.files[name] = {.digest = digest, .tests = input.tests, .soaks = input.soaks};
+  }
+  for (const auto& [name, hash] : stale.named.soaks)
+    if (stale.stored.soaks.contains(name) && stale.stored.soaks.at(name) != hash) stale.soaks.insert(name);
+  stale.time_limits = stale.stored.time_limits != 0 && stale.stored.time_limits != stale.named.time_limits;
+  stale.tests = stale.stored.tests != 0 && stale.stored.tests != stale.named.tests;
+  // The same command finds another program or library when PATH or LD_LIBRARY_PATH leads elsewhere.
+  const auto last = [](const std::string& name) { return std::filesystem::path(name).filename().string(); };
+  std::map<std::string, store::Input> dropped;
+  for (const auto& [name, input] : stale.stored.files)
+    if (!stale.named.files.contains(name) && !stale.missing.contains(name)) dropped[last(name)] = input;
+  for (const auto& [name, input] : stale.named.files)
+    if (const auto other = dropped.find(last(name));
+        !stale.stored.files.contains(name) && other != dropped.end() && other->second.digest != input.digest)
+      stale.files[name] = input;
+  return stale;
+}
+
+Result<void> CheckCurrent(const config::Config& config, const store::Campaign& campaign) {
+  const auto meta = campaign.ReadMeta();
+  if (!meta) return std::unexpected(meta.error());
+  if (auto good = runner::CheckBelongs(meta->value_or(store::Meta{}), config.root); !good) return good;
+  const auto stale = FindStale(config, campaign);
+  if (!stale) return std::unexpected(stale.error());
+  if (!stale->missing.empty())
+    return Fail(Code::kUnavailable, *stale->missing.begin() +
+                                        " does not exist, so the stored campaign cannot be shown to be of this build; "
+                                        "build it, or correct csnake.yml");
+  std::string what;
+  if (stale->time_limits) what = "run.timeout changed";
+  if (stale->tests) what = "the tests of csnake.yml changed";
+  if (!stale->soaks.empty()) what = "the settings of soak " + *stale->soaks.begin() + " changed";
+  if (!stale->files.empty()) what = Happened(stale->files.begin()->first, stale->files.begin()->second, stale->stored);
+  if (what.empty()) return {};
+  return Fail(Code::kMismatch, "the stored campaign does not describe this build: " + what +
+                                   "; `csnake run` or `csnake gate --budget TIME` tries again what that concerns");
+}
+
+Result<Names> ForgetStale(const Stale& stale, const config::Config& config, store::Campaign& campaign,
+                          runner::ProgressSink& sink, const Names& explained) {
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  Reasons tests, soaks;
+  Add(stale.soaks, "its settings changed", soaks);
+  UsersOfFiles users(stale, config);
+  const auto words_of_test = [](const store::Workload& workload) {
+    std::vector<std::string> words = workload.arguments;
+    words.insert(words.end(), workload.environment.begin(), workload.environment.end());
+    return words;
+  };
+  const auto words_of_soak = [](const config::Soak& soak) { return WordsOf(soak); };
+  for (const auto& [name, now] : stale.files) {
+    if (explained.contains(name)) continue;
+    const std::string why = Happened(name, now, stale.stored);
+    if (now.tests && tests.size() < workloads->size()) Add(users.Of(name, *workloads, words_of_test), why, tests);
+    if (now.soaks && soaks.size() < config.soaks.size()) Add(users.Of(name, config.soaks, words_of_soak), why, soaks);
+    // A soak that csnake.yml has lost may come back.
+    for (const auto& [soak, hash] : stale.stored.soaks)
+      if (now.soaks && !stale.named.soaks.contains(soak)) soaks.emplace(soak, why);
+  }
+  if (stale.time_limits) {
+    const auto cut_off = TestsThatTimedOut(*workloads, campaign);
+    if (!cut_off) return cut_off;
+    Add(*cut_off, "run.timeout changed", tests);
+  }
+  if (auto good = Forget(tests, soaks, campaign, sink); !good) return std::unexpected(good.error());
+  const bool no_trials = !soaks.empty() && std::ranges::all_of(stale.stored.soaks, [&](const auto& soak) {
+    return soaks.contains(soak.first);
+  });
+  const store::Inputs inputs = Renewed(stale, !tests.empty() && tests.size() == workloads->size(), no_trials);
+  if (auto good = store::WriteInputs(inputs, campaign); !good) return std::unexpected(good.error());
+  if (auto good = RenewOrigin(stale, campaign); !good) return std::unexpected(good.error());
+  Names forgotten;
+  for (const auto& [test, why] : tests) forgotten.insert(test);
+  return forgotten;
+}
+
+Result<std::string> MergeInputs(const store::Campaign& from, store::Campaign& to) {
+  const auto read_from = store::ReadInputs(from), read_to = store::ReadInputs(to);
+  if (!read_from || !read_to) return std::unexpected(read_from ? read_to.error() : read_from.error());
+  const std::optional<store::Inputs>& added = *read_from;
+  if (!added) return "";
+  const auto builds_from = store::ReadBuilds(from), builds_to = store::ReadBuilds(to);
+  if (!builds_from || !builds_to) return std::unexpected(builds_from ? builds_to.error() : builds_from.error());
+  store::Inputs all = read_to->value_or(*added);
+  for (const auto& [name, input] : added->files) {
+    store::Input& known = all.files.try_emplace(name, input).first->second;
+    // Two machines may give one program two build ids.
+    const bool same_sources = builds_from->contains(name) && builds_to->contains(name) &&
+                              builds_from->at(name).files == builds_to->at(name).files &&
+                              builds_from->at(name).units == builds_to->at(name).units;
+    if (known.digest != input.digest && !same_sources) return name;
+    known.tests |= input.tests;
+    known.soaks |= input.soaks;
+  }
+  for (const auto& [name, hash] : added->soaks)
+    if (all.soaks.try_emplace(name, hash).first->second != hash) return "the settings of soak " + name;
+  all.tests = all.tests != 0 ? all.tests : added->tests;
+  all.owed_sites.insert(added->owed_sites.begin(), added->owed_sites.end());
+  all.owed_events.insert(added->owed_events.begin(), added->owed_events.end());
+  if (builds_to->empty())
+    if (auto good = CopySnapshot(from, to); !good) return std::unexpected(good.error());
+  if (auto good = store::WriteInputs(all, to); !good) return std::unexpected(good.error());
+  return "";
+}
+
+}  // namespace csnake::impact

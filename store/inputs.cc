@@ -1,0 +1,127 @@
+#include "store/inputs.h"
+
+#include <xxhash.h>
+
+#include <filesystem>
+#include <utility>
+#include <vector>
+
+#include "model/records.h"
+#include "store/binary_catalogue.h"
+#include "store/elf_file.h"
+
+namespace csnake::store {
+namespace {
+
+namespace fs = std::filesystem;
+using model::Result;
+
+constexpr std::string_view kInputs = "inputs", kBuilds = "builds";
+constexpr size_t kFields = 4;
+
+// Both records are lines of four fields: kind, name, value, users.
+std::string Line(std::string_view kind, std::string_view name, std::string_view value, std::string_view users = "") {
+  return std::string(kind) + "\t" + model::Escape(name) + "\t" + model::Escape(value) + "\t" + std::string(users) +
+         "\n";
+}
+
+Result<void> ForEachLine(std::string_view text, const auto& read) {
+  for (const std::string_view line : model::Split(text, '\n')) {
+    const std::vector<std::string_view> fields = model::Split(line, '\t');
+    if (line.empty()) continue;
+    if (fields.size() != kFields || !read(fields[0], model::Unescape(fields[1]), model::Unescape(fields[2]), fields[3]))
+      return model::Fail(model::Code::kCorrupt,
+                         "the campaign's record of its inputs cannot be read; start anew with `csnake run --fresh`");
+  }
+  return {};
+}
+
+std::string SourceName(uint64_t content) { return "source/" + model::ToHex(content); }
+
+}  // namespace
+
+Result<std::optional<Inputs>> ReadInputs(const Campaign& campaign) {
+  const auto stored = campaign.ReadRecord(kInputs);
+  if (!stored) return std::unexpected(stored.error());
+  const std::optional<std::string>& text = *stored;
+  if (!text) return std::nullopt;
+  Inputs inputs;
+  const auto read = [&](std::string_view kind, const std::string& name, const std::string& value,
+                        std::string_view users) {
+    if (kind == "file") {
+      inputs.files[name] = {.digest = value, .tests = users.contains('t'), .soaks = users.contains('s')};
+      return true;
+    }
+    const std::optional<uint64_t> number = model::FromHex(value);
+    if (!number) return false;
+    if (kind == "tests") inputs.tests = *number;
+    if (kind == "time_limits") inputs.time_limits = *number;
+    if (kind == "soak") inputs.soaks[name] = *number;
+    if (kind == "owed_site") inputs.owed_sites.insert({*number});
+    if (kind == "owed_event") inputs.owed_events.insert(name);
+    return true;
+  };
+  if (auto good = ForEachLine(*text, read); !good) return std::unexpected(good.error());
+  return inputs;
+}
+
+Result<void> WriteInputs(const Inputs& inputs, Campaign& campaign) {
+  std::string text =
+      Line("tests", "", model::ToHex(inputs.tests)) + Line("time_limits", "", model::ToHex(inputs.time_limits));
+  for (const auto& [path, input] : inputs.files)
+    text += Line("file", path, input.digest, std::string(input.tests ? "t" : "") + (input.soaks ? "s" : ""));
+  for (const auto& [name, hash] : inputs.soaks) text += Line("soak", name, model::ToHex(hash));
+  for (const model::SiteId site : inputs.owed_sites) text += Line("owed_site", "", model::ToHex(site.value));
+  for (const std::string& event : inputs.owed_events) text += Line("owed_event", event, "0");
+  return campaign.WriteRecord(kInputs, text);
+}
+
+Result<Builds> ReadBuilds(const Campaign& campaign) {
+  const auto text = campaign.ReadRecord(kBuilds);
+  if (!text) return std::unexpected(text.error());
+  Builds builds;
+  const auto read = [&](std::string_view, const std::string& path, const std::string& value, std::string_view) {
+    std::optional<model::BuildRecord> record = model::DecodeBuildRecord(value);
+    return record && builds.emplace(path, *std::move(record)).second;
+  };
+  if (auto good = ForEachLine(text->value_or(""), read); !good) return std::unexpected(good.error());
+  return builds;
+}
+
+Result<void> WriteBuilds(const Builds& builds, Campaign& campaign) {
+  std::string text;
+  for (const auto& [path, record] : builds) text += Line("build", path, model::Encode(record));
+  return campaign.WriteRecord(kBuilds, text);
+}
+
+// A first byte keeps an empty source apart from a deleted record.
+Result<std::optional<std::string>> ReadSource(const Campaign& campaign, uint64_t content) {
+  const auto stored = campaign.ReadRecord(SourceName(content));
+  if (!stored) return stored;
+  return stored->transform([](const std::string& text) { return text.substr(1); });
+}
+
+Result<void> WriteSource(uint64_t content, const std::optional<std::string>& text, Campaign& campaign) {
+  return campaign.WriteRecord(SourceName(content), text ? "=" + *text : "");
+}
+
+uint64_t ContentHash(std::string_view bytes) { return XXH3_64bits(bytes.data(), bytes.size()); }
+
+std::optional<std::string> DigestOf(const std::string& path) {
+  std::error_code error;
+  if (fs::is_regular_file(path, error)) {
+    auto id = BuildId(path);
+    return id ? std::optional(*std::move(id)) : std::nullopt;
+  }
+  uint64_t names = 0;
+  for (fs::directory_iterator at(path, error); !error && at != fs::directory_iterator(); at.increment(error))
+    if (std::error_code ignored; at->is_regular_file(ignored)) names += model::Hash(at->path().filename().string());
+  return error ? std::nullopt : std::optional("folder-" + model::ToHex(names));
+}
+
+std::optional<model::BuildRecord> BuildRecordOf(const std::string& path) {
+  const auto file = MappedFile::Map(path);
+  return file ? model::DecodeBuildRecord(file->bytes()) : std::nullopt;
+}
+
+}  // namespace csnake::store

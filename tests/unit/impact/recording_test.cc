@@ -1,0 +1,178 @@
+// What runs and trials used is noted, and their results count only until it changes.
+#include "impact/recording.h"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+
+#include "impact/named_inputs.h"
+#include "impact/stale.h"
+#include "tests/support/scratch.h"
+
+namespace csnake::impact {
+namespace {
+
+namespace fs = std::filesystem;
+using Names = std::set<std::string>;
+
+class RecordingTest : public testing::Test, public runner::ProgressSink {
+ protected:
+  void SetUp() override {
+    config_.root = scratch_.NewFolder("project");
+    config_.tests = {{.adapter = "command", .name = "a", .run = {"sh", "first.sh"}},
+                     {.adapter = "command", .name = "b", .run = {"sh", "second.sh"}}};
+    config_.soaks = {{.name = "load", .run = {"./stress"}}};
+    for (const char* file : {"first.sh", "second.sh", "stress", "data/limits", "README"}) Write(file, "true\n");
+    fs::permissions(Path("stress"), fs::perms::owner_all);
+    campaign_ = store::Campaign::Open(config_.root, store::OpenMode::kWrite).value();
+    std::vector<store::Workload> workloads;
+    for (const config::Test& test : config_.tests)
+      workloads.push_back({.name = test.name, .adapter = "", .binary = "", .excluded = "", .arguments = test.run});
+    ASSERT_TRUE(campaign_->WriteWorkloads(workloads));
+  }
+
+  std::string Path(const std::string& name) const { return config_.root + "/" + name; }
+  // `age`: negative for what a run writes, whatever the clock of file times has ticked since it began.
+  void Write(const std::string& name, const std::string& text, std::chrono::seconds age = std::chrono::seconds(5)) {
+    fs::create_directories(fs::path(Path(name)).parent_path());
+    std::ofstream(Path(name)) << text;
+    fs::last_write_time(Path(name), fs::file_time_type::clock::now() - age);
+  }
+
+  // Stores a run of each test, or a trial, during which `work` is done.
+  void Use(User user, const std::function<void()>& work) {
+    const auto recording = Recording::Begin(config_, user, *campaign_, *this).value();
+    ASSERT_TRUE(recording->Watch());
+    work();
+    model::Run run;
+    for (const config::Test& test : config_.tests) {
+      run.workload = test.name;
+      ASSERT_TRUE(user == User::kTests ? campaign_->WriteRun(run)
+                                       : campaign_->WriteTrial({.setup = {"load", {}}, .trigger = {}}));
+    }
+    ASSERT_TRUE(recording->End());
+  }
+  void Read(User user, const Names& names) {
+    Use(user, [&] {
+      for (const std::string& name : names) TextOf(Path(name));
+    });
+  }
+
+  // The tests and soaks that still have results when the next campaign has begun.
+  Names Kept() {
+    EXPECT_TRUE(Recording::Begin(config_, User::kTests, *campaign_, *this));
+    Names kept;
+    for (const config::Test& test : config_.tests)
+      if (campaign_->HasRun({.workload = test.name}).value()) kept.insert(test.name);
+    if (!campaign_->ReadTrials().value().empty()) kept.insert("load");
+    return kept;
+  }
+  std::string Refusal() const {
+    const auto current = CheckCurrent(config_, *campaign_);
+    return current ? "" : current.error().message;
+  }
+
+  void OnProgress(const runner::Progress&) override {}
+  void OnMessage(runner::Severity, const std::string& text) override { said_ += text + "\n"; }
+
+  support::Scratch scratch_;
+  config::Config config_;
+  std::unique_ptr<store::Campaign> campaign_;
+  std::string said_;
+};
+
+TEST_F(RecordingTest, AFileThatNoCommandNamesIsAnInputOnceItIsRead) {
+  Read(User::kTests, {"first.sh", "second.sh"});
+  Read(User::kSoaks, {"data/limits"});
+  Write("README", "nobody reads this");
+  EXPECT_EQ(Refusal(), "");
+  Write("data/limits", "6");
+  EXPECT_TRUE(Refusal().contains("data/limits changed")) << Refusal();
+  EXPECT_EQ(Kept(), (Names{"a", "b"}));
+  EXPECT_EQ(said_, "soak load: data/limits changed, so its trials are forgotten\n");
+  EXPECT_EQ(Refusal(), "");
+}
+
+TEST_F(RecordingTest, AScriptConcernsTheTestsThatNameIt) {
+  Read(User::kTests, {"first.sh", "second.sh"});
+  Write("first.sh", "false");
+  EXPECT_EQ(Kept(), Names{"b"});
+}
+
+TEST_F(RecordingTest, AScriptThatAnotherNamesConcernsAllTests) {
+  Write("second.sh", ". ./first.sh");
+  Read(User::kTests, {"first.sh", "second.sh"});
+  Write("first.sh", "false");
+  EXPECT_EQ(Kept(), Names{});
+}
+
+TEST_F(RecordingTest, WhatARunWritesIsNoInput) {
+  Write("server.log", "of an earlier run");
+  Use(User::kTests, [&] {
+    TextOf(Path("server.log"));
+    Write("server.log", "one", std::chrono::seconds(-5));
+  });
+  Write("server.log", "two");
+  EXPECT_EQ(Refusal(), "");
+}
+
+TEST_F(RecordingTest, AProgramThatIsReplacedDuringTheTrialsIsNotTakenForTheirs) {
+  Use(User::kSoaks, [&] { Write("stress", "false", std::chrono::seconds(-5)); });
+  EXPECT_TRUE(Refusal().contains("stress changed")) << Refusal();
+}
+
+TEST_F(RecordingTest, ALinkThatLeadsElsewhereIsAChange) {
+  Write("data/other", "6");
+  fs::create_symlink("data/limits", Path("current"));
+  Read(User::kTests, {"current"});
+  fs::remove(Path("current"));
+  fs::create_symlink("data/other", Path("current"));
+  EXPECT_TRUE(Refusal().contains("current changed")) << Refusal();
+}
+
+TEST_F(RecordingTest, AFileOutsideOfTheProjectCountsWhenAScriptNamesIt) {
+  Write("../tools/common.sh", "true");
+  Write("first.sh", ". \"$(dirname \"$0\")/../tools/common.sh\"");
+  Read(User::kTests, {"first.sh"});
+  Write("../tools/common.sh", "false");
+  EXPECT_TRUE(Refusal().contains("tools/common.sh changed")) << Refusal();
+}
+
+TEST_F(RecordingTest, EverySettingOfASoakCountsButItsValues) {
+  const std::vector<std::function<void(config::Soak&)>> changes = {
+      [](config::Soak& soak) { soak.run.emplace_back("--fast"); }, [](config::Soak& soak) { soak.env["RATE"] = "9"; },
+      [](config::Soak& soak) { soak.health = "ops: {number}"; }, [](config::Soak& soak) { soak.warmup_ns = 1; },
+      [](config::Soak& soak) { soak.events.push_back({"stop", {}, "stress", "", ""}); }};
+  for (const auto& change : changes) {
+    Read(User::kSoaks, {});
+    config_.soaks[0].vary = {{"replicas", {"1", "3"}}};
+    EXPECT_EQ(Refusal(), "");
+    change(config_.soaks[0]);
+    EXPECT_TRUE(Refusal().contains("soak load")) << Refusal();
+    EXPECT_FALSE(Kept().contains("load"));
+  }
+}
+
+TEST_F(RecordingTest, AProgramThatIsNotBuiltGivesNoVerdictAndLosesNothing) {
+  Read(User::kSoaks, {"stress"});
+  fs::rename(Path("stress"), Path("away"));
+  EXPECT_EQ(CheckCurrent(config_, *campaign_).error().code, model::Code::kUnavailable);
+  EXPECT_EQ(Kept(), Names{"load"});
+  fs::rename(Path("away"), Path("stress"));
+  EXPECT_EQ(Refusal(), "");
+}
+
+TEST_F(RecordingTest, ShardsWithOtherScriptsAreNotMerged) {
+  const auto all = store::Campaign::Open(scratch_.NewFolder("all"), store::OpenMode::kWrite).value();
+  Read(User::kTests, {"first.sh"});
+  EXPECT_EQ(MergeInputs(*campaign_, *all).value(), "");
+  EXPECT_EQ(store::ReadInputs(*all).value(), store::ReadInputs(*campaign_).value());
+  Write("first.sh", "false");
+  Read(User::kTests, {"first.sh"});
+  EXPECT_EQ(MergeInputs(*campaign_, *all).value(), "first.sh");
+}
+
+}  // namespace
+}  // namespace csnake::impact
