@@ -77,6 +77,9 @@ Result<void> Session::ForgetChanged(const std::vector<Target>& targets) {
     if (auto good = campaign_.ForgetRuns(before.name); !good) return good;
     summary_.changed.insert(before.name);
   }
+  if (!summary_.changed.empty())
+    sink_.OnMessage(Severity::kNote, "these tests have another command now, so their runs are forgotten: " +
+                                         Names({summary_.changed.begin(), summary_.changed.end()}));
   return {};
 }
 
