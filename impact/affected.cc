@@ -51,6 +51,27 @@ std::set<model::SiteId> WithNeighbours(const std::set<model::SiteId>& sites, con
   return all;
 }
 
+// The fault points of both builds.
+struct Code {
+  const model::Catalogue& before;
+  const model::Catalogue& now;
+
+  std::set<model::FunctionId> Named(const std::set<std::string>& names) const {
+    std::set<model::FunctionId> functions;
+    for (const model::Catalogue* catalogue : {&before, &now})
+      for (const auto& [id, function] : catalogue->functions)
+        if (names.contains(function.name)) functions.insert(id);
+    return functions;
+  }
+  Sites SitesOf(const std::set<model::FunctionId>& functions) const {
+    Sites sites;
+    for (const model::Catalogue* catalogue : {&before, &now})
+      for (const auto& [id, site] : catalogue->sites)
+        if (functions.contains(site.function)) sites.insert(id);
+    return sites;
+  }
+};
+
 // What the runs of one test tell of changed functions, as far as it is recorded: a function is seen at its fault points
 // and as one of the two nearest callers of a fault point.
 class Visits {
@@ -64,6 +85,7 @@ class Visits {
     for (const auto& [key, observation] : run.observations) {
       const model::Site* site = before_.Find(key.site);
       const bool inside = site != nullptr && functions_.contains(site->function);
+      if (inside) callers_.insert(key.callers[0]);
       if (functions_.contains(key.callers[0])) sites_.insert(key.site);
       entered = entered || inside || functions_.contains(key.callers[0]) || functions_.contains(key.callers[1]);
     }
@@ -75,11 +97,13 @@ class Visits {
   bool entered() const { return entered_; }
   // Of the functions that they call, and of the faults that lead into them.
   const Sites& sites() const { return sites_; }
+  const std::set<model::FunctionId>& callers() const { return callers_; }
 
  private:
   const model::Catalogue& before_;
   const std::set<model::FunctionId>& functions_;
   Sites sites_;
+  std::set<model::FunctionId> callers_;
   bool entered_ = false, without_fault_ = false;
 };
 
@@ -91,15 +115,10 @@ Result<Affected> AffectedBy(const Changes& changes, const store::Reader& campaig
   if (!before) return std::unexpected(before.error());
   std::set<std::string> names = changes.functions;
   AddDifferent(*before, now, names), AddDifferent(now, *before, names);
-  std::set<model::FunctionId> functions;
-  Sites sites;
-  for (const model::Catalogue* catalogue : {&*before, &now}) {
-    for (const auto& [id, function] : catalogue->functions)
-      if (names.contains(function.name)) functions.insert(id);
-    for (const auto& [id, site] : catalogue->sites)
-      if (functions.contains(site.function)) sites.insert(id);
-  }
-  Affected affected{.functions = names.size(), .sites = WithNeighbours(sites, findings)};
+  const Code code{*before, now};
+  const std::set<model::FunctionId> functions = code.Named(names);
+  Affected affected{.functions = names.size(), .sites = WithNeighbours(code.SitesOf(functions), findings)};
+  std::set<std::string> readers = changes.readers;  // Of what the changed code assigns or returns.
   const auto workloads = campaign.ReadWorkloads();
   if (!workloads) return std::unexpected(workloads.error());
   for (const store::Workload& workload : *workloads) {
@@ -108,12 +127,14 @@ Result<Affected> AffectedBy(const Changes& changes, const store::Reader& campaig
       if (const auto good = campaign.ForEachRun(workload.name, [&](const model::Run& run) { visits.Add(run); }); !good)
         return std::unexpected(good.error());
     affected.sites.insert(visits.sites().begin(), visits.sites().end());
-    // Every run enters main, and what it does there may decide everything that follows.
-    if (IsChanged(workload, changes) || names.contains("main"))
+    for (const model::FunctionId id : visits.callers())
+      if (const model::Function* caller = before->Find(id)) readers.insert(caller->name);
+    if (IsChanged(workload, changes))
       affected.changed_tests.insert(workload.name);
     else if (visits.entered() || (!names.empty() && !workload.excluded.empty()))  // A red test may be repaired.
       affected.tests.insert(workload.name);
   }
+  affected.sites.merge(code.SitesOf(code.Named(readers)));
   return affected;
 }
 

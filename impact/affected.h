@@ -3,8 +3,8 @@
 //   Changes + the runs and edges from before the change => AffectedBy() => campaign/renew.h
 //
 // A test that entered a changed function, with or without a fault, loses its runs. Worth trying are the faults of the
-// changed functions and of what they call, the faults under which they are entered, the faults with an edge from or to
-// them, and all faults of the findings through them. follow_up.h adds to these as new edges appear. Pure.
+// changed functions, of what they call, of their callers and of the readers of what they assign; the faults under which
+// they are entered; the faults with an edge from or to them, and all faults of the findings through them. follow_up.h adds to these as new edges appear. Pure.
 #pragma once
 
 #include <set>

@@ -36,10 +36,10 @@ bool ConcernsAll(std::string_view code) {
 
 // Adds the functions with fault points that hold one of `numbers`, and returns the other lines that need following.
 std::set<int> AddHooked(const std::string& file, const std::string& text, std::set<int> numbers,
-                        const model::Catalogue& catalogue, Changes& changes) {
+                        const Hooked& functions, Changes& changes) {
   const std::vector<std::string> code = CodeLines(text);
   const auto code_of = [&](int line) { return std::string_view(code.at(static_cast<size_t>(line - 1))); };
-  const std::vector<Extent> hooked = HookedIn(file, SourceText(text), catalogue);
+  const std::vector<Extent> hooked = functions.In(file, SourceText(text));
   const auto is_hooked = [&](int line) {
     return std::ranges::any_of(hooked, [&](const Extent& extent) { return extent.Holds(line); });
   };
@@ -68,10 +68,20 @@ void DropFrame(const std::string& text, std::set<int>& numbers) {
   });
 }
 
+void AddUsers(const Users& users, const ChangedLines& lines, const std::set<std::string>& assigned, Changes& changes) {
+  const Used used = users.Of(lines);
+  changes.Merge({.functions = used.functions,
+                 .readers = users.ReadersOf(assigned),
+                 .tests = used.tests,
+                 .everything = used.unknown});
+  if (!changes.tests.empty()) changes.all_tests = users.Tests();
+}
+
 }  // namespace
 
 void Changes::Merge(const Changes& other) {
   functions.insert(other.functions.begin(), other.functions.end());
+  readers.insert(other.readers.begin(), other.readers.end());
   tests.insert(other.tests.begin(), other.tests.end());
   all_tests.insert(other.all_tests.begin(), other.all_tests.end());
   if (everything.empty()) everything = other.everything;
@@ -80,22 +90,24 @@ void Changes::Merge(const Changes& other) {
 Changes ChangesIn(const ChangedLines& lines, const model::Catalogue& catalogue, const Sources& sources) {
   Changes changes;
   ChangedLines others;
+  const Hooked hooked(catalogue);
+  std::set<std::string> assigned;
   size_t followed = 0;
   for (const auto& [file, numbers] : lines) {
     if (numbers.empty()) continue;
     const std::optional<std::string> text = sources.text_of(file);
     if (!text) return {.everything = "the text of " + file + " that was compiled is not to be had"};
-    std::set<int> rest = AddHooked(file, *text, numbers, catalogue, changes);
+    std::set<int> rest = AddHooked(file, *text, numbers, hooked, changes);
+    const SourceText tokens(*text);
+    for (const int line : numbers) assigned.merge(tokens.Assigned(line));
     followed += rest.size();
     if (followed > kFollowedLinesMax) return {.everything = "the change is too large to follow"};
     DropFrame(*text, rest);
     if (!rest.empty()) others[file] = std::move(rest);
   }
-  if (others.empty()) return changes;
-  const Users users(sources, catalogue);
-  const Used used = users.Of(others);
-  changes.Merge({.functions = used.functions, .tests = used.tests, .everything = used.unknown});
-  if (!changes.tests.empty()) changes.all_tests = users.Tests();
+  if (!others.empty() || !assigned.empty()) AddUsers(Users(sources, hooked), others, assigned, changes);
+  // Every run and trial enters main, and what it does there may decide all that follows.
+  if (changes.functions.contains("main")) changes.Merge({.everything = "main changed, or what it uses"});
   return changes;
 }
 

@@ -16,8 +16,9 @@
 namespace csnake::impact {
 
 struct Changes {
-  std::set<std::string> functions = {};        // With fault points, that changed or use what changed: qualified names.
-  std::set<std::set<std::string>> tests = {};  // That changed or use what changed: words of their names.
+  std::set<std::string> functions = {};  // With fault points, that changed or use what changed: qualified names.
+  std::set<std::string> readers = {};    // With fault points, that mention a variable which a changed line assigns to.
+  std::set<std::set<std::string>> tests = {};      // That changed or use what changed: words of their names.
   std::set<std::set<std::string>> all_tests = {};  // That the sources define; filled when `tests` is not empty.
   std::string everything = {};                     // Why all has to be tried again; empty: it has not.
 
@@ -25,7 +26,7 @@ struct Changes {
 };
 
 // `catalogue` and `sources` are of the build in which `lines` stand. Reads other files than the changed ones only when
-// something without fault points changed.
+// something without fault points, or an assignment, changed.
 Changes ChangesIn(const ChangedLines& lines, const model::Catalogue& catalogue, const Sources& sources);
 
 }  // namespace csnake::impact

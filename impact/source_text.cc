@@ -392,6 +392,21 @@ std::set<std::string> SourceText::Words(int begin, int end, const std::set<std::
   return Mentioned({first, last}, names);
 }
 
+std::set<std::string> SourceText::Assigned(int line) const {
+  const auto is = [&](size_t i, std::string_view marks) {
+    return i < tokens_.size() && tokens_[i].kind == Token::Kind::kMark && marks.contains(tokens_[i].text);
+  };
+  std::set<std::string> names;
+  const auto on_line = std::ranges::equal_range(tokens_, line, {}, &Token::line);
+  for (auto token = on_line.begin(); token != on_line.end(); ++token) {
+    const auto i = static_cast<size_t>(token - tokens_.begin());
+    const bool declared = i > 0 && tokens_[i - 1].IsWord() && !tokens_[i - 1].Is("else");
+    const bool assigned = (is(i + 1, "=") && !is(i + 2, "=")) || (is(i + 1, "+*/%|&^-") && is(i + 2, "="));
+    if (token->IsWord() && assigned && !declared) names.emplace(token->text);
+  }
+  return names;
+}
+
 std::set<std::string> SourceText::Words() const { return Mentioned(tokens_, {}); }
 
 }  // namespace csnake::impact

@@ -6,21 +6,24 @@
 
 namespace csnake::impact {
 
-std::vector<Extent> HookedIn(const std::string& file, const SourceText& text, const model::Catalogue& catalogue) {
-  std::set<model::FunctionId> hooked;
+Hooked::Hooked(const model::Catalogue& catalogue) {
   for (const auto& [id, site] : catalogue.sites)
-    if (site.excluded.empty()) hooked.insert(site.function);
+    if (const model::Function* function = catalogue.Find(site.function); function != nullptr && site.excluded.empty())
+      by_file_[function->file].insert(function);
+}
+
+std::vector<Extent> Hooked::In(const std::string& file, const SourceText& text) const {
   std::vector<Extent> extents;
-  for (const auto& [id, function] : catalogue.functions)
-    if (function.file == file && hooked.contains(id))
-      extents.push_back({function.line, text.EndOfBody(function.line), function.name});
+  if (const auto found = by_file_.find(file); found != by_file_.end())
+    for (const model::Function* function : found->second)
+      extents.push_back({function->line, text.EndOfBody(function->line), function->name});
   return extents;
 }
 
-Users::Users(const Sources& sources, const model::Catalogue& catalogue) {
+Users::Users(const Sources& sources, const Hooked& hooked) {
   for (const std::string& file : sources.files) {
     if (const auto text = sources.text_of(file))
-      AddFile(file, *text, catalogue, sources.of_tests.contains(file));
+      AddFile(file, *text, hooked, sources.of_tests.contains(file));
     else
       absent_ = file;
   }
@@ -31,10 +34,9 @@ Users::Users(const Sources& sources, const model::Catalogue& catalogue) {
   }
 }
 
-void Users::AddFile(const std::string& file, const std::string& content, const model::Catalogue& catalogue,
-                    bool of_tests) {
+void Users::AddFile(const std::string& file, const std::string& content, const Hooked& functions, bool of_tests) {
   const SourceText text(content);
-  const std::vector<Extent> hooked = HookedIn(file, text, catalogue);
+  const std::vector<Extent> hooked = functions.In(file, text);
   for (const Extent& extent : hooked) {
     Declaration code{.kind = Declaration::Kind::kFunction,
                      .names = {extent.function.substr(extent.function.rfind(':') + 1)},
@@ -137,6 +139,18 @@ Used Users::Of(const ChangedLines& lines) const {
         if (const std::string why = done.insert(i).second ? Add(i, used) : ""; !why.empty()) return unknown(why);
     }
   return used;
+}
+
+std::set<std::string> Users::ReadersOf(const std::set<std::string>& names) const {
+  Places variables;
+  for (const std::string& name : names)
+    if (const auto found = named_.find(name); found != named_.end())
+      for (const size_t i : found->second)
+        if (parts_[i].code.kind == Declaration::Kind::kOther) variables.insert(i);
+  std::set<std::string> readers;
+  for (const size_t i : Follow(variables, &Users::Mentioning))
+    if (!parts_[i].function.empty()) readers.insert(parts_[i].function);
+  return readers;
 }
 
 std::set<std::set<std::string>> Users::Tests() const {

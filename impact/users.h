@@ -35,8 +35,17 @@ struct Extent {
 
   bool Holds(int line) const { return begin <= line && line <= end; }
 };
-// The functions of a file that have fault points.
-std::vector<Extent> HookedIn(const std::string& file, const SourceText& text, const model::Catalogue& catalogue);
+
+// The functions of a build that have fault points, by file.
+class Hooked {
+ public:
+  // `catalogue` must stay where it is.
+  explicit Hooked(const model::Catalogue& catalogue);
+  std::vector<Extent> In(const std::string& file, const SourceText& text) const;
+
+ private:
+  std::map<std::string, std::set<const model::Function*>> by_file_;
+};
 
 struct Used {
   std::set<std::string> functions = {};        // With fault points: qualified names.
@@ -47,11 +56,13 @@ struct Used {
 class Users {
  public:
   // Reads all of `sources`.
-  Users(const Sources& sources, const model::Catalogue& catalogue);
+  Users(const Sources& sources, const Hooked& hooked);
 
   // Of what stands in lines of code that are in no function with fault points. Functions that such code calls count,
   // too: it may call them in another way. Code that leads to neither has users that its text does not show.
   Used Of(const ChangedLines& lines) const;
+  // The functions with fault points that mention one of these variables or members, directly or through others.
+  std::set<std::string> ReadersOf(const std::set<std::string>& names) const;
   // All tests that the sources define, as in Used::tests.
   std::set<std::set<std::string>> Tests() const;
 
@@ -66,7 +77,7 @@ class Users {
   };
   using Places = std::set<size_t>;  // In parts_.
 
-  void AddFile(const std::string& file, const std::string& text, const model::Catalogue& catalogue, bool of_tests);
+  void AddFile(const std::string& file, const std::string& text, const Hooked& functions, bool of_tests);
   // Returns why the users of a part cannot be found; empty: they were added.
   std::string Add(size_t place, Used& used) const;
   Places Mentioning(size_t place) const;

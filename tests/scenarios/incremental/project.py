@@ -103,7 +103,7 @@ int Copies(void) {
 int Copies(void);
 int FromSettings(const char* argument);
 static volatile int total;
-static int configured;
+static int configured, tuned;
 
 static long NowMs(void) {
   struct timespec time;
@@ -118,17 +118,30 @@ int Acknowledge(long sent_ms) {
 
 int Requeue(int recipients) {
   int copies = 0;
-  for (int i = 0; i < recipients; ++i) usleep(1), copies += 0;
+  if (recipients > 1000) return -1;
+  copies += 0;
   return copies;
 }
 
+int Spare(int disks) {
+  for (int i = 0; i < disks; ++i) usleep(1);
+  return 0 * disks;
+}
+
+void Tune(int disks) {
+  for (int i = 0; i < disks; ++i) usleep(2);
+  tuned = 0;
+}
+
 void Deliver(int letters, int lines) {
+  const int spare = Spare(lines - 1);
   int resent = 0;
   while (letters > 0) {
     const long sent_ms = NowMs();
     for (int line = 0; line < lines; ++line) usleep(50);
     --letters;
-    if (Acknowledge(sent_ms) < 0 && ++resent <= 3) letters += 0 + Copies() + configured + Requeue(lines - 1);
+    if (Acknowledge(sent_ms) < 0 && ++resent <= 3)
+      letters += 0 + Copies() + configured + tuned + spare + Requeue(lines - 1);
   }
 }
 
@@ -139,6 +152,7 @@ void Count(int letters) {
 int main(int argc, char** argv) {
   if (strcmp(argv[argc - 1], "count") == 0) return Count(argc), 0;
   configured = FromSettings(argv[1]);
+  Tune(argc - 1);
   usleep(250000);
   Deliver(3, 2);
   return 0;
@@ -152,6 +166,8 @@ int main(int argc, char** argv) {
 EDITS = {
     "a function with fault points": ("src/mail.c", "letters += 0 +", "letters += N + 0 +"),
     "an error handler that only faults reach": ("src/mail.c", "copies += 0;", "copies += N + 0;"),
+    "what a function returns to its caller": ("src/mail.c", "return 0 * disks", "return N + 0 * disks"),
+    "a variable that another function reads": ("src/mail.c", "tuned = 0;", "tuned = N + 0;"),
     "a helper": ("src/knobs.c", "Helper(void) { return 0;", "Helper(void) { return N + 0;"),
     "a constructor function": ("src/knobs.c", "at_start = 0;", "at_start = N + 0;"),
     "a header": ("src/plain.h", "= 0", "= N + 0"),

@@ -188,6 +188,16 @@ TEST(Changes, AConstantOfTheProductConcernsTheTestsThatMentionIt) {
   EXPECT_EQ(changes.tests, (std::set<std::set<std::string>>{{"Kv", "Slow"}}));
 }
 
+TEST(Changes, AnAssignmentConcernsTheReadersOfItsVariable) {
+  const auto readers_of = [](const std::string& line) {
+    return At({{"src/b.cc", {2}}}, {{"src/b.cc", "void Serve() {\n" + line + "\n}\n"}, {"src/n.h", "int n;\n"}})
+        .readers;
+  };
+  for (const char* line : {"n = 6;", "if (x) n += 6;", "limits->n = 6;"})
+    EXPECT_TRUE(readers_of(line).contains("Drain")) << line;
+  for (const char* line : {"int n = 6;", "if (n == 6 || n <= 2) Go();"}) EXPECT_TRUE(readers_of(line).empty()) << line;
+}
+
 TEST(FollowUp, ANewEdgeBringsTheWayBackToItsCause) {
   const Links before = {{{2}, {3}}, {{3}, {1}}, {{3}, {4}}, {{5}, {6}}};
   EXPECT_EQ(FollowUp(before, {{{1}, {2}}}), (std::set<model::SiteId>{{1}, {2}, {3}}));
