@@ -14,9 +14,12 @@ endforeach()
 # The gate with a stored campaign against the gate without one: a few kinds of change, and all of them.
 add_test(NAME scenario.incremental COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py "blank in its name" "static library" "a comment")
 add_test(NAME scenario.incremental.all COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py)
-set_tests_properties(scenario.incremental scenario.incremental.all PROPERTIES LABELS scenario RUN_SERIAL ON TIMEOUT 3600
+add_test(NAME scenario.soak_reuse COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/soak_reuse.sh)
+add_test(NAME scenario.soak_reuse.verdicts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/soak_reuse.sh verdicts)
+set_tests_properties(scenario.incremental scenario.incremental.all scenario.soak_reuse scenario.soak_reuse.verdicts
+                     PROPERTIES LABELS scenario RUN_SERIAL ON TIMEOUT 3600
                      ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONDONTWRITEBYTECODE=1")
-set_tests_properties(scenario.incremental.all PROPERTIES LABELS slow)
+set_tests_properties(scenario.incremental.all scenario.soak_reuse.verdicts PROPERTIES LABELS slow)
 # The whole history, on machines that others use as well.
 foreach(load idle processors disk)
   add_test(NAME scenario.history.${load} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/history.sh ${load})
