@@ -114,6 +114,7 @@ struct Session::Engine {
   Engine(const Literals& all, uint32_t work_limit) : literals(all), solver(context, z3::solver::simple()) {
     z3::params parameters(context);
     parameters.set("rlimit", work_limit);
+    parameters.set("ctrl_c", false);  // By default Z3 takes SIGINT for itself while it works, and answers "unknown".
     solver.set(parameters);
   }
 
