@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <mutex>
 #include <random>
+#include <set>
 #include <thread>
 
 #include "campaign/analysis.h"
@@ -39,10 +40,12 @@ std::string MakeToken() {
 }
 
 std::vector<explorer::Refusal> Refused(const config::Config& config, const model::Catalogue& catalogue,
-                                       const model::Findings& findings, const model::Cluster& cluster) {
+                                       const model::Findings& findings, const std::set<std::string>& unstable_terms,
+                                       const model::Cluster& cluster) {
   std::vector<explorer::Refusal> refusals;
   solver::Compatibility compatible(
-      catalogue, {.level = solver::LevelFromName(config.compat).value_or(solver::Level::kChain), .unstable = {}});
+      catalogue,
+      {.level = solver::LevelFromName(config.compat).value_or(solver::Level::kChain), .unstable = unstable_terms});
   for (campaign::RefusedLink& link :
        campaign::RefusedLinks(findings, findings.cycles[cluster.cycles.front()], compatible))
     refusals.push_back({findings.edges[link.out].cause, findings.edges[link.into].workload,
@@ -122,10 +125,12 @@ explorer::Conclusions ConclusionsFor(const config::Config& config) {
             if (const auto good = CompareWithBaseline(config, campaign, *analysis, analysed); !good)
               return std::unexpected(good.error());
             analysed.findings = std::move(analysis->findings);
+            analysed.unstable_terms = std::move(analysis->unstable_terms);
             return analysed;
           },
-          .refused = [&config](const auto& catalogue, const auto& findings,
-                               const auto& cluster) { return Refused(config, catalogue, findings, cluster); },
+          .refused = [&config](
+                         const auto& catalogue, const auto& findings, const auto& unstable_terms,
+                         const auto& cluster) { return Refused(config, catalogue, findings, unstable_terms, cluster); },
           .repeat = [&config](const store::Campaign& campaign,
                               const model::Experiment& experiment) { return Repeat(config, campaign, experiment); }};
 }

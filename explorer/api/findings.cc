@@ -116,7 +116,8 @@ std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks,
   if (cluster == findings.clusters.end()) return std::nullopt;
   Value json = ClusterValue(snapshot, *cluster);
   json["situations"] = SituationsOf(snapshot, findings.cycles[cluster->cycles.front()]);
-  json["refused"] = RefusedValue(snapshot.catalogue, conclusions.refused(snapshot.catalogue, findings, *cluster));
+  json["refused"] = RefusedValue(snapshot.catalogue,
+                                 conclusions.refused(snapshot.catalogue, findings, snapshot.unstable_terms, *cluster));
   SourceFiles files(snapshot.root, snapshot.meta.created_s);
   json["sites"] = SitesNamedIn(json, snapshot.catalogue, &files);
   AddMarks(json, marks, id);

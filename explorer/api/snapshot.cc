@@ -54,6 +54,7 @@ Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, co
   auto analysed = conclusions.analyse(campaign);
   if (!analysed) return std::unexpected(analysed.error());
   snapshot->findings = std::move(analysed->findings);
+  snapshot->unstable_terms = std::move(analysed->unstable_terms);
   snapshot->campaign = std::move(analysed->campaign);
   snapshot->experiments = analysed->experiments;
   snapshot->status = std::move(analysed->status);

@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,6 +37,7 @@ struct Analysed {
   uint64_t experiments = 0;
   std::map<std::string, std::string> status = {};  // Finding -> "new" or "known"; empty without a baseline.
   std::vector<Gone> gone = {};
+  std::set<std::string> unstable_terms = {};  // Of the analysis: the solver needs them to refuse the same links.
 };
 
 // Two edges whose conditions cannot hold together, though they share a fault.
@@ -55,7 +57,9 @@ struct Command {
 struct Conclusions {
   std::function<model::Result<Analysed>(const store::Campaign&)> analyse;
   // Among the faults of a cluster: why its hops do not join in more ways.
-  std::function<std::vector<Refusal>(const model::Catalogue&, const model::Findings&, const model::Cluster&)> refused;
+  std::function<std::vector<Refusal>(const model::Catalogue&, const model::Findings&,
+                                     const std::set<std::string>& unstable_terms, const model::Cluster&)>
+      refused;
   // How a run with a fault is repeated by hand.
   std::function<model::Result<Command>(const store::Campaign&, const model::Experiment&)> repeat;
 };
@@ -80,6 +84,7 @@ struct Snapshot {
   uint64_t experiments = 0;
   model::Catalogue catalogue = {};
   model::Findings findings = {};
+  std::set<std::string> unstable_terms = {};
   std::vector<store::Workload> workloads = {};
   std::vector<model::Trial> trials = {};
   std::vector<RunRow> runs = {};

@@ -30,11 +30,13 @@ export function trialId(trial: Trial): string {
 
 const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll(`'`, `'\\''`)}'`);
 
-// For a POSIX shell, which makes the folder of the spools. A variable's name must stand outside the quotes.
+// For a POSIX shell, which makes the folder of the spools. A variable's name must stand outside the quotes; one that a
+// shell does not take, and an entry without a value, which unsets the variable, need `env` (as in runner/repro.cc).
 export function shellLine(environment: string[], command: string[]): string {
-  const variable = (entry: string) => {
-    const name = /^\w+=/.exec(entry)?.[0] ?? '';
-    return name + (name === 'CSNAKE_SPOOL=' ? '"$(mktemp -d)"' : quote(entry.slice(name.length)));
-  };
-  return [...environment.map(variable), ...command.map(quote)].join(' ');
+  const nameOf = (entry: string) => /^[A-Za-z_]\w*=/.exec(entry)?.[0] ?? '';
+  const variable = (entry: string) => nameOf(entry) + (nameOf(entry) === 'CSNAKE_SPOOL=' ? '"$(mktemp -d)"' : quote(entry.slice(nameOf(entry).length)));
+  const unset = environment.filter((entry) => !entry.includes('=')).map((name) => `-u ${quote(name)}`);
+  const env = environment.every(nameOf) ? [] : ['env', ...unset];
+  const start = command[0]?.includes('=') ? ['nice -n 0'] : []; // The program would be taken for a variable.
+  return [...env, ...environment.filter((entry) => entry.includes('=')).map(variable), ...start, ...command.map(quote)].join(' ');
 }
