@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
+#include <string_view>
 
 #include "campaign/again.h"
 #include "campaign/soak_campaign.h"
@@ -20,6 +21,30 @@ using model::Result;
 
 // A repaired system comes back, and a busy machine may keep it down once.
 constexpr campaign::AgainRule kRule{.stays = 2, .recoveries = 1};
+
+// The inside of a quoted argument of CMake.
+std::string CmakeText(const std::string& text) {
+  std::string escaped;
+  for (const char c : text) escaped += std::string_view("\\\"$").contains(c) ? std::string{'\\', c} : std::string{c};
+  return escaped;
+}
+
+// The lines for the nearest CMakeLists.txt at or above csnake.yml. A guard needs the machine alone, and its exit code 3
+// says that it could not decide.
+std::string CtestLines(const config::Config& config, const std::string& id, const std::string& file) {
+  namespace fs = std::filesystem;
+  const fs::path settings = config.file;
+  fs::path folder = settings.parent_path();
+  std::error_code ignored;
+  while (folder.has_relative_path() && !fs::exists(folder / "CMakeLists.txt", ignored)) folder = folder.parent_path();
+  if (!folder.has_relative_path()) folder = settings.parent_path();
+  return fmt::format(
+      "add_test(NAME csnake.{0} COMMAND csnake --config \"${{CMAKE_CURRENT_SOURCE_DIR}}/{1}\" guard --run {2})\n"
+      "set_tests_properties(csnake.{0} PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE {3} LABELS csnake)\n"
+      "{2} is written: commit it, and add the two lines above to {4}, or the command to your pipeline\n",
+      id, CmakeText(settings.lexically_relative(folder)), file, int{kInconclusive},
+      fs::proximate(folder / "CMakeLists.txt", ignored).string());
+}
 
 class GuardCommand final : public Command {
  public:
@@ -75,10 +100,7 @@ class GuardCommand final : public Command {
       program = std::filesystem::proximate(program, config.root, ignored);
     if (auto good = WriteText(std::filesystem::path(config.root) / file, gate::ToText(guard)); !good)
       return std::unexpected(good.error());
-    return fmt::format(
-        "add_test(NAME csnake.{0} COMMAND csnake -C ${{CMAKE_SOURCE_DIR}} guard --run {1})\n"
-        "{1} is written: commit it, and add the line above to CMakeLists.txt, or the command to your pipeline\n",
-        story.id, file);
+    return CtestLines(config, story.id, file);
   }
 
   int Try(const Globals& globals, const config::Config& config) const {

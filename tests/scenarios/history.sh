@@ -43,7 +43,7 @@ sed -i 's/\bServe\b/ServeCustomers/' src/shop.cc
 verdict 0 "1 known" "a function on it has another name"
 sed -i 's/name: few/name: three/' csnake.yml
 verdict 0 "1 known" "a test has another name"
-csnake guard "$id" >/dev/null
+expect 0 "RUN_SERIAL ON SKIP_RETURN_CODE 3 LABELS csnake" csnake guard "$id"
 expect 1 "is back" csnake guard --run "csnake-guards/$id.yml"
 retries 1
 verdict 0 "1 fixed" "customers ask once"
