@@ -1,5 +1,6 @@
 #include "campaign/again.h"
 
+#include "campaign/confirmations.h"
 #include "campaign/tuning.h"
 
 namespace csnake::campaign {
@@ -33,7 +34,7 @@ model::Result<Answer> HappensAgain(const model::Confirmation& outage, const Agai
   control.trigger = {.length_ns = outage.trigger.length_ns};
   const auto without = make(control);
   if (!without) return std::unexpected(without.error());
-  if (without->outcome == Outcome::kRecovered)
+  if (!FailsToo(*without, answer.last.persists))
     answer.again = Again::kHappens;
   else
     answer.why = "the system gets into trouble without the trigger, too (" + told(*without) +

@@ -49,7 +49,7 @@ class Phases {
     if (!soaks || report_.interrupted || NothingToSoak()) return std::move(report_);
     Soaks();
     if (report_.interrupted || report_.failed || report_.tests.complete || budget_.runs > 0 ||
-        left_ns() < kWorthBeginningNs)
+        left_ns() < kWorthBeginningNs + report_.tests.runs.listing_ns)
       return std::move(report_);
     Say("the rest of the time goes to experiments with the tests");
     if (auto good = Tests(left_ns(), true); !good) return std::unexpected(good.error());
@@ -122,7 +122,7 @@ class Phases {
     SoakOptions options{.soaks = "", .sweep = renewal_.sweep, .seed = options_.tests.run.seed};
     options.sweep.shard = options_.tests.aim.shard;
     if (budget_.time_ns > 0)
-      options.budget_ns = std::max(kWorthBeginningNs, left_ns() - later_ns());
+      options.budget_ns = std::max<int64_t>(1, left_ns() - later_ns());
     else if (budget_.runs > 0)
       options.budget_ns = kSoaksNs;
     auto soaked = RunSoaks(config_, options, campaign_, sink_, stop_);

@@ -16,6 +16,8 @@
 #include "campaign/tuning.h"
 #include "config/processors.h"
 #include "impact/recording.h"
+#include "runner/deadline.h"
+#include "runner/names.h"
 #include "runner/origin.h"
 #include "runner/process.h"
 #include "runner/run_directories.h"
@@ -100,7 +102,7 @@ class SoakSession {
       while (!Done()) {
         while (static_cast<int>(workers.size()) < Allowed() && !ended_) workers.emplace_back([this] { Work(); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
-        if (Stopped() || OutOfTime(options_.budget_ns / kOverrun)) halt_ = runner::kStopStarting;
+        if (Stopped() || OutOfTime(runner::GraceOf(options_.budget_ns).count())) halt_ = runner::kStopStarting;
         if (options_.until_confirmed && HasWholeOutage()) {
           ended_ = true;
           halt_ = runner::kStopStarting;
@@ -110,6 +112,8 @@ class SoakSession {
       lock.unlock();
     }
     if (const auto good = log_.End(strategy_, campaign_); !good) Fails(good.error());
+    if (!cut_off_.empty() && !Stopped() && OutOfTime())
+      sink_.OnMessage(runner::Severity::kWarning, "the budget cut off " + runner::Names(cut_off_));
     if (failed_) return std::unexpected(*failed_);
     return Conclude();
   }
@@ -143,7 +147,7 @@ class SoakSession {
         lock.lock();
         continue;
       }
-      ++working_;
+      systems_ = std::max(systems_, ++working_);
       // A system that runs already has its first turn before another setup is started.
       const bool survey = surveyed_ < setups_.size() && !(running && strategy_.HasTurn(*running));
       if (!(survey ? Survey(executor, running, lock) : Try(executor, running, lock))) {
@@ -157,7 +161,11 @@ class SoakSession {
   }
 
   void Fails(const model::Error& error) {
-    if (error.code != Code::kInterrupted && !failed_) failed_ = error;
+    if (error.code == Code::kInterrupted || failed_) return;
+    failed_ = error;
+    if (systems_ > 1)
+      failed_->message +=
+          "\nSeveral systems ran at once. If they share a port or a file, give --jobs 1, or run.jobs: 1 in csnake.yml";
   }
 
   bool Survey(SoakExecutor& executor, std::optional<model::SoakSetup>& running, std::unique_lock<std::mutex>& lock) {
@@ -168,6 +176,7 @@ class SoakSession {
     auto survey = executor.Learn(one.setup);
     lock.lock();
     --surveying_;
+    if (!survey && survey.error().code == Code::kInterrupted) cut_off_.push_back(executor.Doing());
     if (!survey) {
       running.reset();
       if (survey.error().code != Code::kInterrupted) log_.Failed(one.setup, survey.error().message);
@@ -202,6 +211,9 @@ class SoakSession {
     auto trial = executor.Execute(*request);
     const auto written = trial ? campaign_.WriteTrial(*trial) : Result<void>();
     lock.lock();
+    for (std::string& note : executor.TakeNotes())
+      if (std::ranges::find(notes_, note) == notes_.end()) notes_.push_back(std::move(note));
+    if (!trial && trial.error().code == Code::kInterrupted) cut_off_.push_back(executor.Doing());
     if (!trial || !written) {
       log_.Dropped(request->setup);
       if (!trial && trial.error().code != Code::kInterrupted) log_.Failed(request->setup, trial.error().message);
@@ -249,7 +261,7 @@ class SoakSession {
   SoakReport Conclude() {
     SoakReport report{.notes = std::move(notes_),
                       .made = made_,
-                      .left = strategy_.left(),
+                      .left = strategy_.left() + strategy_.pending(),
                       .elapsed_ns = std::chrono::nanoseconds(SteadyClock::now() - begin_).count(),
                       .interrupted = Stopped()};
     for (const Outage& outage : strategy_.outages()) {
@@ -290,12 +302,14 @@ class SoakSession {
   std::map<store::TrialKey, model::Trial> known_;
   std::set<size_t> announced_;  // Outages of the strategy, by their place.
   std::vector<std::string> notes_;
+  std::vector<std::string> cut_off_;  // What systems were doing when they were halted.
   std::optional<model::Error> failed_;
   size_t surveyed_ = 0;     // Setups that somebody learnt, or learns.
   size_t unusable_ = 0;     // Of these, what did not even begin.
   runner::Attempt latest_;  // Trial.
   int surveying_ = 0;
   int working_ = 0;
+  int systems_ = 0;  // The most that worked at once.
   Jobs jobs_{config::UsableProcessors().count, SystemsMax(config_.jobs, setups_)};
   size_t made_ = 0;
   bool ended_ = false;  // The strategy has nothing left.

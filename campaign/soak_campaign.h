@@ -24,7 +24,8 @@ namespace csnake::campaign {
 struct SoakOptions {
   std::string soaks;  // Regular expression over the names of soaks; empty: all.
   SweepOptions sweep;
-  int64_t budget_ns = 0;  // Nothing starts after it, and what runs has a tenth more; 0: until the sweep is done.
+  int64_t budget_ns =
+      0;  // Nothing starts after it, and what runs has runner::GraceOf() more; 0: until the sweep is done.
   std::optional<uint64_t> seed = {};  // Of the campaign; absent: as stored, or 1.
   int jobs = 0;                       // Systems that run at once; 0: what the processors can take, up to run.jobs.
   bool fresh = false;                 // All stored trials are forgotten, once it is clear that new ones can be made.

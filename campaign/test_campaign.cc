@@ -102,29 +102,75 @@ Result<void> Experiments(const config::Config& config, const TestOptions& option
   return {};
 }
 
-Result<TestReport> ProfileAndExperiment(const config::Config& config, TestOptions options, store::Campaign& campaign,
-                                        runner::ProgressSink& sink, const std::atomic<int>& stop) {
-  const auto begin = steady_clock::now();
-  const int64_t time_ns = options.budget.time_ns;
-  const auto deadline = time_ns > 0 ? begin + nanoseconds(time_ns) : steady_clock::time_point::max();
+// Runs without faults, then experiments with the tests that have them. When the experiments leave time, the tests that
+// the profile did not reach get another round.
+class Rounds {
+ public:
+  Rounds(const config::Config& config, const TestOptions& options, store::Campaign& campaign,
+         runner::ProgressSink& sink, runner::Session& session)
+      : config_(config), options_(options), campaign_(campaign), sink_(sink), session_(session) {
+    const int64_t time_ns = options.budget.time_ns;
+    if (time_ns == 0) return;
+    deadline_.start_by = steady_clock::now() + nanoseconds(time_ns);
+    deadline_.end_by = deadline_.start_by + runner::GraceOf(time_ns);
+    patience_ns_ = std::max(kLeastPatienceNs, time_ns / kPatiencePart);
+  }
+
+  Result<TestReport> Run() {
+    for (bool first = true;; first = false) {
+      if (auto good = Profile(first); !good) return std::unexpected(good.error());
+      const auto done = Experiment();
+      if (!done) return std::unexpected(done.error());
+      if (session_.profiled()) break;
+      report_.complete = false;
+      if (!*done || steady_clock::now() >= deadline_.start_by) break;
+      // Perhaps all tests are slow, and none hangs.
+      patience_ns_ = std::min(2 * patience_ns_, runner::kNoTimeout);
+    }
+    report_.runs = std::move(session_.summary());
+    return std::move(report_);
+  }
+
+ private:
+  Result<void> Profile(bool first) {
+    runner::Deadline part = deadline_;
+    if (options_.budget.time_ns > 0)
+      part.start_by = steady_clock::now() + nanoseconds(runner::LeftNs(deadline_.start_by) / kProfilePart);
+    session_.EndAt(part);
+    return first ? session_.Profile(patience_ns_) : session_.ContinueProfile(patience_ns_);
+  }
+
+  // True when the tests that have a profile leave nothing to do.
+  Result<bool> Experiment() {
+    const auto tests = campaign_.ReadWorkloads();
+    if (!tests) return std::unexpected(tests.error());
+    for (const std::string& test : session_.summary().changed) options_.aim.known_tests.erase(test);
+    session_.EndAt(deadline_);
+    if (session_.ended()) return false;
+    if (std::ranges::none_of(*tests, [](const store::Workload& test) { return test.excluded.empty(); })) return true;
+    sink_.OnProgress({.phase = runner::Phase::kPlan});
+    const auto good = Experiments(config_, options_, campaign_, deadline_.start_by, session_, report_);
+    if (good) return report_.complete;
+    if (good.error().code == model::Code::kNothingToTest && !session_.profiled()) return true;
+    return std::unexpected(good.error());
+  }
+
+  const config::Config& config_;
+  TestOptions options_;
+  store::Campaign& campaign_;
+  runner::ProgressSink& sink_;
+  runner::Session& session_;
+  runner::Deadline deadline_;
+  int64_t patience_ns_ = runner::kNoTimeout;
+  TestReport report_;
+};
+
+Result<TestReport> ProfileAndExperiment(const config::Config& config, const TestOptions& options,
+                                        store::Campaign& campaign, runner::ProgressSink& sink,
+                                        const std::atomic<int>& stop) {
   auto session = runner::Session::Begin(config, options.run, campaign, sink, stop);
   if (!session) return std::unexpected(session.error());
-  if (time_ns > 0) session->EndAt(begin + nanoseconds(time_ns / kProfilePart));
-  if (auto good = session->Profile(); !good) return std::unexpected(good.error());
-  const auto profiled = campaign.ReadWorkloads();
-  if (!profiled) return std::unexpected(profiled.error());
-  for (const std::string& test : session->summary().changed) options.aim.known_tests.erase(test);
-  session->EndAt(deadline);
-  TestReport report;
-  const bool any =
-      std::ranges::any_of(*profiled, [](const store::Workload& workload) { return workload.excluded.empty(); });
-  if (any && !session->ended()) {  // None: the time was too short for a single test.
-    sink.OnProgress({.phase = runner::Phase::kPlan});
-    if (auto good = Experiments(config, options, campaign, deadline, *session, report); !good)
-      return std::unexpected(good.error());
-  }
-  report.runs = std::move(session->summary());
-  return report;
+  return Rounds(config, options, campaign, sink, *session).Run();
 }
 
 // Calls `work` with `options` that note what the tests use.

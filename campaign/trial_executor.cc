@@ -99,6 +99,15 @@ std::string SoakExecutor::HowItEnded() const {
          (output.empty() ? ", without a word" : "\nit printed last:\n" + output);
 }
 
+std::string SoakExecutor::Doing() const {
+  if (!running_) return "the start of a soak";
+  const std::string name = Named(running_->setup);
+  if (running_->loaded) return (running_->tried ? "a trial of " : "the warm-up of ") + name;
+  const config::Soak& soak = *running_->soak;
+  if (!soak.health.empty()) return name + ", which had printed nothing that matches `" + soak.health + "`";
+  return name + (soak.health_run.empty() ? ", which had reached no fault point" : ", which had not told its health");
+}
+
 Result<void> SoakExecutor::Launch(const model::SoakSetup& setup) {
   running_.reset();
   const config::Soak* soak = FindSoak(config_, setup.name);
@@ -110,6 +119,7 @@ Result<void> SoakExecutor::Launch(const model::SoakSetup& setup) {
   running_->before = rates_.Of(setup);
   if (running_->before) running_->log.Expect(running_->before->faults);
   if (auto good = AwaitLoad(); !good) return good;
+  running_->loaded = true;
   if (auto good = LookUntil(running_->state.at_ns + soak->warmup_ns); !good) return good;
   CountLogsFromNow();
   return {};
@@ -423,27 +433,50 @@ Result<void> SoakExecutor::Watch(const Bands& bands, Watched watched, const std:
   return {};
 }
 
+model::Trial SoakExecutor::NotMade(model::Trial trial, size_t armed) {
+  const RateLog& log = running_->log;
+  const size_t now = log.end() - 1;
+  bool moved = now == armed;  // Without a wait nothing is known.
+  for (size_t i = 0; i < log.faults().size() && !moved; ++i) moved = log.Count(i, armed + (now - armed) / 2, now) > 0;
+  trial.outcome = Outcome::kNotMade;
+  if (!moved) {
+    trial.note = "the soak stood still: it ran, but reached no fault point any more";
+    notes_.push_back(Named(trial.setup) +
+                     " stood still without a trigger and was started anew: it ran, but reached no fault point any "
+                     "more. Does it hang, or has its load ended?");
+    running_.reset();
+  } else if (ProcessOf(trial.trigger)) {
+    trial.note = "the load of this soak did not reach the fault point in time";
+  } else {
+    trial.note =
+        "the soak started no process " + std::to_string(trial.trigger.instance) + " of " + trial.trigger.program;
+  }
+  return trial;
+}
+
 Result<model::Trial> SoakExecutor::Execute(const TrialRequest& request) {
+  auto trial = TryOnce(request);
+  const bool stood_still = trial && trial->outcome == Outcome::kNotMade && !running_;
+  if (stood_still) return TryOnce(request);
+  return trial;
+}
+
+Result<model::Trial> SoakExecutor::TryOnce(const TrialRequest& request) {
   model::Trial trial{
       .setup = request.setup, .trigger = request.trigger, .repeat = request.repeat, .fresh = request.fresh};
   if (!running_ || request.fresh || running_->setup != request.setup)
     if (auto good = Start(request.setup); !good) return std::unexpected(good.error());
   Running& running = *running_;
+  running.tried = true;
   const Bands bands = BandsNow();
   rates_.Keep(running.setup, bands.ToKeep(running.log));
   const std::vector<store::LiveProcess> before = running.state.processes;
   size_t begin = running.log.end() - 1;
   if (request.trigger.fault) {
+    const size_t armed = begin;
     const auto made = MakeFault(request.trigger, begin);
     if (!made) return std::unexpected(made.error());
-    if (!*made && running.state.running) {
-      trial.outcome = Outcome::kNotMade;
-      trial.note = ProcessOf(request.trigger)
-                       ? "the load of this soak did not reach the fault point in time"
-                       : "the soak started no process " + std::to_string(request.trigger.instance) + " of " +
-                             request.trigger.program;
-      return trial;
-    }
+    if (!*made && running.state.running) return NotMade(std::move(trial), armed);
   } else if (!request.trigger.event.empty()) {
     if (auto good = MakeEvent(request.trigger); !good) return std::unexpected(good.error());
   } else if (auto good = LookUntil(running.state.at_ns + request.trigger.length_ns); !good) {
@@ -455,7 +488,7 @@ Result<model::Trial> SoakExecutor::Execute(const TrialRequest& request) {
   const Watched watched{.trigger_begin = begin,
                         .trigger_end = running.log.end() - 1,
                         .fresh = request.fresh || request.outage >= 0,
-                        .control = request.control};
+                        .control = request.fresh && request.trigger.IsNothing()};
   if (auto good = Watch(bands, watched, before, trial); !good) return std::unexpected(good.error());
   return trial;
 }

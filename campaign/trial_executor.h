@@ -80,6 +80,10 @@ class SoakExecutor final : public TrialExecutor {
   model::Result<model::Trial> Execute(const TrialRequest& request) override;
   Usage TakeUsage() { return std::exchange(usage_, {}); }  // Of its systems since the last call.
   void EndSystem() { running_.reset(); }                   // The next trial starts a new one.
+  // What the user should know of its systems, since the last call.
+  std::vector<std::string> TakeNotes() { return std::exchange(notes_, {}); }
+  // After kInterrupted: what was not finished, such as "a trial of soak writers".
+  std::string Doing() const;
 
  private:
   // A system while it runs, and what is known of its rates.
@@ -94,8 +98,13 @@ class SoakExecutor final : public TrialExecutor {
     size_t width = 1;     // Of a window, in looks.
     int64_t logs_ns = 0;  // Since when its logs are counted.
     std::vector<std::string> notes = {};
+    bool loaded = false;  // Its load has begun.
+    bool tried = false;   // A trial has begun in it.
   };
 
+  model::Result<model::Trial> TryOnce(const TrialRequest& request);
+  // The trial of a fault that nobody reached since the look `armed`. Ends a system that stands still.
+  model::Trial NotMade(model::Trial trial, size_t armed);
   model::Result<void> Start(const model::SoakSetup& setup);
   model::Result<void> Launch(const model::SoakSetup& setup);  // Until it is warm.
   bool HasNewErrors() const;                                  // In its last windows, beside the systems before it.
@@ -129,6 +138,7 @@ class SoakExecutor final : public TrialExecutor {
   const std::atomic<int>& stop_;
   std::unique_ptr<Running> running_;
   Usage usage_;
+  std::vector<std::string> notes_;
 };
 
 // The rates that tell a trial: health first, then `faults`, in windows from `begin` to `end`.

@@ -104,8 +104,6 @@ inline constexpr int64_t kExplaining = 6;
 inline constexpr size_t kSuspectErrors = 3, kSuspectLoops = 9;
 
 // --- several systems at once ---
-// One of so many parts of a budget more, for trials to end that have begun: a confirmation can take minutes.
-inline constexpr int64_t kOverrun = 10;
 inline constexpr double kProcessorShare = 0.6;  // Of all cores, that running systems may use together.
 inline constexpr double kLeastProcessors =
     0.16;  // Cores that a system counts for at least: it may tip over any moment.
@@ -135,6 +133,10 @@ inline constexpr int64_t kConfirming = 10;
 inline constexpr int kSettlings = 10;
 inline constexpr int64_t kNotWorth = 50;    // One of so many parts of a budget is not worth another analysis.
 inline constexpr int64_t kProfilePart = 3;  // Runs without a fault take at most one of so many parts of a time.
-inline constexpr double kRunsEach = 2.7;    // Runs of an experiment in a whole campaign: 2.6 to 3.0 on six systems.
+// At first a run without a fault may take one of so many parts of a time, and at least so long; then it is cut off. Half
+// of the profile's part, so that the tests behind one that hangs still start, also with one job. Chosen, not fitted.
+inline constexpr int64_t kPatiencePart = 2 * kProfilePart;
+inline constexpr int64_t kLeastPatienceNs = 1 * kSecond;
+inline constexpr double kRunsEach = 2.7;  // Runs of an experiment in a whole campaign: 2.6 to 3.0 on six systems.
 
 }  // namespace csnake::campaign

@@ -86,7 +86,7 @@ class RunCommand final : public Command {
     if (report.soaks && !globals.json()) Print(SoakText(analysis->catalogue, *report.soaks, TerminalWidth()));
     Print(globals.json() ? ToJson(report, *analysis) : ToText(report, *analysis));
     if (report.failed) return Report({report.failed->code, "no soak trials: " + report.failed->message});
-    return report.interrupted ? kInterruptedExit : kPass;
+    return report.interrupted ? InterruptedExit() : kPass;
   }
 
   static std::string ToText(const campaign::CampaignReport& report, const campaign::Analysis& analysis) {

@@ -42,7 +42,8 @@ enum ExitCode {
   kRed = 4,
   kNothing = 5,
   kDefect = 70,
-  kInterruptedExit = 130
+  kInterruptedExit = 130,
+  kTerminatedExit = 143
 };
 
 class Command {

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "cli/command.h"
+#include "cli/interrupt.h"
 #include "cli/log.h"
 #include "report/log_text.h"
 #include "store/analysis_cache.h"
@@ -62,7 +63,7 @@ int Report(const model::Error& error) {
     case model::Code::kNothingToTest:
       return kNothing;
     case model::Code::kInterrupted:
-      return kInterruptedExit;
+      return InterruptedExit();
     case model::Code::kInternal:
       break;
   }

@@ -2,13 +2,22 @@
 
 #include <csignal>
 
+#include "cli/command.h"
+#include "runner/process.h"
+
 namespace csnake::cli {
 namespace {
 
 std::atomic<int> g_stop{0};
 static_assert(std::atomic<int>::is_always_lock_free);
 
-void OnInterrupt(int) { g_stop.fetch_add(1, std::memory_order_relaxed); }
+std::atomic<bool> g_terminated{false};
+
+// Whoever sends SIGTERM sends no second one, and SIGKILL soon after: a test that hangs must not be waited for.
+void OnInterrupt(int number) {
+  if (number == SIGTERM) g_terminated = true;
+  g_stop.fetch_add(number == SIGTERM ? runner::kStopNow : runner::kStopStarting);
+}
 
 }  // namespace
 
@@ -20,5 +29,7 @@ void CatchInterrupts() {
 }
 
 const std::atomic<int>& Interrupted() { return g_stop; }
+
+int InterruptedExit() { return g_terminated ? kTerminatedExit : kInterruptedExit; }
 
 }  // namespace csnake::cli

@@ -1,4 +1,4 @@
-// cli/interrupt.h — Ctrl-C once: start nothing more, let what runs finish. Twice: kill it.
+// cli/interrupt.h — Ctrl-C once: start nothing more, let what runs finish. Twice, or SIGTERM: kill it.
 #pragma once
 
 #include <atomic>
@@ -9,5 +9,7 @@ namespace csnake::cli {
 void CatchInterrupts();
 // How often: runner::kStopStarting, runner::kStopNow.
 const std::atomic<int>& Interrupted();
+// The exit code of an interrupted command: 130, or 143 after SIGTERM.
+int InterruptedExit();
 
 }  // namespace csnake::cli

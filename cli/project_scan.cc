@@ -14,6 +14,7 @@
 #include "config/paths.h"
 #include "runner/adapters.h"
 #include "runner/run_directories.h"
+#include "runner/shell.h"
 
 namespace csnake::cli {
 namespace {
@@ -162,8 +163,8 @@ model::Result<void> ScanCmake(const fs::path& root, const std::string& named, Sc
   const fs::path folder = named.empty() ? FindCtest(root) : fs::absolute(named).lexically_normal();
   const std::string own = config::PathBelow(root.string(), folder.string()).value_or(folder.string());
   const std::string build = !folder.empty() && IsHooked(folder) ? own : std::string(kHookedBuild);
-  scan.build = {"csnake build -- cmake -S . -B " + build + " -DCMAKE_BUILD_TYPE=Release",
-                "csnake build -- cmake --build " + build + " --parallel"};
+  scan.build = {"csnake build -- cmake -S . -B " + runner::ShellWord(build) + " -DCMAKE_BUILD_TYPE=Release",
+                "csnake build -- cmake --build " + runner::ShellWord(build) + " --parallel"};
   if (!folder.empty()) {
     const auto directories = runner::RunDirectories::Make();
     if (!directories) return std::unexpected(directories.error());

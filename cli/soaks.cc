@@ -48,8 +48,12 @@ std::string VerdictOf(const campaign::SoakReport& report) {
       std::ssize(report.trials) - std::ranges::count(report.trials, model::Outcome::kNotMade, &model::Trial::outcome);
   const auto recovered = std::ranges::count(report.trials, model::Outcome::kRecovered, &model::Trial::outcome);
   if (made == 0) return "No trial was made.";
-  if (made == recovered) return "The system came back each time.";
-  return fmt::format("No outage is confirmed; the system came back in {} of {} trials.", recovered, made);
+  const auto not_made = std::ssize(report.trials) - made;
+  const size_t missing = static_cast<size_t>(not_made) + report.left;
+  if (made == recovered && missing == 0) return "The system came back each time.";
+  return fmt::format(
+      "No outage is confirmed; the system came back in {} of {} trials{}.", recovered, made,
+      missing == 0 ? "" : fmt::format(", and {} more {} not made", missing, missing == 1 ? "was" : "were"));
 }
 
 }  // namespace

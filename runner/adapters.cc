@@ -73,13 +73,17 @@ bool RunsAnyProgram(std::string_view adapter) {
   return found && (*found)->any_program;
 }
 
-Result<std::vector<Target>> ListTargets(const config::Config& config, RunDirectories& directories) {
+Result<std::vector<Target>> ListTargets(const config::Config& config, RunDirectories& directories,
+                                        const ListingLimits& limits) {
+  std::optional<model::Error> cut_off;
   std::vector<Target> targets;
   for (const config::Test& test : config.tests) {
     const auto adapter = FindAdapter(test.adapter);
     if (!adapter) return std::unexpected(adapter.error());
     const size_t before = targets.size();
-    if (auto good = (*adapter)->list({config, test, directories}, targets); !good) return std::unexpected(good.error());
+    const auto listed = (*adapter)->list({config, test, directories, limits, cut_off}, targets);
+    if (cut_off) return std::unexpected(*cut_off);
+    if (!listed) return std::unexpected(listed.error());
     if (auto good = Choose(test, before, targets); !good) return std::unexpected(good.error());
     if (targets.size() > input::kTestsMax)
       return Fail(Code::kInvalidArgument,
@@ -91,8 +95,8 @@ Result<std::vector<Target>> ListTargets(const config::Config& config, RunDirecto
                                           ? "no test is configured; list test programs under `tests` in csnake.yml"
                                           : "the configured programs contain no enabled test");
   MakeNamesUnique(targets);
-  std::ranges::sort(targets, {}, [](const Target& target) { return target.workload.name; });
-  const auto twice = std::ranges::adjacent_find(targets, {}, [](const Target& target) { return target.workload.name; });
+  std::ranges::sort(targets, {}, NameOf);
+  const auto twice = std::ranges::adjacent_find(targets, {}, NameOf);
   if (twice != targets.end())
     return Fail(Code::kInvalidArgument, "two tests are called " + twice->workload.name +
                                             "; give one of their entries in csnake.yml a name of its own: name: other");

@@ -3,12 +3,14 @@
 // One file a framework below adapters/; adapters/adapter.h says how to add one.
 #pragma once
 
+#include <atomic>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "config/config.h"
 #include "model/status.h"
+#include "runner/deadline.h"
 #include "runner/run_directories.h"
 #include "store/reader.h"
 
@@ -22,12 +24,22 @@ struct Target {
   std::string entry = {};  // Of CTest: the entry that runs this test together with others.
 };
 
+inline const std::string& NameOf(const Target& target) { return target.workload.name; }
+
+// What ends a listing early.
+struct ListingLimits {
+  const std::atomic<int>* stop = nullptr;  // The first interrupt ends it: nothing of a listing is stored.
+  Instant end_by = Instant::max();         // Of the budget.
+};
+
 // Asks every configured test program for its tests. Sorted by name. An entry with a name puts it in front:
 // "tls:Suite.Case". So does a test of the same name in several programs, or entries of CTest: "program:Suite.Case".
 // Errors: kInvalidArgument  an adapter that this version cannot run;
-//         kUnavailable      a program cannot be listed (names command and output);
+//         kUnavailable      a program cannot be listed (names command and output), also within the budget;
+//         kInterrupted      `stop` was raised;
 //         kNothingToTest    there is no test, or none that an entry's `match` finds.
-model::Result<std::vector<Target>> ListTargets(const config::Config& config, RunDirectories& directories);
+model::Result<std::vector<Target>> ListTargets(const config::Config& config, RunDirectories& directories,
+                                               const ListingLimits& limits = {});
 
 // How to run a workload of an earlier listing. Executes nothing.
 // Errors: kNotFound  the listing is one of an older csnake, which did not say.

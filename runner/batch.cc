@@ -5,9 +5,12 @@
 #include <deque>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <thread>
+#include <utility>
 
 #include "runner/process.h"
+#include "runner/recording.h"
 
 namespace csnake::runner {
 namespace {
@@ -15,10 +18,13 @@ namespace {
 using model::Result;
 
 constexpr auto kTick = std::chrono::milliseconds(200);
+constexpr int kAttempts = 3;  // Of a run that records nothing.
 
 struct Job {
   size_t series;
   RunRequest request;
+  int attempt = 1;
+  bool shortened = false;  // Its time limit is that of the budget, not its own.
 };
 
 struct Done {
@@ -39,6 +45,8 @@ class Workers {
     }
     jobs_changed_.notify_all();
   }
+
+  void KillAll() { stop_ = kStopNow; }
 
   void Add(Job job) {
     {
@@ -65,7 +73,7 @@ class Workers {
       Job job = std::move(jobs_.front());
       jobs_.pop_front();
       lock.unlock();
-      auto outcome = ExecuteRun(job.request, batch_.root, batch_.directories, batch_.stop);
+      auto outcome = ExecuteRun(job.request, batch_.root, batch_.directories, stop_);
       lock.lock();
       done_.push_back({std::move(job), std::move(outcome)});
       done_changed_.notify_one();
@@ -73,6 +81,7 @@ class Workers {
   }
 
   const Batch& batch_;
+  std::atomic<int> stop_ = 0;
   std::mutex mutex_;
   std::condition_variable jobs_changed_;
   std::condition_variable done_changed_;
@@ -87,58 +96,65 @@ class Scheduler {
   Scheduler(std::vector<Series>& series, const Batch& batch)
       : series_(series), state_(series.size()), batch_(batch), workers_(batch.jobs, batch) {
     for (size_t i = 0; i < series.size(); ++i) {
-      rounds_ = std::max(rounds_, series[i].repeats.size());
       state_[i].judged = series[i].judged;
+      Offer(i);
     }
   }
 
   Result<bool> Run() {
     while (true) {
-      while (!failed_ && StartNext()) {
+      while (StartNext()) {
       }
+      if (failed_ || batch_.stop.load() >= kStopNow) workers_.KillAll();
       batch_.tick(running_);
       if (running_ == 0) break;
       if (auto done = workers_.Take()) Finish(*std::move(done));
     }
     if (failed_) return std::unexpected(*failed_);
-    return std::ranges::all_of(series_, [](const Series& one) { return one.repeats.empty(); });
+    return ready_.empty() && !dropped_;
   }
 
  private:
   struct State {
     size_t started = 0;  // Of repeats.
-    size_t finished = 0;
     bool judged = false;
+    bool ended = false;  // It starts no further repeat.
   };
 
   bool MayStart() const {
-    return batch_.stop.load() < kStopStarting && std::chrono::steady_clock::now() < batch_.deadline;
+    return !failed_ && batch_.stop.load() < kStopStarting &&
+           std::chrono::steady_clock::now() < batch_.deadline.start_by;
   }
 
-  // Starts the next repeat in order of (round, series) that is allowed to; false when there is none now.
+  // Queues the next repeat of a series, if it may start.
+  void Offer(size_t index) {
+    const State& state = state_[index];
+    if (!state.ended && state.started < series_[index].repeats.size() && (state.started == 0 || state.judged))
+      ready_.emplace(state.started, index);
+  }
+
+  void End(size_t index) {
+    ready_.erase({state_[index].started, index});
+    state_[index].ended = true;
+  }
+
+  // False when nothing can start now.
   bool StartNext() {
-    if (!MayStart()) return false;
-    for (size_t round = round_; round < rounds_; ++round) {
-      bool open = false;
-      for (size_t i = 0; i < series_.size(); ++i) {
-        State& state = state_[i];
-        if (state.started > round || state.started >= series_[i].repeats.size()) continue;
-        open = true;
-        if (state.started > 0 && !state.judged) continue;
-        if (state.started < round) continue;
-        const int cpus = series_[i].request.target->cpus;
-        if (busy_ > 0 && busy_ + cpus > batch_.jobs) return false;  // The next in order waits for its turn.
-        Start(i, state.started++);
-        return true;
-      }
-      if (!open && round == round_) ++round_;
-    }
-    return false;
+    if (ready_.empty() || !MayStart()) return false;
+    const size_t index = ready_.begin()->second;
+    if (busy_ > 0 && busy_ + series_[index].request.target->cpus > batch_.jobs) return false;  // It keeps its turn.
+    ready_.erase(ready_.begin());
+    Start(index, series_[index].repeats[state_[index].started++], 1);
+    Offer(index);
+    return true;
   }
 
-  void Start(size_t index, size_t which) {
-    Job job{index, series_[index].request};
-    job.request.repeat = series_[index].repeats[which];
+  void Start(size_t index, int repeat, int attempt) {
+    Job job{index, series_[index].request, attempt};
+    job.request.repeat = repeat;
+    const int64_t limit_ns = std::min(series_[index].patience_ns, LeftNs(batch_.deadline.end_by));
+    job.shortened = limit_ns < job.request.timeout_ns;
+    if (job.shortened) job.request.timeout_ns = limit_ns;
     busy_ += job.request.target->cpus;
     ++running_;
     batch_.started(job.request);
@@ -146,43 +162,59 @@ class Scheduler {
   }
 
   void Finish(Done done) {
-    busy_ -= done.job.request.target->cpus;
+    const Job& job = done.job;
+    busy_ -= job.request.target->cpus;
     --running_;
-    State& state = state_[done.job.series];
-    if (!done.outcome) {
-      if (done.outcome.error().code != model::Code::kInterrupted && !failed_) failed_ = done.outcome.error();
-      return;
-    }
     if (failed_) return;
-    Series& series = series_[done.job.series];
-    const auto verdict = batch_.judge(series, *std::move(done.outcome));
+    if (!done.outcome) return Fails(job, done.outcome.error());
+    if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut) {
+      dropped_ = true;
+      End(job.series);
+      return batch_.cut_off(job.request);
+    }
+    if (RecordedNothing(done.outcome->run)) return Retry(job, done.outcome->run);
+    Judge(job.series, *std::move(done.outcome));
+  }
+
+  void Fails(const Job& job, const model::Error& error) {
+    if (error.code == model::Code::kInterrupted)
+      dropped_ = true;
+    else if (batch_.excused(job.request))
+      End(job.series);
+    else
+      failed_ = error;
+  }
+
+  void Retry(const Job& job, const model::Run& run) {
+    if (job.attempt == kAttempts)
+      failed_ = NothingRecorded(run);
+    else if (MayStart())
+      Start(job.series, job.request.repeat, job.attempt + 1);
+    else
+      dropped_ = true;
+  }
+
+  void Judge(size_t index, RunOutcome outcome) {
+    const auto verdict = batch_.judge(series_[index], std::move(outcome));
     if (!verdict) {
       failed_ = verdict.error();
       return;
     }
-    if (*verdict == Verdict::kAgain) {  // Only ever the first: later ones wait for its verdict.
-      --state.started;
-      round_ = 0;
-      return;
-    }
-    state.judged = true;
-    ++state.finished;
-    if (*verdict == Verdict::kEndSeries) series.repeats.resize(std::min(series.repeats.size(), state.started));
-    if (state.finished == series.repeats.size()) Complete(done.job.series);
-  }
-
-  void Complete(size_t index) {
-    series_[index].repeats.clear();
-    state_[index] = {};
+    if (*verdict == Verdict::kAgain)
+      --state_[index].started;  // Only ever the first: later ones wait for its verdict.
+    else
+      state_[index].judged = true;
+    if (*verdict == Verdict::kEndSeries) End(index);
+    Offer(index);
   }
 
   std::vector<Series>& series_;
   std::vector<State> state_;
   const Batch& batch_;
-  size_t rounds_ = 0;
-  size_t round_ = 0;  // Rounds before it have nothing left to start.
+  std::set<std::pair<size_t, size_t>> ready_;  // Round and series of the repeats that may start, in their order.
   size_t running_ = 0;
   int busy_ = 0;
+  bool dropped_ = false;  // A run began and was not judged.
   std::optional<model::Error> failed_;
   Workers workers_;
 };

@@ -10,14 +10,17 @@
 #include <functional>
 #include <vector>
 
+#include "runner/deadline.h"
 #include "runner/execute.h"
+#include "runner/process.h"
 
 namespace csnake::runner {
 
 struct Series {
-  RunRequest request;             // Of the next repeat; `repeat` is set from `repeats`.
-  std::vector<int> repeats = {};  // Still to do, in order.
-  bool judged = false;            // A repeat was judged already, in an earlier session.
+  RunRequest request;                // Of the next repeat; `repeat` is set from `repeats`.
+  std::vector<int> repeats = {};     // Still to do, in order.
+  bool judged = false;               // A repeat was judged already, in an earlier session.
+  int64_t patience_ns = kNoTimeout;  // A run that takes longer is cut off, as at Deadline::end_by.
 };
 
 enum class Verdict {
@@ -31,15 +34,20 @@ struct Batch {
   const std::string& root;
   RunDirectories& directories;
   const std::atomic<int>& stop;  // kStopStarting, kStopNow.
-  // Nothing starts after.
-  std::chrono::steady_clock::time_point deadline = std::chrono::steady_clock::time_point::max();
+  Deadline deadline = {};
   std::function<model::Result<Verdict>(Series&, RunOutcome)> judge;
   std::function<void(const RunRequest&)> started;
   std::function<void(size_t running)> tick;  // At least every 0.2 s.
+  // A run was cut off before its own time limit. It is not judged, and its series starts no further one.
+  std::function<void(const RunRequest&)> cut_off;
+  // Whether the error of this run ends only its series.
+  std::function<bool(const RunRequest&)> excused;
 };
 
-// True when everything was done, false when `stop` or the deadline ended it early.
-// Errors: the first of a run or of `judge`; what runs then is awaited and dropped.
+// True when everything was done, false when `stop` or the deadline ended it early, or a run was cut off.
+// A run that recorded nothing (recording.h) is not judged but made again, twice at most.
+// Errors: the first of a run or of `judge`, or NothingRecorded(); what runs then is killed and dropped.
+// Cost: logarithmic in the number of series for each run.
 model::Result<bool> RunAll(std::vector<Series>& series, const Batch& batch);
 
 }  // namespace csnake::runner

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "runner/process.h"
+#include "runner/recording.h"
 #include "runner/run_page.h"
 #include "runtime/spool.h"
 #include "store/losses.h"
@@ -84,6 +85,9 @@ model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::strin
   if (!read) return std::unexpected(read.error());
   outcome.run.ending = exit->ending;
   outcome.run.status = exit->status;
+  if (request.records && outcome.run.processes == 0) ++outcome.run.losses[std::string(store::kSpoolMissing)];
+  if (auto good = CheckRoom(outcome.run, directories.path(), RoomIn(directories.path())); !good)
+    return std::unexpected(good.error());
   outcome.wall_ns = exit->wall_ns;
   if (const uint64_t lost = NotFollowing(*exit, outcome.run); lost > 0) {
     outcome.lost_program = exit->lost_program;

@@ -28,6 +28,7 @@ struct RunRequest {
   Body body = Body::kHook;
   int64_t timeout_ns = 0;
   bool old_wrappers = false;  // A program of the workload knows no shared page, and needs CSNAKE_FAULT.
+  bool records = false;       // Earlier runs of the test left a spool, so a run without one has lost it.
 };
 
 struct RunOutcome {
@@ -43,7 +44,8 @@ struct RunOutcome {
 // csnake; CSNAKE_SPOOL comes first.
 std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunRequest& request, std::string_view spool);
 
-// Threads: concurrent calls are independent. Errors: as Execute() and ReadSpools(); the run is then not to be stored.
+// Threads: concurrent calls are independent.
+// Errors: as Execute(), ReadSpools() and CheckRoom(); the run is then not to be stored.
 model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::string& root, RunDirectories& directories,
                                      const std::atomic<int>& stop);
 

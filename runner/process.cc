@@ -131,7 +131,7 @@ struct Process::State {
 
   ~State() {
     const std::atomic<int> stop = kStopNow;
-    if (supervisor > 0) Await(stop);
+    if (supervisor > 0) Await(stop, kStopNow);
     if (handle >= 0) close(handle);
   }
 
@@ -151,9 +151,10 @@ struct Process::State {
   }
 
   // Asks the supervisor to kill the run when `stop` says so.
-  void Await(const std::atomic<int>& stop) {
+  void Await(const std::atomic<int>& stop, int kill_at) {
     while (!IsOver()) {
-      if (!killed && stop.load() >= kStopNow) killed = kill(supervisor, SIGTERM) == 0;
+      if (!killed && stop.load() >= kill_at) killed = kill(supervisor, SIGTERM) == 0;
+      if (killed) kill(supervisor, SIGCONT);  // A stopped supervisor would never see the request.
       Pause(kLookMs);
     }
   }
@@ -197,14 +198,18 @@ bool Process::Running() { return !(*state_->report).ended && !state_->IsOver(); 
 
 bool Process::Gone() { return state_->IsOver(); }
 
-Result<Exit> Process::Wait(const std::atomic<int>& stop) {
-  state_->Await(stop);
+Result<Exit> Process::Wait(const std::atomic<int>& stop, int kill_at) {
+  state_->Await(stop, kill_at);
   return End();
 }
 
 Result<Exit> Process::End() const {
   const Report& report = *state_->report;
   const std::string& program = state_->program;
+  if (report.start_error != 0 && report.no_directory)
+    return Fail(Code::kUnavailable, "cannot enter " + state_->directory + ", the working directory of " + program +
+                                        ": " + ErrorText(report.start_error) +
+                                        "; make it again if a test deleted it, or correct `dir` in csnake.yml");
   if (report.start_error != 0)
     return Fail(Code::kUnavailable, "cannot start " + program + " in " + state_->directory + ": " +
                                         ErrorText(report.start_error) + "; build it, or correct csnake.yml");
@@ -214,10 +219,10 @@ Result<Exit> Process::End() const {
   return ToExit(report);
 }
 
-Result<Exit> Execute(const Command& command, const std::atomic<int>& stop) {
+Result<Exit> Execute(const Command& command, const std::atomic<int>& stop, int kill_at) {
   auto process = Process::Start(command);
   if (!process) return std::unexpected(process.error());
-  return process->Wait(stop);
+  return process->Wait(stop, kill_at);
 }
 
 std::string TailOf(const std::string& path, size_t bytes_max) {

@@ -7,7 +7,7 @@
 // or csnake dies in any way, all its descendants are killed (supervisor.h).
 //
 // Threads: Execute() blocks; concurrent calls are independent. A Process: one thread at a time.
-// Cost: two small programs started.
+// Cost: two small programs started, and one forked.
 #pragma once
 
 #include <atomic>
@@ -47,8 +47,8 @@ inline constexpr int kStopStarting = 1;
 inline constexpr int kStopNow = 2;
 
 // Errors: kUnavailable  it could not be started (the message names the program and the reason);
-//         kInterrupted  `stop` rose to kStopNow.
-model::Result<Exit> Execute(const Command& command, const std::atomic<int>& stop);
+//         kInterrupted  `stop` rose to `kill_at`.
+model::Result<Exit> Execute(const Command& command, const std::atomic<int>& stop, int kill_at = kStopNow);
 
 // A program while it runs.
 class Process {
@@ -65,12 +65,12 @@ class Process {
   bool Running();
   bool Gone();
   // Blocks until it is over. Errors: as Execute().
-  model::Result<Exit> Wait(const std::atomic<int>& stop);
+  model::Result<Exit> Wait(const std::atomic<int>& stop, int kill_at = kStopNow);
   // How it ended, when it is not Running(). Errors: as Execute().
   model::Result<Exit> End() const;
   // The first program with fault points that does not follow the run so far (followers.h); empty when all do.
   std::string LostProgram() const;
-  // All processes of the run descend from this one, which is none of them.
+  // All processes of the run descend from the only child of this one. Neither of the two is one of them.
   int supervisor() const;
 
  private:

@@ -35,6 +35,8 @@ int64_t Now() {
 struct Stat {
   pid_t parent = 0;
   int64_t cpu_ns = 0;  // Its own and that of its children that it waited for.
+  int64_t start = 0;   // In ticks since the machine started.
+  bool ended = false;  // It only waits for its parent.
 };
 
 std::optional<Stat> StatOf(pid_t pid) {
@@ -46,14 +48,18 @@ std::optional<Stat> StatOf(pid_t pid) {
   const ssize_t size = read(file, text.data(), text.size() - 1);
   close(file);
   const char* const name_end = size > 0 ? std::strrchr(text.data(), ')') : nullptr;  // A name may hold anything.
+  char state = 0;
   int parent = 0;
+  int threads = 0;
+  long long start = 0;
   std::array<long long, 4> ticks{};
   if (name_end == nullptr ||
-      std::sscanf(name_end + 1, " %*c %d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lld %lld %lld %lld", &parent, &ticks[0],
-                  &ticks[1], &ticks[2], &ticks[3]) != 5)
+      std::sscanf(name_end + 1, " %c %d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lld %lld %lld %lld %*d %*d %d %*d %lld",
+                  &state, &parent, &ticks[0], &ticks[1], &ticks[2], &ticks[3], &threads, &start) != 8)
     return std::nullopt;
   static const long long kTick = kSecond / sysconf(_SC_CLK_TCK);
-  return Stat{parent, (ticks[0] + ticks[1] + ticks[2] + ticks[3]) * kTick};
+  return Stat{parent, (ticks[0] + ticks[1] + ticks[2] + ticks[3]) * kTick, start,
+              (state == 'Z' || state == 'X') && threads <= 1};
 }
 
 std::vector<pid_t> AllProcesses() {
@@ -85,13 +91,16 @@ std::vector<std::string> TextsOf(pid_t pid, const char* name) {
 
 }  // namespace
 
-HeldProcess::HeldProcess(pid_t pid) : pid_(pid), file_(static_cast<int>(syscall(SYS_pidfd_open, pid, 0))) {}
+HeldProcess::HeldProcess(pid_t pid)
+    : pid_(pid), file_(static_cast<int>(syscall(SYS_pidfd_open, pid, 0))), start_(StatOf(pid).value_or(Stat{}).start) {}
 
-HeldProcess::HeldProcess(HeldProcess&& other) noexcept : pid_(other.pid_), file_(std::exchange(other.file_, -1)) {}
+HeldProcess::HeldProcess(HeldProcess&& other) noexcept
+    : pid_(other.pid_), file_(std::exchange(other.file_, -1)), start_(other.start_) {}
 
 HeldProcess& HeldProcess::operator=(HeldProcess&& other) noexcept {
   std::swap(pid_, other.pid_);
   std::swap(file_, other.file_);
+  std::swap(start_, other.start_);
   return *this;
 }
 
@@ -99,11 +108,25 @@ HeldProcess::~HeldProcess() {
   if (file_ >= 0) close(file_);
 }
 
-bool HeldProcess::Signal(int number) const { return syscall(SYS_pidfd_send_signal, file_, number, nullptr, 0) == 0; }
+bool HeldProcess::Lives() const {
+  const auto stat = StatOf(pid_);
+  return stat && stat->start == start_ && !stat->ended;
+}
+
+bool HeldProcess::Signal(int number) const {
+  if (file_ >= 0 && syscall(SYS_pidfd_send_signal, file_, number, nullptr, 0) == 0) return true;
+  return Lives() && kill(pid_, number) == 0;
+}
 
 bool HeldProcess::AwaitEnd(int timeout_ms) const {
   pollfd entry{file_, POLLIN, 0};
-  return file_ < 0 || poll(&entry, 1, timeout_ms) == 1;
+  if (file_ >= 0) return poll(&entry, 1, timeout_ms) == 1;
+  const int64_t until_ns = Now() + int64_t{timeout_ms} * (kSecond / 1000);
+  while (Lives()) {
+    if (Now() >= until_ns) return false;
+    poll(nullptr, 0, 1);
+  }
+  return true;
 }
 
 void ProcessTree::AddSupervisor(pid_t pid) {
@@ -125,11 +148,14 @@ std::vector<pid_t> ProcessTree::Find() {
   known_.clear();
   for (const HeldProcess& supervisor : supervisors_)
     if (!supervisor.AwaitEnd(0)) known_.push_back(supervisor.pid());
-  const auto supervisors = std::ssize(known_);
-  for (size_t i = 0; i < known_.size(); ++i)
-    for (const auto& [parent, child] :
-         std::ranges::equal_range(parents, known_[i], {}, &std::pair<pid_t, pid_t>::first))
+  const auto add_children = [&](pid_t of) {
+    for (const auto& [parent, child] : std::ranges::equal_range(parents, of, {}, &std::pair<pid_t, pid_t>::first))
       if (std::ranges::find(known_, child) == known_.end()) known_.push_back(child);
+  };
+  const size_t outer = known_.size();  // Each supervisor is two processes (supervisor.h).
+  for (size_t i = 0; i < outer; ++i) add_children(known_[i]);
+  const auto supervisors = std::ssize(known_);
+  for (size_t i = outer; i < known_.size(); ++i) add_children(known_[i]);
   found_ns_ = Now();
   return {known_.begin() + supervisors, known_.end()};
 }

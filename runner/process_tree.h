@@ -16,7 +16,8 @@
 
 namespace csnake::runner {
 
-// A process that cannot be taken for a later one with the same number.
+// A process that cannot be taken for a later one with the same number. It is held by a pidfd; where there is
+// none (Linux before 5.3, a seccomp filter), the time of its start tells it from a later one.
 class HeldProcess {
  public:
   explicit HeldProcess(pid_t pid);
@@ -30,8 +31,11 @@ class HeldProcess {
   bool AwaitEnd(int timeout_ms) const;
 
  private:
+  bool Lives() const;
+
   pid_t pid_;
   int file_;
+  int64_t start_;
 };
 
 // Threads: one at a time. Cost: Find() some 5 us for each process of the machine; CpuNs() the same for those of the

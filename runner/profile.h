@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "model/run.h"
 #include "runner/execute.h"
@@ -35,6 +36,8 @@ struct WorkloadProfile {
 // `catalogue` is that of the campaign. Errors: those of the reader.
 model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign, const model::Catalogue& catalogue,
                                                 const std::string& workload);
+
+inline constexpr std::string_view kNotRunYet = "it was not run yet";
 
 // Why the workload takes no part: red, flaky, too slow or without sites; empty when it does.
 std::string ReasonToExclude(const WorkloadProfile& profile, const model::Catalogue& catalogue);

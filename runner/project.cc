@@ -101,8 +101,9 @@ std::vector<NamedProgram> ProgramsOf(const config::Config& config, std::span<con
   return programs;
 }
 
-Result<Project> Discover(const config::Config& config, RunDirectories& directories, ProgressSink& sink) {
-  auto targets = ListTargets(config, directories);
+Result<Project> Discover(const config::Config& config, RunDirectories& directories, ProgressSink& sink,
+                         const ListingLimits& limits) {
+  auto targets = ListTargets(config, directories, limits);
   if (!targets) return std::unexpected(targets.error());
   Project project;
   project.targets = *std::move(targets);

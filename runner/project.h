@@ -26,7 +26,8 @@ std::vector<NamedProgram> ProgramsOf(const config::Config& config, std::span<con
 // Lists the tests and reads the catalogues of their programs and of the libraries that these need. A binary without
 // instrumentation among others is reported and kept.
 // Errors: those of ListTargets() and ReadModules(); kNothingToTest when nothing has a site and no test is a command.
-model::Result<Project> Discover(const config::Config& config, RunDirectories& directories, ProgressSink& sink);
+model::Result<Project> Discover(const config::Config& config, RunDirectories& directories, ProgressSink& sink,
+                                const ListingLimits& limits = {});
 
 // Adds the other programs that csnake.yml names (programs.h). Discover() has done so; soak trials
 // without tests begin with this.

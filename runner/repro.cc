@@ -6,15 +6,6 @@
 #include "runtime/spool.h"
 
 namespace csnake::runner {
-std::string ShellWord(const std::string& text) {
-  const bool plain = !text.empty() && text.find_first_not_of(
-                                          "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                          "_-./:=+,@%") == std::string::npos;
-  if (plain) return text;
-  std::string quoted = "'";
-  for (const char c : text) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return quoted + "'";
-}
 
 model::Result<Repro> ReproCommand(const config::Config& config, const store::Campaign& campaign,
                                   const model::Experiment& experiment, std::string_view spool) {
@@ -32,19 +23,29 @@ model::Result<Repro> ReproCommand(const config::Config& config, const store::Cam
   if (!profile) return std::unexpected(profile.error());
   RunRequest request{.fault = experiment.fault, .dose = experiment.dose, .body = profile->body};
   auto environment = RuntimeVariables(request, spool);
+  std::vector<std::string> unset;
   for (const std::string& entry : workload->environment)
     if (const size_t equals = entry.find('='); equals != std::string::npos)
       environment.emplace_back(entry.substr(0, equals), entry.substr(equals + 1));
+    else
+      unset.push_back(entry);
   return Repro{workload->directory.empty() ? config.root : workload->directory, std::move(environment),
-               std::move(target->arguments)};
+               std::move(target->arguments), std::move(unset)};
 }
 
 std::string ToShell(const Repro& repro) {
   std::string text = "cd " + ShellWord(repro.directory) + " &&";
+  const bool with_env = !repro.unset.empty() || std::ranges::any_of(repro.environment, [](const auto& variable) {
+    return !IsShellName(variable.first);
+  });
+  if (with_env) text += " env";
+  for (const std::string& name : repro.unset) text += " -u " + ShellWord(name);
   for (const auto& [name, value] : repro.environment)
-    text += " " + name + "=" + (name == CSNAKE_ENV_SPOOL && value.empty() ? "\"$(mktemp -d)\"" : ShellWord(value));
-  for (const std::string& argument : repro.arguments) text += " " + ShellWord(argument);
-  return text;
+    text += " " + ShellWord(name) + "=" +
+            (name == CSNAKE_ENV_SPOOL && value.empty() ? "\"$(mktemp -d)\"" : ShellWord(value));
+  // env takes a program with `=` in its path for a variable. A shell in between would drop the unusual names.
+  if (with_env && !repro.arguments.empty() && repro.arguments[0].contains('=')) text += " nice -n 0";
+  return text + " " + ShellWords(repro.arguments);
 }
 
 }  // namespace csnake::runner

@@ -8,6 +8,7 @@
 
 #include "config/config.h"
 #include "model/run.h"
+#include "runner/shell.h"
 #include "store/campaign.h"
 
 namespace csnake::runner {
@@ -16,6 +17,7 @@ struct Repro {
   std::string directory;
   std::vector<std::pair<std::string, std::string>> environment;  // CSNAKE_SPOOL first.
   std::vector<std::string> arguments;
+  std::vector<std::string> unset = {};  // Variables that the test runs without.
 };
 
 // `spool` is a new folder, in which the processes of one run record and share their fault
@@ -26,6 +28,5 @@ model::Result<Repro> ReproCommand(const config::Config& config, const store::Cam
 
 // One line for a POSIX shell, quoted where needed.
 std::string ToShell(const Repro& repro);
-std::string ShellWord(const std::string& text);
 
 }  // namespace csnake::runner

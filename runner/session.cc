@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "config/processors.h"
+#include "runner/names.h"
 #include "runner/process.h"
+#include "runner/recording.h"
 #include "store/losses.h"
 
 namespace csnake::runner {
@@ -69,7 +71,7 @@ Session::Session(const config::Config& config, const RunOptions& options, store:
       stop_(stop),
       directories_(std::move(directories)) {}
 
-void Session::EndAt(steady_clock::time_point deadline) {
+void Session::EndAt(Deadline deadline) {
   deadline_ = deadline;
   summary_.out_of_time = false;
 }
@@ -88,6 +90,7 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
   tracker_ = &trackers_.try_emplace(phase, phase, sink_).first->second;
   tracker_->Begin(stored_in_phase_, total, later_);
   summary_.stored_before += stored_in_phase_;
+  std::set<std::string> cut;
   const Batch batch{
       .jobs = JobsOf(config_, options_, phase),
       .root = config_.root,
@@ -97,11 +100,16 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
       .judge = [&](Series& one, RunOutcome outcome) { return (this->*judge)(one, std::move(outcome)); },
       .started =
           [&](const RunRequest& run) { tracker_->Start({.place = run.target->workload.name, .fault = run.fault}); },
-      .tick = [&](size_t running) { tracker_->Report(running, deadline_); }};
+      .tick = [&](size_t running) { tracker_->Report(running, deadline_.start_by); },
+      .cut_off = [&](const RunRequest& run) { cut.insert(run.target->workload.name); },
+      .excused =
+          [&](const RunRequest& run) { return phase == Phase::kProfile && LostItsFolder(run.target->workload); }};
   const size_t before = summary_.profile_runs + summary_.injection_runs;
   const auto complete = RunAll(series, batch);
   const auto spent = tracker_->End();
   if (!complete) return std::unexpected(complete.error());
+  if (!cut.empty()) Warn("the budget cut off runs of " + Names({cut.begin(), cut.end()}) + "; they are not stored");
+  if (phase == Phase::kProfile) cut_off_.merge(cut);
   if (summary_.profile_runs + summary_.injection_runs > before)
     if (auto good = NoteTime(spent); !good) return good;
   if (*complete) return {};
@@ -110,6 +118,10 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
   else
     summary_.out_of_time = true;
   return {};
+}
+
+void Session::Warn(const std::string& text) {
+  if (told_.insert(text).second) sink_.OnMessage(Severity::kWarning, text);
 }
 
 model::Result<void> Session::Store(const RunOutcome& outcome) {
@@ -164,7 +176,8 @@ model::Result<RunRequest> Session::RequestFor(const std::string& workload, const
                     .dose = dose,
                     .body = (*profile)->body,
                     .timeout_ns = TimeoutOf(config_, **profile, dose),
-                    .old_wrappers = (*profile)->old_wrappers};
+                    .old_wrappers = (*profile)->old_wrappers,
+                    .records = true};
 }
 
 model::Result<bool> Session::IsDull(const model::Experiment& experiment, const model::Run& first) {
@@ -188,18 +201,22 @@ model::Result<Series> Session::InjectionSeries(const Wanted& wanted, int begin) 
   series.request.fault = experiment.fault;
   series.judged = wanted.always || begin > 0;
   if (!wanted.always && WasDull(experiment)) return series;
+  bool doubt = false;  // Older versions stored runs that recorded nothing, and then seldom only the first.
   for (int repeat = begin; repeat < wanted.runs; ++repeat) {
     const auto has = campaign_.HasRun(store::KeyOf(experiment, repeat));
     if (!has) return std::unexpected(has.error());
-    if (!*has) {
+    model::Result<std::optional<model::Run>> run;
+    if (*has && (repeat == 0 || doubt)) run = campaign_.ReadRun(store::KeyOf(experiment, repeat));
+    if (!run) return std::unexpected(run.error());
+    const bool empty = *run && RecordedNothing(**run);
+    doubt = doubt || empty;
+    if (!*has || empty) {
       series.repeats.push_back(repeat);
       continue;
     }
     ++stored_in_phase_;
     if (repeat != 0 || wanted.always) continue;
-    const auto first = campaign_.ReadRun(store::KeyOf(experiment, repeat));
-    if (!first) return std::unexpected(first.error());
-    const auto dull = IsDull(experiment, **first);
+    const auto dull = IsDull(experiment, **run);
     if (!dull) return std::unexpected(dull.error());
     if (*dull) return series;  // Nothing to repeat.
     series.judged = true;
@@ -208,7 +225,6 @@ model::Result<Series> Session::InjectionSeries(const Wanted& wanted, int begin) 
 }
 
 model::Result<Verdict> Session::JudgeInjection(Series& series, RunOutcome outcome) {
-  if (outcome.run.processes == 0) ++outcome.run.losses[std::string(store::kSpoolMissing)];
   for (const auto& [key, seen] : outcome.run.observations)
     if (!catalogue_.Find(key.site)) ++outcome.run.losses[std::string(store::kSpoolDamaged)];
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());

@@ -49,6 +49,7 @@ struct Summary {
   std::set<model::Experiment> unfired;     // The fault was never made: not repeated.
   std::set<model::Experiment> quiet;       // The first run showed nothing new: not repeated.
   std::map<std::string, uint64_t> losses;  // Of this session's runs; store/losses.h.
+  int64_t listing_ns = 0;                  // How long it took to list the tests.
   bool interrupted = false;                // `stop` was raised.
   bool out_of_time = false;                // The deadline came before all was done.
 };
@@ -86,14 +87,19 @@ class Session {
   static model::Result<Session> Begin(const config::Config& config, const RunOptions& options,
                                       store::Campaign& campaign, ProgressSink& sink, const std::atomic<int>& stop);
 
-  model::Result<void> Profile();
+  // Lists the tests and runs them without faults. With a deadline a run may take only `patience_ns`, or twice as long as
+  // earlier runs of its test, so that a test that hangs leaves time for the others.
+  model::Result<void> Profile(int64_t patience_ns = kNoTimeout);
+  // Goes on with a profile that the deadline left incomplete. Tests that were cut off come after all others, and then
+  // have all the time that is left.
+  model::Result<void> ContinueProfile(int64_t patience_ns);
+  bool profiled() const { return profiled_; }  // Every test has its runs without faults.
   // Gives each experiment its runs. Profile() must have been called on the campaign before. `later`: runs that
   // further calls of this phase will ask for, for the progress. False: ended early. Errors: kMismatch  a program
   // was built anew since the stored runs.
   model::Result<bool> Execute(std::span<const Wanted> wanted, Phase phase, size_t later = 0);
 
-  // Nothing starts after it.
-  void EndAt(std::chrono::steady_clock::time_point deadline);
+  void EndAt(Deadline deadline);
 
   bool ended() const { return summary_.interrupted || summary_.out_of_time; }
   Summary& summary() { return summary_; }
@@ -105,7 +111,14 @@ class Session {
   model::Result<void> WriteOrigin(const Project& project);
   // Runs of tests whose command or environment is another one now.
   model::Result<void> ForgetChanged(const std::vector<Target>& targets);
-  model::Result<Series> ProfileSeries(const Target& target);
+  // Stores the tests before their first run, so that readers find the runs of a profile that was killed.
+  model::Result<void> WriteListed();
+  model::Result<Series> ProfileSeries(const Target& target, int64_t patience_ns);
+  model::Result<std::vector<Series>> OpenProfiles(int64_t patience_ns);
+  model::Result<void> ProfileRound(std::vector<Series> series);
+  // Whether the test's working directory was there once and is gone: a test has deleted it.
+  bool LostItsFolder(const store::Workload& workload) const;
+  std::string ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const;
   model::Result<Verdict> JudgeProfile(Series& series, RunOutcome outcome);
   // Adds the programs and libraries that only runs can tell: plugins, what a command starts.
   model::Result<void> AddLoadedModules(Project& project);
@@ -131,6 +144,7 @@ class Session {
 
   model::Result<void> Run(std::vector<Series>& series, Phase phase,
                           model::Result<Verdict> (Session::*judge)(Series&, RunOutcome));
+  void Warn(const std::string& text);
   model::Result<void> Store(const RunOutcome& outcome);
   // Adds to the campaign's time.
   model::Result<void> NoteTime(std::chrono::steady_clock::duration spent);
@@ -141,7 +155,13 @@ class Session {
   ProgressSink& sink_;
   const std::atomic<int>& stop_;
   std::unique_ptr<RunDirectories> directories_;
-  std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::time_point::max();
+  Deadline deadline_;
+  Project project_;
+  bool profiled_ = false;
+  std::set<std::string> cut_off_;     // Tests whose latest run of this session the budget cut off,
+  std::set<std::string> cut_before_;  // and those of earlier sessions.
+  std::set<std::string> folders_;     // Working directories of tests that are known to have existed.
+  std::set<std::string> told_;        // Warnings, so that each round of the profile gives only new ones.
   Summary summary_;
   std::map<Phase, Tracker> trackers_;
   Tracker* tracker_ = nullptr;  // Of the phase that runs.

@@ -2,7 +2,10 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <map>
+#include <string_view>
 
+#include "runner/names.h"
 #include "runner/origin.h"
 #include "runner/session.h"
 
@@ -14,7 +17,7 @@ using model::Code;
 using model::Fail;
 using model::Result;
 
-constexpr size_t kNamesMax = 5;
+constexpr std::string_view kCutOff = "the budget cut off its run: it hangs, or it needs a longer --budget";
 constexpr size_t kLogNameMax = 200;  // File systems take 255 bytes.
 
 std::string LogPath(std::string workload) {
@@ -27,11 +30,9 @@ bool HasLog(const WorkloadProfile& profile, const std::string& root) {
   return profile.failed > 0 && fs::exists(root + "/" + LogPath(profile.workload), ignored);
 }
 
-// "A, B, C and 4 more".
-std::string Names(const std::vector<std::string>& names) {
-  std::string text;
-  for (size_t i = 0; i < std::min(names.size(), kNamesMax); ++i) text += (i == 0 ? "" : ", ") + names[i];
-  return names.size() > kNamesMax ? text + " and " + std::to_string(names.size() - kNamesMax) + " more" : text;
+bool IsFolder(const std::string& path) {
+  std::error_code ignored;
+  return fs::is_directory(path, ignored);
 }
 
 // Of an absolute path only the end: the project may lie elsewhere now.
@@ -72,8 +73,10 @@ Result<void> Session::ForgetChanged(const std::vector<Target>& targets) {
   const auto stored = campaign_.ReadWorkloads();
   if (!stored) return std::unexpected(stored.error());
   for (const store::Workload& before : *stored) {
-    const auto now = std::ranges::find(targets, before.name, [](const Target& target) { return target.workload.name; });
-    if (now == targets.end() || before.arguments.empty() || IsRunAlike(before, now->workload)) continue;
+    const auto now = std::ranges::lower_bound(targets, before.name, {}, NameOf);
+    if (now == targets.end() || NameOf(*now) != before.name || before.arguments.empty() ||
+        IsRunAlike(before, now->workload))
+      continue;
     if (auto good = campaign_.ForgetRuns(before.name); !good) return good;
     summary_.changed.insert(before.name);
   }
@@ -83,18 +86,43 @@ Result<void> Session::ForgetChanged(const std::vector<Target>& targets) {
   return {};
 }
 
-Result<Series> Session::ProfileSeries(const Target& target) {
+Result<void> Session::WriteListed() {
+  const auto stored = campaign_.ReadWorkloads();
+  if (!stored) return std::unexpected(stored.error());
+  std::map<std::string_view, const store::Workload*> known;
+  for (const store::Workload& workload : *stored) {
+    known[workload.name] = &workload;
+    if (workload.excluded == kCutOff) cut_before_.insert(workload.name);
+    if (workload.excluded != kNotRunYet) folders_.insert(workload.directory);
+  }
+  std::vector<store::Workload> listed;
+  for (const Target& target : project_.targets) {
+    store::Workload& workload = listed.emplace_back(target.workload);
+    const auto before = known.find(workload.name);
+    const bool same = before != known.end() && IsRunAlike(*before->second, workload);
+    workload.excluded = same ? before->second->excluded : std::string(kNotRunYet);
+    if (!workload.directory.empty() && IsFolder(workload.directory)) folders_.insert(workload.directory);
+  }
+  return WriteSelected(listed);
+}
+
+bool Session::LostItsFolder(const store::Workload& workload) const {
+  return !workload.directory.empty() && folders_.contains(workload.directory) && !IsFolder(workload.directory);
+}
+
+Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns) {
   const std::string& name = target.workload.name;
   const auto profile = SummariseProfile(campaign_, catalogue_, name);
   if (!profile) return std::unexpected(profile.error());
   Series series{.request = {.target = &target, .body = profile->body, .timeout_ns = config_.timeout_max_ns},
-                .judged = profile->runs > 0};
+                .judged = profile->runs > 0,
+                .patience_ns = std::max(patience_ns, 2 * profile->duration_ns)};
   stored_in_phase_ += static_cast<size_t>(profile->runs);
-  if (profile->timed_out > 0) return series;
+  if (profile->timed_out > 0 || LostItsFolder(target.workload)) return series;
   const int repeats =
       options_.profile_repeats > 0 ? options_.profile_repeats : std::max(kProfileRepeatsMin, config_.repeat_min);
   for (int repeat = 0; repeat < repeats; ++repeat) {
-    const auto has = campaign_.HasRun({.workload = name, .repeat = repeat});
+    const auto has = profile->runs > 0 ? campaign_.HasRun({.workload = name, .repeat = repeat}) : Result<bool>(false);
     if (!has) return std::unexpected(has.error());
     if (!*has) series.repeats.push_back(repeat);
   }
@@ -130,8 +158,7 @@ Result<void> Session::WriteSelected(const std::vector<store::Workload>& selected
   if (!stored) return std::unexpected(stored.error());
   std::vector<store::Workload> all = selected;
   for (store::Workload& other : *stored)
-    if (std::ranges::find(selected, other.name, &store::Workload::name) == selected.end())
-      all.push_back(std::move(other));
+    if (!std::ranges::binary_search(selected, other.name, {}, &store::Workload::name)) all.push_back(std::move(other));
   return campaign_.WriteWorkloads(std::move(all));
 }
 
@@ -145,51 +172,98 @@ Result<void> Session::AddLoadedModules(Project& project) {
   return added ? WriteOrigin(project) : Result<void>();
 }
 
+std::string Session::ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const {
+  if (LostItsFolder(workload)) return "its working directory " + workload.directory + " is gone: did a test delete it?";
+  if (profile.runs == 0 && (cut_off_.contains(workload.name) || cut_before_.contains(workload.name)))
+    return std::string(kCutOff);
+  return ReasonToExclude(profile, project_.catalogue);
+}
+
 Result<void> Session::Conclude(const Project& project) {
   std::vector<store::Workload> selected;
+  summary_.excluded.clear();
   for (const Target& target : project.targets) {
     const auto profile = ProfileOf(target.workload.name);
     if (!profile) return std::unexpected(profile.error());
     store::Workload& workload = selected.emplace_back(target.workload);
-    workload.excluded = ReasonToExclude(**profile, project.catalogue);
-    if (workload.excluded.empty() || (ended() && (*profile)->runs == 0)) continue;
+    workload.excluded = ReasonAgainst(workload, **profile);
+    if (workload.excluded.empty() || (ended() && workload.excluded == kNotRunYet)) continue;
     summary_.excluded.push_back(workload);
-    sink_.OnMessage(Severity::kWarning,
-                    workload.name + " takes no part: " + workload.excluded +
-                        (HasLog(**profile, config_.root) ? "; end of its output: " + LogPath(workload.name) : ""));
+    if (workload.excluded == kCutOff) continue;  // That was told, and the test may get another turn.
+    Warn(workload.name + " takes no part: " + workload.excluded +
+         (HasLog(**profile, config_.root) ? "; end of its output: " + LogPath(workload.name) : ""));
   }
   std::ranges::sort(summary_.fell_back);  // Runs end in any order.
   if (!summary_.fell_back.empty())
-    sink_.OnMessage(Severity::kWarning, "no body hook ran in " + Names(summary_.fell_back) +
-                                            ": faults are armed from the start of the process; build the file with the "
-                                            "tests with csnake-c++ to arm them in the test's body only");
+    Warn("no body hook ran in " + Names(summary_.fell_back) +
+         ": faults are armed from the start of the process; build the file with the "
+         "tests with csnake-c++ to arm them in the test's body only");
   if (auto good = WriteSelected(selected); !good) return good;
   return ended() ? Result<void>() : CheckAnyLeft(selected);
 }
 
-Result<void> Session::Profile() {
+// Of the tests that lack runs. Those that the budget cut off in an earlier session come last.
+Result<std::vector<Series>> Session::OpenProfiles(int64_t patience_ns) {
+  std::vector<Series> all;
+  for (const Target& target : project_.targets) {
+    if (stop_.load() >= kStopStarting)
+      return Fail(Code::kInterrupted, "interrupted; the same command continues where it was");
+    auto series = ProfileSeries(target, patience_ns);
+    if (!series) return std::unexpected(series.error());
+    if (!series->repeats.empty()) all.push_back(*std::move(series));
+  }
+  std::ranges::stable_partition(all,
+                                [&](const Series& one) { return !cut_before_.contains(NameOf(*one.request.target)); });
+  return all;
+}
+
+Result<void> Session::ProfileRound(std::vector<Series> series) {
+  profiles_.clear();
+  later_ = 0;
+  if (auto good = Run(series, Phase::kProfile, &Session::JudgeProfile); !good) return good;
+  summary_.out_of_time = summary_.out_of_time || !cut_off_.empty();
+  profiled_ = !ended();
+  profiles_.clear();
+  targets_.clear();
+  if (auto good = AddLoadedModules(project_); !good) return good;
+  if (auto good = CheckInstrumented(project_); !good && !ended()) return good;
+  return Conclude(project_);
+}
+
+Result<void> Session::ContinueProfile(int64_t patience_ns) {
+  auto series = OpenProfiles(patience_ns);
+  if (!series) return std::unexpected(series.error());
+  stored_in_phase_ = 0;              // The first round has counted what was stored,
+  trackers_.erase(Phase::kProfile);  // and the runs that are open.
+  const auto was_cut = [&](const Series& one) { return cut_off_.contains(NameOf(*one.request.target)); };
+  if (std::ranges::all_of(*series, was_cut)) {
+    cut_before_.merge(cut_off_);
+    cut_off_.clear();
+    for (Series& one : *series) one.patience_ns = kNoTimeout;
+  } else {
+    std::erase_if(*series, was_cut);
+  }
+  return ProfileRound(*std::move(series));
+}
+
+Result<void> Session::Profile(int64_t patience_ns) {
   sink_.OnProgress({.phase = Phase::kListing});
-  auto project = Discover(config_, *directories_, sink_);
+  const Instant begin = std::chrono::steady_clock::now();
+  auto project = Discover(config_, *directories_, sink_, {.stop = &stop_, .end_by = deadline_.end_by});
   if (!project) return std::unexpected(project.error());
+  summary_.listing_ns = std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin).count();
   if (auto good = AddStoredModules(campaign_, config_.root, *project); !good) return good;
   if (auto good = WriteOrigin(*project); !good) return good;
   if (auto good = ForgetChanged(project->targets); !good) return good;
   if (auto good = Select(project->targets, options_.tests); !good) return good;
   if (options_.listed)
     if (auto good = options_.listed(); !good) return good;
+  project_ = *std::move(project);
+  if (auto good = WriteListed(); !good) return good;
   stored_in_phase_ = 0;
-  std::vector<Series> all;
-  for (const Target& target : project->targets) {
-    auto series = ProfileSeries(target);
-    if (!series) return std::unexpected(series.error());
-    if (!series->repeats.empty()) all.push_back(*std::move(series));
-  }
-  if (auto good = Run(all, Phase::kProfile, &Session::JudgeProfile); !good) return good;
-  profiles_.clear();
-  targets_.clear();
-  if (auto good = AddLoadedModules(*project); !good) return good;
-  if (auto good = CheckInstrumented(*project); !good && !ended()) return good;
-  return Conclude(*project);
+  auto series = OpenProfiles(patience_ns);
+  if (!series) return std::unexpected(series.error());
+  return ProfileRound(*std::move(series));
 }
 
 }  // namespace csnake::runner

@@ -55,14 +55,19 @@ void CloseAllFrom(unsigned first) {
 }
 
 [[noreturn]] void BecomeTarget(const Launch& launch, Report& report) {
+  report.target = getpid();
   setpgid(0, 0);  // So that a target that signals its own group does not hit the supervisor.
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
   const int input = open("/dev/null", O_RDONLY);
   const int output = open(launch.output, O_WRONLY | O_APPEND);
-  if (input < 0 || output < 0 || dup2(input, 0) < 0 || dup2(output, 1) < 0 || dup2(output, 2) < 0 ||
-      chdir(launch.directory) != 0) {
+  if (input < 0 || output < 0 || dup2(input, 0) < 0 || dup2(output, 1) < 0 || dup2(output, 2) < 0) {
+    report.start_error = errno;
+    _exit(127);
+  }
+  if (chdir(launch.directory) != 0) {
+    report.no_directory = true;
     report.start_error = errno;
     _exit(127);
   }
@@ -101,7 +106,7 @@ void KillAll(pid_t group, bool group_exists) {
   if (group_exists) kill(-group, SIGKILL);
   const int64_t begin = Now();
   while (Now() - begin < kKillPatience) {
-    if (!KillChildren(path)) kill(-group, SIGKILL);
+    if (!KillChildren(path) && group > 0) kill(-group, SIGKILL);
     pid_t reaped = 0;
     while ((reaped = waitpid(-1, nullptr, WNOHANG)) > 0) {
     }
@@ -128,17 +133,12 @@ bool Reap(pid_t target, Report& report) {
   return pid == 0;
 }
 
-// Whether csnake wants an end, or is gone itself. The kernel also tells when only the thread
-// ended that started this run.
-bool IsOver(int signal_number, pid_t owner) {
-  return signal_number == SIGTERM || (signal_number == SIGHUP && getppid() != owner);
-}
-
-// Until the target has ended, its time is over, or csnake wants an end.
-void Await(const Launch& launch, int64_t begin, pid_t target, Report& report) {
+// Until the target has ended, its time is over, or `keeper` is gone. Other signals stay blocked: they come from a target
+// that signals its parent.
+void Await(const Launch& launch, pid_t keeper, int64_t begin, pid_t target, Report& report) {
   sigset_t awaited;
   sigemptyset(&awaited);
-  for (const int number : {SIGCHLD, SIGTERM, SIGHUP}) sigaddset(&awaited, number);
+  for (const int number : {SIGCHLD, SIGHUP}) sigaddset(&awaited, number);
   Followers followers(getenv(CSNAKE_ENV_SPOOL));
   int64_t pause = kFirstLook;
   int64_t next_look = begin + pause;
@@ -147,7 +147,8 @@ void Await(const Launch& launch, int64_t begin, pid_t target, Report& report) {
     const int64_t left = begin + launch.timeout_ns - now;
     if ((report.timed_out = left <= 0)) return;
     const timespec wait = ToTimespec(std::min(left, std::max<int64_t>(next_look - now, 0)));
-    if (IsOver(sigtimedwait(&awaited, nullptr, &wait), launch.owner)) return;
+    sigtimedwait(&awaited, nullptr, &wait);
+    if (getppid() != keeper) return;
     if (Now() < next_look) continue;
     BoundOutput(launch.output);
     followers.Look();
@@ -158,24 +159,73 @@ void Await(const Launch& launch, int64_t begin, pid_t target, Report& report) {
   }
 }
 
-void Supervise(const Launch& launch, Report& report) {
-  setsid();
+// Makes this process adopt orphans, and get SIGHUP when `parent` dies.
+void Attach(pid_t parent) {
   prctl(PR_SET_PDEATHSIG, SIGHUP);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
-  if (getppid() != launch.owner) _exit(1);
-  CloseAllFrom(kReportFile);
-  signal(SIGCHLD, SIG_DFL);
+  if (getppid() != parent) _exit(1);
+}
+
+void BeParent(const Launch& launch, pid_t keeper, Report& report) {
+  Attach(keeper);
   const int64_t begin = Now();
   const pid_t target = vfork();  // Nothing is copied: the child only makes system calls until it is another program.
   if (target == 0) BecomeTarget(launch, report);
   if (target < 0) report.start_error = errno;
   report.launched = true;
   if (target > 0) {
-    Await(launch, begin, target, report);
+    Await(launch, keeper, begin, target, report);
     report.wall_ns = Now() - begin;
     KillAll(target, !report.ended);
   }
   report.finished = true;
+}
+
+// Waits for the end of the target's parent. False when csnake wants an end first, or is gone itself. The kernel also
+// sends SIGHUP when only the thread ended that started this run, so the signal alone says nothing.
+bool AwaitParent(pid_t parent, pid_t owner) {
+  sigset_t awaited;
+  sigemptyset(&awaited);
+  for (const int number : {SIGCHLD, SIGTERM, SIGHUP}) sigaddset(&awaited, number);
+  while (sigwaitinfo(&awaited, nullptr) != SIGTERM && getppid() == owner) {
+    int status = 0;
+    if (waitpid(parent, &status, WNOHANG | WUNTRACED) != parent) continue;
+    if (!WIFSTOPPED(status)) return true;
+    kill(parent, SIGCONT);
+  }
+  return false;
+}
+
+void ReportKilledParent(const Launch& launch, int64_t begin, Report& report) {
+  constexpr char kNote[] = "\ncsnake: the parent process of this program was killed, which ends the run\n";
+  if (const int output = open(launch.output, O_WRONLY | O_APPEND); output >= 0) {
+    if (write(output, kNote, sizeof kNote - 1) < 0) errno = 0;
+    close(output);
+  }
+  report.wall_ns = Now() - begin;
+  report.wait_status = SIGKILL;
+  report.launched = true;
+  report.ended = true;
+}
+
+void Supervise(const Launch& launch, Report& report) {
+  setsid();
+  Attach(launch.owner);
+  CloseAllFrom(kReportFile);
+  signal(SIGCHLD, SIG_DFL);
+  const int64_t begin = Now();
+  const pid_t keeper = getpid();
+  const pid_t parent = fork();
+  if (parent == 0) return BeParent(launch, keeper, report);
+  if (parent < 0) {
+    report.start_error = errno;
+    return;
+  }
+  const bool parent_ended = AwaitParent(parent, launch.owner);
+  if (!parent_ended) kill(parent, SIGKILL);
+  if (parent_ended && report.finished) return;
+  KillAll(report.target, report.target > 0 && !report.ended);
+  if (parent_ended && !report.ended) ReportKilledParent(launch, begin, report);
 }
 
 }  // namespace

@@ -1,11 +1,13 @@
 // runner/supervisor.h — what csnake and the program between it and a target,
 // csnake-supervisor, share. Private to runner/.
 //
-//   csnake ── spawn ─▶ csnake-supervisor (own session, sub-reaper) ── vfork, exec ─▶ target ─▶
-//     its children, daemons, ...
+//   csnake ── spawn ─▶ csnake-supervisor (own session, sub-reaper) ── fork ─▶ the target's parent (sub-reaper)
+//     ── vfork, exec ─▶ target ─▶ its children, daemons, ...
 //
 // It enforces the time limit and leaves no process of the run behind: everything that escapes the target's process
 // group becomes its child and is killed. When csnake dies, by kill -9 too, the kernel tells it, and it kills the run.
+// It is two processes because a target may signal its parent: the first continues the second when it is stopped, and
+// ends the run as a crash when it is killed.
 // A program of its own, beside csnake: forking csnake would copy the page tables of a store and an analysis each time.
 #pragma once
 
@@ -24,6 +26,8 @@ inline constexpr int kReportFile = 3;           // Descriptor of the memory file
 struct Report {
   std::atomic<bool> launched;  // The target runs, or `start_error` says why not.
   int start_error;             // errno when the target could not be started, 0 otherwise.
+  bool no_directory;           // `start_error` is about the working directory.
+  int target;                  // Its process id, and that of its group; 0 before it began.
   int wait_status;             // As of waitpid, when `ended`.
   std::atomic<bool> ended;     // The target ended by itself.
   bool timed_out;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "runner/programs.h"
+#include "runner/shell.h"
 
 namespace csnake::runner {
 namespace {
@@ -24,23 +25,29 @@ std::string ProgramOf(const Entry& entry) {
 }
 
 Result<Listing> RunListing(const Entry& entry, const std::vector<std::string>& arguments) {
+  if (entry.cut_off) return std::unexpected(*entry.cut_off);
   const auto directory = entry.directories.Add();
   if (!directory) return std::unexpected(directory.error());
   Command command{arguments, TargetEnvironment(), AbsolutePath(entry.config, entry.test.dir), *directory + "/output",
-                  kListTimeoutNs};
+                  std::min(kListTimeoutNs, LeftNs(entry.limits.end_by))};
   for (const auto& [name, value] : entry.test.env) SetVariable(command.environment, name + "=" + value);
   static const std::atomic<int> kNever = 0;
-  const auto exit = Execute(command, kNever);
+  const auto exit = Execute(command, entry.limits.stop != nullptr ? *entry.limits.stop : kNever, kStopStarting);
   std::string output = TailOf(command.output, kListingMax);
   RunDirectories::Remove(*directory);
+  if (!exit && exit.error().code == Code::kInterrupted)
+    entry.cut_off = {Code::kInterrupted, "interrupted while `" + ShellWords(arguments) + "` listed the tests"};
+  if (exit && exit->ending == model::Ending::kTimedOut && command.timeout_ns < kListTimeoutNs)
+    entry.cut_off = {Code::kUnavailable, "the budget cut off `" + ShellWords(arguments) +
+                                             "`, which lists the tests; it hangs, or it needs a longer --budget"};
+  if (entry.cut_off) return std::unexpected(*entry.cut_off);
   if (!exit) return std::unexpected(exit.error());
   return Listing{*exit, std::move(output)};
 }
 
 std::unexpected<model::Error> CannotList(const Entry& entry, const std::vector<std::string>& arguments,
                                          const Listing& listing) {
-  std::string command;
-  for (const std::string& argument : arguments) command += (command.empty() ? "" : " ") + argument;
+  const std::string command = ShellWords(arguments);
   const std::string& output = listing.output;
   return Fail(Code::kUnavailable,
               "cannot list the tests: `" + command + "` in " + AbsolutePath(entry.config, entry.test.dir) + " " +

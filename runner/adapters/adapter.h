@@ -6,6 +6,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 
 #include "runner/adapters.h"
 #include "runner/process.h"
@@ -17,6 +18,9 @@ struct Entry {
   const config::Config& config;
   const config::Test& test;
   RunDirectories& directories;
+  const ListingLimits& limits;
+  // Set when `limits` ended a listing. An adapter may go on without a listing that fails, but not without this one.
+  std::optional<model::Error>& cut_off;
 };
 
 struct Adapter {
@@ -43,7 +47,8 @@ struct Listing {
   Exit exit;
   std::string output;
 };
-// Runs what lists the tests, where and as they run themselves. Errors: kUnavailable  it cannot be started.
+// Runs what lists the tests, where and as they run themselves.
+// Errors: kUnavailable  it cannot be started, or the budget ended; kInterrupted.
 model::Result<Listing> RunListing(const Entry& entry, const std::vector<std::string>& arguments);
 // The error that a listing which is none ends with.
 std::unexpected<model::Error> CannotList(const Entry& entry, const std::vector<std::string>& arguments,

@@ -82,13 +82,24 @@ class Changes {
   std::map<std::string, std::optional<std::string>> changed_;
 };
 
-// Nothing: it is disabled, or its program is not built.
+// A guard (`csnake guard --run`) runs soak trials of its own; it is no test to inject faults into. The label finds a
+// guard that runs through a script.
+bool IsGuard(const CtestEntry& entry, const std::vector<std::string>& labels) {
+  const auto has = [](const std::vector<std::string>& words, const char* word) {
+    return std::ranges::find(words, word) != words.end();
+  };
+  return (("/" + entry.command[0]).ends_with("/csnake") && has(entry.command, "guard")) ||
+         (entry.name.starts_with("csnake.") && has(labels, "csnake"));
+}
+
+// Nothing: it is disabled, it is a guard, or its program is not built.
 std::optional<CtestEntry> ReadEntry(const json& test, const std::vector<std::string>& base) {
   CtestEntry entry{.name = Text(Member(test, "name")), .command = Texts(Member(test, "command"))};
   std::map<std::string, json> properties;
   if (const json& list = Member(test, "properties"); list.is_array())
     for (const json& property : list) properties[Text(Member(property, "name"))] = Member(property, "value");
   if (entry.name.empty() || entry.command.empty() || properties["DISABLED"] == true) return std::nullopt;
+  if (IsGuard(entry, Texts(properties["LABELS"]))) return std::nullopt;
   entry.directory = Text(properties["WORKING_DIRECTORY"]);
   Changes changes(base);
   for (const std::string& text : Texts(properties["ENVIRONMENT"])) changes.Set(text);
@@ -119,7 +130,8 @@ std::vector<Target> TestsIn(const Entry& entry, const CtestEntry& test) {
     if (const size_t equals = variable.find('='); equals != std::string::npos)
       inside.env[variable.substr(0, equals)] = variable.substr(equals + 1);
   std::vector<Target> targets;
-  if (adapter == kFrameworks.end() || !(*adapter)->list({entry.config, inside, entry.directories}, targets)) return {};
+  const Entry program{entry.config, inside, entry.directories, entry.limits, entry.cut_off};
+  if (adapter == kFrameworks.end() || !(*adapter)->list(program, targets)) return {};
   for (Target& target : targets) target.entry = test.name;
   return targets;
 }

@@ -24,6 +24,7 @@ class Wrapper {
   }
 
   bool ServesOthers(const CtestEntry& entry) const {
+    if (entry.sets_up.empty() && entry.cleans_up.empty()) return false;
     return std::ranges::any_of(entries_, [&](const CtestEntry& other) {
       return Share(other.needs, entry.sets_up) || Share(other.needs, entry.cleans_up);
     });
@@ -32,9 +33,12 @@ class Wrapper {
   CtestEntry Wrap(const CtestEntry& entry) const {
     std::vector<const CtestEntry*> before;
     std::set<std::string> seen;
-    Collect(entry, before, seen);
-    before.pop_back();  // Itself.
-    const std::string clean_up = CleanUp(entry, before);
+    std::string clean_up;
+    if (!entry.needs.empty() || !entry.after.empty()) {  // Both searches read all entries, and few entries need them.
+      Collect(entry, before, seen);
+      before.pop_back();  // Itself.
+      clean_up = CleanUp(entry, before);
+    }
     if (before.empty() && clean_up.empty() && !entry.will_fail && entry.skip_code == 0) return entry;
     std::string script = "status=1\n";
     for (const CtestEntry* one : before)

@@ -90,7 +90,7 @@ expect 3 "out of shelves" csnake soak --soak dies
 expect 3 "stands still" csnake soak --soak hangs
 expect 5 "no soak of csnake.yml matches" csnake soak --soak nosuch
 csnake soak --soak "patient|dies" --fault "$serve" --budget 20s >said
-grep -q "The system came back each time" said || die "$(<said)"
+grep -q -E 'came back (each time|in ([0-9]+) of \2 trials)' said || die "$(<said)"
 grep -q "no trials here: soak dies ended by itself" said || die "one that dies is not told: $(<said)"
 
 # Killed in the middle: nothing that ended is lost, nothing goes on running.

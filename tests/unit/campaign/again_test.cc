@@ -18,7 +18,7 @@ struct Systems {
   int controls = 0;
 
   model::Result<model::Trial> operator()(const model::Confirmation& outage) {
-    EXPECT_EQ(outage.trigger.length_ns, 5);  // Controls are watched for as long.
+    EXPECT_EQ(outage.trigger.length_ns, 5);  // It decides how long a control is watched.
     model::Trial trial;
     trial.trigger = outage.trigger;
     trial.outcome = without;
@@ -59,6 +59,11 @@ TEST(AgainTest, ASystemThatFailsWithoutTheTriggerProvesNothing) {
   const Answer answer = Ask(busy, {});
   EXPECT_EQ(answer.again, Again::kUndecided);
   EXPECT_NE(answer.why, "");
+}
+
+TEST(AgainTest, ALongControlThatOnlyDriftsIsHealthy) {
+  Systems drifting{.with = {kStayed}, .without = kUndecided};
+  EXPECT_EQ(Ask(drifting, {}).again, Again::kHappens);
 }
 
 TEST(AgainTest, WhatNeitherStaysNorRecoversIsUndecided) {

@@ -78,6 +78,7 @@ class SimulatedSoak final : public runner::Soak {
 
   void Step() {
     at_ns_ += kStepNs;
+    if (options_.freezes && world_.started_ == 1 && armed_) return;
     const double seconds = static_cast<double>(at_ns_ - 1'000'000'000) / 1e9;
     const double slowed = Slowed();
     if (slowed > 0 && options_.breaks) broken_ = true;

@@ -30,6 +30,7 @@ struct SimulatedOptions {
   double storm_period_s = 0;  // After a slow-down of 2 s it synchronises all again each such period, for half of it.
   int bad_start = 0;  // The system that is started as this one, from 1, begins with a second of requests in its queue.
   int failed_start = 0;  // ... or ends at once.
+  bool freezes = false;  // The first system stands still from the moment that a delay is armed.
 };
 
 // Sites of the simulated program.

@@ -253,6 +253,23 @@ TEST_F(TestCampaignTest, AHangingTestIsExcludedAfterOneRun) {
   EXPECT_EQ(std::ranges::count(log, "Suite.Hang hook - -"), 1);
 }
 
+TEST_F(TestCampaignTest, RunsAreListedBeforeTheProfileIsComplete) {
+  Cases("Pass");
+  sink_.on_run = [&](const model::Run&) { EXPECT_EQ(campaign_->ReadWorkloads()->size(), 1U); };
+  EXPECT_EQ(RunProfile(config_, options_.run, *campaign_, sink_, stop_)->profile_runs, 5U);
+}
+
+TEST_F(TestCampaignTest, AStoredRunThatRecordedNothingIsMadeAgain) {
+  Cases("Quiet");
+  ASSERT_TRUE(Run());
+  model::Run run = **campaign_->ReadRun(store::KeyOf(Planned().front(), 0));
+  run.observations.clear();
+  run.losses["spool_full"] = 4;
+  ASSERT_TRUE(campaign_->WriteRun(run));
+  EXPECT_EQ(Run()->runs.injection_runs, 1U);
+  EXPECT_EQ(Run()->runs.injection_runs, 0U);
+}
+
 TEST_F(TestCampaignTest, WithoutBodyHooksTheProcessIsTheBody) {
   Cases("NoHook1,NoHook2,Pass");
   const auto summary = Run();

@@ -27,12 +27,12 @@ class Trials {
   }
   model::Trial Nothing(double seconds = 0.6) { return Make({.length_ns = static_cast<int64_t>(seconds * 1e9)}, false); }
   model::Trial Make(const model::Trigger& trigger, bool fresh) {
-    auto trial = executor_.Execute(
-        {.setup = {"steady", {}}, .trigger = trigger, .fresh = fresh, .control = fresh && trigger.IsNothing()});
+    auto trial = executor_.Execute({.setup = {"steady", {}}, .trigger = trigger, .fresh = fresh});
     EXPECT_TRUE(trial) << (trial ? "" : trial.error().message);
     return trial ? *trial : model::Trial{};
   }
   std::vector<std::string> Notes() { return executor_.Learn({"steady", {}}).value().notes; }
+  std::vector<std::string> TrialNotes() { return executor_.TakeNotes(); }
   int started() const { return world_.started(); }
   int64_t now_ns() const { return world_.now_ns(); }
 
@@ -236,6 +236,20 @@ TEST(TrialExecutorTest, AnOutageWithPausesIsNoRecovery) {
   Trials trials({.requests = 300, .served = 900, .storm_period_s = 3});
   const model::Trial trial = trials.Slow(2.1, true);
   EXPECT_EQ(trial.outcome, Outcome::kStayed) << trial.note;
+}
+
+TEST(TrialExecutorTest, AFreshSystemWithoutATriggerIsWatchedAsLongAsOneThatStaysDown) {
+  EXPECT_GE(Trials({}).Make({.length_ns = kSecond}, true).watched_ns, kFreshStayNs);
+}
+
+TEST(TrialExecutorTest, ASystemThatStandsStillIsToldAndTheTrialIsMadeInANewOne) {
+  Trials trials({.freezes = true});
+  trials.Notes();
+  EXPECT_EQ(trials.Slow(0.6).outcome, Outcome::kRecovered);
+  EXPECT_EQ(trials.started(), 2);
+  const auto notes = trials.TrialNotes();
+  ASSERT_EQ(notes.size(), 1U);
+  EXPECT_TRUE(notes.front().contains("soak steady stood still"));
 }
 
 TEST(TrialExecutorTest, AFaultThatNobodyReachesIsNotMade) {

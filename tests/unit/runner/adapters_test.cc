@@ -383,6 +383,18 @@ TEST(Adapters, AnEntryOfCtestRunsInItsFolderWithItsEnvironment) {
   EXPECT_EQ(ListTargets(config, **directories).error().code, model::Code::kUnavailable);
 }
 
+TEST(Adapters, AGuardInCtestIsNoTestOfTheCampaign) {
+  const auto entries = ParseCtestList(R"({
+    "kind": "ctestInfo", "tests": [
+      {"name": "by_command", "command": ["/usr/bin/csnake", "-C", "/src", "guard", "--run", "g.yml"]},
+      {"name": "csnake.c-1", "command": ["/src/guard.sh"], "properties": [{"name": "LABELS", "value": ["csnake"]}]},
+      {"name": "mine", "command": ["/src/test", "guard"], "properties": [{"name": "LABELS", "value": ["csnake"]}]}]})",
+                                      {});
+  ASSERT_TRUE(entries);
+  ASSERT_EQ(entries->size(), 1U);
+  EXPECT_EQ(entries->front().name, "mine");
+}
+
 // What CTest does for `ctest -R '^name$'`, in one command.
 class WrappedEntries : public testing::Test {
  protected:

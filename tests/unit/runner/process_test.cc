@@ -104,6 +104,23 @@ TEST_F(ProcessTest, WhatATestLeavesBehindIsKilled) {
   ExpectAllGone();
 }
 
+TEST_F(ProcessTest, ATestMaySignalItsParent) {
+  for (const std::string name : {"TERM", "HUP", "INT", "STOP"}) {
+    const auto exit = Execute(Shell("kill -" + name + " $PPID; sleep 0.05; exit 7"), stop_);
+    ASSERT_TRUE(exit) << name << ": " << exit.error().message;
+    EXPECT_EQ(ToText(*exit), "exit 7") << name;
+  }
+  EXPECT_EQ(Execute(Shell("kill -STOP $PPID; sleep 100", kSecond / 10), stop_)->ending, model::Ending::kTimedOut);
+}
+
+TEST_F(ProcessTest, ATestThatKillsItsParentHasCrashedAndLeavesNothing) {
+  const auto exit = Execute(Shell("setsid sleep 100 & echo $! >> pids; kill -KILL $PPID; sleep 100"), stop_);
+  ASSERT_TRUE(exit) << exit.error().message;
+  EXPECT_EQ(exit->ending, model::Ending::kCrashed);
+  EXPECT_EQ(Pids().size(), 1U);
+  ExpectAllGone();
+}
+
 TEST_F(ProcessTest, StopNowKillsAndIsReported) {
   std::jthread stopper([this] {
     AwaitPids();
