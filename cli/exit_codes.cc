@@ -15,7 +15,8 @@ constexpr auto kMeanings = std::to_array<ExitMeaning>({
     {kRed, "The tests fail without any fault. Repair them, or leave them out."},
     {kNothing, "There is nothing to test: no fault point, no test, or an empty selection."},
     {kDefect, "CSnake has a defect. Please report it with the message."},
-    {kInterruptedExit, "Ctrl-C or SIGTERM interrupted the command. Run the same command again to continue."},
+    {kInterruptedExit, "Ctrl-C interrupted the command. Run the same command again to continue."},
+    {kTerminatedExit, "SIGTERM interrupted the command. Run the same command again to continue."},
 });
 
 }  // namespace
