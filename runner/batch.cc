@@ -172,8 +172,7 @@ class Scheduler {
       End(job.series);
       return batch_.cut_off(job.request);
     }
-    if (RecordedNothing(done.outcome->run)) return Retry(job, done.outcome->run);
-    Judge(job.series, *std::move(done.outcome));
+    Judge(job, *done.outcome);
   }
 
   void Fails(const Job& job, const model::Error& error) {
@@ -194,12 +193,14 @@ class Scheduler {
       dropped_ = true;
   }
 
-  void Judge(size_t index, RunOutcome outcome) {
-    const auto verdict = batch_.judge(series_[index], std::move(outcome));
+  void Judge(const Job& job, const RunOutcome& outcome) {
+    const size_t index = job.series;
+    const auto verdict = batch_.judge(series_[index], outcome);
     if (!verdict) {
       failed_ = verdict.error();
       return;
     }
+    if (*verdict == Verdict::kEmpty) return Retry(job, outcome.run);
     if (*verdict == Verdict::kAgain)
       --state_[index].started;  // Only ever the first: later ones wait for its verdict.
     else

@@ -27,6 +27,7 @@ enum class Verdict {
   kContinue,
   kEndSeries,  // No further repeats.
   kAgain,      // This run does not count: do the same repeat again, with what is now in Series::request.
+  kEmpty,      // It recorded nothing (recording.h) and was not stored: make it again, twice at most.
 };
 
 struct Batch {
@@ -45,7 +46,6 @@ struct Batch {
 };
 
 // True when everything was done, false when `stop` or the deadline ended it early, or a run was cut off.
-// A run that recorded nothing (recording.h) is not judged but made again, twice at most.
 // Errors: the first of a run or of `judge`, or NothingRecorded(); what runs then is killed and dropped.
 // Cost: logarithmic in the number of series for each run.
 model::Result<bool> RunAll(std::vector<Series>& series, const Batch& batch);

@@ -225,6 +225,7 @@ model::Result<Series> Session::InjectionSeries(const Wanted& wanted, int begin) 
 }
 
 model::Result<Verdict> Session::JudgeInjection(Series& series, RunOutcome outcome) {
+  if (RecordedNothing(outcome.run)) return Verdict::kEmpty;
   for (const auto& [key, seen] : outcome.run.observations)
     if (!catalogue_.Find(key.site)) ++outcome.run.losses[std::string(store::kSpoolDamaged)];
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());

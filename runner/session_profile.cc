@@ -7,6 +7,7 @@
 
 #include "runner/names.h"
 #include "runner/origin.h"
+#include "runner/recording.h"
 #include "runner/session.h"
 
 namespace csnake::runner {
@@ -145,6 +146,7 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
     if (HasBodies(workload.adapter) && outcome.run.processes > 0) summary_.fell_back.push_back(workload.name);
     return Verdict::kAgain;
   }
+  if (RecordedNothing(outcome.run)) return Verdict::kEmpty;
   profiles_[workload.name];  // Marks it as begun; read anew from the store below.
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());
   modules_.insert(outcome.modules.begin(), outcome.modules.end());

@@ -5,14 +5,16 @@
 . "$(dirname "$0")/lib.sh"
 cd "$work"
 cat >worker.c <<'EOF'
+#include <sys/resource.h>
 #include <unistd.h>
 static int Step(int n) {
   if (n < 0) return -1;
   return usleep(1000);
 }
 int main(int count, char** arguments) {
-  (void)arguments;
-  for (int i = 0; i < 3 || count > 1; ++i) Step(i);
+  const char mode = count > 1 ? arguments[1][0] : 0;
+  if (mode == 'l') setrlimit(RLIMIT_FSIZE, &(struct rlimit){8192, 8192});
+  for (int i = 0; i < 3 || mode == 'f'; ++i) Step(i);
   return 0;
 }
 EOF
@@ -29,7 +31,7 @@ expect 0 "left out: blocked: the budget cut off its run" timeout 60 csnake run -
 expect 0 "0 of 0 runs" csnake runs --test blocked
 csnake runs --test good --json | grep -q '"fault"' || die "the test that hangs kept the good one from its experiments"
 
-# SIGTERM does not wait for a test, and the runs of a profile that never ended are listed.
+# SIGTERM does not wait for a test.
 terminate() { # terminate COMMAND...: sends SIGTERM once the file `began` exists.
   rm -f began
   timeout -s KILL 60 "$@" &
@@ -47,6 +49,13 @@ expect 143 "listed the tests" terminate csnake run
 configure "tests: [{adapter: command, name: killer, run: [sh, -c, 'kill -KILL \$PPID; sleep 1000']}, $good]"
 expect 0 "killer takes no part" timeout 60 csnake profile
 grep -q "parent process" .csnake/logs/killer.log || die "the log does not name the cause"
+
+# A test that limits the size of its files can still be recorded; one that spoils every recording ends the command.
+configure 'tests: [{adapter: command, name: thrifty, run: [./worker, limit]}]'
+expect 0 "1 tests take part" csnake profile
+configure "tests: [{adapter: command, name: spoils, run: [sh, -c, './worker; truncate -s 0 \$CSNAKE_SPOOL/*.spool']}]"
+expect 3 "the runs of spoils record nothing" csnake profile
+expect 0 "0 of 0 runs" csnake runs
 
 mkdir own
 configure "tests: [{adapter: command, name: tidy, dir: own, run: [sh, -c, '../worker; rmdir ../own']}, $good]"

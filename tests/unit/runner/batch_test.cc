@@ -37,6 +37,7 @@ class BatchTest : public testing::Test {
     const std::string root = scratch.path().string();
     const std::atomic<int> stop = 0;
     const auto judge = [&](Series&, const RunOutcome& outcome) {
+      if (RecordedNothing(outcome.run)) return Verdict::kEmpty;
       judged.push_back(outcome.run.workload + std::to_string(outcome.run.repeat));
       return Verdict::kContinue;
     };
