@@ -20,7 +20,7 @@ target_sources(csnake PRIVATE cmd_clean.cc cmd_completion.cc cmd_help.cc cmd_ini
 target_sources(csnake PRIVATE cmd_baseline.cc cmd_gate.cc cmd_guard.cc cmd_merge.cc known.cc)
 target_sources(csnake PRIVATE cmd_export.cc cmd_report.cc files.cc open_campaign.cc output.cc standard_streams.cc)
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::config csnake::store csnake::runner csnake::fca
+target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca
                       csnake::solver csnake::stitcher csnake::campaign csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)
 target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc tests.cc)
 target_sources(csnake PRIVATE assess.cc log.cc reports.cc retry.cc)

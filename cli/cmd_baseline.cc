@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
+#include <optional>
 
 #include "cli/command.h"
 #include "cli/known.h"
@@ -25,13 +26,32 @@ struct Project {
 Result<Project> Open(const Globals& globals) {
   auto config = LoadConfig(globals);
   if (!config) return std::unexpected(config.error());
-  auto known = ReadKnown(*config);
+  auto known = ReadKnown(*config, Use::kWrite);
   if (!known) return std::unexpected(known.error());
   const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
   if (!campaign) return std::unexpected(campaign.error());
   auto now = ReadNow(**campaign, *config);
   if (!now) return std::unexpected(now.error());
   return Project{*std::move(config), *std::move(now), *std::move(known)};
+}
+
+// Neither file is written unless both can be read again. `edit` makes the new text of the triage file from the old one.
+// An absent `baseline` stays as it is.
+template <typename Edit>
+Result<void> Save(const config::Config& config, const std::optional<gate::Baseline>& baseline, const Edit& edit) {
+  const auto before = ReadText(TriagePath(config));
+  if (!before) return std::unexpected(before.error());
+  const Result<std::string> after = edit(*before);
+  if (!after) return std::unexpected(after.error());
+  const std::string text = baseline ? gate::ToText(*baseline) : "";
+  if (baseline) {
+    const auto again = gate::BaselineFromText(text, config.gate.baseline);
+    const auto read = again ? DecisionsFor(*again, *after, config.gate.triage) : std::unexpected(again.error());
+    if (!read) return Fail(read.error().code, read.error().message + "; nothing was written");
+  }
+  if (*after != *before)
+    if (auto good = WriteText(TriagePath(config), *after); !good) return good;
+  return baseline ? WriteText(BaselinePath(config), text) : Result<void>();
 }
 
 int Finish(const Result<std::string>& said) {
@@ -69,11 +89,15 @@ class BaselineCommand final : public Command {
                   project.config.gate.baseline + " exists; `csnake baseline update` brings it up to date");
     auto after = Changed(project);
     if (!after) return std::unexpected(after.error());
+    std::vector<std::pair<std::string, std::string>> ids;  // Renamed code changes them, and decisions follow.
     if (action_ == "init" || action_ == "update") {
       after->recoveries = project.now.slowest;
-      if (auto good = MoveDecisions(project); !good) return std::unexpected(good.error());
+      ids = gate::ChangedIds(before, project.now.stories, project.now.tried);
     }
-    if (auto good = WriteText(path, gate::ToText(*after)); !good) return std::unexpected(good.error());
+    const auto rename = [&](const std::string& text) {
+      return gate::RenameDecisions(text, ids, project.config.gate.triage);
+    };
+    if (auto good = Save(project.config, *after, rename); !good) return std::unexpected(good.error());
     return fmt::format("{}: {} findings, {} before; commit it with the code", project.config.gate.baseline,
                        after->stories.size(), before.stories.size());
   }
@@ -85,20 +109,6 @@ class BaselineCommand final : public Command {
     const auto story = campaign::FindFinding(project.now.analysis.findings, finding_);
     if (!story) return std::unexpected(story.error());
     return gate::Accept(before, project.now.stories[*story]);
-  }
-
-  // Renamed code changes the ids of findings: decisions about them follow.
-  static Result<void> MoveDecisions(const Project& project) {
-    const std::string path = TriagePath(project.config);
-    auto text = ReadText(path);
-    if (!text) return std::unexpected(text.error());
-    const std::string old = *text;
-    for (const auto& [before, after] :
-         gate::ChangedIds(project.known.baseline, project.now.stories, project.now.tried)) {
-      text = gate::RenameDecision(*text, before, after, project.config.gate.triage);
-      if (!text) return std::unexpected(text.error());
-    }
-    return *text == old ? Result<void>() : WriteText(path, *text);
   }
 
   std::string action_, finding_;
@@ -159,13 +169,11 @@ class TriageCommand final : public Command {
     const gate::Story& story = project->now.stories[*index];
     decision_.state = *state;
     decision_.id = story.id;
-    const auto text = ReadText(TriagePath(project->config));
-    if (!text) return std::unexpected(text.error());
-    const auto changed = gate::SetDecision(*text, decision_, project->config.gate.triage);
-    if (!changed) return std::unexpected(changed.error());
-    if (auto good = WriteText(TriagePath(project->config), *changed); !good) return std::unexpected(good.error());
-    const std::string baseline = gate::ToText(gate::Accept(project->known.baseline, story));
-    if (auto good = WriteText(BaselinePath(project->config), baseline); !good) return std::unexpected(good.error());
+    const auto set = [&](const std::string& text) {
+      return gate::SetDecision(text, decision_, project->config.gate.triage);
+    };
+    if (auto good = Save(project->config, gate::Accept(project->known.baseline, story), set); !good)
+      return std::unexpected(good.error());
     return fmt::format("{} is {} now; commit {} and {}", story.id, state_, project->config.gate.triage,
                        project->config.gate.baseline);
   }
@@ -176,18 +184,28 @@ class TriageCommand final : public Command {
     if (!config) return std::unexpected(config.error());
     const auto known = ReadKnown(*config);
     if (!known) return std::unexpected(known.error());
-    const auto found =
-        std::ranges::find_if(known->decisions, [&](const gate::Decision& one) { return one.id.starts_with(finding_); });
-    if (finding_.empty() || found == known->decisions.end())
+    const auto id = DecidedId(known->decisions);
+    if (!id) return id;
+    std::optional<gate::Baseline> left = gate::Remove(known->baseline, *id);
+    if (left == known->baseline) left.reset();
+    const auto remove = [&](const std::string& text) { return gate::RemoveDecision(text, *id, config->gate.triage); };
+    if (auto good = Save(*config, left, remove); !good) return std::unexpected(good.error());
+    return *id + " counts as new again, if it still occurs";
+  }
+
+  Result<std::string> DecidedId(const std::vector<gate::Decision>& decisions) const {
+    std::vector<std::string> ids;
+    for (const gate::Decision& one : decisions) {
+      if (one.id == finding_) return one.id;
+      if (!finding_.empty() && one.id.starts_with(finding_)) ids.push_back(one.id);
+    }
+    if (ids.size() == 1) return ids.front();
+    if (ids.empty())
       return Fail(Code::kNotFound,
                   "no decision about a finding that begins with `" + finding_ + "`; `csnake triage` lists them");
-    const auto changed = gate::RemoveDecision(*ReadText(TriagePath(*config)), found->id, config->gate.triage);
-    if (!changed) return std::unexpected(changed.error());
-    if (auto good = WriteText(TriagePath(*config), *changed); !good) return std::unexpected(good.error());
-    const gate::Baseline left = gate::Remove(known->baseline, found->id);
-    if (left != known->baseline)
-      if (auto good = WriteText(BaselinePath(*config), gate::ToText(left)); !good) return std::unexpected(good.error());
-    return found->id + " counts as new again, if it still occurs";
+    return Fail(Code::kInvalidArgument,
+                fmt::format("{} decisions begin with `{}`, such as {} and {}: give more of the id", ids.size(),
+                            finding_, ids[0], ids[1]));
   }
 
   std::string action_ = "list", finding_, state_;
@@ -226,10 +244,7 @@ class DiffCommand final : public Command {
 
   Result<gate::Baseline> Before(const Globals& globals) const {
     const std::string path = std::filesystem::path(globals.directory) / before_;
-    if (std::filesystem::is_regular_file(path)) {
-      const auto text = ReadText(path);
-      return text ? gate::BaselineFromText(*text, before_) : std::unexpected(text.error());
-    }
+    if (std::filesystem::is_regular_file(path)) return ReadBaseline(path, before_);
     const auto project = Open(In(globals, before_));
     if (!project) return std::unexpected(project.error());
     return gate::Baseline{.stories = gate::Update({}, project->now.stories, project->now.tried).stories,

@@ -64,7 +64,7 @@ Result<explorer::Command> Repeat(const config::Config& config, const store::Camp
 // Says of each finding what the baseline knows, and what that has besides; nothing without one.
 Result<void> CompareWithBaseline(const config::Config& config, const store::Campaign& campaign,
                                  const campaign::Analysis& analysis, explorer::Analysed& analysed) {
-  const auto text = ReadText(BaselinePath(config));
+  const auto text = ReadBaselineText(config);
   if (!text) return std::unexpected(text.error());
   if (text->empty()) return {};
   const auto baseline = gate::BaselineFromText(*text, config.gate.baseline);

@@ -216,9 +216,7 @@ class CyclesCommand final : public Command {
   model::Result<void> KeepChosen(campaign::Analysis& analysis) const {
     model::Findings& findings = analysis.findings;
     if (!baseline_.empty()) {
-      const auto text = ReadText(baseline_);
-      if (!text) return std::unexpected(text.error());
-      const auto baseline = gate::BaselineFromText(*text, baseline_);
+      const auto baseline = ReadBaseline(baseline_, baseline_);
       if (!baseline) return std::unexpected(baseline.error());
       std::vector<model::Cluster> fresh;
       for (const gate::Compared& one : gate::Compare(baseline->stories, gate::StoriesOf(analysis.catalogue, findings),

@@ -37,7 +37,8 @@ class InitCommand final : public Command {
     std::error_code error;
     const std::string root = std::filesystem::canonical(globals.directory, error).string();
     if (error) return Report({Code::kInvalidArgument, "cannot enter " + globals.directory + ": " + error.message()});
-    const std::string path = root + "/csnake.yml";
+    const std::string yaml = root + "/csnake.yaml";
+    const std::string path = std::filesystem::exists(yaml, error) ? yaml : root + "/csnake.yml";
     if (!print_ && std::filesystem::exists(path, error)) return Report(WriteNew(path, "").error());
     const auto scan = ScanProject(root, ctest_.empty() ? "" : (std::filesystem::path(root) / ctest_).string());
     if (!scan) return Report(scan.error());

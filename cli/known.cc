@@ -1,14 +1,13 @@
 #include "cli/known.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
+#include <cstdio>
 #include <ctime>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
 #include "cli/output.h"
+#include "input/limits.h"
+#include "input/text.h"
 
 namespace csnake::cli {
 namespace {
@@ -26,6 +25,41 @@ Result<void> CheckTried(const store::Campaign& campaign, const gate::Tried& trie
     return Fail(Code::kRedTests, "no test can take part: " + workloads->front().name + ": " +
                                      workloads->front().excluded + "; `csnake profile` lists them all");
   return Fail(Code::kNothingToTest, "the stored campaign made no fault yet; `csnake run` does");
+}
+
+Result<std::string> ReadIfThere(const std::string& path, size_t bytes_max) {
+  auto text = input::ReadFile(path, bytes_max);
+  if (text || text.error().code != Code::kNotFound) return text;
+  if (std::error_code ignored; std::filesystem::is_symlink(path, ignored))
+    return Fail(Code::kNotFound, path + " is a link to a file that does not exist; correct or remove the link");
+  return "";
+}
+
+// A project has no such file before its first finding. A name that somebody typed may be a slip, though.
+Result<void> CheckNamed(const config::Config& config, const std::string& key, const std::string& name,
+                        const std::string& usual) {
+  const auto origin = config.origins.find(key);
+  const std::filesystem::path path = std::filesystem::path(config.root) / name;
+  std::error_code error;
+  if (origin == config.origins.end() || name == usual || std::filesystem::exists(path, error) || error) return {};
+  const std::string what = key + ": " + path.string() + " does not exist";
+  if (origin->second != config::Origin::kFile)
+    return Fail(Code::kNotFound, what + "; correct the name, or name an empty file to begin with nothing");
+  std::fprintf(stderr, "csnake: %s, so it counts as empty\n", what.c_str());
+  return {};
+}
+
+Result<gate::Baseline> ReadProjectBaseline(const config::Config& config) {
+  const auto text = ReadBaselineText(config);
+  if (!text) return std::unexpected(text.error());
+  if (text->empty()) return gate::Baseline{};
+  auto baseline = gate::BaselineFromText(*text, config.gate.baseline);
+  // `csnake baseline` has no flag for another file.
+  const auto origin = config.origins.find("gate.baseline");
+  if (!baseline && (origin == config.origins.end() || origin->second != config::Origin::kFlag))
+    baseline.error().message +=
+        ". Or remove the file and run `csnake baseline init`, which takes all findings of the stored campaign as known";
+  return baseline;
 }
 
 }  // namespace
@@ -51,32 +85,39 @@ std::string BaselinePath(const config::Config& config) {
 }
 std::string TriagePath(const config::Config& config) { return std::filesystem::path(config.root) / config.gate.triage; }
 
-Result<gate::Known> ReadKnown(const config::Config& config) {
-  gate::Known known;
-  const auto baseline = ReadText(BaselinePath(config));
-  if (!baseline) return std::unexpected(baseline.error());
-  if (!baseline->empty()) {
-    auto read = gate::BaselineFromText(*baseline, config.gate.baseline);
-    if (!read) return std::unexpected(read.error());
-    known.baseline = *std::move(read);
+Result<gate::Known> ReadKnown(const config::Config& config, Use use) {
+  if (use == Use::kRead) {
+    const config::Gate usual;
+    auto good = CheckNamed(config, "gate.baseline", config.gate.baseline, usual.baseline);
+    if (good) good = CheckNamed(config, "gate.triage", config.gate.triage, usual.triage);
+    if (!good) return std::unexpected(good.error());
   }
+  auto baseline = ReadProjectBaseline(config);
+  if (!baseline) return std::unexpected(baseline.error());
   const auto triage = ReadText(TriagePath(config));
   if (!triage) return std::unexpected(triage.error());
-  auto decisions = gate::DecisionsFromText(*triage, config.gate.triage);
+  auto decisions = DecisionsFor(*baseline, *triage, config.gate.triage);
   if (!decisions) return std::unexpected(decisions.error());
-  known.decisions = *std::move(decisions);
-  return known;
+  return gate::Known{.baseline = *std::move(baseline), .decisions = *std::move(decisions)};
 }
 
-Result<std::string> ReadText(const std::string& path) {
-  std::error_code ignored;
-  if (!std::filesystem::exists(path, ignored)) return "";
-  std::ifstream in(path);
-  std::ostringstream text;
-  text << in.rdbuf();
-  if (!in || std::filesystem::is_directory(path, ignored))
-    return Fail(Code::kUnavailable, "cannot read " + path + ": is it a file, and may you read it?");
-  return text.str();
+Result<std::string> ReadText(const std::string& path) { return ReadIfThere(path, input::kYamlBytesMax); }
+
+Result<std::string> ReadBaselineText(const config::Config& config) {
+  return ReadIfThere(BaselinePath(config), input::kJsonBytesMax);
+}
+
+Result<gate::Baseline> ReadBaseline(const std::string& path, const std::string& name) {
+  const auto text = input::ReadFile(path, input::kJsonBytesMax);
+  return text ? gate::BaselineFromText(*text, name) : std::unexpected(text.error());
+}
+
+Result<std::vector<gate::Decision>> DecisionsFor(const gate::Baseline& baseline, std::string_view text,
+                                                 const std::string& name) {
+  std::vector<std::string> ids;
+  ids.reserve(baseline.stories.size());
+  for (const gate::Story& story : baseline.stories) ids.push_back(story.id);
+  return gate::DecisionsFromText(text, name, ids);
 }
 
 Result<void> WriteText(const std::string& path, std::string_view text) { return WriteFile(path, text); }

@@ -25,14 +25,21 @@ struct Now {
 //         kNothingToTest  nothing was tried; those of the analysis.
 model::Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& config);
 
-// gate.baseline and gate.triage; a file that does not exist is empty. Errors: kCorrupt,
-// kInvalidArgument with the place.
-model::Result<gate::Known> ReadKnown(const config::Config& config);
+// gate.baseline and gate.triage. A file that does not exist is empty, unless a flag or a variable names it and the
+// command only reads it. Errors: kCorrupt, kInvalidArgument with the place; kNotFound; kUnavailable.
+enum class Use { kRead, kWrite };
+model::Result<gate::Known> ReadKnown(const config::Config& config, Use use = Use::kRead);
 std::string BaselinePath(const config::Config& config);
 std::string TriagePath(const config::Config& config);
 
 // An absent file is an empty text.
-model::Result<std::string> ReadText(const std::string& path);
+model::Result<std::string> ReadText(const std::string& path);  // Up to the limit of a YAML file.
+model::Result<std::string> ReadBaselineText(const config::Config& config);
+// The file must exist. `name` stands in messages.
+model::Result<gate::Baseline> ReadBaseline(const std::string& path, const std::string& name);
+// The decisions of a triage file's text, checked against the ids of `baseline`.
+model::Result<std::vector<gate::Decision>> DecisionsFor(const gate::Baseline& baseline, std::string_view text,
+                                                        const std::string& name);
 // Replaces the file at once, or leaves it. Errors: kUnavailable.
 model::Result<void> WriteText(const std::string& path, std::string_view text);
 

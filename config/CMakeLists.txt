@@ -1,9 +1,8 @@
-find_package(yaml-cpp REQUIRED)
 set(schema ${CMAKE_CURRENT_BINARY_DIR}/schema_text.cc)
 add_custom_command(OUTPUT ${schema} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/schema.json -DHEADER=config/schema.h
     -DFUNCTION=csnake::config::Schema -DOUT=${schema} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake
   DEPENDS schema.json ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
-csnake_library(config SOURCES config.cc entry.cc glob.cc library.cc lists.cc load.cc nearest.cc paths.cc placeholders.cc schema.cc
+csnake_library(config SOURCES commands.cc config.cc entry.cc glob.cc library.cc lists.cc load.cc nearest.cc paths.cc placeholders.cc schema.cc
                settings.cc soaks.cc ${schema}
-               tests.cc units.cc PUBLIC csnake::model PRIVATE yaml-cpp)
+               tests.cc units.cc PUBLIC csnake::model PRIVATE csnake::input)
 target_sources(csnake_config PRIVATE processors.cc)

@@ -3,21 +3,24 @@
 #include <charconv>
 #include <regex>
 
+#include "input/limits.h"
+
 namespace csnake::config {
 
-Entry::Entry(const Config& config, const YAML::Node& node, std::string_view where,
+Entry::Entry(const Config& config, const input::Node& node, std::string_view where,
              std::span<const std::string_view> known)
     : config_(config), node_(node), where_(where), good_(CheckKeys(config, node, where, known)) {}
 
 bool Entry::Has(const char* key) const { return good_ && node_[key]; }
 
-void Entry::Complain(const YAML::Node& at, const std::string& what) {
+void Entry::Complain(const input::Node& at, const std::string& what) {
   if (good_) good_ = config::At(config_, at.Mark(), where_ + ": " + what);
 }
 
 void Entry::Text(const char* key, std::string& out) {
   if (!Has(key)) return;
-  const YAML::Node value = node_[key];
+  const input::Node value = node_[key];
+  if (value.IsNull()) return Complain(key, "expected a value");
   if (!value.IsScalar()) return Complain(key, "expected one value, not a list or map");
   if (value.Scalar().empty()) return Complain(key, "expected a value");
   out = value.Scalar();
@@ -27,30 +30,28 @@ void Entry::Texts(const char* key, std::vector<std::string>& out) {
   if (Has(key)) Texts(key, node_[key], out);
 }
 
-void Entry::Texts(const std::string& label, const YAML::Node& value, std::vector<std::string>& out) {
+void Entry::Texts(const std::string& label, const input::Node& value, std::vector<std::string>& out) {
   if (!value.IsScalar() && !value.IsSequence()) return Complain(value, label + ": expected a list, such as [a, b]");
   if (value.IsScalar()) out.push_back(value.Scalar());
-  for (const YAML::Node& item : value) {
+  for (const input::Node& item : value.Items()) {
+    if (item.IsNull()) return Complain(item, label + ": a value is missing; the words null and ~ need quotes");
+    if (item.Members().size() == 1 && item.Members()[0].value.IsNull())
+      return Complain(item, label + ": expected one value, not a map; a word with braces needs quotes, such as \"{" +
+                                input::Excerpt(item.Members()[0].key.Scalar()) + "}\"");
     if (!item.IsScalar()) return Complain(item, label + ": expected one value, not a list or map");
     out.push_back(item.Scalar());
   }
   if (out.empty()) Complain(value, label + ": expected at least one value");
 }
 
-std::vector<std::pair<std::string, YAML::Node>> Entry::Members(const char* key, std::string_view example) {
-  std::vector<std::pair<std::string, YAML::Node>> members;
+std::vector<std::pair<std::string, input::Node>> Entry::Members(const char* key, std::string_view example) {
+  std::vector<std::pair<std::string, input::Node>> members;
   if (!Has(key)) return members;
-  const YAML::Node map = node_[key];
+  const input::Node map = node_[key];
   if (!map.IsMap()) Complain(key, "expected names with values, such as " + std::string(example));
-  std::set<std::string> names;
-  for (const auto& member : map) {
-    if (!good_) break;
-    if (!member.first.IsScalar() || member.first.Scalar().empty())
-      Complain(member.first, std::string(key) + ": a name must be one word");
-    else if (!names.insert(member.first.Scalar()).second)
-      Complain(member.first, std::string(key) + ": \"" + member.first.Scalar() + "\" is given twice");
-    else
-      members.emplace_back(member.first.Scalar(), member.second);
+  for (const auto& [name, value] : map.Members()) {
+    if (name.Scalar().empty()) Complain(name, std::string(key) + ": a name must be one word");
+    if (good_) members.emplace_back(name.Scalar(), value);
   }
   return members;
 }
@@ -66,6 +67,10 @@ void Entry::Variables(const char* key, std::map<std::string, std::string>& out) 
 
 void Entry::Pattern(const char* key, std::string& out) {
   Text(key, out);
+  if (out.empty()) return;
+  if (out.size() > input::kPatternBytesMax)
+    return Complain(
+        key, "the regular expression is too long; the limit is " + std::to_string(input::kPatternBytesMax) + " bytes");
   try {
     const std::regex checked(out);
   } catch (const std::regex_error& error) {

@@ -20,25 +20,25 @@ namespace csnake::config {
 class Entry {
  public:
   // `where` stands in messages: "soaks". `known`: the keys that there are.
-  Entry(const Config& config, const YAML::Node& node, std::string_view where, std::span<const std::string_view> known);
+  Entry(const Config& config, const input::Node& node, std::string_view where, std::span<const std::string_view> known);
 
-  bool Has(const char* key) const;                             // False after a mistake.
-  YAML::Node At(const char* key) const { return node_[key]; }  // Only of what it has.
+  bool Has(const char* key) const;                              // False after a mistake.
+  input::Node At(const char* key) const { return node_[key]; }  // Only of what it has.
 
   // An absent key leaves `out` as it is.
   void Text(const char* key, std::string& out);
   void Texts(const char* key, std::vector<std::string>& out);  // One value is a list of one.
-  void Texts(const std::string& label, const YAML::Node& value, std::vector<std::string>& out);
+  void Texts(const std::string& label, const input::Node& value, std::vector<std::string>& out);
   void Variables(const char* key, std::map<std::string, std::string>& out);  // Of an environment.
   void Pattern(const char* key, std::string& out);                           // A regular expression.
   void Cpus(int& out);
   // Names and values of a map, in its order. `example` shows one.
-  std::vector<std::pair<std::string, YAML::Node>> Members(const char* key, std::string_view example);
+  std::vector<std::pair<std::string, input::Node>> Members(const char* key, std::string_view example);
 
   // The whole entry, the value of one of its keys, or something in it is wrong.
   void Complain(const std::string& what) { Complain(node_, what); }
   void Complain(const char* key, const std::string& what) { Complain(node_[key], key + (": " + what)); }
-  void Complain(const YAML::Node& at, const std::string& what);
+  void Complain(const input::Node& at, const std::string& what);
 
   void Take(const Entry& part) { good_ = part.good_; }  // A map within this entry, and what was wrong in it.
 
@@ -46,19 +46,20 @@ class Entry {
 
  private:
   const Config& config_;
-  const YAML::Node node_;
+  const input::Node node_;
   std::string where_;
   model::Result<void> good_;
 };
 
 // Reads a list of entries, each with `read`. Names that they have must differ.
 template <typename Item>
-model::Result<void> ReadEntries(const Config& config, const YAML::Node& node, std::string_view key,
-                                model::Result<Item> (*read)(const Config&, const YAML::Node&), std::vector<Item>& out) {
+model::Result<void> ReadEntries(const Config& config, const input::Node& node, std::string_view key,
+                                model::Result<Item> (*read)(const Config&, const input::Node&),
+                                std::vector<Item>& out) {
   if (!node.IsSequence())
     return At(config, node.Mark(), std::string(key) + ": expected a list, one entry after a dash");
   std::set<std::string> names;
-  for (const YAML::Node& child : node) {
+  for (const input::Node& child : node.Items()) {
     auto item = read(config, child);
     if (!item) return std::unexpected(item.error());
     if constexpr (requires { item->name; })
@@ -71,7 +72,7 @@ model::Result<void> ReadEntries(const Config& config, const YAML::Node& node, st
 }
 
 // `tests` (tests.cc) and `soaks` (soaks.cc).
-model::Result<Test> ReadTest(const Config& config, const YAML::Node& node);
-model::Result<Soak> ReadSoak(const Config& config, const YAML::Node& node);
+model::Result<Test> ReadTest(const Config& config, const input::Node& node);
+model::Result<Soak> ReadSoak(const Config& config, const input::Node& node);
 
 }  // namespace csnake::config

@@ -4,13 +4,17 @@
 #include <array>
 #include <cctype>
 #include <cerrno>
+#include <charconv>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
+#include <set>
 
 #include "config/library_list.h"
 #include "config/nearest.h"
+#include "input/limits.h"
+#include "input/read.h"
+#include "input/text.h"
 
 namespace csnake::config {
 namespace {
@@ -26,7 +30,7 @@ constexpr std::array<std::string_view, 2> kFlags = {"true", "false"};
 // One entry while it is read; errors carry the place.
 class Entry {
  public:
-  Entry(const Config& config, const YAML::Node& node) : config_(config), node_(node) {}
+  Entry(const Config& config, const input::Node& node) : config_(config), node_(node) {}
 
   // Adds the failure that it tells of, and for a call that may have to wait another one without.
   Result<void> Read(std::vector<LibraryCall>& out) {
@@ -55,10 +59,10 @@ class Entry {
   }
 
   void Texts(const char* key, std::vector<std::string>& out) {
-    const YAML::Node value = node_[key];
+    const input::Node value = node_[key];
     if (!value) return;
     if (value.IsScalar()) out.push_back(value.Scalar());
-    for (const YAML::Node& item : value) {
+    for (const input::Node& item : value.Items()) {
       if (!item.IsScalar()) return Complain(std::string(key) + ": expected one word or a list of words");
       out.push_back(item.Scalar());
     }
@@ -66,7 +70,7 @@ class Entry {
   }
 
   void Text(const char* key, std::string& out) {
-    const YAML::Node value = node_[key];
+    const input::Node value = node_[key];
     if (!value) return;
     if (!value.IsScalar() || value.Scalar().empty()) return Complain(std::string(key) + ": expected one value");
     out = value.Scalar();
@@ -119,15 +123,15 @@ class Entry {
   }
 
   const Config& config_;
-  const YAML::Node& node_;
+  const input::Node& node_;
   bool slow_ = false;
   std::string complaint_;
 };
 
-Result<void> ReadEntries(const Config& config, const YAML::Node& node, std::vector<LibraryCall>& out) {
+Result<void> ReadEntries(const Config& config, const input::Node& node, std::vector<LibraryCall>& out) {
   if (node.IsNull()) return {};
   if (!node.IsSequence()) return At(config, node.Mark(), "library: expected a list, one entry after a dash");
-  for (const YAML::Node& item : node)
+  for (const input::Node& item : node.Items())
     if (auto good = Entry(config, item).Read(out); !good) return good;
   return {};
 }
@@ -138,17 +142,17 @@ Result<std::vector<LibraryCall>> ReadLibrary(std::string_view text, const std::s
   Config config;
   config.file = name;
   std::vector<LibraryCall> calls;
-  try {
-    if (auto good = ReadEntries(config, YAML::Load(std::string(text)), calls); !good)
-      return std::unexpected(good.error());
-  } catch (const YAML::Exception& error) {
-    return At(config, error.mark, "not YAML: " + error.msg);
-  }
+  const auto root = input::ReadYaml(text, name);
+  if (!root) return std::unexpected(root.error());
+  if (auto good = ReadEntries(config, *root, calls); !good) return std::unexpected(good.error());
   return calls;
 }
 
 int ErrorNumber(const std::string& name) {
-  if (!name.empty() && std::isdigit(static_cast<unsigned char>(name[0]))) return std::stoi(name);
+  if (!name.empty() && std::isdigit(static_cast<unsigned char>(name[0]))) {
+    int number = 0;
+    return std::from_chars(name.data(), name.data() + name.size(), number).ec == std::errc() ? number : 0;
+  }
   constexpr int kNumbersMax = 256;
   for (int number = 1; number < kNumbersMax; ++number)
     if (const char* known = strerrorname_np(number); known && name == known) return number;
@@ -156,18 +160,20 @@ int ErrorNumber(const std::string& name) {
   return name == "ENOTSUP" ? ENOTSUP : 0;
 }
 
-Result<void> ReadLibraryList(Config& config, const YAML::Node& node) {
+Result<void> ReadLibraryList(Config& config, const input::Node& node) {
   if (!node.IsSequence()) return At(config, node.Mark(), "faults.library: expected a list of files and entries");
-  for (const YAML::Node& item : node) {
+  std::set<std::filesystem::path> files;
+  for (const input::Node& item : node.Items()) {
     if (item.IsMap()) {
       if (auto good = Entry(config, item).Read(config.library); !good) return good;
       continue;
     }
     if (!item.IsScalar()) return At(config, item.Mark(), "faults.library: expected a file or an entry");
     const std::string path = (std::filesystem::path(config.file).parent_path() / item.Scalar()).string();
-    std::ifstream in(path);
-    if (!in) return At(config, item.Mark(), "faults.library: cannot read " + path);
-    auto calls = ReadLibrary(std::string(std::istreambuf_iterator<char>(in), {}), path);
+    if (!files.insert(std::filesystem::path(path).lexically_normal()).second) continue;
+    const auto text = input::ReadFile(path, input::kYamlBytesMax);
+    if (!text) return At(config, item.Mark(), "faults.library: " + text.error().message);
+    auto calls = ReadLibrary(*text, path);
     if (!calls) return std::unexpected(calls.error());
     std::ranges::move(*calls, std::back_inserter(config.library));
   }

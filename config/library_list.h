@@ -6,6 +6,6 @@
 namespace csnake::config {
 
 // Files are relative to csnake.yml.
-model::Result<void> ReadLibraryList(Config& config, const YAML::Node& node);
+model::Result<void> ReadLibraryList(Config& config, const input::Node& node);
 
 }  // namespace csnake::config

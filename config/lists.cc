@@ -7,6 +7,8 @@
 #include "config/entry.h"
 #include "config/library_list.h"
 #include "config/nearest.h"
+#include "input/limits.h"
+#include "input/text.h"
 
 namespace csnake::config {
 namespace {
@@ -15,20 +17,21 @@ using model::Result;
 
 constexpr std::array<std::string_view, 2> kFailOn = {"new-confirmed", "new-plausible"};
 
-Result<Exclusion> ReadExclusion(const Config& config, const YAML::Node& node) {
+Result<Exclusion> ReadExclusion(const Config& config, const input::Node& node) {
   static constexpr std::array<std::string_view, 3> kKeys = {"function", "file", "reason"};
   Entry entry(config, node, "faults.exclude", kKeys);
   Exclusion exclusion;
   entry.Text("function", exclusion.function);
   entry.Text("file", exclusion.file);
   entry.Text("reason", exclusion.reason);
+  exclusion.reason = input::AsUtf8(exclusion.reason);
   if (exclusion.function.empty() && exclusion.file.empty()) entry.Complain("needs function or file");
   if (exclusion.reason.empty()) entry.Complain("needs a reason");
   if (!entry.End()) return std::unexpected(entry.End().error());
   return exclusion;
 }
 
-Result<Profile> ReadProfile(const Config& config, const YAML::Node& node) {
+Result<Profile> ReadProfile(const Config& config, const input::Node& node) {
   static constexpr std::array<std::string_view, 2> kKeys = {"budget", "changed_since"};
   Entry entry(config, node, "profiles", kKeys);
   Profile profile;
@@ -42,19 +45,18 @@ Result<Profile> ReadProfile(const Config& config, const YAML::Node& node) {
   return profile;
 }
 
-Result<void> ReadProfiles(Config& config, const YAML::Node& node) {
+Result<void> ReadProfiles(Config& config, const input::Node& node) {
   if (!node.IsMap())
     return At(config, node.Mark(), "profiles: expected names with options, such as {pr: {budget: 15m}}");
-  for (const auto& entry : node) {
-    auto profile = ReadProfile(config, entry.second);
+  for (const auto& [name, options] : node.Members()) {
+    auto profile = ReadProfile(config, options);
     if (!profile) return std::unexpected(profile.error());
-    if (!config.profiles.emplace(entry.first.Scalar(), *std::move(profile)).second)
-      return At(config, entry.first.Mark(), "profiles: \"" + entry.first.Scalar() + "\" is given twice");
+    config.profiles.emplace(name.Scalar(), *std::move(profile));
   }
   return {};
 }
 
-Result<void> ReadFailOn(Config& config, const YAML::Node& node, std::vector<std::string> list) {
+Result<void> ReadFailOn(Config& config, const input::Node& node, std::vector<std::string> list) {
   for (const std::string& value : list)
     if (std::ranges::find(kFailOn, value) == kFailOn.end())
       return At(config, node.Mark(), "gate.fail_on: unknown value \"" + value + "\"" + Suggestion(value, kFailOn));
@@ -62,7 +64,7 @@ Result<void> ReadFailOn(Config& config, const YAML::Node& node, std::vector<std:
   return {};
 }
 
-Result<void> ReadPrograms(Config& config, const YAML::Node& node, std::vector<std::string> list) {
+Result<void> ReadPrograms(Config& config, const input::Node& node, std::vector<std::string> list) {
   if (std::ranges::find(list, "") != list.end())
     return At(config, node.Mark(), "programs: expected paths, such as [build/server]");
   std::set<std::string> different;
@@ -72,13 +74,50 @@ Result<void> ReadPrograms(Config& config, const YAML::Node& node, std::vector<st
   return {};
 }
 
-Result<void> ReadStrings(Config& config, std::string_view key, const YAML::Node& node) {
+// "src/**, lib/**" and "src/** lib/**", but not "std::pair<a, b>".
+bool HoldsSeveral(std::string_view text) {
+  int depth = 0;
+  for (const char c : text) {
+    depth += std::string_view("<({").contains(c) - std::string_view(">)}").contains(c);
+    if (c == ',' && depth == 0) return true;
+  }
+  return text.contains("** ");
+}
+
+Result<void> ReadTests(Config& config, const input::Node& node) {
+  if (node.Items().size() > input::kTestsMax)
+    return At(config, node.Mark(), "tests: too many entries; the limit is " + std::to_string(input::kTestsMax));
+  return ReadEntries(config, node, "tests", ReadTest, config.tests);
+}
+
+Result<void> ReadSoaks(Config& config, const input::Node& node) {
+  if (auto good = ReadEntries(config, node, "soaks", ReadSoak, config.soaks); !good) return good;
+  size_t total = 0;
+  for (size_t i = 0; i < config.soaks.size(); ++i) {
+    size_t setups = 1;
+    for (const auto& [name, values] : config.soaks[i].vary)
+      setups = std::min(setups * values.size(), input::kSoakSetupsMax + 1);
+    total += setups;
+    const input::Node& soak = node.Items()[i];
+    if (total > input::kSoakSetupsMax)
+      return At(config, (soak["vary"] ? soak["vary"] : soak).Mark(),
+                "soaks: vary: each combination of values is a soak of its own, and there are too many; the limit is " +
+                    std::to_string(input::kSoakSetupsMax) + " for all soaks together");
+  }
+  return {};
+}
+
+Result<void> ReadStrings(Config& config, std::string_view key, const input::Node& node) {
   std::vector<std::string> list;
+  if (HoldsSeveral(node.Scalar()))
+    return At(config, node.Mark(),
+              std::string(key) + ": several values need brackets and commas, such as [\"a\", \"b\"]; write [\"" +
+                  input::Excerpt(node.Scalar()) + "\"] if this is one value");
   if (node.IsScalar())
     list.push_back(node.Scalar());
   else if (!node.IsSequence())
     return At(config, node.Mark(), std::string(key) + ": expected a list, such as [a, b]");
-  for (const YAML::Node& item : node) {
+  for (const input::Node& item : node.Items()) {
     if (!item.IsScalar()) return At(config, item.Mark(), std::string(key) + ": expected one value, not a list or map");
     list.push_back(item.Scalar());
   }
@@ -99,13 +138,11 @@ Result<void> ReadStrings(Config& config, std::string_view key, const YAML::Node&
 
 }  // namespace
 
-std::unexpected<model::Error> At(const Config& config, const YAML::Mark& mark, const std::string& what) {
-  std::string text = config.file + ":";
-  if (!mark.is_null()) text += std::to_string(mark.line + 1) + ":" + std::to_string(mark.column + 1) + ":";
-  return model::Fail(model::Code::kInvalidArgument, text + " " + what);
+std::unexpected<model::Error> At(const Config& config, input::Position mark, const std::string& what) {
+  return input::At(config.file, mark, what);
 }
 
-Result<void> CheckKeys(const Config& config, const YAML::Node& map, std::string_view where,
+Result<void> CheckKeys(const Config& config, const input::Node& map, std::string_view where,
                        std::span<const std::string_view> known) {
   const std::string prefix = where.empty() ? "" : std::string(where) + ": ";
   if (!map.IsMap()) {
@@ -113,20 +150,20 @@ Result<void> CheckKeys(const Config& config, const YAML::Node& map, std::string_
     for (const std::string_view name : known) names += (names.empty() ? "" : ", ") + std::string(name);
     return At(config, map.Mark(), prefix + "expected keys with values, out of these: " + names);
   }
-  std::set<std::string> seen;
-  for (const auto& entry : map) {
-    if (!entry.first.IsScalar()) return At(config, entry.first.Mark(), prefix + "a key must be one word");
-    const std::string& key = entry.first.Scalar();
-    if (std::ranges::find(known, key) == known.end())
-      return At(config, entry.first.Mark(), prefix + "unknown key \"" + key + "\"" + Suggestion(key, known));
-    if (!seen.insert(key).second) return At(config, entry.first.Mark(), prefix + "key \"" + key + "\" is given twice");
+  for (const auto& [name, value] : map.Members()) {
+    const std::string& key = name.Scalar();
+    if (std::ranges::find(known, key) != known.end() || (where.empty() && key.starts_with("x-"))) continue;
+    return At(config, name.Mark(),
+              prefix + "unknown key \"" + input::Excerpt(key) + "\"" +
+                  (where.empty() && value.HasAnchor() ? "; a key that only holds an anchor must begin with x-"
+                                                      : Suggestion(key, known)));
   }
   return {};
 }
 
-Result<void> ReadList(Config& config, std::string_view key, const YAML::Node& node) {
-  if (key == "tests") return ReadEntries(config, node, key, ReadTest, config.tests);
-  if (key == "soaks") return ReadEntries(config, node, key, ReadSoak, config.soaks);
+Result<void> ReadList(Config& config, std::string_view key, const input::Node& node) {
+  if (key == "tests") return ReadTests(config, node);
+  if (key == "soaks") return ReadSoaks(config, node);
   if (key == "faults.exclude") return ReadEntries(config, node, key, ReadExclusion, config.exclusions);
   if (key == "faults.library") return ReadLibraryList(config, node);
   if (key == "profiles") return ReadProfiles(config, node);

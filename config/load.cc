@@ -1,14 +1,17 @@
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <set>
-#include <sstream>
 
+#include "config/commands.h"
 #include "config/config.h"
 #include "config/lists.h"
 #include "config/nearest.h"
 #include "config/settings.h"
+#include "input/limits.h"
+#include "input/read.h"
+#include "input/text.h"
 
 namespace csnake::config {
 namespace {
@@ -34,7 +37,7 @@ std::vector<std::string_view> ChildrenOf(const std::string& prefix) {
   return {names.begin(), names.end()};
 }
 
-Result<void> ReadSetting(Config& config, const Setting& setting, const YAML::Node& node) {
+Result<void> ReadSetting(Config& config, const Setting& setting, const input::Node& node) {
   const std::string text = node.IsScalar() ? node.Scalar() : "";
   if (node.IsScalar() && setting.apply(config, text)) return {};
   return At(config, node.Mark(),
@@ -42,19 +45,20 @@ Result<void> ReadSetting(Config& config, const Setting& setting, const YAML::Nod
                 (node.IsScalar() ? ", not \"" + text + "\"" : ""));
 }
 
-Result<void> ReadSection(Config& config, const std::string& prefix, const YAML::Node& map) {
+Result<void> ReadSection(Config& config, const std::string& prefix, const input::Node& map) {
   if (map.IsNull()) return {};
   const auto known = ChildrenOf(prefix);
   if (auto good = CheckKeys(config, map, prefix, known); !good) return good;
-  for (const auto& entry : map) {
-    const std::string key = (prefix.empty() ? "" : prefix + ".") + entry.first.Scalar();
+  for (const auto& entry : map.Members()) {
+    const std::string key = (prefix.empty() ? "" : prefix + ".") + entry.key.Scalar();
+    if (key.starts_with("x-")) continue;
     Result<void> good;
     if (const Setting* setting = FindSetting(key))
-      good = ReadSetting(config, *setting, entry.second);
+      good = ReadSetting(config, *setting, entry.value);
     else if (std::ranges::find(ListKeys(), key) != ListKeys().end())
-      good = ReadList(config, key, entry.second);
+      good = ReadList(config, key, entry.value);
     else {
-      good = ReadSection(config, key, entry.second);
+      good = ReadSection(config, key, entry.value);
       if (good) continue;
     }
     if (!good) return good;
@@ -63,23 +67,40 @@ Result<void> ReadSection(Config& config, const std::string& prefix, const YAML::
   return {};
 }
 
-Result<void> ReadFile(Config& config) {
-  std::ifstream stream(config.file);
-  std::ostringstream text;
-  text << stream.rdbuf();
-  if (!stream) return Fail(Code::kUnavailable, "cannot read " + config.file + "; check its permissions");
-  try {
-    const YAML::Node root = YAML::Load(text.str());
-    if (!root.IsMap() || !root["version"])
-      return At(config, root.IsDefined() ? root.Mark() : YAML::Mark::null_mark(),
-                "this is no configuration without a line `version: 1`, which says how to read it; `csnake init` writes "
-                "an example");
-    return ReadSection(config, "", root);
-  } catch (const YAML::ParserException& error) {
-    return At(config, error.mark, "not YAML: " + error.msg);
-  } catch (const YAML::Exception& error) {
-    return At(config, error.mark, "cannot be read: " + error.msg);
-  }
+Result<input::Node> ReadFile(Config& config) {
+  static constexpr std::array<std::string_view, 1> kFreeText = {"reason"};
+  const auto text = input::ReadFile(config.file, input::kYamlBytesMax);
+  if (!text) return std::unexpected(text.error());
+  auto root = input::ReadYaml(*text, config.file, kFreeText);
+  if (!root) return root;
+  if (!(*root)["version"])
+    return At(config, root->Mark(),
+              "this is no configuration without a line `version: 1`, which says how to read it; add the line, or see "
+              "the example that `csnake init --print` shows");
+  if (auto good = ReadSection(config, "", *root); !good) return std::unexpected(good.error());
+  return root;
+}
+
+// YAML files end in .yml or in .yaml. Of two such files, one would be ignored without a word.
+Result<void> CheckOneSpelling(const std::filesystem::path& yml) {
+  std::error_code ignored;
+  const auto yaml = std::filesystem::path(yml).replace_extension(".yaml");
+  if (yml == yaml || !std::filesystem::exists(yaml, ignored) || !std::filesystem::exists(yml, ignored) ||
+      std::filesystem::equivalent(yml, yaml, ignored))
+    return {};
+  return Fail(Code::kInvalidArgument, yml.string() + " and " + yaml.filename().string() +
+                                          " both exist, and only one can count; remove the other");
+}
+
+Result<void> FindTriageFile(Config& config) {
+  if (config.origins.contains("gate.triage")) return {};
+  const std::filesystem::path root = config.root,
+                              yaml = std::filesystem::path(config.gate.triage).replace_extension(".yaml");
+  if (auto good = CheckOneSpelling(root / config.gate.triage); !good) return good;
+  std::error_code ignored;
+  if (!std::filesystem::exists(root / config.gate.triage, ignored) && std::filesystem::exists(root / yaml, ignored))
+    config.gate.triage = yaml;
+  return {};
 }
 
 Result<void> Override(Config& config, const Setting& setting, const std::string& source, const std::string& text,
@@ -122,29 +143,29 @@ Result<void> ChooseProfile(Config& config, const std::string& name) {
 }
 
 // What is wrong about a key, with its place if the file has it.
-std::unexpected<model::Error> Blame(const Config& config, std::string_view key, const std::string& what) {
+std::unexpected<model::Error> Blame(const Config& config, input::Node node, std::string_view key,
+                                    const std::string& what) {
   const std::string text = std::string(key) + ": " + what;
   const auto origin = config.origins.find(key);
   if (origin == config.origins.end() || origin->second != Origin::kFile) return Fail(Code::kInvalidArgument, text);
-  YAML::Node node = YAML::LoadFile(config.file);  // It was read before.
   for (std::string_view rest = key; !rest.empty(); rest.remove_prefix(std::min(rest.find('.'), rest.size() - 1) + 1))
-    node.reset(node[std::string(rest.substr(0, rest.find('.')))]);
+    node = node[rest.substr(0, rest.find('.'))];
   return At(config, node.Mark(), text);
 }
 
 // The least of a section is above its most; the user gave one of them, or both.
-std::unexpected<model::Error> BlameRange(const Config& config, const std::string& section, const std::string& min,
-                                         const std::string& max) {
+std::unexpected<model::Error> BlameRange(const Config& config, const input::Node& file, const std::string& section,
+                                         const std::string& min, const std::string& max) {
   if (config.origins.contains(section + ".max"))
-    return Blame(config, section + ".max", max + " is below " + section + ".min, which is " + min);
-  return Blame(config, section + ".min", min + " is above " + section + ".max, which is " + max);
+    return Blame(config, file, section + ".max", max + " is below " + section + ".min, which is " + min);
+  return Blame(config, file, section + ".min", min + " is above " + section + ".max, which is " + max);
 }
 
-Result<void> CheckRelations(const Config& config) {
+Result<void> CheckRelations(const Config& config, const input::Node& file) {
   if (config.repeat_max < config.repeat_min)
-    return BlameRange(config, "run.repeat", std::to_string(config.repeat_min), std::to_string(config.repeat_max));
+    return BlameRange(config, file, "run.repeat", std::to_string(config.repeat_min), std::to_string(config.repeat_max));
   if (config.timeout_max_ns < config.timeout_min_ns)
-    return BlameRange(config, "run.timeout", FormatDuration(config.timeout_min_ns),
+    return BlameRange(config, file, "run.timeout", FormatDuration(config.timeout_min_ns),
                       FormatDuration(config.timeout_max_ns));
   return {};
 }
@@ -155,7 +176,8 @@ std::string FindFile(const std::string& directory) {
   std::error_code ignored;
   std::filesystem::path at = std::filesystem::absolute(directory, ignored).lexically_normal();
   while (true) {
-    if (std::filesystem::is_regular_file(at / "csnake.yml", ignored)) return at / "csnake.yml";
+    for (const char* name : {"csnake.yml", "csnake.yaml"})
+      if (std::filesystem::is_regular_file(at / name, ignored)) return at / name;
     if (!at.has_parent_path() || at.parent_path() == at) return "";
     at = at.parent_path();
   }
@@ -170,18 +192,23 @@ Result<Config> Load(const Sources& sources) {
   if (!sources.file.empty() && !fs::is_regular_file(config.file, ignored))
     return Fail(Code::kNotFound, "configuration file " + config.file + " does not exist; `csnake init` writes one");
   config.root = ".";
-  if (!config.file.empty())
-    if (auto good = ReadFile(config); !good) return std::unexpected(good.error());
+  if (sources.file.empty() && !config.file.empty())
+    if (auto good = CheckOneSpelling(config.file); !good) return std::unexpected(good.error());
+  const auto file = config.file.empty() ? input::Node() : ReadFile(config);
+  if (!file) return std::unexpected(file.error());
   if (auto good = ApplyOverrides(config, sources); !good) return std::unexpected(good.error());
-  if (auto good = CheckRelations(config); !good) return std::unexpected(good.error());
+  if (auto good = CheckRelations(config, *file); !good) return std::unexpected(good.error());
   if (auto good = ChooseProfile(config, sources.profile); !good) return std::unexpected(good.error());
   const fs::path base =
       config.file.empty() ? fs::absolute(sources.directory, ignored) : fs::path(config.file).parent_path();
   fs::path root = (base / config.root).lexically_normal();
   if (!root.has_filename() && root.has_parent_path() && root != root.root_path()) root = root.parent_path();
   config.root = root.string();
-  if (!fs::is_directory(root, ignored)) return Blame(config, "project.root", config.root + " is not a directory");
+  if (!fs::is_directory(root, ignored))
+    return Blame(config, *file, "project.root", config.root + " is not a directory");
   if (config.name.empty()) config.name = root.filename().string();
+  if (auto good = CheckCommands(config, *file); !good) return std::unexpected(good.error());
+  if (auto good = FindTriageFile(config); !good) return std::unexpected(good.error());
   return config;
 }
 

@@ -25,6 +25,7 @@ std::string Suggestion(std::string_view name, std::span<const std::string_view> 
   std::string_view best;
   size_t best_distance = std::max<size_t>(2, name.size() / 3) + 1;
   for (const std::string_view candidate : known) {
+    if (name.size() >= candidate.size() + best_distance) continue;
     const size_t distance = EditDistance(name, candidate);
     if (distance < best_distance) {
       best = candidate;

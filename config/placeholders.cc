@@ -16,8 +16,9 @@ template <typename OnName, typename OnText>
 void Split(std::string_view text, const OnName& on_name, const OnText& on_text) {
   size_t done = 0;
   for (size_t open = text.find('{'); open != std::string_view::npos; open = text.find('{', open + 1)) {
-    const size_t close = text.find('}', open);
+    const size_t close = text.find_first_of("{}", open + 1);
     if (close == std::string_view::npos) break;
+    if (text[close] == '{') continue;
     const std::string_view name = text.substr(open + 1, close - open - 1);
     if (!IsName(name) || (open > 0 && text[open - 1] == '$')) continue;
     on_text(text.substr(done, open - done));

@@ -1,16 +1,17 @@
 #include "config/schema.h"
 
-#include <yaml-cpp/yaml.h>
+#include "input/read.h"
 
 namespace csnake::config {
 namespace {
 
-void Collect(const YAML::Node& section, const std::string& prefix,
+void Collect(const input::Node& section, const std::string& prefix,
              std::vector<std::pair<std::string, std::string>>& meanings) {
-  for (const auto& entry : section["properties"]) {
-    const std::string key = prefix + entry.first.Scalar();
-    if (const YAML::Node sentence = entry.second["description"]) meanings.emplace_back(key, sentence.Scalar());
-    if (entry.second["properties"]) Collect(entry.second, key + ".", meanings);
+  const input::Node properties = section["properties"];
+  for (const auto& [name, property] : properties.Members()) {
+    const std::string key = prefix + name.Scalar();
+    if (const input::Node sentence = property["description"]) meanings.emplace_back(key, sentence.Scalar());
+    Collect(property, key + ".", meanings);
   }
 }
 
@@ -18,7 +19,7 @@ void Collect(const YAML::Node& section, const std::string& prefix,
 
 std::vector<std::pair<std::string, std::string>> Meanings() {
   std::vector<std::pair<std::string, std::string>> meanings;
-  Collect(YAML::Load(std::string(Schema())), "", meanings);  // JSON is YAML.
+  Collect(input::ReadJson(Schema(), "schema.json").value(), "", meanings);
   return meanings;
 }
 

@@ -5,6 +5,7 @@
 #include "config/entry.h"
 #include "config/nearest.h"
 #include "config/placeholders.h"
+#include "input/limits.h"
 
 namespace csnake::config {
 namespace {
@@ -14,7 +15,7 @@ constexpr std::array<std::string_view, 9> kKeys = {"name",   "run",    "dir",   
 constexpr std::array<std::string_view, 6> kEventKeys = {"name", "run", "pause", "kill", "restart", "match"};
 constexpr std::array<std::string_view, 1> kHealthKeys = {"run"};
 
-model::Result<SoakEvent> ReadEvent(const Config& config, const YAML::Node& node) {
+model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
   Entry entry(config, node, "events", kEventKeys);
   SoakEvent event;
   entry.Text("name", event.name);
@@ -65,7 +66,7 @@ void CheckSettings(Entry& entry, const Soak& soak) {
   const auto use = [&](const char* key, const std::string& text) {
     for (const std::string& name : PlaceholdersIn(text)) {
       used.insert(name);
-      if (std::ranges::find(known, name) != known.end()) continue;
+      if (!entry.End() || std::ranges::find(known, name) != known.end()) continue;
       const std::string missing = "{" + name + "} is no setting of vary";
       entry.Complain(
           key, missing + (known.empty() ? "; define it: vary: {" + name + ": [VALUE, ...]}" : Suggestion(name, known)));
@@ -84,6 +85,8 @@ void CheckSettings(Entry& entry, const Soak& soak) {
 
 void ReadVary(Entry& entry, Soak& soak) {
   for (const auto& [name, node] : entry.Members("vary", "{replicas: [\"1\", \"3\"]}")) {
+    if (soak.vary.size() == input::kVaryNamesMax)
+      return entry.Complain("vary", "too many names; the limit is " + std::to_string(input::kVaryNamesMax));
     std::vector<std::string> values;
     entry.Texts("vary: " + name, node, values);
     if (PlaceholdersIn("{" + name + "}").empty())
@@ -106,7 +109,7 @@ void ReadWarmup(Entry& entry, Soak& soak) {
 
 }  // namespace
 
-model::Result<Soak> ReadSoak(const Config& config, const YAML::Node& node) {
+model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
   Entry entry(config, node, "soaks", kKeys);
   Soak soak;
   entry.Text("name", soak.name);

@@ -49,7 +49,7 @@ void Check(Entry& entry, const Test& test) {
 
 }  // namespace
 
-model::Result<Test> ReadTest(const Config& config, const YAML::Node& node) {
+model::Result<Test> ReadTest(const Config& config, const input::Node& node) {
   Entry entry(config, node, "tests", kKeys);
   Test test;
   entry.Text("adapter", test.adapter);

@@ -1,9 +1,13 @@
 #include "gate/baseline.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <span>
-#include <stdexcept>
+
+#include "input/fields.h"
+#include "input/read.h"
 
 namespace csnake::gate {
 namespace {
@@ -13,19 +17,21 @@ using model::Code;
 using model::Fail;
 using model::Result;
 
+constexpr int64_t kTimeMaxMs = 1'000'000'000'000;  // In nanoseconds it still fits 64 bits.
+
 Json PlacesJson(std::span<const Place> places) {
   Json list = Json::array();
   for (const Place& place : places) list.push_back(ToText(place));
   return list;
 }
 
-std::vector<Place> PlacesFrom(const Json& json, const char* key) {
+std::vector<Place> PlacesFrom(input::Fields& fields, const char* key) {
   std::vector<Place> places;
-  if (!json.contains(key)) return places;
-  for (const Json& text : json.at(key)) {
-    auto place = PlaceFromText(text.get<std::string>());
-    if (!place) throw std::invalid_argument("`" + text.get<std::string>() + "` names no place: FUNCTION (FILE): TEXT");
-    places.push_back(*std::move(place));
+  for (const std::string& text : fields.Texts(key)) {
+    if (auto place = PlaceFromText(text))
+      places.push_back(*std::move(place));
+    else
+      fields.Complain(fields[key], "`" + input::Excerpt(text) + "` names no place: FUNCTION (FILE): TEXT");
   }
   return places;
 }
@@ -44,19 +50,65 @@ Json StoryJson(const Story& story) {
   return json;
 }
 
-Story StoryFrom(const Json& json) {
-  Story story{.id = json.at("id"), .words = json.value("story", "")};
-  story.verdict = json.at("verdict") == model::ToName(model::Verdict::kConfirmed) ? model::Verdict::kConfirmed
-                                                                                  : model::Verdict::kPlausible;
-  story.loops = PlacesFrom(json, "loops");
-  story.keeps = PlacesFrom(json, "keeps");
-  if (json.contains("tests")) story.tests = json.at("tests").get<std::vector<std::string>>();
-  if (json.contains("margin")) {
-    const Json& margin = json.at("margin");
-    story.margin = Margin{margin.at("soak"), margin.at("trigger"), margin.value("process", ""),
-                          margin.at("survived_ms"), margin.at("stayed_ms")};
+// The baseline tells only confirmed findings from the others.
+model::Verdict VerdictFrom(input::Fields& fields) {
+  using enum model::Verdict;
+  const std::string name = fields.Text("verdict");
+  for (const model::Verdict verdict : {kConfirmed, kPlausible, kDamped, kRecovers, kExpected})
+    if (name == model::ToName(verdict)) return verdict == kConfirmed ? kConfirmed : kPlausible;
+  fields.Expected("verdict", "confirmed or plausible");
+  return kPlausible;
+}
+
+Result<Margin> MarginFrom(const input::Node& node, const std::string& name) {
+  input::Fields fields(name, node, {"soak", "trigger", "process", "survived_ms", "stayed_ms"});
+  fields.Require({"soak", "trigger", "survived_ms", "stayed_ms"});
+  return fields.End(Margin{fields.Text("soak"), fields.Text("trigger"), fields.Text("process"),
+                           fields.Whole("survived_ms", 0, kTimeMaxMs), fields.Whole("stayed_ms", 0, kTimeMaxMs)});
+}
+
+Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
+  input::Fields fields(name, node, {"id", "verdict", "story", "loops", "keeps", "tests", "margin"});
+  fields.Require({"id", "verdict"});
+  Story story{.id = fields.Word("id"),
+              .verdict = VerdictFrom(fields),
+              .words = fields.Text("story"),
+              .loops = PlacesFrom(fields, "loops"),
+              .keeps = PlacesFrom(fields, "keeps"),
+              .tests = fields.Texts("tests")};
+  if (fields.Has("margin")) story.margin = fields.Take(MarginFrom(fields["margin"], name));
+  return fields.End(std::move(story));
+}
+
+Result<Recovery> RecoveryFrom(const input::Node& node, const std::string& name) {
+  input::Fields fields(name, node, {"soak", "trigger", "process", "trigger_ms", "recovered_ms"});
+  fields.Require({"soak", "trigger", "trigger_ms", "recovered_ms"});
+  return fields.End(Recovery{fields.Text("soak"), fields.Text("trigger"), fields.Text("process"),
+                             fields.Whole("trigger_ms", 0, kTimeMaxMs),
+                             fields.Whole("recovered_ms", -kTimeMaxMs, kTimeMaxMs)});
+}
+
+Result<Baseline> BaselineFrom(const input::Node& root, const std::string& name) {
+  input::Fields fields(name, root, {"schema", "findings", "recoveries"});
+  const input::Node schema = root["schema"];
+  if (std::strtol(schema.Scalar().c_str(), nullptr, 10) > 1)
+    return input::At(name, schema.Mark(),
+                     "the file has a newer format than this csnake reads: use the csnake that wrote it");
+  fields.Require({"schema", "findings"});
+  if (schema.Scalar() != "1" && schema.Scalar() != "1.0") fields.Expected("schema", "1");
+  std::map<std::string, Story> stories;
+  for (const input::Node& node : fields.List("findings")) {
+    if (!fields.good()) break;
+    const Story story = fields.Take(StoryFrom(node, name));
+    // A merge may leave the same line twice, which does no harm.
+    if (const auto [known, added] = stories.try_emplace(story.id, story); !added && known->second != story)
+      fields.Complain(node, story.id + " stands twice, with different contents; delete one of the two");
   }
-  return story;
+  Baseline baseline;
+  for (auto& [id, story] : stories) baseline.stories.push_back(std::move(story));
+  for (const input::Node& node : fields.List("recoveries"))
+    if (fields.good()) baseline.recoveries.push_back(fields.Take(RecoveryFrom(node, name)));
+  return fields.End(std::move(baseline));
 }
 
 Json RecoveryJson(const Recovery& recovery) {
@@ -85,24 +137,10 @@ std::string ToText(const Baseline& baseline) {
 }
 
 Result<Baseline> BaselineFromText(std::string_view text, const std::string& name) {
-  try {
-    const Json json = Json::parse(text);
-    if (json.at("schema") != 1)
-      return Fail(Code::kCorrupt, name + " has a newer format than this csnake reads: use the csnake that wrote it");
-    Baseline baseline;
-    for (const Json& story : json.at("findings")) baseline.stories.push_back(StoryFrom(story));
-    if (json.contains("recoveries"))
-      for (const Json& one : json.at("recoveries"))
-        baseline.recoveries.push_back({one.at("soak"), one.at("trigger"), one.value("process", ""),
-                                       one.at("trigger_ms"), one.at("recovered_ms")});
-    std::ranges::sort(baseline.stories, {}, &Story::id);
-    return baseline;
-  } catch (const std::exception& error) {
-    std::string what = error.what();  // "[json.exception.parse_error.101] parse error at line 3, column 1: ..."
-    if (what.starts_with("[json.")) what.erase(0, what.find("] ") + 2);
-    return Fail(Code::kCorrupt, name + " is no baseline: " + what +
-                                    "; repair it (a merge conflict?) or write it anew with `csnake baseline init`");
-  }
+  const auto root = input::ReadJson(text, name);
+  auto baseline = root ? BaselineFrom(*root, name) : std::unexpected(root.error());
+  if (!baseline) return Fail(Code::kCorrupt, baseline.error().message);
+  return baseline;
 }
 
 }  // namespace csnake::gate

@@ -1,6 +1,9 @@
 #include "gate/compare.h"
 
 #include <algorithm>
+#include <array>
+#include <set>
+#include <unordered_map>
 
 #include "gate/baseline.h"
 
@@ -33,16 +36,54 @@ bool ShareErrors(const Story& before, const Story& now, const Places& code) {
   return static_cast<double>(common) >= kSameErrors * static_cast<double>(strongest.size());
 }
 
-// The older story that `now` is, if there is one: what tells most decides first.
-std::optional<size_t> FindBefore(std::span<const Story> before, const Story& now, const Places& code) {
-  const auto first = [&](auto same) -> std::optional<size_t> {
-    const auto found = std::ranges::find_if(before, same);
-    return found == before.end() ? std::nullopt : std::optional(static_cast<size_t>(found - before.begin()));
-  };
-  if (const auto found = first([&](const Story& old) { return old.id == now.id; })) return found;
-  if (const auto found = first([&](const Story& old) { return ShareLoops(old.loops, now.loops, code); })) return found;
-  return first([&](const Story& old) { return ShareErrors(old, now, code); });
+// Two places that are the same agree in two of their three parts, so they have one of these keys in common.
+std::array<size_t, 3> KeysOf(const Place& place) {
+  const std::hash<std::string> hash;
+  const size_t function = hash(place.function), file = 3 * hash(place.file), text = 5 * hash(place.text);
+  return {function ^ file, function ^ text, file ^ text};
 }
+
+// The older stories by id and by place, so that a finding is compared only with those that it has something in common
+// with.
+class Older {
+ public:
+  explicit Older(std::span<const Story> stories) : stories_(stories) {
+    for (size_t i = 0; i < stories.size(); ++i) by_id_.emplace(stories[i].id, i);
+  }
+
+  // The older story that `now` is, if there is one: what tells most decides first.
+  std::optional<size_t> Find(const Story& now, const Places& code) {
+    if (const auto found = by_id_.find(now.id); found != by_id_.end()) return found->second;
+    if (by_place_.empty()) IndexPlaces();
+    for (const size_t i : Near(now.loops))
+      if (ShareLoops(stories_[i].loops, now.loops, code)) return i;
+    for (const size_t i : Near(now.keeps))
+      if (ShareErrors(stories_[i], now, code)) return i;
+    return std::nullopt;
+  }
+
+ private:
+  void IndexPlaces() {
+    for (size_t i = 0; i < stories_.size(); ++i)
+      for (const auto* places : {&stories_[i].loops, &stories_[i].keeps})
+        for (const Place& place : *places)
+          for (const size_t key : KeysOf(place)) by_place_.emplace_back(key, i);
+    std::ranges::sort(by_place_);
+  }
+
+  std::set<size_t> Near(std::span<const Place> places) const {
+    std::set<size_t> near;
+    for (const Place& place : places)
+      for (const size_t key : KeysOf(place))
+        for (const auto& entry : std::ranges::equal_range(by_place_, key, {}, &std::pair<size_t, size_t>::first))
+          near.insert(entry.second);
+    return near;
+  }
+
+  std::span<const Story> stories_;
+  std::unordered_map<std::string_view, size_t> by_id_;
+  std::vector<std::pair<size_t, size_t>> by_place_;  // A key of KeysOf() and a story, sorted.
+};
 
 }  // namespace
 
@@ -67,8 +108,9 @@ bool IsSame(const Story& before, const Story& now, const Places& code) {
 std::vector<Compared> Compare(std::span<const Story> before, std::span<const Story> now, const Tried& tried) {
   std::vector<Compared> compared;
   std::vector<bool> known(before.size()), died_out(before.size());
+  Older older(before);
   for (size_t i = 0; i < now.size(); ++i) {
-    const auto old = FindBefore(before, now[i], tried.code);
+    const auto old = older.Find(now[i], tried.code);
     if (old) (MayFeedItself(now[i]) ? known : died_out)[*old] = true;
     if (MayFeedItself(now[i]) && (old || !now[i].doubtful))
       compared.push_back({.status = old ? Status::kKnown : Status::kNew, .before = old, .now = i});

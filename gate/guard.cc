@@ -3,6 +3,11 @@
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>
+#include <array>
+
+#include "input/fields.h"
+#include "input/read.h"
+#include "input/text.h"
 
 namespace csnake::gate {
 namespace {
@@ -13,40 +18,53 @@ using model::Result;
 
 constexpr int64_t kMillisecond = 1'000'000;
 
-std::unexpected<model::Error> At(const std::string& name, const YAML::Mark& mark, const std::string& what) {
-  return Fail(Code::kInvalidArgument,
-              name + ":" + std::to_string(mark.line + 1) + ":" + std::to_string(mark.column + 1) + ": " + what);
+constexpr int64_t kLengthMaxMs = 86'400'000;
+constexpr int64_t kProcessMax = 1'000'000;
+
+// These hold source text and names as the project has them, in whatever encoding.
+constexpr std::array<std::string_view, 6> kFreeText = {"story", "at", "soak", "settings", "event", "program"};
+
+std::map<std::string, std::string> ReadSettings(input::Fields& fields) {
+  std::map<std::string, std::string> settings;
+  const input::Node map = fields["settings"];
+  if (map && !map.IsMap()) fields.Expected("settings", "names with values, such as {replicas: 3}");
+  for (const auto& [name, value] : map.Members()) {
+    if (!value.IsScalar()) fields.Complain(value, "settings: " + name.Scalar() + ": expected one value");
+    settings.emplace(name.Scalar(), value.Scalar());
+  }
+  return settings;
 }
 
-Result<Guard> Read(const YAML::Node& root, const std::string& name) {
-  for (const char* key : {"version", "finding", "story", "soak", "length_ms"})
-    if (!root.IsMap() || !root[key])
-      return At(name, root.Mark(),
-                std::string("expected a guard, as `csnake guard` writes it: `") + key + "` is missing");
-  if (root["version"].Scalar() != "1") return At(name, root["version"].Mark(), "this csnake reads version 1 only");
-  Guard guard{.id = root["finding"].as<std::string>(),
-              .story = root["story"].as<std::string>(),
-              .setup = {},
-              .place = {},
-              .trigger = {}};
-  guard.setup.name = root["soak"].as<std::string>();
-  if (root["settings"]) guard.setup.settings = root["settings"].as<std::map<std::string, std::string>>();
-  guard.trigger.length_ns = root["length_ms"].as<int64_t>() * kMillisecond;
-  if (root["health"]) guard.health = root["health"].as<double>();
-  if (root["program"]) guard.trigger.program = root["program"].as<std::string>();
-  if (root["process"]) guard.trigger.instance = root["process"].as<int>();
-  if (root["event"]) {
-    guard.trigger.event = root["event"].as<std::string>();
-    return guard;
-  }
-  if (!root["fault"] || !root["at"]) return At(name, root.Mark(), "expected `fault` and `at`, or `event`");
-  const auto kind = model::KindFromName(root["fault"].Scalar());
-  if (!kind) return At(name, root["fault"].Mark(), "unknown kind of fault `" + root["fault"].Scalar() + "`");
-  guard.trigger.fault = model::Fault{
-      .site = {}, .kind = *kind, .value = root["answer"] ? uint8_t{root["answer"].as<bool>()} : uint8_t{0}};
-  guard.place = PlaceFromText(root["at"].Scalar());
-  if (!guard.place) return At(name, root["at"].Mark(), "expected FUNCTION (FILE): TEXT");
-  return guard;
+void ReadFault(input::Fields& fields, Guard& guard) {
+  if (!fields.Has("fault") || !fields.Has("at")) return fields.Complain("expected `fault` and `at`, or `event`");
+  const auto kind = model::KindFromName(fields.Text("fault"));
+  if (!kind) return fields.Expected("fault", "a kind of fault, as `csnake help faults` lists them");
+  guard.trigger.fault = model::Fault{.site = {}, .kind = *kind, .value = uint8_t{fields.Flag("answer")}};
+  guard.place = PlaceFromText(fields.Text("at"));
+  if (!guard.place) fields.Expected("at", "FUNCTION (FILE): TEXT");
+}
+
+Result<Guard> Read(const input::Node& root, const std::string& name) {
+  if (root["version"] && root["version"].Scalar() != "1")
+    return input::At(name, root["version"].Mark(), "this csnake reads version 1 only");
+  input::Fields fields(name, root,
+                       {"version", "finding", "story", "soak", "settings", "fault", "answer", "at", "event", "program",
+                        "process", "length_ms", "health"});
+  fields.Require({"version", "finding", "story", "soak", "length_ms"});
+  Guard guard{.id = fields.Word("finding"),
+              .story = input::AsUtf8(fields.Text("story")),
+              .setup = {fields.Word("soak"), ReadSettings(fields)},
+              .health = fields.Number("health")};
+  guard.trigger.program = fields.Text("program");
+  guard.trigger.instance = static_cast<int>(fields.Whole("process", 0, kProcessMax));
+  // An event such as a restart has no length.
+  guard.trigger.length_ns = fields.Whole("length_ms", fields.Has("event") ? 0 : 1, kLengthMaxMs) * kMillisecond;
+  guard.trigger.event = fields.Word("event");
+  if (!fields.Has("event"))
+    ReadFault(fields, guard);
+  else if (fields.Has("fault") || fields.Has("at") || fields.Has("answer"))
+    fields.Complain(fields["event"], "the trigger is either an `event` or a `fault` with `at`; delete one of them");
+  return fields.End(std::move(guard));
 }
 
 }  // namespace
@@ -109,11 +127,8 @@ std::string ToText(const Guard& guard) {
 }
 
 Result<Guard> GuardFromText(std::string_view text, const std::string& name) {
-  try {
-    return Read(YAML::Load(std::string(text)), name);
-  } catch (const YAML::Exception& error) {
-    return At(name, error.mark, error.msg);
-  }
+  const auto root = input::ReadYaml(text, name, kFreeText);
+  return root ? Read(*root, name) : std::unexpected(root.error());
 }
 
 Result<model::Trigger> TriggerIn(const Guard& guard, const model::Catalogue& catalogue) {

@@ -36,6 +36,7 @@ bool IsSame(const Place& before, const Place& now, const Places& code) {
 }
 
 std::vector<Place> Find(const Place& before, const Places& code) {
+  if (code.contains(before)) return {before};
   std::vector<Place> found;
   std::ranges::copy_if(code, std::back_inserter(found), [&](const Place& now) { return IsSame(before, now, code); });
   return found;

@@ -1,6 +1,7 @@
 #include "gate/update.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "gate/compare.h"
@@ -33,20 +34,23 @@ Baseline Remove(Baseline baseline, const std::string& id) {
 
 Baseline Update(const Baseline& before, std::span<const Story> now, const Tried& tried) {
   Baseline after{.stories = {}, .recoveries = before.recoveries};
+  std::map<std::string, Story> stories;
   std::set<std::string> known;  // One outage under several loads: the first is the best.
   for (const Compared& one : Compare(before.stories, now, tried)) {
     if (one.status == Status::kFixed || (one.now && !known.insert(now[*one.now].id).second)) continue;
     const Story& story = one.now ? now[*one.now] : before.stories[*one.before];
-    after =
-        Accept(std::move(after), one.now && one.before ? BroughtUpToDate(before.stories[*one.before], story) : story);
+    stories[story.id] = one.now && one.before ? BroughtUpToDate(before.stories[*one.before], story) : story;
   }
+  for (auto& [id, story] : stories) after.stories.push_back(std::move(story));
   return after;
 }
 
 Baseline Prune(const Baseline& before, std::span<const Story> now, const Tried& tried) {
-  Baseline after = before;
+  std::set<std::string> fixed;
   for (const Compared& one : Compare(before.stories, now, tried))
-    if (one.status == Status::kFixed) after = Remove(std::move(after), before.stories[*one.before].id);
+    if (one.status == Status::kFixed) fixed.insert(before.stories[*one.before].id);
+  Baseline after = before;
+  std::erase_if(after.stories, [&](const Story& story) { return fixed.contains(story.id); });
   return after;
 }
 

@@ -75,19 +75,21 @@ std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& trie
   return down;
 }
 
-const Decision* FindDecision(std::span<const Decision> decisions, const std::string& id) {
-  const auto found = std::ranges::find(decisions, id, &Decision::id);
-  return found == decisions.end() ? nullptr : &*found;
+using DecisionsById = std::map<std::string_view, const Decision*>;
+
+const Decision* FindDecision(const DecisionsById& decisions, const std::string& id) {
+  const auto found = decisions.find(id);
+  return found == decisions.end() ? nullptr : found->second;
 }
 
-Finding Judged(const Compared& one, const Known& known, std::span<const Story> stories, const Rules& rules) {
+Finding Judged(const Compared& one, const Known& known, const DecisionsById& decisions, std::span<const Story> stories,
+               const Rules& rules) {
   Finding finding{.story = one.now ? stories[*one.now] : known.baseline.stories[*one.before],
                   .status = one.status,
                   .now = one.now,
                   .note = one.why};
-  const Decision* decision = FindDecision(known.decisions, finding.story.id);
-  if (decision == nullptr && one.before)
-    decision = FindDecision(known.decisions, known.baseline.stories[*one.before].id);
+  const Decision* decision = FindDecision(decisions, finding.story.id);
+  if (decision == nullptr && one.before) decision = FindDecision(decisions, known.baseline.stories[*one.before].id);
   if (decision != nullptr) {
     finding.decision = *decision;
     finding.expired = IsExpired(*decision, rules.today);
@@ -106,10 +108,18 @@ Finding Judged(const Compared& one, const Known& known, std::span<const Story> s
 // Decisions about what does not occur. What was not looked for may come back.
 std::vector<std::string> Unused(const Known& known, std::span<const Finding> findings) {
   std::vector<std::string> notes;
+  std::set<std::string_view> used, ids;
+  for (const Finding& one : findings) {
+    if (one.status == Status::kFixed) continue;
+    ids.insert(one.story.id);
+    if (one.decision) used.insert(one.decision->id);
+  }
   for (const Decision& decision : known.decisions) {
-    const auto found = std::ranges::find_if(
-        findings, [&](const Finding& one) { return one.decision && one.decision->id == decision.id; });
-    if (found == findings.end() || found->status == Status::kFixed)
+    if (used.contains(decision.id)) continue;
+    if (const auto whole = ids.upper_bound(decision.id); whole != ids.end() && whole->starts_with(decision.id))
+      notes.push_back(fmt::format(
+          "the decision about {} does not count: the triage file needs the whole id, such as {}", decision.id, *whole));
+    else
       notes.push_back(fmt::format(
           "the decision about {} ({}) is not needed: the finding does not occur; `csnake triage clear {}` removes it",
           decision.id, ToName(decision.state), decision.id));
@@ -151,9 +161,11 @@ std::map<std::string, report::Judged> JudgedOf(const Judgement& judgement) {
 
 Judgement Judge(const Known& known, std::span<const Story> stories, const Tried& tried, const Rules& rules) {
   Judgement judgement;
+  DecisionsById decisions;
+  for (const Decision& decision : known.decisions) decisions.emplace(decision.id, &decision);
   std::set<std::string> seen;  // One outage under several loads is told once.
   for (const Compared& one : Compare(known.baseline.stories, stories, tried)) {
-    Finding finding = Judged(one, known, stories, rules);
+    Finding finding = Judged(one, known, decisions, stories, rules);
     if (seen.insert(finding.story.id).second) judgement.findings.push_back(std::move(finding));
   }
   std::ranges::stable_sort(judgement.findings, {},

@@ -1,12 +1,15 @@
 #include "score/truth.h"
 
-#include <yaml-cpp/yaml.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <map>
 #include <string_view>
+
+#include "input/fields.h"
+#include "input/limits.h"
+#include "input/read.h"
+#include "input/text.h"
 
 namespace csnake::score {
 namespace {
@@ -58,47 +61,46 @@ Tags FindTags(const std::string& root) {
   return tags;
 }
 
-Result<Hop> ReadHop(const YAML::Node& node, const Tags& tags, const std::string& where) {
-  const auto kind = model::KindFromName(node["kind"].as<std::string>(""));
-  if (!kind) return Fail(Code::kInvalidArgument, where + ": unknown kind `" + node["kind"].as<std::string>("") + "`");
-  Hop hop{*kind, {}, std::string(model::ToName(*kind))};
-  for (const auto& tag : node["at"]) {
-    const auto found = tags.find(tag.as<std::string>());
-    if (found == tags.end())
-      return Fail(Code::kInvalidArgument,
-                  where + ": no source line carries `// [truth: " + tag.as<std::string>() + "]`");
+Result<Hop> ReadHop(const input::Node& node, const Tags& tags, const std::string& file) {
+  input::Fields fields(file, node, {"kind", "at", "function"});
+  const auto kind = model::KindFromName(fields.Text("kind"));
+  if (!kind) fields.Complain("unknown kind `" + fields.Text("kind") + "`");
+  Hop hop{kind.value_or(model::Kind::kDelay), {}, fields.Text("kind")};
+  for (const std::string& tag : fields.Texts("at")) {
+    const auto found = tags.find(tag);
+    if (found == tags.end()) {
+      fields.Complain("no source line carries `// [truth: " + tag + "]`");
+      break;
+    }
     hop.places.insert(found->second.begin(), found->second.end());
     hop.label += " " + found->first;
   }
-  if (hop.places.empty()) return Fail(Code::kInvalidArgument, where + ": a hop needs `at: [NAME]`");
-  return hop;
+  if (hop.places.empty()) fields.Complain("a hop needs `at: [NAME]`");
+  return fields.End(std::move(hop));
+}
+
+Result<Entry> ReadEntry(const input::Node& node, Role role, const Tags& tags, const std::string& file) {
+  input::Fields fields(file, node, {"id", "story", "hops", "tests", "needs", "reason", "limited"});
+  fields.Require({"id"});
+  Entry entry{fields.Word("id"), role, fields.Flag("limited"), {}};
+  for (const input::Node& hop : fields.List("hops")) entry.hops.push_back(fields.Take(ReadHop(hop, tags, file)));
+  return fields.End(std::move(entry));
 }
 
 }  // namespace
 
 Result<std::vector<Entry>> ReadTruth(const std::string& file, const std::string& root) {
+  const auto text = input::ReadFile(file, input::kYamlBytesMax);
+  if (!text) return Fail(text.error().code, text.error().message + "; name the target's truth.yml with --truth");
+  const auto truth = input::ReadYaml(*text, file);
+  if (!truth) return std::unexpected(truth.error());
   const Tags tags = FindTags(root);
+  input::Fields fields(file, *truth, {"version", "system", "cycles", "unplanted", "decoys"});
   std::vector<Entry> entries;
-  try {
-    const YAML::Node truth = YAML::LoadFile(file);
-    for (const auto& [role, key] :
-         {std::pair(Role::kPlanted, "cycles"), {Role::kUnplanted, "unplanted"}, {Role::kDecoy, "decoys"}}) {
-      for (const auto& node : truth[key]) {
-        Entry entry{node["id"].as<std::string>(), role, node["limited"].as<bool>(false), {}};
-        for (const auto& hop_node : node["hops"]) {
-          auto hop = ReadHop(hop_node, tags, file + ": " + entry.id);
-          if (!hop) return std::unexpected(hop.error());
-          entry.hops.push_back(*std::move(hop));
-        }
-        entries.push_back(std::move(entry));
-      }
-    }
-  } catch (const YAML::BadFile&) {
-    return Fail(Code::kNotFound, "cannot read " + file + ": name the target's truth.yml with --truth");
-  } catch (const YAML::Exception& error) {
-    return Fail(Code::kInvalidArgument, file + ": " + error.what());
-  }
-  return entries;
+  for (const auto& [role, key] :
+       {std::pair(Role::kPlanted, "cycles"), {Role::kUnplanted, "unplanted"}, {Role::kDecoy, "decoys"}})
+    for (const input::Node& node : fields.List(key)) entries.push_back(fields.Take(ReadEntry(node, role, tags, file)));
+  return fields.End(std::move(entries));
 }
 
 }  // namespace csnake::score

@@ -58,17 +58,20 @@ std::string Complaint(const Value& change) {
   return state == "open" || gate::StateFromName(state) ? "" : "`state` is open, false-positive, expected or accepted";
 }
 
-Result<std::string> Apply(const Value& change, const std::string& text, bool known, const std::string& name) {
-  const std::string id = change["id"], state = change["state"];
-  if (state != "open")
-    return gate::SetDecision(text,
-                             {.id = id,
-                              .state = *gate::StateFromName(state),
-                              .reason = change.value("reason", ""),
-                              .owner = change.value("owner", ""),
-                              .expires = change.value("expires", "")},
-                             name);
-  return known ? gate::RemoveDecision(text, id, name) : Result<std::string>(text);
+std::vector<gate::Change> ChangesOf(const Value& changes, const Decisions& before) {
+  std::vector<gate::Change> all;
+  for (const Value& change : changes) {
+    const std::string id = change["id"];
+    if (const auto state = gate::StateFromName(change["state"].get<std::string>()))
+      all.push_back({id, gate::Decision{.id = id,
+                                        .state = *state,
+                                        .reason = change.value("reason", ""),
+                                        .owner = change.value("owner", ""),
+                                        .expires = change.value("expires", "")}});
+    else if (before.contains(id))
+      all.push_back({id, std::nullopt});
+  }
+  return all;
 }
 
 Response Answer(int status, const Value& changes, const Decisions& decisions) {
@@ -111,7 +114,7 @@ Histories TriageFile::ReadHistory() const {
     for (const gate::Decision& decision : *before) now.emplace(decision.id, Open());
     for (const gate::Decision& decision : *after) now.insert_or_assign(decision.id, ToValue(decision));
     for (const gate::Decision& decision : *before)
-      if (std::ranges::find(*after, decision) != after->end()) now.erase(decision.id);
+      if (now[decision.id] == ToValue(decision)) now.erase(decision.id);
     for (auto& [id, decision] : now) {
       decision.erase("revision"), decision.erase("expired");
       decision.update({{"at_s", change.at_s}, {"author", change.author}, {"commit", change.commit}});
@@ -144,9 +147,7 @@ Response TriageFile::ChangeLocked(const Value& changes) {
   };
   if (std::ranges::any_of(changes, is_taken)) return Answer(409, changes, *before);
   auto text = options_.read(options_.path);
-  for (const Value& change : changes) {
-    if (text) text = Apply(change, *text, before->contains(change["id"]), options_.name);
-  }
+  if (text) text = gate::ChangeDecisions(*text, ChangesOf(changes, *before), options_.name);
   if (!text) return Problem(400, text.error().message + "; nothing was written");
   if (const auto written = options_.write(options_.path, *text); !written) return Problem(500, written.error().message);
   const auto after = Read();

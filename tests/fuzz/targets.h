@@ -21,5 +21,9 @@ void Target(std::string_view bytes);     // explorer::ParseTarget, and the cooki
 void Request(std::string_view bytes);
 // explorer::TriageFile::Change, as a whole and as the reason of a decision, which is read as it was written.
 void Triage(std::string_view bytes);
+// In files.cc. input::ReadYaml and ReadJson: a tree within the limits, or a message that names the file.
+void Input(std::string_view bytes);
+// The baseline, a guard and the triage file: what is read can be written, and then reads the same.
+void GateFiles(std::string_view bytes);
 
 }  // namespace csnake::fuzz

@@ -37,6 +37,10 @@ add_test(NAME scenario.getting_started.soak COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/
 set_tests_properties(scenario.getting_started scenario.getting_started.soak PROPERTIES LABELS scenario TIMEOUT 900
                      RUN_SERIAL ON ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 set_tests_properties(scenario.getting_started.soak PROPERTIES LABELS slow)
+# The baseline and the triage file after slips and merges.
+add_test(NAME scenario.gate_files COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/gate_files.sh)
+set_tests_properties(scenario.gate_files PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON
+                     ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 # Store and disk. full_disk needs user namespaces, which many containers forbid.
 foreach(scenario damaged_store full_disk output)
   add_test(NAME scenario.${scenario} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${scenario}.sh)

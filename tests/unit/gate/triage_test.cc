@@ -92,11 +92,13 @@ TEST(Triage, AnEntryOverSeveralLinesIsLeftToItsAuthor) {
 }
 
 TEST(Triage, ADecisionFollowsItsFinding) {
-  const std::string text = *RenameDecision(kFile, "c-bbb", "c-ccc", "t.yml");
+  using Ids = std::vector<std::pair<std::string, std::string>>;
+  const std::string text = *RenameDecisions(kFile, Ids{{"c-bbb", "c-ccc"}}, "t.yml");
   EXPECT_EQ(DecisionsFromText(text, "t.yml")->front(),
             (Decision{"c-ccc", State::kAccepted, "a {brace}, a \"quote\"", "ann", "2027-01-31"}));
   EXPECT_NE(text.find("# see 412"), std::string::npos);
-  EXPECT_EQ(*RenameDecision(kFile, "c-zzz", "c-ccc", "t.yml"), kFile);
+  EXPECT_EQ(*RenameDecisions(kFile, Ids{{"c-zzz", "c-ccc"}}, "t.yml"), kFile);
+  EXPECT_EQ(*RenameDecisions(kFile, Ids{{"c-bbb", "c-ddd"}}, "t.yml"), kFile) << "c-ddd has a decision of its own";
 }
 
 // Whatever is set and removed in whatever order: the file holds that and no comment is lost.

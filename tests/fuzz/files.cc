@@ -1,0 +1,76 @@
+// Fuzz targets for the files that people write.
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <set>
+#include <string>
+
+#include "gate/baseline.h"
+#include "gate/guard.h"
+#include "gate/triage.h"
+#include "input/limits.h"
+#include "input/read.h"
+#include "input/text.h"
+#include "targets.h"
+
+namespace csnake::fuzz {
+namespace {
+
+void Require(bool holds, const char* what) {
+  if (holds) return;
+  std::fprintf(stderr, "fuzz: %s\n", what);
+  std::abort();
+}
+
+void CheckTree(const input::Node& node, size_t depth) {
+  Require(depth <= input::kDepthMax, "a tree is deeper than the limit");
+  Require(input::FindBadByte(node.Scalar()) == std::string::npos, "a value is not UTF-8");
+  for (const input::Node& item : node.Items()) CheckTree(item, depth + 1);
+  std::set<std::string> keys;
+  for (const auto& [key, value] : node.Members()) {
+    Require(key.IsScalar() && keys.insert(key.Scalar()).second, "a key is no word, or stands twice");
+    CheckTree(value, depth + 1);
+  }
+}
+
+void EditTriage(const std::string& text) {
+  const auto before = gate::DecisionsFromText(text, "file");
+  if (!before) return;
+  const gate::Decision decision{.id = "c-7", .reason = "later"};
+  if (const auto set = gate::SetDecision(text, decision, "file")) {
+    const auto after = gate::DecisionsFromText(*set, "file");
+    Require(after && std::ranges::count(*after, decision) == 1, "a decision that was set is not read");
+  }
+  if (before->empty()) return;
+  if (const auto removed = gate::RemoveDecision(text, before->front().id, "file")) {
+    const auto after = gate::DecisionsFromText(*removed, "file");
+    Require(after && after->size() + 1 == before->size(), "a removal takes more or less than one decision");
+  }
+}
+
+}  // namespace
+
+void Input(std::string_view bytes) {
+  for (const auto& tree : {input::ReadYaml(bytes, "file"), input::ReadJson(bytes, "file")}) {
+    if (tree)
+      CheckTree(*tree, 0);
+    else
+      Require(tree.error().message.starts_with("file:"), "a message does not name the file");
+  }
+}
+
+// Each reader also gets the bytes behind a sound beginning, so that the search gets past the first keys.
+void GateFiles(std::string_view bytes) {
+  const std::string text(bytes);
+  for (const std::string& one : {text, R"({"schema": 1, "findings": [{"id": "c-1", "verdict": "plausible")" + text})
+    if (const auto baseline = gate::BaselineFromText(one, "file"))
+      Require(gate::BaselineFromText(gate::ToText(*baseline), "file").has_value(), "a written baseline is not read");
+  for (const std::string& one : {text, "version: 1\nfinding: a\nstory: b\nsoak: c\nlength_ms: 5\nevent: " + text})
+    if (const auto guard = gate::GuardFromText(one, "file"))
+      Require(guard->place.has_value() == guard->trigger.event.empty(), "a guard has no trigger, or two");
+  for (const char* head :
+       {"", "version: 1\nfindings:", "version: 1\nfindings:\n- {id: c-1, state: expected, reason: r"})
+    EditTriage(head + text);
+}
+
+}  // namespace csnake::fuzz
