@@ -183,7 +183,9 @@ class DoctorCommand final : public Command {
       list.push_back({{"check", check.name}, {"ok", check.good}, {"detail", check.detail}});
       text += fmt::format("{:<4} {}: {}\n", check.good ? "ok" : "BAD", check.name, check.detail);
     }
-    Print(json ? nlohmann::ordered_json{{"schema", 1}, {"ok", exit == kPass}, {"checks", list}}.dump(1) + "\n"
+    Print(json ? nlohmann::ordered_json{{"schema", 1}, {"ok", exit == kPass}, {"checks", list}}.dump(
+                     1, ' ', false, nlohmann::json::error_handler_t::replace) +
+                     "\n"
                : text + (exit == kPass ? fmt::format("all is well: {}\n", next)
                                        : "not ready: see the lines marked BAD\n"));
     return exit;

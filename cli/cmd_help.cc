@@ -88,7 +88,9 @@ class HelpCommand final : public Command {
       text += fmt::format("{}: {}\n    {}\n    from: {}{}\n", one.key, one.value, one.meaning,
                           config::ToName(one.origin), one.environment.empty() ? "" : "; variable " + one.environment);
     }
-    Print(globals.json() ? nlohmann::ordered_json{{"schema", 1}, {"file", config->file}, {"keys", keys}}.dump(1) + "\n"
+    Print(globals.json() ? nlohmann::ordered_json{{"schema", 1}, {"file", config->file}, {"keys", keys}}.dump(
+                               1, ' ', false, nlohmann::json::error_handler_t::replace) +
+                               "\n"
                          : text +
                                "\nFlags win over variables, these over csnake.yml, that over the defaults. Entries of "
                                "tests and soaks: csnake help reference.\n");

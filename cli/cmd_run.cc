@@ -120,7 +120,7 @@ class RunCommand final : public Command {
           {"possible", outlook.possible},
           {"remaining_s", outlook.remaining_ns / 1'000'000'000}}},
         {"findings", findings}};
-    return json.dump(1) + "\n";
+    return json.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
   }
 
   TestFlags tests_;

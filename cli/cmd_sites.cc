@@ -135,7 +135,9 @@ class SitesCommand final : public Command {
     std::string text;
     for (const auto& [file, reason] : catalogue.units) {
       if (reason.empty() || (!file_.empty() && !config::MatchesGlob(file_, file))) continue;
-      text += globals.json() ? nlohmann::ordered_json{{"unit", file}, {"excluded", reason}}.dump() + "\n"
+      text += globals.json() ? nlohmann::ordered_json{{"unit", file}, {"excluded", reason}}.dump(
+                                   -1, ' ', false, nlohmann::json::error_handler_t::replace) +
+                                   "\n"
                              : fmt::format("unit              {}  no fault points: {}\n", file, reason);
     }
     return text;

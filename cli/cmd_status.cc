@@ -84,7 +84,7 @@ class StatusCommand final : public Command {
     if (const std::string writer = store::WriterOf(config->root); !writer.empty())
       next = "wait: process " + writer + " works on the campaign";
     answer.update({{"bytes", bytes}, {"next", next}});
-    Print(globals.json() ? answer.dump(1) + "\n"
+    Print(globals.json() ? answer.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"
                          : text + fmt::format("{:<12} {}\nnext: {}\n", "disk", FormatSize(bytes), next));
     return kPass;
   }

@@ -38,5 +38,8 @@ printf 'version: 1\nfindings: [{id: c-x1, state: expected, reason: a}]\n' | tee 
 expect 2 "each decision on one line" csnake triage set "$id" accepted --reason later
 cmp before.yml csnake-triage.yml || die "a refused edit changed the file"
 
+# A name in Latin-1 does not have to come from a file.
+expect 0 '"gate.triage"' env CSNAKE_TRIAGE=$'caf\xe9.yml' csnake help config --json
+
 printf 'version: 1\ntests: [{adapter: list, list: [seq, "100001"], run: [./relay_test, "{test}"]}]\n' >csnake.yml
 expect 2 "100001 tests are listed, and the limit is 100000" csnake run
