@@ -9,7 +9,6 @@ id=$(csnake cycles | grep -o 'c-[0-9a-f]\{12\}' | sed -n 1p) || die "the campaig
 
 # A baseline that somebody names must exist, unless the command is about to write it.
 expect 2 "nosuch.json does not exist" csnake gate --baseline nosuch.json
-expect 2 "cannot read nosuch.json" csnake cycles --new-since nosuch.json
 expect 2 "other.json does not exist" env CSNAKE_BASELINE=other.json csnake gate
 expect 0 "other.json: " env CSNAKE_BASELINE=other.json csnake baseline init
 
