@@ -38,7 +38,9 @@ model::Error WhyNothing(const model::Error& error, const model::Basis& basis, co
 Result<Assessment> Assess(const config::Config& config, const gate::Known& known, const store::Campaign& campaign,
                           bool one_shard) {
   const auto belongs = CheckBuild(campaign, config);
-  if (!belongs && belongs.error().code != Code::kMismatch) return std::unexpected(belongs.error());
+  // The findings of a campaign can still be reported when its programs are other ones, or are not on this machine.
+  if (!belongs && belongs.error().code != Code::kMismatch && belongs.error().code != Code::kUnavailable)
+    return std::unexpected(belongs.error());
   auto basis = campaign::ReadBasis(config, campaign);
   if (!basis) return std::unexpected(basis.error());
   const gate::Rules rules{.fail_on = config.gate.fail_on, .today = Today(), .one_shard = one_shard};
