@@ -103,7 +103,7 @@ class SoakSession {
         while (static_cast<int>(workers.size()) < Allowed() && !ended_) workers.emplace_back([this] { Work(); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
         if (Stopped() || OutOfTime(runner::GraceOf(options_.budget_ns).count())) halt_ = runner::kStopStarting;
-        if (options_.until_confirmed && HasWholeOutage()) {
+        if (options_.until_confirmed && HasConfirmed()) {
           ended_ = true;
           halt_ = runner::kStopStarting;
         }
@@ -127,10 +127,7 @@ class SoakSession {
   int Allowed() const { return options_.jobs > 0 ? options_.jobs : jobs_.Allowed(); }
   bool Done() const { return working_ == 0 && (ended_ || failed_ || Stopped() || OutOfTime()); }
 
-  bool HasWholeOutage() const {
-    return std::ranges::count(strategy_.outages(), Outage::State::kConfirmed, &Outage::state) > 0 &&
-           !ConfirmationsOf(strategy_.trials()).empty();
-  }
+  bool HasConfirmed() const { return !announced_.empty() && !ConfirmationsOf(strategy_.trials()).empty(); }
 
   // One system after the other, one trial after the other.
   void Work() {

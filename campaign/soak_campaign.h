@@ -29,7 +29,7 @@ struct SoakOptions {
   std::optional<uint64_t> seed = {};  // Of the campaign; absent: as stored, or 1.
   int jobs = 0;                       // Systems that run at once; 0: what the processors can take, up to run.jobs.
   bool fresh = false;                 // All stored trials are forgotten, once it is clear that new ones can be made.
-  bool until_confirmed = false;       // Ends when one outage is confirmed and its tipping point is known.
+  bool until_confirmed = false;       // Ends when one outage is confirmed.
 };
 
 struct SoakReport {

@@ -38,7 +38,7 @@ class SoakCommand final : public Command {
                    "Only run this many controls (trials without a trigger) in each soak, to measure false alarms")
         ->check(CLI::Range(1, 100'000));
     app.add_flag("--until-confirmed", options_.until_confirmed,
-                 "End when the first metastable failure is confirmed and its tipping point is known");
+                 "End when the first metastable failure is confirmed, before the search for its tipping point");
     AddShard(app, shard_);
     app.add_flag("--fresh", options_.fresh, "Discard the stored trials of all soaks");
   }

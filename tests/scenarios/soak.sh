@@ -117,4 +117,6 @@ csnake baseline init >/dev/null
 expect 0 "No finding matches" csnake cycles --new-since csnake-baseline.json
 # An outage that no cycle explains is aimed at by its trigger: nothing else is tried.
 expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(prints json | head -n 1)"
+csnake soak --soak hasty --until-confirmed --json >json
+grep -q '"confirmed":\[{' json && ! grep -q '"left":0' json || die "it did not end at the confirmed failure: $(<json)"
 expect 5 "no soak reaches the chosen faults" csnake soak --soak patient --fresh --fault 0000000000000001
