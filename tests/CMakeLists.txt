@@ -14,6 +14,7 @@ endif()
 
 if(CSNAKE_INSTRUMENT)
   add_subdirectory(scenarios)
+  add_subdirectory(promises)
   add_subdirectory(differential)
   add_subdirectory(bench)
 endif()

@@ -1,0 +1,96 @@
+#!/usr/bin/python3 -B
+"""What 0ff5bf8 stored opens whole, and gives the same findings under the same ids."""
+import json
+import math
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from workspace import BIN, CONFIRMED, PLAUSIBLE, csnake, documents, output, stored_project
+
+WORDING = {"story", "explanation", "doubt", "note", "next"}  # Sentences may improve.
+
+
+def differences(old, new, path="$"):
+    """Names what `new` has lost or changed. It may have more fields."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        for key in old:
+            if key not in new:
+                yield f"{path}.{key} is gone"
+            elif key not in WORDING:
+                yield from differences(old[key], new[key], f"{path}.{key}")
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for index, pair in enumerate(zip(old, new)):
+            yield from differences(*pair, f"{path}[{index}]")
+    elif old != new and not (isinstance(old, float) and isinstance(new, float) and math.isclose(old, new)):
+        yield f"{path} was {old!r:.200}, and is {new!r:.200}"
+
+
+class Stored(unittest.TestCase):
+    def setUp(self):
+        self.project = stored_project(Path(self.enterContext(tempfile.TemporaryDirectory())))
+
+    def assert_as_recorded(self, file, *command):
+        recorded = documents((self.project / file).read_text())
+        self.assertEqual(list(differences(recorded, documents(output(self.project, *command, "--json")))), [])
+
+    def test_the_findings_are_the_same(self):
+        self.assert_as_recorded("csnake-findings.json", "cycles")
+
+    def test_the_findings_follow_from_the_runs_and_not_from_a_cache(self):
+        output(self.project, "clean")
+        self.assert_as_recorded("csnake-findings.json", "cycles")
+
+    def test_every_run_and_trial_is_there(self):
+        self.assert_as_recorded("runs.json", "runs")
+        status = json.loads(output(self.project, "status", "--json"))
+        self.assertEqual([status[key] for key in ("tests", "tests_left_out", "experiments", "runs", "trials")],
+                         [4, 1, 32, 64, 24])
+        self.assertEqual(status["findings"], {"confirmed": 1, "plausible": 1})
+
+    def test_a_copy_that_today_s_program_wrote_has_the_same_findings(self):
+        original = self.project
+        self.project = stored_project(original.parent / "copy")
+        output(self.project, "clean", "--all")
+        output(self.project, "merge", ".", str(original))
+        found = json.loads(output(self.project, "cycles", "--json"))
+        recorded = json.loads((original / "csnake-findings.json").read_text())
+        self.assertEqual(list(differences(recorded["clusters"], found["clusters"])), [])
+
+    def test_the_baseline_knows_both_findings(self):
+        compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
+        self.assertEqual({one["id"]: one["status"] for one in compared["findings"]},
+                         {CONFIRMED: "known", PLAUSIBLE: "known"})
+
+    def test_the_decisions_stay_when_one_is_changed(self):
+        before = (self.project / "csnake-triage.yml").read_text()
+        self.assertIn('Back-off comes with 2.4: see "relay" #12', output(self.project, "triage", "list"))
+        output(self.project, "triage", "clear", CONFIRMED)
+        self.assertEqual((self.project / "csnake-triage.yml").read_text().splitlines(),
+                         [line for line in before.splitlines() if CONFIRMED not in line])
+
+    def test_every_setting_has_its_value(self):
+        recorded = (self.project / "settings.json").read_text().replace("/tmp/shop", str(self.project.resolve()))
+        old, new = ({one["key"]: one["value"] for one in json.loads(text)["keys"]}
+                    for text in (recorded, output(self.project, "help", "config", "--json")))
+        self.assertEqual(list(differences(old, new)), [])
+
+    def test_every_report_names_the_confirmed_finding(self):
+        for kind in "html", "sarif", "junit", "md", "json":
+            output(self.project, "report", f"--{kind}={self.project / kind}")
+            self.assertIn(CONFIRMED.removeprefix("c-"), (self.project / kind).read_text(), kind)
+
+
+class Slow(unittest.TestCase):
+    def test_the_guard_catches_the_failure_in_a_new_build(self):
+        project = stored_project(Path(self.enterContext(tempfile.TemporaryDirectory())))
+        for sources, program in (["src/shop.cc"], "shop"), (["src/relay.cc", "test/relay_test.cc"], "relay_test"):
+            subprocess.run([BIN / "csnake-c++", "-std=c++20", "-O1", "-Isrc", *sources, "-o", program, "-lgtest",
+                            "-lgtest_main", "-pthread"], cwd=project, check=True)
+        done = csnake(project, "guard", "--run", f"csnake-guards/{CONFIRMED}.yml")
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
