@@ -1,5 +1,6 @@
 # What every target of ours shares, and csnake_library(), which declares a room.
 include(GNUInstallDirs)
+include(CsnakePrecompiledHeaders)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -17,11 +18,16 @@ target_compile_options(csnake_options INTERFACE -Wall -Wextra -Wpedantic -Wshado
                        -Wno-deprecated-declarations) # libstdc++ 12's stable_sort under clang 19
 target_include_directories(csnake_options INTERFACE ${PROJECT_SOURCE_DIR})
 
-# csnake_library(NAME SOURCES ... [PUBLIC targets] [PRIVATE targets]): static library csnake_NAME, alias csnake::NAME.
+# csnake_library(NAME SOURCES ... [PUBLIC targets] [PRIVATE targets] [PRECOMPILED set folders]): static library
+# csnake_NAME, alias csnake::NAME.
 function(csnake_library name)
-  cmake_parse_arguments(ARG "" "" "SOURCES;PUBLIC;PRIVATE" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "SOURCES;PUBLIC;PRIVATE;PRECOMPILED" ${ARGN})
+  if(NOT ARG_PRECOMPILED)
+    set(ARG_PRECOMPILED library)
+  endif()
   add_library(csnake_${name} STATIC ${ARG_SOURCES})
   add_library(csnake::${name} ALIAS csnake_${name})
   target_include_directories(csnake_${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(csnake_${name} PUBLIC ${ARG_PUBLIC} PRIVATE csnake_options ${ARG_PRIVATE})
+  csnake_precompile(csnake_${name} ${ARG_PRECOMPILED})
 endfunction()

@@ -21,6 +21,7 @@ csnake_library(instrument
           unit.cc value_flow.cc waits.cc written_text.cc
           command_line.cc compile_entry.cc compiler.cc diagnostics.cc harness.cc line_repair.cc options.cc precompiled.cc process.cc
           project_files.cc recorder.cc response_file.cc source_compilation.cc ${hooks} ${library}
+  PRECOMPILED clang ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS}
   PUBLIC csnake::model
   PRIVATE csnake::config clang-cpp LLVM)
 target_compile_definitions(csnake_instrument PRIVATE CSNAKE_LINKED_CLANG="${LLVM_TOOLS_BINARY_DIR}/clang")

@@ -1,6 +1,7 @@
 """Turns files into jobs, each one call of a checker. To add a checker, give it a line in jobs_for()."""
 import re
 import shutil
+import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path, PurePath
@@ -14,6 +15,8 @@ LANGUAGES = {"c++": ".c .cc .cpp .cxx .h .hpp", "shell": ".sh .bash", "python": 
 INTERPRETERS = {"shell": rb"(ba|da)?sh", "python": rb"python[0-9.]*", "web": rb"node"}
 # The analyzer's default of 225,000 nodes for each function would take a minute for one file of tests.
 ANALYZER = "mode=shallow,max-nodes=10000"
+# Skipping the templates that a source never uses, most of the standard library, saves a quarter of the time.
+USED_TEMPLATES_ONLY = ["-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20"]
 
 
 def by_exit_code(code: int, output: str) -> str:
@@ -48,23 +51,34 @@ def tool(name: str | Path) -> str:
     raise LintError(f"{name} is not installed; ./dev lint installs it")
 
 
+def without_precompiled_headers(build: Path) -> Path:
+    """Returns the folder of a copy of the compilation database. A precompiled header would hide a missing #include."""
+    database = build / "compile_commands.json"
+    if not database.exists():
+        raise LintError(f"{database} does not exist; ./dev build writes it")
+    folder = build / "lint"
+    folder.mkdir(exist_ok=True)
+    with tempfile.NamedTemporaryFile("w", dir=folder, delete=False) as copy:  # Another lint may read the last one.
+        copy.write(re.sub(r"-Xclang -include-pch -Xclang .*?\.pch\S* ", "", database.read_text()))
+    Path(copy.name).replace(folder / database.name)
+    return folder
+
+
 def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
     """A header is checked with the sources that include it, and alone only when none of them does."""
-    if not (build / "compile_commands.json").exists():
-        raise LintError(f"{build} has no compile_commands.json; ./dev build writes it")
     headers = [path for path in files if path.endswith((".h", ".hpp"))]
     units = [path for path in files if path not in headers]
     included = {name for path in units for name in re.findall(r'^#include "(.*)"', (root / path).read_text(), re.M)}
     units += [path for path in headers if path not in included]
-    command = [tool("clang-tidy-19"), "--quiet", "-p", str(build),
+    command = [tool("clang-tidy-19"), "--quiet", "-p", str(without_precompiled_headers(build)),
                "--header-filter=(^|/)(" + "|".join(re.escape(path) for path in headers or ["no header"]) + ")$"]
     flags = ["-Xclang", "-analyzer-config", "-Xclang", ANALYZER, "-fno-caret-diagnostics"]
     jobs = []
     for path in sorted(units, key=lambda unit: -(root / unit).stat().st_size):
         # A system under test is not in the compilation database; its headers are in its own folders.
         own = [root / "runtime", *(root / up / sub for up in PurePath(path).parents for sub in ("", "src", "include"))]
-        extra = [f"--extra-arg={flag}" for flag in flags + [f"-iquote{folder}" for folder in own]]
-        jobs.append(Job("clang-tidy", [*command, *extra, path]))
+        extra = flags + [f"-iquote{folder}" for folder in own] + ([] if path in headers else USED_TEMPLATES_ONLY)
+        jobs.append(Job("clang-tidy", [*command, *(f"--extra-arg={flag}" for flag in extra), path]))
     return jobs
 
 

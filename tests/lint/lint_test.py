@@ -28,7 +28,8 @@ class Lint(unittest.TestCase):
             self.write(pattern.format("old"), text)
         self.write("lint/old_files.txt", "".join(pattern.format("old") + "\n" for pattern in BAD))
         self.write(".gitignore", "build/\nnode_modules\n")
-        unit = {"directory": str(self.root), "file": "lib/old.cc", "command": "c++ -I. -c lib/old.cc"}
+        precompiled = "-Xclang -include-pch -Xclang /a/cmake_pch.hxx.pch"
+        unit = {"directory": str(self.root), "file": "lib/old.cc", "command": f"c++ -I. {precompiled} -c lib/old.cc"}
         self.write("build/release/compile_commands.json", json.dumps([unit]))
         for path in ".clang-tidy", "explorer/web/tsconfig.json":
             shutil.copy(SOURCE / path, self.root / path)

@@ -4,10 +4,10 @@ foreach(scenario cachedb campaign catch2 containers exit_codes first_use history
   set_tests_properties(scenario.${scenario} PROPERTIES RUN_SERIAL ON)
 endforeach()
 # The compilers in front of build systems.
-foreach(scenario build_systems ccache commands one_parse ordinary programs)
+foreach(scenario build_systems ccache commands dev one_parse ordinary programs)
   add_test(NAME scenario.${scenario} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${scenario}.sh)
 endforeach()
-foreach(scenario build_systems cachedb campaign catch2 ccache commands containers exit_codes first_use history one_parse ordinary programs replay resume shards slow_calls soak)
+foreach(scenario build_systems cachedb campaign catch2 ccache commands containers dev exit_codes first_use history one_parse ordinary programs replay resume shards slow_calls soak)
   set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 600
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
