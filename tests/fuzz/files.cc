@@ -1,7 +1,5 @@
 // Fuzz targets for the files that people write.
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 #include <set>
 #include <string>
 
@@ -11,16 +9,11 @@
 #include "input/limits.h"
 #include "input/read.h"
 #include "input/text.h"
+#include "require.h"
 #include "targets.h"
 
 namespace csnake::fuzz {
 namespace {
-
-void Require(bool holds, const char* what) {
-  if (holds) return;
-  std::fprintf(stderr, "fuzz: %s\n", what);
-  std::abort();
-}
 
 void CheckTree(const input::Node& node, size_t depth) {
   Require(depth <= input::kDepthMax, "a tree is deeper than the limit");

@@ -18,6 +18,7 @@
 #include "explorer/server/server.h"
 #include "model/formula.h"
 #include "model/site.h"
+#include "require.h"
 #include "runner/adapters/listings.h"
 #include "runtime/spool.h"
 #include "store/binary_catalogue.h"
@@ -40,12 +41,6 @@ std::string Write(const char* name, std::string_view bytes) {
   const std::string path = Folder().Path(name);
   std::ofstream(path, std::ios::binary).write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   return path;
-}
-
-void Require(bool holds, const char* what) {
-  if (holds) return;
-  std::fprintf(stderr, "fuzz: %s\n", what);
-  std::abort();
 }
 
 template <typename T>

@@ -25,5 +25,8 @@ void Triage(std::string_view bytes);
 void Input(std::string_view bytes);
 // The baseline, a guard and the triage file: what is read can be written, and then reads the same.
 void GateFiles(std::string_view bytes);
+// In sources.cc. The two halves are two texts of a source, which are compared and followed by their names.
+void Source(std::string_view bytes);
+void BuildRecord(std::string_view bytes);  // model::DecodeBuildRecord, also behind a checksum that fits.
 
 }  // namespace csnake::fuzz
