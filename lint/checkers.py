@@ -78,7 +78,9 @@ def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
         # A system under test is not in the compilation database; its headers are in its own folders.
         own = [root / "runtime", *(root / up / sub for up in PurePath(path).parents for sub in ("", "src", "include"))]
         extra = flags + [f"-iquote{folder}" for folder in own] + ([] if path in headers else USED_TEMPLATES_ONLY)
-        jobs.append(Job("clang-tidy", [*command, *(f"--extra-arg={flag}" for flag in extra), path]))
+        # A C file that the database lacks borrows the command of a neighbour, which may call the C++ compiler.
+        language = ["--extra-arg-before=-xc"] if path.endswith(".c") else []
+        jobs.append(Job("clang-tidy", [*command, *language, *(f"--extra-arg={flag}" for flag in extra), path]))
     return jobs
 
 

@@ -72,7 +72,8 @@ class Lint(unittest.TestCase):
     def test_only_the_named_files_are_checked(self):
         self.write("bad.sh", BAD["lib/{} script"])
         self.write("good.sh", '#!/bin/sh\necho "$1"\n')
-        self.assertIn("1 new file(s) checked", self.lint(0, "good.sh", "lib/old.cc"))
+        self.write("good.c", "int Next(int class) { return class + 1; }\n")
+        self.assertIn("2 new file(s) checked", self.lint(0, "good.sh", "good.c", "lib/old.cc"))
         self.assertIn("does not exist", self.lint(2, "absent.sh"))
 
     def test_a_moved_and_edited_file_stays_old_also_without_history(self):
