@@ -18,7 +18,7 @@ namespace csnake::campaign {
 // made up for.
 bool FollowsAnswers(std::span<const model::Trial> trials, const model::SoakSetup& setup);
 inline constexpr std::string_view kFollowsAnswers =
-    "its load waits for answers, so it falls when the system is slow and hides tipping points; send requests at a "
-    "fixed rate";
+    "its load waits for answers (closed-loop), so it falls when the system is slow and hides tipping points; use "
+    "open-loop load: send requests at a fixed rate";
 
 }  // namespace csnake::campaign

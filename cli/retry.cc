@@ -62,7 +62,7 @@ Result<void> RetryFatal(const config::Config& config, store::Campaign& campaign,
     if (!finding.fatal || !finding.now) continue;
     const model::Cluster& cluster = now.analysis.findings.clusters[*finding.now];
     const std::string& id = finding.story.id;
-    sink.OnMessage(runner::Severity::kNote, id + ": making it happen again before the verdict");
+    sink.OnMessage(runner::Severity::kNote, id + ": reproducing it before the verdict");
     const auto retry = cluster.confirmation
                            ? TriggerAgain(config, now, now.analysis.findings.confirmations[*cluster.confirmation], id)
                            : InjectAgain(config, now, cluster, finding.story, campaign, sink);

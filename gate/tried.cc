@@ -26,8 +26,8 @@ std::string WhyNotSurvived(const Story& before, const Tried& tried) {
   const auto stayed = std::ranges::find_if(
       tried.stayed, [&](const Story& one) { return repeats(*one.margin) || IsSame(before, one, tried.code); });
   if (stayed != tried.stayed.end())
-    return fmt::format("{} stayed down again after {} of {}; that is not confirmed as a cascade", margin.soak,
-                       Span(stayed->margin->stayed_ms), stayed->margin->trigger);
+    return fmt::format("{} stayed down again after {} of {}; that is not confirmed as a metastable failure",
+                       margin.soak, Span(stayed->margin->stayed_ms), stayed->margin->trigger);
   int64_t longest_ms = -1;
   for (const Recovery& one : tried.survived)
     if (repeats(one)) longest_ms = std::max(longest_ms, one.trigger_ms);

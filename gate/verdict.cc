@@ -48,8 +48,9 @@ std::vector<std::string> SlowerRecoveries(std::span<const Recovery> before, std:
         static_cast<double>(one.recovered_ms) < kClearlySlower * static_cast<double>(usual->recovered_ms))
       continue;
     told.insert(one.soak);
-    notes.push_back(fmt::format("{} takes longer to recover: {} after {} of {}; in the baseline {} at most", one.soak,
-                                Span(one.recovered_ms), Span(one.trigger_ms), one.trigger, Span(usual->recovered_ms)));
+    notes.push_back(fmt::format("{} takes longer to recover: {} after {} of {}; in the baseline file {} at most",
+                                one.soak, Span(one.recovered_ms), Span(one.trigger_ms), one.trigger,
+                                Span(usual->recovered_ms)));
   }
   return notes;
 }
@@ -97,7 +98,7 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
   if (!one.now) return finding;
   if (one.before) finding.note = ShrunkMargin(known.baseline.stories[*one.before], finding.story);
   if (one.before && finding.story.margin && !known.baseline.stories[*one.before].margin)
-    finding.note = "it was made to happen now; the baseline knows it only as plausible";
+    finding.note = "it is confirmed now; the baseline file lists it only as plausible";
   const std::string rule = "new-" + std::string(model::ToName(finding.story.verdict));
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? one.status == Status::kNew : finding.expired;

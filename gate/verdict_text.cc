@@ -23,7 +23,7 @@ std::string_view Explain(Again again) {
     case Again::kStored:
       return "";
     case Again::kHappened:
-      return "it was made to happen again just now";
+      return "it was reproduced just now";
     case Again::kDidNot:
       return "it did not happen again just now, so it does not fail the build";
     case Again::kCannot:
@@ -97,8 +97,8 @@ std::string Caveat(const Judgement& judgement) {
   const size_t count = judgement.stayed_down.size();
   if (count == 0) return "";
   return fmt::format(
-      ". But the system stayed down after {} trigger{} that no finding explains: damage, or a cascade that is not "
-      "confirmed yet; `csnake soak` tells more",
+      ". But the system stayed down after {} trigger{} that no finding explains: damage, or a metastable failure that "
+      "is not confirmed yet; `csnake soak` shows more",
       count, count == 1 ? "" : "s");
 }
 
@@ -147,10 +147,10 @@ std::string Sentence(const Judgement& judgement, const std::string& pictures) {
   if (const auto bad = std::ranges::find_if(judgement.findings, &Finding::fails); bad != judgement.findings.end())
     return fmt::format(
         "FAILED: {}: {}{}. See it happen: csnake repro {}\n",
-        bad->expired ? "a decision expired, and the cascade is still there" : "a new cascade keeps itself going",
+        bad->expired ? "a decision expired, and the metastable failure is still there" : "a new metastable failure",
         OneLine(bad->story.words), pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, bad->story.id),
         bad->story.id);
-  return fmt::format("PASSED: no confirmed cascade that the project does not know of; {}{}{}\n", Counts(judgement),
+  return fmt::format("PASSED: no new confirmed metastable failure; {}{}{}\n", Counts(judgement),
                      judgement.basis ? "; checked with " + report::Totals(*judgement.basis) : "", Caveat(judgement));
 }
 

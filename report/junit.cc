@@ -65,7 +65,7 @@ void AddVerdictCases(Node suite, const Verdict& verdict, Counts& counts) {
   for (const StayedDown& one : verdict.stayed_down) {
     ++counts.skipped;
     Add(add("csnake.stayed-down", OneLine(one.words)), "skipped",
-        {{"message", "no finding explains it: damage, or a cascade that is not confirmed yet"}});
+        {{"message", "no finding explains it: damage, or a metastable failure that is not confirmed yet"}});
   }
 }
 

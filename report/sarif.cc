@@ -89,7 +89,7 @@ Json CodeFlow(const Subject& subject, const Finding& finding) {
   };
   for (const size_t index : finding.cycle->edges) {
     const model::Edge& edge = subject.findings.edges[index];
-    add(edge.cause, fmt::format("{}. It {} the next step. {}.", tell(edge.cause), Effect(edge), Evidence(edge)));
+    add(edge.cause, fmt::format("{}. It {} the next fault. {}.", tell(edge.cause), Effect(edge), Evidence(edge)));
   }
   if (!finding.cycle->edges.empty()) {
     const model::Fault& first = subject.findings.edges[finding.cycle->edges.front()].cause;

@@ -57,7 +57,7 @@ std::vector<std::string> RestsOn(const model::Basis& basis) {
 
 std::vector<std::string> Limits(const model::Basis& basis) {
   std::vector<std::string> lines;
-  if (basis.soaks.empty()) lines.emplace_back("csnake.yml names no soak, so no cascade can be confirmed");
+  if (basis.soaks.empty()) lines.emplace_back("csnake.yml names no soak, so no finding can be confirmed");
   if (basis.unprofiled > 0) lines.push_back("never run: " + Counted(basis.unprofiled, "test"));
   if (basis.experiments_left > 0)
     lines.push_back(fmt::format("not made: {} of {}", basis.experiments_left,

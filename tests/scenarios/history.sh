@@ -32,7 +32,7 @@ retries() { sed -i "s/attempt < [0-9]*)/attempt < $1)/" src/shop.cc; }
 
 verdict 0 "no finding" "a shop"
 retries 6
-verdict 1 "a new cascade keeps itself going" "customers ask again"
+verdict 1 "a new metastable failure" "customers ask again"
 id=$(grep -o 'csnake repro c-[0-9a-f]*' gate.log | head -n 1 | cut -d ' ' -f 3)
 csnake baseline accept "$id" >/dev/null
 verdict 0 "1 known" "the project knows of it"
@@ -50,7 +50,7 @@ verdict 0 "1 fixed" "customers ask once"
 expect 0 "is not back" csnake guard --run "csnake-guards/$id.yml"
 csnake baseline prune >/dev/null
 retries 6
-verdict 1 "a new cascade keeps itself going" "customers ask again, again"
+verdict 1 "a new metastable failure" "customers ask again, again"
 id=$(grep -o 'csnake repro c-[0-9a-f]*' gate.log | head -n 1 | cut -d ' ' -f 3)
 csnake triage set "$id" accepted --reason "back-off comes next week" --owner ann --expires "$(day tomorrow)" >/dev/null
 verdict 0 "accepted until" "a decision for a week"
@@ -66,7 +66,7 @@ sed -i '/name: deliveries/s/exit 1/! mkdir first.log/' csnake.yml  # Fails once.
 csnake profile >profile.log 2>&1 </dev/null
 verdict 0 "left out: deliveries: flaky" "a test is flaky"
 git rm -q csnake-baseline.json
-verdict 1 "a new cascade keeps itself going" "the baseline is deleted"
+verdict 1 "a new metastable failure" "the baseline is deleted"
 git revert --no-edit HEAD >/dev/null
 git checkout -q -b opening-hours HEAD~3
 sed -i 's/milliseconds(10))/milliseconds(20))/' src/shop.cc

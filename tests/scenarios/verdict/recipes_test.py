@@ -162,7 +162,7 @@ class RecipesTest(unittest.TestCase):
             self.assertTrue(artifacts, step["label"])
             for artifact in artifacts:
                 shutil.copy(artifact, self.cache)
-        self.assertIn("FAILED: a new cascade", done.stdout)
+        self.assertIn("FAILED: a new metastable failure", done.stdout)
 
 
 if __name__ == "__main__":
