@@ -188,7 +188,7 @@ Result<void> SoakExecutor::AwaitLoad() {
     if (running.state.at_ns > most_ns)
       return Fail(Code::kUnavailable,
                   Named(running.setup) +
-                      (tells ? " has not told its health within 10 minutes: nothing that it printed matches `" +
+                      (tells ? " has not reported its health within 10 minutes: nothing that it printed matches `" +
                                    running.soak->health + "`"
                              : " reached no loop of an instrumented program within 10 minutes: build what it starts "
                                "with csnake-c++") +

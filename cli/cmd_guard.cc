@@ -140,7 +140,7 @@ class GuardCommand final : public Command {
     if (!answer) return Report(answer.error());
     switch (answer->again) {
       case campaign::Again::kHappens:
-        Print(fmt::format("FAILED: the cascade {} is back: {}\n", guard.id, guard.story));
+        Print(fmt::format("FAILED: the metastable failure {} is back: {}\n", guard.id, guard.story));
         return kFindings;
       case campaign::Again::kUndecided:
         Print("INCONCLUSIVE: " + answer->why + "\n");
@@ -156,7 +156,7 @@ class GuardCommand final : public Command {
   static int ReportLowLoad(const gate::Guard& guard, const model::Trial& trial) {
     Print(
         fmt::format("INCONCLUSIVE: the system recovers, but had less load: its health was {:.0f} before the trigger, "
-                    "and {:.0f} when the cascade was confirmed. "
+                    "and {:.0f} when the finding was confirmed. "
                     "Give the guard a machine of its own; if the soak was changed on purpose, correct `health` in the "
                     "guard's file\n",
                     gate::HealthBefore(trial.course), guard.health));

@@ -103,8 +103,8 @@ bool HadItsLoad(const Guard& guard, const model::Trial& trial) {
 std::string ToText(const Guard& guard) {
   YAML::Emitter out;
   out << YAML::Comment(
-      "A cascade that must not come back. `csnake guard --run` this file: 0: the system recovers; 1: it stays down "
-      "again.");
+      "A metastable failure that must not come back. `csnake guard --run FILE`: 0, the system recovers; 1, it stays "
+      "down.");
   out << YAML::BeginMap << YAML::Key << "version" << YAML::Value << 1;
   const auto add = [&](const char* key, const auto& value) { out << YAML::Key << key << YAML::Value << value; };
   add("finding", guard.id);
