@@ -37,6 +37,9 @@ struct WorkloadProfile {
 model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign, const model::Catalogue& catalogue,
                                                 const std::string& workload);
 
+// Whether every run of the test failed, and none by running out of time.
+bool IsRed(const WorkloadProfile& profile);
+
 inline constexpr std::string_view kNotRunYet = "it was not run yet";
 
 // Why the workload takes no part: red, flaky, too slow or without sites; empty when it does.

@@ -48,9 +48,7 @@ bool IsRunAlike(const store::Workload& a, const store::Workload& b) {
          std::ranges::equal(a.environment, b.environment, {}, Movable, Movable);
 }
 
-Result<void> CheckAnyLeft(const std::vector<store::Workload>& selected) {
-  const auto red = static_cast<size_t>(
-      std::ranges::count_if(selected, [](const store::Workload& w) { return w.excluded.starts_with("red"); }));
+Result<void> CheckAnyLeft(const std::vector<store::Workload>& selected, size_t red) {
   if (std::ranges::any_of(selected, [](const store::Workload& w) { return w.excluded.empty(); })) return {};
   if (red == selected.size())
     return Fail(Code::kRedTests, "all " + std::to_string(red) +
@@ -183,12 +181,14 @@ std::string Session::ReasonAgainst(const store::Workload& workload, const Worklo
 
 Result<void> Session::Conclude(const Project& project) {
   std::vector<store::Workload> selected;
+  size_t red = 0;
   summary_.excluded.clear();
   for (const Target& target : project.targets) {
     const auto profile = ProfileOf(target.workload.name);
     if (!profile) return std::unexpected(profile.error());
     store::Workload& workload = selected.emplace_back(target.workload);
     workload.excluded = ReasonAgainst(workload, **profile);
+    if (IsRed(**profile) && !LostItsFolder(workload)) ++red;
     if (workload.excluded.empty() || (ended() && workload.excluded == kNotRunYet)) continue;
     summary_.excluded.push_back(workload);
     if (workload.excluded == kCutOff) continue;  // That was told, and the test may get another turn.
@@ -201,7 +201,7 @@ Result<void> Session::Conclude(const Project& project) {
          ": faults are armed from the start of the process; build the file with the "
          "tests with csnake-c++ to arm them in the test's body only");
   if (auto good = WriteSelected(selected); !good) return good;
-  return ended() ? Result<void>() : CheckAnyLeft(selected);
+  return ended() ? Result<void>() : CheckAnyLeft(selected, red);
 }
 
 // Of the tests that lack runs. Those that the budget cut off in an earlier session come last.
