@@ -105,7 +105,10 @@ Defaults DefaultsOfKeys() {
 std::string Keys(const Json& schema, const Json& node, const std::string& path, const Defaults& defaults) {
   if (!node.is_object()) return "";
   std::string rows;
-  const Json properties = node.value("properties", Json::object());
+  Json properties = node.value("properties", Json::object());
+  const Json patterns = node.value("patternProperties", Json::object());
+  for (const auto& [pattern, key] : patterns.items())  // "^x-" reads "x-NAME".
+    properties[pattern.substr(pattern.starts_with('^') ? 1 : 0) + "NAME"] = key;
   const Json required = node.value("required", Json::array());
   for (const auto& [name, key] : properties.items()) {
     const std::string dotted = path.empty() ? name : fmt::format("{}.{}", path, name);
