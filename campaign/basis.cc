@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "campaign/analysis.h"
 #include "campaign/confirmations.h"
 #include "campaign/feedback.h"
 #include "campaign/load_check.h"
@@ -65,6 +66,15 @@ Result<void> AddExperiments(const config::Config& config, const store::Campaign&
   if (!possible) return std::unexpected(possible.error());
   basis.experiments = possible->runs.size();
   basis.experiments_left = possible->plan.experiments.size() - possible->runs.size();
+  // The stored analysis does not have this, and a new one takes long in a large campaign.
+  if (std::ranges::all_of(config.gate.fail_on, [](const std::string& rule) { return rule == "new-confirmed"; }))
+    return {};
+  const auto known = Learn(campaign, config);
+  if (!known) return std::unexpected(known.error());
+  for (const model::Experiment& experiment : known->in_doubt)
+    if (const auto runs = possible->runs.find(experiment);
+        runs != possible->runs.end() && runs->second < config.repeat_max)
+      ++basis.experiments_in_doubt;
   return {};
 }
 

@@ -79,8 +79,8 @@ std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, co
     };
     if (std::ranges::any_of(tried.unconfirmed, is_open))
       gaps.push_back(fmt::format(
-          "{} stayed down after {}, and fresh systems have neither confirmed nor refuted that; `csnake soak` or a "
-          "larger budget goes on with it, `csnake soak --fresh` starts anew",
+          "{} stayed down, and fresh systems have neither confirmed nor refuted that; `csnake soak` or a larger budget "
+          "goes on with it, `csnake soak --fresh` starts anew. The trigger was {}",
           down.soak, TriggerText(down)));
   }
   return gaps;

@@ -45,6 +45,8 @@ struct Basis {
   size_t thin_runs = 0;         // Of the others: a part of their record was lost.
   size_t experiments = 0;       // That have a run.
   size_t experiments_left = 0;  // That are possible and have none.
+  // Further runs of these might close a cycle. Counted only where gate.fail_on asks for findings of the tests.
+  size_t experiments_in_doubt = 0;
   std::vector<SoakBasis> soaks = {};
   std::vector<std::string> missing_shards = {};  // "2/3": other shards made soak trials, and this one did not.
 };

@@ -62,6 +62,9 @@ std::vector<std::string> Limits(const model::Basis& basis) {
   if (basis.experiments_left > 0)
     lines.push_back(fmt::format("not made: {} of {}", basis.experiments_left,
                                 Counted(basis.experiments + basis.experiments_left, "possible experiment")));
+  if (basis.experiments_in_doubt > 0)
+    lines.push_back("not made: further runs of " + Counted(basis.experiments_in_doubt, "experiment") +
+                    ", which might close a cycle; `csnake run` makes them");
   if (basis.thin_runs > 0)
     lines.push_back(Counted(basis.thin_runs, "run") + " lost a part of the record; `csnake runs` lists the losses");
   if (!basis.missing_shards.empty())

@@ -24,6 +24,7 @@ Json BasisJson(const model::Basis& basis) {
           {"faults", basis.faults},
           {"experiments", basis.experiments},
           {"experiments_left", basis.experiments_left},
+          {"experiments_in_doubt", basis.experiments_in_doubt},
           {"runs", basis.runs},
           {"runs_without_record", basis.empty_runs},
           {"runs_with_losses", basis.thin_runs},
