@@ -3,6 +3,6 @@ csnake_library(campaign SOURCES again.cc analysis.cc bands.cc confirmations.cc d
                        tipping_point.cc trial_executor.cc trigger_cover.cc
                PUBLIC csnake::model csnake::config csnake::impact csnake::runner csnake::solver csnake::store PRIVATE csnake::fca csnake::stitcher fmt::fmt)
 # What a verdict rests on.
-target_sources(csnake_campaign PRIVATE basis.cc sweep_log.cc)
+target_sources(csnake_campaign PRIVATE basis.cc reopen.cc sweep_log.cc)
 # Experiments with the tests.
 target_sources(csnake_campaign PRIVATE doses.cc explorer.cc plan.cc possible.cc replay.cc shard.cc test_campaign.cc test_loop.cc test_strategy.cc)

@@ -149,6 +149,12 @@ std::vector<std::string> MissingShards(std::span<const store::Sweep> sweeps) {
 
 }  // namespace
 
+std::vector<model::SoakSetup> SetupsOf(const config::Config& config) {
+  std::vector<model::SoakSetup> setups;
+  for (const config::Soak& soak : config.soaks) std::ranges::move(runner::SetupsOf(soak), std::back_inserter(setups));
+  return setups;
+}
+
 std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setups, std::span<const Trial> trials,
                                           std::span<const store::Sweep> sweeps) {
   std::map<model::SoakSetup, std::vector<Trial>> trials_of;
@@ -173,8 +179,7 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
   if (!trials) return std::unexpected(trials.error());
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
-  std::vector<model::SoakSetup> setups;
-  for (const config::Soak& soak : config.soaks) std::ranges::move(runner::SetupsOf(soak), std::back_inserter(setups));
+  const auto setups = SetupsOf(config);
   basis.soaks = SoakBasesOf(setups, *trials, *sweeps);
   if (!setups.empty()) basis.missing_shards = MissingShards(*sweeps);
   return basis;

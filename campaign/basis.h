@@ -18,6 +18,9 @@ namespace csnake::campaign {
 // Errors: those of the store.
 model::Result<model::Basis> ReadBasis(const config::Config& config, const store::Campaign& campaign);
 
+// Of all soaks of csnake.yml.
+std::vector<model::SoakSetup> SetupsOf(const config::Config& config);
+
 // One for each of `setups`. Trials and sweeps of other setups do not count. Pure.
 std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setups,
                                           std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "campaign/renew.h"
+#include "campaign/reopen.h"
 #include "campaign/tuning.h"
 
 namespace csnake::campaign {
@@ -82,7 +83,7 @@ class Phases {
     renewal_ = *std::move(renewal);
     if (!renewal_.why.empty()) Say(renewal_.why);
     options_.tests.aim.known_tests = renewal_.known_tests;
-    return {};
+    return options_.takes_over ? ReopenSoaks(config_, renewal_.sweep, campaign_, sink_) : Result<void>();
   }
 
   // A narrowed campaign goes on while new edges lead to further faults.

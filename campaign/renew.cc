@@ -5,8 +5,10 @@
 #include <algorithm>
 
 #include "campaign/analysis.h"
+#include "campaign/basis.h"
 #include "campaign/confirmations.h"
 #include "campaign/feedback.h"
+#include "campaign/sweep_log.h"
 #include "campaign/trigger_cover.h"
 #include "impact/affected.h"
 #include "impact/build_difference.h"
@@ -73,6 +75,20 @@ std::string Tell(const Affected& affected) {
                         affected.functions, affected.sites.size());
   return text +
          (affected.changed_tests.empty() ? "" : fmt::format("; {} tests changed", affected.changed_tests.size()));
+}
+
+// Whether the campaign has anything that a verdict can rest on.
+Result<bool> HasAnyFault(const store::Campaign& campaign) {
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  bool fired = false;
+  for (const store::Workload& workload : *workloads) {
+    if (fired || !workload.excluded.empty()) continue;
+    const auto good =
+        campaign.ForEachRun(workload.name, [&](const model::Run& run) { fired |= run.injection.fired > 0; });
+    if (!good) return std::unexpected(good.error());
+  }
+  return fired;
 }
 
 class Renewer {
@@ -172,6 +188,10 @@ class Renewer {
     for (const auto* tests : {&worthless.tests, &worthless.changed_tests})
       for (const std::string& test : *tests)
         if (auto good = campaign_.ForgetRuns(test); !good) return good;
+    // The trials that are kept must not pass for this build if the campaign ends before its soaks begin.
+    if (!sweep->only->empty() || !sweep->events.empty())
+      if (const auto log = SweepLog::Begin(SetupsOf(config_), *sweep, campaign_); !log)
+        return std::unexpected(log.error());
     if (auto good = ForgetTrials(*sweep, findings.confirmations, campaign_); !good) return good;
     const auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_, programs_);
     if (!emptied) return std::unexpected(emptied.error());
@@ -220,6 +240,13 @@ Result<Renewal> Renew(const config::Config& config, const std::string& since, st
 
 Result<bool> Widen(const config::Config& config, Renewal& renewal, store::Campaign& campaign) {
   if (!renewal.only) return false;
+  // In a small project a change may cost all runs, and concern no fault that can be injected.
+  const auto any = HasAnyFault(campaign);
+  if (!any) return any;
+  if (!*any) {
+    renewal.only.reset();
+    return true;
+  }
   const auto now = Analyze(campaign, config, {});
   if (!now) return std::unexpected(now.error());
   std::set<model::SiteId> sites = impact::FollowUp(renewal.links, impact::LinksOf(now->findings.edges));

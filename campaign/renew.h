@@ -34,6 +34,7 @@ model::Result<Renewal> Renew(const config::Config& config, const std::string& si
                              runner::ProgressSink& sink);
 
 // Adds the faults that new edges lead to (impact/follow_up.h), for tests and soaks. Returns whether there are any.
+// When no fault was injected at all, the tests are no longer narrowed.
 // Errors: those of the store and of the analysis.
 model::Result<bool> Widen(const config::Config& config, Renewal& renewal, store::Campaign& campaign);
 

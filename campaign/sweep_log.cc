@@ -15,17 +15,19 @@ model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups
   if (!trials) return std::unexpected(trials.error());
   SweepLog log;
   log.triggers_ = options.untriggered == 0;
-  log.chosen_ = log.triggers_ && options.only.has_value();
   for (const model::SoakSetup& setup : setups)
     log.entries_[setup].sweep = {.setup = setup, .shard = options.shard.number, .shards = options.shard.of};
   for (const store::Sweep& sweep : *stored)
     if (const auto found = log.entries_.find(sweep.setup);
         found != log.entries_.end() && Shard{sweep.shard, sweep.shards} == options.shard)
       found->second.sweep = sweep;
+  const bool chosen = log.triggers_ && options.only.has_value();
+  const bool owed = log.triggers_ && options.only && (!options.only->empty() || !options.events.empty());
   std::set<model::SoakSetup> tried;
   for (const model::Trial& trial : *trials) tried.insert(trial.setup);
   for (auto& [setup, entry] : log.entries_) {
-    if (log.chosen_) entry.changed = entry.sweep.owed = true;
+    entry.chosen = chosen && !options.whole.contains(setup);
+    if (owed) entry.changed = entry.sweep.owed = true;
     if (tried.contains(setup) || !entry.sweep.left) continue;
     entry.sweep.left.reset();  // It may speak of trials that were forgotten since.
     entry.changed = true;
@@ -56,9 +58,9 @@ model::Result<void> SweepLog::End(const SoakStrategy& strategy, store::Campaign&
     if (!entry.started || !triggers_) continue;
     const size_t left = left_in[setup] + entry.dropped;
     store::Sweep& sweep = entry.sweep;
-    sweep.owed = (chosen_ || sweep.owed) && left > 0 && !tried.contains(setup);
-    sweep.left_chosen = chosen_ ? left : 0;
-    if (!chosen_) sweep.left = left;
+    sweep.owed = sweep.owed && left > 0 && !tried.contains(setup);
+    sweep.left_chosen = entry.chosen ? left : 0;
+    if (!entry.chosen) sweep.left = left;
   }
   return Write(campaign);
 }

@@ -32,6 +32,7 @@ class SweepLog {
  private:
   struct Entry {
     store::Sweep sweep;
+    bool chosen = false;  // The sweep is over chosen faults.
     bool started = false;
     bool changed = false;
     size_t dropped = 0;
@@ -39,7 +40,6 @@ class SweepLog {
   model::Result<void> Write(store::Campaign& campaign);
 
   std::map<model::SoakSetup, Entry> entries_;
-  bool chosen_ = false;    // The sweep is over chosen faults.
   bool triggers_ = false;  // False: it only counts false alarms.
 };
 

@@ -15,7 +15,7 @@ namespace csnake::model {
 
 // A soak of csnake.yml under one choice of its `vary` settings. Trials without a trigger are not counted.
 struct SoakBasis {
-  SoakSetup setup;
+  SoakSetup setup = {};
   size_t trials = 0;                // The trigger was made, and the system recovered or stayed down.
   size_t undecided = 0;             // The trigger was made, and the time for a trial ended first.
   size_t not_made = 0;              // The load did not reach the fault point.

@@ -110,11 +110,20 @@ class VerdictTest(unittest.TestCase):
         self.assertIn(r"it\`s known \<img", self.read("md"))
 
     def test_a_report_about_another_build_is_inconclusive(self):
-        run(self.project, "csnake-cc", "-O0", "src/mailer.c", "-o", "build-csnake/mailer")
+        run(self.project, "csnake-c++", "-O0", "src/mailer.cc", "-o", "build-csnake/mailer")
         self.csnake("gate", code=2)
         self.csnake("report", *TO_REPORT)
         self.assertEqual(len(json.loads(self.read("json"))["clusters"]), 1)
         self.assert_all_inconclusive("mailer")
+
+    def test_a_change_that_concerns_no_injectable_fault_still_gets_a_verdict(self):
+        source = self.project / "src" / "mailer.cc"
+        run(self.project, "sh", "-ec", "git init -q; git add src csnake.yml; git commit -q -m mailer")
+        never_entered = "  while (argc > 2) argc -= usleep(1) + 1;\n"
+        source.write_text(source.read_text().replace("  SendAll();", never_entered + "  SendAll();"))
+        self.csnake("build", "--", "make")
+        done = self.csnake("gate", "--json", "--changed-since", "HEAD", "--budget", "1m")
+        self.assertGreater(json.loads(done.stdout)["basis"]["faults"], 0)
 
     def test_paths_start_at_the_top_of_the_repository_and_json_is_alone_on_stdout(self):
         run(self.top, "git", "init", "-q")
@@ -124,7 +133,7 @@ class VerdictTest(unittest.TestCase):
         paths = {result["locations"][0]["physicalLocation"]["artifactLocation"]["uri"],
                  json.loads(self.read("gitlab"))[0]["location"]["path"],
                  re.search(r"(?m)^::warning file=([^,]*)", done.stderr)[1]}
-        self.assertEqual(paths, {"services/mailer/src/mailer.c"})
+        self.assertEqual(paths, {"services/mailer/src/mailer.cc"})
         json.loads(self.csnake("gate", "--report", "sarif=-", env={"GITHUB_ACTIONS": "true"}).stdout)
         json.loads(self.csnake("report", "--sarif=-", "--md=out.md").stdout)
         self.csnake("gate", "--json", "--report", "sarif=-", code=2)

@@ -10,6 +10,7 @@
 
 #include "campaign/confirmations.h"
 #include "campaign/merge.h"
+#include "campaign/reopen.h"
 #include "campaign/sweep_log.h"
 #include "store/losses.h"
 #include "store/retries.h"
@@ -71,6 +72,11 @@ TEST(SoakBasis, AFreshSystemThatRecoversIsAnAnswerAndAControlThatFailsIsNone) {
   EXPECT_FALSE(BasisOf(busy).unconfirmed.empty());
 }
 
+class Silence final : public runner::ProgressSink {
+  void OnProgress(const runner::Progress&) override {}
+  void OnMessage(runner::Severity, const std::string&) override {}
+};
+
 class StoredBasis : public testing::Test {
  protected:
   std::unique_ptr<store::Campaign> Open(const std::string& name) const {
@@ -78,16 +84,27 @@ class StoredBasis : public testing::Test {
     EXPECT_TRUE(campaign->WriteMeta({.project = "kv", .seed = 1}));
     return campaign;
   }
-  static model::Basis Read(const store::Campaign& campaign) {
+  static config::Config Config() {
     config::Config config;
     config.soaks.emplace_back().name = "writers";
-    return ReadBasis(config, campaign).value();
+    return config;
+  }
+  static model::Basis Read(const store::Campaign& campaign) { return ReadBasis(Config(), campaign).value(); }
+  // What a gate sweeps when the change concerns nothing.
+  static SweepOptions Reopen(store::Campaign& campaign) {
+    SweepOptions sweep{.only = std::set<model::SiteId>()};
+    Silence sink;
+    EXPECT_TRUE(ReopenSoaks(Config(), sweep, campaign, sink));
+    return sweep;
   }
   // A sweep that plans two trials and makes `made` of them.
   static void Sweep(store::Campaign& campaign, const SweepOptions& options, int made) {
     SweepLog log = SweepLog::Begin(std::vector{Writers()}, options, campaign).value();
     SoakStrategy strategy({});
-    strategy.Offer(Writers(), {{.name = "a"}, {.name = "b"}}, {});
+    std::vector<config::SoakEvent> events(2);
+    events[0].name = "a";
+    events[1].name = "b";
+    strategy.Offer(Writers(), events, {});
     log.Started(Writers(), {"not steady"});
     for (int i = 0; i < made; ++i) {
       const TrialRequest request = strategy.Next(nullptr).value_or(TrialRequest{});
@@ -113,6 +130,28 @@ TEST_F(StoredBasis, AFailureLastsUntilTheSoakStartsAgain) {
   EXPECT_EQ(soak.failure, "");
   EXPECT_EQ(soak.left, 1U);
   EXPECT_EQ(soak.notes, std::vector<std::string>{"not steady"});
+}
+
+TEST_F(StoredBasis, TheNextGateStartsASoakAgainThatFailed) {
+  const auto campaign = Open("one");
+  Sweep(*campaign, {}, 2);
+  EXPECT_TRUE(Reopen(*campaign).whole.empty());
+  SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
+  log.Failed(Writers(), "port in use");
+  ASSERT_TRUE(log.End(SoakStrategy({}), *campaign));
+  EXPECT_TRUE(Reopen(*campaign).whole.contains(Writers()));
+}
+
+TEST_F(StoredBasis, TheNextGateGoesOnWithAnOutageAndRepeatsASeriesWhoseControlFailed) {
+  const auto campaign = Open("one");
+  auto trials = OutageWith(2);
+  for (const Trial& trial : trials) ASSERT_TRUE(campaign->WriteTrial(trial));
+  EXPECT_TRUE(Reopen(*campaign).events.contains("restart"));
+  EXPECT_EQ(campaign->ReadTrials().value().size(), trials.size());
+  trials.back().outcome = Outcome::kDown;
+  ASSERT_TRUE(campaign->WriteTrial(trials.back()));
+  EXPECT_TRUE(Reopen(*campaign).events.contains("restart"));
+  EXPECT_EQ(campaign->ReadTrials().value(), std::vector{trials.front()});
 }
 
 TEST_F(StoredBasis, EarlierTrialsDoNotStandForThoseOfAChange) {

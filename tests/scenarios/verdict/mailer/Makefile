@@ -1,3 +1,3 @@
-build-csnake/mailer: src/mailer.c
+build-csnake/mailer: src/mailer.cc
 	mkdir -p build-csnake
-	$(CC) -O1 $< -o $@
+	$(CXX) -O1 $< -o $@

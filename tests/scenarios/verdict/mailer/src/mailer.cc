@@ -5,10 +5,10 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { kLetters = 10, kLettersMax = 60, kPatienceMs = 150 };
+constexpr int kLetters = 10, kLettersMax = 60, kPatienceMs = 150;
 
-static long NowMs(void) {
-  struct timespec now;
+static long NowMs() {
+  timespec now{};
   clock_gettime(CLOCK_MONOTONIC, &now);
   return now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
@@ -18,19 +18,18 @@ static int Deliver(long posted_ms) {
   return 0;
 }
 
-static void SendAll(void) {
+static void SendAll() {
   const long posted_ms = NowMs();
   int letters = kLetters;
   for (int sent = 0; sent < letters; ++sent)
     if (Deliver(posted_ms) != 0 && letters < kLettersMax) letters += kLetters;
 }
 
-static void Idle(void) {
+static void Idle() {
   for (;;) usleep(2000);
 }
 
-int main(int argc, char** argv) {
-  (void)argv;
+int main(int argc, char**) {
   if (argc > 1) Idle();
   SendAll();
   return 0;
