@@ -208,8 +208,10 @@ class SoakSession {
     auto trial = executor.Execute(*request);
     const auto written = trial ? campaign_.WriteTrial(*trial) : Result<void>();
     lock.lock();
-    for (std::string& note : executor.TakeNotes())
+    for (std::string& note : executor.TakeNotes()) {
+      log_.Note(request->setup, note);
       if (std::ranges::find(notes_, note) == notes_.end()) notes_.push_back(std::move(note));
+    }
     if (!trial && trial.error().code == Code::kInterrupted) cut_off_.push_back(executor.Doing());
     if (!trial || !written) {
       log_.Dropped(request->setup);

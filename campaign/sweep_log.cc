@@ -43,6 +43,11 @@ void SweepLog::Started(const model::SoakSetup& setup, std::vector<std::string> n
   entry.sweep.notes = std::move(notes);
 }
 
+void SweepLog::Note(const model::SoakSetup& setup, const std::string& note) {
+  std::vector<std::string>& notes = entries_.at(setup).sweep.notes;
+  if (std::ranges::find(notes, note) == notes.end()) notes.push_back(note);
+}
+
 void SweepLog::Failed(const model::SoakSetup& setup, const std::string& why) {
   Entry& entry = entries_.at(setup);
   entry.changed = true;

@@ -22,6 +22,7 @@ class SweepLog {
                                        store::Campaign& campaign);
 
   void Started(const model::SoakSetup& setup, std::vector<std::string> notes);
+  void Note(const model::SoakSetup& setup, const std::string& note);
   void Failed(const model::SoakSetup& setup, const std::string& why);
   // A soak that the sweep did not get to keeps what was stored about it. Errors: those of the store.
   model::Result<void> End(const SoakStrategy& strategy, store::Campaign& campaign);

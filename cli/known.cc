@@ -5,6 +5,7 @@
 #include <ctime>
 #include <filesystem>
 
+#include "cli/log.h"
 #include "cli/output.h"
 #include "input/limits.h"
 #include "input/text.h"
@@ -45,7 +46,7 @@ Result<void> CheckNamed(const config::Config& config, const std::string& key, co
   const std::string what = key + ": " + path.string() + " does not exist";
   if (origin->second != config::Origin::kFile)
     return Fail(Code::kNotFound, what + "; correct the name, or name an empty file to begin with nothing");
-  std::fprintf(stderr, "csnake: %s, so it counts as empty\n", what.c_str());
+  PrintToLog("csnake: " + what + ", so it counts as empty\n");
   return {};
 }
 

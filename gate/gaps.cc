@@ -56,7 +56,7 @@ std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules) {
     if (const std::string gap = GapOf(soak, rules); !gap.empty())
       gaps.push_back(report::NameOf(soak.setup) + " " + gap);
   if (basis.empty_runs > 0)
-    gaps.push_back(fmt::format("{} of {} recorded nothing. {} `csnake run --fresh` makes the runs again",
+    gaps.push_back(fmt::format("{} of {} recorded nothing. {} `csnake run` makes lost runs again, `--fresh` all runs",
                                basis.empty_runs, Counted(basis.runs, "run"), basis.empty_why));
   const bool tests_can_fail =
       std::ranges::any_of(rules.fail_on, [](const std::string& rule) { return rule != kNewConfirmed; });

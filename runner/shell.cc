@@ -9,7 +9,12 @@ namespace {
 
 std::string Quoted(const std::string& text) {
   std::string quoted = "'";
-  for (const char c : text) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  for (const char c : text) {
+    // A printed command has to pass report::ToLogText() unchanged. Two quotes mean nothing to the shell.
+    if (c == '[' && quoted.contains("##")) quoted += "''";
+    quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    if (c == '\n' || c == '\r') quoted += "''";
+  }
   return quoted + "'";
 }
 

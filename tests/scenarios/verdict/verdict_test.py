@@ -119,10 +119,10 @@ class VerdictTest(unittest.TestCase):
     def test_a_change_that_concerns_no_injectable_fault_still_gets_a_verdict(self):
         source = self.project / "src" / "mailer.cc"
         run(self.project, "sh", "-ec", "git init -q; git add src csnake.yml; git commit -q -m mailer")
-        never_entered = "  while (argc > 2) argc -= usleep(1) + 1;\n"
-        source.write_text(source.read_text().replace("  SendAll();", never_entered + "  SendAll();"))
+        source.write_text(source.read_text().replace("usleep(2000)", "usleep(3000)"))  # The test never gets there.
         self.csnake("build", "--", "make")
         done = self.csnake("gate", "--json", "--changed-since", "HEAD", "--budget", "1m")
+        self.assertIn("no experiments with the tests", done.stderr)
         self.assertGreater(json.loads(done.stdout)["basis"]["faults"], 0)
 
     def test_paths_start_at_the_top_of_the_repository_and_json_is_alone_on_stdout(self):

@@ -55,5 +55,11 @@ TEST(ShellTest, AProgramWithAnEqualsSignInItsPathIsStarted) {
     EXPECT_EQ(OutputOf(ToShell({scratch.path().string(), {{name, "3"}}, {"mode=fast/printenv", name}})), "3\n") << name;
 }
 
+TEST(ShellTest, NoLineBeginsWithTheTextOfAUser) {
+  const std::string text = "a\n::error::b ##[error]c";
+  EXPECT_EQ(ShellWord(text), "'a\n''::error::b ##''[error]c'");
+  EXPECT_EQ(OutputOf("printf %s " + ShellWord(text)), text);
+}
+
 }  // namespace
 }  // namespace csnake::runner

@@ -25,12 +25,12 @@ static void SendAll() {
     if (Deliver(posted_ms) != 0 && letters < kLettersMax) letters += kLetters;
 }
 
-static void Idle() {
-  for (;;) usleep(2000);
+static void Idle(bool wanted) {
+  while (wanted) wanted = usleep(2000) == 0;
 }
 
 int main(int argc, char**) {
-  if (argc > 1) Idle();
+  Idle(argc > 1);
   SendAll();
   return 0;
 }
