@@ -44,7 +44,8 @@ bool IsCommandLine(const std::string& text, const std::vector<std::string>& word
   const auto holds_parent = [&](const fs::path& folder) { return fs::is_directory(folder / parent, ignored); };
   if (parent.string().contains(' ') && std::ranges::any_of(folders, holds_parent)) return false;
   const bool assigns = words[0].contains('=') && words[0].find('=') < words[0].find('/');
-  return assigns || std::any_of(words.begin() + 1, words.end(), IsArgument) || IsProgram(words[0], folders);
+  return assigns || words[0].ends_with(',') || std::any_of(words.begin() + 1, words.end(), IsArgument) ||
+         IsProgram(words[0], folders);
 }
 
 std::string Quoted(const std::string& text) {
@@ -63,7 +64,10 @@ std::string AsList(const std::string& text, const std::vector<std::string>& word
                            words[0] == "cd";
   if (needs_shell) return "\"sh\", \"-c\", " + Quoted(text);
   std::string list;
-  for (const std::string& word : words) list += (list.empty() ? "" : ", ") + Quoted(word);
+  const bool has_commas = words[0].ends_with(',');  // Then only the brackets are missing.
+  for (const std::string& word : words)
+    list +=
+        (list.empty() ? "" : ", ") + Quoted(word.substr(0, word.size() - (has_commas && word.ends_with(',') ? 1 : 0)));
   return list;
 }
 

@@ -177,7 +177,8 @@ std::string FindFile(const std::string& directory) {
   std::filesystem::path at = std::filesystem::absolute(directory, ignored).lexically_normal();
   while (true) {
     for (const char* name : {"csnake.yml", "csnake.yaml"})
-      if (std::filesystem::is_regular_file(at / name, ignored)) return at / name;
+      if (std::filesystem::is_regular_file(at / name, ignored) || std::filesystem::is_symlink(at / name, ignored))
+        return at / name;
     if (!at.has_parent_path() || at.parent_path() == at) return "";
     at = at.parent_path();
   }

@@ -29,6 +29,10 @@ bool IsDate(const std::string& text) {
       .ok();
 }
 
+std::string NoDate(const std::string& text) {
+  return "`expires` is a day such as 2027-01-31, not `" + input::Excerpt(text) + "`";
+}
+
 Result<Decision> ReadDecision(const input::Node& node, const std::string& name) {
   input::Fields fields(name, node, {"id", "state", "reason", "owner", "expires"});
   const auto state = StateFromName(fields.Text("state"));
@@ -38,8 +42,11 @@ Result<Decision> ReadDecision(const input::Node& node, const std::string& name) 
                     .owner = input::AsUtf8(fields.Text("owner")),
                     .expires = fields.Text("expires")};
   if (!state)
-    fields.Complain("`state` is false-positive, expected or accepted, not `" + input::Excerpt(fields.Text("state")) +
-                    "`");
+    fields.Complain(
+        fields.Has("state") ? node["state"] : node,
+        "`state` is false-positive, expected or accepted, not `" + input::Excerpt(fields.Text("state")) + "`");
+  if (!decision.expires.empty() && !IsDate(decision.expires))
+    fields.Complain(node["expires"], NoDate(decision.expires));
   if (const std::string wrong = Complaint(decision); !wrong.empty()) fields.Complain(wrong);
   return fields.End(std::move(decision));
 }
@@ -61,8 +68,7 @@ std::optional<std::string> MeantBy(std::string id, std::span<const std::string> 
 std::string Complaint(const Decision& decision) {
   if (decision.id.empty()) return "needs the `id` of a finding, as `csnake gate` prints it";
   if (decision.reason.empty()) return "needs a `reason`: whoever reads the build log next year will ask";
-  if (!decision.expires.empty() && !IsDate(decision.expires))
-    return "`expires` is a day such as 2027-01-31, not `" + input::Excerpt(decision.expires) + "`";
+  if (!decision.expires.empty() && !IsDate(decision.expires)) return NoDate(decision.expires);
   return "";
 }
 

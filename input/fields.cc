@@ -30,6 +30,7 @@ std::optional<double> ParseNumber(std::string_view text) {
 
 Fields::Fields(const std::string& file, Node node, std::initializer_list<std::string_view> known)
     : file_(file), node_(std::move(node)) {
+  if (node_.IsNull() && node_.Mark().line == 0) Complain("the file is empty");
   if (!node_.IsMap()) Complain("expected keys with values, out of these: " + Enumerate(known));
   for (const auto& [key, value] : node_.Members()) {
     if (std::ranges::find(known, key.Scalar()) != known.end()) continue;
@@ -104,7 +105,9 @@ void Fields::Complain(const Node& at, const std::string& what) {
 void Fields::Expected(std::string_view key, const std::string& expected) {
   const Node value = node_[key];
   Complain(value, std::string(key) + ": expected " + expected +
-                      (value.Scalar().empty() ? "" : ", not `" + Excerpt(value.Scalar()) + "`"));
+                      (value.IsNull()           ? ", but it has none"
+                       : value.Scalar().empty() ? ""
+                                                : ", not `" + Excerpt(value.Scalar()) + "`"));
 }
 
 }  // namespace csnake::input

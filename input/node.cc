@@ -13,7 +13,13 @@ std::string Excerpt(std::string_view text) {
   constexpr size_t kShown = 80;
   size_t end = std::min({text.size(), text.find('\n'), kShown});
   while (end > 0 && end < text.size() && (text[end] & 0xC0) == 0x80) --end;  // A character stays whole.
-  return std::string(text.substr(0, end)) + (end < text.size() ? "..." : "");
+  std::string shown;
+  for (const char c : text.substr(0, end)) {
+    constexpr std::string_view kDigits = "0123456789ABCDEF";
+    const auto byte = static_cast<unsigned char>(c);
+    shown += byte < ' ' ? std::string{'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]} : std::string(1, c);
+  }
+  return shown + (end < text.size() ? "..." : "");
 }
 
 bool Node::IsNull() const { return value_ && value_->kind == Value::Kind::kNull; }

@@ -23,7 +23,7 @@ struct Position {
 // `name:line:column: what`, with code kInvalidArgument.
 std::unexpected<model::Error> At(const std::string& name, Position at, const std::string& what);
 
-// The beginning of a text of any length, for a message.
+// The beginning of a text of any length, for a message. Control characters are written as \x1B.
 std::string Excerpt(std::string_view text);
 
 struct Member;

@@ -49,6 +49,7 @@ class Handler final : public YAML::EventHandler {
       CheckUtf8(value, at);
       if (value.contains('\0')) throw Refusal(at, "a value cannot hold the character \\0");
       if (tag == kPlain) CheckLookalikes(value, at, is_key, BeginsLine(mark));
+      if (tag == kPlain && anchor == 0 && tree_.ExpectsItem()) CheckFolding(text_.substr(parsed_), value, at);
     }
     tree_.Scalar(at, value, anchor);
   }

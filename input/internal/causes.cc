@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <utility>
 
 #include "input/text.h"
 
@@ -35,27 +36,43 @@ constexpr std::array<Lookalike, 5> kQuotes = {{{"\u201C", kQuoteCause},
                                                {"\u2018", kQuoteCause},
                                                {"\u2019", kQuoteCause}}};
 
+constexpr std::string_view kFenceCause = "this line is the fence of a Markdown code block; delete both fences";
+
 size_t LineBegin(std::string_view text, size_t offset) { return text.substr(0, offset).rfind('\n') + 1; }
 size_t LineEnd(std::string_view text, size_t offset) { return std::min(text.find('\n', offset), text.size()); }
 
-// The first tab of indentation, odd space or typographic quote in the lines from `begin` to `end`, outside comments.
+// "key:value" is one word to YAML.
+size_t FindBareColon(std::string_view line, size_t indent) {
+  const size_t colon = line.find_first_not_of("abcdefghijklmnopqrstuvwxyz_", indent);
+  const bool bare = colon != kNone && colon > indent && line[colon] == ':' && colon + 1 < line.size() &&
+                    !std::string_view(" \t:/").contains(line[colon + 1]);
+  return bare ? colon : kNone;
+}
+
+// The column, from 0, and the cause of a slip that often lies behind a syntax error.
+std::optional<std::pair<size_t, std::string_view>> FindSlip(std::string_view line) {
+  const size_t indent = line.find_first_not_of(" \t-");
+  if (indent == kNone || line[indent] == '#') return std::nullopt;
+  line = line.substr(0, line.find(" #"));
+  if (const size_t tab = line.find('\t'); tab < indent)
+    return {{tab, "this line is indented with a tab; YAML takes only spaces there"}};
+  if (line.starts_with("```")) return {{0, kFenceCause}};
+  if (line.substr(indent).starts_with("//")) return {{indent, "a comment begins with # in YAML"}};
+  for (const Lookalike& space : kSpaces)
+    if (const size_t at = line.find(space.bytes); at != kNone) return {{at, space.cause}};
+  for (const Lookalike& quote : kQuotes)
+    if (const size_t at = line.find(quote.bytes); at != kNone && (at == 0 || line[at - 1] == ' '))
+      return {{at, quote.cause}};
+  if (const size_t colon = FindBareColon(line, indent); colon != kNone)
+    return {{colon, "a space is missing after the colon"}};
+  return std::nullopt;
+}
+
+// The first slip in the lines from `begin` to `end`.
 std::optional<Refusal> FindSuspect(std::string_view text, size_t begin, size_t end) {
-  while (begin < end) {
-    std::string_view line = text.substr(begin, LineEnd(text, begin) - begin);
-    const size_t next = begin + line.size() + 1, indent = line.find_first_not_of(" \t");
-    if (indent != kNone && line[indent] != '#') {
-      line = line.substr(0, line.find(" #"));
-      if (const size_t tab = line.find('\t'); tab < indent)
-        return Refusal(PositionOf(text, begin + tab), "this line is indented with a tab; YAML takes only spaces there");
-      for (const Lookalike& space : kSpaces)
-        if (const size_t at = line.find(space.bytes); at != kNone)
-          return Refusal(PositionOf(text, begin + at), std::string(space.cause));
-      for (const Lookalike& quote : kQuotes)
-        if (const size_t at = line.find(quote.bytes); at != kNone && (at == 0 || line[at - 1] == ' '))
-          return Refusal(PositionOf(text, begin + at), std::string(quote.cause));
-    }
-    begin = next;
-  }
+  for (; begin < end; begin = LineEnd(text, begin) + 1)
+    if (const auto slip = FindSlip(text.substr(begin, LineEnd(text, begin) - begin)))
+      return Refusal(PositionOf(text, begin + slip->first), std::string(slip->second));
   return std::nullopt;
 }
 
@@ -111,13 +128,24 @@ void CheckLookalikes(std::string_view text, Position at, bool is_key, bool begin
   for (const Lookalike& space : kSpaces) {
     const size_t found = text.find(space.bytes);
     if (found == kNone) continue;
-    const bool at_edge = found == 0 || text.ends_with(space.bytes);
+    const bool at_edge =
+        found == 0 || text.ends_with(space.bytes) || text.substr(found + space.bytes.size()).starts_with('#');
     // "key: value" and "- item" turn into one word when their space is none.
     if (is_key || at_edge || (begins_line && (text[found - 1] == ':' || text[found - 1] == '-')))
       throw Refusal(at, std::string(space.cause));
   }
   for (const Lookalike& quote : kQuotes)
     if (text.starts_with(quote.bytes)) throw Refusal(at, std::string(quote.cause));
+}
+
+void CheckFolding(std::string_view source, std::string_view value, Position at) {
+  // Up to its first line break, a value without quotes stands in the source as it is.
+  const auto same = static_cast<size_t>(std::ranges::mismatch(value, source).in1 - value.begin());
+  if (same == 0 || same == value.size()) return;
+  const std::string_view first = value.substr(0, same), rest = value.substr(same);
+  if (rest.starts_with(" - ") || rest.starts_with("- ") || first.find(' ') >= first.size() - 1)
+    throw Refusal(at, "this item runs on into the next line, as \"" + Excerpt(value) +
+                          "\"; align the dashes or add the missing dash, comma or bracket, or put one value in quotes");
 }
 
 Refusal ExplainYaml(std::string_view text, size_t offset, size_t parsed, const std::string& message) {
@@ -143,6 +171,7 @@ Refusal ExplainJson(std::string_view text, size_t offset, const std::string& mes
        {std::span<const Lookalike>(kSpaces), std::span<const Lookalike>(kQuotes)})
     for (const Lookalike& lookalike : kind)
       if (rest.starts_with(lookalike.bytes)) return {at, std::string(lookalike.cause)};
+  if (rest.starts_with("```")) return {at, std::string(kFenceCause)};
   if (rest.starts_with('#') || rest.starts_with('/')) return {at, "JSON has no comments; delete this one"};
   const size_t last = text.substr(0, offset).find_last_not_of(" \t\n");
   if (last != kNone && text[last] == ',' && (rest.starts_with(']') || rest.starts_with('}')))
@@ -153,7 +182,9 @@ Refusal ExplainJson(std::string_view text, size_t offset, const std::string& mes
   // "[json.exception.parse_error.101] parse error at line 3, column 1: syntax error while parsing value - invalid ..."
   const size_t dash = message.find(" - ");
   const std::string what = message.substr(dash == kNone ? message.find(' ') + 1 : dash + 3);
-  return {at, "not JSON: " + Excerpt(AsUtf8(what.substr(0, what.find("; last read"))))};
+  const std::string_view advice =
+      what.starts_with("invalid literal") ? "; a text needs double quotes, and a number is written in digits" : "";
+  return {at, "not JSON: " + Excerpt(AsUtf8(what.substr(0, what.find("; last read")))) + std::string(advice)};
 }
 
 }  // namespace csnake::input

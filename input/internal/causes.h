@@ -24,6 +24,10 @@ void CheckUtf8(std::string_view text, Position at);
 // `begins_line`: only indentation and dashes stand before it.
 void CheckLookalikes(std::string_view text, Position at, bool is_key, bool begins_line);
 
+// Throws a Refusal when a list's item without quotes has swallowed the next line, which looks like an item of its own.
+// `source` is the file's text from the beginning of the item.
+void CheckFolding(std::string_view source, std::string_view value, Position at);
+
 // The cause of a syntax error at `offset`. `message` is what the parser said, `parsed` the offset of its last event.
 Refusal ExplainYaml(std::string_view text, size_t offset, size_t parsed, const std::string& message);
 Refusal ExplainJson(std::string_view text, size_t offset, const std::string& message);

@@ -33,6 +33,7 @@ class Tree {
 
   // Whether the next node is the key of a map.
   bool ExpectsKey() const;
+  bool ExpectsItem() const { return !open_.empty() && open_.back().value.kind == Value::Kind::kSequence; }
   // Whether the next node stands at or below one of these keys.
   bool IsBelow(std::span<const std::string_view> keys) const;
   // Where the innermost list or map that is not closed yet began; line 0 when there is none.

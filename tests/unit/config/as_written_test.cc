@@ -57,6 +57,7 @@ TEST_F(AsWritten, ACommandInOneStringGetsAListToPaste) {
   EXPECT_EQ(Advised("./relay one"), (Words{"./relay", "one"}));
   EXPECT_EQ(Advised("[\"./relay one\"]"), (Words{"./relay", "one"}));
   EXPECT_EQ(Advised("build/unbuilt --threads 4"), (Words{"build/unbuilt", "--threads", "4"}));
+  EXPECT_EQ(Advised("./unbuilt, one"), (Words{"./unbuilt", "one"}));
   EXPECT_EQ(Advised("sh scripts/load.sh"), (Words{"sh", "scripts/load.sh"}));
   EXPECT_EQ(Advised("N=1 ./relay \"a b\""), (Words{"sh", "-c", "N=1 ./relay \"a b\""}));
 }
@@ -77,6 +78,11 @@ TEST_F(AsWritten, FilesMayEndInYaml) {
   Touch("csnake-triage.yml");
   EXPECT_TRUE(Load(sources).error().message.contains("csnake-triage.yml and csnake-triage.yaml both exist"));
   EXPECT_TRUE(ErrorOf("version: 1\n").starts_with("csnake.yml and csnake.yaml both exist"));
+}
+
+TEST_F(AsWritten, ABrokenLinkDoesNotGiveWayToTheFileAbove) {
+  std::filesystem::create_symlink("nowhere", directory_ / "deep/csnake.yml");
+  EXPECT_TRUE(LoadText("version: 1\n").error().message.ends_with("deep/csnake.yml: No such file or directory"));
 }
 
 TEST_F(AsWritten, VaryHasLimits) {

@@ -41,7 +41,7 @@ TEST(TriageFile, NoSlipHidesADecision) {
                   {head + "---\n" + head + Line("c-9"), "f:3:1: the line --- begins a second document"},
                   {head + "- {id: a, id: b}", "f:3:11: findings: \"id\" is given twice"},
                   {head + "- id: a\n  state: accepted\n  reason: \"r\n  expires: 2020-01-01\n", "f:5:11: the quote"},
-                  {head + "- {id: a, state: accepted, reason: r, expires: 2027-+1-31}", "f:3:3: `expires` is a day"},
+                  {head + "- {id: a, state: accepted, reason: r, expires: 2027-+1-31}", "f:3:48: `expires` is a day"},
                   {head + Line("c-12"), "f:3:8: `c-12` is not the exact id of a finding; write c-12ab"},
                   {head + Line("34CD"), "f:3:8: `34CD` is not the exact id of a finding; write c-34cd"},
                   {head + Line("c-34cd."), "f:3:8: `c-34cd.` is not the exact id"}});

@@ -37,6 +37,7 @@ TEST(Yaml, ReadsWhatLosesNothing) {
         "%YAML 1.2\n---\na: 1\nb: [2]\n---\n# end\n"s, "---\n---\na: 1\nb: [2]\n"s, "  a: 1\n  b: [2]\n  "s,
         "a:\t1\nb: [\n\t2\n]\n"s, "# caf\xE9 \u00A0\na: !!str 1\nb: [2]\n"s})
     EXPECT_EQ(Yaml(text), "{a=1,b=[2]}") << text;
+  EXPECT_EQ(Yaml("- a long\n  line\n- a - b\n- \"x\n  y\"\n"), "[a long line,a - b,x y]");
   EXPECT_EQ(Yaml(""), "~");
   EXPECT_EQ(Yaml("# only a comment\n"), "~");
   EXPECT_EQ(Yaml("a: |\n  x\n  ======= y\n"), "{a=x\n======= y\n}");
@@ -74,12 +75,18 @@ TEST(Yaml, NamesTheCause) {
              {"a: 'x\nc: 2\n  ", "f:1:4: the quote of this text is never closed"},
              {"a: [!gen]\n", "f:1:5: YAML takes !gen for a tag"},
              {"a: &a [*a]\n", "f:1:8: this alias stands within the value that it names"},
+             {"a:\n- x y\n  - z\n", "f:2:3: this item runs on into the next line, as \"x y - z\""},
+             {"a: [x\n  y]\n", "f:1:5: this item runs on into the next line"},
+             {"```yaml\na: 1\n```\n", "f:1:1: this line is the fence of a Markdown code block"},
+             {"a: 1\nb:2\nc: 3\n", "f:2:2: a space is missing after the colon"},
+             {"a: 1\n// why\nc: 3\n", "f:2:1: a comment begins with #"},
+             {"a: x\u00A0# why\n", "f:1:4: a no-break space"},
              {"? [a]\n: b\n", "f:1:3: a key must be one word"}});
   for (const auto& [text, part] : Cases{{"a: **/x.cc\n", "begins with * in quotes"},
                                         {"a: 1\nb:\u00A02\nc: 3\n", "no-break space"},
                                         {"a: ops: 5\n", "that has \": \" in quotes"},
                                         {"a: \"\\d+\"\n", "single quotes"},
-                                        {"a: [1,\n  2\nb: 3\n", "begins in line 1"}})
+                                        {"a: [1,\n  [2]\nb: 3\n", "begins in line 1"}})
     EXPECT_TRUE(Yaml(text).contains(part)) << Yaml(text);
 }
 
