@@ -41,6 +41,7 @@ model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign,
 bool IsRed(const WorkloadProfile& profile);
 
 inline constexpr std::string_view kNotRunYet = "it was not run yet";
+inline constexpr std::string_view kCutOff = "the budget cut off its run: it hangs, or it needs a longer --budget";
 
 // Why the workload takes no part: red, flaky, too slow or without sites; empty when it does.
 std::string ReasonToExclude(const WorkloadProfile& profile, const model::Catalogue& catalogue);

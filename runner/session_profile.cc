@@ -18,7 +18,6 @@ using model::Code;
 using model::Fail;
 using model::Result;
 
-constexpr std::string_view kCutOff = "the budget cut off its run: it hangs, or it needs a longer --budget";
 constexpr size_t kLogNameMax = 200;  // File systems take 255 bytes.
 
 std::string LogPath(std::string workload) {
@@ -36,16 +35,16 @@ bool IsFolder(const std::string& path) {
   return fs::is_directory(path, ignored);
 }
 
-// Of an absolute path only the end: the project may lie elsewhere now.
-std::string Movable(const std::string& text) {
-  const size_t root = text.starts_with('/') ? 0 : text.find("=/");
-  return root == std::string::npos ? text : text.substr(0, root) + text.substr(text.rfind('/'));
-}
-
-bool IsRunAlike(const store::Workload& a, const store::Workload& b) {
-  return Movable(a.directory) == Movable(b.directory) &&
-         std::ranges::equal(a.arguments, b.arguments, {}, Movable, Movable) &&
-         std::ranges::equal(a.environment, b.environment, {}, Movable, Movable);
+// The project may have lain elsewhere when `before` was stored.
+bool IsRunAlike(const store::Workload& before, const store::Workload& now, const std::string& root) {
+  const auto alike = [&](const std::string& old_word, const std::string& word) {
+    const size_t first = word.find(root);
+    if (first == std::string::npos) return old_word == word;
+    return old_word.starts_with(word.substr(0, first)) &&
+           old_word.ends_with(word.substr(word.rfind(root) + root.size()));
+  };
+  return alike(before.directory, now.directory) && std::ranges::equal(before.arguments, now.arguments, alike) &&
+         std::ranges::equal(before.environment, now.environment, alike);
 }
 
 Result<void> CheckAnyLeft(const std::vector<store::Workload>& selected, size_t red) {
@@ -74,7 +73,7 @@ Result<void> Session::ForgetChanged(const std::vector<Target>& targets) {
   for (const store::Workload& before : *stored) {
     const auto now = std::ranges::lower_bound(targets, before.name, {}, NameOf);
     if (now == targets.end() || NameOf(*now) != before.name || before.arguments.empty() ||
-        IsRunAlike(before, now->workload))
+        IsRunAlike(before, now->workload, config_.root))
       continue;
     if (auto good = campaign_.ForgetRuns(before.name); !good) return good;
     summary_.changed.insert(before.name);
@@ -98,7 +97,7 @@ Result<void> Session::WriteListed() {
   for (const Target& target : project_.targets) {
     store::Workload& workload = listed.emplace_back(target.workload);
     const auto before = known.find(workload.name);
-    const bool same = before != known.end() && IsRunAlike(*before->second, workload);
+    const bool same = before != known.end() && IsRunAlike(*before->second, workload, config_.root);
     workload.excluded = same ? before->second->excluded : std::string(kNotRunYet);
     if (!workload.directory.empty() && IsFolder(workload.directory)) folders_.insert(workload.directory);
   }

@@ -380,6 +380,17 @@ TEST_F(TestCampaignTest, ARebuiltBinaryDoesNotContinueACampaign) {
   EXPECT_TRUE(Run());
 }
 
+TEST_F(TestCampaignTest, AnotherPathOutsideOfTheProjectMakesAnotherTest) {
+  Cases("Pass");
+  config_.tests[0].env["LIBRARIES"] = "/opt/one/lib";
+  ASSERT_TRUE(Run());
+  config_.tests[0].env["LIBRARIES"] = "/opt/two/lib";
+  const auto again = Run();
+  ASSERT_TRUE(again) << again.error().message;
+  EXPECT_EQ(again->runs.changed.size(), 1U);
+  EXPECT_GT(again->runs.profile_runs, 0U);
+}
+
 TEST_F(TestCampaignTest, ARebuiltSoakLosesItsTrialsAndNothingElse) {
   Cases("Pass");
   fs::copy_file(FAKE_TARGET, root_ / "soak");
