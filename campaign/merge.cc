@@ -6,6 +6,7 @@
 
 #include "campaign/confirmations.h"
 #include "impact/stale.h"
+#include "runner/profile.h"
 #include "store/sweeps.h"
 
 namespace csnake::campaign {
@@ -49,18 +50,22 @@ Result<void> MergeOrigin(const store::Campaign& in, const std::string& name, sto
   return out.WriteMeta(meta);
 }
 
-// A test that is red or flaky somewhere takes no part.
+// A test that is red or flaky somewhere takes no part. A shard whose budget did not get to a test says nothing of it.
 Result<void> MergeWorkloads(const std::vector<store::Workload>& in, store::Campaign& out) {
-  auto workloads = out.ReadWorkloads();
-  if (!workloads) return std::unexpected(workloads.error());
-  for (const store::Workload& workload : in) {
-    const auto known = std::ranges::find(*workloads, workload.name, &store::Workload::name);
-    if (known == workloads->end())
-      workloads->push_back(workload);
-    else if (known->excluded.empty())
-      known->excluded = workload.excluded;
-  }
-  return out.WriteWorkloads(*std::move(workloads));
+  const auto stored = out.ReadWorkloads();
+  if (!stored) return std::unexpected(stored.error());
+  const auto weight = [](const store::Workload& one) {
+    return one.excluded == runner::kNotRunYet || one.excluded == runner::kCutOff ? 0 : one.excluded.empty() ? 1 : 2;
+  };
+  std::map<std::string, store::Workload> by_name;
+  for (const auto* workloads : {&*stored, &in})
+    for (const store::Workload& workload : *workloads) {
+      store::Workload& known = by_name.try_emplace(workload.name, workload).first->second;
+      if (weight(workload) > weight(known)) known.excluded = workload.excluded;
+    }
+  std::vector<store::Workload> all;
+  for (auto& [name, workload] : by_name) all.push_back(std::move(workload));
+  return out.WriteWorkloads(std::move(all));
 }
 
 // Where the run goes: its own place, or the next free one when another run is there; absent when it is there already.

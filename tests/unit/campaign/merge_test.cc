@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "campaign/confirmations.h"
+#include "runner/profile.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::campaign {
@@ -49,6 +50,16 @@ class MergeTest : public testing::Test {
 };
 
 const model::Fault kA{{1}, model::Kind::kDelay, 0}, kB{{2}, model::Kind::kDelay, 0};
+
+TEST_F(MergeTest, ATestThatOneShardDidNotGetToStillTakesPart) {
+  const auto early = Open("early"), whole = Open("whole");
+  ASSERT_TRUE(early->WriteWorkloads(
+      {{.name = "T.A", .adapter = "", .binary = "", .excluded = std::string(runner::kNotRunYet)}}));
+  ASSERT_TRUE(Merge(*early, "early", *whole));
+  EXPECT_EQ(whole->ReadWorkloads()->front().excluded, "");
+  ASSERT_TRUE(Merge(*whole, "whole", *early));
+  EXPECT_EQ(early->ReadWorkloads()->front().excluded, "");
+}
 
 TEST_F(MergeTest, KeepsEveryRunOnceHoweverOftenItIsMerged) {
   const auto one = Open("one"), two = Open("two"), all = Open("all", 0);
