@@ -1,5 +1,7 @@
 #include "impact/build_difference.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 
@@ -90,7 +92,7 @@ Changes Explain(const Names& programs, const Names& in_soaks, const Build& befor
   Lines lines(old_sources, sources);
   for (const std::string& program : programs) {
     const auto unexplained = [&](const std::string& why) {
-      return Changes{.everything = program + " changed: " + why};
+      return Changes{.everything = fmt::format("{} changed: {}", program, why)};
     };
     const auto old_build = before.snapshot.builds.find(program), build = now.snapshot.builds.find(program);
     if (build == now.snapshot.builds.end())

@@ -57,6 +57,7 @@ struct Started {
 std::vector<Started> StartedBy(const config::Config& config) {
   static const Environment kNone;
   std::vector<Started> all;
+  all.reserve(config.programs.size() + config.tests.size() + config.soaks.size());
   for (const std::string& program : config.programs)
     all.push_back({runner::AbsolutePath(config, program), config.root, &kNone, {.tests = true, .soaks = true}});
   for (const config::Test& test : config.tests) {

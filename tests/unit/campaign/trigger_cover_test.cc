@@ -5,7 +5,7 @@
 namespace csnake::campaign {
 namespace {
 
-model::Trial Recovered(const std::string& soak, const model::Trigger& trigger, std::vector<uint64_t> errors) {
+model::Trial Recovered(const std::string& soak, const model::Trigger& trigger, const std::vector<uint64_t>& errors) {
   model::Trial trial{.setup = {soak, {}}, .trigger = trigger, .outcome = model::Outcome::kRecovered};
   for (const uint64_t id : errors) trial.rose.push_back({{id}, model::Kind::kErrorReturn, 0});
   trial.rose.push_back({{99}, model::Kind::kDelay, 0});

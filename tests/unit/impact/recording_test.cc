@@ -28,6 +28,7 @@ class RecordingTest : public testing::Test, public runner::ProgressSink {
     fs::permissions(Path("stress"), fs::perms::owner_all);
     campaign_ = store::Campaign::Open(config_.root, store::OpenMode::kWrite).value();
     std::vector<store::Workload> workloads;
+    workloads.reserve(config_.tests.size());
     for (const config::Test& test : config_.tests)
       workloads.push_back({.name = test.name, .adapter = "", .binary = "", .excluded = "", .arguments = test.run});
     ASSERT_TRUE(campaign_->WriteWorkloads(workloads));
