@@ -125,6 +125,21 @@ test('news wait until the reader wants them', () => withPage(async (page, server
   await see(page, '2 short triggers keep');
 }));
 
+test('a hidden tab holds no connection, and learns of news when it is shown', () => withPage(async (page, server) => {
+  const hide = (hidden) => page.evaluate((value) => {
+    Object.defineProperty(document, 'hidden', { value, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, hidden);
+  server.publish({ running: true, version: '1', phase: 'soak trials' });
+  await page.getByRole('region', { name: 'Running now' }).waitFor();
+  await hide(true);
+  for (let tries = 0; server.streams.size > 0 && tries < 200; tries += 1) await page.waitForTimeout(50);
+  assert.equal(server.streams.size, 0);
+  server.publish({ running: false, version: '2' });
+  await hide(false);
+  await page.getByText('New results').waitFor();
+}));
+
 test('a running campaign tells how far it is, and its time goes on by itself', () => withPage(async (page, server) => {
   await see(page, '1 short trigger keeps');
   server.publish({ running: true, version: '1', phase: 'soak trials', done: 12, total: 48, elapsed_ms: 61_000, remaining_ms: 179_000, trying: 'soak writers: delay in NameNode::ApplyReport', finding: confirmed });

@@ -39,6 +39,7 @@ export async function serve(page, answers) {
   return {
     url: `http://127.0.0.1:${server.address().port}/?token=${token}`,
     answers,
+    streams,
     publish(next) { live = next; for (const stream of streams) stream.write(`data: ${JSON.stringify(next)}\n\n`); },
     close() { server.closeAllConnections(); server.close(); },
   };

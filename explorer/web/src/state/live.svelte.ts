@@ -7,15 +7,29 @@ class LiveState {
   #seen = $state('');  // Version of what is on the screen.
   #told = $state(0);  // When `now` came.
   #clock = $state(0);
+  #stream?: EventSource;
 
   constructor() {
     if (isSaved || typeof EventSource === 'undefined') return;
-    new EventSource('/api/live').onmessage = (event: MessageEvent<string>) => {
+    this.#listen();
+    // A browser has six connections for all tabs of a host, so a tab that is hidden gives its stream back.
+    document.addEventListener('visibilitychange', () => {
+      if (!document.hidden) this.#listen();
+      else if (this.now) this.#stream?.close();
+    });
+    setInterval(() => { if (this.now?.running) this.#clock = performance.now(); }, 1000);
+  }
+
+  // The first event of a stream is the present state. A tab that is opened hidden needs it, too, to know what is new later.
+  #listen(): void {
+    this.#stream?.close();
+    this.#stream = new EventSource('/api/live');
+    this.#stream.onmessage = (event: MessageEvent<string>) => {
       this.now = JSON.parse(event.data) as Live;
       this.#told = this.#clock = performance.now();
       this.#seen ||= this.now.version;
+      if (document.hidden) this.#stream?.close();
     };
-    setInterval(() => { if (this.now?.running) this.#clock = performance.now(); }, 1000);
   }
 
   get hasNews(): boolean {
