@@ -69,7 +69,7 @@ std::optional<int> DescriptorOf(const fs::path& resolved) {
 bool IsStepSummary(const fs::path& resolved) {
   const char* const summary = std::getenv("GITHUB_STEP_SUMMARY");
   std::error_code ignored;
-  return summary != nullptr && Resolve(summary, ignored) == resolved;
+  return summary != nullptr && !resolved.empty() && Resolve(summary, ignored) == resolved;
 }
 
 // A reader that has gone is an error of this write, not the end of the process.
@@ -137,6 +137,14 @@ model::Result<void> WriteFile(const std::string& path, std::string_view text) {
   if (!error) error = WriteResolved(resolved, text);
   if (error) return model::Fail(model::Code::kUnavailable, "cannot write " + path + ": " + error.message());
   return {};
+}
+
+bool IsReplaced(const std::string& path) {
+  std::error_code ignored;
+  const fs::path resolved = Resolve(path, ignored);
+  const fs::file_status status = fs::status(path, ignored);
+  return path != "-" && (!fs::exists(status) || fs::is_regular_file(status)) && !DescriptorOf(resolved) &&
+         !IsOpenFile(resolved) && !IsStepSummary(resolved);
 }
 
 bool IsStdout(const std::string& path) {

@@ -22,6 +22,9 @@ namespace csnake::cli {
 // Errors: kUnavailable, with the path and the cause; a regular file is then as it was.
 model::Result<void> WriteFile(const std::string& path, std::string_view text);
 
+// Whether a second text for `path` takes the place of the first, and does not follow it.
+bool IsReplaced(const std::string& path);
+
 // Whether text for `path` ends up on stdout, so that nothing else may be printed there. "-" does.
 bool IsStdout(const std::string& path);
 

@@ -68,15 +68,9 @@ model::Result<void> WriteReports(std::span<const WantedReport> reports, const re
 }
 
 std::vector<WantedReport> Replaceable(std::span<const WantedReport> reports) {
-  const char* summary = std::getenv("GITHUB_STEP_SUMMARY");  // Steps append to it.
   std::vector<WantedReport> some;
-  for (const WantedReport& one : reports) {
-    std::error_code error;
-    const fs::file_type type = fs::symlink_status(one.path, error).type();
-    const bool plain = type == fs::file_type::regular || type == fs::file_type::not_found;
-    const bool appended = summary != nullptr && (one.path == summary || fs::equivalent(one.path, summary, error));
-    if (plain && !IsStdout(one.path) && !appended) some.push_back(one);
-  }
+  for (const WantedReport& one : reports)
+    if (IsReplaced(one.path)) some.push_back(one);
   return some;
 }
 

@@ -32,13 +32,6 @@ ln -s loop loop
 expect 3 "Too many levels of symbolic links" csnake report --md=loop
 expect 3 "Is a directory" csnake report --md=shared
 
-echo mine | tee csnake-baseline.json.new >csnake-triage.yml.new
-ln -s shared/baseline.json csnake-baseline.json
-ln -s shared/triage.yml csnake-triage.yml
-csnake triage set "$finding" accepted --reason known >/dev/null
-for file in shared/baseline.json shared/triage.yml; do grep -q "$finding" "$file" || die "$file lacks $finding"; done
-[[ $(cat csnake-baseline.json.new csnake-triage.yml.new) == $'mine\nmine' ]] || die "a file of the user was lost"
-
 mkfifo pipe
 cat pipe >piped.md &
 csnake report --md=pipe >/dev/null
@@ -61,6 +54,17 @@ echo before >summary.md
 GITHUB_STEP_SUMMARY=$PWD/summary.md csnake report --md=summary.md >/dev/null
 echo after >>summary.md
 same summary.md framed.md
+
+# The gate writes a file before and after its work; a pipe must get one report.
+csnake gate --report md=link.md --report md=stdout 2>/dev/null | cat >gate.md
+same gate.md shared/target.md
+
+echo mine | tee csnake-baseline.json.new >csnake-triage.yml.new
+ln -s shared/baseline.json csnake-baseline.json
+ln -s shared/triage.yml csnake-triage.yml
+csnake triage set "$finding" accepted --reason known >/dev/null
+for file in shared/baseline.json shared/triage.yml; do grep -q "$finding" "$file" || die "$file lacks $finding"; done
+[[ $(cat csnake-baseline.json.new csnake-triage.yml.new) == $'mine\nmine' ]] || die "a file of the user was lost"
 
 for command in "cycles --json" "runs" "status" "export svg" "report --sarif=-" "gate" "help ci" "--help" "--version" \
   "init --print" "completion bash" "explore"; do
