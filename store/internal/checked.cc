@@ -1,11 +1,13 @@
 #include "store/internal/checked.h"
 
 #include <chrono>
+#include <filesystem>
 #include <thread>
 
 #include "store/internal/database.h"
 #include "store/internal/files.h"
 #include "store/internal/keys.h"
+#include "store/internal/repeats.h"
 #include "store/internal/unsealed.h"
 #include "store/write_lock.h"
 
@@ -31,10 +33,14 @@ WALRecoveryMode ModeFor(const std::optional<Seal>& seal, const Files& files, boo
 Result<void> ReadAll(const std::string& path, WALRecoveryMode mode, Checked& checked) {
   rocksdb::Options options = SmallOptions();
   options.wal_recovery_mode = mode;
+  NoRepeats repeats;  // RocksDB asks it only while it opens.
+  options.wal_filter = &repeats;
   rocksdb::DB* raw = nullptr;
   rocksdb::Status status = rocksdb::DB::OpenForReadOnly(options, path, &raw);
   if (!status.ok()) return ToError(status, path, "opening the campaign");
   checked.database.reset(raw);
+  if (repeats.found()) return Damaged(path, "its log holds some writes twice");
+  if (repeats.Overlaps(*raw)) return Damaged(path, "its log is older than its tables");
   const auto digest = DigestOf(*raw);
   if (!digest) return ToError(digest.error(), path, "reading the campaign");
   checked.digest = *digest;
@@ -75,6 +81,9 @@ Result<Checked> Check(const std::string& path, const Files& files, bool beside_w
       return Damaged(path, "its file CURRENT is missing");
     return checked;
   }
+  for (const auto& [name, size] : files.sizes)
+    if (name.starts_with("MANIFEST") && BeginsTwice(std::filesystem::path(path) / name))
+      return Damaged(path, "its file " + name + " repeats its beginning");
   if (const auto good = ReadAll(path, ModeFor(checked.seal, files, beside_writer), checked); !good)
     return std::unexpected(good.error());
   if (const std::string wrong = WhatIsWrong(path, files, checked, beside_writer); !wrong.empty())

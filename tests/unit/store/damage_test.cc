@@ -21,6 +21,8 @@ constexpr int kRunsEach = 30;
 // "000012.log" => "N.log".
 std::string KindOf(const std::string& file) { return std::regex_replace(file, std::regex("[0-9]+"), "N"); }
 
+bool HoldsNoRecord(const std::string& file) { return file.starts_with("OPTIONS") || file == "IDENTITY"; }
+
 std::string FileOfKind(const Folder& folder, const std::string& file) {
   if (folder.contains(file)) return folder.at(file);
   for (const auto& [name, bytes] : folder)
@@ -93,6 +95,7 @@ class DamageTest : public testing::Test {
     const std::string whole = Contents(OpenMode::kRead).value();
     for (const auto& [file, bytes] : history.now) {
       if (bytes.empty() || file.starts_with("LOG")) continue;
+      if (HoldsNoRecord(file) && !without_records_.insert(KindOf(file)).second) continue;  // Once is enough.
       const Victim victim{bytes, FileOfKind(history.older, file), FileOfKind(foreign, file)};
       for (const Damage& damage : AllDamage()) {
         const std::string kind = KindOf(file) + ": " + damage.name;
@@ -121,6 +124,7 @@ class DamageTest : public testing::Test {
   const unsigned seed_ = model::NewSeed();
   std::mt19937 random_{seed_};
   std::map<Outcome, std::multiset<std::string>> kinds_;
+  std::set<std::string> without_records_;
 };
 
 TEST_F(DamageTest, NoneIsSilent) {
@@ -142,7 +146,7 @@ TEST_F(DamageTest, WithoutASealOnlyALogThatLooksWholeIsSilent) {
   }
   EXPECT_GE(Count(), 100U);
   // A kill or a power cut leaves the same files, or the log is that of a whole campaign.
-  const std::regex unknowable("N.log: (emptied|older copy|of another campaign|cut .*|.* zeroed|.* left out)");
+  const std::regex unknowable("N.log: (emptied|of another campaign|cut .*|.* zeroed|.* left out)");
   for (const std::string& kind : kinds_[Outcome::kSilent])
     EXPECT_TRUE(std::regex_match(kind, unknowable)) << kind << ", seed " << seed_;
 }
@@ -153,13 +157,28 @@ TEST_F(DamageTest, NoByteAtTheEdgesOfAFileIsSilent) {
   const std::string whole = Contents(OpenMode::kRead).value();
   constexpr size_t kEdge = 56;
   for (const auto& [file, bytes] : folder) {
-    if (file.starts_with("OPTIONS") || file == "IDENTITY") continue;  // Opening does not read them.
+    if (HoldsNoRecord(file)) continue;
     for (size_t at = 0; at < bytes.size(); ++at) {
       if (at >= kEdge && at + kEdge < bytes.size()) continue;
       Folder damaged = folder;
       damaged[file][at] = static_cast<char>(bytes[at] ^ (1 << random_() % 8));
       EXPECT_NE(Try(damaged, whole), Outcome::kSilent) << file << " at " << at << ", seed " << seed_;
     }
+  }
+}
+
+// A cache that is unpacked over the workspace of another job leaves the files of both.
+TEST_F(DamageTest, NoMixtureOfTwoCopiesIsSilent) {
+  const Folder stale = Sealed({4, 4, 4}, false).now;
+  const auto [older, now] = Sealed({4, 4}, false);
+  const std::string whole = Contents(OpenMode::kRead).value();
+  for (const Folder& other : {stale, older}) {
+    Folder mixed = now;
+    mixed.insert(other.begin(), other.end());
+    EXPECT_NE(Try(mixed, whole), Outcome::kSilent);
+    mixed = now;
+    mixed["000900.log"] = FileOfKind(other, "0.log");
+    EXPECT_EQ(Try(mixed, whole), Outcome::kNamed);
   }
 }
 

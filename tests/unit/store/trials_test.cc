@@ -161,7 +161,7 @@ void Damage(const std::string& root, const std::function<std::string(std::string
   ASSERT_TRUE(rocksdb::DB::Open({}, Campaign::PathOf(root), &raw).ok());
   const std::unique_ptr<rocksdb::DB> database(raw);
   const std::unique_ptr<rocksdb::Iterator> at(database->NewIterator({}));
-  for (at->Seek("t/"); at->Valid(); at->Next())
+  for (at->Seek("t/"); at->Valid() && at->key().starts_with("t/"); at->Next())
     ASSERT_TRUE(database->Put({}, at->key(), change(at->value().ToString())).ok());
 }
 

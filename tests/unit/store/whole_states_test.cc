@@ -127,6 +127,16 @@ TEST_F(WholeStatesTest, ATornWriteThatWasNeverAcknowledgedIsNoDamage) {
   }
 }
 
+TEST_F(WholeStatesTest, ALogThatWasFlushedAndNotYetDeletedIsNoDamage) {
+  Fill(*Campaign::Open(root_, OpenMode::kWrite).value(), random_, 0, 3);
+  const Folder with_the_log = ReadFolder(root_);
+  Fill(*Campaign::Open(root_, OpenMode::kWrite).value(), random_, 3, 3);
+  Folder killed = ReadFolder(root_);
+  killed.insert(with_the_log.begin(), with_the_log.end());
+  WriteFolder(root_, killed);
+  for (const OpenMode mode : {OpenMode::kRead, OpenMode::kWrite}) EXPECT_EQ(Runs(mode), 6);
+}
+
 TEST_F(WholeStatesTest, OnlyAPowerCutMayTakeAWriteThatWasNotSynced) {
   auto [before, after] = AroundAWrite();
   LogOf(after) = LogOf(before);
