@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Prints processor time and peak memory of csnake for files of the usual size, of ten times that, and at the limits.
 
-Usage: tests/bench/input_files.py BIN, where BIN is the folder of the programs.
+Usage: tests/bench/input_files.py BIN, where BIN is the folder of the programs. It needs GNU time.
 """
 import json
 import os
@@ -67,7 +67,7 @@ def measure_all() -> None:
     for count in (20, 200, 2_000, 21_000):
         for command in ("gate", "triage clear c-000000000001"):
             measure(f"{count} decisions", "csnake-triage.yml", triage(count), command)
-    for count in (20, 200, 2_000, 20_000):
+    for count in (20, 200, 2_000, 19_000):
         for command in ("gate", "baseline prune", "baseline update"):
             measure(f"{count} findings", "csnake-baseline.json", baseline(count), command)
     # The command ends after it has read the guard, because the relay has no such fault point.

@@ -53,14 +53,15 @@ TEST(TriageFile, AnEditKeepsTheLayout) {
   const std::string head = "version: 1\nfindings:\n", added = Line("c-5") + "\n";
   const std::string block = "- id: c-1\n  state: expected\n  reason: >\n    r\n";
   const std::string apart = "-\n  {id: c-9, state: expected, reason: 'it''s }'}\n";
-  for (const auto& [before, after] :
-       Cases{{"# Ours.\n", "# Ours.\n" + head + "  " + added},
-             {"version: 1", head + "  " + added},
-             {"version: 1\nfindings: ~ # none\n...\n", "version: 1\nfindings: # none\n  " + added + "...\n"},
-             {head + block + "# End.\n", head + block + added + "# End.\n"},
-             {"findings:\n" + block + "version: 1\n", "findings:\n" + block + added + "version: 1\n"},
-             {head + apart, head + added + apart},
-             {"\uFEFFversion: 1\r\nfindings: []\r\n", "\uFEFFversion: 1\r\nfindings:\r\n  " + Line("c-5") + "\r\n"}}) {
+  const Cases cases = {
+      {"# Ours.\n", "# Ours.\n" + head + "  " + added},
+      {"version: 1", head + "  " + added},
+      {"version: 1\nfindings: ~ # none\n...\n", "version: 1\nfindings: # none\n  " + added + "...\n"},
+      {head + block + "# End.\n", head + block + added + "# End.\n"},
+      {"findings:\n" + block + "version: 1\n", "findings:\n" + block + added + "version: 1\n"},
+      {head + apart, head + added + apart},
+      {"\uFEFFversion: 1\r\nfindings: []\r\n", "\uFEFFversion: 1\r\nfindings:\r\n  " + Line("c-5") + "\r\n"}};
+  for (const auto& [before, after] : cases) {
     const auto edited = Add(before, "f");
     EXPECT_EQ(edited ? *edited : edited.error().message, after);
   }
