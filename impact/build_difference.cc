@@ -100,7 +100,8 @@ Changes Explain(const Names& programs, const Names& in_soaks, const Build& befor
     if (old_build == before.snapshot.builds.end()) return unexplained("the campaign has no record of its old sources");
     if (const std::string why = Unexplained(old_build->second, build->second); !why.empty()) return unexplained(why);
     const Difference difference = Between(old_build->second, build->second);
-    if (difference.size() == 0) return unexplained("none of its sources did, so the build is not reproducible");
+    if (difference.size() == 0 && old_build->second.place == build->second.place)
+      return unexplained("none of its sources did, so the build is not reproducible");
     if (const std::string file = lines.Add(difference); !file.empty())
       return unexplained("the text of " + file + " that was compiled is not to be had; was it edited after the build?");
     for (const std::string& file : difference.edited)

@@ -80,6 +80,7 @@ std::vector<std::string> FilesRead(const std::string& source, std::string_view t
 class LinkReader {
  public:
   LinkReader(const std::vector<std::string>& words, const std::string& root) {
+    record_.place = model::Hash(root);
     for (size_t i = 0; i < words.size(); ++i) {
       const std::string& word = words[i];
       if (!word.starts_with('-')) {

@@ -29,7 +29,7 @@ bool ReadLine(std::string_view line, BuildRecord& record) {
   else if (fields[0] == "X")
     record.foreign[name] = *first;
   else if (fields[0] == "L")
-    record.link_options = *first;
+    record.link_options = *first, record.place = *second;
   else
     return false;
   return true;
@@ -53,7 +53,7 @@ void BuildRecord::Merge(const BuildRecord& other) {
 }
 
 std::string Encode(const BuildRecord& record) {
-  std::string text = Line('L', "", record.link_options, 0);
+  std::string text = Line('L', "", record.link_options, record.place);
   for (const auto& [name, file] : record.files) text += Line('F', name, file.content, file.product ? 1 : 0);
   for (const auto& [name, unit] : record.units) text += Line('U', name, unit.options, unit.headers);
   for (const auto& [name, hash] : record.foreign) text += Line('X', name, hash, 0);

@@ -32,6 +32,7 @@ struct BuildRecord {
   std::map<std::string, Unit> units = {};        // By source file.
   std::map<std::string, uint64_t> foreign = {};  // Linked code without a record, by file name: hash of its bytes.
   uint64_t link_options = 0;
+  uint64_t place = 0;  // Hash of project.root at the link: __FILE__, debug information and RPATH hold that path.
 
   // The order of merges does not matter, provided that each unit is merged once.
   void Merge(const BuildRecord& other);

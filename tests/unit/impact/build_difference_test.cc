@@ -63,6 +63,13 @@ TEST(BuildDifference, WhatIsNotRecordedExplainsNothing) {
   EXPECT_TRUE(From(edited).everything.contains("src/limits.h"));
 }
 
+TEST(BuildDifference, AnotherCheckoutFolderExplainsAnotherBuildId) {
+  Program moved;
+  moved.record.place = 2;
+  const Changes changes = From(moved.Built());
+  EXPECT_TRUE(changes.everything.empty() && changes.functions.empty()) << changes.everything;
+}
+
 TEST(BuildDifference, TestCodeThatASoakRunsIsItsLoad) {
   Program program;
   program.texts["test/load.cc"] = "TEST(Load, Runs) { Serve(); Serve(); }\n";
