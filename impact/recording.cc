@@ -62,7 +62,9 @@ Result<void> Recording::Watch() {
   const auto stored = store::ReadInputs(campaign_);
   if (!stored) return std::unexpected(stored.error());
   store::Inputs inputs = stored->value_or(store::Inputs{});
-  if (user_ == User::kTests) inputs.tests = NamedInputs(config_).tests;  // The listing forgot the tests that changed.
+  const store::Inputs named = NamedInputs(config_);
+  for (const auto& [name, input] : named.files) named_.insert(name);
+  if (user_ == User::kTests) inputs.tests = named.tests;  // The listing forgot the tests that changed.
   if (auto good = store::WriteInputs(inputs, campaign_); !good) return good;
   const auto builds = TakeSnapshot(config_, campaign_);
   if (!builds) return std::unexpected(builds.error());
@@ -104,6 +106,12 @@ Result<void> Recording::End() {
     opened_.insert(config_.root);
   }
   if (auto good = Store(); !good) return good;
+  if (!rewritten_.empty())
+    sink_.OnMessage(
+        runner::Severity::kWarning,
+        *rewritten_.begin() + (rewritten_.size() > 1 ? " and other inputs were" : ", an input, was") +
+            " written meanwhile; the results are taken to be of the new contents. Let tests write only files "
+            "that git does not track, and after an edit of your own start anew with --fresh");
   if (const auto builds = TakeSnapshot(config_, campaign_); !builds) return std::unexpected(builds.error());
   return {};
 }
@@ -123,19 +131,34 @@ Result<void> Recording::Store() {
   while (added_.size() < opened_.size())
     for (const std::string& path : std::set(opened_))
       if (added_.insert(path).second) AddOpened(path, inputs);
-  // A file may be written long after it was first read.
-  for (const std::string& path : opened_)
-    if (inputs.files.contains(NameOf(config_, path)) && IsWritten(path) && !IsKept(path))
-      inputs.files.erase(NameOf(config_, path));
+  for (const std::string& path : opened_) Update(path, inputs);
   return store::WriteInputs(inputs, campaign_);
+}
+
+// A file may be written long after it was first read. The programs of csnake.yml keep the digest that they began with.
+void Recording::Update(const std::string& path, store::Inputs& inputs) {
+  const std::string name = NameOf(config_, path);
+  const auto input = inputs.files.find(name);
+  if (input == inputs.files.end() || named_.contains(name) || !IsWritten(path)) return;
+  const std::optional<std::string> digest = IsKept(path) ? store::DigestOf(path) : std::nullopt;
+  if (!digest) {
+    inputs.files.erase(input);
+    return;
+  }
+  input->second.digest = *digest;
+  rewritten_.insert(name);
 }
 
 void Recording::AddOpened(const std::string& path, store::Inputs& inputs) {
   const std::string name = NameOf(config_, path);
   const fs::path last = fs::path(path).filename();
   if (path == config_.root || last == ".git" || last == ".csnake" || ignored_.contains(name) || IsVirtual(path)) return;
-  if (IsWritten(path) && !IsKept(path)) return;
-  if (name.contains("__pycache__")) return;  // Python makes these again from the scripts, which it then does not open.
+  // Python opens its cache of a module in place of the module.
+  if (const fs::path folder = fs::path(path).parent_path(); folder.filename() == "__pycache__") {
+    opened_.insert((folder.parent_path() / last.string().substr(0, last.string().find('.'))).string() + ".py");
+    return;
+  }
+  if (last == "__pycache__" || (IsWritten(path) && !IsKept(path))) return;
   AddInput(config_, path, {.tests = user_ == User::kTests, .soaks = user_ == User::kSoaks}, inputs);
   if (name.starts_with('/') && IsProgram(path)) return;  // What the system's own scripts name is not followed.
   for (const std::string& named :
@@ -150,7 +173,7 @@ bool Recording::IsWritten(const std::string& path) const {
          std::tie(status.st_mtim.tv_sec, status.st_mtim.tv_nsec) > std::tie(began_.tv_sec, began_.tv_nsec);
 }
 
-// Whether it is an input even though it was written: somebody may edit a script or build a program during a campaign.
+// Whether it is an input even though it was written: a test may build a program, and somebody may edit a script.
 bool Recording::IsKept(const std::string& path) { return IsProgram(path) || Tracked().contains(NameOf(config_, path)); }
 
 const std::set<std::string>& Recording::Tracked() {

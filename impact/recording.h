@@ -42,6 +42,7 @@ class Recording {
   void Listen(const std::stop_token& stop);
   model::Result<void> Store();
   void AddOpened(const std::string& path, store::Inputs& inputs);
+  void Update(const std::string& path, store::Inputs& inputs);
   bool IsWritten(const std::string& path) const;
   bool IsKept(const std::string& path);
   const std::set<std::string>& Tracked();
@@ -52,6 +53,8 @@ class Recording {
   runner::ProgressSink& sink_;
   std::timespec began_{};
   std::set<std::string> ignored_;                 // By name: sources, and the files of CSnake itself.
+  std::set<std::string> named_;                   // By name: what csnake.yml starts.
+  std::set<std::string> rewritten_;               // By name: inputs that were written.
   std::set<std::string> opened_;                  // Absolute paths.
   std::set<std::string> added_;                   // Those that were looked at.
   std::optional<std::set<std::string>> tracked_;  // By git.
