@@ -37,8 +37,8 @@ class Phases {
   Result<CampaignReport> Run() {
     if (auto good = Narrow(); !good) return std::unexpected(good.error());
     auto report = Work();
-    if (report && IsDone(*report))
-      if (auto good = Settle(campaign_); !good) return std::unexpected(good.error());
+    if (report && Settles(*report))
+      if (auto good = Settle(IsDone(*report), campaign_); !good) return std::unexpected(good.error());
     return report;
   }
 
@@ -57,10 +57,14 @@ class Phases {
     return std::move(report_);
   }
 
-  // Whether all that a change concerns has been tried. Only the gate tries without a selection by its user.
-  bool IsDone(const CampaignReport& report) const {
-    return options_.takes_over && report.tests.complete && !report.interrupted && !report.failed &&
-           (!report.soaks || report.soaks->left == 0);
+  // Only the gate tries without a selection by its user. A large campaign is never complete, so a gate that is not
+  // narrowed, such as the nightly one, counts as the try of whole tests that earlier changes left.
+  bool Settles(const CampaignReport& report) const {
+    return options_.takes_over && !report.interrupted && (report.tests.complete || options_.since.empty());
+  }
+  // Whether all that a change concerns has been tried.
+  static bool IsDone(const CampaignReport& report) {
+    return report.tests.complete && !report.failed && (!report.soaks || report.soaks->left == 0);
   }
 
   int64_t left_ns() const { return budget_.time_ns - std::chrono::nanoseconds(steady_clock::now() - begin_).count(); }
@@ -91,7 +95,7 @@ class Phases {
     const int64_t kept_ns = left_ns() - time_ns;
     while (true) {
       if (auto good = Experiments(time_ns, may_be_none); !good || report_.interrupted) return good;
-      const auto more = Widen(config_, renewal_, campaign_);
+      const auto more = Widen(config_, report_.tests.complete, renewal_, campaign_);
       if (!more) return std::unexpected(more.error());
       if (!*more || !report_.tests.complete) return {};
       if (budget_.time_ns > 0) time_ns = left_ns() - kept_ns;

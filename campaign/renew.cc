@@ -27,6 +27,23 @@ using impact::Changes;
 using model::Result;
 using Names = std::set<std::string>;
 
+// Narrowing rests on names and old edges, and may miss a value that is handed on. That risk is worth taking only where
+// it saves time: up to so many experiments take seconds, and are all made again.
+constexpr size_t kFewExperiments = 100;
+
+// The sites of the findings that lose evidence with the runs of `tests`.
+std::set<model::SiteId> SitesOfFindingsIn(const Names& tests, const model::Findings& findings) {
+  std::set<model::SiteId> sites;
+  for (const model::Cluster& cluster : findings.clusters) {
+    const model::Cycle& cycle = findings.cycles[cluster.cycles.front()];
+    const auto lost = [&](const model::Experiment& experiment) { return tests.contains(experiment.workload); };
+    if (cycle.verdict == model::Verdict::kDamped || std::ranges::none_of(ExperimentsOf(findings, cycle), lost))
+      continue;
+    for (const model::Fault& fault : model::FaultsOf(findings, cycle)) sites.insert(fault.site);
+  }
+  return sites;
+}
+
 // What soak trials are worth making again. The loads of soaks run code that no test enters, and only a soak's survey
 // tells which.
 Result<SweepOptions> SweepFor(const Affected& affected, const store::Campaign& campaign) {
@@ -135,6 +152,7 @@ class Renewer {
   Result<Renewal> Everything(const std::string& why) {
     if (in_tests_) {
       if (auto good = campaign_.ForgetAll(); !good) return std::unexpected(good.error());
+      if (auto good = store::WriteInputs({.owed_rest = true}, campaign_); !good) return std::unexpected(good.error());
     } else if (auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_); !emptied) {
       return std::unexpected(emptied.error());
     }
@@ -164,6 +182,7 @@ class Renewer {
     const store::Inputs& owed = stale_.stored;
     Renewal renewal{.only = affected.sites,
                     .sweep = *std::move(sweep),
+                    .then_the_rest = owed.owed_rest || stale_.faults,
                     .links = impact::LinksOf(findings.edges),
                     .why = Tell(affected)};
     renewal.only->insert(owed.owed_sites.begin(), owed.owed_sites.end());
@@ -171,8 +190,15 @@ class Renewer {
     renewal.sweep.events.insert(owed.owed_events.begin(), owed.owed_events.end());
     if (!owed.owed_sites.empty())
       renewal.why += fmt::format("; {} faults of an earlier change are left", owed.owed_sites.size());
+    if (renewal.then_the_rest)
+      renewal.why += "; then all that is missing is tried, for a change that concerned whole tests";
+    // Where a finding of the tests fails the build, an unrelated change must not take it away.
+    if (config_.gate.fail_on != config::Gate().fail_on)
+      renewal.only->merge(SitesOfFindingsIn(affected.tests, findings));
+    const bool few = affected.reached <= kFewExperiments;
     for (const store::Workload& workload : *workloads)
-      if (workload.excluded.empty() && !affected.changed_tests.contains(workload.name))
+      if (workload.excluded.empty() && !affected.changed_tests.contains(workload.name) &&
+          !(few && affected.tests.contains(workload.name)))
         renewal.known_tests.insert(workload.name);
     return renewal;
   }
@@ -184,6 +210,8 @@ class Renewer {
     if (!sweep) return std::unexpected(sweep.error());
     stale_.stored.owed_sites.insert(sweep->only->begin(), sweep->only->end());
     stale_.stored.owed_events.insert(sweep->events.begin(), sweep->events.end());
+    stale_.stored.owed_rest |=
+        !worthless.changed_tests.empty() || (!worthless.tests.empty() && worthless.reached <= kFewExperiments);
     if (auto good = store::WriteInputs(stale_.stored, campaign_); !good) return good;
     for (const auto* tests : {&worthless.tests, &worthless.changed_tests})
       for (const std::string& test : *tests)
@@ -238,7 +266,7 @@ Result<Renewal> Renew(const config::Config& config, const std::string& since, st
   return Renewer(config, **meta, *std::move(stale), campaign, sink).Run(since);
 }
 
-Result<bool> Widen(const config::Config& config, Renewal& renewal, store::Campaign& campaign) {
+Result<bool> Widen(const config::Config& config, bool done, Renewal& renewal, store::Campaign& campaign) {
   if (!renewal.only) return false;
   // In a small project a change may cost all runs, and concern no fault that can be injected.
   const auto any = HasAnyFault(campaign);
@@ -255,15 +283,17 @@ Result<bool> Widen(const config::Config& config, Renewal& renewal, store::Campai
   std::erase_if(sites, [&](model::SiteId site) { return !renewal.sweep.only->insert(site).second; });
   if (auto good = ForgetTrials({.only = sites}, now->findings.confirmations, campaign); !good)
     return std::unexpected(good.error());
-  return renewal.only->size() > before;
+  if (renewal.only->size() > before) return true;
+  if (renewal.then_the_rest && done) renewal.only.reset();
+  return !renewal.only;
 }
 
-Result<void> Settle(store::Campaign& campaign) {
+Result<void> Settle(bool complete, store::Campaign& campaign) {
   auto inputs = store::ReadInputs(campaign);
   if (!inputs) return std::unexpected(inputs.error());
   if (!*inputs) return {};
-  (*inputs)->owed_sites.clear();
-  (*inputs)->owed_events.clear();
+  (*inputs)->owed_rest = false;
+  if (complete) (*inputs)->owed_sites.clear(), (*inputs)->owed_events.clear();
   return store::WriteInputs(**inputs, campaign);
 }
 

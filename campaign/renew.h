@@ -23,6 +23,7 @@ struct Renewal {
   std::optional<std::set<model::SiteId>> only = {};  // Faults that are worth trying; absent: all.
   std::set<std::string> known_tests = {};  // With `only`: in all other tests, which are new or changed, every fault is.
   SweepOptions sweep = {};                 // The same for soak trials, where some triggers are worth trying besides.
+  bool then_the_rest = false;              // With `only`: when these are done, all that is missing is tried.
   impact::Links links = {};                // With `only`: the edges from before the change.
   std::string why = {};                    // What was found, or why everything has to be tried: for people.
 };
@@ -35,10 +36,11 @@ model::Result<Renewal> Renew(const config::Config& config, const std::string& si
 
 // Adds the faults that new edges lead to (impact/follow_up.h), for tests and soaks. Returns whether there are any.
 // When no fault was injected at all, the tests are no longer narrowed.
-// Errors: those of the store and of the analysis.
-model::Result<bool> Widen(const config::Config& config, Renewal& renewal, store::Campaign& campaign);
+// `done`: all that was wanted so far has been tried. Errors: those of the store and of the analysis.
+model::Result<bool> Widen(const config::Config& config, bool done, Renewal& renewal, store::Campaign& campaign);
 
-// All that Renew() asked for has been tried, so the next change does not inherit it. Errors: those of the store.
-model::Result<void> Settle(store::Campaign& campaign);
+// What Renew() asked for has been tried, so the next change does not inherit it. When the budget ended first (not
+// `complete`), the faults that a change concerned are still owed. Errors: those of the store.
+model::Result<void> Settle(bool complete, store::Campaign& campaign);
 
 }  // namespace csnake::campaign

@@ -1,6 +1,7 @@
 #include "impact/affected.h"
 
 #include <algorithm>
+#include <vector>
 
 namespace csnake::impact {
 namespace {
@@ -72,40 +73,51 @@ struct Code {
   }
 };
 
+using Functions = std::set<model::FunctionId>;
+
 // What the runs of one test tell of changed functions, as far as it is recorded: a function is seen at its fault points
 // and as one of the two nearest callers of a fault point.
-class Visits {
- public:
-  Visits(const model::Catalogue& before, const std::set<model::FunctionId>& functions)
-      : before_(before), functions_(functions) {}
+struct Visits {
+  Functions seen;              // All, changed or not.
+  Functions callers;           // Of the changed ones.
+  Sites sites;                 // Of the functions that these call, and of the faults that lead into them.
+  size_t reached = 0;          // Sites that the test reaches without a fault.
+  bool without_fault = false;  // A changed function is entered even then.
 
   // Runs without a fault come first.
-  void Add(const model::Run& run) {
+  void Add(const model::Run& run, const model::Catalogue& before, const Functions& changed) {
     bool entered = false;
+    Sites all;
     for (const auto& [key, observation] : run.observations) {
-      const model::Site* site = before_.Find(key.site);
-      const bool inside = site != nullptr && functions_.contains(site->function);
-      if (inside) callers_.insert(key.callers[0]);
-      if (functions_.contains(key.callers[0])) sites_.insert(key.site);
-      entered = entered || inside || functions_.contains(key.callers[0]) || functions_.contains(key.callers[1]);
+      const model::Site* site = before.Find(key.site);
+      const model::FunctionId inside = site != nullptr ? site->function : model::FunctionId{};
+      seen.insert({inside, key.callers[0], key.callers[1]});
+      if (!run.fault) all.insert(key.site);
+      if (changed.contains(inside)) callers.insert(key.callers[0]);
+      if (changed.contains(key.callers[0])) sites.insert(key.site);
+      entered |= changed.contains(inside) || changed.contains(key.callers[0]) || changed.contains(key.callers[1]);
     }
-    if (entered && run.fault && !without_fault_) sites_.insert(run.fault->site);
-    without_fault_ |= entered && !run.fault;
-    entered_ |= entered;
+    reached = std::max(reached, all.size());
+    if (entered && run.fault && !without_fault) sites.insert(run.fault->site);
+    without_fault |= entered && !run.fault;
   }
 
-  bool entered() const { return entered_; }
-  // Of the functions that they call, and of the faults that lead into them.
-  const Sites& sites() const { return sites_; }
-  const std::set<model::FunctionId>& callers() const { return callers_; }
-
- private:
-  const model::Catalogue& before_;
-  const std::set<model::FunctionId>& functions_;
-  Sites sites_;
-  std::set<model::FunctionId> callers_;
-  bool entered_ = false, without_fault_ = false;
+  bool Saw(const Functions& functions) const {
+    return std::ranges::any_of(functions, [&](model::FunctionId id) { return seen.contains(id); });
+  }
 };
+
+// A function that no run has seen may have been entered all the same, on a way without fault points. Its callers stand
+// in for it.
+std::set<std::string> CallersOfUnseen(const Changes& changes, const std::vector<Visits>& visits, const Code& code) {
+  std::set<std::string> seen, callers;
+  for (const Visits& one : visits)
+    for (const model::FunctionId id : one.seen)
+      if (const model::Function* function = code.before.Find(id)) seen.insert(function->name);
+  for (const auto& [function, names] : changes.callers)
+    if (!seen.contains(function)) callers.insert(names.begin(), names.end());
+  return callers;
+}
 
 }  // namespace
 
@@ -113,28 +125,36 @@ Result<Affected> AffectedBy(const Changes& changes, const store::Reader& campaig
                             const model::Catalogue& now) {
   const auto before = campaign.ReadCatalogue();
   if (!before) return std::unexpected(before.error());
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
   std::set<std::string> names = changes.functions;
   AddDifferent(*before, now, names), AddDifferent(now, *before, names);
   const Code code{*before, now};
-  const std::set<model::FunctionId> functions = code.Named(names);
-  Affected affected{.functions = names.size(), .sites = WithNeighbours(code.SitesOf(functions), findings)};
-  std::set<std::string> readers = changes.readers;  // Of what the changed code assigns or returns.
-  const auto workloads = campaign.ReadWorkloads();
-  if (!workloads) return std::unexpected(workloads.error());
-  for (const store::Workload& workload : *workloads) {
-    Visits visits(*before, functions);
-    if (!functions.empty())
-      if (const auto good = campaign.ForEachRun(workload.name, [&](const model::Run& run) { visits.Add(run); }); !good)
-        return std::unexpected(good.error());
-    affected.sites.insert(visits.sites().begin(), visits.sites().end());
-    for (const model::FunctionId id : visits.callers())
-      if (const model::Function* caller = before->Find(id)) readers.insert(caller->name);
-    if (IsChanged(workload, changes))
+  const Functions changed = code.Named(names);
+  std::vector<Visits> visits(workloads->size());
+  for (size_t i = 0; i < visits.size() && !changed.empty(); ++i)
+    if (const auto good = campaign.ForEachRun((*workloads)[i].name,
+                                              [&](const model::Run& run) { visits[i].Add(run, *before, changed); });
+        !good)
+      return std::unexpected(good.error());
+  Functions telling = code.Named(CallersOfUnseen(changes, visits, code));
+  Functions readers = code.Named(changes.readers);  // Of what the changed code assigns or returns.
+  readers.insert(telling.begin(), telling.end());
+  telling.insert(changed.begin(), changed.end());
+  Affected affected{.functions = names.size(), .sites = WithNeighbours(code.SitesOf(changed), findings)};
+  for (size_t i = 0; i < visits.size(); ++i) {
+    const store::Workload& workload = (*workloads)[i];
+    affected.sites.merge(visits[i].sites);
+    readers.merge(visits[i].callers);
+    if (IsChanged(workload, changes)) {
       affected.changed_tests.insert(workload.name);
-    else if (visits.entered() || (!names.empty() && !workload.excluded.empty()))  // A red test may be repaired.
+    } else if (visits[i].Saw(telling) ||
+               (!names.empty() && !workload.excluded.empty())) {  // A red one may be repaired.
       affected.tests.insert(workload.name);
+      affected.reached += visits[i].reached;
+    }
   }
-  affected.sites.merge(code.SitesOf(code.Named(readers)));
+  affected.sites.merge(code.SitesOf(readers));
   return affected;
 }
 

@@ -68,12 +68,26 @@ void DropFrame(const std::string& text, std::set<int>& numbers) {
   });
 }
 
-void AddUsers(const Users& users, const ChangedLines& lines, const std::set<std::string>& assigned, Changes& changes) {
+// The words of the changed lines.
+struct Written {
+  std::set<std::string> assigned, mentioned;
+
+  void Add(const std::string& text, const std::set<int>& numbers) {
+    const SourceText tokens(text);
+    for (const int line : numbers) {
+      assigned.merge(tokens.Assigned(line, line));
+      mentioned.merge(tokens.Words(line, line, {}));
+    }
+  }
+};
+
+void AddUsers(const Users& users, const ChangedLines& lines, const Written& written, Changes& changes) {
   const Used used = users.Of(lines);
   changes.Merge({.functions = used.functions,
-                 .readers = users.ReadersOf(assigned),
+                 .readers = users.ReadersOf(written.assigned, written.mentioned),
                  .tests = used.tests,
                  .everything = used.unknown});
+  for (const std::string& function : changes.functions) changes.callers[function] = users.CallersOf(function);
   if (!changes.tests.empty()) changes.all_tests = users.Tests();
 }
 
@@ -82,6 +96,7 @@ void AddUsers(const Users& users, const ChangedLines& lines, const std::set<std:
 void Changes::Merge(const Changes& other) {
   functions.insert(other.functions.begin(), other.functions.end());
   readers.insert(other.readers.begin(), other.readers.end());
+  for (const auto& [function, names] : other.callers) callers[function].insert(names.begin(), names.end());
   tests.insert(other.tests.begin(), other.tests.end());
   all_tests.insert(other.all_tests.begin(), other.all_tests.end());
   if (everything.empty()) everything = other.everything;
@@ -91,21 +106,20 @@ Changes ChangesIn(const ChangedLines& lines, const model::Catalogue& catalogue, 
   Changes changes;
   ChangedLines others;
   const Hooked hooked(catalogue);
-  std::set<std::string> assigned;
+  Written written;
   size_t followed = 0;
   for (const auto& [file, numbers] : lines) {
     if (numbers.empty()) continue;
     const std::optional<std::string> text = sources.text_of(file);
     if (!text) return {.everything = "the text of " + file + " that was compiled is not to be had"};
     std::set<int> rest = AddHooked(file, *text, numbers, hooked, changes);
-    const SourceText tokens(*text);
-    for (const int line : numbers) assigned.merge(tokens.Assigned(line));
+    written.Add(*text, numbers);
     followed += rest.size();
     if (followed > kFollowedLinesMax) return {.everything = "the change is too large to follow"};
     DropFrame(*text, rest);
     if (!rest.empty()) others[file] = std::move(rest);
   }
-  if (!others.empty() || !assigned.empty()) AddUsers(Users(sources, hooked), others, assigned, changes);
+  if (!others.empty() || !changes.functions.empty()) AddUsers(Users(sources, hooked), others, written, changes);
   // Every run and trial enters main, and what it does there may decide all that follows.
   if (changes.functions.contains("main")) changes.Merge({.everything = "main changed, or what it uses"});
   return changes;

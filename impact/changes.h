@@ -7,6 +7,7 @@
 // everything. Pure.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 
@@ -18,15 +19,15 @@ namespace csnake::impact {
 struct Changes {
   std::set<std::string> functions = {};  // With fault points, that changed or use what changed: qualified names.
   std::set<std::string> readers = {};    // With fault points, that mention a variable which a changed line assigns to.
-  std::set<std::set<std::string>> tests = {};      // That changed or use what changed: words of their names.
+  std::map<std::string, std::set<std::string>> callers = {};  // Of each of `functions`, by name; with fault points.
+  std::set<std::set<std::string>> tests = {};                 // That changed or use what changed: words of their names.
   std::set<std::set<std::string>> all_tests = {};  // That the sources define; filled when `tests` is not empty.
   std::string everything = {};                     // Why all has to be tried again; empty: it has not.
 
   void Merge(const Changes& other);
 };
 
-// `catalogue` and `sources` are of the build in which `lines` stand. Reads other files than the changed ones only when
-// something without fault points, or an assignment, changed.
+// `catalogue` and `sources` are of the build in which `lines` stand.
 Changes ChangesIn(const ChangedLines& lines, const model::Catalogue& catalogue, const Sources& sources);
 
 }  // namespace csnake::impact

@@ -47,6 +47,14 @@ uint64_t HashOf(const config::Soak& soak) {
   return hash;
 }
 
+uint64_t HashOfFaults(const config::Config& config) {
+  uint64_t hash =
+      HashOf(config.clocks, model::HashMix(model::kHashSeed, static_cast<uint64_t>(config.delay_max_total_ns)));
+  for (const config::Exclusion& exclusion : config.exclusions)
+    hash = HashOf(Words{exclusion.function, exclusion.file}, hash);
+  return hash;
+}
+
 // A program that an entry starts.
 struct Started {
   std::string word, folder;
@@ -116,6 +124,7 @@ void AddInput(const config::Config& config, const std::string& path, const store
 
 store::Inputs NamedInputs(const config::Config& config) {
   store::Inputs inputs{.tests = HashOf(config.tests),
+                       .faults = HashOfFaults(config),
                        .time_limits = model::Hash(fmt::format("{} {} {}", config.timeout_factor, config.timeout_min_ns,
                                                               config.timeout_max_ns))};
   for (const config::Soak& soak : config.soaks) inputs.soaks[soak.name] = HashOf(soak);

@@ -336,6 +336,8 @@ class Parser {
     one.kind = kind;
     one.names = head.Names();
     one.owner = owner;
+    if (const size_t name = head.Function().value_or(0); name > 1 && head.tokens()[name - 1].Is("::"))
+      one.owner = head.tokens()[name - 2].text;
     one.cut_off = at_ >= tokens_.size();
     one.begin = head.begin();
     one.end = tokens_[std::min(at_, tokens_.size() - 1)].line;
@@ -392,16 +394,22 @@ std::set<std::string> SourceText::Words(int begin, int end, const std::set<std::
   return Mentioned({first, last}, names);
 }
 
-std::set<std::string> SourceText::Assigned(int line) const {
+std::set<std::string> SourceText::Assigned(int begin, int end) const {
   const auto is = [&](size_t i, std::string_view marks) {
     return i < tokens_.size() && tokens_[i].kind == Token::Kind::kMark && marks.contains(tokens_[i].text);
   };
   std::set<std::string> names;
-  const auto on_line = std::ranges::equal_range(tokens_, line, {}, &Token::line);
-  for (auto token = on_line.begin(); token != on_line.end(); ++token) {
+  for (auto token = std::ranges::lower_bound(tokens_, begin, {}, &Token::line);
+       token != tokens_.end() && token->line <= end; ++token) {
     const auto i = static_cast<size_t>(token - tokens_.begin());
     const bool declared = i > 0 && tokens_[i - 1].IsWord() && !tokens_[i - 1].Is("else");
-    const bool assigned = (is(i + 1, "=") && !is(i + 2, "=")) || (is(i + 1, "+*/%|&^-") && is(i + 2, "="));
+    size_t next = i + 1;  // Behind an index.
+    if (is(next, "["))
+      while (next < tokens_.size() && tokens_[next].line == token->line && !is(next++, "]")) {
+      }
+    const auto steps = [&](size_t at) { return (is(at, "+") && is(at + 1, "+")) || (is(at, "-") && is(at + 1, "-")); };
+    const bool assigned = (is(next, "=") && !is(next + 1, "=")) || (is(next, "+*/%|&^-") && is(next + 1, "=")) ||
+                          steps(next) || (i > 1 && steps(i - 2));
     if (token->IsWord() && assigned && !declared) names.emplace(token->text);
   }
   return names;

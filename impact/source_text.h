@@ -54,8 +54,8 @@ class SourceText {
   // Those of lines `begin` to `end`, without comments and strings; without the first of each of `names`, too.
   std::set<std::string> Words(int begin, int end, const std::set<std::string>& names) const;
   std::set<std::string> Words() const;
-  // The variables and members that a line assigns to without declaring them.
-  std::set<std::string> Assigned(int line) const;
+  // The variables and members that lines `begin` to `end` assign to without declaring them.
+  std::set<std::string> Assigned(int begin, int end) const;
   // Those of its `#if` and `#elif` lines.
   const std::set<std::string>& conditions() const { return conditions_; }
 

@@ -113,6 +113,7 @@ store::Inputs Renewed(const Stale& stale, bool no_runs, bool no_trials) {
     return file.second.digest.empty() || (!file.second.tests && !file.second.soaks);
   });
   inputs.time_limits = stale.named.time_limits;
+  inputs.faults = stale.named.faults;
   for (const auto& [name, hash] : stale.named.soaks) inputs.soaks[name] = hash;
   return inputs;
 }
@@ -165,6 +166,7 @@ Result<Stale> FindStale(const config::Config& config, const store::Campaign& cam
   for (const auto& [name, hash] : stale.named.soaks)
     if (stale.stored.soaks.contains(name) && stale.stored.soaks.at(name) != hash) stale.soaks.insert(name);
   stale.time_limits = stale.stored.time_limits != 0 && stale.stored.time_limits != stale.named.time_limits;
+  stale.faults = stale.stored.faults != 0 && stale.stored.faults != stale.named.faults;
   stale.tests = stale.stored.tests != 0 && stale.stored.tests != stale.named.tests;
   // The same command finds another program or library when PATH or LD_LIBRARY_PATH leads elsewhere.
   const auto last = [](const std::string& name) { return std::filesystem::path(name).filename().string(); };
@@ -229,7 +231,8 @@ Result<Names> ForgetStale(const Stale& stale, const config::Config& config, stor
   const bool no_trials = !soaks.empty() && std::ranges::all_of(stale.stored.soaks, [&](const auto& soak) {
     return soaks.contains(soak.first);
   });
-  const store::Inputs inputs = Renewed(stale, !tests.empty() && tests.size() == workloads->size(), no_trials);
+  store::Inputs inputs = Renewed(stale, !tests.empty() && tests.size() == workloads->size(), no_trials);
+  inputs.owed_rest |= !tests.empty() || stale.tests || stale.faults;
   if (auto good = store::WriteInputs(inputs, campaign); !good) return std::unexpected(good.error());
   if (auto good = RenewOrigin(stale, campaign); !good) return std::unexpected(good.error());
   Names forgotten;
@@ -259,6 +262,7 @@ Result<std::string> MergeInputs(const store::Campaign& from, store::Campaign& to
     if (all.soaks.try_emplace(name, hash).first->second != hash) return "the settings of soak " + name;
   all.tests = all.tests != 0 ? all.tests : added->tests;
   all.owed_sites.insert(added->owed_sites.begin(), added->owed_sites.end());
+  all.owed_rest |= added->owed_rest;
   all.owed_events.insert(added->owed_events.begin(), added->owed_events.end());
   if (builds_to->empty())
     if (auto good = CopySnapshot(from, to); !good) return std::unexpected(good.error());

@@ -25,7 +25,8 @@ struct Stale {
   std::set<std::string> missing = {};  // Programs of csnake.yml that are not built. Their results are kept for them.
   std::set<std::string> soaks = {};    // With other settings.
   bool time_limits = false;
-  bool tests = false;  // The entries of `tests` are others; their next listing tells which tests that concerns.
+  bool faults = false;  // Other experiments are possible now; those that were made still count.
+  bool tests = false;   // The entries of `tests` are others; their next listing tells which tests that concerns.
 };
 
 // What the campaign has, with its instrumented programs. Those of a campaign without the record are inferred.

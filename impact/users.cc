@@ -59,7 +59,9 @@ void Users::AddFile(const std::string& file, const std::string& content, const H
     if (one.kind == Declaration::Kind::kMacro && !of_tests)
       one.kind = Declaration::Kind::kFunction, one.names = one.arguments;
     one.words.insert(text.conditions().begin(), text.conditions().end());
-    parts_.push_back({file, "", std::move(one), of_tests});
+    auto assigned = one.kind == Declaration::Kind::kFunction && !of_tests ? text.Assigned(one.begin, one.end)
+                                                                          : std::set<std::string>();
+    parts_.push_back({file, "", std::move(one), of_tests, std::move(assigned)});
   }
 }
 
@@ -76,7 +78,8 @@ Users::Places Users::Mentioning(size_t place) const {
   // Where the product has a name of test code, that is chance.
   const auto by_chance = [&](size_t user) { return parts_[place].of_tests && !parts_[user].of_tests; };
   std::erase_if(users, by_chance);
-  if (users.empty() && !code.owner.empty()) add(code.owner);
+  const bool overrides = parts_[place].of_tests || code.words.contains("override") || code.words.contains("virtual");
+  if ((users.empty() || overrides) && !code.owner.empty()) add(code.owner);
   std::erase_if(users, by_chance);
   return users;
 }
@@ -141,16 +144,28 @@ Used Users::Of(const ChangedLines& lines) const {
   return used;
 }
 
-std::set<std::string> Users::ReadersOf(const std::set<std::string>& names) const {
+std::set<std::string> Users::HookedUsersOf(Places places) const {
+  std::set<std::string> functions;
+  for (const size_t i : Follow(std::move(places), &Users::Mentioning))
+    if (!parts_[i].function.empty()) functions.insert(parts_[i].function);
+  return functions;
+}
+
+std::set<std::string> Users::ReadersOf(std::set<std::string> assigned, const std::set<std::string>& called) const {
+  for (const std::string& name : called)
+    if (const auto found = named_.find(name); found != named_.end())
+      for (const size_t i : found->second) assigned.insert(parts_[i].assigned.begin(), parts_[i].assigned.end());
   Places variables;
-  for (const std::string& name : names)
+  for (const std::string& name : assigned)
     if (const auto found = named_.find(name); found != named_.end())
       for (const size_t i : found->second)
-        if (parts_[i].code.kind == Declaration::Kind::kOther) variables.insert(i);
-  std::set<std::string> readers;
-  for (const size_t i : Follow(variables, &Users::Mentioning))
-    if (!parts_[i].function.empty()) readers.insert(parts_[i].function);
-  return readers;
+        if (parts_[i].code.kind == Declaration::Kind::kOther && !parts_[i].of_tests) variables.insert(i);
+  return HookedUsersOf(std::move(variables));
+}
+
+std::set<std::string> Users::CallersOf(const std::string& function) const {
+  const auto found = users_.find(function.substr(function.rfind(':') + 1));
+  return found == users_.end() ? std::set<std::string>() : HookedUsersOf(found->second);
 }
 
 std::set<std::set<std::string>> Users::Tests() const {

@@ -61,8 +61,11 @@ class Users {
   // Of what stands in lines of code that are in no function with fault points. Functions that such code calls count,
   // too: it may call them in another way. Code that leads to neither has users that its text does not show.
   Used Of(const ChangedLines& lines) const;
-  // The functions with fault points that mention one of these variables or members, directly or through others.
-  std::set<std::string> ReadersOf(const std::set<std::string>& names) const;
+  // The functions with fault points that mention one of the variables or members in `assigned`, directly or through
+  // others; or one that a function without fault points among `called` assigns to.
+  std::set<std::string> ReadersOf(std::set<std::string> assigned, const std::set<std::string>& called) const;
+  // The functions with fault points that mention `function`, which has some, directly or through others.
+  std::set<std::string> CallersOf(const std::string& function) const;
   // All tests that the sources define, as in Used::tests.
   std::set<std::set<std::string>> Tests() const;
 
@@ -72,6 +75,7 @@ class Users {
     std::string function = {};  // Empty: it has no fault points.
     Declaration code = {};
     bool of_tests = false;
+    std::set<std::string> assigned = {};
 
     bool IsEnd() const { return !function.empty() || code.kind == Declaration::Kind::kMacro; }
   };
@@ -80,6 +84,7 @@ class Users {
   void AddFile(const std::string& file, const std::string& text, const Hooked& functions, bool of_tests);
   // Returns why the users of a part cannot be found; empty: they were added.
   std::string Add(size_t place, Used& used) const;
+  std::set<std::string> HookedUsersOf(Places places) const;
   Places Mentioning(size_t place) const;
   Places CalledBy(size_t place) const;
   Places Follow(Places open, Places (Users::*next)(size_t) const) const;

@@ -56,6 +56,8 @@ Result<std::optional<Inputs>> ReadInputs(const Campaign& campaign) {
     if (!number) return false;
     if (kind == "tests") inputs.tests = *number;
     if (kind == "time_limits") inputs.time_limits = *number;
+    if (kind == "faults") inputs.faults = *number;
+    if (kind == "owed_rest") inputs.owed_rest = true;
     if (kind == "soak") inputs.soaks[name] = *number;
     if (kind == "owed_site") inputs.owed_sites.insert({*number});
     if (kind == "owed_event") inputs.owed_events.insert(name);
@@ -68,6 +70,7 @@ Result<std::optional<Inputs>> ReadInputs(const Campaign& campaign) {
 Result<void> WriteInputs(const Inputs& inputs, Campaign& campaign) {
   std::string text =
       Line("tests", "", model::ToHex(inputs.tests)) + Line("time_limits", "", model::ToHex(inputs.time_limits));
+  text += Line("faults", "", model::ToHex(inputs.faults)) + (inputs.owed_rest ? Line("owed_rest", "", "0") : "");
   for (const auto& [path, input] : inputs.files)
     text += Line("file", path, input.digest, std::string(input.tests ? "t" : "") + (input.soaks ? "s" : ""));
   for (const auto& [name, hash] : inputs.soaks) text += Line("soak", name, model::ToHex(hash));
@@ -115,7 +118,8 @@ std::optional<std::string> DigestOf(const std::string& path) {
   }
   uint64_t names = 0;
   for (fs::directory_iterator at(path, error); !error && at != fs::directory_iterator(); at.increment(error))
-    if (std::error_code ignored; at->is_regular_file(ignored)) names += model::Hash(at->path().filename().string());
+    if (const std::string name = at->path().filename().string(); !name.starts_with('.') && name != "__pycache__")
+      names += model::Hash(name);
   return error ? std::nullopt : std::optional("folder-" + model::ToHex(names));
 }
 

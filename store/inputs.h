@@ -32,11 +32,13 @@ struct Inputs {
   std::map<std::string, Input> files = {};  // Relative to project.root where they lie below it.
   // Hashes of settings.
   uint64_t tests = 0;                          // The entries of `tests`; 0 until the tests are listed.
+  uint64_t faults = 0;                         // Which faults are injected, and how strongly.
   uint64_t time_limits = 0;                    // run.timeout
   std::map<std::string, uint64_t> soaks = {};  // By name; `vary` is left out, as each value has trials of its own.
   // Faults and events that a change concerns and that the budget has left untried so far.
   std::set<model::SiteId> owed_sites = {};
   std::set<std::string> owed_events = {};
+  bool owed_rest = false;  // A change concerned whole tests, and so more than these faults.
 
   bool operator==(const Inputs&) const = default;
 };
@@ -57,7 +59,7 @@ model::Result<void> WriteSource(uint64_t content, const std::optional<std::strin
 // As in model::BuildRecord::File.
 uint64_t ContentHash(std::string_view bytes);
 
-// Of a program or library its build id, of another file the hash of its bytes, of a folder that of its files' names.
+// Of a program or library its build id, of another file the hash of its bytes, of a folder that of the names in it.
 // Absent when it is not there or cannot be read.
 std::optional<std::string> DigestOf(const std::string& path);
 // Absent when the file has none.

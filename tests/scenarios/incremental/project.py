@@ -3,6 +3,9 @@
 With all knobs at 0 it has no cycle. With one at 4, a late acknowledgement multiplies the work that made it late.
 """
 
+# So many fault points that the gate narrows a change instead of making all experiments again.
+CHECKS = range(110)
+
 FILES = {
     "csnake.yml": """version: 1
 project: {name: mail, include: ["src/**"]}
@@ -59,6 +62,8 @@ int FromSettings(const char* argument) {
     "src/wild.h": "#define MOOD 4\n",
     "src/wild.c": '#include "wild.h"\nint kWild = MOOD;\n',
     "src/calm.c": '#include "calm.h"\nint kCalm = MOOD;\n',
+    "src/checks.c": "".join(f"int Check{n}(int size) {{ if (size > {1000 + n}) return -1; return 0; }}\n" for n in CHECKS)
+    + "int CheckAll(int size) {\n" + "".join(f"  if (Check{n}(size) < 0) return 1;\n" for n in CHECKS) + "  return 0;\n}\n",
     "src/weak.c": "__attribute__((weak)) int Replaceable(void) { return 0; }\n",
     "src/knobs.c": """#include "calm.h"
 #include "generated.h"
@@ -100,10 +105,11 @@ int Copies(void) {
     "src/mail.c": """#include <string.h>
 #include <time.h>
 #include <unistd.h>
+int CheckAll(int size);
 int Copies(void);
 int FromSettings(const char* argument);
 static volatile int total;
-static int configured, tuned;
+static int configured, tuned, handed;
 
 static long NowMs(void) {
   struct timespec time;
@@ -128,9 +134,18 @@ int Spare(int disks) {
   return 0 * disks;
 }
 
+int Quiet(int verbose) {
+  if (verbose > 5)
+    for (int i = 0; i < verbose; ++i) usleep(3);
+  return 0 * verbose;
+}
+
+static void SetHanded(int copies) { handed = copies; }
+
 void Tune(int disks) {
   for (int i = 0; i < disks; ++i) usleep(2);
   tuned = 0;
+  SetHanded(0);
 }
 
 void Deliver(int letters, int lines) {
@@ -141,7 +156,7 @@ void Deliver(int letters, int lines) {
     for (int line = 0; line < lines; ++line) usleep(50);
     --letters;
     if (Acknowledge(sent_ms) < 0 && ++resent <= 3)
-      letters += 0 + Copies() + configured + tuned + spare + Requeue(lines - 1);
+      letters += 0 + Copies() + configured + tuned + handed + spare + Quiet(lines) + Requeue(lines - 1);
   }
 }
 
@@ -155,7 +170,7 @@ int main(int argc, char** argv) {
   Tune(argc - 1);
   usleep(250000);
   Deliver(3, 2);
-  return 0;
+  return CheckAll(argc);
 }
 """,
     "../outside/outside.h": "static const int kOutside = 0;\n",
@@ -168,6 +183,8 @@ EDITS = {
     "an error handler that only faults reach": ("src/mail.c", "copies += 0;", "copies += N + 0;"),
     "what a function returns to its caller": ("src/mail.c", "return 0 * disks", "return N + 0 * disks"),
     "a variable that another function reads": ("src/mail.c", "tuned = 0;", "tuned = N + 0;"),
+    "a function whose fault points are not reached": ("src/mail.c", "return 0 * verbose", "return N + 0 * verbose"),
+    "the argument of a setter": ("src/mail.c", "SetHanded(0)", "SetHanded(N + 0)"),
     "a helper": ("src/knobs.c", "Helper(void) { return 0;", "Helper(void) { return N + 0;"),
     "a constructor function": ("src/knobs.c", "at_start = 0;", "at_start = N + 0;"),
     "a header": ("src/plain.h", "= 0", "= N + 0"),

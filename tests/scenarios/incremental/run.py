@@ -60,6 +60,16 @@ def flag_outside_git(root, knob):
     write(root.parent / "cflags", f"-DFROM_CFLAGS={knob}")
 
 
+def earlier_commit(edits, budget):
+    """The change is gated in a commit of its own, and an unrelated one follows."""
+    def change(root, knob):
+        editing(*edits)(root, knob)
+        commit_and_build(root)
+        gate(root, "--changed-since", "HEAD~1", budget=budget)
+        edit(root / "src/mail.c", "usleep(2)", "usleep(4)")
+    return change
+
+
 def editing(file, old, new):
     return lambda root, knob: edit(root / file, old, re.sub(r"(?<![A-Z])N(?![A-Z])", str(knob), new))
 
@@ -72,6 +82,8 @@ KINDS.update({
     "a flag from the environment": flag_outside_git,
     "a new file in a folder that is read": lambda root, knob: write(root / "conf.d/second", f"{knob}\n"),
     "a new unit": lambda root, knob: write(root / "src/strong.c", f"int Replaceable(void) {{ return {knob}; }}\n"),
+    "an unrelated edit after a failed gate": earlier_commit(EDITS["a header"], "3m"),
+    "an unrelated edit after a short budget": earlier_commit(EDITS["the test's script"], "1runs"),
     "a comment": lambda root, knob: edit(root / "src/mail.c", "#include <string.h>", "// Mail.\n#include <string.h>"),
     "a document": lambda root, knob: write(root / "README.md", "A relay for mail.\n"),
 })
@@ -83,8 +95,8 @@ def commit_and_build(root):
           f"{GIT} commit -qm change --allow-empty && CFLAGS=$(cat ../cflags) sh build.sh", root)
 
 
-def gate(root, *flags):
-    done = subprocess.run(["csnake", "gate", "--budget", "3m", *flags], cwd=root, capture_output=True, text=True,
+def gate(root, *flags, budget="3m"):
+    done = subprocess.run(["csnake", "gate", "--budget", budget, *flags], cwd=root, capture_output=True, text=True,
                           stdin=subprocess.DEVNULL, check=False)
     return done.returncode, done.stderr + done.stdout
 

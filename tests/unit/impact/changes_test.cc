@@ -190,12 +190,29 @@ TEST(Changes, AConstantOfTheProductConcernsTheTestsThatMentionIt) {
 
 TEST(Changes, AnAssignmentConcernsTheReadersOfItsVariable) {
   const auto readers_of = [](const std::string& line) {
-    return At({{"src/b.cc", {2}}}, {{"src/b.cc", "void Serve() {\n" + line + "\n}\n"}, {"src/n.h", "int n;\n"}})
+    return At({{"src/b.cc", {2}}}, {{"src/b.cc", "void Serve() {\n" + line + "\n}\n"},
+                                    {"src/n.h", "int n;\nvoid Set(int to) { n = to; }\n"}})
         .readers;
   };
-  for (const char* line : {"n = 6;", "if (x) n += 6;", "limits->n = 6;"})
+  for (const char* line : {"n = 6;", "if (x) n += 6;", "limits->n = 6;", "++n;", "n[i] = 6;", "Set(6);"})
     EXPECT_TRUE(readers_of(line).contains("Drain")) << line;
   for (const char* line : {"int n = 6;", "if (n == 6 || n <= 2) Go();"}) EXPECT_TRUE(readers_of(line).empty()) << line;
+}
+
+TEST(Changes, OfAFunctionThatNoRunHasSeenConcernTheTestsOfItsCallers) {
+  const Changes changes = At({{"src/a.cc", {8}}}, {{"src/b.cc", "void Serve() {\n  Resend();\n}\n"}});
+  const auto affected = AffectedBy(changes, Stored(), {}, Code());
+  ASSERT_TRUE(affected) << affected.error().message;
+  EXPECT_EQ(affected->tests, std::set<std::string>{"T.Serves"});
+  EXPECT_EQ(affected->sites, (std::set<model::SiteId>{{2}, {3}}));
+}
+
+TEST(Changes, OfAFixtureConcernItsTestsThoughAnotherCallsItsOwnSetUp) {
+  for (const char* fixture :
+       {"struct A : Test { void SetUp() override { Drain(1); } };\n", "void A::SetUp() { Drain(1); }\n"}) {
+    const std::string text = std::string(fixture) + "TEST_F(A, Runs) {}\nTEST_F(B, Restarts) { SetUp(); }\n";
+    EXPECT_TRUE(At({{"test/t.cc", {1}}}, {{"test/t.cc", text}}).tests.contains({"A", "Runs"})) << fixture;
+  }
 }
 
 TEST(FollowUp, ANewEdgeBringsTheWayBackToItsCause) {

@@ -124,6 +124,38 @@ TEST_F(RecordingTest, AProgramThatIsReplacedDuringTheTrialsIsNotTakenForTheirs) 
   EXPECT_TRUE(Refusal().contains("stress changed")) << Refusal();
 }
 
+TEST_F(RecordingTest, AProgramThatTheTestsBuildDoesNotMakeTheirOwnRunsStale) {
+  Write("helper", "old");
+  fs::permissions(Path("helper"), fs::perms::owner_all);
+  Read(User::kTests, {"helper"});
+  Use(User::kTests, [&] { Write("helper", "built just now", std::chrono::seconds(-5)); });
+  EXPECT_EQ(Refusal(), "");
+  EXPECT_TRUE(said_.contains("helper, an input, was written")) << said_;
+}
+
+TEST_F(RecordingTest, APythonModuleCountsThoughOnlyItsCacheIsRead) {
+  Write("lib/settings.py", "COPIES = 0");
+  Write("lib/__pycache__/settings.cpython-311.pyc", "");
+  Read(User::kTests, {"lib/__pycache__/settings.cpython-311.pyc"});
+  Write("lib/settings.py", "COPIES = 4");
+  EXPECT_TRUE(Refusal().contains("lib/settings.py changed")) << Refusal();
+}
+
+TEST_F(RecordingTest, ANewFolderInAFolderThatIsListedIsAChange) {
+  Write("cases/a/input", "");
+  fs::last_write_time(Path("cases"), fs::last_write_time(Path("cases/a/input")));
+  Use(User::kTests, [&] { EXPECT_FALSE(fs::is_empty(Path("cases"))); });
+  Write("cases/b/input", "");
+  EXPECT_TRUE(Refusal().contains("cases changed")) << Refusal();
+}
+
+TEST_F(RecordingTest, OtherFaultsKeepTheRunsAndAreOwed) {
+  Read(User::kTests, {});
+  config_.delay_max_total_ns *= 2;
+  EXPECT_EQ(Kept(), (Names{"a", "b"}));
+  EXPECT_TRUE(StoredInputs(config_, *campaign_).value().owed_rest);
+}
+
 TEST_F(RecordingTest, ALinkThatLeadsElsewhereIsAChange) {
   Write("data/other", "6");
   fs::create_symlink("data/limits", Path("current"));
