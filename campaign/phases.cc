@@ -111,7 +111,7 @@ class Phases {
     options_.tests.aim.sites = renewal_.only;
     auto made = RunTests(config_, options_.tests, campaign_, sink_, stop_);
     if (!made && may_be_none && made.error().code == Code::kNothingToTest) {
-      Say("no experiments with the tests: " + made.error().message);
+      if (!std::exchange(said_none_, true)) Say("no experiments with the tests: " + made.error().message);
       report_.tests.complete = true;
       return {};
     }
@@ -148,6 +148,7 @@ class Phases {
   const steady_clock::time_point begin_ = steady_clock::now();
   Renewal renewal_;
   CampaignReport report_;
+  bool said_none_ = false;
   bool tested_ = false;  // report_ has runs of an earlier round.
 };
 

@@ -129,6 +129,9 @@ class Renewer {
     if (!before) return std::unexpected(before.error());
     const auto old_sources = impact::StoredSnapshot(campaign_), sources = impact::CurrentSnapshot(config_, campaign_);
     if (!old_sources || !sources) return std::unexpected(sources ? old_sources.error() : sources.error());
+    if (const std::string file = sources->FirstEdited(); !file.empty())
+      sink_.OnMessage(runner::Severity::kWarning,
+                      file + " was edited after the build, so the programs are not of this commit; build them again");
     const impact::Build now{*sources, project->catalogue};
     const Changes stored = impact::Explain(programs_, in_soaks_, {*old_sources, before->catalogue}, now);
     if (!stored.everything.empty()) return Everything(stored.everything);

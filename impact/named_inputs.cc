@@ -11,6 +11,7 @@
 #include "config/paths.h"
 #include "config/placeholders.h"
 #include "runner/programs.h"
+#include "runner/revision.h"
 #include "store/loader_search.h"
 
 namespace csnake::impact {
@@ -107,13 +108,22 @@ std::string ScriptOf(const std::string& path) {
   return text.contains('\0') ? "" : text;
 }
 
+std::optional<std::string> DigestOf(const std::string& path) {
+  std::error_code ignored;
+  const Words tracked = fs::is_directory(path, ignored) ? runner::TrackedFiles(path).value_or(Words()) : Words();
+  if (tracked.empty()) return store::DigestOf(path);
+  std::set<std::string> names;
+  for (const std::string& file : tracked) names.insert(file.substr(0, file.find('/')));
+  return "folder-" + model::ToHex(HashOf(Words(names.begin(), names.end()), model::kHashSeed));
+}
+
 void AddInput(const config::Config& config, const std::string& path, const store::Input& users, store::Inputs& inputs) {
   Words paths = store::LoadedLibraries(path);
   paths.push_back(path);
   for (const std::string& one : paths) {
     const std::string name = NameOf(config, one);
     if (!inputs.files.contains(name)) {
-      const std::optional<std::string> digest = store::DigestOf(one);
+      const std::optional<std::string> digest = DigestOf(one);
       if (!digest) continue;
       inputs.files[name].digest = *digest;
     }

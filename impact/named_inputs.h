@@ -5,6 +5,7 @@
 // What these programs read or start in their turn is seen while they run (open_watch.h).
 #pragma once
 
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -22,6 +23,10 @@ std::string NameOf(const config::Config& config, const std::string& path);
 std::string TextOf(const std::string& path);
 // The same, but empty, too, for a file that is too large for a script or is no text.
 std::string ScriptOf(const std::string& path);
+
+// As store::DigestOf(), but a folder with files that git tracks is known by these alone: runs write their logs into
+// folders that others list.
+std::optional<std::string> DigestOf(const std::string& path);
 
 // The settings, and the files that exist now with their digests.
 store::Inputs NamedInputs(const config::Config& config);

@@ -6,6 +6,7 @@
 #include <array>
 #include <chrono>
 #include <filesystem>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -132,6 +133,11 @@ Result<void> Recording::Store() {
     for (const std::string& path : std::set(opened_))
       if (added_.insert(path).second) AddOpened(path, inputs);
   for (const std::string& path : opened_) Update(path, inputs);
+  // What soaks write may change a folder that tests list, and the other way round.
+  for (const auto& [name, input] : std::map(inputs.files))
+    if (const std::string path = runner::AbsolutePath(config_, name);
+        input.digest.starts_with("folder-") && !opened_.contains(path))
+      Update(path, inputs);
   return store::WriteInputs(inputs, campaign_);
 }
 
@@ -140,13 +146,12 @@ void Recording::Update(const std::string& path, store::Inputs& inputs) {
   const std::string name = NameOf(config_, path);
   const auto input = inputs.files.find(name);
   if (input == inputs.files.end() || named_.contains(name) || !IsWritten(path)) return;
-  const std::optional<std::string> digest = IsKept(path) ? store::DigestOf(path) : std::nullopt;
+  const std::optional<std::string> digest = IsKept(path) ? DigestOf(path) : std::nullopt;
   if (!digest) {
     inputs.files.erase(input);
     return;
   }
-  input->second.digest = *digest;
-  rewritten_.insert(name);
+  if (std::exchange(input->second.digest, *digest) != *digest) rewritten_.insert(name);
 }
 
 void Recording::AddOpened(const std::string& path, store::Inputs& inputs) {
@@ -170,11 +175,15 @@ void Recording::AddOpened(const std::string& path, store::Inputs& inputs) {
 bool Recording::IsWritten(const std::string& path) const {
   struct stat status{};
   return stat(path.c_str(), &status) != 0 ||
-         std::tie(status.st_mtim.tv_sec, status.st_mtim.tv_nsec) > std::tie(began_.tv_sec, began_.tv_nsec);
+         std::tie(status.st_mtim.tv_sec, status.st_mtim.tv_nsec) >= std::tie(began_.tv_sec, began_.tv_nsec);
 }
 
 // Whether it is an input even though it was written: a test may build a program, and somebody may edit a script.
-bool Recording::IsKept(const std::string& path) { return IsProgram(path) || Tracked().contains(NameOf(config_, path)); }
+bool Recording::IsKept(const std::string& path) {
+  const std::string name = NameOf(config_, path);
+  const auto inside = Tracked().lower_bound(name + "/");
+  return IsProgram(path) || Tracked().contains(name) || (inside != Tracked().end() && inside->starts_with(name + "/"));
+}
 
 const std::set<std::string>& Recording::Tracked() {
   if (tracked_) return *tracked_;

@@ -53,6 +53,13 @@ Sources Snapshot::AsSources() const {
   return sources;
 }
 
+std::string Snapshot::FirstEdited() const {
+  const Sources sources = AsSources();
+  for (const std::string& file : sources.files)
+    if (!sources.text_of(file)) return file;
+  return "";
+}
+
 Result<Snapshot> StoredSnapshot(const store::Campaign& campaign) {
   auto builds = store::ReadBuilds(campaign);
   if (!builds) return std::unexpected(builds.error());

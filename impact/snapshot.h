@@ -22,6 +22,8 @@ struct Snapshot {
 
   // All files of the project that the builds read.
   Sources AsSources() const;
+  // One of them whose text is not to be had; empty: there is none.
+  std::string FirstEdited() const;
 };
 
 // `campaign` must outlive the result. Errors: those of the store.

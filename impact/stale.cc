@@ -157,7 +157,7 @@ Result<Stale> FindStale(const config::Config& config, const store::Campaign& cam
   Stale stale{.stored = *std::move(stored), .named = NamedInputs(config)};
   const Names missing = MissingPrograms(config);
   for (const auto& [name, input] : stale.stored.files) {
-    const std::string digest = store::DigestOf(runner::AbsolutePath(config, name)).value_or("");
+    const std::string digest = DigestOf(runner::AbsolutePath(config, name)).value_or("");
     if (missing.contains(name))
       stale.missing.insert(name);
     else if (digest != input.digest)

@@ -45,5 +45,7 @@ done
 expect 0 "limits.conf changed, so its trials are forgotten" csnake soak --untriggered 1
 change csnake.yml 's/warmup: 1s/warmup: 2s/'
 expect 2 "the settings of soak customers changed" csnake gate
+echo '// Open late.' >>src/shop.cc
+expect 5 "src/shop.cc was edited after the build" csnake gate --changed-since HEAD --budget 1s
 rm shop
 expect 3 "shop does not exist" csnake gate

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
@@ -147,6 +148,26 @@ TEST_F(RecordingTest, ANewFolderInAFolderThatIsListedIsAChange) {
   Use(User::kTests, [&] { EXPECT_FALSE(fs::is_empty(Path("cases"))); });
   Write("cases/b/input", "");
   EXPECT_TRUE(Refusal().contains("cases changed")) << Refusal();
+}
+
+TEST_F(RecordingTest, LogsInAFolderThatIsListedAreNoChangeButTrackedFilesAre) {
+  const auto track = [&] {
+    const std::string command = "cd '" + config_.root + "' && git init -q && git add 'data/*.conf'";
+    ASSERT_EQ(std::system(command.c_str()), 0);
+  };
+  Write("data/a.conf", "");
+  track();
+  Use(User::kTests, [&] {
+    EXPECT_FALSE(fs::is_empty(Path("data")));
+    Write("data/test.log", "", std::chrono::seconds(-5));
+    fs::last_write_time(Path("data"), fs::file_time_type::clock::now() + std::chrono::seconds(5));
+  });
+  Use(User::kSoaks, [&] { Write("data/soak.log", "", std::chrono::seconds(-5)); });
+  fs::remove(Path("data/test.log"));
+  EXPECT_EQ(Refusal(), "");
+  Write("data/b.conf", "");
+  track();
+  EXPECT_TRUE(Refusal().contains("data changed")) << Refusal();
 }
 
 TEST_F(RecordingTest, OtherFaultsKeepTheRunsAndAreOwed) {
