@@ -25,7 +25,7 @@ Result<std::vector<runner::WorkloadProfile>> ReadProfiles(const store::Campaign&
   std::vector<runner::Target> targets;
   for (const store::Workload& workload : *workloads)
     if (workload.excluded.empty()) targets.push_back({workload, {}});
-  if (targets.empty()) return Fail(Code::kNothingToTest, "there is no profile yet; run `csnake profile`");
+  if (targets.empty()) return Fail(Code::kNothingToTest, "there are no baseline runs yet; `csnake profile` makes them");
   if (auto good = runner::Select(targets, tests); !good) return std::unexpected(good.error());
   std::vector<runner::WorkloadProfile> profiles;
   for (const runner::Target& target : targets) {

@@ -8,6 +8,7 @@
 #include "cli/command.h"
 #include "cli/known.h"
 #include "gate/update.h"
+#include "report/verdict.h"
 
 namespace csnake::cli {
 namespace {
@@ -98,8 +99,8 @@ class BaselineCommand final : public Command {
       return gate::RenameDecisions(text, ids, project.config.gate.triage);
     };
     if (auto good = Save(project.config, *after, rename); !good) return std::unexpected(good.error());
-    return fmt::format("{}: {} findings, {} before; commit it with the code", project.config.gate.baseline,
-                       after->stories.size(), before.stories.size());
+    return fmt::format("{}: {}, {} before; commit it with the code", project.config.gate.baseline,
+                       report::Counted(after->stories.size(), "finding"), before.stories.size());
   }
 
   Result<gate::Baseline> Changed(const Project& project) const {
@@ -153,7 +154,7 @@ class TriageCommand final : public Command {
       text += fmt::format("{}  {:<14}  {:<10}  {}{}\n", one.id, gate::ToName(one.state),
                           one.expires.empty() ? "for good" : one.expires, one.reason,
                           gate::IsExpired(one, Today()) ? " (expired)" : "");
-    return text + fmt::format("{} decisions in {}", known->decisions.size(), config->gate.triage);
+    return text + fmt::format("{} in {}", report::Counted(known->decisions.size(), "decision"), config->gate.triage);
   }
 
   // The baseline remembers what the finding looks like, so that the decision follows it when code is renamed.
@@ -174,8 +175,9 @@ class TriageCommand final : public Command {
     };
     if (auto good = Save(project->config, gate::Accept(project->known.baseline, story), set); !good)
       return std::unexpected(good.error());
-    return fmt::format("{} is {} now; commit {} and {}", story.id, state_, project->config.gate.triage,
-                       project->config.gate.baseline);
+    return fmt::format("{} is {} now{}; commit {} and {}", story.id, state_,
+                       gate::IsExpired(decision_, Today()) ? ", but that day is over, so it counts as new" : "",
+                       project->config.gate.triage, project->config.gate.baseline);
   }
 
   // By the file alone: the finding may be gone.

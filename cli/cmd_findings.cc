@@ -16,6 +16,7 @@
 #include "report/json.h"
 #include "report/outage.h"
 #include "report/story.h"
+#include "report/verdict.h"
 #include "score/score.h"
 #include "stitcher/ask.h"
 
@@ -37,10 +38,11 @@ void PrintFolded(const std::string& text) { Print(isatty(STDOUT_FILENO) ? report
 std::string Summary(const campaign::Analysis& analysis) {
   const auto& findings = analysis.findings;
   return fmt::format(
-      "{} findings, {} others are doubtful, die out or came back; {} cycles of {} edges, from {} experiments ({} "
+      "{}, and {} more that are doubtful, damped or recover; {} among {}, from {} experiments ({} "
       "statistical tests){}\n",
-      findings.ReportedClusters(), findings.clusters.size() - findings.ReportedClusters(), findings.cycles.size(),
-      findings.edges.size(), analysis.experiments, analysis.tests,
+      report::Counted(findings.ReportedClusters(), "finding"), findings.clusters.size() - findings.ReportedClusters(),
+      report::Counted(findings.cycles.size(), "cycle"), report::Counted(findings.edges.size(), "edge"),
+      analysis.experiments, analysis.tests,
       findings.complete ? "" : "; the search reached its bound, there may be more");
 }
 

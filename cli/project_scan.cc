@@ -180,8 +180,9 @@ model::Result<void> ScanCmake(const fs::path& root, const std::string& named, Sc
     if (!named.empty()) return std::unexpected(targets.error());
   }
   scan.tests.push_back({.adapter = "ctest", .dir = build});
-  scan.notes.push_back("All that ctest lists after the build. `csnake init --from-ctest " + build +
-                       "` then names the programs, which tells more.");
+  scan.notes.push_back(
+      "All that ctest lists after the build. If you delete this file then, `csnake init --from-ctest " + build +
+      "` names the programs, which tells more.");
   return {};
 }
 

@@ -207,9 +207,10 @@ Result<Exit> Process::End() const {
   const Report& report = *state_->report;
   const std::string& program = state_->program;
   if (report.start_error != 0 && report.no_directory)
-    return Fail(Code::kUnavailable, "cannot enter " + state_->directory + ", the working directory of " + program +
-                                        ": " + ErrorText(report.start_error) +
-                                        "; make it again if a test deleted it, or correct `dir` in csnake.yml");
+    return Fail(Code::kUnavailable,
+                "cannot enter " + state_->directory + ", the working directory of " + program + ": " +
+                    ErrorText(report.start_error) +
+                    "; build the project, make it again if a test deleted it, or correct `dir` in csnake.yml");
   if (report.start_error != 0)
     return Fail(Code::kUnavailable, "cannot start " + program + " in " + state_->directory + ": " +
                                         ErrorText(report.start_error) + "; build it, or correct csnake.yml");

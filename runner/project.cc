@@ -147,7 +147,7 @@ Result<void> Select(std::vector<Target>& targets, const std::string& expression)
     return Fail(Code::kInvalidArgument, "--tests: \"" + expression + "\" is not a regular expression: " + error.what());
   }
   if (targets.empty())
-    return Fail(Code::kNothingToTest, "no test matches \"" + expression + "\"; `csnake profile` lists them");
+    return Fail(Code::kNothingToTest, "no test matches \"" + expression + "\"; `csnake runs` has their names");
   return {};
 }
 

@@ -14,7 +14,7 @@ model::Result<Repro> ReproCommand(const config::Config& config, const store::Cam
   const auto workload = std::ranges::find(*workloads, experiment.workload, &store::Workload::name);
   if (workload == workloads->end())
     return model::Fail(model::Code::kNotFound,
-                       "the campaign has no workload " + experiment.workload + "; `csnake profile` lists them");
+                       "the campaign has no workload " + experiment.workload + "; `csnake runs` has their names");
   auto target = TargetOf(*workload);
   if (!target) return std::unexpected(target.error());
   const auto catalogue = campaign.ReadCatalogue();
