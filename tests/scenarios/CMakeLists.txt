@@ -12,7 +12,7 @@ foreach(scenario build_systems cachedb campaign catch2 ccache commands container
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
 # The gate with a stored campaign against the gate without one: a few kinds of change, and all of them.
-add_test(NAME scenario.incremental COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py "blank in its name" "static library" "a comment")
+add_test(NAME scenario.incremental COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py "blank in its name" "a comment")
 add_test(NAME scenario.incremental.all COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py)
 add_test(NAME scenario.soak_reuse COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/soak_reuse.sh)
 add_test(NAME scenario.soak_reuse.verdicts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/soak_reuse.sh verdicts)

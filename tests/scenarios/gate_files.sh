@@ -18,7 +18,7 @@ expect 2 "marker of a merge conflict" csnake gate
 expect 2 "remove the file and run \`csnake baseline init\`" csnake gate
 rm csnake-baseline.json
 expect 0 "commit it" csnake baseline init
-expect 0 "1 decisions" csnake triage
+expect 0 "1 decision in" csnake triage
 
 # With a shortened id the decision would never expire.
 decide() { printf '%s\n' 'version: 1' 'findings:' "${@/#/- }" >csnake-triage.yml; }

@@ -60,6 +60,7 @@ csnake gate --report md=link.md --report md=stdout 2>/dev/null | cat >gate.md
 same gate.md shared/target.md
 
 echo mine | tee csnake-baseline.json.new >csnake-triage.yml.new
+touch shared/baseline.json shared/triage.yml
 ln -s shared/baseline.json csnake-baseline.json
 ln -s shared/triage.yml csnake-triage.yml
 csnake triage set "$finding" accepted --reason known >/dev/null

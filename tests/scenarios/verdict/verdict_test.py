@@ -122,7 +122,7 @@ class VerdictTest(unittest.TestCase):
         source.write_text(source.read_text().replace("usleep(2000)", "usleep(3000)"))  # The test never gets there.
         self.csnake("build", "--", "make")
         done = self.csnake("gate", "--json", "--changed-since", "HEAD", "--budget", "1m")
-        self.assertIn("no experiments with the tests", done.stderr)
+        self.assertIn("which concerns 1 faults", done.stderr)
         self.assertGreater(json.loads(done.stdout)["basis"]["faults"], 0)
 
     def test_paths_start_at_the_top_of_the_repository_and_json_is_alone_on_stdout(self):
