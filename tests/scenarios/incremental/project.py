@@ -4,7 +4,8 @@ With all knobs at 0 it has no cycle. With one at 4, a late acknowledgement multi
 """
 
 # So many fault points that the gate narrows a change instead of making all experiments again.
-CHECKS = range(110)
+CHECKS = "".join(f"int Check{n}(int size) {{ if (size > {1000 + n}) return -1; return 0; }}\n" for n in range(110))
+CALLS = "".join(f"  if (Check{n}(size) < 0) return 1;\n" for n in range(110))
 
 FILES = {
     "csnake.yml": """version: 1
@@ -62,8 +63,7 @@ int FromSettings(const char* argument) {
     "src/wild.h": "#define MOOD 4\n",
     "src/wild.c": '#include "wild.h"\nint kWild = MOOD;\n',
     "src/calm.c": '#include "calm.h"\nint kCalm = MOOD;\n',
-    "src/checks.c": "".join(f"int Check{n}(int size) {{ if (size > {1000 + n}) return -1; return 0; }}\n" for n in CHECKS)
-    + "int CheckAll(int size) {\n" + "".join(f"  if (Check{n}(size) < 0) return 1;\n" for n in CHECKS) + "  return 0;\n}\n",
+    "src/checks.c": f"{CHECKS}int CheckAll(int size) {{\n{CALLS}  return 0;\n}}\n",
     "src/weak.c": "__attribute__((weak)) int Replaceable(void) { return 0; }\n",
     "src/knobs.c": """#include "calm.h"
 #include "generated.h"
