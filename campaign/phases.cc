@@ -87,6 +87,7 @@ class Phases {
     renewal_ = *std::move(renewal);
     if (!renewal_.why.empty()) Say(renewal_.why);
     options_.tests.aim.known_tests = renewal_.known_tests;
+    options_.tests.aim.depth = renewal_.depth;
     return options_.takes_over ? ReopenSoaks(config_, renewal_.sweep, campaign_, sink_) : Result<void>();
   }
 

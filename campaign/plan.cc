@@ -56,6 +56,20 @@ bool IsExcluded(const model::Catalogue& catalogue, const model::Site& site,
 
 using Candidates = std::map<model::Fault, std::vector<Candidate>>;
 
+void KeepFew(model::SiteId site, const Aim& aim, std::vector<Candidate>& candidates) {
+  const Depth& depth = aim.depth;
+  if (!aim.sites || depth.tests_each == 0 || depth.everywhere.contains(site)) return;
+  std::ranges::stable_partition(candidates,
+                                [&](const Candidate& one) { return depth.first.contains(one.profile->workload); });
+  std::vector<Candidate> kept;
+  for (const Candidate& one : candidates) {
+    const std::string& test = one.profile->workload;
+    if (kept.size() < depth.tests_each || !aim.known_tests.contains(test) || depth.besides.contains({site, test}))
+      kept.push_back(one);
+  }
+  candidates = std::move(kept);
+}
+
 Candidates Reaching(const model::Catalogue& catalogue, std::span<const WorkloadProfile> profiles,
                     const PlanOptions& options) {
   Candidates reaching;
@@ -75,6 +89,7 @@ Candidates Reaching(const model::Catalogue& catalogue, std::span<const WorkloadP
     // The widest, the narrowest, the second widest ...
     for (size_t i = 1; i < candidates.size(); i += 2)
       std::rotate(candidates.begin() + static_cast<ptrdiff_t>(i), candidates.end() - 1, candidates.end());
+    KeepFew(fault.site, options.aim, candidates);
   }
   return reaching;
 }

@@ -21,6 +21,15 @@
 
 namespace csnake::campaign {
 
+// A test of a narrowed campaign usually reaches most faults near a change. To try each of them in all tests would cost
+// a large part of a campaign, so a fault is tried in a few tests unless something speaks for more.
+struct Depth {
+  size_t tests_each = 0;                                         // 0: all.
+  std::set<std::string> first = {};                              // Tests that lost their runs: the few are of these.
+  std::set<model::SiteId> everywhere = {};                       // Of the changed functions themselves.
+  std::set<std::pair<model::SiteId, std::string>> besides = {};  // A fault's site, and a test that it is tried in too.
+};
+
 // Which faults somebody wants to see, of those that are possible. Each condition that is set must hold.
 struct Aim {
   std::string kind = {};                 // "delay", "throw", ...
@@ -30,6 +39,7 @@ struct Aim {
   std::optional<std::set<model::SiteId>> sites =
       {};  // It is one of these, or it is made in another test than known_tests.
   std::set<std::string> known_tests = {};
+  Depth depth = {};  // Of `sites` in known_tests.
   Shard shard = {};
 
   bool Takes(const model::Catalogue& catalogue, const model::Site& site, const std::string& test) const;

@@ -31,17 +31,23 @@ using Names = std::set<std::string>;
 // it saves time: up to so many experiments take seconds, and are all made again.
 constexpr size_t kFewExperiments = 100;
 
-// The sites of the findings that lose evidence with the runs of `tests`.
-std::set<model::SiteId> SitesOfFindingsIn(const Names& tests, const model::Findings& findings) {
-  std::set<model::SiteId> sites;
+// The widest test, the narrowest and the second widest (plan.h).
+constexpr size_t kTestsEach = 3;
+
+// Asks again for the experiments of findings that lose runs: of those through the change, or of `all`.
+void AddFindings(const Affected& affected, const model::Findings& findings, bool all, Renewal& renewal) {
+  const auto lost = [&](const model::Experiment& experiment) { return affected.tests.contains(experiment.workload); };
+  const auto changed = [&](const model::Fault& fault) { return affected.changed.contains(fault.site); };
   for (const model::Cluster& cluster : findings.clusters) {
     const model::Cycle& cycle = findings.cycles[cluster.cycles.front()];
-    const auto lost = [&](const model::Experiment& experiment) { return tests.contains(experiment.workload); };
-    if (cycle.verdict == model::Verdict::kDamped || std::ranges::none_of(ExperimentsOf(findings, cycle), lost))
-      continue;
-    for (const model::Fault& fault : model::FaultsOf(findings, cycle)) sites.insert(fault.site);
+    const std::vector<model::Experiment> experiments = ExperimentsOf(findings, cycle);
+    if (cycle.verdict == model::Verdict::kDamped || std::ranges::none_of(experiments, lost)) continue;
+    if (!all && std::ranges::none_of(model::FaultsOf(findings, cycle), changed)) continue;
+    for (const model::Experiment& experiment : experiments) {
+      renewal.only->insert(experiment.fault.site);
+      renewal.depth.besides.emplace(experiment.fault.site, experiment.workload);
+    }
   }
-  return sites;
 }
 
 // What soak trials are worth making again. The loads of soaks run code that no test enters, and only a soak's survey
@@ -185,6 +191,7 @@ class Renewer {
     const store::Inputs& owed = stale_.stored;
     Renewal renewal{.only = affected.sites,
                     .sweep = *std::move(sweep),
+                    .depth = {kTestsEach, affected.tests, affected.changed, affected.entries},
                     .then_the_rest = owed.owed_rest || stale_.faults,
                     .links = impact::LinksOf(findings.edges),
                     .why = Tell(affected)};
@@ -196,8 +203,7 @@ class Renewer {
     if (renewal.then_the_rest)
       renewal.why += "; then all that is missing is tried, for a change that concerned whole tests";
     // Where a finding of the tests fails the build, an unrelated change must not take it away.
-    if (config_.gate.fail_on != config::Gate().fail_on)
-      renewal.only->merge(SitesOfFindingsIn(affected.tests, findings));
+    AddFindings(affected, findings, config_.gate.fail_on != config::Gate().fail_on, renewal);
     const bool few = affected.reached <= kFewExperiments;
     for (const store::Workload& workload : *workloads)
       if (workload.excluded.empty() && !affected.changed_tests.contains(workload.name) &&

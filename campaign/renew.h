@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 
+#include "campaign/plan.h"
 #include "campaign/soak_strategy.h"
 #include "config/config.h"
 #include "impact/follow_up.h"
@@ -23,6 +24,7 @@ struct Renewal {
   std::optional<std::set<model::SiteId>> only = {};  // Faults that are worth trying; absent: all.
   std::set<std::string> known_tests = {};  // With `only`: in all other tests, which are new or changed, every fault is.
   SweepOptions sweep = {};                 // The same for soak trials, where some triggers are worth trying besides.
+  Depth depth = {};                        // With `only`: in how many of the known tests.
   bool then_the_rest = false;              // With `only`: when these are done, all that is missing is tried.
   impact::Links links = {};                // With `only`: the edges from before the change.
   std::string why = {};                    // What was found, or why everything has to be tried: for people.

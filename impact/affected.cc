@@ -81,6 +81,7 @@ struct Visits {
   Functions seen;              // All, changed or not.
   Functions callers;           // Of the changed ones.
   Sites sites;                 // Of the functions that these call, and of the faults that lead into them.
+  Sites entries;               // Of these faults alone.
   size_t reached = 0;          // Sites that the test reaches without a fault.
   bool without_fault = false;  // A changed function is entered even then.
 
@@ -98,7 +99,7 @@ struct Visits {
       entered |= changed.contains(inside) || changed.contains(key.callers[0]) || changed.contains(key.callers[1]);
     }
     reached = std::max(reached, all.size());
-    if (entered && run.fault && !without_fault) sites.insert(run.fault->site);
+    if (entered && run.fault && !without_fault) sites.insert(run.fault->site), entries.insert(run.fault->site);
     without_fault |= entered && !run.fault;
   }
 
@@ -141,11 +142,14 @@ Result<Affected> AffectedBy(const Changes& changes, const store::Reader& campaig
   Functions readers = code.Named(changes.readers);  // Of what the changed code assigns or returns.
   readers.insert(telling.begin(), telling.end());
   telling.insert(changed.begin(), changed.end());
-  Affected affected{.functions = names.size(), .sites = WithNeighbours(code.SitesOf(changed), findings)};
+  Affected affected{.functions = names.size(),
+                    .sites = WithNeighbours(code.SitesOf(changed), findings),
+                    .changed = code.SitesOf(changed)};
   for (size_t i = 0; i < visits.size(); ++i) {
     const store::Workload& workload = (*workloads)[i];
     affected.sites.merge(visits[i].sites);
     readers.merge(visits[i].callers);
+    for (const model::SiteId site : visits[i].entries) affected.entries.emplace(site, workload.name);
     if (IsChanged(workload, changes)) {
       affected.changed_tests.insert(workload.name);
     } else if (visits[i].Saw(telling) ||
