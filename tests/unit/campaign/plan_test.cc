@@ -91,6 +91,21 @@ TEST(Plan, EveryFaultInItsWidestWorkloadThenInItsNarrowest) {
   EXPECT_EQ(plan.experiments[10], (model::Experiment{{SiteId{1}, Kind::kThrow, 0}, {1, 1, 0, 0}, "middle"}));
 }
 
+TEST(Plan, ANeighbourOfAChangeIsTriedInFewTestsAndTheChangeInAll) {
+  const Catalogue catalogue = Catalogue().With(1, Kind::kThrow).With(2, Kind::kThrow);
+  std::vector<WorkloadProfile> profiles;
+  for (const char* test : {"A", "B", "C", "D", "New"}) profiles.push_back(Reaches(test, {1, 2}));
+  PlanOptions options;
+  options.aim.sites = {{SiteId{1}, SiteId{2}}};
+  options.aim.known_tests = {"A", "B", "C", "D"};
+  options.aim.depth = {.tests_each = 1, .first = {"B"}, .everywhere = {SiteId{1}}, .besides = {{SiteId{2}, "D"}}};
+  std::map<uint64_t, std::set<std::string>> tests;
+  for (const model::Experiment& experiment : MakePlan(catalogue, profiles, options).experiments)
+    tests[experiment.fault.site.value].insert(experiment.workload);
+  EXPECT_EQ(tests[1].size(), 5U);
+  EXPECT_EQ(tests[2], (std::set<std::string>{"B", "D", "New"}));
+}
+
 TEST(Plan, SameSeedSamePlanAndOtherSeedOtherOrder) {
   Catalogue catalogue;
   std::vector<uint64_t> sites;
