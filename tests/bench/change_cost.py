@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """What a change of one function costs, as a share of the runs of a whole campaign with a target's tests.
 
-    tests/bench/change_cost.py SYSTEM [CHANGES]     after ./dev build; the whole campaign takes 8 to 15 minutes, a change 3
+    tests/bench/change_cost.py SYSTEM [CHANGES]     after ./dev build; a campaign takes 15 minutes, a change 3
 
 Each change is made to the same stored campaign. It rewrites every line of one loop, drawn by lot among the loops that a
 test reaches, without changing what the loop does. The campaign stays in build/change-cost, and a second call reuses it.
