@@ -2,7 +2,7 @@ find_package(Threads REQUIRED)
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc adapters/catch2.cc adapters/command.cc
-                       adapters/ctest.cc adapters/ctest_wrap.cc adapters/doctest.cc adapters/frameworks.cc adapters/gtest.cc batch.cc execute.cc origin.cc process.cc process_tree.cc
+                       adapters/ctest.cc adapters/ctest_wrap.cc adapters/doctest.cc adapters/frameworks.cc adapters/gtest.cc batch.cc execute.cc origin.cc pressure.cc process.cc process_tree.cc
                        profile.cc programs.cc project.cc recording.cc repro.cc revision.cc run_directories.cc run_page.cc screen.cc session.cc session_profile.cc
                        shell.cc soak.cc soak_events.cc soak_health.cc soak_logs.cc
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json

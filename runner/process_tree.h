@@ -51,6 +51,7 @@ class ProcessTree {
   std::optional<HeldProcess> Hold(pid_t pid) const;
   // Of all that ever belonged to it. What began less than half a second ago may be missing.
   int64_t CpuNs();
+  const std::vector<pid_t>& known() const { return known_; }  // As of the last Find().
 
  private:
   bool IsSupervisor(pid_t pid) const;

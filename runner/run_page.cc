@@ -16,7 +16,7 @@
 
 namespace csnake::runner {
 
-static_assert(kArmedMax == CSNAKE_PAGE_FAULTS);
+static_assert(kArmedMax == CSNAKE_PAGE_FAULTS && kHeldMax == CSNAKE_PAGE_HOLDS);
 namespace {
 
 template <typename T>
@@ -108,6 +108,31 @@ Made RunPage::Look(int number) const {
 
 void RunPage::Disarm(int number) {
   Store(page_->fault[number].site, uint64_t{0});
+  std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
+}
+
+model::Result<void> RunPage::Hold(std::span<const model::Fault> faults, int64_t end_ns) {
+  if (faults.size() > kHeldMax)
+    return model::Fail(model::Code::kInvalidArgument,
+                       "at most " + std::to_string(kHeldMax) + " faults can be knocked out at once");
+  Release();
+  for (size_t i = 0; i < kHeldMax; ++i)
+    page_->hold[i] =
+        i < faults.size() ? csnake_page_hold{faults[i].site.value, faults[i].value, 0} : csnake_page_hold{};
+  Store(page_->hold_end_ns, end_ns);
+  Store(page_->holds, uint64_t{faults.size()});
+  std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
+  return {};
+}
+
+uint64_t RunPage::Held() const {
+  uint64_t held = 0;
+  for (csnake_page_hold& hold : page_->hold) held += Load(hold.held);
+  return held;
+}
+
+void RunPage::Release() {
+  Store(page_->holds, uint64_t{0});
   std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
 }
 

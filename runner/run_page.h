@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 
 #include "model/run.h"
@@ -35,6 +36,8 @@ struct Made {
 
 inline constexpr size_t kArmedMax = 8;  // Faults at once: CSNAKE_PAGE_FAULTS.
 
+inline constexpr size_t kHeldMax = 32;  // Faults of one knock-out: CSNAKE_PAGE_HOLDS.
+
 // Threads: one at a time. The file lives as long as the folder of the run.
 class RunPage {
  public:
@@ -50,6 +53,12 @@ class RunPage {
   model::Result<int> Arm(const Armed& armed);
   Made Look(int number) const;
   void Disarm(int number);  // Frees the number: Look() first.
+
+  // Knocks `faults` out in all processes until Release(), which comes at `end_ns` at the latest. Each has another site.
+  // Errors: kInvalidArgument  they are more than kHeldMax.
+  model::Result<void> Hold(std::span<const model::Fault> faults, int64_t end_ns);
+  uint64_t Held() const;  // How often the last knock-out has changed what a process did.
+  void Release();
 
  private:
   explicit RunPage(csnake_page* page) : page_(page) {}

@@ -13,6 +13,7 @@
 #include "runner/soak_events.h"
 #include "runner/soak_health.h"
 #include "runtime/spool.h"
+#include "store/spool_reader.h"
 
 namespace csnake::runner {
 namespace {
@@ -24,6 +25,7 @@ using Settings = std::map<std::string, std::string>;
 
 constexpr size_t kOutputTail = 16 << 10;
 constexpr int64_t kHealthTimeout = 10'000'000'000;  // Of a health command.
+constexpr int64_t kPressureEvery = 900'000'000;     // Reading it costs a file for each thread.
 
 int64_t Monotonic() {
   timespec now{};
@@ -108,6 +110,11 @@ class RunningSoak : public Soak {
     state.times = counts_.times();
     state.processes = counts_.processes();
     state.cpu_ns = tree_.CpuNs();
+    if (state.at_ns - pressure_ns_ >= kPressureEvery) {
+      pressure_ = meter_.Look(tree_.known());
+      pressure_ns_ = state.at_ns;
+    }
+    state.pressure = pressure_;
     state.lost_program = process_.LostProgram();
     if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
     if (const auto& health = health_.newest()) {
@@ -118,12 +125,22 @@ class RunningSoak : public Soak {
     if (state.running) return state;
     const auto exit = process_.End();
     state.ending = exit ? ToText(*exit) : exit.error().message;
+    state.ended_well = exit && exit->ending == model::Ending::kPassed;
     return state;
   }
 
   Result<int> Arm(const Armed& armed) override { return parts_.page.Arm(armed); }
   Made MadeOf(int number) const override { return parts_.page.Look(number); }
   void Disarm(int number) override { parts_.page.Disarm(number); }
+  Result<void> Hold(std::span<const model::Fault> faults, int64_t end_ns) override {
+    return parts_.page.Hold(faults, end_ns);
+  }
+  uint64_t Held() const override { return parts_.page.Held(); }
+  void Release() override { parts_.page.Release(); }
+  std::vector<store::LiveSlot> Slots() const override { return counts_.Slots(); }
+  std::vector<std::string> Modules() const override {
+    return store::ReadModuleNames(parts_.directory->path() + "/spool");
+  }
 
   Result<void> Begin(const config::SoakEvent& event) override {
     config::SoakEvent filled = event;
@@ -145,6 +162,9 @@ class RunningSoak : public Soak {
   SoakHealth health_;
   SoakEvents events_;
   SoakLogs logs_;
+  PressureMeter meter_;
+  Pressure pressure_;
+  int64_t pressure_ns_ = 0;
 };
 
 Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const Settings& settings,

@@ -1,21 +1,23 @@
 // runner/soak.h — a system under steady load, for as long as somebody looks at it.
 //
-//   config::Soak + settings => StartSoak() => Now(), many times a second => rates (campaign/)
+//   config::Soak + settings => StartSoak() => Now(), many times a second => rates (soak/)
 //                                             Arm(), Do() => the fault, the event
 //
-// The runner executes: which fault comes when, and what the rates mean, is decided in campaign/.
+// The runner executes: which fault comes when, and what the rates mean, is decided in soak/.
 #pragma once
 
 #include <atomic>
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "config/config.h"
 #include "model/soak.h"
 #include "model/status.h"
+#include "runner/pressure.h"
 #include "runner/run_directories.h"
 #include "runner/run_page.h"
 #include "runner/soak_logs.h"
@@ -36,6 +38,8 @@ struct SoakState {
   int64_t cpu_ns = 0;                 // Processor time of all its processes so far.
   // The first with fault points of which nothing is seen: another user's, or in a container.
   std::string lost_program = {};
+  bool ended_well = false;  // The soak's command has ended with 0.
+  Pressure pressure = {};
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,
@@ -50,6 +54,13 @@ class Soak {
   virtual model::Result<int> Arm(const Armed& armed) = 0;
   virtual Made MadeOf(int number) const = 0;
   virtual void Disarm(int number) = 0;
+  virtual model::Result<void> Hold(std::span<const model::Fault> faults, int64_t end_ns) = 0;
+  virtual uint64_t Held() const = 0;
+  virtual void Release() = 0;
+  // The counts of the living processes by thread and callers.
+  virtual std::vector<store::LiveSlot> Slots() const = 0;
+  // The paths of the programs and libraries with hooks that its processes have loaded so far.
+  virtual std::vector<std::string> Modules() const = 0;
   // Begins an event of config::Soak; Finish() ends a pause. Errors: as SoakEvents (soak_events.h), such as
   // kNotFound  no process runs the program that the event names.
   virtual model::Result<void> Begin(const config::SoakEvent& event) = 0;

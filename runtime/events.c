@@ -85,6 +85,7 @@ int csnake_force_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 fu
                           int wanted, int value) {
   const csnake_frame own = {caller, function, seen, taken, 0};
   const unsigned open = Reach(&own, site) ? csnake_ask(site) : 0;
+  if (open & CSNAKE_HELD && (value & 1) == wanted && csnake_holds(site, 0)) return 2 | !wanted;
   if (!open || (value & 1) == wanted || !csnake_fires(&own, site, open, -1)) return value;
   __atomic_fetch_or(&site->marks, CSNAKE_FORCED, __ATOMIC_RELAXED);
   forced_below = caller;
@@ -138,6 +139,7 @@ static __attribute__((noinline)) csnake_u64 NegateAsking(csnake_frame* caller, c
                                                          csnake_u64 seen, csnake_u64 taken, int natural) {
   const csnake_frame own = {caller, function, seen, taken, 0};
   const unsigned open = csnake_ask(site);
+  if (open & CSNAKE_HELD && csnake_holds(site, natural)) return !natural;
   if (open && csnake_fires(&own, site, open, natural)) return !natural;
   Count(caller, site, function, seen, taken, natural);
   return (csnake_u64)natural;

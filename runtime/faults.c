@@ -54,6 +54,7 @@ unsigned csnake_ask(csnake_site* site) {
   unsigned open = 0;
   for (unsigned i = 0; csnake_active() && i < CSNAKE_PAGE_FAULTS; ++i)
     if (__atomic_load_n(&page->fault[i].site, __ATOMIC_ACQUIRE) == site->id && IsOpen(&page->fault[i])) open |= 1u << i;
+  if (csnake_hold_of(site)) open |= CSNAKE_HELD;
   if (!open) CSNAKE_STORE(site->turn, turn);
   return open;
 }

@@ -47,6 +47,12 @@ int csnake_active(void);
 
 /* The armed faults that this process may make at `site`. None: the site is settled. */
 unsigned csnake_ask(csnake_site* site);
+#define CSNAKE_HELD (1u << CSNAKE_PAGE_FAULTS) /* In what csnake_ask returns: the site is knocked out. */
+
+/* The place of a site that is knocked out, or NULL. */
+csnake_page_hold* csnake_hold_of(const csnake_site* site);
+/* Whether this outcome (0 for an error) must not happen now. The page counts each yes. */
+int csnake_holds(const csnake_site* site, int outcome);
 
 /* Whether a fault of `open` is made at this hit. `natural`: the answer to negate, or -1. */
 int csnake_fires(const csnake_frame* own, csnake_site* site, unsigned open, int natural);

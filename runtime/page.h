@@ -10,6 +10,9 @@
  * Hooks compare `turn` with the one that they know, so each sees a change when it is reached next, whatever started the
  * process, and without a thread or a signal in it. The first process that reaches a fault claims it; others never make it.
  *
+ * A knock-out is the opposite of a fault, and applies to all processes: while `holds` is above 0, the sites of the first
+ * `holds` places of `hold` do not take their outcome. To begin one: fill the places, set `holds`, add 1 to `turn`.
+ *
  * Everything is read and written by atomics: a process may be killed at any time, so nobody may hold a lock here. */
 #ifndef CSNAKE_RUNTIME_PAGE_H_
 #define CSNAKE_RUNTIME_PAGE_H_
@@ -20,6 +23,7 @@
 #define CSNAKE_PAGE_MAGIC 0x314547415045534eull /* "NSEPAGE1" */
 #define CSNAKE_PAGE_BYTES 4096u
 #define CSNAKE_PAGE_FAULTS 8u
+#define CSNAKE_PAGE_HOLDS 32u
 #define CSNAKE_PROGRAM_BYTES 256u
 
 #ifdef __cplusplus
@@ -50,6 +54,12 @@ typedef struct csnake_page_fault {
   char program[CSNAKE_PROGRAM_BYTES]; /* End of the owner's path, ends with 0. */
 } csnake_page_fault;
 
+typedef struct csnake_page_hold {
+  uint64_t site;
+  uint64_t value; /* Negations and detectors: the outcome that does not happen. */
+  uint64_t held;  /* How often a process took the other outcome instead, or made a timed wait long. */
+} csnake_page_hold;
+
 typedef struct csnake_page {
   uint32_t turn;      /* Keep it first: hooks look at it. Never 0 while anything is recorded or armed. */
   uint32_t processes; /* Started so far: a process adds 1 and has the sum as its order of start. */
@@ -57,6 +67,9 @@ typedef struct csnake_page {
   uint32_t body_hooks; /* 1: faults may only be made, and sites count as reached, while a test's body runs anywhere. */
   uint32_t bodies;     /* Running bodies, one a process at most. The first and the last add 1 to `turn`. */
   csnake_page_fault fault[CSNAKE_PAGE_FAULTS];
+  uint64_t holds;
+  int64_t hold_end_ns; /* The knock-out ends then at the latest: a timed wait is made longer by the time that is left. */
+  csnake_page_hold hold[CSNAKE_PAGE_HOLDS];
 } csnake_page;
 
 #ifdef __cplusplus

@@ -149,7 +149,7 @@ static int Extend(uint64_t bytes, uint64_t* offset) {
   return csnake_allocate(spool_fd, *offset, bytes) == 0 ? 0 : -1;
 }
 
-static csnake_spool_chunk* NewChunk(uint32_t slots) {
+static csnake_spool_chunk* NewChunk(uint32_t slots, uint32_t thread) {
   const uint32_t states = 2 * slots;
   const uint64_t raw = sizeof(csnake_spool_chunk) + (uint64_t)slots * sizeof(csnake_spool_slot) +
                        (uint64_t)states * sizeof(csnake_spool_state);
@@ -164,6 +164,7 @@ static csnake_spool_chunk* NewChunk(uint32_t slots) {
       chunk->slots = slots;
       chunk->states = states;
       chunk->bytes = bytes;
+      chunk->thread = thread ? thread : (uint32_t)mapped_count + 1;
       chunk->magic = CSNAKE_CHUNK_MAGIC;
       mapped[mapped_count].address = chunk;
       mapped[mapped_count++].offset = offset;
@@ -236,7 +237,7 @@ static csnake_spool_slot* Lose(void) {
 static csnake_spool_slot* Grow(Table* t, uint64_t hash) {
   if (t->chunks == 16) return NULL;
   const uint32_t slots = t->chunks ? t->chunk[t->chunks - 1]->slots * 2 : kFirstSlots;
-  csnake_spool_chunk* chunk = NewChunk(slots > kSlotsMax ? kSlotsMax : slots);
+  csnake_spool_chunk* chunk = NewChunk(slots > kSlotsMax ? kSlotsMax : slots, t->chunks ? t->chunk[0]->thread : 0);
   if (!chunk) return NULL;
   t->chunk[t->chunks++] = chunk;
   return &Slots(chunk)[hash & (chunk->slots - 1)];

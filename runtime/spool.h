@@ -81,7 +81,8 @@ typedef struct csnake_spool_chunk {
   uint32_t states_used; /* <= states. */
   uint64_t bytes;       /* Whole chunk, a multiple of 4,096. */
   uint32_t slots_used;
-  uint32_t reserved[9];
+  uint32_t thread; /* Equal in all chunks of one thread, from 1. Earlier runtimes leave it 0. */
+  uint32_t reserved[8];
 } csnake_spool_chunk;
 
 typedef struct csnake_spool_header {

@@ -91,6 +91,12 @@ void LiveCounts::Join(std::vector<LiveProcess>::iterator ended) {
   processes_.erase(ended);
 }
 
+std::vector<LiveSlot> LiveCounts::Slots() const {
+  std::vector<LiveSlot> slots;
+  for (const auto& [order, spool] : spools_) spool.second->AddSlots(order, slots);
+  return slots;
+}
+
 model::Result<Counts> LiveCounts::Read() {
   const auto paths = SpoolsIn(directory_);
   if (!paths) return std::unexpected(paths.error());

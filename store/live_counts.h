@@ -7,6 +7,7 @@
 // processes that have ended once.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -50,6 +51,15 @@ using Counts = std::map<Monitor, uint64_t>;
 // included. A lower bound: the last iteration of an execution is not timed (model::Observation::timed).
 using LoopTimes = std::map<model::SiteId, uint64_t>;
 
+// What one thread counted at one site with the same two callers.
+struct LiveSlot {
+  Monitor monitor;
+  uint32_t thread = 0;  // Within its process. A thread that starts later may take over the number of one that ended.
+  std::array<model::FunctionId, 2> callers = {};
+  uint64_t count = 0;
+  uint64_t time_ns = 0;  // As LoopTimes.
+};
+
 // What is wrong with a program of older wrappers in a soak; the program's name goes before it.
 inline constexpr std::string_view kOldWrappersInSoak =
     "was built by an older csnake-cc and cannot take a trigger while it runs; rebuild it from scratch";
@@ -79,6 +89,7 @@ class LiveCounts {
   // As of the last Read(), by order of start: the living ones and the last that have ended.
   const std::vector<LiveProcess>& processes() const { return processes_; }
   const LoopTimes& times() const { return times_; }  // As of the last Read().
+  std::vector<LiveSlot> Slots() const;               // Of the living processes; those that the last Read() knew.
 
  private:
   model::Result<void> Find(const std::vector<std::string>& paths);

@@ -67,7 +67,9 @@ void LiveSpool::FindChunks() {
     std::memcpy(&chunk, memory_ + searched_, sizeof chunk);
     const bool whole = IsSound(chunk) && searched_ + chunk.bytes <= used;
     if (whole && searched_ + chunk.bytes > size_) break;  // Its end is not mapped yet.
-    if (whole) chunks_.push_back({searched_ + sizeof chunk, chunk.slots, 0, std::vector<bool>(chunk.slots)});
+    // Most threads have one chunk, so it stands for its thread where the runtime does not name that.
+    const auto thread = chunk.thread != 0 ? chunk.thread : static_cast<uint32_t>(chunks_.size() + 1);
+    if (whole) chunks_.push_back({searched_ + sizeof chunk, chunk.slots, 0, std::vector<bool>(chunk.slots), thread});
     searched_ += whole ? chunk.bytes : kSpoolPage;
   }
 }
@@ -80,7 +82,8 @@ void LiveSpool::FindSlots(Chunk& chunk, uint32_t process, Counts& counts) {
     std::memcpy(&slot, memory_ + at, sizeof slot);
     // The child of a fork has the slots of its parent, empty, before it has reached anything.
     if (!HasSoundCounts(slot) || (slot.count == 0 && slot.entries == 0)) continue;
-    counters_.push_back({at, &counts[{process, model::SiteId{slot.site}, slot.value}], model::SiteId{slot.site}});
+    counters_.push_back(
+        {at, &counts[{process, model::SiteId{slot.site}, slot.value}], model::SiteId{slot.site}, chunk.thread});
     chunk.known[i] = true;
     ++chunk.found;
   }
@@ -98,6 +101,19 @@ void LiveSpool::Read(uint32_t process, Counts& counts, LoopTimes& times, bool la
     *counter.sum += Load<uint64_t>(counter.at);
     const auto timed_ns = Load<uint64_t>(counter.at + offsetof(csnake_spool_slot, timed_ns));
     if (timed_ns > counter.timed_ns) times[counter.site] += timed_ns - std::exchange(counter.timed_ns, timed_ns);
+  }
+}
+
+void LiveSpool::AddSlots(uint32_t process, std::vector<LiveSlot>& slots) const {
+  struct stat status{};
+  if (fstat(file_, &status) != 0 || static_cast<uint64_t>(status.st_size) < size_) return;  // As in Grow().
+  for (const Counter& counter : counters_) {
+    const uint64_t callers = counter.at + offsetof(csnake_spool_slot, caller);
+    slots.push_back({.monitor = {process, counter.site, Load<uint8_t>(counter.at + offsetof(csnake_spool_slot, value))},
+                     .thread = counter.thread,
+                     .callers = {{{Load<uint64_t>(callers)}, {Load<uint64_t>(callers + sizeof(uint64_t))}}},
+                     .count = Load<uint64_t>(counter.at),
+                     .time_ns = counter.timed_ns});
   }
 }
 

@@ -28,6 +28,7 @@ class LiveSpool {
   // Sets what `process` has in `counts`, which must be the same object each time, and adds to `times` what is new.
   // `last`: nobody writes any more.
   void Read(uint32_t process, Counts& counts, LoopTimes& times, bool last);
+  void AddSlots(uint32_t process, std::vector<LiveSlot>& slots) const;
 
  private:
   struct Chunk {
@@ -35,11 +36,13 @@ class LiveSpool {
     uint32_t slots;
     uint32_t found;           // How many of them are in counters_.
     std::vector<bool> known;  // Which ones.
+    uint32_t thread;
   };
   struct Counter {
     uint64_t at;    // In the file.
     uint64_t* sum;  // In Counts.
     model::SiteId site;
+    uint32_t thread;
     uint64_t timed_ns = 0;  // That LoopTimes has of it.
   };
 

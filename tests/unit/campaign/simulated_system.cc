@@ -58,6 +58,11 @@ class SimulatedSoak final : public runner::Soak {
     paused_ = false;
     return {};
   }
+  Result<void> Hold(std::span<const model::Fault>, int64_t) override { return {}; }
+  uint64_t Held() const override { return 0; }
+  void Release() override {}
+  std::vector<store::LiveSlot> Slots() const override { return {}; }
+  std::vector<std::string> Modules() const override { return {}; }
   runner::LogCounts TakeLogs() override { return std::exchange(log_, {}); }
   std::string Output() const override { return "simulated"; }
 
