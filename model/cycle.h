@@ -169,6 +169,7 @@ struct Findings {
   std::vector<Cycle> cycles;      // Ranked.
   std::vector<Cluster> clusters;  // Ranked by their representative.
   std::vector<Confirmation> confirmations;
+  std::vector<Damage> damage = {};  // No findings: the gate fails on them only when it is told to.
 
   // Of which IsReported(). They come first.
   size_t ReportedClusters() const;

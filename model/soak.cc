@@ -2,6 +2,34 @@
 
 namespace csnake::model {
 
+std::string_view ToName(TrialRole role) {
+  switch (role) {
+    case TrialRole::kSweep:
+      return "sweep";
+    case TrialRole::kConfirm:
+      return "confirm";
+    case TrialRole::kControl:
+      return "control";
+    case TrialRole::kKnockOut:
+      return "knock-out";
+    case TrialRole::kBisect:
+      return "bisect";
+  }
+  return "unknown";
+}
+
+std::string_view ToName(Explanation explanation) {
+  switch (explanation) {
+    case Explanation::kOpen:
+      return "open";
+    case Explanation::kCascade:
+      return "cascade";
+    case Explanation::kUnexplained:
+      return "unexplained";
+  }
+  return "unknown";
+}
+
 std::string_view ToName(Outcome outcome) {
   switch (outcome) {
     case Outcome::kRecovered:

@@ -1,8 +1,7 @@
 // model/soak.h — soak trials: a system runs under steady load, something short happens to it,
 // and it recovers or does not.
 //
-//   trigger => trial => outcome          the trials of one trigger, in fresh soaks and at
-//                                        several lengths => Confirmation
+//   plan => record (trial_record.h) => Trial          the trials of one outage => Confirmation or Damage
 #pragma once
 
 #include <cstdint>
@@ -40,14 +39,35 @@ struct Trigger {
   auto operator<=>(const Trigger&) const = default;
 };
 
+// Why a trial is made. It sets how long the system is watched. Numbers are frozen: they stand in stores.
+enum class TrialRole : uint8_t {
+  kSweep = 1,     // It looks for an outage.
+  kConfirm = 2,   // It repeats the trigger of an outage in a fresh system.
+  kControl = 3,   // It watches a fresh system for as long, without a trigger.
+  kKnockOut = 4,  // It repeats the trigger in a fresh system in which suspects cannot occur.
+  kBisect = 5,    // It tries another length of the trigger.
+};
+std::string_view ToName(TrialRole role);  // "sweep", "confirm", "control", "knock-out", "bisect".
+
+// What is to be done in one trial. No two stored trials have the same plan.
+struct TrialPlan {
+  SoakSetup setup;
+  Trigger trigger = {};
+  TrialRole role = TrialRole::kSweep;
+  // These cannot occur in any process, from before the trigger until the system is at rest. Sorted.
+  std::vector<Fault> knocked_out = {};
+  int repeat = 0;  // Counts trials that are otherwise alike.
+
+  auto operator<=>(const TrialPlan&) const = default;
+};
+
 // Numbers are frozen: they stand in stores.
 enum class Outcome : uint8_t {
-  kRecovered = 1,  // Every rate came back into its band.
-  kStayed = 2,     // Errors or retries keep occurring above their rate though the trigger is over.
-  // Work stopped and does not come back, without errors that feed themselves: a crash, a deadlock, a lost worker.
-  kDown = 3,
-  kUndecided = 4,  // Neither within the time that a trial may take.
-  kNotMade = 5,    // The fault was never reached.
+  kRecovered = 1,  // Health is back, and no failure keeps occurring.
+  kStayed = 2,     // Health is not back, or failures that a healthy system lacks keep occurring.
+  kDown = 3,       // A process is gone, or the system stands still.
+  kUndecided = 4,  // None of these holds within the time that a trial may take.
+  kNotMade = 5,    // The trigger or the knock-out did not take place, or the trial is void.
 };
 std::string_view ToName(Outcome outcome);  // "recovered", "stayed", "does not come back", "undecided", "not made".
 
@@ -80,40 +100,120 @@ struct LogLine {
   bool operator==(const LogLine&) const = default;
 };
 
+// How often something occurs while the system is down, and in health.
+struct Rate {
+  Fault fault;
+  double per_second = 0;
+  double usual = 0;
+  double more_time = 0;  // Of a loop: the seconds a second that threads spend in it beyond the usual.
+  // The nearest two callers of most of the extra occurrences; fewer where the stack ends.
+  std::vector<FunctionId> callers = {};
+
+  bool operator==(const Rate&) const = default;
+};
+
+// The soak's sign of health before the trigger and at the end of the watch.
+struct HealthChange {
+  double before = 0;
+  double after = 0;
+  bool back = true;
+
+  bool operator==(const HealthChange&) const = default;
+};
+
+// A trial as it was judged.
 struct Trial {
   SoakSetup setup;
   Trigger trigger;
-  int repeat = 0;      // From 0, among trials of the same trigger.
+  int repeat = 0;
   bool fresh = false;  // The system was started for this trial.
   Outcome outcome = Outcome::kUndecided;
-  int64_t recovery_ns = 0;           // kRecovered: from the end of the trigger until all rates were in their band.
-  int64_t watched_ns = 0;            // After the trigger.
-  std::vector<Fault> persists = {};  // kStayed: what kept occurring above its rate, strongest first.
-  std::vector<Fault> stopped = {};   // kDown: loops that turned all the time and do so no more.
-  std::vector<Fault> rose = {};      // What occurred above its rate while the trigger lasted or after it.
+  int64_t recovery_ns = 0;  // kRecovered: from the end of the trigger until the service was as before.
+  int64_t watched_ns = 0;   // After the trigger.
+  // Unless it recovered: what keeps occurring above its usual rate. `failures` come first, then other answers that a
+  // healthy system lacks, then work.
+  std::vector<Fault> persists = {};
+  std::vector<Fault> stopped = {};  // kDown: loops that turned all the time and do so no more.
+  std::vector<Fault> rose = {};     // What occurred above its rate since the trigger began; the earliest first.
   Course course = {};
-  std::vector<LogLine> log = {};  // Of fresh systems: lines that repeated after the trigger, most frequent first.
+  std::vector<LogLine> log = {};  // Lines that repeated after the trigger, in the order of their first appearance.
   std::string note = {};          // What a reader should know: why it is undecided, how the system died.
+  TrialRole role = TrialRole::kSweep;
+  std::vector<Fault> knocked_out = {};
+  std::vector<Fault> failures = {};         // Of `persists`: the errors, time-outs and limits.
+  std::vector<Rate> rates = {};             // Of `persists`, in its order.
+  std::optional<HealthChange> health = {};  // Absent: the soak reports none.
+  bool settled = false;                     // kRecovered, but other rates stay changed.
+  bool is_void = false;                     // kNotMade because of the machine or the load tool; it is made again.
+  int64_t made_ns = 0;                      // Unix time.
+  std::string output = {};                  // The end of what the soak printed.
+  // A release without records judged it. It has no `rates`, `output` or `made_ns`, and is never judged again.
+  bool earlier = false;
 
   bool operator==(const Trial&) const = default;
 };
 
-// A failure that stayed in fresh soaks with its trigger, and in none without.
+inline TrialPlan PlanOf(const Trial& trial) {
+  return {trial.setup, trial.trigger, trial.role, trial.knocked_out, trial.repeat};
+}
+
+// A condition that is necessary to an outage: the outage does not happen when the condition is knocked out.
+struct Prevention {
+  Fault fault;
+  int with = 0, with_of = 0;  // Fresh systems with the trigger and the knock-out: stayed down, of so many.
+  bool keeps_firing = false;  // In the outage it occurs long after the trigger.
+
+  bool operator==(const Prevention&) const = default;
+};
+
+// What the knock-outs say about a confirmed outage. Each fails the gate as a confirmed finding.
+enum class Explanation : uint8_t {
+  kOpen,         // Knock-outs are still to be made.
+  kCascade,      // A necessary condition keeps firing, and extra work keeps running.
+  kUnexplained,  // Extra work keeps running, and no knock-out that could be made prevents the outage.
+};
+std::string_view ToName(Explanation explanation);  // "open", "cascade", "unexplained".
+
+// An outage that stayed in fresh soaks with its trigger and in none without, and that is no damage.
 struct Confirmation {
   SoakSetup setup;
   Trigger trigger;            // The shortest that stayed each time.
   int64_t recovered_ns = 0;   // The longest that was survived each time; 0: none that was tried.
   int with = 0, with_of = 0;  // Fresh soaks with the trigger: stayed, of so many.
   int without = 0, without_of = 0;
-  std::vector<Fault> persists;  // In all of them, strongest first.
+  std::vector<Fault> persists;  // In most of them, in the order of Trial::persists.
   std::vector<Trigger> others;  // That led to the same, each once.
   Course course;                // Of the first fresh soak.
-  // Lines that the failing systems repeat, and healthy ones hardly write; most frequent first.
+  // Lines that the failing systems repeat, and healthy ones hardly write, in the order of their first appearance.
   std::vector<LogLine> log = {};
   // The search for the tipping point was cut short: its two lengths may be far apart, and rest on single trials.
   bool rough = false;
+  Explanation explanation = Explanation::kOpen;
+  std::vector<Prevention> prevented_by = {};  // The line to repair comes first.
+  int knock_outs = 0;                         // Trials that were made for the explanation.
+  std::optional<HealthChange> health = {};    // Absent: the soak reports none.
+  // Of the first of `prevented_by`, then of the other failures that keep occurring. Empty for earlier trials.
+  std::vector<Rate> failures = {};
+  std::vector<Rate> work = {};  // The loops with more to do; the one that takes most extra time comes first.
+  // Recorded calls that follow the first of `prevented_by`: its own function, then each a callee of the one before.
+  // It ends in the function of `work.front()` where one thread does both; otherwise it ends where the thread hands the
+  // work on. Empty without `prevented_by`.
+  std::vector<FunctionId> path = {};
+  bool earlier = false;  // It rests on trials of a release without records (Trial::earlier), and on no knock-out.
 
   bool operator==(const Confirmation&) const = default;
+};
+
+// The system does not come back, though nothing sustains its failure: a crash, a deadlock, a lost lease.
+struct Damage {
+  SoakSetup setup;
+  Trigger trigger;
+  std::string why = {};                       // One line.
+  int with = 0, with_of = 0;                  // Trials with this trigger: did not come back, of so many.
+  std::vector<Fault> persists = {};           // As Trial::persists.
+  std::vector<Prevention> prevented_by = {};  // None of them keeps firing.
+
+  bool operator==(const Damage&) const = default;
 };
 
 }  // namespace csnake::model

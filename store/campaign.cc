@@ -110,6 +110,14 @@ Result<std::vector<model::Trial>> Campaign::ReadTrials() const {
   return trials;
 }
 
+Result<std::optional<model::TrialRecord>> Campaign::ReadTrialRecord(const model::Trial& trial) const {
+  const TrialKey key = KeyOf(trial);
+  const auto bytes = engine_->Get(std::string(kTrialRecords) + EncodeKey(key));
+  if (!bytes) return std::unexpected(bytes.error());
+  if (!*bytes) return std::nullopt;
+  return DecodeTrialRecord(**bytes, "the record of a trial: " + Describe(key));
+}
+
 Result<std::optional<std::string>> Campaign::ReadRecord(std::string_view name) const {
   return engine_->Get(std::string(kRecords).append(name));
 }
@@ -146,6 +154,7 @@ Result<void> Campaign::WriteRun(const model::Run& run, std::string_view output) 
 Result<void> Campaign::ForgetTrials() {
   rocksdb::WriteBatch batch;
   batch.DeleteRange(kTrials, "t0");  // '0' follows '/'.
+  batch.DeleteRange(kTrialRecords, "u0");
   return engine_->Write(batch);
 }
 
@@ -153,8 +162,11 @@ Result<void> Campaign::ForgetTrials(const std::function<bool(const model::Trial&
   const auto trials = ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   rocksdb::WriteBatch batch;
-  for (const model::Trial& trial : *trials)
-    if (which(trial)) batch.Delete(std::string(kTrials) + EncodeKey(KeyOf(trial)));
+  for (const model::Trial& trial : *trials) {
+    if (!which(trial)) continue;
+    for (const std::string_view kind : {kTrials, kTrialRecords})
+      batch.Delete(std::string(kind) + EncodeKey(KeyOf(trial)));
+  }
   return engine_->Write(batch);
 }
 
@@ -178,8 +190,13 @@ Result<void> Campaign::ForgetAll() {
   return engine_->WriteAnalysed(batch);
 }
 
-Result<void> Campaign::WriteTrial(const model::Trial& trial) {
-  return engine_->Put(std::string(kTrials) + EncodeKey(KeyOf(trial)), EncodeTrial(trial));
+Result<void> Campaign::WriteTrial(const model::Trial& trial, const model::TrialRecord* record) {
+  const std::string key = EncodeKey(KeyOf(trial));
+  if (record == nullptr) return engine_->Put(std::string(kTrials) + key, EncodeTrial(trial));
+  rocksdb::WriteBatch batch;
+  batch.Put(std::string(kTrials) + key, EncodeTrial(trial));
+  batch.Put(std::string(kTrialRecords) + key, EncodeTrialRecord(*record));
+  return engine_->Write(batch);
 }
 
 }  // namespace csnake::store

@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "model/soak.h"
+#include "model/trial_record.h"
 #include "store/reader.h"
 #include "store/run_key.h"
 
@@ -83,8 +84,10 @@ class Campaign final : public Reader {
   model::Result<std::optional<model::Run>> ReadRun(const RunKey& key) const;
   // End of what a failed run printed; empty when it passed or printed nothing.
   model::Result<std::string> ReadOutput(const RunKey& key) const;
-  // Soak trials, sorted by setup, trigger, fresh, repeat. Errors: kCorrupt names the trial.
+  // Soak trials, sorted by key (trial_key.h). Errors: kCorrupt names the trial.
   model::Result<std::vector<model::Trial>> ReadTrials() const;
+  // What a stored trial was judged by; absent for an earlier trial. Errors: kCorrupt names the trial.
+  model::Result<std::optional<model::TrialRecord>> ReadTrialRecord(const model::Trial& trial) const;
   // A named record beside runs and trials; absent when it was never written. Each kind of record has a header of its
   // own in store/ that encodes it. Readers that do not know a name ignore it, so a new kind needs no new format.
   model::Result<std::optional<std::string>> ReadRecord(std::string_view name) const;
@@ -95,11 +98,11 @@ class Campaign final : public Reader {
   model::Result<void> WriteCatalogue(const model::Catalogue& catalogue);
   model::Result<void> WriteWorkloads(std::vector<Workload> workloads);
   model::Result<void> WriteRun(const model::Run& run, std::string_view output = {});
-  // Replaces the trial of the same setup, trigger, fresh and repeat.
-  model::Result<void> WriteTrial(const model::Trial& trial);
+  // Replaces the trial of the same key (trial_key.h). Without `record`, a stored one stays.
+  model::Result<void> WriteTrial(const model::Trial& trial, const model::TrialRecord* record = nullptr);
   // Empty bytes delete the record.
   model::Result<void> WriteRecord(std::string_view name, std::string_view bytes);
-  // Deletes all trials, or those of which `which` says so, and nothing else.
+  // Deletes all trials with their records, or those of which `which` says so, and nothing else.
   model::Result<void> ForgetTrials();
   model::Result<void> ForgetTrials(const std::function<bool(const model::Trial&)>& which);
   // Deletes the runs of a workload.

@@ -21,6 +21,9 @@ model::Result<model::Run> DecodeRun(std::string_view bytes, std::string_view wha
 std::string EncodeTrial(const model::Trial& trial);
 model::Result<model::Trial> DecodeTrial(std::string_view bytes, std::string_view what);
 
+std::string EncodeTrialRecord(const model::TrialRecord& record);
+model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std::string_view what);
+
 std::string EncodeWorkloads(const std::vector<Workload>& workloads);
 model::Result<std::vector<Workload>> DecodeWorkloads(std::string_view bytes);
 

@@ -1,55 +1,13 @@
 // Soak trials to and from the schema.
 #include "store/convert.h"
-#include "store/internal/convert_fault.h"
+#include "store/internal/convert_plan.h"
+#include "store/internal/earlier_trial.h"
 
 namespace csnake::store {
 namespace {
 
 using store::Put;
 using store::Take;
-using Faults = google::protobuf::RepeatedPtrField<schema::Fault>;
-
-void Put(const std::vector<model::Fault>& faults, Faults& out) {
-  for (const model::Fault& fault : faults) Put(fault, *out.Add());
-}
-
-bool Take(const Faults& stored, std::vector<model::Fault>& out) {
-  for (const schema::Fault& fault : stored)
-    if (!Take(fault, out.emplace_back())) return false;
-  return true;
-}
-
-void Put(const model::SoakSetup& setup, schema::SoakSetup& out) {
-  out.set_name(setup.name);
-  for (const auto& [name, value] : setup.settings) {
-    schema::Setting& setting = *out.add_settings();
-    setting.set_name(name);
-    setting.set_value(value);
-  }
-}
-
-bool Take(const schema::SoakSetup& stored, model::SoakSetup& out) {
-  out.name = stored.name();
-  for (const schema::Setting& setting : stored.settings())
-    if (!out.settings.emplace(setting.name(), setting.value()).second) return false;
-  return true;
-}
-
-void Put(const model::Trigger& trigger, schema::Trigger& out) {
-  if (trigger.fault) Put(*trigger.fault, *out.mutable_fault());
-  out.set_event(trigger.event);
-  out.set_program(trigger.program);
-  out.set_instance(trigger.instance);
-  out.set_length_ns(trigger.length_ns);
-}
-
-bool Take(const schema::Trigger& stored, model::Trigger& out) {
-  out.event = stored.event();
-  out.program = stored.program();
-  out.instance = stored.instance();
-  out.length_ns = stored.length_ns();
-  return !stored.has_fault() || Take(stored.fault(), out.fault.emplace());
-}
 
 void Put(const model::Course& course, schema::Course& out) {
   out.set_window_ns(course.window_ns);
@@ -78,6 +36,56 @@ bool Take(const schema::Course& stored, model::Course& out) {
   return true;
 }
 
+void Put(const model::Rate& rate, schema::Rate& out) {
+  Put(rate.fault, *out.mutable_fault());
+  out.set_per_second(rate.per_second);
+  out.set_usual(rate.usual);
+  out.set_more_time(rate.more_time);
+  for (const model::FunctionId caller : rate.callers) out.add_callers(caller.value);
+}
+
+bool Take(const schema::Rate& stored, model::Rate& out) {
+  out.per_second = stored.per_second();
+  out.usual = stored.usual();
+  out.more_time = stored.more_time();
+  for (const uint64_t caller : stored.callers()) out.callers.push_back({caller});
+  return Take(stored.fault(), out.fault);
+}
+
+void PutJudgement(const model::Trial& trial, schema::Trial& out) {
+  out.set_role(static_cast<uint32_t>(trial.role));
+  Put(trial.knocked_out, *out.mutable_knocked_out());
+  Put(trial.failures, *out.mutable_failures());
+  for (const model::Rate& rate : trial.rates) Put(rate, *out.add_rates());
+  if (trial.health) {
+    out.mutable_health()->set_before(trial.health->before);
+    out.mutable_health()->set_after(trial.health->after);
+    out.mutable_health()->set_back(trial.health->back);
+  }
+  out.set_settled(trial.settled);
+  out.set_is_void(trial.is_void);
+  out.set_made_ns(trial.made_ns);
+  out.set_output(trial.output);
+  out.set_earlier(trial.earlier);
+}
+
+bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
+  if (stored.role() == 0) {
+    MigrateEarlier(out);
+    return true;
+  }
+  for (const schema::Rate& rate : stored.rates())
+    if (!Take(rate, out.rates.emplace_back())) return false;
+  if (stored.has_health()) out.health = {stored.health().before(), stored.health().after(), stored.health().back()};
+  out.settled = stored.settled();
+  out.is_void = stored.is_void();
+  out.made_ns = stored.made_ns();
+  out.output = stored.output();
+  out.earlier = stored.earlier();
+  return Take(stored.role(), out.role) && Take(stored.knocked_out(), out.knocked_out) &&
+         Take(stored.failures(), out.failures);
+}
+
 bool Take(const schema::Trial& stored, model::Trial& out) {
   out.repeat = stored.repeat();
   out.fresh = stored.fresh();
@@ -85,11 +93,11 @@ bool Take(const schema::Trial& stored, model::Trial& out) {
   out.recovery_ns = stored.recovery_ns();
   out.watched_ns = stored.watched_ns();
   out.note = stored.note();
-  for (const schema::LogLine& line : stored.log())
-    out.log.push_back({.text = line.text(), .per_second = line.per_second()});
+  Take(stored.log(), out.log);
   return stored.outcome() < 256 && ToName(out.outcome) != "unknown" && Take(stored.setup(), out.setup) &&
          Take(stored.trigger(), out.trigger) && Take(stored.persists(), out.persists) &&
-         Take(stored.rose(), out.rose) && Take(stored.stopped(), out.stopped) && Take(stored.course(), out.course);
+         Take(stored.rose(), out.rose) && Take(stored.stopped(), out.stopped) && Take(stored.course(), out.course) &&
+         TakeJudgement(stored, out);
 }
 
 }  // namespace
@@ -108,11 +116,8 @@ std::string EncodeTrial(const model::Trial& trial) {
   Put(trial.stopped, *out.mutable_stopped());
   Put(trial.course, *out.mutable_course());
   out.set_note(trial.note);
-  for (const model::LogLine& line : trial.log) {
-    schema::LogLine& stored = *out.add_log();
-    stored.set_text(line.text);
-    stored.set_per_second(line.per_second);
-  }
+  Put(trial.log, *out.mutable_log());
+  PutJudgement(trial, out);
   return out.SerializeAsString();
 }
 

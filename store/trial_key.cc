@@ -41,6 +41,8 @@ class KeyReader {
     }
     return text;
   }
+  model::Fault Fault() { return {{Big(8)}, static_cast<model::Kind>(Byte()), static_cast<uint8_t>(Byte())}; }
+  bool AtEnd() const { return rest_.empty(); }
 
  private:
   std::string_view rest_;
@@ -48,7 +50,13 @@ class KeyReader {
 
 }  // namespace
 
-TrialKey KeyOf(const model::Trial& trial) { return {trial.setup, trial.trigger, trial.fresh, trial.repeat}; }
+TrialKey KeyOf(const model::TrialPlan& plan) {
+  return {plan.setup, plan.trigger, false, plan.repeat, plan.role, plan.knocked_out};
+}
+
+TrialKey KeyOf(const model::Trial& trial) {
+  return trial.earlier ? TrialKey{trial.setup, trial.trigger, trial.fresh, trial.repeat} : KeyOf(model::PlanOf(trial));
+}
 
 std::string EncodeKey(const TrialKey& key) {
   std::string out;
@@ -67,6 +75,9 @@ std::string EncodeKey(const TrialKey& key) {
   PutSigned(out, key.trigger.length_ns);
   out += key.fresh ? '\1' : '\0';
   PutSigned(out, key.repeat);
+  if (!key.role) return out;
+  out += static_cast<char>(*key.role);
+  for (const model::Fault& fault : key.knocked_out) PutFault(out, fault);
   return out;
 }
 
@@ -78,18 +89,15 @@ TrialKey DecodeTrialKey(std::string_view bytes) {
     std::string name = reader.Text();
     key.setup.settings.emplace(std::move(name), reader.Text());
   }
-  if (reader.Byte() != '\0') {
-    model::Fault& fault = key.trigger.fault.emplace();
-    fault.site.value = reader.Big(8);
-    fault.kind = static_cast<model::Kind>(reader.Byte());
-    fault.value = static_cast<uint8_t>(reader.Byte());
-  }
+  if (reader.Byte() != '\0') key.trigger.fault = reader.Fault();
   key.trigger.event = reader.Text();
   key.trigger.program = reader.Text();
   key.trigger.instance = static_cast<int>(reader.Signed());
   key.trigger.length_ns = reader.Signed();
   key.fresh = reader.Byte() != '\0';
   key.repeat = static_cast<int>(reader.Signed());
+  if (!reader.AtEnd()) key.role = static_cast<model::TrialRole>(reader.Byte());
+  while (!reader.AtEnd()) key.knocked_out.push_back(reader.Fault());
   return key;
 }
 
@@ -104,6 +112,7 @@ std::string Describe(const TrialKey& key) {
   else
     text += trigger.event.empty() ? "no trigger" : trigger.event;
   if (trigger.length_ns != 0) text += " for " + std::to_string(trigger.length_ns / 1'000'000) + " ms";
+  if (key.role) text += ", " + std::string(ToName(*key.role));
   return text + (key.fresh ? ", fresh" : "") + ", repeat " + std::to_string(key.repeat);
 }
 

@@ -1,8 +1,10 @@
 // store/trial_key.h — which soak trial is meant: a soak under some settings, what triggered it, and the repeat.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/soak.h"
 
@@ -13,10 +15,13 @@ struct TrialKey {
   model::Trigger trigger = {};
   bool fresh = false;
   int repeat = 0;
+  std::optional<model::TrialRole> role = {};  // Absent: the trial is an earlier one. Only those have `fresh`.
+  std::vector<model::Fault> knocked_out = {};
 
   auto operator<=>(const TrialKey&) const = default;
 };
 
+TrialKey KeyOf(const model::TrialPlan& plan);
 TrialKey KeyOf(const model::Trial& trial);
 
 // Bytes whose lexicographic order is that of the keys. Names may hold any byte.

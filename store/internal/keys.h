@@ -13,6 +13,7 @@ inline constexpr std::string_view kVersionKey = "m/version";
 inline constexpr std::string_view kRuns = "r/";
 inline constexpr std::string_view kOutputs = "o/";
 inline constexpr std::string_view kTrials = "t/";
+inline constexpr std::string_view kTrialRecords = "u/";  // Followed by the key of the trial.
 inline constexpr std::string_view kRecords = "n/";
 // It lies behind the range that ForgetAll() deletes.
 inline constexpr std::string_view kTallyKey = "~tally";

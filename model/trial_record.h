@@ -1,0 +1,82 @@
+// model/trial_record.h — everything that was measured in one soak trial, before anybody judged it.
+//
+//   soak/recorder.h => TrialRecord => store/        TrialRecord => soak/judge.h => Trial
+//
+// A record needs no catalogue and no other trial to be judged, so a changed rule can be tried on stored ones.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/role.h"
+#include "model/soak.h"
+
+namespace csnake::model {
+
+// What happened between one look at the system and the next.
+struct TrialLook {
+  int64_t length_ns = 0;
+  std::optional<double> health = {};  // The soak reported this value meanwhile.
+  uint32_t missing = 0;               // Processes that a healthy system has and that do not run.
+  uint64_t held = 0;                  // Times that the knock-out changed what a process did.
+  int64_t cpu_ns = 0;                 // Processor time of the system.
+  // These are read about once a second, and are 0 in the looks between (runner::Pressure).
+  int64_t longest_wait_ns = 0;
+  int64_t machine_busy_ns = 0;
+
+  bool operator==(const TrialLook&) const = default;
+};
+
+// One fault over the course of a trial, summed over all processes.
+struct Series {
+  Fault fault;
+  Role role = {};
+  std::vector<uint64_t> counts = {};   // One for each look.
+  std::vector<uint64_t> time_us = {};  // Loops: the time spent in them, one for each look. Otherwise empty.
+  uint64_t in_health = 0;              // Its count in TrialRecord::healthy_ns.
+  bool ordinary = false;               // Controls show it, so it is no sign of an outage.
+
+  bool operator==(const Series&) const = default;
+};
+
+// How often a fault occurred with these callers, in the processes that lived at the end of the trial.
+struct CallCount {
+  Fault fault;
+  std::array<FunctionId, 2> callers = {};
+  uint64_t before = 0;  // In TrialRecord::before_ns.
+  uint64_t after = 0;   // Since the trigger began.
+
+  bool operator==(const CallCount&) const = default;
+};
+
+struct TrialRecord {
+  TrialPlan plan;
+  bool fresh = false;   // The system was started for this trial.
+  int64_t made_ns = 0;  // Unix time.
+  // The looks before `trigger_begin` are the newest in which this system was at rest.
+  std::vector<TrialLook> looks = {};
+  size_t trigger_begin = 0;
+  size_t trigger_end = 0;
+  std::optional<size_t> released = {};  // Of a knock-out: the first look without it.
+  std::vector<Series> series = {};      // Every fault whose site was reached.
+  // All healthy time of this soak that was seen so far, also in other systems, and its median health.
+  int64_t healthy_ns = 0;
+  std::optional<double> healthy_health = {};
+  double processors = 1;      // That CSnake may use.
+  std::string not_made = {};  // Why the trigger did not take place.
+  std::string missing = {};   // The program of a process that does not run at the end.
+  std::string ending = {};    // How the soak's command ended: "exit 1"; empty: it ran to the end of the trial.
+  bool ended_well = false;    // It ended with 0.
+  int64_t before_ns = 0;      // From the start of the system to the trigger.
+  std::vector<CallCount> calls = {};
+  std::vector<LogLine> log = {};
+  std::string output = {};
+
+  bool operator==(const TrialRecord&) const = default;
+};
+
+}  // namespace csnake::model

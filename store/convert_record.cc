@@ -1,0 +1,146 @@
+// Records of soak trials to and from the schema.
+#include <algorithm>
+
+#include "store/convert.h"
+#include "store/internal/convert_plan.h"
+
+namespace csnake::store {
+namespace {
+
+using store::Put;
+using store::Take;
+
+void Put(const model::TrialLook& look, schema::Look& out) {
+  out.set_length_ns(look.length_ns);
+  if (look.health) out.set_health(*look.health);
+  out.set_missing(look.missing);
+  out.set_held(look.held);
+  out.set_cpu_ns(look.cpu_ns);
+  out.set_longest_wait_ns(look.longest_wait_ns);
+  out.set_machine_busy_ns(look.machine_busy_ns);
+}
+
+bool Take(const schema::Look& stored, model::TrialLook& out) {
+  out = {.length_ns = stored.length_ns(),
+         .health = stored.has_health() ? std::optional(stored.health()) : std::nullopt,
+         .missing = stored.missing(),
+         .held = stored.held(),
+         .cpu_ns = stored.cpu_ns(),
+         .longest_wait_ns = stored.longest_wait_ns(),
+         .machine_busy_ns = stored.machine_busy_ns()};
+  return out.length_ns >= 0;
+}
+
+void Put(const model::Series& series, schema::Series& out) {
+  Put(series.fault, *out.mutable_fault());
+  out.set_role(model::EncodeRole(series.role));
+  if (std::ranges::any_of(series.counts, [](uint64_t count) { return count > 0; }))
+    out.mutable_counts()->Add(series.counts.begin(), series.counts.end());
+  out.mutable_time_us()->Add(series.time_us.begin(), series.time_us.end());
+  out.set_in_health(series.in_health);
+  out.set_ordinary(series.ordinary);
+}
+
+bool Take(const schema::Series& stored, size_t looks, model::Series& out) {
+  const auto role = model::DecodeRole(stored.role());
+  out.role = role.value_or(model::Role{});
+  out.counts.assign(stored.counts().begin(), stored.counts().end());
+  if (out.counts.empty()) out.counts.resize(looks);
+  out.time_us.assign(stored.time_us().begin(), stored.time_us().end());
+  out.in_health = stored.in_health();
+  out.ordinary = stored.ordinary();
+  return role && Take(stored.fault(), out.fault) && out.counts.size() == looks &&
+         (out.time_us.empty() || out.time_us.size() == looks);
+}
+
+void Put(const model::CallCount& call, schema::CallCount& out) {
+  Put(call.fault, *out.mutable_fault());
+  out.set_caller(call.callers[0].value);
+  out.set_second_caller(call.callers[1].value);
+  out.set_before(call.before);
+  out.set_after(call.after);
+}
+
+bool Take(const schema::CallCount& stored, model::CallCount& out) {
+  out.callers = {{{stored.caller()}, {stored.second_caller()}}};
+  out.before = stored.before();
+  out.after = stored.after();
+  return Take(stored.fault(), out.fault);
+}
+
+void Put(const model::TrialPlan& plan, schema::TrialRecord& out) {
+  Put(plan.setup, *out.mutable_setup());
+  Put(plan.trigger, *out.mutable_trigger());
+  out.set_role(static_cast<uint32_t>(plan.role));
+  Put(plan.knocked_out, *out.mutable_knocked_out());
+  out.set_repeat(plan.repeat);
+}
+
+bool Take(const schema::TrialRecord& stored, model::TrialPlan& out) {
+  out.repeat = stored.repeat();
+  return Take(stored.setup(), out.setup) && Take(stored.trigger(), out.trigger) && Take(stored.role(), out.role) &&
+         Take(stored.knocked_out(), out.knocked_out);
+}
+
+bool TakeCourse(const schema::TrialRecord& stored, model::TrialRecord& out) {
+  for (const schema::Look& look : stored.looks())
+    if (!Take(look, out.looks.emplace_back())) return false;
+  for (const schema::Series& series : stored.series())
+    if (!Take(series, out.looks.size(), out.series.emplace_back())) return false;
+  for (const schema::CallCount& call : stored.calls())
+    if (!Take(call, out.calls.emplace_back())) return false;
+  out.trigger_begin = stored.trigger_begin();
+  out.trigger_end = stored.trigger_end();
+  if (stored.has_released()) out.released = stored.released();
+  const size_t released = out.released.value_or(out.trigger_end);
+  return out.trigger_begin <= out.trigger_end && out.trigger_end <= released && released <= out.looks.size();
+}
+
+}  // namespace
+
+std::string EncodeTrialRecord(const model::TrialRecord& record) {
+  schema::TrialRecord out;
+  Put(record.plan, out);
+  out.set_fresh(record.fresh);
+  out.set_made_ns(record.made_ns);
+  for (const model::TrialLook& look : record.looks) Put(look, *out.add_looks());
+  out.set_trigger_begin(record.trigger_begin);
+  out.set_trigger_end(record.trigger_end);
+  if (record.released) out.set_released(*record.released);
+  for (const model::Series& series : record.series) Put(series, *out.add_series());
+  out.set_healthy_ns(record.healthy_ns);
+  if (record.healthy_health) out.set_healthy_health(*record.healthy_health);
+  out.set_processors(record.processors);
+  out.set_not_made(record.not_made);
+  out.set_missing(record.missing);
+  out.set_ending(record.ending);
+  out.set_ended_well(record.ended_well);
+  out.set_before_ns(record.before_ns);
+  for (const model::CallCount& call : record.calls) Put(call, *out.add_calls());
+  Put(record.log, *out.mutable_log());
+  out.set_output(record.output);
+  return out.SerializeAsString();
+}
+
+model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std::string_view what) {
+  schema::TrialRecord stored;
+  model::TrialRecord record;
+  if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || !Take(stored, record.plan) ||
+      !TakeCourse(stored, record))
+    return Corrupt(what);
+  record.fresh = stored.fresh();
+  record.made_ns = stored.made_ns();
+  record.healthy_ns = stored.healthy_ns();
+  if (stored.has_healthy_health()) record.healthy_health = stored.healthy_health();
+  record.processors = stored.processors();
+  record.not_made = stored.not_made();
+  record.missing = stored.missing();
+  record.ending = stored.ending();
+  record.ended_well = stored.ended_well();
+  record.before_ns = stored.before_ns();
+  Take(stored.log(), record.log);
+  record.output = stored.output();
+  return record;
+}
+
+}  // namespace csnake::store

@@ -1,0 +1,11 @@
+// store/internal/earlier_trial.h — migration of trials that were stored without a role. Private to store/.
+#pragma once
+
+#include "model/soak.h"
+
+namespace csnake::store {
+
+// Fills in the role, the failures and the health of such a trial from what it has. Its outcome stays.
+void MigrateEarlier(model::Trial& trial);
+
+}  // namespace csnake::store
