@@ -52,8 +52,31 @@ struct SoakEvent {
   std::string kill;        // ... are killed ...
   std::string restart;     // ... or are killed and started again with the same arguments.
   std::string match = {};  // Only those in whose command line this regular expression is found; empty: all.
+  std::string join = {};   // A server of the soak: it is ended, and started again with an empty folder.
+  bool of_server = false;  // `pause`, `kill` or `restart` names a server of the soak, and no program.
 
   bool operator==(const SoakEvent&) const = default;
+};
+
+// When a server can be used. At most one is set; none: as soon as it runs.
+struct Ready {
+  std::string port = {};              // The NAME of a {port:NAME}, or a number: it accepts connections.
+  std::string log = {};               // Its output has this text.
+  std::vector<std::string> run = {};  // This command ends with 0.
+
+  bool operator==(const Ready&) const = default;
+};
+
+// One entry of a soak's `servers`: a program that CSnake starts, and so can start again.
+struct Server {
+  std::string name;
+  std::vector<std::string> run;
+  std::map<std::string, std::string> env = {};
+  std::vector<std::string> after = {};               // Servers that are ready before it starts.
+  std::vector<std::vector<std::string>> setup = {};  // Commands that prepare its empty {dir}, such as initdb.
+  Ready ready = {};
+
+  bool operator==(const Server&) const = default;
 };
 
 // One entry of `soaks`: a command that keeps the system under steady load until it is ended.
@@ -68,8 +91,16 @@ struct Soak {
   std::string health = {};                   // A line that it prints, with the number: "ops/s: {number}".
   std::vector<std::string> health_run = {};  // Or a command that prints a number.
   std::vector<SoakEvent> events = {};
-  int cpus = 1;  // How many of the parallel jobs it counts for.
+  int cpus = 1;                                      // How many of the parallel jobs it counts for.
+  std::vector<Server> servers = {};                  // With them, `run` is the load alone.
+  std::vector<std::vector<std::string>> setup = {};  // Commands between the start of the servers and the load.
+  double rate = 0;                                   // What {rate} stands for; 0: the soak has none.
+  std::string health_tool = {};                      // Or the name of a load tool whose output CSnake knows.
+  std::string health_counter = {};                   // Or a line with a running total: "done: {number}".
 
+  bool ReportsHealth() const {
+    return !health.empty() || !health_run.empty() || !health_tool.empty() || !health_counter.empty();
+  }
   bool operator==(const Soak&) const = default;
 };
 
