@@ -69,6 +69,9 @@ class Soak {
   virtual LogCounts TakeLogs() = 0;
   // End of what it printed, at most 16 KiB.
   virtual std::string Output() const = 0;
+  // Why no health has been read so far, in whole sentences: the nearest line that it printed, and what to change.
+  // Empty when it has reported its health, or is not meant to.
+  virtual std::string WhyNoHealth() const { return ""; }
 };
 
 // Every choice of `vary`, in the order of csnake.yml; one without settings when nothing varies.
