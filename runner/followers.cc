@@ -69,6 +69,13 @@ bool HasSection(int file) {
 
 }  // namespace
 
+std::vector<pid_t> Descendants() {
+  std::vector<pid_t> processes;
+  AddChildren(getpid(), processes);
+  for (size_t i = 0; i < processes.size(); ++i) AddChildren(processes[i], processes);
+  return processes;
+}
+
 Followers::Followers(const char* spools) {
   struct stat page{};
   if (spools != nullptr && *spools != '\0' && stat((std::string(spools) + "/" CSNAKE_PAGE_FILE).c_str(), &page) == 0)
@@ -99,12 +106,8 @@ bool Followers::Follows(pid_t pid) const {
 
 void Followers::Look() {
   if (page_inode_.empty()) return;
-  std::vector<pid_t> processes;
   std::map<pid_t, File> suspects;
-  AddChildren(getpid(), processes);
-  for (size_t i = 0; i < processes.size(); ++i) {
-    const pid_t pid = processes[i];
-    AddChildren(pid, processes);
+  for (const pid_t pid : Descendants()) {
     File program;
     if (!HasFaultPoints(pid, program) || Follows(pid)) continue;
     suspects[pid] = program;

@@ -76,7 +76,8 @@ int StartSupervisor(const Command& command, int report, pid_t& pid) {
                                      std::to_string(command.timeout_ns),
                                      command.leaves_running ? "1" : "0",
                                      command.directory,
-                                     command.output};
+                                     command.output,
+                                     std::to_string(command.grace_ns)};
   arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
   posix_spawnattr_t attributes;
   posix_spawn_file_actions_t actions;
@@ -150,10 +151,14 @@ struct Process::State {
       std::this_thread::sleep_for(std::chrono::milliseconds(std::min(ms, 2)));
   }
 
+  void AskToEnd() {
+    if (!killed && !IsOver()) killed = kill(supervisor, SIGTERM) == 0;
+  }
+
   // Asks the supervisor to kill the run when `stop` says so.
   void Await(const std::atomic<int>& stop, int kill_at) {
     while (!IsOver()) {
-      if (!killed && stop.load() >= kill_at) killed = kill(supervisor, SIGTERM) == 0;
+      if (stop.load() >= kill_at) AskToEnd();
       if (killed) kill(supervisor, SIGCONT);  // A stopped supervisor would never see the request.
       Pause(kLookMs);
     }
@@ -197,6 +202,8 @@ Result<void> Process::AwaitStart() {
 bool Process::Running() { return !(*state_->report).ended && !state_->IsOver(); }
 
 bool Process::Gone() { return state_->IsOver(); }
+
+void Process::AskToEnd() { state_->AskToEnd(); }
 
 Result<Exit> Process::Wait(const std::atomic<int>& stop, int kill_at) {
   state_->Await(stop, kill_at);

@@ -29,8 +29,13 @@ struct Command {
   std::string output;  // File that is made for stdout and stderr.
   int64_t timeout_ns = 0;
   bool leaves_running = false;  // What it leaves running is not killed at its end, but with its Process.
+  // Above 0: however the run ends, its processes get SIGTERM first, and SIGKILL if they still run after this time.
+  int64_t grace_ns = 0;
 };
 
+// The grace period of a soak's programs. It is enough to remove a pid file or to run a shell's trap on a busy machine,
+// and a system that ignores SIGTERM costs this much at each end.
+inline constexpr int64_t kSystemGraceNs = 3'000'000'000;
 inline constexpr int64_t kNoTimeout = int64_t{1} << 60;
 
 struct Exit {
@@ -57,13 +62,15 @@ class Process {
   static model::Result<Process> Start(const Command& command);
   Process(Process&&) noexcept;
   Process& operator=(Process&&) noexcept;
-  ~Process();  // Kills it, and what it left running, and waits until they are gone.
+  ~Process();  // Ends it, and what it left running, and waits until they are gone.
 
   // Blocks until the program has begun. Errors: kUnavailable  it could not be started.
   model::Result<void> AwaitStart();
   // Not blocking. Gone: what it left running has ended, too.
   bool Running();
   bool Gone();
+  // Begins what the destructor does, without blocking, so that several programs share one grace period.
+  void AskToEnd();
   // Blocks until it is over. Errors: as Execute().
   model::Result<Exit> Wait(const std::atomic<int>& stop, int kill_at = kStopNow);
   // How it ended, when it is not Running(). Errors: as Execute().

@@ -178,6 +178,7 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
     if (error != nullptr) return std::unexpected(*error);
   const std::string where = soak.dir.empty() ? config.root : (std::filesystem::path(config.root) / soak.dir).string();
   Command command{*arguments, *environment, where, path + "/output", kNoTimeout};
+  command.grace_ns = kSystemGraceNs;
   // What asks for the health is no part of the system: it neither counts nor makes a fault.
   Command asking{*health, *environment, where, path + "/health", kHealthTimeout};
   SetVariable(asking.environment, CSNAKE_ENV_SPOOL "=");

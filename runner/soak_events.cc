@@ -131,6 +131,7 @@ Result<void> SoakEvents::Start(const std::string& event, Command command) {
   command.output = base_.output + "-event-" + std::to_string(outputs_++);
   command.timeout_ns = kNoTimeout;
   command.leaves_running = true;
+  command.grace_ns = kSystemGraceNs;
   auto process = Process::Start(command);
   if (!process) return std::unexpected(process.error());
   tree_.AddSupervisor(process->supervisor());

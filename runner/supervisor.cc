@@ -17,6 +17,9 @@
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
+#include <initializer_list>
+#include <ranges>
+#include <vector>
 
 #include "runner/followers.h"
 #include "runtime/spool.h"
@@ -29,6 +32,7 @@ constexpr int64_t kLook = kSecond / 2;          // How often the output's size a
 constexpr int64_t kFirstLook = kSecond / 16;    // and how soon at first: most tests are short.
 constexpr off_t kOutputMax = off_t{32} << 20;   // Run directories may be in memory: output beyond it starts anew.
 constexpr int64_t kKillPatience = 5 * kSecond;  // A process in an uninterruptible call may never go.
+constexpr int kStopRounds = 20;                 // Of looking for processes that began while the others were stopped.
 
 struct Launch {
   char* const* arguments;
@@ -37,6 +41,7 @@ struct Launch {
   int64_t timeout_ns;
   bool leaves_running;
   pid_t owner;
+  int64_t grace_ns;
 };
 
 int64_t Now() {
@@ -47,6 +52,15 @@ int64_t Now() {
 
 timespec ToTimespec(int64_t ns) {
   return {static_cast<time_t>(ns / kSecond), static_cast<decltype(timespec::tv_nsec)>(ns % kSecond)};
+}
+
+// Returns the first of these signals that comes within `ns`, or -1.
+int AwaitSignal(std::initializer_list<int> numbers, int64_t ns) {
+  sigset_t awaited;
+  sigemptyset(&awaited);
+  for (const int number : numbers) sigaddset(&awaited, number);
+  const timespec wait = ToTimespec(std::max<int64_t>(ns, 0));
+  return sigtimedwait(&awaited, nullptr, &wait);
 }
 
 void CloseAllFrom(unsigned first) {
@@ -100,6 +114,14 @@ bool KillChildren(const char* list_path) {
   return true;
 }
 
+// Reaps what has ended. False when there is no process left.
+bool ReapAny() {
+  pid_t reaped = 0;
+  while ((reaped = waitpid(-1, nullptr, WNOHANG)) > 0) {
+  }
+  return reaped == 0;
+}
+
 // Kills and reaps until nothing is left: what a killed process leaves behind becomes a child in the next round.
 void KillAll(pid_t group, bool group_exists) {
   char path[64] = "/proc/thread-self/children";
@@ -107,12 +129,42 @@ void KillAll(pid_t group, bool group_exists) {
   const int64_t begin = Now();
   while (Now() - begin < kKillPatience) {
     if (!KillChildren(path) && group > 0) kill(-group, SIGKILL);
-    pid_t reaped = 0;
-    while ((reaped = waitpid(-1, nullptr, WNOHANG)) > 0) {
-    }
-    if (reaped < 0 && errno == ECHILD) return;
+    if (!ReapAny()) return;
     const timespec pause = ToTimespec(kSecond / 1000);
     nanosleep(&pause, nullptr);
+  }
+}
+
+// Stops every descendant, and returns them, parents before their children.
+std::vector<pid_t> StopAll() {
+  std::vector<pid_t> stopped;
+  for (int round = 0; round < kStopRounds; ++round) {
+    const size_t before = stopped.size();
+    for (const pid_t pid : Descendants())
+      if (std::ranges::count(stopped, pid) == 0 && kill(pid, SIGSTOP) == 0) stopped.push_back(pid);
+    if (stopped.size() == before) break;
+  }
+  return stopped;
+}
+
+// Sends one SIGTERM to every descendant. They are stopped meanwhile, so that no process begins unseen, and none that a
+// handler starts for its clean-up gets the signal. Children continue first, so that no parent sees a stopped child.
+void AskAllToEnd(pid_t group) {
+  std::vector<pid_t> processes = StopAll();
+  if (processes.empty() && group > 0) processes.push_back(-group);  // The kernel does not list children.
+  for (const pid_t pid : processes) kill(pid, SIGTERM);
+  for (const pid_t pid : std::views::reverse(processes)) kill(pid, SIGCONT);
+}
+
+// Ends every descendant: by SIGTERM if the run has a grace period, and what is left after it by SIGKILL.
+void EndAll(const Launch& launch, pid_t group, bool group_exists) {
+  if (launch.grace_ns == 0) return KillAll(group, group_exists);
+  if (!ReapAny()) return;
+  AskAllToEnd(group);
+  const int64_t end = Now() + launch.grace_ns;
+  while (ReapAny()) {
+    if (Now() >= end) return KillAll(group, false);
+    AwaitSignal({SIGCHLD}, end - Now());
   }
 }
 
@@ -133,12 +185,9 @@ bool Reap(pid_t target, Report& report) {
   return pid == 0;
 }
 
-// Until the target has ended, its time is over, or `keeper` is gone. Other signals stay blocked: they come from a target
-// that signals its parent.
+// Until the target has ended, its time is over, or `keeper` is gone or wants the end. Other signals stay blocked: they
+// come from a target that signals its parent.
 void Await(const Launch& launch, pid_t keeper, int64_t begin, pid_t target, Report& report) {
-  sigset_t awaited;
-  sigemptyset(&awaited);
-  for (const int number : {SIGCHLD, SIGHUP}) sigaddset(&awaited, number);
   Followers followers(getenv(CSNAKE_ENV_SPOOL));
   int64_t pause = kFirstLook;
   int64_t next_look = begin + pause;
@@ -146,9 +195,8 @@ void Await(const Launch& launch, pid_t keeper, int64_t begin, pid_t target, Repo
     const int64_t now = Now();
     const int64_t left = begin + launch.timeout_ns - now;
     if ((report.timed_out = left <= 0)) return;
-    const timespec wait = ToTimespec(std::min(left, std::max<int64_t>(next_look - now, 0)));
-    sigtimedwait(&awaited, nullptr, &wait);
-    if (getppid() != keeper) return;
+    AwaitSignal({SIGCHLD, SIGHUP}, std::min(left, next_look - now));
+    if (getppid() != keeper || report.must_end) return;
     if (Now() < next_look) continue;
     BoundOutput(launch.output);
     followers.Look();
@@ -176,24 +224,36 @@ void BeParent(const Launch& launch, pid_t keeper, Report& report) {
   if (target > 0) {
     Await(launch, keeper, begin, target, report);
     report.wall_ns = Now() - begin;
-    KillAll(target, !report.ended);
+    EndAll(launch, target, !report.ended);
   }
   report.finished = true;
+}
+
+// Whether the target's parent has ended. It is continued when it was stopped.
+bool HasEnded(pid_t parent) {
+  int status = 0;
+  if (waitpid(parent, &status, WNOHANG | WUNTRACED) != parent) return false;
+  if (WIFSTOPPED(status)) kill(parent, SIGCONT);
+  return !WIFSTOPPED(status);
 }
 
 // Waits for the end of the target's parent. False when csnake wants an end first, or is gone itself. The kernel also
 // sends SIGHUP when only the thread ended that started this run, so the signal alone says nothing.
 bool AwaitParent(pid_t parent, pid_t owner) {
-  sigset_t awaited;
-  sigemptyset(&awaited);
-  for (const int number : {SIGCHLD, SIGTERM, SIGHUP}) sigaddset(&awaited, number);
-  while (sigwaitinfo(&awaited, nullptr) != SIGTERM && getppid() == owner) {
-    int status = 0;
-    if (waitpid(parent, &status, WNOHANG | WUNTRACED) != parent) continue;
-    if (!WIFSTOPPED(status)) return true;
-    kill(parent, SIGCONT);
-  }
+  while (AwaitSignal({SIGCHLD, SIGTERM, SIGHUP}, kLook) != SIGTERM && getppid() == owner)
+    if (HasEnded(parent)) return true;
   return false;
+}
+
+// The target dies with its parent, so a run with a grace period is ended by that parent.
+void EndParent(const Launch& launch, pid_t parent, Report& report) {
+  if (launch.grace_ns > 0) {
+    report.must_end = true;
+    kill(parent, SIGHUP);
+    for (const int64_t end = Now() + launch.grace_ns + kSecond; Now() < end; AwaitSignal({SIGCHLD}, end - Now()))
+      if (HasEnded(parent)) return;
+  }
+  kill(parent, SIGKILL);
 }
 
 void ReportKilledParent(const Launch& launch, int64_t begin, Report& report) {
@@ -222,10 +282,13 @@ void Supervise(const Launch& launch, Report& report) {
     return;
   }
   const bool parent_ended = AwaitParent(parent, launch.owner);
-  if (!parent_ended) kill(parent, SIGKILL);
-  if (parent_ended && report.finished) return;
-  KillAll(report.target, report.target > 0 && !report.ended);
-  if (parent_ended && !report.ended) ReportKilledParent(launch, begin, report);
+  if (!parent_ended) {
+    EndParent(launch, parent, report);
+    return KillAll(report.target, report.target > 0 && !report.ended && !report.finished);
+  }
+  if (report.finished) return;
+  EndAll(launch, report.target, report.target > 0 && !report.ended);
+  if (!report.ended) ReportKilledParent(launch, begin, report);
 }
 
 }  // namespace
@@ -236,12 +299,10 @@ int main(int count, char** arguments) {
   if (count <= kSupervisorArguments) return 2;
   void* memory = mmap(nullptr, sizeof(Report), PROT_READ | PROT_WRITE, MAP_SHARED, kReportFile, 0);
   if (memory == MAP_FAILED) return 2;
-  const Launch launch{arguments + kSupervisorArguments,
-                      arguments[4],
-                      arguments[5],
-                      strtoll(arguments[2], nullptr, 10),
-                      arguments[3][0] == '1',
-                      static_cast<pid_t>(strtol(arguments[1], nullptr, 10))};
+  const Launch launch{
+      arguments + kSupervisorArguments,   arguments[4],           arguments[5],
+      strtoll(arguments[2], nullptr, 10), arguments[3][0] == '1', static_cast<pid_t>(strtol(arguments[1], nullptr, 10)),
+      strtoll(arguments[6], nullptr, 10)};
   Supervise(launch, *static_cast<Report*>(memory));
   return 0;
 }

@@ -17,9 +17,9 @@
 namespace csnake::runner {
 
 // Its arguments: csnake's process id, the time limit in ns, "1" when what the target leaves running goes on after its
-// end and "0" when it is killed, the working directory, a file for stdout and stderr that exists, then the target's
-// command. Its environment is the target's. All signals are blocked.
-inline constexpr int kSupervisorArguments = 6;  // With its own name.
+// end and "0" when it is killed, the working directory, a file for stdout and stderr that exists, the time from SIGTERM
+// to SIGKILL in ns, then the target's command. Its environment is the target's. All signals are blocked.
+inline constexpr int kSupervisorArguments = 7;  // With its own name.
 inline constexpr int kReportFile = 3;           // Descriptor of the memory file with the report.
 
 // csnake may read it at any time. Who reads a flag first and then what it speaks of sees that whole.
@@ -30,6 +30,7 @@ struct Report {
   int target;                  // Its process id, and that of its group; 0 before it began.
   int wait_status;             // As of waitpid, when `ended`.
   std::atomic<bool> ended;     // The target ended by itself.
+  std::atomic<bool> must_end;  // The first process tells the second to end the run.
   bool timed_out;
   bool finished;  // The supervisor came to its end: the other fields hold.
   int64_t wall_ns;

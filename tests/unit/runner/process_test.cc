@@ -50,6 +50,16 @@ class ProcessTest : public testing::Test {
     for (int i = 0; i < 500 && Pids().size() < 3; ++i) std::this_thread::sleep_for(std::chrono::milliseconds(10));
     return Pids().size() == 3;
   }
+  // A shell with a slow clean-up, a stopped child in another session that has one too, and a child that has none.
+  Command System(int64_t grace_ns) {
+    std::ofstream(directory_ / "child.sh") << "trap 'touch child-clean; exit' TERM; echo $$ >> pids; kill -STOP $$";
+    Command command = Shell(
+        "trap 'sleep 0.1 && touch clean; exit' TERM; setsid sh child.sh & child=$!; sleep 100 & echo $! >> pids;"
+        "until grep -q stopped /proc/$child/status; do sleep 0.01; done; echo $$ >> pids; wait");
+    command.grace_ns = grace_ns;
+    return command;
+  }
+  bool CleanedUp() { return fs::exists(directory_ / "clean") && fs::exists(directory_ / "child-clean"); }
   void ExpectAllGone() {
     for (const pid_t pid : Pids()) {
       int tries = 0;
@@ -143,6 +153,50 @@ TEST_F(ProcessTest, KillingCsnakeLeavesNothingRunning) {
   kill(csnake, SIGKILL);
   waitpid(csnake, nullptr, 0);
   ExpectAllGone();
+}
+
+// The grace period is longer than the test may take, so waiting it out would fail.
+TEST_F(ProcessTest, ASystemCleansUpAndIsNotWaitedForLonger) {
+  {
+    const auto system = Process::Start(System(3600 * kSecond));
+    ASSERT_TRUE(AwaitPids());
+  }
+  EXPECT_TRUE(CleanedUp());
+  ExpectAllGone();
+}
+
+TEST_F(ProcessTest, ASystemCleansUpWhenCsnakeIsKilled) {
+  const Command command = System(20 * kSecond);
+  const pid_t csnake = fork();
+  if (csnake == 0) {
+    (void)Execute(command, stop_);
+    _exit(0);
+  }
+  ASSERT_TRUE(AwaitPids());
+  kill(csnake, SIGKILL);
+  waitpid(csnake, nullptr, 0);
+  ExpectAllGone();
+  EXPECT_TRUE(CleanedUp());
+}
+
+TEST_F(ProcessTest, ASystemThatIgnoresSigtermIsKilled) {
+  Command command =
+      Shell("trap '' TERM; for i in 1 2; do setsid sleep 100 & echo $! >> pids; done; echo $$ >> pids; wait");
+  command.grace_ns = kSecond / 10;
+  auto system = Process::Start(command);
+  ASSERT_TRUE(AwaitPids());
+  system->AskToEnd();
+  ExpectAllGone();
+  EXPECT_EQ(system->Wait(stop_).error().code, model::Code::kInterrupted);
+}
+
+TEST_F(ProcessTest, ATestGetsNoGracePeriod) {
+  {
+    const auto test = Process::Start(System(0));
+    ASSERT_TRUE(AwaitPids());
+  }
+  ExpectAllGone();
+  EXPECT_FALSE(fs::exists(directory_ / "clean"));
 }
 
 TEST_F(ProcessTest, TailBeginsWithALine) {
