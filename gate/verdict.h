@@ -31,6 +31,7 @@ struct Finding {
   Story story = {};  // As it is now; of what is gone, as the baseline has it.
   Status status = Status::kNew;
   std::optional<size_t> now = {};         // Index into the stories of now.
+  std::optional<size_t> damage = {};      // Index into Findings::damage; `now` is no index of a cluster then.
   std::optional<Decision> decision = {};  // From the triage, also one that expired.
   bool expired = false;
   bool fatal = false;  // It fails the build, unless it does not happen again.
