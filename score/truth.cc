@@ -61,21 +61,29 @@ Tags FindTags(const std::string& root) {
   return tags;
 }
 
+std::set<Place> ReadPlaces(input::Fields& fields, const char* key, const Tags& tags) {
+  std::set<Place> places;
+  for (const std::string& tag : fields.Texts(key)) {
+    if (const auto found = tags.find(tag); found != tags.end())
+      places.insert(found->second.begin(), found->second.end());
+    else
+      fields.Complain("no source line carries `// [truth: " + tag + "]`");
+  }
+  return places;
+}
+
 Result<Hop> ReadHop(const input::Node& node, const Tags& tags, const std::string& file) {
-  input::Fields fields(file, node, {"kind", "at", "function"});
+  input::Fields fields(file, node, {"kind", "at", "work", "limits", "function"});
   const auto kind = model::KindFromName(fields.Text("kind"));
   if (!kind) fields.Complain("unknown kind `" + fields.Text("kind") + "`");
-  Hop hop{kind.value_or(model::Kind::kDelay), {}, fields.Text("kind")};
-  for (const std::string& tag : fields.Texts("at")) {
-    const auto found = tags.find(tag);
-    if (found == tags.end()) {
-      fields.Complain("no source line carries `// [truth: " + tag + "]`");
-      break;
-    }
-    hop.places.insert(found->second.begin(), found->second.end());
-    hop.label += " " + found->first;
-  }
+  Hop hop{.kind = kind.value_or(model::Kind::kDelay),
+          .places = ReadPlaces(fields, "at", tags),
+          .label = fields.Text("kind"),
+          .limits = ReadPlaces(fields, "limits", tags),
+          .work = ReadPlaces(fields, "work", tags)};
+  for (const std::string& tag : fields.Texts("at")) hop.label += " " + tag;
   if (hop.places.empty()) fields.Complain("a hop needs `at: [NAME]`");
+  if (!hop.work.empty() && hop.kind != model::Kind::kDelay) fields.Complain("only a hop of kind `delay` has `work`");
   return fields.End(std::move(hop));
 }
 

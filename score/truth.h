@@ -21,6 +21,8 @@ struct Hop {
   model::Kind kind;
   std::set<Place> places;
   std::string label;
+  std::set<Place> limits = {};  // The time-outs and limits that make its error, or that give its loop more work.
+  std::set<Place> work = {};    // Of a loop: other loops, whose extra work holds it up.
 };
 
 struct Entry {

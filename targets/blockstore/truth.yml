@@ -1,5 +1,6 @@
 version: 1
 system: blockstore
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: HDFS-17661
     story: >-
@@ -7,8 +8,8 @@ cycles:
       data nodes time out meanwhile; a data node whose report failed refuses new replicas; a stream group that loses a
       pipeline rolls all of its streams and leaves the old files to lease recovery.
     hops:
-      - {kind: delay, at: [LEASE_RECOVERY_LOOP], function: "blockstore::NameNode::RecoverLeases"}
-      - {kind: throw, at: [IBR_RPC_ERROR], function: "blockstore::NameNodeStub::ReportBlocks"}
+      - {kind: delay, at: [LEASE_RECOVERY_LOOP], limits: [LEASE_TIMEOUT], function: "blockstore::NameNode::RecoverLeases"}
+      - {kind: throw, at: [IBR_RPC_ERROR], limits: [RPC_TIMEOUT], function: "blockstore::NameNodeStub::ReportBlocks"}
       - {kind: throw, at: [PIPELINE_ERROR], function: "blockstore::FileWriter::Send"}
     tests:
       "LEASE_RECOVERY_LOOP->IBR_RPC_ERROR": [CrashedWriter.OpenFilesAreRecovered]
@@ -25,7 +26,7 @@ cycles:
       together with what came in between, and all of it is applied once more.
     hops:
       - {kind: delay, at: [IBR_APPLY_LOOP], function: "blockstore::NameNode::ApplyReport"}
-      - {kind: throw, at: [IBR_RPC_ERROR], function: "blockstore::NameNodeStub::ReportBlocks"}
+      - {kind: throw, at: [IBR_RPC_ERROR], limits: [RPC_TIMEOUT], function: "blockstore::NameNodeStub::ReportBlocks"}
     tests:
       "IBR_APPLY_LOOP->IBR_RPC_ERROR": [PromptReports.ASlowAndTwoFastWritersAreReportedSoon]
       "IBR_RPC_ERROR->IBR_APPLY_LOOP": [ThrottledReports.ManyBlocksTravelInOneReport]
@@ -39,7 +40,7 @@ cycles:
       which makes more blocks to delete and to cache.
     hops:
       - {kind: delay, at: [COMMAND_LOOP], function: "blockstore::DataNode::ExecuteCommands"}
-      - {kind: negation, at: [IS_STALE], function: "blockstore::NameNode::CheckReplicas"}
+      - {kind: negation, at: [IS_STALE], limits: [IS_STALE, STALE_AFTER], function: "blockstore::NameNode::CheckReplicas"}
       - {kind: throw, at: [COMPLETE_ERROR], function: "blockstore::FileWriter::Close"}
     tests:
       "COMMAND_LOOP->IS_STALE": [HotFile.IsCachedWhileOthersWrite]
@@ -56,7 +57,7 @@ cycles:
       have written so far is deleted.
     hops:
       - {kind: delay, at: [DELETION_LOOP], function: "blockstore::DataNode::DeleteReplicas"}
-      - {kind: negation, at: [DATANODE_TIMEOUT], function: "blockstore::NameNode::CheckNodes"}
+      - {kind: negation, at: [DATANODE_TIMEOUT], limits: [DATANODE_TIMEOUT, DEAD_AFTER], function: "blockstore::NameNode::CheckNodes"}
       - {kind: throw, at: [PIPELINE_ERROR], function: "blockstore::FileWriter::Send"}
     tests:
       "DELETION_LOOP->DATANODE_TIMEOUT": [DeletedFiles.MakeRoomForNewOnes]
@@ -72,7 +73,7 @@ cycles:
       superseded then and not accepted. The node asks for another one at once, which supersedes the second while that runs.
     hops:
       - {kind: delay, at: [BLOCK_RECOVERY_LOOP], function: "blockstore::DataNode::RecoverBlocks"}
-      - {kind: throw, at: [RECOVERY_ERROR], function: "blockstore::NameNodeStub::CommitRecovery"}
+      - {kind: throw, at: [RECOVERY_ERROR], limits: [RECOVERY_RETRY], function: "blockstore::NameNodeStub::CommitRecovery"}
     tests:
       "BLOCK_RECOVERY_LOOP->RECOVERY_ERROR": [CrashedWriter.OpenFilesAreRecovered]
       "RECOVERY_ERROR->BLOCK_RECOVERY_LOOP": [CrashedWriter.ItsLastBlockIsFinished]
@@ -85,9 +86,9 @@ cycles:
       again. While the name node applies that, heartbeats wait, and the node is given up; what it had is copied once more.
     hops:
       - {kind: delay, at: [TRANSFER_LOOP], function: "blockstore::TransferQueue::Run"}
-      - {kind: throw, at: [TRANSFER_LATE, TRANSFER_REFUSED], function: "blockstore::TransferQueue::Send"}
+      - {kind: throw, at: [TRANSFER_LATE, TRANSFER_REFUSED], limits: [TRANSFER_LATE], function: "blockstore::TransferQueue::Send"}
       - {kind: delay, at: [IBR_APPLY_LOOP], function: "blockstore::NameNode::ApplyReport"}
-      - {kind: negation, at: [DATANODE_TIMEOUT], function: "blockstore::NameNode::CheckNodes"}
+      - {kind: negation, at: [DATANODE_TIMEOUT], limits: [DATANODE_TIMEOUT, DEAD_AFTER], function: "blockstore::NameNode::CheckNodes"}
     tests:
       "TRANSFER_LOOP->TRANSFER_LATE": [HurriedNode.HandsOverItsReplicasInTime]
       "TRANSFER_LATE->IBR_APPLY_LOOP": [LeavingNode.HandsOverItsReplicas]
@@ -103,7 +104,7 @@ cycles:
       given up. When it is back it reports all that it has, and is given up for that.
     hops:
       - {kind: delay, at: [IBR_APPLY_LOOP], function: "blockstore::NameNode::ApplyReport"}
-      - {kind: negation, at: [DATANODE_TIMEOUT], function: "blockstore::NameNode::CheckNodes"}
+      - {kind: negation, at: [DATANODE_TIMEOUT], limits: [DATANODE_TIMEOUT, DEAD_AFTER], function: "blockstore::NameNode::CheckNodes"}
     tests:
       "IBR_APPLY_LOOP->DATANODE_TIMEOUT": [OneConnection.CarriesReportsBetweenHeartbeats]
       "DATANODE_TIMEOUT->IBR_APPLY_LOOP": [KnownNodes.TakeBlocksInTurn, CachedWrites.NewBlocksGoToTheCache]
@@ -116,9 +117,9 @@ cycles:
       refused takes no new replicas, so pipelines fail and what they had is written once more.
     hops:
       - {kind: delay, at: [PACKET_LOOP], function: "blockstore::DataNode::Receive"}
-      - {kind: throw, at: [RECOVERY_BUSY], function: "blockstore::DataNode::RecoverBlock"}
+      - {kind: throw, at: [RECOVERY_BUSY], limits: [LEASE_TIMEOUT], function: "blockstore::DataNode::RecoverBlock"}
       - {kind: throw, at: [IBR_RPC_ERROR], function: "blockstore::NameNodeStub::ReportBlocks"}
-      - {kind: throw, at: [PIPELINE_ERROR], function: "blockstore::FileWriter::Send"}
+      - {kind: throw, at: [PIPELINE_ERROR], limits: [RPC_TIMEOUT], function: "blockstore::FileWriter::Send"}
     tests:
       "PACKET_LOOP->RECOVERY_BUSY": [CrashedWriter.ItsLargeBlockIsFinished]
       "RECOVERY_BUSY->IBR_RPC_ERROR": [CrashedWriter.OpenFilesAreRecovered]
@@ -134,7 +135,7 @@ cycles:
       with it. They register and report all that they have, and all of that has to get into the edit log.
     hops:
       - {kind: delay, at: [EDIT_FLUSH_LOOP], function: "blockstore::EditLog::FlushLoop"}
-      - {kind: throw, at: [IBR_RPC_ERROR], function: "blockstore::NameNodeStub::ReportBlocks"}
+      - {kind: throw, at: [IBR_RPC_ERROR], limits: [FAILOVER_AFTER], function: "blockstore::NameNodeStub::ReportBlocks"}
     tests:
       "EDIT_FLUSH_LOOP->IBR_RPC_ERROR": [NameNodePair.StaysWithOneThatKeepsUp]
       "IBR_RPC_ERROR->EDIT_FLUSH_LOOP": [LargeNode.ReportsOnlyWhatIsNew]
@@ -146,8 +147,8 @@ cycles:
       Block reports and heartbeats share a connection. Node checks keep the name space locked, so a node whose report waits for it
       is given up. That goes through all of its blocks within the next check, with the name space locked.
     hops:
-      - {kind: negation, at: [DATANODE_TIMEOUT], function: "blockstore::NameNode::CheckNodes"}
-      - {kind: delay, at: [NODE_CHECK_LOOP], function: "blockstore::NameNode::CheckNodes"}
+      - {kind: negation, at: [DATANODE_TIMEOUT], limits: [DATANODE_TIMEOUT, DEAD_AFTER], function: "blockstore::NameNode::CheckNodes"}
+      - {kind: delay, at: [NODE_CHECK_LOOP], work: [GIVE_UP_LOOP], function: "blockstore::NameNode::CheckNodes"}
     tests:  # The first by GIVE_UP_LOOP, which then holds up the check.
       "DATANODE_TIMEOUT->NODE_CHECK_LOOP": [LeavingNode.GetsNoNewBlocks, KnownNodes.TakeBlocksInTurn]
       "NODE_CHECK_LOOP->DATANODE_TIMEOUT": [OneConnection.CarriesReportsBetweenHeartbeats]
@@ -159,8 +160,8 @@ cycles:
       name space locked, so clients get no blocks in time. What they had written of their files is deleted.
     hops:
       - {kind: delay, at: [DELETION_LOOP], function: "blockstore::DataNode::DeleteReplicas"}
-      - {kind: delay, at: [NODE_CHECK_LOOP], function: "blockstore::NameNode::CheckNodes"}
-      - {kind: throw, at: [ALLOC_ERROR], function: "blockstore::NameNodeStub::AddBlock"}
+      - {kind: delay, at: [NODE_CHECK_LOOP], work: [GIVE_UP_LOOP], limits: [DATANODE_TIMEOUT, DEAD_AFTER], function: "blockstore::NameNode::CheckNodes"}
+      - {kind: throw, at: [ALLOC_ERROR], limits: [RPC_TIMEOUT], function: "blockstore::NameNodeStub::AddBlock"}
     tests:  # The first by GIVE_UP_LOOP, which then holds up the check.
       "DELETION_LOOP->NODE_CHECK_LOOP": [DeletedFiles.MakeRoomForNewOnes]
       "NODE_CHECK_LOOP->ALLOC_ERROR": [WideCluster.BlocksAreSpreadOverAllNodes, OneConnection.CarriesReportsBetweenHeartbeats]
@@ -176,7 +177,7 @@ unplanted:
       nodes that have just connected time out, and they connect again, with every heartbeat and report.
     hops:
       - {kind: delay, at: [VISIT_LOOP], function: "blockstore::RpcServer::VisitConnections"}
-      - {kind: throw, at: [IBR_RPC_ERROR], function: "blockstore::NameNodeStub::ReportBlocks"}
+      - {kind: throw, at: [IBR_RPC_ERROR], limits: [RPC_TIMEOUT], function: "blockstore::NameNodeStub::ReportBlocks"}
     needs:
       - "a time-out shorter than looking after all connections a few times"
       - "many nodes that have to connect at the same time, once"

@@ -1,5 +1,6 @@
 version: 1
 system: cachedb
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: silent-load
     story: >-
@@ -7,8 +8,8 @@ cycles:
       primary's time-out, which closes the link. What was written since then is more than the backlog keeps, so the
       replica gets a new snapshot, and is silent while it loads that one. (redis 1449)
     hops:
-      - {kind: delay, at: [LOAD_LOOP], function: "snapshotLoad"}
-      - {kind: detector, at: [REPLICA_TIMEOUT], function: "checkReplica"}
+      - {kind: delay, at: [LOAD_LOOP], limits: [BACKLOG_EXCEEDED], function: "snapshotLoad"}
+      - {kind: detector, at: [REPLICA_TIMEOUT], limits: [REPLICA_TIMEOUT], function: "checkReplica"}
     tests:
       "LOAD_LOOP->REPLICA_TIMEOUT": [replica.copies_a_large_data_set]
       "REPLICA_TIMEOUT->LOAD_LOOP": [replica.keeps_up_with_a_short_backlog]
@@ -21,8 +22,8 @@ cycles:
       output the link is closed; the backlog is shorter still, so the replica gets a new snapshot, and the changes reach
       the limit again. (redis 4697, 11534)
     hops:
-      - {kind: delay, at: [LOAD_LOOP, SAVE_LOOP], function: "snapshotLoad"}
-      - {kind: detector, at: [OUTPUT_LIMIT], function: "checkOutputLimit"}
+      - {kind: delay, at: [LOAD_LOOP, SAVE_LOOP], limits: [BACKLOG_EXCEEDED], function: "snapshotLoad"}
+      - {kind: detector, at: [OUTPUT_LIMIT], limits: [OUTPUT_LIMIT], function: "checkOutputLimit"}
     tests:
       "LOAD_LOOP->OUTPUT_LIMIT": [replica.gets_what_is_written_while_it_copies]
       "OUTPUT_LIMIT->LOAD_LOOP": [replica.keeps_up_with_a_short_backlog]
@@ -37,7 +38,7 @@ cycles:
       those who are connected get no answer meanwhile and connect anew. (redis 10524, 12178)
     hops:
       - {kind: delay, at: [ACCEPT_LOOP], function: "acceptHandler"}
-      - {kind: detector, at: [CONNECT_TIMEOUT, REQUEST_TIMEOUT], function: "connCron"}
+      - {kind: detector, at: [CONNECT_TIMEOUT, REQUEST_TIMEOUT], limits: [CONNECT_TIMEOUT, REQUEST_TIMEOUT], function: "connCron"}
     tests:
       "ACCEPT_LOOP->CONNECT_TIMEOUT": [client.waits_for_a_handshake]
       "CONNECT_TIMEOUT->ACCEPT_LOOP": [client.is_served_beside_others, client.reads_from_a_replica]

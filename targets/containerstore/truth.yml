@@ -1,5 +1,6 @@
 version: 1
 system: containerstore
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: HDDS-13020
     story: >-
@@ -8,7 +9,7 @@ cycles:
       asked for a full report. That one is much longer than what was refused, so there is more to work through.
     hops:
       - {kind: delay, at: [REPORT_QUEUE], function: "containerstore::ContainerReportExecutor::ProcessNext"}
-      - {kind: negation, at: [REPORT_DISPATCH], function: "containerstore::Scm::DispatchContainerReport"}
+      - {kind: negation, at: [REPORT_DISPATCH], limits: [REPORT_DISPATCH, REPORT_QUEUE_LIMIT], function: "containerstore::Scm::DispatchContainerReport"}
     tests:
       "REPORT_QUEUE->REPORT_DISPATCH": [BusyReports.ContainersAreClosedOneByOne]
       "REPORT_DISPATCH->REPORT_QUEUE": [LargeNodes.TellWhatIsNew]
@@ -23,7 +24,7 @@ cycles:
       commands to build the next one.
     hops:
       - {kind: delay, at: [HEARTBEAT_COMMANDS], function: "containerstore::DataNode::ExecuteCommands"}
-      - {kind: error_return, at: [PIPELINE_ERROR], function: "containerstore::PipelineService::Create"}
+      - {kind: error_return, at: [PIPELINE_ERROR], limits: [RPC_TIMEOUT], function: "containerstore::PipelineService::Create"}
       - {kind: negation, at: [PIPELINE_HEALTH], function: "containerstore::PipelineManager::OnReport"}
     tests:
       "HEARTBEAT_COMMANDS->PIPELINE_ERROR": [NewDisk.IsFilledWhilePipelinesAreReplaced]
@@ -40,8 +41,8 @@ cycles:
       replication commands.
     hops:
       - {kind: delay, at: [REPLICATION_COMMANDS], function: "containerstore::ReplicationSupervisor::RunNext"}
-      - {kind: error_return, at: [REPLICATION_ERROR], function: "containerstore::ReplicationSupervisor::Copy"}
-      - {kind: error_return, at: [PIPELINE_ERROR], function: "containerstore::PipelineService::Create"}
+      - {kind: error_return, at: [REPLICATION_ERROR], limits: [REPLICATION_DEADLINE, REPLICATION_ERROR], function: "containerstore::ReplicationSupervisor::Copy"}
+      - {kind: error_return, at: [PIPELINE_ERROR], limits: [PEER_RETRY_AFTER], function: "containerstore::PipelineService::Create"}
     tests:
       "REPLICATION_COMMANDS->REPLICATION_ERROR": [ReplacedDisks.AreFilledInTime]
       "REPLICATION_ERROR->PIPELINE_ERROR": [DamagedContainers.AreReplacedWhilePipelinesAre]
@@ -57,7 +58,7 @@ unplanted:
       nodes that have just connected time out, and they connect again.
     hops:
       - {kind: delay, at: [VISIT_LOOP], function: "containerstore::RpcServer::VisitConnections"}
-      - {kind: error_return, at: [RPC_LOST], function: "containerstore::ReceiveFrame"}
+      - {kind: error_return, at: [RPC_LOST], limits: [RPC_TIMEOUT], function: "containerstore::ReceiveFrame"}
     needs:
       - "a time-out shorter than looking after all connections a few times"
       - "many nodes that have to connect at the same time, once"

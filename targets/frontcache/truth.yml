@@ -1,5 +1,6 @@
 version: 1
 system: frontcache
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: cold-cache
     story: >-
@@ -7,7 +8,7 @@ cycles:
       the page reads again. The database knows nothing of it and goes on reading what was given up.
     hops:
       - {kind: delay, at: [READ_LOOP], function: "frontcache::QueryEngine::Read"}
-      - {kind: error_return, at: [QUERY_TIMEOUT, FILL_FAILED], function: "frontcache::DbSession::Call"}
+      - {kind: error_return, at: [QUERY_TIMEOUT, FILL_FAILED], limits: [QUERY_TIMEOUT], function: "frontcache::DbSession::Call"}
     tests:
       "READ_LOOP->QUERY_TIMEOUT": [ColdCache.IsFilledByThreeFrontEnds, ColdCache.AnswersEveryFrontEndTheSame]
       "QUERY_TIMEOUT->READ_LOOP": [SmallPages.AreReadOnce]
@@ -22,7 +23,7 @@ cycles:
       2010, whose clients deleted cache keys whenever the database gave an error.)
     hops:
       - {kind: delay, at: [READ_LOOP], function: "frontcache::QueryEngine::Read"}
-      - {kind: error_return, at: [QUERY_TIMEOUT], function: "frontcache::DbSession::Call"}
+      - {kind: error_return, at: [QUERY_TIMEOUT], limits: [QUERY_TIMEOUT], function: "frontcache::DbSession::Call"}
       - {kind: throw, at: [BUNDLE_ERROR], function: "frontcache::PageReader::Assemble"}
     tests:
       "READ_LOOP->QUERY_TIMEOUT": [ColdCache.IsFilledByThreeFrontEnds, ColdCache.AnswersEveryFrontEndTheSame]
@@ -38,7 +39,7 @@ cycles:
       abandoned, in order, before what somebody still waits for, so the repetitions come too late as well.
     hops:
       - {kind: delay, at: [SCAN_LOOP], function: "frontcache::QueryEngine::Scan"}
-      - {kind: error_return, at: [QUERY_TIMEOUT], function: "frontcache::DbSession::Call"}
+      - {kind: error_return, at: [QUERY_TIMEOUT], limits: [QUERY_TIMEOUT], function: "frontcache::DbSession::Call"}
     tests:
       "SCAN_LOOP->QUERY_TIMEOUT": [HurriedFeeds.ComeInTime]
       "QUERY_TIMEOUT->SCAN_LOOP": [PersistentFeeds.NeedOneAttempt]
@@ -52,8 +53,8 @@ cycles:
       resets whoever comes next. A front-end takes a session that breaks as the sign of a fail-over, drops all of its
       sessions and dials them again.
     hops:
-      - {kind: delay, at: [GRANT_LOOP], function: "frontcache::QueryEngine::Authenticate"}
-      - {kind: detector, at: [SESSIONS_FULL], function: "frontcache::DbServer::Admit"}
+      - {kind: delay, at: [GRANT_LOOP], limits: [DIAL_TIMEOUT], function: "frontcache::QueryEngine::Authenticate"}
+      - {kind: detector, at: [SESSIONS_FULL], limits: [SESSIONS_FULL], function: "frontcache::DbServer::Admit"}
       - {kind: library_error, at: [SESSION_RECV, SESSION_SEND], function: "frontcache::ReceiveExactly"}
     tests:
       "GRANT_LOOP->SESSIONS_FULL": [LimitedSessions.SufficeForFourSmallFrontEnds]
@@ -69,7 +70,7 @@ cycles:
       up and dialled again, and those come too late as well.
     hops:
       - {kind: delay, at: [GRANT_LOOP], function: "frontcache::QueryEngine::Authenticate"}
-      - {kind: error_return, at: [DIAL_TIMEOUT], function: "frontcache::DbSession::Dial"}
+      - {kind: error_return, at: [DIAL_TIMEOUT], limits: [DIAL_TIMEOUT], function: "frontcache::DbSession::Dial"}
     tests:
       "GRANT_LOOP->DIAL_TIMEOUT": [HurriedDialers.AreLoggedInInTime]
       "DIAL_TIMEOUT->GRANT_LOOP": [PersistentFeeds.NeedOneAttempt, CompletePages.AreReadOnceAndThenCached]
@@ -82,8 +83,8 @@ cycles:
       for a copy of everything. While the cache copies itself to one follower the others hear nothing, and ask for a copy
       as well. (A well-known outage of replicated in-memory stores: full resynchronisations that never end.)
     hops:
-      - {kind: delay, at: [BEAT_LOOP], function: "frontcache::Replication::Round"}
-      - {kind: error_return, at: [LINK_TIMEOUT], function: "frontcache::Link::Check"}
+      - {kind: delay, at: [BEAT_LOOP], work: [COPY_LOOP], function: "frontcache::Replication::Round"}
+      - {kind: error_return, at: [LINK_TIMEOUT], limits: [LINK_TIMEOUT], function: "frontcache::Link::Check"}
     tests:
       "BEAT_LOOP->LINK_TIMEOUT": [QuietFollowers.KeepTheirLinks]
       "LINK_TIMEOUT->BEAT_LOOP": [Followers.HaveWhatTheCacheHas, Followers.AreToldWhatChanges]

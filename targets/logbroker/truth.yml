@@ -1,11 +1,12 @@
 version: 1
 system: logbroker
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: retry-storm
     story: "The leader's append loop is slow, so requests wait longer than the producer's time-out; the producer sends the batches again while the old requests are still in the broker's queue, and the broker appends both. The load is multiplied by the retries, the queue never gets shorter than the time-out."
     hops:
       - {kind: delay, at: [append_record], function: "logbroker::Broker::append"}
-      - {kind: detector, at: [produce_timeout], function: "logbroker::Producer::expire_requests"}
+      - {kind: detector, at: [produce_timeout], limits: [produce_timeout], function: "logbroker::Producer::expire_requests"}
     tests:
       "append_record->produce_timeout": [Producer.RetriesUntilTheLeaderAnswers, Producer.IdempotentBatchesAreAppendedOnce]
       "produce_timeout->append_record": [Producer.SendsFullBatches, Replication.CopiesALargeBatchAtOnce, Producer.RetriesUntilTheLeaderAnswers]
@@ -14,7 +15,7 @@ cycles:
     story: "The leader reads slowly for its followers, finds that they lag, and ends their sessions. Their next fetch is fenced, they open a new session and copy the last records again, which are no longer cached. When all followers do that at once, none catches up before the leader finds again that it lags."
     hops:
       - {kind: delay, at: [replica_read], function: "logbroker::Broker::read_for_replica"}
-      - {kind: detector, at: [replica_lag], function: "logbroker::Broker::check_followers"}
+      - {kind: detector, at: [replica_lag], limits: [replica_lag], function: "logbroker::Broker::check_followers"}
       - {kind: error_return, at: [replica_fenced], function: "logbroker::Broker::read_for_replica"}
     tests:
       "replica_read->replica_lag": [Replication.FollowersKeepUpWithTheLeader]
@@ -26,7 +27,7 @@ cycles:
     # commit_refused is the coordinator's answer; the consumer turns it into the exception at commit_failed.
     hops:
       - {kind: delay, at: [process_record], function: "logbroker::Consumer::process"}
-      - {kind: detector, at: [session_expired], function: "logbroker::GroupCoordinator::expire_members"}
+      - {kind: detector, at: [session_expired], limits: [session_expired], function: "logbroker::GroupCoordinator::expire_members"}
       - {kind: error_return, at: [commit_refused, commit_failed], function: "logbroker::GroupCoordinator::commit"}
     tests:
       "process_record->session_expired": [ConsumerTest.HandlesNoRecordTwiceIfItCommitsFirst]
@@ -38,7 +39,7 @@ cycles:
     story: "As rebalance-storm, but the broker is slow to read for the consumers, who send no heartbeat while they wait for a fetch. The refused commit makes the broker read the same records again."
     hops:
       - {kind: delay, at: [fetch_read], function: "logbroker::Broker::read"}
-      - {kind: detector, at: [session_expired], function: "logbroker::GroupCoordinator::expire_members"}
+      - {kind: detector, at: [session_expired], limits: [session_expired], function: "logbroker::GroupCoordinator::expire_members"}
       - {kind: error_return, at: [commit_refused, commit_failed], function: "logbroker::GroupCoordinator::commit"}
     tests:
       "fetch_read->session_expired": [ConsumerTest.HandlesNoRecordTwiceIfItCommitsFirst]

@@ -1,5 +1,6 @@
 version: 1
 system: raftkv
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: YB-703
     story: >-
@@ -9,7 +10,7 @@ cycles:
       in one piece.
     hops:
       - {kind: delay, at: [APPLY_LOOP], function: "raftkv::Raft::ApplyCommitted"}
-      - {kind: detector, at: [ELECTION_TIMEOUT], function: "raftkv::Raft::Tick"}
+      - {kind: detector, at: [ELECTION_TIMEOUT], limits: [ELECTION_TIMEOUT], function: "raftkv::Raft::Tick"}
       - {kind: error_return, at: [WRITE_LOST], function: "raftkv::Raft::Await"}
     tests:
       "APPLY_LOOP->ELECTION_TIMEOUT": [SteadyWriter.FindsItsWritesOnAllNodes]
@@ -27,8 +28,8 @@ cycles:
       all entries since then again, to all.
     hops:
       - {kind: delay, at: [STORE_LOOP, STORE_CALL], function: "raftkv::Raft::StoreEntries"}
-      - {kind: error_return, at: [QUEUE_FULL], function: "put_locked"}
-      - {kind: detector, at: [ELECTION_TIMEOUT], function: "raftkv::Raft::Tick"}
+      - {kind: error_return, at: [QUEUE_FULL], limits: [QUEUE_FULL], function: "put_locked"}
+      - {kind: detector, at: [ELECTION_TIMEOUT], limits: [ELECTION_TIMEOUT], function: "raftkv::Raft::Tick"}
     tests:
       "STORE_LOOP->QUEUE_FULL": [ShortQueue.IsLongEnoughForOneWriter]
       "QUEUE_FULL->ELECTION_TIMEOUT": [QuietCluster.IsReadyWhenWorkComes]
@@ -45,7 +46,7 @@ cycles:
       the same link.
     hops:
       - {kind: delay, at: [SNAPSHOT_LOOP], function: "raftkv::Replicator::SendSnapshot"}
-      - {kind: detector, at: [ELECTION_TIMEOUT], function: "raftkv::Raft::Tick"}
+      - {kind: detector, at: [ELECTION_TIMEOUT], limits: [ELECTION_TIMEOUT], function: "raftkv::Raft::Tick"}
       - {kind: error_return, at: [SNAPSHOT_ABORTED], function: "raftkv::Replicator::SendSnapshot"}
     tests:
       "SNAPSHOT_LOOP->ELECTION_TIMEOUT": [EmptyNode.CatchesUpWithASnapshot]

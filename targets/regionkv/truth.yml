@@ -1,5 +1,6 @@
 version: 1
 system: regionkv
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: HBASE-29600
     story: >-
@@ -8,7 +9,7 @@ cycles:
       replication has not confirmed is written again: the next group is larger and slower.
     hops:
       - {kind: delay, at: [WAL_APPEND_LOOP], function: "regionkv::Wal::WriteGroup"}
-      - {kind: error_return, at: [WAL_EOF], function: "regionkv::WalReader::Read"}
+      - {kind: error_return, at: [WAL_EOF], limits: [WAL_TAIL_TIMEOUT, WAL_EOF], function: "regionkv::WalReader::Read"}
       - {kind: negation, at: [LOG_INTACT], function: "regionkv::Wal::SyncLoop"}
     tests:
       "WAL_APPEND_LOOP->WAL_EOF": ["replication tails the log while it is written"]
@@ -24,8 +25,8 @@ cycles:
       were none, and takes them back as soon as there are enough servers again. Each time most regions are opened anew.
     hops:
       - {kind: delay, at: [DEPLOY_LOOP], function: "regionkv::RegionServer::OpenRegions"}
-      - {kind: error_return, at: [ASSIGN_RPC_ERROR], function: "regionkv::AssignmentManager::Deploy"}
-      - {kind: negation, at: [CAN_PLACE], function: "regionkv::FavoredNodeBalancer"}
+      - {kind: error_return, at: [ASSIGN_RPC_ERROR], limits: [RPC_TIMEOUT], function: "regionkv::AssignmentManager::Deploy"}
+      - {kind: negation, at: [CAN_PLACE], limits: [CAN_PLACE], function: "regionkv::FavoredNodeBalancer"}
     tests:
       "DEPLOY_LOOP->ASSIGN_RPC_ERROR": ["many tables are created one after the other"]
       "ASSIGN_RPC_ERROR->CAN_PLACE": ["favored nodes are chosen for each table"]
@@ -41,7 +42,7 @@ cycles:
       more to flush.
     hops:
       - {kind: delay, at: [FLUSH_LOOP], function: "regionkv::Region::Flush"}
-      - {kind: error_return, at: [REGION_TOO_BUSY], function: "regionkv::Region::Put"}
+      - {kind: error_return, at: [REGION_TOO_BUSY], limits: [MEMSTORE_LIMIT, REGION_TOO_BUSY], function: "regionkv::Region::Put"}
       - {kind: error_return, at: [BUFFER_REFUSED], function: "regionkv::MutationBuffer::SendAll"}
     tests:
       "FLUSH_LOOP->REGION_TOO_BUSY": ["the flusher keeps up with a writer"]

@@ -1,11 +1,12 @@
 version: 1
 system: shardmeta
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: speculative-reads
     story: "Stores read slowly, so clients ask a second and a third replica for the same key. Nobody withdraws the reads that are no longer needed, so each read costs up to three times as much, more than the stores can do, and all reads stay slow. (After ScyllaDB 3156.)"
     hops:
       - {kind: delay, at: [READ_LOOP], function: "shardmeta::Engine::serve_reads"}
-      - {kind: detector, at: [SLOW_READ], function: "shardmeta::Client::check_read"}
+      - {kind: detector, at: [SLOW_READ], limits: [SLOW_READ], function: "shardmeta::Client::check_read"}
     tests:
       "READ_LOOP->SLOW_READ": [Client.ReadsFromAllReplicas]
       "SLOW_READ->READ_LOOP": [Client.ReadsFromAllReplicas]
@@ -14,8 +15,8 @@ cycles:
     story: "Log writes are slow, so the queue of a store is full and refuses everything, heartbeats too. Followers miss their leader and elect a new one, which sends its whole log to all others, who write it all again; meanwhile their queues are full. (After YugabyteDB 256.)"
     hops:
       - {kind: delay, at: [LOG_LOOP], function: "shardmeta::Engine::write_log"}
-      - {kind: error_return, at: [QUEUE_FULL], function: "shardmeta::Store::admit"}
-      - {kind: detector, at: [LEADER_SILENT], function: "shardmeta::Replica::tick"}
+      - {kind: error_return, at: [QUEUE_FULL], limits: [QUEUE_LIMIT, QUEUE_FULL], function: "shardmeta::Store::admit"}
+      - {kind: detector, at: [LEADER_SILENT], limits: [LEADER_SILENT], function: "shardmeta::Replica::tick"}
     tests:
       "LOG_LOOP->QUEUE_FULL": [Store.ServesAStreamOfWritesWithAShortQueue]
       "QUEUE_FULL->LEADER_SILENT": [Replication.ServesWithShortElectionTimeouts]
@@ -25,7 +26,7 @@ cycles:
     story: "A learner gets small sets of changes. When one takes too long it starts again from nothing: a copy of the whole region, which takes longer still, is late again, and is asked for again while the leader is still busy with the last one. The leader's volume does nothing else any more, so reads and writes fail. (After YugabyteDB 973.) The loop can also be entered by slow READ_LOOP or LOG_LOOP, which share the leader's volume."
     hops:
       - {kind: delay, at: [COPY_LOOP], function: "shardmeta::Engine::collect_changes"}
-      - {kind: detector, at: [COPY_LATE], function: "shardmeta::Replica::tick_copy"}
+      - {kind: detector, at: [COPY_LATE], limits: [COPY_LATE], function: "shardmeta::Replica::tick_copy"}
     tests:
       "COPY_LOOP->COPY_LATE": [Move.EndsWithinItsTimeLimit]
       "COPY_LATE->COPY_LOOP": [Learner.KeepsUpWithALargeRegion]

@@ -1,5 +1,6 @@
 version: 1
 system: streamjob
+# `limits` and `work` are model-labelled, from the sources and before any knock-out was made.
 cycles:
   - id: FLINK-38367
     story: >-
@@ -9,7 +10,7 @@ cycles:
       in buffers as large as the backlog.
     hops:
       - {kind: delay, at: [WORKER_LOOP], function: "streamjob::WorkerTask::OnData"}
-      - {kind: throw, at: [HEAD_FAILS], function: "streamjob::HeadTask::Flush"}
+      - {kind: throw, at: [HEAD_FAILS], limits: [BUFFER_TIMEOUT, HEAD_FAILS], function: "streamjob::HeadTask::Flush"}
       - {kind: throw, at: [SINK_CANCELLED], function: "streamjob::SinkTask::Handle"}
     tests:
       "WORKER_LOOP->HEAD_FAILS": [TightJob.SteadyTrafficPassesThroughSmallQueues]
@@ -26,7 +27,7 @@ cycles:
       aggregation goes back to its last completed checkpoint: all slices since then are merged again the next time.
     hops:
       - {kind: delay, at: [AGGREGATE_LOOP], function: "streamjob::AggregateTask::PrepareSnapshot"}
-      - {kind: throw, at: [TRANSITION_FAILS], function: "streamjob::TaskManager::SwitchToCheckpointing"}
+      - {kind: throw, at: [TRANSITION_FAILS], limits: [TRANSITION_TIMEOUT, TRANSITION_FAILS], function: "streamjob::TaskManager::SwitchToCheckpointing"}
       - {kind: throw, at: [BARRIER_FAILS], function: "streamjob::StreamTask::RunBarrierTask"}
     tests:
       "AGGREGATE_LOOP->TRANSITION_FAILS": [HastySumJob.AnAggregationGetsReadyInTime]
@@ -42,8 +43,8 @@ cycles:
       their changes and those of the new records to write.
     hops:
       - {kind: delay, at: [SNAPSHOT_LOOP], function: "streamjob::CheckpointStorage::WriteSegment"}
-      - {kind: throw, at: [CHECKPOINT_EXPIRED], function: "streamjob::CheckpointCoordinator::Run"}
-      - {kind: detector, at: [TOO_MANY_FAILURES], function: "streamjob::CheckpointFailureManager::OnFailure"}
+      - {kind: throw, at: [CHECKPOINT_EXPIRED], limits: [CHECKPOINT_TIMEOUT, CHECKPOINT_EXPIRED], function: "streamjob::CheckpointCoordinator::Run"}
+      - {kind: detector, at: [TOO_MANY_FAILURES], limits: [TOO_MANY_FAILURES], function: "streamjob::CheckpointFailureManager::OnFailure"}
     tests:
       "SNAPSHOT_LOOP->CHECKPOINT_EXPIRED": [ImpatientJob.ManyChangesAreWrittenInTime]
       "CHECKPOINT_EXPIRED->TOO_MANY_FAILURES": [StrictJob.LivesAsLongAsItsCheckpointsSucceed]
@@ -59,8 +60,8 @@ cycles:
       in front of the next barrier.
     hops:
       - {kind: delay, at: [DELIVER_LOOP, ALIGN_LOOP], function: "streamjob::DataServer::Deliver"}
-      - {kind: throw, at: [CHECKPOINT_EXPIRED], function: "streamjob::CheckpointCoordinator::Run"}
-      - {kind: detector, at: [TOO_MANY_FAILURES], function: "streamjob::CheckpointFailureManager::OnFailure"}
+      - {kind: throw, at: [CHECKPOINT_EXPIRED], limits: [CHECKPOINT_TIMEOUT, CHECKPOINT_EXPIRED], function: "streamjob::CheckpointCoordinator::Run"}
+      - {kind: detector, at: [TOO_MANY_FAILURES], limits: [TOO_MANY_FAILURES], function: "streamjob::CheckpointFailureManager::OnFailure"}
     tests:
       "DELIVER_LOOP->CHECKPOINT_EXPIRED": [TolerantJob.SurvivesALateCheckpoint]
       "CHECKPOINT_EXPIRED->TOO_MANY_FAILURES": [StrictJob.LivesAsLongAsItsCheckpointsSucceed]

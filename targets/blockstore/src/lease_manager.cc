@@ -27,7 +27,7 @@ std::vector<FileId> LeaseManager::ExpiredFiles(TimePoint now) const {
   std::lock_guard lock(mutex_);
   std::vector<FileId> files;
   for (const auto& [holder, lease] : leases_) {
-    if (now - lease.renewed > timeout_) files.insert(files.end(), lease.files.begin(), lease.files.end());
+    if (now - lease.renewed > timeout_) files.insert(files.end(), lease.files.begin(), lease.files.end());  // [truth: LEASE_TIMEOUT]
   }
   return files;
 }

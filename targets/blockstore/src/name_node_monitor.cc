@@ -10,7 +10,7 @@ void NameNode::NodeMonitorLoop() {
   while (!stopping_) {
     try {
       CheckNodes();
-      if (options_.failover_after > Millis(0) && edits_.Behind(Clock::now()) > options_.failover_after) FailOver();
+      if (options_.failover_after > Millis(0) && edits_.Behind(Clock::now()) > options_.failover_after) FailOver();  // [truth: FAILOVER_AFTER]
     } catch (const Error&) {
       ++internal_errors_;
     }
@@ -94,7 +94,7 @@ bool NameNode::FinishLastBlock(File& file, TimePoint now) {
     return true;
   }
   const Millis pause = options_.recovery_retry * Patience(block.recovery_rounds);
-  if (block.recovery_rounds > 0 && now - block.recovery_asked < pause) return false;
+  if (block.recovery_rounds > 0 && now - block.recovery_asked < pause) return false;  // [truth: RECOVERY_RETRY]
   block.recovery_asked = now;
   ++block.recovery_rounds;
   StartRecovery(block);

@@ -33,9 +33,9 @@ void NodeRegistry::Decommission(NodeId node) {
   if (it != nodes_.end()) it->second.decommissioning = true;
 }
 
-bool NodeRegistry::IsStale(NodeId node, TimePoint now) const { return SilenceOf(node, now) > options_.stale_after; }
+bool NodeRegistry::IsStale(NodeId node, TimePoint now) const { return SilenceOf(node, now) > options_.stale_after; }  // [truth: STALE_AFTER]
 
-bool NodeRegistry::IsDead(NodeId node, TimePoint now) const { return SilenceOf(node, now) > options_.dead_after; }
+bool NodeRegistry::IsDead(NodeId node, TimePoint now) const { return SilenceOf(node, now) > options_.dead_after; }  // [truth: DEAD_AFTER]
 
 bool NodeRegistry::IsDecommissioning(NodeId node) const {
   std::lock_guard lock(mutex_);

@@ -89,7 +89,7 @@ std::optional<Frame> ReceiveFrame(int fd) {
 
 bool WaitReadable(int fd, Millis timeout) {
   pollfd request{fd, POLLIN, 0};
-  return ::poll(&request, 1, static_cast<int>(timeout.count())) > 0;
+  return ::poll(&request, 1, static_cast<int>(timeout.count())) > 0;  // [truth: RPC_TIMEOUT]
 }
 
 }  // namespace
@@ -121,9 +121,9 @@ RpcReply RpcChannel::Call(Method method, const std::string& body) {
     return {RpcStatus::kUnreachable, 0, "connection lost while sending"};
   }
   // Answers are small: once the first byte is here the rest follows at once.
-  if (!WaitReadable(socket_.fd(), timeout_)) {
+  if (!WaitReadable(socket_.fd(), timeout_)) {  // [truth: RPC_TIMEOUT]
     socket_.Close();
-    return {RpcStatus::kTimedOut, 0, "timed out"};
+    return {RpcStatus::kTimedOut, 0, "timed out"};  // [truth: RPC_TIMEOUT]
   }
   std::optional<Frame> frame = ReceiveFrame(socket_.fd());
   if (!frame) {

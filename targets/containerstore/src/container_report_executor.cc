@@ -15,7 +15,7 @@ void ContainerReportExecutor::OnMessage(const EventHandler<ContainerReport>& han
 
 bool ContainerReportExecutor::HasRoom() const {
   std::lock_guard lock(mutex_);
-  return queue_.size() < options_.report_queue_limit;
+  return queue_.size() < options_.report_queue_limit;  // [truth: REPORT_QUEUE_LIMIT]
 }
 
 // (Fixed) What a node reports while its last report waits is entered there: the queue never holds more than two reports

@@ -32,7 +32,7 @@ Expected<void> PipelineService::Create(const Command& command) {
 }
 
 Expected<Empty> PipelineService::AskToJoin(const Endpoint& member, const JoinRequest& request) {
-  if (!peers_.IsAvailable(member.node)) return Fail(ErrorCode::kUnreachable, "failed a moment ago");
+  if (!peers_.IsAvailable(member.node)) return Fail(ErrorCode::kUnreachable, "failed a moment ago");  // [truth: PEER_RETRY_AFTER]
   RpcClient client(member.port, options_.join_timeout);
   return client.Ask<Empty>(Method::kJoin, request);
 }

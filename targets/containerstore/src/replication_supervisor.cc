@@ -13,7 +13,7 @@ void PeerHealth::NoteFailure(NodeId peer) {
 bool PeerHealth::IsAvailable(NodeId peer) const {
   std::lock_guard lock(mutex_);
   const auto it = retry_at_.find(peer);
-  return it == retry_at_.end() || Clock::now() >= it->second;
+  return it == retry_at_.end() || Clock::now() >= it->second;  // [truth: PEER_RETRY_AFTER]
 }
 
 void ReplicationSupervisor::Add(ContainerId container, const std::vector<Endpoint>& sources) {
@@ -36,7 +36,7 @@ void ReplicationSupervisor::RunNext() {  // [truth: REPLICATION_COMMANDS]
 }
 
 Expected<void> ReplicationSupervisor::Copy(const CopyTask& task) {
-  if (Clock::now() > task.deadline) {
+  if (Clock::now() > task.deadline) {  // [truth: REPLICATION_DEADLINE]
     return Fail(ErrorCode::kExpired, "too late to copy " + ToString(task.container));  // [truth: REPLICATION_ERROR]
   }
   RpcClient source(task.source.port, options_.copy_timeout);

@@ -53,9 +53,9 @@ Expected<void> SendFrame(int fd, uint8_t tag, const std::string& body) {
 
 Expected<void> ReceiveExactly(int fd, char* data, size_t size) {
   for (size_t received = 0; received < size;) {
-    const ssize_t n = ::recv(fd, data + received, size - received, 0);
+    const ssize_t n = ::recv(fd, data + received, size - received, 0);  // [truth: RPC_TIMEOUT]
     if (n < 0 && errno == EINTR) continue;
-    if (n < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) return Fail(ErrorCode::kTimedOut, "no answer in time");
+    if (n < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) return Fail(ErrorCode::kTimedOut, "no answer in time");  // [truth: RPC_TIMEOUT]
     if (n <= 0) return Fail(ErrorCode::kUnreachable, "connection lost");
     received += static_cast<size_t>(n);
   }

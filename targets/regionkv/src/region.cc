@@ -66,7 +66,7 @@ Status Region::Replay(ServerName dead_server) {
 Status Region::Put(const std::vector<Cell>& cells, Durability durability) {
   std::shared_lock open(open_mutex_);
   if (closed_) return Status::NotServing(ToString(id_) + " was closed");
-  if (memstore_.size() >= options_.memstore_blocking) {
+  if (memstore_.size() >= options_.memstore_blocking) {  // [truth: MEMSTORE_LIMIT]
     return Status::RegionTooBusy(ToString(id_) + ": memstore is above its limit");  // [truth: REGION_TOO_BUSY]
   }
   const Sequence last = wal_.Append(id_, cells);

@@ -84,7 +84,7 @@ std::optional<Frame> ReceiveFrame(int fd) {
 
 bool WaitReadable(int fd, Millis timeout) {
   pollfd request{fd, POLLIN, 0};
-  return ::poll(&request, 1, static_cast<int>(timeout.count())) > 0;
+  return ::poll(&request, 1, static_cast<int>(timeout.count())) > 0;  // [truth: RPC_TIMEOUT]
 }
 
 }  // namespace
@@ -114,9 +114,9 @@ Result<std::string> RpcChannel::Call(Method method, const std::string& body) {
     return Status::Unreachable("connection lost while sending");
   }
   // Answers are small: once the first byte is here the rest follows at once.
-  if (!WaitReadable(socket_.fd(), timeout_)) {
+  if (!WaitReadable(socket_.fd(), timeout_)) {  // [truth: RPC_TIMEOUT]
     socket_.Close();
-    return Status::TimedOut("no answer within " + std::to_string(timeout_.count()) + " ms");
+    return Status::TimedOut("no answer within " + std::to_string(timeout_.count()) + " ms");  // [truth: RPC_TIMEOUT]
   }
   std::optional<Frame> frame = ReceiveFrame(socket_.fd());
   if (!frame) {

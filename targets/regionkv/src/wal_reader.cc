@@ -45,7 +45,7 @@ Result<std::optional<WalReader::Group>> WalReader::Next(Millis timeout) {
 }
 
 Status WalReader::Read(uint64_t offset, char* data, size_t size, TimePoint deadline) const {
-  if (!AwaitBytes(offset + size, deadline)) {
+  if (!AwaitBytes(offset + size, deadline)) {  // [truth: WAL_TAIL_TIMEOUT]
     return Status::EndOfFile("premature end of file at " + std::to_string(offset));  // [truth: WAL_EOF]
   }
   return file_.ReadAt(offset, data, size);
@@ -53,7 +53,7 @@ Status WalReader::Read(uint64_t offset, char* data, size_t size, TimePoint deadl
 
 bool WalReader::AwaitBytes(uint64_t end, TimePoint deadline) const {
   while (!HasBytes(end)) {
-    if (Clock::now() >= deadline) return false;
+    if (Clock::now() >= deadline) return false;  // [truth: WAL_TAIL_TIMEOUT]
     std::this_thread::sleep_for(kPoll);
   }
   return true;

@@ -45,7 +45,7 @@ ErrorCode Store::admit(const Request& request) const {
   if constexpr (kFixed) {
     if (std::holds_alternative<HeartbeatRequest>(request)) return ErrorCode::kOk;
   }
-  if (load_->load() >= options_.queue_limit) {
+  if (load_->load() >= options_.queue_limit) {  // [truth: QUEUE_LIMIT]
     return ErrorCode::kOverloaded;  // [truth: QUEUE_FULL]
   }
   return ErrorCode::kOk;

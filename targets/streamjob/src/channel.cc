@@ -34,7 +34,7 @@ RemoteChannel::RemoteChannel(uint16_t port, GateId gate, size_t channel) : socke
 
 bool RemoteChannel::Offer(const Buffer& buffer, Millis timeout) {
   if (in_flight_) {
-    if (!socket_.WaitReadable(timeout)) return false;
+    if (!socket_.WaitReadable(timeout)) return false;  // [truth: BUFFER_TIMEOUT]
     socket_.Receive();
     in_flight_ = false;
   }

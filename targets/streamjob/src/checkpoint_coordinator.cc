@@ -89,14 +89,14 @@ Async<CheckpointId> CheckpointCoordinator::Run() {
   const std::shared_ptr<Pending> pending = Begin();
   job_.PrepareTasks(pending->id);
   job_.TriggerBarriers(pending->id);
-  const bool acknowledged = co_await pending->missing->WaitFor(executor_, options_.checkpoint_timeout);
+  const bool acknowledged = co_await pending->missing->WaitFor(executor_, options_.checkpoint_timeout);  // [truth: CHECKPOINT_TIMEOUT]
   const CompletedCheckpoint checkpoint = Finish(*pending);
   if (pending->aborted) throw CheckpointException(CheckpointFailure::kAborted, "the job restarts");
   if (pending->declined) {
     job_.NotifyDeclined();
     throw CheckpointException(CheckpointFailure::kDeclined, "a task could not take part in a checkpoint");
   }
-  if (!acknowledged) {
+  if (!acknowledged) {  // [truth: CHECKPOINT_TIMEOUT]
     throw CheckpointException(CheckpointFailure::kExpired, "a checkpoint has expired");  // [truth: CHECKPOINT_EXPIRED]
   }
   Store(checkpoint);

@@ -10,7 +10,7 @@ bool InputGate::Offer(size_t channel, Buffer buffer, Millis timeout) {
   std::unique_lock lock(mutex_);
   Channel& target = channels_.at(channel);
   const auto has_room = [&] { return closed_ || target.buffers.size() < capacity_; };
-  if (!writable_.wait_for(lock, timeout, has_room)) return false;
+  if (!writable_.wait_for(lock, timeout, has_room)) return false;  // [truth: BUFFER_TIMEOUT]
   if (closed_) return true;
   target.buffers.push_back(std::move(buffer));
   readable_.notify_one();

@@ -84,7 +84,7 @@ std::optional<std::string> Socket::Receive() const {
 
 bool Socket::WaitReadable(Millis timeout) const {
   pollfd request{fd_, POLLIN, 0};
-  return ::poll(&request, 1, static_cast<int>(timeout.count())) > 0;
+  return ::poll(&request, 1, static_cast<int>(timeout.count())) > 0;  // [truth: BUFFER_TIMEOUT]
 }
 
 Socket Socket::Accept() const {

@@ -45,7 +45,7 @@ void TaskManager::SwitchToCheckpointing(TaskId id, CheckpointId checkpoint) {
     while (!task->cancelled() && ready.wait_for(options_.transition_timeout) != std::future_status::ready) continue;
     return;
   }
-  if (ready.wait_for(options_.transition_timeout) != std::future_status::ready) {
+  if (ready.wait_for(options_.transition_timeout) != std::future_status::ready) {  // [truth: TRANSITION_TIMEOUT]
     task->AbandonPrepare(checkpoint);
     throw TransitionError("task " + std::to_string(id) + " does not get ready");  // [truth: TRANSITION_FAILS]
   }

@@ -47,7 +47,7 @@ void HeadTask::Step() {
 
 // A queue without room for so long means that something is wrong behind it. (Fixed: that the head has to wait.)
 void HeadTask::Flush(const Buffer& buffer) {
-  bool taken = context().output->Offer(buffer, context().options.buffer_timeout);
+  bool taken = context().output->Offer(buffer, context().options.buffer_timeout);  // [truth: BUFFER_TIMEOUT]
   while (kFixed && !taken && !cancelled()) taken = context().output->Offer(buffer, context().options.buffer_timeout);
   if (!taken) throw BufferTimeoutError("no buffer for head " + std::to_string(context().id));  // [truth: HEAD_FAILS]
 }
