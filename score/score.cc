@@ -8,7 +8,6 @@
 #include <span>
 
 #include "model/cycle.h"
-#include "report/outage.h"
 #include "report/story.h"
 
 namespace csnake::score {
@@ -48,20 +47,6 @@ class Matcher {
         (model::IsError(edge.cause.kind) ? error : loop) = true;
     }
     return entry.role != Role::kDecoy && loop && error;
-  }
-
-  bool Confirms(const model::Confirmation& outage, const Entry& entry) const {
-    std::vector<model::Fault> faults = outage.persists;
-    // A loop that begins it belongs to it. An error that was only forced does not: where everything brings the
-    // system down, that tells nothing.
-    const auto add = [&faults](const model::Trigger& trigger) {
-      if (trigger.fault && trigger.fault->kind == model::Kind::kDelay) faults.push_back(*trigger.fault);
-    };
-    add(outage.trigger);
-    std::ranges::for_each(outage.others, add);
-    return std::ranges::all_of(entry.hops, [&](const Hop& hop) {
-      return std::ranges::any_of(faults, [&](const model::Fault& fault) { return Is(fault, hop); });
-    });
   }
 
   // The functions whose loops are slow in these edges, or those of their errors when none is: what names a finding.
@@ -245,17 +230,6 @@ Result<std::string> WhyApart(const Matcher& matcher, const model::Catalogue& cat
   return "";
 }
 
-std::vector<ScoredOutage> OutagesOf(const model::Catalogue& catalogue, const model::Findings& findings,
-                                    const std::vector<ScoredEntry>& entries) {
-  const auto name = [&](const model::Fault& fault) { return report::Describe(catalogue, fault); };
-  std::vector<ScoredOutage> outages;
-  for (const model::Confirmation& outage : findings.confirmations)
-    outages.push_back({report::NameOf(outage.setup) + ": " + report::NameOf(outage.trigger, name), {}});
-  for (const ScoredEntry& entry : entries)
-    for (const size_t i : entry.confirmed_by) outages[i].entries.push_back(entry.id);
-  return outages;
-}
-
 }  // namespace
 
 Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& root, const model::Catalogue& catalogue,
@@ -266,16 +240,13 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
   Score score;
   score.cycles = findings.cycles.size();
   score.clusters = findings.ReportedClusters();
-  std::set<size_t> confirmed_true;
+  score.outages = ScoreOutages(catalogue, findings, *truth);
   std::vector<bool> is_true(findings.clusters.size());
   std::vector<std::vector<const Entry*>> decoys(score.clusters);
   for (const Entry& entry : *truth) {
     ScoredEntry scored{.id = entry.id, .role = entry.role};
-    for (size_t i = 0; i < findings.confirmations.size(); ++i) {
-      if (!matcher.Confirms(findings.confirmations[i], entry)) continue;
-      scored.confirmed_by.push_back(i);
-      if (entry.role != Role::kDecoy) confirmed_true.insert(i);
-    }
+    for (size_t i = 0; i < score.outages.size(); ++i)
+      if (std::ranges::count(score.outages[i].entries, entry.id) > 0) scored.confirmed_by.push_back(i);
     auto holders = rule == Rule::kWhole && ask.cycles_among ? HoldersOf(matcher, catalogue, findings, entry, ask)
                                                             : HoldersAmongListed(matcher, findings, entry, rule);
     if (!holders) return std::unexpected(holders.error());
@@ -297,8 +268,6 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
     }
     score.entries.push_back(std::move(scored));
   }
-  score.outages = OutagesOf(catalogue, findings, score.entries);
-  score.outages_true = confirmed_true.size();
   for (size_t c = score.clusters; c < findings.clusters.size(); ++c) {
     const bool doubtful = model::IsDoubtful(findings.cycles[findings.clusters[c].cycles.front()]);
     ++(doubtful ? score.doubtful : score.damped);
@@ -308,7 +277,7 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
     const model::Cluster& cluster = findings.clusters[c];
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
     score.well_told += std::ranges::any_of(*truth, [&](const Entry& entry) { return matcher.Tells(first, entry); });
-    if (is_true[c] || (cluster.confirmation && confirmed_true.contains(*cluster.confirmation))) continue;
+    if (is_true[c] || (cluster.confirmation && score.outages[*cluster.confirmation].real)) continue;
     std::vector<std::string> held;
     for (const Entry* entry : decoys[c]) held.push_back(entry->id);
     score.false_clusters.push_back(

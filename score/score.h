@@ -18,6 +18,7 @@
 #include "model/cycle.h"
 #include "model/site.h"
 #include "model/status.h"
+#include "score/outages.h"
 #include "score/truth.h"
 
 namespace csnake::score {
@@ -26,7 +27,7 @@ struct ScoredEntry {
   std::string id;
   Role role = Role::kPlanted;
   std::vector<std::string> found_by = {};  // Ids of findings.
-  std::vector<size_t> confirmed_by = {};   // Outages that hold all of its hops: indices into Findings::confirmations.
+  std::vector<size_t> confirmed_by = {};   // Outages that count for it: indices into Findings::confirmations.
   // For those not found: per hop `cause -> effect`, whether an edge for it exists, or why not, as text to read.
   std::vector<std::string> hops = {};
 };
@@ -36,12 +37,6 @@ struct FalseCluster {
   std::string representative;  // Fingerprint.
   std::string why;             // The decoys that it holds, or that no real cycle is in it.
   bool limited = false;        // Holds a decoy that comes back, but whose growth something limits.
-};
-
-// One that soak trials confirmed.
-struct ScoredOutage {
-  std::string trigger;               // "soak mixed: 0.2 s of delay in ...".
-  std::vector<std::string> entries;  // All of whose hops it holds.
 };
 
 struct Score {
@@ -56,7 +51,6 @@ struct Score {
 
   bool soaked = false;  // There were soak trials.
   std::vector<ScoredOutage> outages;
-  size_t outages_true = 0;  // Of these: hold all hops of a planted or an unplanted cycle.
 
   size_t Count(Role role) const;      // Entries.
   size_t Confirmed(Role role) const;  // Of these, by soak trials.

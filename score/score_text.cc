@@ -1,7 +1,9 @@
 // A score in words and as JSON.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
+#include <optional>
 
 #include "score/score.h"
 
@@ -26,6 +28,49 @@ std::string Outcome(const ScoredEntry& entry) {
   return decoy ? "not reported" : entry.role == Role::kPlanted ? "MISSED" : "not found";
 }
 
+using Json = nlohmann::ordered_json;
+
+auto CountOutages(const Score& score, bool ScoredOutage::* which) {
+  return std::ranges::count(score.outages, true, which);
+}
+
+std::optional<double> MedianOf(const std::vector<int>& sorted) {
+  if (sorted.empty()) return std::nullopt;
+  return (sorted[(sorted.size() - 1) / 2] + sorted[sorted.size() / 2]) / 2.0;
+}
+
+std::string OutageLine(const ScoredOutage& outage) {
+  return fmt::format(
+      "outage    {}; first line: {}{}; counts for {}{}; {}, {} knock-outs\n", outage.trigger,
+      outage.first_line.empty() ? "none" : outage.first_line, outage.leads_with_limit ? ", a planted limit" : "",
+      outage.entries.empty() ? "no known cycle" : fmt::format("{}", fmt::join(outage.entries, ", ")),
+      outage.decoy_alone ? "; names a DECOY alone" : "", model::ToName(outage.explanation), outage.knock_outs);
+}
+
+std::string ExplanationLines(const Score& score) {
+  const std::vector<int> trials = ExplanationTrials(score.outages);
+  const auto median = MedianOf(trials);
+  return fmt::format(
+      "first lines: {} of {} outages lead with a planted time-out or limit of their cycle; {} name a decoy alone\n"
+      "explanations: {} finished, {} open{}\n",
+      CountOutages(score, &ScoredOutage::leads_with_limit), score.outages.size(),
+      CountOutages(score, &ScoredOutage::decoy_alone), trials.size(), score.outages.size() - trials.size(),
+      median ? fmt::format("; trials: {}; median {:g}", fmt::join(trials, " "), *median) : "");
+}
+
+Json OutagesJson(const Score& score) {
+  Json list = Json::array();
+  for (const ScoredOutage& outage : score.outages)
+    list.push_back({{"trigger", outage.trigger},
+                    {"first_line", outage.first_line},
+                    {"counts_for", outage.entries},
+                    {"leads_with_limit", outage.leads_with_limit},
+                    {"decoy_alone", outage.decoy_alone},
+                    {"explanation", model::ToName(outage.explanation)},
+                    {"knock_outs", outage.knock_outs}});
+  return list;
+}
+
 }  // namespace
 
 std::string ToText(const Score& score, const Effort& effort) {
@@ -37,10 +82,7 @@ std::string ToText(const Score& score, const Effort& effort) {
   }
   for (const FalseCluster& one : score.false_clusters)
     text += fmt::format("false     {} {}  {}\n", one.id, one.representative, one.why);
-  for (const ScoredOutage& outage : score.outages)
-    text += fmt::format(
-        "outage    {}  {}\n", outage.trigger,
-        outage.entries.empty() ? "holds no known cycle" : fmt::format("holds {}", fmt::join(outage.entries, ", ")));
+  for (const ScoredOutage& outage : score.outages) text += OutageLine(outage);
   text += fmt::format(
       "{} of {} planted cycles found, {} of {} unplanted ones, {} of {} decoys reported; {} cycles in {} clusters, {} "
       "of them true, "
@@ -55,7 +97,8 @@ std::string ToText(const Score& score, const Effort& effort) {
         "them true\n",
         score.Confirmed(Role::kPlanted), score.Count(Role::kPlanted), score.Confirmed(Role::kUnplanted),
         score.Count(Role::kUnplanted), score.Confirmed(Role::kDecoy), score.Count(Role::kDecoy), score.outages.size(),
-        score.outages_true);
+        CountOutages(score, &ScoredOutage::real));
+  if (score.soaked) text += ExplanationLines(score);
   return text +
          fmt::format("recall {:.0f} %, precision over clusters {:.0f} %; {} experiments, {} runs with a fault{}\n",
                      100 * score.Recall(), 100 * score.Precision(), effort.experiments, effort.runs,
@@ -63,7 +106,7 @@ std::string ToText(const Score& score, const Effort& effort) {
 }
 
 std::string ToJson(const Score& score, const Effort& effort) {
-  using Json = nlohmann::ordered_json;
+  const auto median = MedianOf(ExplanationTrials(score.outages));
   Json entries = Json::array(), wrong = Json::array();
   for (const ScoredEntry& entry : score.entries)
     entries.push_back({{"id", entry.id},
@@ -85,7 +128,12 @@ std::string ToJson(const Score& score, const Effort& effort) {
               {"confirmed", score.Confirmed(Role::kPlanted)},
               {"confirmed_decoys", score.Confirmed(Role::kDecoy)},
               {"outages", score.outages.size()},
-              {"true_outages", score.outages_true},
+              {"true_outages", CountOutages(score, &ScoredOutage::real)},
+              {"outages_leading_with_limit", CountOutages(score, &ScoredOutage::leads_with_limit)},
+              {"outages_of_decoy_alone", CountOutages(score, &ScoredOutage::decoy_alone)},
+              {"knock_outs", ExplanationTrials(score.outages)},
+              {"knock_outs_median", median ? Json(*median) : Json()},
+              {"outage_list", OutagesJson(score)},
               {"entries", entries},
               {"cycles", score.cycles},
               {"clusters", score.clusters},
@@ -99,7 +147,7 @@ std::string ToJson(const Score& score, const Effort& effort) {
               {"experiments", effort.experiments},
               {"runs", effort.runs},
               {"wall_s", effort.wall_s}}
-             .dump(1) +
+             .dump(1, ' ', false, Json::error_handler_t::replace) +
          "\n";
 }
 

@@ -1,0 +1,42 @@
+// score/outages.h — which known cycles a confirmed outage counts for.
+//
+//   the lines that its finding names + the entries of truth.yml => ScoredOutage
+//
+// A finding names what prevents the outage, the first loops of its extra work, and the faults of its stitched cycle.
+// What else keeps occurring does not count, nor does the trigger: in a system that is down, nearly everything occurs.
+// The rule: docs/formats.md#known-truth. Pure.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "model/cycle.h"
+#include "model/site.h"
+#include "score/truth.h"
+
+namespace csnake::score {
+
+inline constexpr size_t kWorkNamed = 3;  // Of Confirmation::work: as many as a reader looks at.
+
+// One that soak trials confirmed.
+struct ScoredOutage {
+  std::string trigger = {};               // "soak mixed: 0.2 s of delay in ...".
+  std::string first_line = {};            // The line to repair; empty when the finding names none.
+  std::vector<std::string> entries = {};  // That it counts for.
+  bool real = false;                      // One of them is a planted or an unplanted cycle.
+  bool leads_with_limit = false;          // Its first line is a time-out or limit of a planted one among them.
+  bool decoy_alone = false;               // It is not real, and it counts for a decoy or leads with a line of one.
+  model::Explanation explanation = model::Explanation::kOpen;
+  int knock_outs = 0;
+};
+
+// One for each of Findings::confirmations, in their order.
+std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const model::Findings& findings,
+                                       std::span<const Entry> truth);
+
+// The knock-out trials of each explanation that is finished, sorted.
+std::vector<int> ExplanationTrials(std::span<const ScoredOutage> outages);
+
+}  // namespace csnake::score
