@@ -9,7 +9,7 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                        Threads::Threads)
 
 # Started for each run, so it has nothing to load.
-add_executable(csnake-supervisor followers.cc supervisor.cc)
+add_executable(csnake-supervisor descendants.cc followers.cc supervisor.cc)
 target_link_libraries(csnake-supervisor PRIVATE csnake_options)
 target_include_directories(csnake-supervisor PRIVATE ${PROJECT_SOURCE_DIR})
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

@@ -167,7 +167,7 @@ class Scheduler {
     --running_;
     if (failed_) return;
     if (!done.outcome) return Fails(job, done.outcome.error());
-    if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut) {
+    if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut && done.outcome->misbehaviour.empty()) {
       dropped_ = true;
       End(job.series);
       return batch_.cut_off(job.request);

@@ -38,12 +38,14 @@ struct RunOutcome {
   int64_t wall_ns = 0;
   // The first program with fault points that did not follow the run; empty when all did.
   std::string lost_program = {};
+  std::string misbehaviour = {};  // As Exit::misbehaviour. Such a run has not passed.
 };
 
 // The variables of runtime/spool.h that make the runtime do what `request` says, for a person who repeats it without
 // csnake; CSNAKE_SPOOL comes first.
 std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunRequest& request, std::string_view spool);
 
+// A run that crashes by a misbehaviour is made once more, because the signal or the deletion may have come from outside.
 // Threads: concurrent calls are independent.
 // Errors: as Execute(), ReadSpools() and CheckRoom(); the run is then not to be stored.
 model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::string& root, RunDirectories& directories,

@@ -1,6 +1,5 @@
 #include "runner/followers.h"
 
-#include <dirent.h>
 #include <elf.h>
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -9,45 +8,17 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "runner/descendants.h"
 #include "runtime/page.h"
 
 namespace csnake::runner {
 namespace {
 
-constexpr size_t kTextMax = 4 << 20;  // Of a file in /proc.
-constexpr size_t kProcessesMax = 1000;
+using descendants::ProcPath;
+using descendants::ReadProcFile;
+
+constexpr size_t kTextMax = 4 << 20;  // Of the names of sections.
 constexpr std::string_view kSection = "csnake_info";
-
-std::string FileOf(pid_t pid, const std::string& name) { return "/proc/" + std::to_string(pid) + "/" + name; }
-
-std::string ReadText(const std::string& path) {
-  std::string text;
-  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return text;
-  char block[4096];
-  for (ssize_t size = 0; text.size() < kTextMax && (size = read(file, block, sizeof block)) > 0;)
-    text.append(block, static_cast<size_t>(size));
-  close(file);
-  return text;
-}
-
-void AddChildren(pid_t pid, std::vector<pid_t>& processes) {
-  const std::string tasks = FileOf(pid, "task");
-  DIR* const folder = opendir(tasks.c_str());
-  if (folder == nullptr) return;
-  while (const dirent* const entry = readdir(folder)) {
-    if (entry->d_name[0] == '.') continue;
-    const std::string children = ReadText(tasks + "/" + entry->d_name + "/children");
-    for (const char* at = children.c_str(); *at != '\0' && processes.size() < kProcessesMax;) {
-      char* end = nullptr;
-      const long child = strtol(at, &end, 10);
-      if (end == at) break;
-      processes.push_back(static_cast<pid_t>(child));
-      at = *end == ' ' ? end + 1 : end;
-    }
-  }
-  closedir(folder);
-}
 
 template <typename T>
 bool ReadAt(int file, uint64_t offset, T& value) {
@@ -69,13 +40,6 @@ bool HasSection(int file) {
 
 }  // namespace
 
-std::vector<pid_t> Descendants() {
-  std::vector<pid_t> processes;
-  AddChildren(getpid(), processes);
-  for (size_t i = 0; i < processes.size(); ++i) AddChildren(processes[i], processes);
-  return processes;
-}
-
 Followers::Followers(const char* spools) {
   struct stat page{};
   if (spools != nullptr && *spools != '\0' && stat((std::string(spools) + "/" CSNAKE_PAGE_FILE).c_str(), &page) == 0)
@@ -83,7 +47,7 @@ Followers::Followers(const char* spools) {
 }
 
 bool Followers::HasFaultPoints(pid_t pid, File& program) {
-  const int file = open(FileOf(pid, "exe").c_str(), O_RDONLY | O_CLOEXEC);
+  const int file = open(ProcPath(pid, "exe").c_str(), O_RDONLY | O_CLOEXEC);
   if (file < 0) return false;  // It has ended, or is none of our business.
   struct stat status{};
   fstat(file, &status);
@@ -96,7 +60,7 @@ bool Followers::HasFaultPoints(pid_t pid, File& program) {
 
 // The number of the file, not its path: a process may have another view of the file system.
 bool Followers::Follows(pid_t pid) const {
-  const std::string maps = ReadText(FileOf(pid, "maps"));
+  const std::string maps = ReadProcFile(pid, "maps");
   for (size_t at = 0; (at = maps.find(page_inode_, at)) != std::string::npos; at += page_inode_.size()) {
     const std::string line = maps.substr(at, maps.find('\n', at) - at);
     if (line.find("/" CSNAKE_PAGE_FILE) != std::string::npos) return true;
@@ -107,7 +71,7 @@ bool Followers::Follows(pid_t pid) const {
 void Followers::Look() {
   if (page_inode_.empty()) return;
   std::map<pid_t, File> suspects;
-  for (const pid_t pid : Descendants()) {
+  for (const pid_t pid : descendants::List()) {
     File program;
     if (!HasFaultPoints(pid, program) || Follows(pid)) continue;
     suspects[pid] = program;
@@ -116,7 +80,7 @@ void Followers::Look() {
         !program_.empty())
       continue;
     char path[4096];
-    const ssize_t length = readlink(FileOf(pid, "exe").c_str(), path, sizeof path);
+    const ssize_t length = readlink(ProcPath(pid, "exe").c_str(), path, sizeof path);
     if (length > 0) program_.assign(path, static_cast<size_t>(length));
   }
   suspects_ = std::move(suspects);

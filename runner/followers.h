@@ -14,9 +14,6 @@
 
 namespace csnake::runner {
 
-// The first thousand descendants of this process, parents before their children. Empty also when the kernel lists none.
-std::vector<pid_t> Descendants();
-
 // Threads: one. Cost of Look(): some 0.1 ms for each descendant that has fault points.
 class Followers {
  public:

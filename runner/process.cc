@@ -17,7 +17,9 @@
 #include <string_view>
 #include <system_error>
 #include <thread>
+#include <utility>
 
+#include "runner/process_tree.h"
 #include "runner/supervisor.h"
 
 namespace csnake::runner {
@@ -69,6 +71,9 @@ const std::string& SupervisorPath() {
   return kPath;
 }
 
+// Marks the processes of a run, so that they are found when their supervisor was killed.
+std::string MarkOf(const Command& command) { return "CSNAKE_OUTPUT=" + command.output; }
+
 // 0 or an errno. All signals are blocked in the new process, so that none is lost before it waits for them.
 int StartSupervisor(const Command& command, int report, pid_t& pid) {
   std::vector<std::string> arguments{SupervisorPath(),
@@ -79,6 +84,8 @@ int StartSupervisor(const Command& command, int report, pid_t& pid) {
                                      command.output,
                                      std::to_string(command.grace_ns)};
   arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
+  std::vector<std::string> environment = command.environment;
+  SetVariable(environment, MarkOf(command));
   posix_spawnattr_t attributes;
   posix_spawn_file_actions_t actions;
   posix_spawnattr_init(&attributes);
@@ -91,7 +98,7 @@ int StartSupervisor(const Command& command, int report, pid_t& pid) {
   int error = 0;
   for (int attempt = 0; attempt < 5; ++attempt) {
     error = posix_spawn(&pid, SupervisorPath().c_str(), &actions, &attributes, Pointers(arguments).data(),
-                        Pointers(command.environment).data());
+                        Pointers(environment).data());
     if (error != EAGAIN) break;
     std::this_thread::sleep_for(std::chrono::milliseconds(100 << attempt));
   }
@@ -114,11 +121,40 @@ Exit ToExit(const Report& report) {
   return exit;
 }
 
+// Of a run that did not come to its own end.
+Exit Aborted(const Report& report, int number, std::string misbehaviour) {
+  Exit exit = ToExit(report);
+  exit.ending = number == 0 ? model::Ending::kTimedOut : model::Ending::kCrashed;
+  exit.status = number;
+  exit.misbehaviour = std::move(misbehaviour);
+  return exit;
+}
+
+std::string SignalName(int number) {
+  switch (number) {
+    case SIGHUP:
+      return "SIGHUP";
+    case SIGINT:
+      return "SIGINT";
+    case SIGQUIT:
+      return "SIGQUIT";
+    case SIGKILL:
+      return "SIGKILL";
+    case SIGTERM:
+      return "SIGTERM";
+    case SIGSTOP:
+      return "SIGSTOP";
+    default:
+      return "signal " + std::to_string(number);
+  }
+}
+
 }  // namespace
 
 std::string ToText(const Exit& exit) {
-  if (exit.ending == model::Ending::kTimedOut) return "time limit";
-  return (exit.ending == model::Ending::kCrashed ? "signal " : "exit ") + std::to_string(exit.status);
+  const std::string cause = exit.misbehaviour.empty() ? "" : ": " + exit.misbehaviour;
+  if (exit.ending == model::Ending::kTimedOut) return "time limit" + cause;
+  return (exit.ending == model::Ending::kCrashed ? "signal " : "exit ") + std::to_string(exit.status) + cause;
 }
 
 struct Process::State {
@@ -127,8 +163,11 @@ struct Process::State {
   int handle = -1;      // Its pidfd.
   bool over = false;    // The supervisor ended, and everything with it.
   bool killed = false;  // At our request.
+  bool froze = false;   // The reason for that request.
   std::string program;
   std::string directory;
+  std::string mark;
+  int64_t grace_ns = 0;
 
   ~State() {
     const std::atomic<int> stop = kStopNow;
@@ -136,10 +175,31 @@ struct Process::State {
     if (handle >= 0) close(handle);
   }
 
+  // The supervisor is reaped last, so that its number, which is also that of the run's session, stays taken.
   bool IsOver() {
     if (over) return true;
-    const pid_t got = waitpid(supervisor, nullptr, WNOHANG);
-    return over = got == supervisor || (got < 0 && errno != EINTR);
+    siginfo_t info{};
+    if (waitid(P_PID, static_cast<id_t>(supervisor), &info, WEXITED | WSTOPPED | WNOHANG | WNOWAIT) != 0)
+      return over = errno != EINTR;
+    if (info.si_pid == 0) return false;
+    if (info.si_code == CLD_STOPPED) {
+      kill(supervisor, SIGCONT);
+      return false;
+    }
+    if (info.si_code != CLD_EXITED) EndOrphans();
+    waitpid(supervisor, nullptr, WNOHANG);
+    return over = true;
+  }
+
+  // After the supervisor was killed. The target's parent ends the run, unless it was killed too.
+  void EndOrphans() const {
+    constexpr int kMarginMs = 1000;
+    if (const pid_t pid = (*report).parent; pid > 0) {
+      const HeldProcess parent(pid);
+      if (getsid(pid) == supervisor && parent.Signal(SIGCONT))
+        parent.AwaitEnd(static_cast<int>(grace_ns / 1'000'000) + kMarginMs);
+    }
+    KillStrays(supervisor, mark);
   }
 
   // Until the supervisor ends or `ms` have passed.
@@ -155,12 +215,18 @@ struct Process::State {
     if (!killed && !IsOver()) killed = kill(supervisor, SIGTERM) == 0;
   }
 
-  // Asks the supervisor to kill the run when `stop` says so.
+  void EndIfFrozen() {
+    if (killed || !(*report).frozen) return;
+    AskToEnd();
+    froze = killed;
+  }
+
+  // Asks the supervisor to kill the run when `stop` says so, or when it is frozen and would never end.
   void Await(const std::atomic<int>& stop, int kill_at) {
     while (!IsOver()) {
       if (stop.load() >= kill_at) AskToEnd();
-      if (killed) kill(supervisor, SIGCONT);  // A stopped supervisor would never see the request.
-      Pause(kLookMs);
+      EndIfFrozen();
+      if (!over) Pause(kLookMs);
     }
   }
 };
@@ -180,6 +246,8 @@ Result<Process> Process::Start(const Command& command) {
   auto state = std::make_unique<State>();
   state->program = command.arguments.at(0);
   state->directory = command.directory;
+  state->mark = MarkOf(command);
+  state->grace_ns = command.grace_ns;
   if (!state->report.good()) return Fail(Code::kUnavailable, "cannot map memory: " + ErrorText(errno));
   const int error = StartSupervisor(command, state->report.file(), state->supervisor);
   if (error != 0) state->supervisor = -1;
@@ -201,6 +269,8 @@ Result<void> Process::AwaitStart() {
 
 bool Process::Running() { return !(*state_->report).ended && !state_->IsOver(); }
 
+void Process::EndIfFrozen() { state_->EndIfFrozen(); }
+
 bool Process::Gone() { return state_->IsOver(); }
 
 void Process::AskToEnd() { state_->AskToEnd(); }
@@ -217,13 +287,16 @@ Result<Exit> Process::End() const {
     return Fail(Code::kUnavailable,
                 "cannot enter " + state_->directory + ", the working directory of " + program + ": " +
                     ErrorText(report.start_error) +
-                    "; build the project, make it again if a test deleted it, or correct `dir` in csnake.yml");
+                    "; build the project, make it again if a test or soak deleted it, or correct `dir` in csnake.yml");
   if (report.start_error != 0)
     return Fail(Code::kUnavailable, "cannot start " + program + " in " + state_->directory + ": " +
                                         ErrorText(report.start_error) + "; build it, or correct csnake.yml");
+  if (state_->froze) return Aborted(report, 0, "it froze, because a signal stopped all its processes");
   if (state_->killed) return Fail(Code::kInterrupted, program + " was killed at the user's request");
+  if (const int number = report.parent_signal; number != 0)
+    return Aborted(report, number, "it sent " + SignalName(number) + " to its parent process");
   if (!report.ended && !(report.finished && report.timed_out))
-    return Fail(Code::kUnavailable, "the supervisor of " + program + " was killed from outside; run the command again");
+    return Aborted(report, SIGKILL, "its supervisor was killed");
   return ToExit(report);
 }
 

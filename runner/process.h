@@ -36,6 +36,9 @@ struct Command {
 // The grace period of a soak's programs. It is enough to remove a pid file or to run a shell's trap on a busy machine,
 // and a system that ignores SIGTERM costs this much at each end.
 inline constexpr int64_t kSystemGraceNs = 3'000'000'000;
+// How long a program may still seem frozen after it was continued. Its supervisor looks twice a second.
+inline constexpr int64_t kFrozenLagNs = 2'000'000'000;
+
 inline constexpr int64_t kNoTimeout = int64_t{1} << 60;
 
 struct Exit {
@@ -44,8 +47,10 @@ struct Exit {
   int64_t wall_ns = 0;
   int lost = 0;              // Processes with fault points that did not follow the run (followers.h),
   std::string lost_program;  // and the program of the first.
+  // Why the run was aborted, as a clause: "it sent SIGTERM to its parent process". Empty is the rule.
+  std::string misbehaviour = {};
 };
-std::string ToText(const Exit& exit);  // "exit 1", "signal 11", "time limit".
+std::string ToText(const Exit& exit);  // "exit 1", "signal 11", "time limit"; then the misbehaviour.
 
 // Level of the stop flag: 1 starts nothing new, 2 also kills what runs.
 inline constexpr int kStopStarting = 1;
@@ -71,7 +76,10 @@ class Process {
   bool Gone();
   // Begins what the destructor does, without blocking, so that several programs share one grace period.
   void AskToEnd();
-  // Blocks until it is over. Errors: as Execute().
+  // As AskToEnd() when a signal has stopped all its processes for two seconds; End() then says that it froze. A pause
+  // looks the same, until kFrozenLagNs after its end.
+  void EndIfFrozen();
+  // Blocks until it is over, and ends it if it is frozen. Errors: as Execute().
   model::Result<Exit> Wait(const std::atomic<int>& stop, int kill_at = kStopNow);
   // How it ended, when it is not Running(). Errors: as Execute().
   model::Result<Exit> End() const;

@@ -89,6 +89,24 @@ std::vector<std::string> TextsOf(pid_t pid, const char* name) {
   return texts;
 }
 
+std::vector<HeldProcess> Strays(pid_t supervisor, const std::string& variable) {
+  const int64_t begin = StatOf(supervisor).value_or(Stat{}).start;
+  std::vector<HeldProcess> strays;
+  std::multimap<pid_t, HeldProcess> others;  // By their parents.
+  for (const pid_t pid : AllProcesses()) {
+    const auto stat = StatOf(pid);
+    if (!stat || stat->ended || stat->start < begin) continue;
+    HeldProcess held(pid);
+    if (getsid(pid) == supervisor || std::ranges::count(EnvironmentOf(pid), variable) > 0)
+      strays.push_back(std::move(held));
+    else
+      others.emplace(ParentOf(pid), std::move(held));
+  }
+  for (size_t i = 0; i < strays.size(); ++i)
+    while (auto child = others.extract(strays[i].pid())) strays.push_back(std::move(child.mapped()));
+  return strays;
+}
+
 }  // namespace
 
 HeldProcess::HeldProcess(pid_t pid)
@@ -178,6 +196,16 @@ int64_t ProcessTree::CpuNs() {
     if (const auto stat = StatOf(pid)) sum += stat->cpu_ns;
   // The time of a process that has ended is its parent's a moment later.
   return cpu_ns_ = std::max(cpu_ns_, sum);
+}
+
+void KillStrays(pid_t supervisor, const std::string& variable) {
+  constexpr int64_t kPatience = 5 * kSecond;  // A process in an uninterruptible call may never go.
+  for (const int64_t end = Now() + kPatience; Now() < end;) {
+    const std::vector<HeldProcess> strays = Strays(supervisor, variable);
+    if (strays.empty()) return;
+    for (const HeldProcess& stray : strays) stray.Signal(SIGKILL);
+    strays.back().AwaitEnd(100);
+  }
 }
 
 pid_t ParentOf(pid_t pid) {

@@ -62,6 +62,10 @@ class ProcessTree {
   int64_t cpu_ns_ = 0;
 };
 
+// Kills what a killed supervisor has left: the processes of its session, those that have `variable` ("NAME=value") in
+// their environment, and the descendants of both. `supervisor` is a child of csnake that was not waited for.
+void KillStrays(pid_t supervisor, const std::string& variable);
+
 pid_t ParentOf(pid_t pid);  // 0 when there is no such process.
 // Absolute path of what it runs, wherever that file is now; empty when it has ended.
 std::string ProgramOf(pid_t pid);

@@ -91,6 +91,7 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
   tracker_->Begin(stored_in_phase_, total, later_);
   summary_.stored_before += stored_in_phase_;
   std::set<std::string> cut;
+  std::set<std::string> without_folder;
   const Batch batch{
       .jobs = JobsOf(config_, options_, phase),
       .root = config_.root,
@@ -103,13 +104,19 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
       .tick = [&](size_t running) { tracker_->Report(running, deadline_.start_by); },
       .cut_off = [&](const RunRequest& run) { cut.insert(run.target->workload.name); },
       .excused =
-          [&](const RunRequest& run) { return phase == Phase::kProfile && LostItsFolder(run.target->workload); }};
+          [&](const RunRequest& run) {
+            const bool lost = LostItsFolder(run.target->workload);
+            if (lost && phase != Phase::kProfile) without_folder.insert(run.target->workload.name);
+            return lost;
+          }};
   const size_t before = summary_.profile_runs + summary_.injection_runs;
   const auto complete = RunAll(series, batch);
   const auto spent = tracker_->End();
   if (!complete) return std::unexpected(complete.error());
   if (!cut.empty()) Warn("the budget cut off runs of " + Names({cut.begin(), cut.end()}) + "; they are not stored");
   if (phase == Phase::kProfile) cut_off_.merge(cut);
+  if (!without_folder.empty())
+    if (auto good = LeaveOut(without_folder); !good) return good;
   if (summary_.profile_runs + summary_.injection_runs > before)
     if (auto good = NoteTime(spent); !good) return good;
   if (*complete) return {};
@@ -225,7 +232,10 @@ model::Result<Series> Session::InjectionSeries(const Wanted& wanted, int begin) 
 }
 
 model::Result<Verdict> Session::JudgeInjection(Series& series, RunOutcome outcome) {
-  if (RecordedNothing(outcome.run)) return Verdict::kEmpty;
+  if (!outcome.misbehaviour.empty())
+    Warn("an experiment with " + outcome.run.workload + " counts as a failed run: " + outcome.misbehaviour);
+  else if (RecordedNothing(outcome.run))
+    return Verdict::kEmpty;
   for (const auto& [key, seen] : outcome.run.observations)
     if (!catalogue_.Find(key.site)) ++outcome.run.losses[std::string(store::kSpoolDamaged)];
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());

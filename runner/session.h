@@ -118,6 +118,8 @@ class Session {
   model::Result<void> ProfileRound(std::vector<Series> series);
   // Whether the test's working directory was there once and is gone: a test has deleted it.
   bool LostItsFolder(const store::Workload& workload) const;
+  // Leaves out tests whose working directory an experiment has deleted.
+  model::Result<void> LeaveOut(const std::set<std::string>& tests);
   std::string ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const;
   model::Result<Verdict> JudgeProfile(Series& series, RunOutcome outcome);
   // Adds the programs and libraries that only runs can tell: plugins, what a command starts.
@@ -158,10 +160,11 @@ class Session {
   Deadline deadline_;
   Project project_;
   bool profiled_ = false;
-  std::set<std::string> cut_off_;     // Tests whose latest run of this session the budget cut off,
-  std::set<std::string> cut_before_;  // and those of earlier sessions.
-  std::set<std::string> folders_;     // Working directories of tests that are known to have existed.
-  std::set<std::string> told_;        // Warnings, so that each round of the profile gives only new ones.
+  std::set<std::string> cut_off_;                   // Tests whose latest run of this session the budget cut off,
+  std::set<std::string> cut_before_;                // and those of earlier sessions.
+  std::set<std::string> folders_;                   // Working directories of tests that are known to have existed.
+  std::set<std::string> told_;                      // Warnings, so that each round of the profile gives only new ones.
+  std::map<std::string, std::string> misbehaving_;  // Why a test takes no part, by its name.
   Summary summary_;
   std::map<Phase, Tracker> trackers_;
   Tracker* tracker_ = nullptr;  // Of the phase that runs.

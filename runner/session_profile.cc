@@ -35,6 +35,10 @@ bool IsFolder(const std::string& path) {
   return fs::is_directory(path, ignored);
 }
 
+std::string FolderIsGone(const store::Workload& workload) {
+  return "its working directory " + workload.directory + " is gone: did a test delete it?";
+}
+
 // The project may have lain elsewhere when `before` was stored.
 bool IsRunAlike(const store::Workload& before, const store::Workload& now, const std::string& root) {
   const auto alike = [&](const std::string& old_word, const std::string& word) {
@@ -99,6 +103,7 @@ Result<void> Session::WriteListed() {
     const auto before = known.find(workload.name);
     const bool same = before != known.end() && IsRunAlike(*before->second, workload, config_.root);
     workload.excluded = same ? before->second->excluded : std::string(kNotRunYet);
+    if (workload.excluded.starts_with(kMisbehaves)) misbehaving_[workload.name] = workload.excluded;
     if (!workload.directory.empty() && IsFolder(workload.directory)) folders_.insert(workload.directory);
   }
   return WriteSelected(listed);
@@ -106,6 +111,18 @@ Result<void> Session::WriteListed() {
 
 bool Session::LostItsFolder(const store::Workload& workload) const {
   return !workload.directory.empty() && folders_.contains(workload.directory) && !IsFolder(workload.directory);
+}
+
+Result<void> Session::LeaveOut(const std::set<std::string>& tests) {
+  auto workloads = campaign_.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  for (store::Workload& workload : *workloads) {
+    if (!tests.contains(workload.name) || !workload.excluded.empty()) continue;
+    workload.excluded = FolderIsGone(workload);
+    summary_.excluded.push_back(workload);
+    Warn(workload.name + " takes no part: " + workload.excluded);
+  }
+  return campaign_.WriteWorkloads(*std::move(workloads));
 }
 
 Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns) {
@@ -116,7 +133,8 @@ Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns)
                 .judged = profile->runs > 0,
                 .patience_ns = std::max(patience_ns, 2 * profile->duration_ns)};
   stored_in_phase_ += static_cast<size_t>(profile->runs);
-  if (profile->timed_out > 0 || LostItsFolder(target.workload)) return series;
+  if (profile->failed == 0) misbehaving_.erase(name);  // The run that showed it was forgotten.
+  if (profile->timed_out > 0 || misbehaving_.contains(name) || LostItsFolder(target.workload)) return series;
   const int repeats =
       options_.profile_repeats > 0 ? options_.profile_repeats : std::max(kProfileRepeatsMin, config_.repeat_min);
   for (int repeat = 0; repeat < repeats; ++repeat) {
@@ -143,13 +161,15 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
     if (HasBodies(workload.adapter) && outcome.run.processes > 0) summary_.fell_back.push_back(workload.name);
     return Verdict::kAgain;
   }
-  if (RecordedNothing(outcome.run)) return Verdict::kEmpty;
+  const bool behaves = outcome.misbehaviour.empty();
+  if (behaves && RecordedNothing(outcome.run)) return Verdict::kEmpty;
+  if (!behaves) misbehaving_[workload.name] = std::string(kMisbehaves) + outcome.misbehaviour;
   profiles_[workload.name];  // Marks it as begun; read anew from the store below.
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());
   modules_.insert(outcome.modules.begin(), outcome.modules.end());
   ++summary_.profile_runs;
   if (!outcome.output.empty()) WriteLog(outcome);
-  return outcome.run.ending == model::Ending::kTimedOut ? Verdict::kEndSeries : Verdict::kContinue;
+  return !behaves || outcome.run.ending == model::Ending::kTimedOut ? Verdict::kEndSeries : Verdict::kContinue;
 }
 
 Result<void> Session::WriteSelected(const std::vector<store::Workload>& selected) {
@@ -172,7 +192,8 @@ Result<void> Session::AddLoadedModules(Project& project) {
 }
 
 std::string Session::ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const {
-  if (LostItsFolder(workload)) return "its working directory " + workload.directory + " is gone: did a test delete it?";
+  if (LostItsFolder(workload)) return FolderIsGone(workload);
+  if (const auto found = misbehaving_.find(workload.name); found != misbehaving_.end()) return found->second;
   if (profile.runs == 0 && (cut_off_.contains(workload.name) || cut_before_.contains(workload.name)))
     return std::string(kCutOff);
   return ReasonToExclude(profile, project_.catalogue);

@@ -121,6 +121,7 @@ class RunningSoak : public Soak {
       state.health = health->value;
       state.health_at_ns = health->at_ns;
     }
+    if (state.at_ns >= unpaused_ns_) process_.EndIfFrozen();
     state.running = process_.Running();
     if (state.running) return state;
     const auto exit = process_.End();
@@ -147,9 +148,13 @@ class RunningSoak : public Soak {
     auto run = Fill(event.run, parts_.settings);
     if (!run) return std::unexpected(run.error());
     filled.run = *std::move(run);
+    unpaused_ns_ = INT64_MAX;
     return events_.Begin(filled);
   }
-  Result<void> Finish(const config::SoakEvent& event) override { return events_.Finish(event); }
+  Result<void> Finish(const config::SoakEvent& event) override {
+    unpaused_ns_ = Monotonic() + kFrozenLagNs;
+    return events_.Finish(event);
+  }
 
   LogCounts TakeLogs() override { return logs_.Take(tree_.Find()); }
   std::string Output() const override { return TailOf(parts_.command.output, kOutputTail); }
@@ -165,6 +170,7 @@ class RunningSoak : public Soak {
   PressureMeter meter_;
   Pressure pressure_;
   int64_t pressure_ns_ = 0;
+  int64_t unpaused_ns_ = 0;  // From then on, no event explains why processes are stopped.
 };
 
 Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const Settings& settings,

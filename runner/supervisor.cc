@@ -9,7 +9,6 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -17,22 +16,23 @@
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
-#include <initializer_list>
-#include <ranges>
-#include <vector>
 
+#include "runner/descendants.h"
 #include "runner/followers.h"
 #include "runtime/spool.h"
 
 namespace csnake::runner {
 namespace {
 
-constexpr int64_t kSecond = 1'000'000'000;
-constexpr int64_t kLook = kSecond / 2;          // How often the output's size and the processes are looked at,
-constexpr int64_t kFirstLook = kSecond / 16;    // and how soon at first: most tests are short.
-constexpr off_t kOutputMax = off_t{32} << 20;   // Run directories may be in memory: output beyond it starts anew.
-constexpr int64_t kKillPatience = 5 * kSecond;  // A process in an uninterruptible call may never go.
-constexpr int kStopRounds = 20;                 // Of looking for processes that began while the others were stopped.
+using descendants::AwaitSignal;
+using descendants::EndAll;
+using descendants::kSecond;
+using descendants::Now;
+
+constexpr int64_t kLook = kSecond / 2;         // How often the output's size and the processes are looked at,
+constexpr int64_t kFirstLook = kSecond / 16;   // and how soon at first: most tests are short.
+constexpr off_t kOutputMax = off_t{32} << 20;  // Run directories may be in memory: output beyond it starts anew.
+constexpr int64_t kFrozenAfter = 2 * kSecond;  // A test may stop itself for a moment, and have a timer continue it.
 
 struct Launch {
   char* const* arguments;
@@ -43,25 +43,6 @@ struct Launch {
   pid_t owner;
   int64_t grace_ns;
 };
-
-int64_t Now() {
-  timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return int64_t{now.tv_sec} * kSecond + now.tv_nsec;
-}
-
-timespec ToTimespec(int64_t ns) {
-  return {static_cast<time_t>(ns / kSecond), static_cast<decltype(timespec::tv_nsec)>(ns % kSecond)};
-}
-
-// Returns the first of these signals that comes within `ns`, or -1.
-int AwaitSignal(std::initializer_list<int> numbers, int64_t ns) {
-  sigset_t awaited;
-  sigemptyset(&awaited);
-  for (const int number : numbers) sigaddset(&awaited, number);
-  const timespec wait = ToTimespec(std::max<int64_t>(ns, 0));
-  return sigtimedwait(&awaited, nullptr, &wait);
-}
 
 void CloseAllFrom(unsigned first) {
   if (syscall(SYS_close_range, first, ~0U, 0U) == 0) return;
@@ -95,82 +76,17 @@ void CloseAllFrom(unsigned first) {
   _exit(127);
 }
 
-// Sends SIGKILL to every child, also adopted ones. False when the kernel does not list them.
-bool KillChildren(const char* list_path) {
-  char buffer[4096];
-  const int file = open(list_path, O_RDONLY | O_CLOEXEC);
-  if (file < 0) return false;
-  const ssize_t size = read(file, buffer, sizeof buffer);
-  close(file);
-  pid_t pid = 0;
-  for (ssize_t i = 0; i < size; ++i) {
-    if (buffer[i] >= '0' && buffer[i] <= '9') {
-      pid = pid * 10 + (buffer[i] - '0');
-    } else {
-      if (pid > 1) kill(pid, SIGKILL);
-      pid = 0;
-    }
-  }
-  return true;
-}
-
-// Reaps what has ended. False when there is no process left.
-bool ReapAny() {
-  pid_t reaped = 0;
-  while ((reaped = waitpid(-1, nullptr, WNOHANG)) > 0) {
-  }
-  return reaped == 0;
-}
-
-// Kills and reaps until nothing is left: what a killed process leaves behind becomes a child in the next round.
-void KillAll(pid_t group, bool group_exists) {
-  char path[64] = "/proc/thread-self/children";
-  if (group_exists) kill(-group, SIGKILL);
-  const int64_t begin = Now();
-  while (Now() - begin < kKillPatience) {
-    if (!KillChildren(path) && group > 0) kill(-group, SIGKILL);
-    if (!ReapAny()) return;
-    const timespec pause = ToTimespec(kSecond / 1000);
-    nanosleep(&pause, nullptr);
-  }
-}
-
-// Stops every descendant, and returns them, parents before their children.
-std::vector<pid_t> StopAll() {
-  std::vector<pid_t> stopped;
-  for (int round = 0; round < kStopRounds; ++round) {
-    const size_t before = stopped.size();
-    for (const pid_t pid : Descendants())
-      if (std::ranges::count(stopped, pid) == 0 && kill(pid, SIGSTOP) == 0) stopped.push_back(pid);
-    if (stopped.size() == before) break;
-  }
-  return stopped;
-}
-
-// Sends one SIGTERM to every descendant. They are stopped meanwhile, so that no process begins unseen, and none that a
-// handler starts for its clean-up gets the signal. Children continue first, so that no parent sees a stopped child.
-void AskAllToEnd(pid_t group) {
-  std::vector<pid_t> processes = StopAll();
-  if (processes.empty() && group > 0) processes.push_back(-group);  // The kernel does not list children.
-  for (const pid_t pid : processes) kill(pid, SIGTERM);
-  for (const pid_t pid : std::views::reverse(processes)) kill(pid, SIGCONT);
-}
-
-// Ends every descendant: by SIGTERM if the run has a grace period, and what is left after it by SIGKILL.
-void EndAll(const Launch& launch, pid_t group, bool group_exists) {
-  if (launch.grace_ns == 0) return KillAll(group, group_exists);
-  if (!ReapAny()) return;
-  AskAllToEnd(group);
-  const int64_t end = Now() + launch.grace_ns;
-  while (ReapAny()) {
-    if (Now() >= end) return KillAll(group, false);
-    AwaitSignal({SIGCHLD}, end - Now());
-  }
-}
-
 void BoundOutput(const char* path) {
   struct stat status{};
   if (stat(path, &status) == 0 && status.st_size > kOutputMax && truncate(path, 0) != 0) errno = 0;
+}
+
+// Waits for the end of a child or a signal, and notes a signal from the target. Those of others are dropped: a worker
+// whose master was killed means that master when it signals its parent. False when nothing came.
+bool TakeSignal(pid_t target, int64_t wait_ns, Report& report) {
+  const auto got = AwaitSignal({SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGCHLD}, wait_ns);
+  if (got && got->number != SIGCHLD && got->sender == target) report.parent_signal = got->number;
+  return got.has_value();
 }
 
 // Reaps what has ended, and notes when the target is among it. False when there is no process left.
@@ -179,31 +95,46 @@ bool Reap(pid_t target, Report& report) {
   pid_t pid = 0;
   while ((pid = waitpid(-1, &status, WNOHANG)) > 0) {
     if (pid != target) continue;
+    // A signal that it sent just before its end is still pending. Only one of each kind can be.
+    for (int kinds = 5; kinds > 0 && TakeSignal(target, 0, report);) --kinds;
     report.wait_status = status;
     report.ended = true;
   }
   return pid == 0;
 }
 
-// Until the target has ended, its time is over, or `keeper` is gone or wants the end. Other signals stay blocked: they
-// come from a target that signals its parent.
+// What is looked at from time to time.
+class Watch {
+ public:
+  void Look(const Launch& launch, Report& report) {
+    BoundOutput(launch.output);
+    followers_.Look();
+    strncpy(report.lost_program, followers_.program().c_str(), sizeof report.lost_program - 1);
+    report.lost = followers_.lost();
+    if (!descendants::AllStopped()) moved_ = Now();
+    report.frozen = Now() - moved_ >= kFrozenAfter;
+    pause_ = std::min(2 * pause_, kLook);
+    next_ = Now() + pause_;
+  }
+  int64_t next() const { return next_; }
+
+ private:
+  Followers followers_{getenv(CSNAKE_ENV_SPOOL)};
+  int64_t moved_ = Now();  // When a process was last seen that was not stopped.
+  int64_t pause_ = kFirstLook;
+  int64_t next_ = moved_ + pause_;
+};
+
+// Until the target has ended or signalled its parent, its time is over, or `keeper` is gone or wants the end.
 void Await(const Launch& launch, pid_t keeper, int64_t begin, pid_t target, Report& report) {
-  Followers followers(getenv(CSNAKE_ENV_SPOOL));
-  int64_t pause = kFirstLook;
-  int64_t next_look = begin + pause;
+  Watch watch;
   while (Reap(target, report) && (!report.ended || launch.leaves_running)) {
     const int64_t now = Now();
     const int64_t left = begin + launch.timeout_ns - now;
     if ((report.timed_out = left <= 0)) return;
-    AwaitSignal({SIGCHLD, SIGHUP}, std::min(left, next_look - now));
-    if (getppid() != keeper || report.must_end) return;
-    if (Now() < next_look) continue;
-    BoundOutput(launch.output);
-    followers.Look();
-    strncpy(report.lost_program, followers.program().c_str(), sizeof report.lost_program - 1);
-    report.lost = followers.lost();
-    pause = std::min(2 * pause, kLook);
-    next_look = Now() + pause;
+    TakeSignal(target, std::min(left, watch.next() - now), report);
+    if (getppid() != keeper || report.must_end || report.parent_signal != 0) return;
+    if (Now() >= watch.next()) watch.Look(launch, report);
   }
 }
 
@@ -224,25 +155,30 @@ void BeParent(const Launch& launch, pid_t keeper, Report& report) {
   if (target > 0) {
     Await(launch, keeper, begin, target, report);
     report.wall_ns = Now() - begin;
-    EndAll(launch, target, !report.ended);
+    EndAll(target, !report.ended, launch.grace_ns);
   }
   report.finished = true;
 }
 
-// Whether the target's parent has ended. It is continued when it was stopped.
-bool HasEnded(pid_t parent) {
+// Whether the target's parent has ended. When it was stopped, it is continued and ends the run.
+bool HasEnded(pid_t parent, Report& report) {
   int status = 0;
   if (waitpid(parent, &status, WNOHANG | WUNTRACED) != parent) return false;
-  if (WIFSTOPPED(status)) kill(parent, SIGCONT);
-  return !WIFSTOPPED(status);
+  if (!WIFSTOPPED(status)) return true;
+  report.parent_signal = SIGSTOP;
+  kill(parent, SIGCONT);
+  kill(parent, SIGHUP);
+  return false;
 }
 
 // Waits for the end of the target's parent. False when csnake wants an end first, or is gone itself. The kernel also
 // sends SIGHUP when only the thread ended that started this run, so the signal alone says nothing.
-bool AwaitParent(pid_t parent, pid_t owner) {
-  while (AwaitSignal({SIGCHLD, SIGTERM, SIGHUP}, kLook) != SIGTERM && getppid() == owner)
-    if (HasEnded(parent)) return true;
-  return false;
+bool AwaitParent(pid_t parent, pid_t owner, Report& report) {
+  while (true) {
+    const auto got = AwaitSignal({SIGCHLD, SIGTERM, SIGHUP}, kLook);
+    if ((got && got->number == SIGTERM) || getppid() != owner) return false;
+    if (HasEnded(parent, report)) return true;
+  }
 }
 
 // The target dies with its parent, so a run with a grace period is ended by that parent.
@@ -251,21 +187,9 @@ void EndParent(const Launch& launch, pid_t parent, Report& report) {
     report.must_end = true;
     kill(parent, SIGHUP);
     for (const int64_t end = Now() + launch.grace_ns + kSecond; Now() < end; AwaitSignal({SIGCHLD}, end - Now()))
-      if (HasEnded(parent)) return;
+      if (HasEnded(parent, report)) return;
   }
   kill(parent, SIGKILL);
-}
-
-void ReportKilledParent(const Launch& launch, int64_t begin, Report& report) {
-  constexpr char kNote[] = "\ncsnake: the parent process of this program was killed, which ends the run\n";
-  if (const int output = open(launch.output, O_WRONLY | O_APPEND); output >= 0) {
-    if (write(output, kNote, sizeof kNote - 1) < 0) errno = 0;
-    close(output);
-  }
-  report.wall_ns = Now() - begin;
-  report.wait_status = SIGKILL;
-  report.launched = true;
-  report.ended = true;
 }
 
 void Supervise(const Launch& launch, Report& report) {
@@ -281,14 +205,13 @@ void Supervise(const Launch& launch, Report& report) {
     report.start_error = errno;
     return;
   }
-  const bool parent_ended = AwaitParent(parent, launch.owner);
-  if (!parent_ended) {
-    EndParent(launch, parent, report);
-    return KillAll(report.target, report.target > 0 && !report.ended && !report.finished);
-  }
-  if (report.finished) return;
-  EndAll(launch, report.target, report.target > 0 && !report.ended);
-  if (!report.ended) ReportKilledParent(launch, begin, report);
+  report.parent = parent;
+  const bool parent_ended = AwaitParent(parent, launch.owner, report);
+  if (!parent_ended) EndParent(launch, parent, report);
+  if (parent_ended && report.finished) return;
+  if (report.wall_ns == 0) report.wall_ns = Now() - begin;
+  if (parent_ended && !report.ended) report.parent_signal = SIGKILL;
+  EndAll(report.target, report.target > 0 && !report.ended && !report.finished, parent_ended ? launch.grace_ns : 0);
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 // It enforces the time limit and leaves no process of the run behind: everything that escapes the target's process
 // group becomes its child and is killed. When csnake dies, by kill -9 too, the kernel tells it, and it kills the run.
 // It is two processes because a target may signal its parent: the first continues the second when it is stopped, and
-// ends the run as a crash when it is killed.
+// ends the run when it is killed. csnake does the same for the first.
 // A program of its own, beside csnake: forking csnake would copy the page tables of a store and an analysis each time.
 #pragma once
 
@@ -24,13 +24,16 @@ inline constexpr int kReportFile = 3;           // Descriptor of the memory file
 
 // csnake may read it at any time. Who reads a flag first and then what it speaks of sees that whole.
 struct Report {
-  std::atomic<bool> launched;  // The target runs, or `start_error` says why not.
-  int start_error;             // errno when the target could not be started, 0 otherwise.
-  bool no_directory;           // `start_error` is about the working directory.
-  int target;                  // Its process id, and that of its group; 0 before it began.
-  int wait_status;             // As of waitpid, when `ended`.
-  std::atomic<bool> ended;     // The target ended by itself.
-  std::atomic<bool> must_end;  // The first process tells the second to end the run.
+  std::atomic<bool> launched;      // The target runs, or `start_error` says why not.
+  int start_error;                 // errno when the target could not be started, 0 otherwise.
+  bool no_directory;               // `start_error` is about the working directory.
+  int target;                      // Its process id, and that of its group; 0 before it began.
+  int parent;                      // The process id of the target's parent; 0 before it began.
+  int wait_status;                 // As of waitpid, when `ended`.
+  std::atomic<bool> ended;         // The target ended by itself.
+  std::atomic<bool> must_end;      // The first process tells the second to end the run.
+  std::atomic<int> parent_signal;  // That the target's parent got, which ends the run; 0 for none.
+  std::atomic<bool> frozen;        // A signal has stopped every process of the run, and some seconds have passed.
   bool timed_out;
   bool finished;  // The supervisor came to its end: the other fields hold.
   int64_t wall_ns;

@@ -55,5 +55,6 @@ foreach(scenario recipes verdict)
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
 add_test(NAME scenario.bounds COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bounds.sh)
-set_tests_properties(scenario.bounds PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON
+add_test(NAME scenario.misbehaving COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/misbehaving.sh)
+set_tests_properties(scenario.bounds scenario.misbehaving PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON
                      ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

@@ -114,21 +114,48 @@ TEST_F(ProcessTest, WhatATestLeavesBehindIsKilled) {
   ExpectAllGone();
 }
 
-TEST_F(ProcessTest, ATestMaySignalItsParent) {
-  for (const std::string name : {"TERM", "HUP", "INT", "STOP"}) {
-    const auto exit = Execute(Shell("kill -" + name + " $PPID; sleep 0.05; exit 7"), stop_);
-    ASSERT_TRUE(exit) << name << ": " << exit.error().message;
-    EXPECT_EQ(ToText(*exit), "exit 7") << name;
+TEST_F(ProcessTest, ATestThatSignalsItsParentHasCrashedAndLeavesNothing) {
+  for (const std::string name : {"TERM", "HUP", "INT", "QUIT", "STOP", "KILL"}) {
+    for (const char* then : {"exit 0", "sleep 100"}) {
+      const auto exit = Execute(Shell("setsid sleep 100 & echo $! >> pids; kill -" + name + " $PPID; " + then), stop_);
+      ASSERT_TRUE(exit) << name << ": " << exit.error().message;
+      EXPECT_EQ(exit->ending, model::Ending::kCrashed) << name << ", " << then;
+      EXPECT_EQ(exit->misbehaviour, "it sent SIG" + name + " to its parent process") << then;
+    }
   }
-  EXPECT_EQ(Execute(Shell("kill -STOP $PPID; sleep 100", kSecond / 10), stop_)->ending, model::Ending::kTimedOut);
+  EXPECT_EQ(Pids().size(), 12U);
+  ExpectAllGone();
 }
 
-TEST_F(ProcessTest, ATestThatKillsItsParentHasCrashedAndLeavesNothing) {
-  const auto exit = Execute(Shell("setsid sleep 100 & echo $! >> pids; kill -KILL $PPID; sleep 100"), stop_);
-  ASSERT_TRUE(exit) << exit.error().message;
-  EXPECT_EQ(exit->ending, model::Ending::kCrashed);
-  EXPECT_EQ(Pids().size(), 1U);
+TEST_F(ProcessTest, HarmlessSignalsAreNoMisbehaviour) {
+  for (const char* script :
+       {"kill -USR1 $PPID", "trap '' TERM; kill -TERM 0", "sh -c \"kill -TERM $PPID\"", "sleep 100 & kill -STOP $!"})
+    EXPECT_EQ(ToText(*Execute(Shell(std::string(script) + "; sleep 0.02; exit 7"), stop_)), "exit 7") << script;
+}
+
+TEST_F(ProcessTest, AStoppedSupervisorKeepsTheTimeLimit) {
+  auto process = Process::Start(Hanging(kSecond / 4));
+  ASSERT_TRUE(process->AwaitStart());
+  kill(process->supervisor(), SIGSTOP);
+  EXPECT_EQ(ToText(*process->Wait(stop_)), "time limit");
   ExpectAllGone();
+}
+
+TEST_F(ProcessTest, AKilledSupervisorLeavesNothing) {
+  for (const bool both : {false, true}) {
+    fs::remove(directory_ / "pids");
+    auto process = Process::Start(Hanging(60 * kSecond));
+    ASSERT_TRUE(AwaitPids());
+    const pid_t first = process->supervisor();
+    pid_t second = 0;
+    std::ifstream("/proc/" + std::to_string(first) + "/task/" + std::to_string(first) + "/children") >> second;
+    ASSERT_GT(second, 0);
+    kill(first, SIGSTOP);  // So that it cannot act on the end of the second.
+    if (both) kill(second, SIGKILL);
+    kill(first, SIGKILL);
+    EXPECT_EQ(ToText(*process->Wait(stop_)), "signal 9: its supervisor was killed");
+    ExpectAllGone();
+  }
 }
 
 TEST_F(ProcessTest, StopNowKillsAndIsReported) {
