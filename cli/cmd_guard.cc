@@ -12,6 +12,7 @@
 #include "cli/known.h"
 #include "cli/progress.h"
 #include "gate/guard.h"
+#include "report/log_text.h"
 #include "runner/project.h"
 
 namespace csnake::cli {
@@ -117,7 +118,10 @@ class GuardCommand final : public Command {
     if (const auto good = runner::AddPrograms(config, project, progress); !good) return Report(good.error());
     if (const auto good = runner::CheckInstrumented(project); !good) return Report(good.error());
     const auto trigger = gate::TriggerIn(*guard, project.catalogue);
-    if (!trigger) return Report(trigger.error());
+    if (!trigger) {
+      Print("INCONCLUSIVE: " + report::OneLine(trigger.error().message) + "\n");
+      return kInconclusive;
+    }
     model::Confirmation outage;
     outage.setup = guard->setup;
     outage.trigger = *trigger;

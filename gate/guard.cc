@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "input/fields.h"
 #include "input/read.h"
@@ -65,6 +66,26 @@ Result<Guard> Read(const input::Node& root, const std::string& name) {
   else if (fields.Has("fault") || fields.Has("at") || fields.Has("answer"))
     fields.Complain(fields["event"], "the trigger is either an `event` or a `fault` with `at`; delete one of them");
   return fields.End(std::move(guard));
+}
+
+// A loop or a library call that was edited is the same one. An error with another text is another error, and a recovery
+// from it says nothing about this one.
+std::map<Place, model::SiteId> SuccessorsOf(const Place& before, model::Kind kind, const model::Catalogue& catalogue) {
+  const Places code = PlacesOf(catalogue);
+  const bool may_be_edited = kind == model::Kind::kDelay || kind == model::Kind::kLibraryError;
+  std::map<Place, model::SiteId> found;
+  for (const auto& [id, site] : catalogue.sites) {
+    if (site.kind != kind || !site.excluded.empty()) continue;
+    const Place now = PlaceOf(catalogue, id);
+    if (IsSame(before, now, code) && (may_be_edited || now.text == before.text)) found.emplace(now, id);
+  }
+  return found;
+}
+
+std::string WhyLeftOut(const Place& place, const model::Catalogue& catalogue) {
+  for (const auto& [id, site] : catalogue.sites)
+    if (!site.excluded.empty() && PlaceOf(catalogue, id) == place) return " (left out: " + site.excluded + ")";
+  return "";
 }
 
 }  // namespace
@@ -134,15 +155,18 @@ Result<Guard> GuardFromText(std::string_view text, const std::string& name) {
 Result<model::Trigger> TriggerIn(const Guard& guard, const model::Catalogue& catalogue) {
   model::Trigger trigger = guard.trigger;
   if (!guard.place) return trigger;
-  const Places code = PlacesOf(catalogue);
-  for (const auto& [id, site] : catalogue.sites)
-    if (site.kind == trigger.fault->kind && site.excluded.empty() &&
-        IsSame(*guard.place, PlaceOf(catalogue, id), code)) {
-      trigger.fault->site = id;
-      return trigger;
-    }
-  return Fail(Code::kNotFound, "the code has no fault point any more at " + ToText(*guard.place) +
-                                   ": delete the guard, or write it anew from a finding (csnake guard FP)");
+  const auto found = SuccessorsOf(*guard.place, trigger.fault->kind, catalogue);
+  if (found.size() == 1) {
+    trigger.fault->site = found.begin()->second;
+    return trigger;
+  }
+  const std::string gone = "the guard " + guard.id +
+                           " cannot check anything: the code has no fault point any more at " + ToText(*guard.place);
+  if (found.empty())
+    return Fail(Code::kUnavailable, gone + WhyLeftOut(*guard.place, catalogue) +
+                                        ": delete the guard, or write it anew from a finding (csnake guard FP)");
+  return Fail(Code::kUnavailable, gone + ", and several may have replaced it, such as " + ToText(found.begin()->first) +
+                                      ": write the right one into the guard's `at`");
 }
 
 }  // namespace csnake::gate

@@ -43,7 +43,8 @@ std::string ToText(const Guard& guard);
 // Errors: kInvalidArgument  name:line:column, what is wrong, what is expected.
 model::Result<Guard> GuardFromText(std::string_view text, const std::string& name);
 
-// The trigger in the code as it is now. Errors: kNotFound  the code has no such place any more.
+// The trigger in the code as it is now.
+// Errors: kUnavailable  its fault point is gone, or several places may have replaced it: the guard cannot check anything.
 model::Result<model::Trigger> TriggerIn(const Guard& guard, const model::Catalogue& catalogue);
 
 }  // namespace csnake::gate

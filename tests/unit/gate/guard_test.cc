@@ -75,6 +75,25 @@ TEST(Guard, FindsItsTriggerInRenamedCodeAndSaysWhenItIsGone) {
   EXPECT_FALSE(TriggerIn(guard, CodeWith("kv::Resend", "while (more) {", model::Kind::kThrow)));
 }
 
+TEST(Guard, TriesNoOtherFaultInPlaceOfOneThatIsGone) {
+  const auto before = CodeWith("kv::Resend", "return nullptr", model::Kind::kErrorReturn);
+  model::Confirmation outage = Outage(before);
+  outage.trigger.fault->kind = model::Kind::kErrorReturn;
+  const auto trigger = TriggerIn(GuardOf(before, outage, "c-aa", "s"),
+                                 CodeWith("kv::Resend", "return kFull", model::Kind::kErrorReturn));
+  ASSERT_FALSE(trigger);
+  EXPECT_EQ(trigger.error().code, model::Code::kUnavailable);
+}
+
+TEST(Guard, DoesNotChooseBetweenTwoLoopsThatMayBeItsOwn) {
+  const auto before = CodeWith("kv::Resend", "while (more) {");
+  auto now = CodeWith("kv::Resend", "while (more && open) {");
+  now.Merge(CodeWith("kv::Resend", "for (auto& peer : peers) {"));
+  const auto trigger = TriggerIn(GuardOf(before, Outage(before), "c-aa", "s"), now);
+  ASSERT_FALSE(trigger);
+  EXPECT_TRUE(trigger.error().message.contains("several may have replaced it")) << trigger.error().message;
+}
+
 TEST(Guard, SaysWhatIsWrongAndWhere) {
   for (const char* text : {"", "[]", "version: 1\n", "version: 2\nfinding: a\nstory: b\nsoak: c\nlength_ms: 3\n", "{",
                            "version: 1\nfinding: a\nstory: b\nsoak: c\nlength_ms: soon\nevent: x\n",
