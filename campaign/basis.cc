@@ -67,8 +67,7 @@ Result<void> AddExperiments(const config::Config& config, const store::Campaign&
   basis.experiments = possible->runs.size();
   basis.experiments_left = possible->plan.experiments.size() - possible->runs.size();
   // The stored analysis does not have this, and a new one takes long in a large campaign.
-  if (std::ranges::all_of(config.gate.fail_on, [](const std::string& rule) { return rule == "new-confirmed"; }))
-    return {};
+  if (std::ranges::count(config.gate.fail_on, "new-plausible") == 0) return {};
   const auto known = Learn(campaign, config);
   if (!known) return std::unexpected(known.error());
   for (const model::Experiment& experiment : known->in_doubt)

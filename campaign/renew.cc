@@ -203,7 +203,7 @@ class Renewer {
     if (renewal.then_the_rest)
       renewal.why += "; then all that is missing is tried, for a change that concerned whole tests";
     // Where a finding of the tests fails the build, an unrelated change must not take it away.
-    AddFindings(affected, findings, config_.gate.fail_on != config::Gate().fail_on, renewal);
+    AddFindings(affected, findings, std::ranges::count(config_.gate.fail_on, "new-plausible") > 0, renewal);
     const bool few = affected.reached <= kFewExperiments;
     for (const store::Workload& workload : *workloads)
       if (workload.excluded.empty() && !affected.changed_tests.contains(workload.name) &&

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 
@@ -55,6 +56,24 @@ Result<void> Save(const config::Config& config, const std::optional<gate::Baseli
   return baseline ? WriteText(BaselinePath(config), text) : Result<void>();
 }
 
+// The index of the story of a finding or of damage.
+Result<size_t> FindStory(const Now& now, const std::string& prefix) {
+  if (!prefix.starts_with("d-")) return campaign::FindFinding(now.analysis.findings, prefix);
+  std::optional<size_t> found;
+  for (size_t i = 0; i < now.stories.size(); ++i) {
+    if (!now.stories[i].id.starts_with(prefix)) continue;
+    if (found && now.stories[*found].id != now.stories[i].id)
+      return Fail(Code::kInvalidArgument, "several ids of damage begin with `" + prefix + "`: give more of the id");
+    if (!found) found = i;
+  }
+  if (found) return *found;
+  return Fail(Code::kNotFound, "no id of damage begins with `" + prefix + "`; `csnake gate` lists them");
+}
+
+size_t CountDamage(const gate::Baseline& baseline) {
+  return static_cast<size_t>(std::ranges::count(baseline.stories, true, &gate::Story::damage));
+}
+
 int Finish(const Result<std::string>& said) {
   if (!said) return Report(said.error());
   Print(*said + "\n");
@@ -71,10 +90,11 @@ class BaselineCommand final : public Command {
   void AddFlags(CLI::App& app) override {
     app.add_option("ACTION", action_,
                    "init: write it from the stored campaign; update: add, change and remove; accept FP: add one "
-                   "finding; prune: remove what is fixed")
+                   "finding; prune: remove what is fixed, and cycles whose fault points are gone")
         ->required()
         ->check(CLI::IsMember({"init", "update", "accept", "prune"}));
-    app.add_option("FP", finding_, "For `accept`: the finding's id or fingerprint, or a prefix of it");
+    app.add_option("FP", finding_,
+                   "For `accept`: the id or fingerprint of a finding, the id of damage, or a prefix of it");
   }
   int Run(const Globals& globals) override {
     auto project = Open(globals);
@@ -99,15 +119,20 @@ class BaselineCommand final : public Command {
       return gate::RenameDecisions(text, ids, project.config.gate.triage);
     };
     if (auto good = Save(project.config, *after, rename); !good) return std::unexpected(good.error());
-    return fmt::format("{}: {}, {} before; commit it with the code", project.config.gate.baseline,
-                       report::Counted(after->stories.size(), "finding"), before.stories.size());
+    const size_t damage = CountDamage(*after), damage_before = CountDamage(before);
+    return fmt::format(
+        "{}: {}, {} before; {}commit it with the code", project.config.gate.baseline,
+        report::Counted(after->stories.size() - damage, "finding"), before.stories.size() - damage_before,
+        damage + damage_before == 0
+            ? ""
+            : fmt::format("damage after {}, {} before; ", report::Counted(damage, "trigger"), damage_before));
   }
 
   Result<gate::Baseline> Changed(const Project& project) const {
     const gate::Baseline& before = project.known.baseline;
     if (action_ == "prune") return gate::Prune(before, project.now.stories, project.now.tried);
     if (action_ != "accept") return gate::Update(before, project.now.stories, project.now.tried);
-    const auto story = campaign::FindFinding(project.now.analysis.findings, finding_);
+    const auto story = FindStory(project.now, finding_);
     if (!story) return std::unexpected(story.error());
     return gate::Accept(before, project.now.stories[*story]);
   }
@@ -129,7 +154,7 @@ class TriageCommand final : public Command {
     app.add_option("ACTION", action_, "set FP STATE; clear FP; list")
         ->check(CLI::IsMember({"set", "clear", "list"}))
         ->capture_default_str();
-    app.add_option("FP", finding_, "The finding's id or fingerprint, or a prefix of it");
+    app.add_option("FP", finding_, "The id or fingerprint of a finding, the id of damage, or a prefix of it");
     app.add_option("STATE", state_,
                    "false-positive: it cannot happen; expected: it is intended; accepted: a defect that you live with")
         ->check(CLI::IsMember({"false-positive", "expected", "accepted"}));
@@ -165,7 +190,7 @@ class TriageCommand final : public Command {
                   "say what you decided: csnake triage set FP false-positive, expected or accepted");
     const auto project = Open(globals);
     if (!project) return std::unexpected(project.error());
-    const auto index = campaign::FindFinding(project->now.analysis.findings, finding_);
+    const auto index = FindStory(project->now, finding_);
     if (!index) return std::unexpected(index.error());
     const gate::Story& story = project->now.stories[*index];
     decision_.state = *state;

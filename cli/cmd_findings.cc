@@ -222,8 +222,9 @@ class CyclesCommand final : public Command {
       if (!baseline) return std::unexpected(baseline.error());
       std::vector<model::Cluster> fresh;
       for (const gate::Compared& one : gate::Compare(baseline->stories, gate::StoriesOf(analysis.catalogue, findings),
-                                                     {.code = gate::PlacesOf(analysis.catalogue)}))
-        if (one.status == gate::Status::kNew) fresh.push_back(findings.clusters[*one.now]);
+                                                     gate::CodeOf(analysis.catalogue)))
+        if (one.status == gate::Status::kNew && *one.now < findings.clusters.size())
+          fresh.push_back(findings.clusters[*one.now]);
       findings.clusters = std::move(fresh);
     }
     std::erase_if(findings.clusters, [&](const model::Cluster& cluster) {

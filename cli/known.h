@@ -16,7 +16,7 @@ namespace csnake::cli {
 // A stored campaign as the gate sees it.
 struct Now {
   campaign::Analysis analysis;
-  std::vector<gate::Story> stories;  // Of analysis.findings.clusters, each at the same index.
+  std::vector<gate::Story> stories;  // Of analysis.findings.clusters, each at the same index; then of its damage.
   gate::Tried tried;
   std::vector<gate::Recovery> slowest;
 };

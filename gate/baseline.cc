@@ -37,7 +37,8 @@ std::vector<Place> PlacesFrom(input::Fields& fields, const char* key) {
 }
 
 Json StoryJson(const Story& story) {
-  Json json = {{"id", story.id}, {"verdict", model::ToName(story.verdict)}, {"story", story.words}};
+  Json json = {{"id", story.id}, {"verdict", VerdictName(story)}, {"story", story.words}};
+  if (!story.prevented_by.empty()) json["prevented_by"] = PlacesJson(story.prevented_by);
   if (!story.loops.empty()) json["loops"] = PlacesJson(story.loops);
   if (!story.keeps.empty())
     json["keeps"] = PlacesJson(std::span(story.keeps).first(std::min(kKeeps, story.keeps.size())));
@@ -54,9 +55,10 @@ Json StoryJson(const Story& story) {
 model::Verdict VerdictFrom(input::Fields& fields) {
   using enum model::Verdict;
   const std::string name = fields.Text("verdict");
+  if (name == kDamage) return kConfirmed;
   for (const model::Verdict verdict : {kConfirmed, kPlausible, kDamped, kRecovers, kExpected})
     if (name == model::ToName(verdict)) return verdict == kConfirmed ? kConfirmed : kPlausible;
-  fields.Expected("verdict", "confirmed or plausible");
+  fields.Expected("verdict", "confirmed, plausible or damage");
   return kPlausible;
 }
 
@@ -68,14 +70,17 @@ Result<Margin> MarginFrom(const input::Node& node, const std::string& name) {
 }
 
 Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(name, node, {"id", "verdict", "story", "loops", "keeps", "tests", "margin"});
+  input::Fields fields(name, node, {"id", "verdict", "story", "prevented_by", "loops", "keeps", "tests", "margin"});
   fields.Require({"id", "verdict"});
   Story story{.id = fields.Word("id"),
               .verdict = VerdictFrom(fields),
               .words = fields.Text("story"),
               .loops = PlacesFrom(fields, "loops"),
               .keeps = PlacesFrom(fields, "keeps"),
-              .tests = fields.Texts("tests")};
+              .tests = fields.Texts("tests"),
+              .prevented_by = PlacesFrom(fields, "prevented_by"),
+              .damage = fields.Text("verdict") == kDamage};
+  if (story.damage) fields.Require({"margin"});
   if (fields.Has("margin")) story.margin = fields.Take(MarginFrom(fields["margin"], name));
   return fields.End(std::move(story));
 }
@@ -128,6 +133,12 @@ std::string Lines(const std::vector<Item>& items, Json (*to_json)(const Item&)) 
 }
 
 }  // namespace
+
+std::vector<std::string> FormerIdsOutside(const Baseline& baseline, const Story& story) {
+  std::vector<std::string> ids = story.former_ids;
+  std::erase_if(ids, [&](const std::string& id) { return std::ranges::count(baseline.stories, id, &Story::id) > 0; });
+  return ids;
+}
 
 std::string ToText(const Baseline& baseline) {
   std::vector<Story> stories = baseline.stories;

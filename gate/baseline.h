@@ -22,9 +22,12 @@ struct Baseline {
   bool operator==(const Baseline&) const = default;
 };
 
+// The former ids of a story that the baseline lacks. A decision about one of these is about the story; where the
+// baseline has the id, its entry says better which finding that is.
+std::vector<std::string> FormerIdsOutside(const Baseline& baseline, const Story& story);
+
 // Of what keeps occurring, the kKeeps strongest.
 std::string ToText(const Baseline& baseline);
-inline constexpr size_t kKeeps = 12;
 
 // `name` of the file stands in messages. Errors: kCorrupt  with the reason and, where it can be told, the place.
 model::Result<Baseline> BaselineFromText(std::string_view text, const std::string& name);

@@ -2,39 +2,14 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <set>
 #include <unordered_map>
 
-#include "gate/baseline.h"
+#include "gate/likeness.h"
 
 namespace csnake::gate {
 namespace {
-
-// Of the strongest errors that keep occurring. In targets/regionkv two outages of one soak share none of them, and one
-// outage shows all of them again under two other loads.
-constexpr double kSameErrors = 2.0 / 3;
-
-bool IsAmong(const Place& before, std::span<const Place> now, const Places& code) {
-  return std::ranges::any_of(now, [&](const Place& place) { return IsSame(before, place, code); });
-}
-
-// Either all of `before` belong to `now`, or the other way round.
-bool ShareLoops(std::span<const Place> before, std::span<const Place> now, const Places& code) {
-  if (before.empty() || now.empty()) return false;
-  if (before.size() <= now.size())
-    return std::ranges::all_of(before, [&](const Place& place) { return IsAmong(place, now, code); });
-  return std::ranges::all_of(now, [&](const Place& place) {
-    return std::ranges::any_of(before, [&](const Place& old) { return IsSame(old, place, code); });
-  });
-}
-
-bool ShareErrors(const Story& before, const Story& now, const Places& code) {
-  if (!before.margin || !now.margin || before.margin->soak != now.margin->soak || before.keeps.empty()) return false;
-  const auto strongest = std::span(before.keeps).first(std::min(kKeeps, before.keeps.size()));
-  const auto common =
-      std::ranges::count_if(strongest, [&](const Place& place) { return IsAmong(place, now.keeps, code); });
-  return static_cast<double>(common) >= kSameErrors * static_cast<double>(strongest.size());
-}
 
 // Two places that are the same agree in two of their three parts, so they have one of these keys in common.
 std::array<size_t, 3> KeysOf(const Place& place) {
@@ -44,30 +19,31 @@ std::array<size_t, 3> KeysOf(const Place& place) {
 }
 
 // The older stories by id and by place, so that a finding is compared only with those that it has something in common
-// with.
+// with. Outages are few, and each is compared with all others.
 class Older {
  public:
   explicit Older(std::span<const Story> stories) : stories_(stories) {
-    for (size_t i = 0; i < stories.size(); ++i) by_id_.emplace(stories[i].id, i);
+    for (size_t i = 0; i < stories.size(); ++i) {
+      by_id_.emplace(stories[i].id, i);
+      if (stories[i].margin) outages_.push_back(i);
+    }
   }
 
-  // The older story that `now` is, if there is one: what tells most decides first.
-  std::optional<size_t> Find(const Story& now, const Places& code) {
-    if (const auto found = by_id_.find(now.id); found != by_id_.end()) return found->second;
+  std::set<size_t> CandidatesFor(const Story& now) {
+    const auto same_id = by_id_.find(now.id);
+    if (same_id != by_id_.end() && !now.margin) return {same_id->second};
     if (by_place_.empty()) IndexPlaces();
-    for (const size_t i : Near(now.loops))
-      if (ShareLoops(stories_[i].loops, now.loops, code)) return i;
-    for (const size_t i : Near(now.keeps))
-      if (ShareErrors(stories_[i], now, code)) return i;
-    return std::nullopt;
+    std::set<size_t> near = Near(now.loops);
+    if (same_id != by_id_.end()) near.insert(same_id->second);
+    if (now.margin) near.insert(outages_.begin(), outages_.end());
+    return near;
   }
 
  private:
   void IndexPlaces() {
     for (size_t i = 0; i < stories_.size(); ++i)
-      for (const auto* places : {&stories_[i].loops, &stories_[i].keeps})
-        for (const Place& place : *places)
-          for (const size_t key : KeysOf(place)) by_place_.emplace_back(key, i);
+      for (const Place& place : stories_[i].loops)
+        for (const size_t key : KeysOf(place)) by_place_.emplace_back(key, i);
     std::ranges::sort(by_place_);
   }
 
@@ -83,7 +59,59 @@ class Older {
   std::span<const Story> stories_;
   std::unordered_map<std::string_view, size_t> by_id_;
   std::vector<std::pair<size_t, size_t>> by_place_;  // A key of KeysOf() and a story, sorted.
+  std::vector<size_t> outages_;
 };
+
+// What the instrumenter leaves out cannot occur. It is still in the code, so no other place has taken its part.
+Story WithoutLeftOut(Story story, const Tried& tried) {
+  const auto left_out = [&](const Place& place) { return tried.left_out.contains(place); };
+  std::erase_if(story.keeps, left_out);
+  std::erase_if(story.prevented_by, left_out);
+  return story;
+}
+
+struct Match {
+  double likeness = 0;
+  size_t before = 0, now = 0;
+};
+
+// The best evidence comes first.
+std::vector<Match> MatchesOf(std::span<const Story> before, std::span<const Story> now, const Tried& tried) {
+  std::vector<Match> matches;
+  Older older(before);
+  for (size_t i = 0; i < now.size(); ++i)
+    for (const size_t old : older.CandidatesFor(now[i]))
+      if (const double likeness = Likeness(WithoutLeftOut(before[old], tried), now[i], tried.code); likeness > 0)
+        matches.push_back({likeness, old, i});
+  std::ranges::stable_sort(matches, std::greater(), &Match::likeness);
+  return matches;
+}
+
+// One finding may stand there once for each load, and the baseline holds only the first.
+void ShareWithinIds(std::span<const Story> now, std::vector<std::optional<size_t>>& older) {
+  std::unordered_map<std::string_view, std::optional<size_t>> by_id;
+  for (size_t i = 0; i < now.size(); ++i)
+    if (older[i]) by_id.emplace(now[i].id, older[i]);
+  for (size_t i = 0; i < now.size(); ++i)
+    if (!older[i]) older[i] = by_id[now[i].id];
+}
+
+// For each story of now, the older one that it is.
+std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span<const Story> now, const Tried& tried) {
+  std::vector<std::optional<size_t>> older(now.size());
+  std::unordered_map<size_t, size_t> explained_by;  // An older outage without a line, and one of now that has one.
+  for (const Match& match : MatchesOf(before, now, tried)) {
+    if (older[match.now]) continue;
+    const Story &old = before[match.before], &story = now[match.now];
+    if (old.margin && old.prevented_by.empty() && !story.prevented_by.empty()) {
+      const size_t first = explained_by.try_emplace(match.before, match.now).first->second;
+      if (!IsSame(now[first], story, tried.code)) continue;
+    }
+    older[match.now] = match.before;
+  }
+  ShareWithinIds(now, older);
+  return older;
+}
 
 }  // namespace
 
@@ -101,16 +129,14 @@ std::string_view ToName(Status status) {
   return "unknown";
 }
 
-bool IsSame(const Story& before, const Story& now, const Places& code) {
-  return before.id == now.id || ShareLoops(before.loops, now.loops, code) || ShareErrors(before, now, code);
-}
+bool IsSame(const Story& before, const Story& now, const Places& code) { return Likeness(before, now, code) > 0; }
 
 std::vector<Compared> Compare(std::span<const Story> before, std::span<const Story> now, const Tried& tried) {
   std::vector<Compared> compared;
   std::vector<bool> known(before.size()), died_out(before.size());
-  Older older(before);
+  const auto older = Pair(before, now, tried);
   for (size_t i = 0; i < now.size(); ++i) {
-    const auto old = older.Find(now[i], tried.code);
+    const auto old = older[i];
     if (old) (MayFeedItself(now[i]) ? known : died_out)[*old] = true;
     if (MayFeedItself(now[i]) && (old || !now[i].doubtful))
       compared.push_back({.status = old ? Status::kKnown : Status::kNew, .before = old, .now = i});

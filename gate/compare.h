@@ -32,13 +32,11 @@ struct Compared {
   bool operator==(const Compared&) const = default;
 };
 
-// Whether two builds tell the same story. Its id says so; or one's loops all belong to the other's; or
-// the same soak stays down with the same errors. Chance decides which cycle explains an outage best, and
-// a renamed function changes ids.
+// Whether two builds tell the same story (likeness.h).
 bool IsSame(const Story& before, const Story& now, const Places& code);
 
 // The reported stories of `now` in their order, then those of `before` that are gone. A story that now
-// dies out or recovers is fixed.
+// dies out or recovers is fixed. An older outage without a line to repair is at most one of the outages that have one.
 std::vector<Compared> Compare(std::span<const Story> before, std::span<const Story> now, const Tried& tried);
 
 }  // namespace csnake::gate

@@ -58,9 +58,7 @@ std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules) {
   if (basis.empty_runs > 0)
     gaps.push_back(fmt::format("{} of {} recorded nothing. {} `csnake run` makes lost runs again, `--fresh` all runs",
                                basis.empty_runs, Counted(basis.runs, "run"), basis.empty_why));
-  const bool tests_can_fail =
-      std::ranges::any_of(rules.fail_on, [](const std::string& rule) { return rule != kNewConfirmed; });
-  if (tests_can_fail && basis.faults == 0 && basis.experiments_left + basis.unprofiled > 0)
+  if (rules.Has(kNewPlausible) && basis.faults == 0 && basis.experiments_left + basis.unprofiled > 0)
     gaps.emplace_back(
         "gate.fail_on asks for findings of the tests, and no fault was injected in a test; `csnake run` or a larger "
         "budget does that");
@@ -70,7 +68,7 @@ std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules) {
 std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, const Known& known, const Tried& tried,
                                          const Rules& rules) {
   std::vector<std::string> gaps;
-  if (std::ranges::find(rules.fail_on, kNewConfirmed) == rules.fail_on.end()) return gaps;
+  if (!rules.Has(kNewConfirmed) && !rules.Has(kNewDamage)) return gaps;
   for (const Margin& down : stayed_down) {
     const auto is_open = [&](const Story& outage) {
       const Margin margin = outage.margin.value_or(Margin{});

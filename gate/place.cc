@@ -29,10 +29,25 @@ Places PlacesOf(const model::Catalogue& catalogue) {
   return places;
 }
 
+Places LeftOutOf(const model::Catalogue& catalogue) {
+  Places places;
+  for (const auto& [id, site] : catalogue.sites)
+    if (!site.excluded.empty()) places.insert(PlaceOf(catalogue, id));
+  for (const auto& [id, site] : catalogue.sites)
+    if (site.excluded.empty() && site.kind != model::Kind::kBranch) places.erase(PlaceOf(catalogue, id));
+  return places;
+}
+
 bool IsSame(const Place& before, const Place& now, const Places& code) {
   if (before == now) return true;
   const int agree = (before.function == now.function) + (before.file == now.file) + (before.text == now.text);
   return agree == 2 && !code.contains(before);
+}
+
+bool IsSameTrigger(const std::string& before, const std::string& now, const Places& code) {
+  if (before == now) return true;
+  const auto place_before = PlaceFromText(before), place_now = PlaceFromText(now);
+  return place_before && place_now && IsSame(*place_before, *place_now, code);
 }
 
 std::vector<Place> Find(const Place& before, const Places& code) {

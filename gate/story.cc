@@ -4,8 +4,11 @@
 #include <functional>
 #include <iterator>
 #include <map>
+#include <ranges>
 #include <set>
 
+#include "gate/former_ids.h"
+#include "model/ids.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -16,6 +19,7 @@ namespace {
 using model::Fault;
 
 constexpr int64_t kMillisecond = 1'000'000;
+constexpr size_t kWork = 3;  // Loops of an outage's extra work; later ones serve other work too.
 
 void AddPlace(const model::Catalogue& catalogue, const Fault& fault, std::vector<Place>& places) {
   Place place = PlaceOf(catalogue, fault.site);
@@ -66,8 +70,28 @@ std::string WordsOf(const model::Catalogue& catalogue, const model::Findings& fi
   const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
   const std::string trigger =
       outage.trigger.fault ? NameOf(catalogue, *outage.trigger.fault) : "event " + outage.trigger.event;
-  return trigger + " -> " + (outage.persists.empty() ? "work" : NameOf(catalogue, outage.persists.front())) +
-         " without end";
+  std::string endless = outage.persists.empty() ? "work" : NameOf(catalogue, outage.persists.front());
+  if (!outage.prevented_by.empty()) endless = NameOf(catalogue, outage.prevented_by.front().fault);
+  return trigger + " -> " + endless + " without end";
+}
+
+std::vector<Place> LinesOf(const model::Catalogue& catalogue, std::span<const model::Prevention> prevented_by) {
+  std::vector<Place> lines;
+  for (const model::Prevention& one : prevented_by) AddPlace(catalogue, one.fault, lines);
+  return lines;
+}
+
+// The id leaves out what differs between two campaigns: the trigger's length and process, and how the system died.
+Story StoryOf(const model::Catalogue& catalogue, const model::Damage& damage) {
+  const Margin margin = MarginOf(catalogue, damage.setup, damage.trigger);
+  const std::string trigger = damage.trigger.fault ? NameOf(catalogue, *damage.trigger.fault) : margin.trigger;
+  const uint64_t hash = model::Hash(margin.trigger, model::Hash(margin.soak, model::Hash("csnake-damage-1")));
+  return {.id = "d-" + model::ToHex(hash).substr(0, 12),
+          .verdict = model::Verdict::kConfirmed,
+          .words = margin.soak + " stayed down after " + trigger + (damage.why.empty() ? "" : ": " + damage.why),
+          .margin = margin,
+          .prevented_by = LinesOf(catalogue, damage.prevented_by),
+          .damage = true};
 }
 
 }  // namespace
@@ -95,12 +119,20 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     story.keeps = KeepsOf(catalogue, outage.persists);
     story.margin = MarginOf(catalogue, outage.setup, outage.trigger);
     story.margin->survived_ms = outage.recovered_ns / kMillisecond;
+    story.prevented_by = LinesOf(catalogue, outage.prevented_by);
+    if (outage.earlier) continue;
+    story.open = outage.explanation == model::Explanation::kOpen;
+    for (const model::Rate& rate : outage.work | std::views::take(kWork)) AddPlace(catalogue, rate.fault, story.work);
+    story.former_ids = FormerIdsOf(findings, outage);
   }
+  for (const model::Damage& damage : findings.damage) stories.push_back(StoryOf(catalogue, damage));
   return stories;
 }
 
 Story StoryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
-  return {.keeps = KeepsOf(catalogue, trial.persists), .margin = MarginOf(catalogue, trial.setup, trial.trigger)};
+  return {.keeps = KeepsOf(catalogue, trial.persists),
+          .margin = MarginOf(catalogue, trial.setup, trial.trigger),
+          .open = true};
 }
 
 Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
@@ -114,7 +146,7 @@ Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial
 std::vector<Recovery> SlowestRecoveries(const model::Catalogue& catalogue, std::span<const model::Trial> trials) {
   std::map<std::string, std::vector<Recovery>> by_soak;
   for (const model::Trial& trial : trials)
-    if (trial.outcome == model::Outcome::kRecovered && !trial.trigger.IsNothing())
+    if (trial.outcome == model::Outcome::kRecovered && !trial.trigger.IsNothing() && trial.knocked_out.empty())
       by_soak[report::NameOf(trial.setup)].push_back(RecoveryOf(catalogue, trial));
   std::vector<Recovery> slowest;
   for (auto& [soak, recoveries] : by_soak) {

@@ -2,8 +2,8 @@
 //
 //   model::Findings => StoriesOf() => compare.h, baseline.h
 //
-// A story is a loop that feeds itself. Which errors a run happens to show on the way, how often and
-// in which line is no part of it.
+// A story is a loop that feeds itself, an outage with its line to repair, or damage. Which errors a run happens to show
+// on the way, and how often, is no part of it.
 // Pure.
 #pragma once
 
@@ -11,6 +11,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "gate/place.h"
@@ -31,7 +32,7 @@ struct Margin {
 };
 
 struct Story {
-  std::string id = {};  // model::Cluster::id.
+  std::string id = {};  // model::Cluster::id; of damage "d-" and 12 hexadecimal digits, from its soak and trigger.
   model::Verdict verdict = model::Verdict::kPlausible;
   // model::IsDoubtful(): a run more may settle it either way, so it is neither told as new nor taken for fixed.
   bool doubtful = false;
@@ -40,13 +41,30 @@ struct Story {
   std::vector<Place> loops = {};
   // Confirmed ones: errors that keep occurring while the system is down, strongest first; work if none.
   std::vector<Place> keeps = {};
-  std::vector<std::string> tests = {};  // That showed its hops, sorted.
-  std::optional<Margin> margin = {};    // Of confirmed ones.
+  std::vector<std::string> tests = {};   // That showed its hops, sorted.
+  std::optional<Margin> margin = {};     // Of confirmed ones.
+  std::vector<Place> prevented_by = {};  // The line to repair comes first. Empty: no knock-out has shown one.
+  bool damage = false;                   // It is no metastable failure. Its verdict is kConfirmed, and it has a margin.
+
+  // The baseline file does not hold the rest.
+  bool open = false;                         // An outage that knock-outs may still show to be damage.
+  std::vector<Place> work = {};              // The loops that take most extra time.
+  std::vector<std::string> former_ids = {};  // former_ids.h
 
   bool operator==(const Story&) const = default;
 };
 
-// Of all findings, also of those that die out, in their order: the story at i is that of clusters[i].
+// Of `keeps`, so many are stored and compared.
+inline constexpr size_t kKeeps = 12;
+
+inline constexpr std::string_view kDamage = "damage";
+// "confirmed", "plausible", "damage".
+inline std::string_view VerdictName(const Story& story) {
+  return story.damage ? kDamage : model::ToName(story.verdict);
+}
+
+// Of all findings, also of those that die out, in their order: the story at i is that of clusters[i]. Those of
+// Findings::damage follow, in its order.
 std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Findings& findings);
 
 // The others die out, or soak trials came back.

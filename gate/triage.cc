@@ -56,7 +56,7 @@ std::optional<std::string> MeantBy(std::string id, std::span<const std::string> 
   if (std::ranges::binary_search(sorted, id)) return std::nullopt;
   std::ranges::transform(id, id.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   id.erase(0, id.find_first_not_of(' '));
-  if (!id.starts_with("c-")) id.insert(0, "c-");
+  if (!id.starts_with("c-") && !id.starts_with("d-")) id.insert(0, "c-");
   const auto next = std::ranges::lower_bound(sorted, id);
   if (next != sorted.end() && next->starts_with(id)) return *next;
   if (next != sorted.begin() && id.starts_with(*std::prev(next))) return *std::prev(next);

@@ -10,10 +10,8 @@
 namespace csnake::gate {
 namespace {
 
-bool IsSameTrigger(const std::string& before, const std::string& now, const Places& code) {
-  if (before == now) return true;
-  const auto place_before = PlaceFromText(before), place_now = PlaceFromText(now);
-  return place_before && place_now && IsSame(*place_before, *place_now, code);
+bool IsGone(const Place& before, const Tried& tried) {
+  return std::ranges::all_of(Find(before, tried.code), [&](const Place& now) { return tried.left_out.contains(now); });
 }
 
 // Of an outage that soak trials confirmed.
@@ -26,11 +24,14 @@ std::string WhyNotSurvived(const Story& before, const Tried& tried) {
   const auto stayed = std::ranges::find_if(
       tried.stayed, [&](const Story& one) { return repeats(*one.margin) || IsSame(before, one, tried.code); });
   if (stayed != tried.stayed.end())
-    return fmt::format("{} stayed down again after {} of {}; that is not confirmed as a metastable failure",
-                       margin.soak, Span(stayed->margin->stayed_ms), stayed->margin->trigger);
+    return fmt::format("{} stayed down again after {} of {}; that is not confirmed as {}", margin.soak,
+                       Span(stayed->margin->stayed_ms), stayed->margin->trigger,
+                       before.damage ? kDamage : "a metastable failure");
   int64_t longest_ms = -1;
   for (const Recovery& one : tried.survived)
     if (repeats(one)) longest_ms = std::max(longest_ms, one.trigger_ms);
+  if (const auto place = PlaceFromText(margin.trigger); longest_ms < 0 && place && IsGone(*place, tried))
+    return "its trigger cannot be repeated";
   if (longest_ms < 0) return fmt::format("its trigger was not repeated in {}", margin.soak);
   if (longest_ms >= margin.stayed_ms) return "";
   return fmt::format("its trigger was repeated in {} for {} only, and takes {}", margin.soak, Span(longest_ms),
@@ -42,12 +43,11 @@ bool WasMade(const Place& before, const std::vector<std::string>& tests, const T
   const auto takes_part = [&](const std::string& test) { return tried.tests.contains(test); };
   const bool any = std::ranges::none_of(tests, takes_part);
   const std::vector<Place> now = Find(before, tried.code);
-  return now.empty() || std::ranges::any_of(now, [&](const Place& place) {
-           const auto made = tried.made.find(place);
-           if (made == tried.made.end()) return false;
-           return any ||
-                  std::ranges::any_of(tests, [&](const std::string& test) { return made->second.contains(test); });
-         });
+  return std::ranges::any_of(now, [&](const Place& place) {
+    const auto made = tried.made.find(place);
+    if (made == tried.made.end()) return false;
+    return any || std::ranges::any_of(tests, [&](const std::string& test) { return made->second.contains(test); });
+  });
 }
 
 }  // namespace
@@ -59,7 +59,7 @@ model::Result<Tried> ReadTried(const store::Campaign& campaign) {
   if (!workloads) return std::unexpected(workloads.error());
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
-  Tried tried{.code = PlacesOf(*catalogue)};
+  Tried tried = CodeOf(*catalogue);
   for (const store::Workload& workload : *workloads) {
     if (!workload.excluded.empty()) continue;
     tried.tests.insert(workload.name);
@@ -68,13 +68,16 @@ model::Result<Tried> ReadTried(const store::Campaign& campaign) {
     });
     if (!good) return std::unexpected(good.error());
   }
-  for (const model::Trial& trial : *trials) {
-    if (trial.outcome == model::Outcome::kRecovered) tried.survived.push_back(RecoveryOf(*catalogue, trial));
-    if ((trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown) &&
-        trial.trigger.IsFromOutside())
-      tried.stayed.push_back(StoryOf(*catalogue, trial));
-  }
+  for (const model::Trial& trial : *trials) AddTrial(*catalogue, trial, tried);
   return tried;
+}
+
+void AddTrial(const model::Catalogue& catalogue, const model::Trial& trial, Tried& tried) {
+  if (!trial.knocked_out.empty()) return;
+  if (trial.outcome == model::Outcome::kRecovered) tried.survived.push_back(RecoveryOf(catalogue, trial));
+  if ((trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown) &&
+      trial.trigger.IsFromOutside())
+    tried.stayed.push_back(StoryOf(catalogue, trial));
 }
 
 void AddBasis(const model::Catalogue& catalogue, model::Basis basis, Tried& tried) {
@@ -83,8 +86,20 @@ void AddBasis(const model::Catalogue& catalogue, model::Basis basis, Tried& trie
   tried.basis = std::move(basis);
 }
 
+std::vector<Place> GonePlaces(const Story& before, const Tried& tried) {
+  std::vector<Place> gone;
+  const auto add = [&](const Place& place) {
+    if (IsGone(place, tried) && std::ranges::count(gone, place) == 0) gone.push_back(place);
+  };
+  if (const auto trigger = before.margin ? PlaceFromText(before.margin->trigger) : std::nullopt) add(*trigger);
+  for (const auto* places : {&before.prevented_by, &before.loops, &before.keeps}) std::ranges::for_each(*places, add);
+  return gone;
+}
+
 std::string WhyNotChecked(const Story& before, const Tried& tried) {
   if (before.margin) return WhyNotSurvived(before, tried);
+  if (std::ranges::any_of(before.loops, [&](const Place& place) { return IsGone(place, tried); }))
+    return "its faults cannot be injected again; `csnake baseline prune` removes it";
   for (const Place& place : before.loops)
     if (!WasMade(place, before.tests, tried))
       return fmt::format("no fault was made in {} in the tests that showed it", place.function);

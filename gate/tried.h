@@ -16,6 +16,7 @@ namespace csnake::gate {
 
 struct Tried {
   Places code = {};                                  // Of the build that was tried.
+  Places left_out = {};                              // Of `code`: no fault points.
   std::set<std::string> tests = {};                  // That took part.
   std::map<Place, std::set<std::string>> made = {};  // Where a fault was made, and in which tests.
   std::vector<Recovery> survived = {};               // Triggers of soak trials after which the system came back.
@@ -26,15 +27,26 @@ struct Tried {
   bool nothing() const { return made.empty() && survived.empty() && stayed.empty(); }
 };
 
+// Of a build in which nothing was tried.
+inline Tried CodeOf(const model::Catalogue& catalogue) {
+  return {.code = PlacesOf(catalogue), .left_out = LeftOutOf(catalogue)};
+}
+
 // Time: reads every run once. Errors: those of the store.
 model::Result<Tried> ReadTried(const store::Campaign& campaign);
+
+// A trial with a knock-out adds nothing: it is not one of the code as it is.
+void AddTrial(const model::Catalogue& catalogue, const model::Trial& trial, Tried& tried);
 
 // Adds what only campaign/ can tell.
 void AddBasis(const model::Catalogue& catalogue, model::Basis basis, Tried& tried);
 
+// The places of a story of an older build that are no fault points in this one, and have not become others.
+std::vector<Place> GonePlaces(const Story& before, const Tried& tried);
+
 // Why a story of an older build that is not found now may still be there; empty: it would have been found, so it is
 // fixed. That takes faults in all of its loops, in the tests that showed it; or its trigger once more in its soak, and
-// no trial after which the same errors stayed. What the code no longer holds need not be tried.
+// no trial after which the same errors stayed. What is no fault point any more cannot be tried.
 std::string WhyNotChecked(const Story& before, const Tried& tried);
 
 }  // namespace csnake::gate

@@ -9,13 +9,39 @@
 namespace csnake::gate {
 namespace {
 
+// What a campaign did not get to stays as it was: the outage of a cycle, or the explanation of an outage.
 Story BroughtUpToDate(const Story& before, const Story& now) {
+  if (now.open && (before.damage || !before.prevented_by.empty()) && now.prevented_by.empty()) return before;
   Story story = now;
   if (!before.margin || now.margin) return story;
   story.verdict = before.verdict;
   story.keeps = before.keeps;
   story.margin = before.margin;
+  story.prevented_by = before.prevented_by;
   return story;
+}
+
+// Each story of now that is reported, as the baseline is to hold it.
+std::vector<std::pair<Compared, Story>> Updated(const Baseline& before, std::span<const Story> now,
+                                                std::span<const Compared> compared) {
+  std::set<size_t> outages;  // Older ones that stayed down again. A cycle with such an id is only a cycle now.
+  for (const Compared& one : compared)
+    if (one.now && one.before && now[*one.now].margin) outages.insert(*one.before);
+  std::vector<std::pair<Compared, Story>> updated;
+  for (const Compared& one : compared) {
+    if (!one.now) continue;
+    const Story& story = now[*one.now];
+    const bool continues = one.before && (story.margin || !outages.contains(*one.before));
+    updated.emplace_back(one, continues ? BroughtUpToDate(before.stories[*one.before], story) : story);
+  }
+  return updated;
+}
+
+// It is fixed, or it is a cycle through a place that is no fault point any more, which no campaign can show again.
+bool IsObsolete(const Compared& one, const Baseline& before, const Tried& tried) {
+  if (one.status != Status::kNotChecked) return one.status == Status::kFixed;
+  const Story& story = before.stories[*one.before];
+  return !story.margin && !GonePlaces(story, tried).empty();
 }
 
 }  // namespace
@@ -35,12 +61,12 @@ Baseline Remove(Baseline baseline, const std::string& id) {
 Baseline Update(const Baseline& before, std::span<const Story> now, const Tried& tried) {
   Baseline after{.stories = {}, .recoveries = before.recoveries};
   std::map<std::string, Story> stories;
-  std::set<std::string> known;  // One outage under several loads: the first is the best.
-  for (const Compared& one : Compare(before.stories, now, tried)) {
-    if (one.status == Status::kFixed || (one.now && !known.insert(now[*one.now].id).second)) continue;
-    const Story& story = one.now ? now[*one.now] : before.stories[*one.before];
-    stories[story.id] = one.now && one.before ? BroughtUpToDate(before.stories[*one.before], story) : story;
-  }
+  const auto compared = Compare(before.stories, now, tried);
+  // One outage under several loads: the first is the best.
+  for (const auto& [one, story] : Updated(before, now, compared)) stories.try_emplace(story.id, story);
+  for (const Compared& one : compared)
+    if (!one.now && !IsObsolete(one, before, tried))
+      stories.try_emplace(before.stories[*one.before].id, before.stories[*one.before]);
   for (auto& [id, story] : stories) after.stories.push_back(std::move(story));
   return after;
 }
@@ -48,7 +74,7 @@ Baseline Update(const Baseline& before, std::span<const Story> now, const Tried&
 Baseline Prune(const Baseline& before, std::span<const Story> now, const Tried& tried) {
   std::set<std::string> fixed;
   for (const Compared& one : Compare(before.stories, now, tried))
-    if (one.status == Status::kFixed) fixed.insert(before.stories[*one.before].id);
+    if (IsObsolete(one, before, tried)) fixed.insert(before.stories[*one.before].id);
   Baseline after = before;
   std::erase_if(after.stories, [&](const Story& story) { return fixed.contains(story.id); });
   return after;
@@ -57,9 +83,11 @@ Baseline Prune(const Baseline& before, std::span<const Story> now, const Tried& 
 std::vector<std::pair<std::string, std::string>> ChangedIds(const Baseline& before, std::span<const Story> now,
                                                             const Tried& tried) {
   std::vector<std::pair<std::string, std::string>> changed;
-  for (const Compared& one : Compare(before.stories, now, tried))
-    if (one.now && one.before && now[*one.now].id != before.stories[*one.before].id)
-      changed.emplace_back(before.stories[*one.before].id, now[*one.now].id);
+  for (const auto& [one, story] : Updated(before, now, Compare(before.stories, now, tried))) {
+    if (one.before && story.id != before.stories[*one.before].id)
+      changed.emplace_back(before.stories[*one.before].id, story.id);
+    for (const std::string& id : FormerIdsOutside(before, story)) changed.emplace_back(id, story.id);
+  }
   return changed;
 }
 

@@ -15,7 +15,7 @@ namespace csnake::gate {
 // outage that is only plausible now, because no soak trial was made.
 Baseline Update(const Baseline& before, std::span<const Story> now, const Tried& tried);
 
-// Only removes what is fixed.
+// Only removes what is fixed, and cycles whose fault points are gone.
 Baseline Prune(const Baseline& before, std::span<const Story> now, const Tried& tried);
 
 // Adds a story, or replaces that with the same id.

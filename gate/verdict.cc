@@ -58,15 +58,13 @@ std::vector<std::string> SlowerRecoveries(std::span<const Recovery> before, std:
 // Each trigger once. One that was survived when it lasted as long or longer was only there when the system tipped over.
 std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& tried) {
   std::vector<Margin> down;
-  for (const Story& trial : tried.stayed) {
+  for (const Story& trial : tried.unconfirmed) {
     const Margin& margin = *trial.margin;
     const auto same = [&](const auto& other) {
       return other.soak == margin.soak && other.trigger == margin.trigger && other.process == margin.process;
     };
-    // Either way round: a short trial shows only some of the errors of its outage.
     const auto tells = [&](const Story& story) {
-      return story.margin &&
-             (same(*story.margin) || IsSame(story, trial, tried.code) || IsSame(trial, story, tried.code));
+      return story.margin && (same(*story.margin) || IsSame(story, trial, tried.code));
     };
     const auto refutes = [&](const Recovery& one) { return same(one) && one.trigger_ms >= margin.stayed_ms; };
     if (std::ranges::none_of(down, same) && std::ranges::none_of(stories, tells) &&
@@ -78,9 +76,26 @@ std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& trie
 
 using DecisionsById = std::map<std::string_view, const Decision*>;
 
-const Decision* FindDecision(const DecisionsById& decisions, const std::string& id) {
-  const auto found = decisions.find(id);
-  return found == decisions.end() ? nullptr : found->second;
+const Decision* DecisionAbout(const Compared& one, const Story& story, const Known& known,
+                              const DecisionsById& decisions) {
+  std::vector<std::string> ids;
+  // A new outage under an id of the baseline has another line to repair than the one that was decided on.
+  const bool taken =
+      !one.before && story.margin && std::ranges::count(known.baseline.stories, story.id, &Story::id) > 0;
+  if (!taken) ids.push_back(story.id);
+  if (one.before) ids.push_back(known.baseline.stories[*one.before].id);
+  std::ranges::move(FormerIdsOutside(known.baseline, story), std::back_inserter(ids));
+  for (const std::string& id : ids)
+    if (const auto found = decisions.find(id); found != decisions.end()) return found->second;
+  return nullptr;
+}
+
+std::string GoneNote(const Story& before, const Tried& tried) {
+  const std::vector<Place> gone = GonePlaces(before, tried);
+  if (gone.empty()) return "";
+  if (gone.size() == 1) return "the baseline file names a fault point that is gone: " + ToText(gone.front());
+  return fmt::format("the baseline file names {} fault points that are gone, such as {}", gone.size(),
+                     ToText(gone.front()));
 }
 
 Finding Judged(const Compared& one, const Known& known, const DecisionsById& decisions, std::span<const Story> stories,
@@ -89,20 +104,19 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
                   .status = one.status,
                   .now = one.now,
                   .note = one.why};
-  const Decision* decision = FindDecision(decisions, finding.story.id);
-  if (decision == nullptr && one.before) decision = FindDecision(decisions, known.baseline.stories[*one.before].id);
+  const Decision* decision = DecisionAbout(one, finding.story, known, decisions);
   if (decision != nullptr) {
     finding.decision = *decision;
     finding.expired = IsExpired(*decision, rules.today);
   }
   if (!one.now) return finding;
+  if (finding.story.damage) finding.damage = std::ranges::count(stories.first(*one.now), true, &Story::damage);
   if (one.before) finding.note = ShrunkMargin(known.baseline.stories[*one.before], finding.story);
   if (one.before && finding.story.margin && !known.baseline.stories[*one.before].margin)
     finding.note = "it is confirmed now; the baseline file lists it only as plausible";
-  const std::string rule = "new-" + std::string(model::ToName(finding.story.verdict));
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? one.status == Status::kNew : finding.expired;
-  finding.fatal = open && std::ranges::find(rules.fail_on, rule) != rules.fail_on.end();
+  finding.fatal = open && rules.Has("new-" + std::string(VerdictName(finding.story)));
   return finding;
 }
 
@@ -167,6 +181,8 @@ Judgement Judge(const Known& known, std::span<const Story> stories, const Tried&
   std::set<std::string> seen;  // One outage under several loads is told once.
   for (const Compared& one : Compare(known.baseline.stories, stories, tried)) {
     Finding finding = Judged(one, known, decisions, stories, rules);
+    if (const auto gone = one.before ? GoneNote(known.baseline.stories[*one.before], tried) : ""; !gone.empty())
+      finding.note += (finding.note.empty() ? "" : "; ") + gone;
     if (seen.insert(finding.story.id).second) judgement.findings.push_back(std::move(finding));
   }
   std::ranges::stable_sort(judgement.findings, {},

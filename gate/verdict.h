@@ -9,6 +9,7 @@
 // gate.fail_on can ask for more. A build passes only if it has no gap (gaps.h). Pure.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <span>
@@ -31,7 +32,7 @@ struct Finding {
   Story story = {};  // As it is now; of what is gone, as the baseline has it.
   Status status = Status::kNew;
   std::optional<size_t> now = {};         // Index into the stories of now.
-  std::optional<size_t> damage = {};      // Index into Findings::damage; `now` is no index of a cluster then.
+  std::optional<size_t> damage = {};      // Index into Findings::damage. `now` is beyond the clusters then.
   std::optional<Decision> decision = {};  // From the triage, also one that expired.
   bool expired = false;
   bool fatal = false;  // It fails the build, unless it does not happen again.
@@ -44,8 +45,7 @@ struct Finding {
 struct Judgement {
   std::vector<Finding> findings = {};   // New ones first, then known, fixed, not checked.
   std::vector<std::string> notes = {};  // About recovery times, and decisions that nothing needs.
-  // Triggers after which a system stayed down, and of which no finding tells: damage, or a cascade that is not confirmed
-  // yet, which is a gap too. They fail no build, but the verdict names them: telling the two apart can go wrong.
+  // Triggers after which a system stayed down, and on which fresh systems have not decided. Damage is among `findings`.
   std::vector<Margin> stayed_down = {};
   std::vector<std::string> gaps = {};  // What had to be checked and was not (gaps.h).
   std::string other_build = {};        // Why the campaign is not of the build that is asked about; empty: it is.
@@ -58,12 +58,15 @@ struct Known {
   std::vector<Decision> decisions = {};
 };
 
-inline constexpr std::string_view kNewConfirmed = "new-confirmed";
+inline constexpr std::string_view kNewConfirmed = "new-confirmed", kNewDamage = "new-damage",
+                                  kNewPlausible = "new-plausible";
 
 struct Rules {
-  std::vector<std::string> fail_on = {std::string(kNewConfirmed)};  // "new-" and a verdict.
+  std::vector<std::string> fail_on = {std::string(kNewConfirmed)};  // "new-" and a VerdictName().
   std::string today = {};                                           // "2027-01-31".
   bool one_shard = false;  // The campaign is one shard: no trigger of a soak need fall into it.
+
+  bool Has(std::string_view rule) const { return std::ranges::count(fail_on, rule) > 0; }
 };
 
 // For reports: what they show beside each finding, by its id.

@@ -43,8 +43,8 @@ std::string DecisionText(const Finding& finding) {
 }
 
 std::string Lines(const Finding& finding) {
-  std::string text = fmt::format("{:<11}  {:<9}  {}  {}\n", ToName(finding.status),
-                                 model::ToName(finding.story.verdict), finding.story.id, OneLine(finding.story.words));
+  std::string text = fmt::format("{:<11}  {:<9}  {}  {}\n", ToName(finding.status), VerdictName(finding.story),
+                                 finding.story.id, OneLine(finding.story.words));
   const auto add = [&](std::string_view line) {
     if (!line.empty()) text += fmt::format("{:<13}{}\n", "", OneLine(line));
   };
@@ -68,8 +68,9 @@ std::vector<std::string> AllGaps(const Judgement& judgement) {
   std::vector<std::string> gaps;
   for (const Finding& one : judgement.findings)
     if (one.fatal && (one.again == Again::kCannot || one.again == Again::kNotTried))
-      gaps.push_back(fmt::format("{} would fail the build, but could not be tried again{}. Try: csnake repro {}",
-                                 one.story.id, one.note.empty() ? "" : ": " + one.note, one.story.id));
+      gaps.push_back(fmt::format("{} would fail the build, but could not be tried again{}{}", one.story.id,
+                                 one.note.empty() ? "" : ": " + one.note,
+                                 one.damage ? "" : ". Try: csnake repro " + one.story.id));
   gaps.insert(gaps.end(), judgement.gaps.begin(), judgement.gaps.end());
   return gaps;
 }
@@ -84,17 +85,39 @@ std::string BasisText(const model::Basis& basis) {
 
 std::string Dump(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n"; }
 
-Json JsonOf(const report::Verdict& verdict, Json findings, const std::vector<std::string>& notes) {
+Json JsonOf(const report::Verdict& verdict, Json findings, Json damage, const std::vector<std::string>& notes) {
   Json json = {{"schema", 1}};
   json.update(report::VerdictJson(verdict));
   json["findings"] = std::move(findings);
+  json["damage"] = std::move(damage);
   json["notes"] = notes;
   return json;
 }
 
+// Damage first, then what fresh systems have not decided on.
+std::vector<report::StayedDown> StayedDownOf(const Judgement& judgement) {
+  std::vector<report::StayedDown> all;
+  const auto add = [&](const Margin& one) -> report::StayedDown& {
+    return all.emplace_back(report::StayedDown{.soak = one.soak,
+                                               .trigger = one.trigger,
+                                               .process = one.process,
+                                               .stayed_ms = one.stayed_ms,
+                                               .words = one.soak + " stayed down after " + TriggerText(one)});
+  };
+  for (const Finding& one : judgement.findings) {
+    if (!one.damage || !one.story.margin) continue;
+    report::StayedDown& down = add(*one.story.margin);
+    down.words = fmt::format("{} ({} damage {})", one.story.words, ToName(one.status), one.story.id);
+    down.damage = one.story.id;
+    down.fails = one.fails();
+  }
+  for (const Margin& one : judgement.stayed_down) add(one);
+  return all;
+}
+
 // The end of the verdict of a build that passes.
 std::string Caveat(const Judgement& judgement) {
-  const size_t count = judgement.stayed_down.size();
+  const size_t count = StayedDownOf(judgement).size();
   if (count == 0) return "";
   return fmt::format(
       ". But the system stayed down after {} trigger{} that no finding explains: damage, or a metastable failure that "
@@ -102,8 +125,22 @@ std::string Caveat(const Judgement& judgement) {
       count, count == 1 ? "" : "s");
 }
 
+std::string Failure(const Finding& bad, const std::string& pictures) {
+  const Story& story = bad.story;
+  if (bad.damage)
+    return fmt::format("FAILED: {}: {}. Its id is {}; `csnake soak` shows more\n",
+                       bad.expired ? "a decision expired, and the damage is still there" : "new damage",
+                       OneLine(story.words), story.id);
+  return fmt::format(
+      "FAILED: {}: {}{}. See it happen: csnake repro {}\n",
+      bad.expired ? "a decision expired, and the metastable failure is still there" : "a new metastable failure",
+      OneLine(story.words), pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, story.id), story.id);
+}
+
+// Damage is no finding.
 size_t Count(const Judgement& judgement, Status status) {
-  return static_cast<size_t>(std::ranges::count(judgement.findings, status, &Finding::status));
+  return static_cast<size_t>(std::ranges::count_if(
+      judgement.findings, [&](const Finding& one) { return one.status == status && !one.story.damage; }));
 }
 
 }  // namespace
@@ -123,7 +160,8 @@ std::string ToText(const Judgement& judgement) {
   for (size_t i = 0; i < judgement.findings.size(); ++i) {
     const Finding& finding = judgement.findings[i];
     if (i == 0 || judgement.findings[i - 1].status != finding.status) listed = 0;
-    if (++listed <= kListed || finding.status == Status::kNew || finding.fatal) text += Lines(finding);
+    if (finding.story.damage || ++listed <= kListed || finding.status == Status::kNew || finding.fatal)
+      text += Lines(finding);
   }
   for (const Status status : {Status::kKnown, Status::kFixed, Status::kNotChecked})
     if (const size_t count = Count(judgement, status); count > kListed)
@@ -145,11 +183,7 @@ std::string Sentence(const Judgement& judgement, const std::string& pictures) {
                        gaps.size() > 1 ? fmt::format(" (and {} more not checked)", gaps.size() - 1) : "");
   }
   if (const auto bad = std::ranges::find_if(judgement.findings, &Finding::fails); bad != judgement.findings.end())
-    return fmt::format(
-        "FAILED: {}: {}{}. See it happen: csnake repro {}\n",
-        bad->expired ? "a decision expired, and the metastable failure is still there" : "a new metastable failure",
-        OneLine(bad->story.words), pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, bad->story.id),
-        bad->story.id);
+    return Failure(*bad, pictures);
   return fmt::format("PASSED: no new confirmed metastable failure; {}{}{}\n", Counts(judgement),
                      judgement.basis ? "; checked with " + report::Totals(*judgement.basis) : "", Caveat(judgement));
 }
@@ -160,28 +194,22 @@ std::string TriggerText(const Margin& margin) {
 }
 
 report::Verdict VerdictOf(const Judgement& judgement) {
-  report::Verdict verdict{.ending = Conclude(judgement),
-                          .sentence = OneLine(Sentence(judgement, "")),
-                          .gaps = AllGaps(judgement),
-                          .basis = judgement.basis};
-  for (const Margin& one : judgement.stayed_down)
-    verdict.stayed_down.push_back({.soak = one.soak,
-                                   .trigger = one.trigger,
-                                   .process = one.process,
-                                   .stayed_ms = one.stayed_ms,
-                                   .words = one.soak + " stayed down after " + TriggerText(one)});
-  return verdict;
+  return {.ending = Conclude(judgement),
+          .sentence = OneLine(Sentence(judgement, "")),
+          .gaps = AllGaps(judgement),
+          .stayed_down = StayedDownOf(judgement),
+          .basis = judgement.basis};
 }
 
 std::string InconclusiveJson(const std::string& why) {
-  return Dump(JsonOf(report::Inconclusive(why), Json::array(), {}));
+  return Dump(JsonOf(report::Inconclusive(why), Json::array(), Json::array(), {}));
 }
 
 std::string ToJson(const Judgement& judgement) {
-  Json findings = Json::array();
+  Json findings = Json::array(), damage = Json::array();
   for (const Finding& one : judgement.findings) {
     Json json = {
-        {"id", one.story.id},       {"status", ToName(one.status)}, {"verdict", model::ToName(one.story.verdict)},
+        {"id", one.story.id},       {"status", ToName(one.status)}, {"verdict", VerdictName(one.story)},
         {"story", one.story.words}, {"fatal", one.fatal},           {"happened_again", one.again == Again::kHappened}};
     if (!one.note.empty()) json["note"] = one.note;
     if (one.decision)
@@ -190,9 +218,9 @@ std::string ToJson(const Judgement& judgement) {
                           {"owner", one.decision->owner},
                           {"expires", one.decision->expires},
                           {"expired", one.expired}};
-    findings.push_back(std::move(json));
+    (one.story.damage ? damage : findings).push_back(std::move(json));
   }
-  return Dump(JsonOf(VerdictOf(judgement), std::move(findings), judgement.notes));
+  return Dump(JsonOf(VerdictOf(judgement), std::move(findings), std::move(damage), judgement.notes));
 }
 
 }  // namespace csnake::gate

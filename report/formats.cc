@@ -119,7 +119,7 @@ std::string ToCodeQuality(const Subject& subject) {
   for (const std::string& gap : subject.verdict->gaps)
     issues.push_back(IssueOfBuild(subject, "csnake-inconclusive", "critical", "Inconclusive, not checked: " + gap));
   for (const StayedDown& one : subject.verdict->stayed_down)
-    issues.push_back(IssueOfBuild(subject, "csnake-stayed-down", "major", one.words));
+    issues.push_back(IssueOfBuild(subject, "csnake-stayed-down", one.fails ? "critical" : "major", one.words));
   return Dump(issues);
 }
 
@@ -138,7 +138,7 @@ std::string ToAnnotations(const Subject& subject) {
   for (const std::string& gap : subject.verdict->gaps)
     text += AnnotationOfBuild(subject, "error", "CSnake is inconclusive: not checked", gap);
   for (const StayedDown& one : subject.verdict->stayed_down)
-    text += AnnotationOfBuild(subject, "warning", "A system stayed down", one.words);
+    text += AnnotationOfBuild(subject, one.fails ? "error" : "warning", "A system stayed down", one.words);
   return text;
 }
 

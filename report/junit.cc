@@ -63,9 +63,13 @@ void AddVerdictCases(Node suite, const Verdict& verdict, Counts& counts) {
     Add(test, "error", {{"message", OneLine(gap)}, {"type", "inconclusive"}}, gap);
   }
   for (const StayedDown& one : verdict.stayed_down) {
-    ++counts.skipped;
-    Add(add("csnake.stayed-down", OneLine(one.words)), "skipped",
-        {{"message", "no finding explains it: damage, or a metastable failure that is not confirmed yet"}});
+    Node test = add("csnake.stayed-down", OneLine(one.words));
+    ++(one.fails ? counts.failures : counts.skipped);
+    if (one.fails)
+      Add(test, "failure", {{"message", OneLine(one.words)}, {"type", "damage"}}, one.words);
+    else
+      Add(test, "skipped",
+          {{"message", "no finding explains it: damage, or a metastable failure that is not confirmed yet"}});
   }
 }
 

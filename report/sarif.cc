@@ -124,7 +124,7 @@ Json Invocation(const Verdict& verdict) {
   for (const std::string& gap : verdict.gaps)
     notifications.push_back({{"level", "error"}, {"message", Message("Not checked: " + gap + ".")}});
   for (const StayedDown& one : verdict.stayed_down)
-    notifications.push_back({{"level", "warning"}, {"message", Message(one.words + ".")}});
+    notifications.push_back({{"level", one.fails ? "error" : "warning"}, {"message", Message(one.words + ".")}});
   return {{"executionSuccessful", verdict.ending != Ending::kInconclusive},
           {"toolExecutionNotifications", std::move(notifications)},
           {"properties", VerdictJson(verdict)}};

@@ -24,7 +24,9 @@ struct StayedDown {
   std::string trigger = {};
   std::string process = {};
   int64_t stayed_ms = 0;
-  std::string words = {};  // "soak writers stayed down after 600 ms of ...".
+  std::string words = {};   // "soak writers stayed down after 600 ms of ...".
+  std::string damage = {};  // Its id; empty: fresh systems have not decided what it is.
+  bool fails = false;       // It fails the build.
 };
 
 struct Verdict {

@@ -36,9 +36,11 @@ Json BasisJson(const model::Basis& basis) {
 
 Json VerdictJson(const Verdict& verdict) {
   Json down = Json::array();
-  for (const StayedDown& one : verdict.stayed_down)
+  for (const StayedDown& one : verdict.stayed_down) {
     down.push_back(
         {{"soak", one.soak}, {"trigger", one.trigger}, {"process", one.process}, {"stayed_ms", one.stayed_ms}});
+    if (!one.damage.empty()) down.back().update({{"damage", one.damage}, {"fails", one.fails}});
+  }
   Json json = {{"verdict", ToName(verdict.ending)},
                {"sentence", verdict.sentence},
                {"not_checked", verdict.gaps},

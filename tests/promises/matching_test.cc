@@ -2,6 +2,7 @@
 // show this, because the programs of that campaign are not here.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <sstream>
@@ -11,6 +12,7 @@
 #include "campaign/analysis.h"
 #include "config/config.h"
 #include "gate/guard.h"
+#include "gate/update.h"
 #include "gate/verdict.h"
 #include "tests/support/scratch.h"
 
@@ -19,11 +21,22 @@ namespace {
 
 constexpr const char* kConfirmed = "c-a80f0daa87b9";
 constexpr const char* kPlausible = "c-d185ade5ee0e";
+constexpr const char* kExplained = "c-0123456789ab";
 
 std::string Stored(const std::string& name) {
   std::ostringstream text;
   text << std::ifstream(CSNAKE_STORED "/" + name).rdbuf();
   return text.str();
+}
+
+Baseline StoredBaseline() { return BaselineFromText(Stored("csnake-baseline.json"), "baseline").value(); }
+std::vector<Decision> StoredDecisions() { return DecisionsFromText(Stored("csnake-triage.yml"), "triage").value(); }
+
+Finding About(const Judgement& judgement, const std::string& id) {
+  const auto found = std::ranges::find(judgement.findings, id, [](const Finding& one) { return one.story.id; });
+  if (found != judgement.findings.end()) return *found;
+  ADD_FAILURE() << id << " is missing from\n" << ToText(judgement);
+  return {};
 }
 
 class MatchingTest : public testing::Test {
@@ -39,8 +52,23 @@ class MatchingTest : public testing::Test {
   }
 
   Judgement JudgeWith(const Known& known, const std::string& today = "2030-01-01") const {
-    return Judge(known, StoriesOf(analysis_.catalogue, analysis_.findings), {.code = PlacesOf(analysis_.catalogue)},
+    return Judge(known, StoriesOf(analysis_.catalogue, analysis_.findings), CodeOf(analysis_.catalogue),
                  {.fail_on = {"new-confirmed", "new-plausible"}, .today = today});
+  }
+
+  // The stored outage as knock-outs tell it: under another id, and with its line to repair.
+  model::Confirmation& Explain() {
+    model::Confirmation& outage = analysis_.findings.confirmations.at(0);
+    outage.earlier = false;
+    outage.explanation = model::Explanation::kCascade;
+    outage.prevented_by = {{.fault = outage.persists.at(0), .keeps_firing = true}};
+    analysis_.findings.clusters.at(0).id = kExplained;
+    return outage;
+  }
+
+  void LeaveOut(const Place& place) {
+    for (auto& [id, site] : analysis_.catalogue.sites)
+      if (PlaceOf(analysis_.catalogue, id) == place) site.excluded = "it is no error";
   }
 
   support::Scratch folder_;
@@ -75,6 +103,69 @@ TEST_F(MatchingTest, ADecisionHoldsUntilItExpires) {
       EXPECT_EQ(finding.fatal, finding.story.id == kPlausible && today == "2099-02-01") << finding.story.id << today;
     }
   }
+}
+
+TEST_F(MatchingTest, AnExplainedOutageIsKnownUnderAnotherIdAndKeepsItsDecision) {
+  Explain().persists.resize(1);
+  const Judgement judgement = JudgeWith({.baseline = StoredBaseline(), .decisions = StoredDecisions()});
+  ASSERT_EQ(judgement.findings.size(), 2U) << ToText(judgement);
+  const Finding finding = About(judgement, kExplained);
+  EXPECT_EQ(finding.status, Status::kKnown);
+  EXPECT_EQ(finding.decision.value_or(Decision{}).id, kConfirmed);
+  EXPECT_TRUE(judgement.notes.empty()) << ToText(judgement);
+}
+
+// The explorer and an editor write no entry into the baseline file.
+TEST_F(MatchingTest, ADecisionAloneAppliesToTheExplainedOutage) {
+  Explain();
+  const Finding finding = About(JudgeWith({.decisions = StoredDecisions()}), kExplained);
+  EXPECT_EQ(finding.decision.value_or(Decision{}).id, kConfirmed);
+  EXPECT_FALSE(finding.fatal);
+}
+
+TEST_F(MatchingTest, AnUpdateMovesTheEntryAndItsDecisionToTheNewId) {
+  Explain();
+  const auto stories = StoriesOf(analysis_.catalogue, analysis_.findings);
+  const Tried tried = CodeOf(analysis_.catalogue);
+  const Baseline after = Update(StoredBaseline(), stories, tried);
+  ASSERT_EQ(after.stories.size(), 2U);
+  EXPECT_EQ(after.stories[0].id, kExplained);
+  EXPECT_EQ(after.stories[0].prevented_by, StoredBaseline().stories[0].keeps);
+  const auto triage =
+      RenameDecisions(Stored("csnake-triage.yml"), ChangedIds(StoredBaseline(), stories, tried), "triage");
+  EXPECT_TRUE(triage.value().contains(std::string("{id: ") + kExplained + ", state: expected")) << triage.value();
+}
+
+TEST_F(MatchingTest, BystandersAndFaultPointsThatAreGoneDoNotHideTheOutage) {
+  Explain().persists.resize(1);
+  Baseline baseline = StoredBaseline();
+  std::vector<Place>& keeps = baseline.stories[0].keeps;
+  const Place gone{"shop::Log", "src/log.cc", "level > kInfo"};
+  keeps.insert(keeps.begin(), gone);
+  for (const auto& [id, site] : analysis_.catalogue.sites)
+    if (site.file == "src/relay.cc" && site.excluded.empty() && keeps.size() < kKeeps)
+      keeps.push_back(PlaceOf(analysis_.catalogue, id));
+  ASSERT_GT(keeps.size(), 4U);
+  baseline.stories[0].margin->trigger = "event restart";
+  const Finding finding = About(JudgeWith({.baseline = baseline}), kExplained);
+  EXPECT_EQ(finding.status, Status::kKnown);
+  EXPECT_TRUE(finding.note.contains("a fault point that is gone: " + ToText(gone))) << finding.note;
+}
+
+TEST_F(MatchingTest, WhatNamesAFaultPointThatIsLeftOutIsNotChecked) {
+  const Baseline baseline = StoredBaseline();
+  const auto guard = GuardFromText(Stored(std::string("csnake-guards/") + kConfirmed + ".yml"), "guard").value();
+  LeaveOut(*guard.place);
+  LeaveOut(baseline.stories[1].loops.at(0));
+  analysis_.findings = {};
+  for (const char* id : {kConfirmed, kPlausible}) {
+    const Finding finding = About(JudgeWith({.baseline = baseline}), id);
+    EXPECT_EQ(finding.status, Status::kNotChecked) << id;
+    EXPECT_TRUE(finding.note.contains("a fault point that is gone")) << finding.note;
+  }
+  const auto trigger = TriggerIn(guard, analysis_.catalogue);
+  ASSERT_FALSE(trigger);
+  EXPECT_TRUE(trigger.error().message.contains("left out: it is no error")) << trigger.error().message;
 }
 
 TEST_F(MatchingTest, TheGuardFindsItsTrigger) {

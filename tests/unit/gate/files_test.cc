@@ -100,7 +100,7 @@ TEST(BaselineFile, SaysWhatIsWrongAndWhere) {
   ExpectRefusals(BaselineFromText,
                  {{head + one + ", \"loop\": []}]}", "f:2:39: unknown key `loop`"},
                   {head + "], \"findings\": []}", "f:2:4: \"findings\" is given twice"},
-                  {head + R"({"id": "c-1", "verdict": "Confirmed"}]})", "f:2:26: verdict: expected confirmed or"},
+                  {head + R"({"id": "c-1", "verdict": "Confirmed"}]})", "f:2:26: verdict: expected confirmed,"},
                   {head + R"({"id": "c-1"}]})", "f:2:1: `verdict` is missing"},
                   {head + one + "},\n" + one + ", \"story\": \"s\"}]}", "f:3:1: c-1 stands twice"},
                   {R"({"schema": 2, "more": []})", "f:1:12: the file has a newer format"},

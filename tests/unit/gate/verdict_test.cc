@@ -43,7 +43,7 @@ TEST(Verdict, ANewConfirmedCascadeFailsOnceItHappenedAgain) {
 
 TEST(Verdict, ASystemThatStayedDownNeverPassesInSilence) {
   const Story trial{.keeps = kStorm.keeps, .margin = kStorm.margin};
-  const Judgement judgement = Judge({}, {}, {.stayed = {trial, trial}}, kRules);
+  const Judgement judgement = Judge({}, {}, {.unconfirmed = {trial, trial}}, {.fail_on = {}});
   EXPECT_EQ(Conclude(judgement), Ending::kPass);
   EXPECT_TRUE(ToText(judgement).contains(kStorm.margin->trigger));
   EXPECT_TRUE(Sentence(judgement, "").contains("stayed down after 1 trigger "));
@@ -52,7 +52,7 @@ TEST(Verdict, ASystemThatStayedDownNeverPassesInSilence) {
 
 TEST(Verdict, WhatAFindingTellsOrAnotherSystemSurvivedDidNotStayDown) {
   const Margin margin{.soak = kStorm.margin->soak, .trigger = "event pause", .stayed_ms = 600};
-  Tried tried{.stayed = {{.keeps = kStorm.keeps, .margin = margin}}};
+  Tried tried{.unconfirmed = {{.keeps = kStorm.keeps, .margin = margin}}};
   EXPECT_TRUE(Judge({}, std::vector{kStorm}, tried, kRules).stayed_down.empty());
   tried.survived = {{.soak = margin.soak, .trigger = margin.trigger, .trigger_ms = 599}};
   EXPECT_EQ(Judge({}, {}, tried, kRules).stayed_down, std::vector{margin});

@@ -1,0 +1,45 @@
+#include "gate/former_ids.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+
+#include "model/ids.h"
+
+namespace csnake::gate {
+namespace {
+
+// Frozen: triage files hold the result.
+std::string IdOfWhatPersists(const model::Confirmation& outage) {
+  std::set<model::SiteId> loops, errors;
+  for (const model::Fault& fault : outage.persists) (model::IsError(fault.kind) ? errors : loops).insert(fault.site);
+  uint64_t hash = model::kHashSeed;
+  for (const model::SiteId site : loops.empty() ? errors : loops) hash = model::HashMix(hash, site.value);
+  return "c-" + model::ToHex(hash).substr(0, 12);
+}
+
+// It has an error, and each of its measured faults persists or is the stall that began the outage.
+bool Persists(const model::Findings& findings, const model::Cycle& cycle, const model::Confirmation& outage) {
+  bool has_error = false;
+  for (const size_t index : cycle.edges) {
+    const model::Edge& edge = findings.edges[index];
+    if (model::IsStructural(edge.type)) continue;
+    const bool error = model::IsError(edge.cause.kind);
+    if (std::ranges::count(outage.persists, edge.cause) == 0 && (error || outage.trigger.fault != edge.cause))
+      return false;
+    has_error = has_error || error;
+  }
+  return has_error;
+}
+
+}  // namespace
+
+std::vector<std::string> FormerIdsOf(const model::Findings& findings, const model::Confirmation& outage) {
+  std::vector<std::string> ids = {IdOfWhatPersists(outage)};
+  const auto persists = [&](size_t cycle) { return Persists(findings, findings.cycles[cycle], outage); };
+  for (const model::Cluster& cluster : findings.clusters)
+    if (!cluster.confirmation && std::ranges::any_of(cluster.cycles, persists)) ids.push_back(cluster.id);
+  return ids;
+}
+
+}  // namespace csnake::gate

@@ -1,0 +1,14 @@
+// gate/former_ids.h — the ids that 0ff5bf8 gave an outage. Committed files name it by them. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/cycle.h"
+
+namespace csnake::gate {
+
+// That of the loops which persist, then that of each finding without an outage whose cycle persists as a whole.
+std::vector<std::string> FormerIdsOf(const model::Findings& findings, const model::Confirmation& outage);
+
+}  // namespace csnake::gate

@@ -1,0 +1,98 @@
+#include "gate/likeness.h"
+
+#include <algorithm>
+#include <span>
+#include <vector>
+
+namespace csnake::gate {
+namespace {
+
+// What each kind of evidence is worth. That of the errors stays below all of these.
+constexpr double kById = 40, kByLine = 30, kByFormerId = 20, kByLoops = 10;
+
+// Of the strongest errors that keep occurring. In targets/regionkv two outages of one soak share none of them, and one
+// outage shows all of them again under two other loads.
+constexpr double kSameErrors = 2.0 / 3;
+// Enough where the trigger or a loop agrees too: a later build may have a fault point for the time-out behind an error.
+constexpr double kSomeErrors = 0.5;
+
+bool IsAmong(const Place& before, std::span<const Place> now, const Places& code) {
+  return std::ranges::any_of(now, [&](const Place& place) { return IsSame(before, place, code); });
+}
+
+bool WasAmong(const Place& now, std::span<const Place> before, const Places& code) {
+  return std::ranges::any_of(before, [&](const Place& place) { return IsSame(place, now, code); });
+}
+
+// Either all of `before` belong to `now`, or the other way round.
+bool ShareLoops(std::span<const Place> before, std::span<const Place> now, const Places& code) {
+  if (before.empty() || now.empty()) return false;
+  if (before.size() <= now.size())
+    return std::ranges::all_of(before, [&](const Place& place) { return IsAmong(place, now, code); });
+  return std::ranges::all_of(now, [&](const Place& place) { return WasAmong(place, before, code); });
+}
+
+// Both have one. Of two necessary lines, chance may decide which comes first.
+bool ShareLine(const Story& before, const Story& now, const Places& code) {
+  return IsAmong(before.prevented_by.front(), now.prevented_by, code) ||
+         WasAmong(now.prevented_by.front(), before.prevented_by, code);
+}
+
+// The trigger is the same, or a loop of `before` has the extra work.
+bool ShareCause(const Story& before, const Margin& margin, const Story& now, const Places& code) {
+  if (now.margin && IsSameTrigger(margin.trigger, now.margin->trigger, code)) return true;
+  std::vector<Place> loops = before.loops;
+  if (const auto stalled = PlaceFromText(margin.trigger)) loops.push_back(*stalled);
+  return std::ranges::any_of(loops, [&](const Place& loop) { return IsAmong(loop, now.work, code); });
+}
+
+// Of two outages of one soak, of which at most one has a line to repair.
+double LikenessOfErrors(const Story& before, const Story& now, bool same_cause, const Places& code) {
+  const auto occurs = [&](const Place& place) {
+    return IsAmong(place, now.keeps, code) || IsAmong(place, now.work, code);
+  };
+  if (!before.prevented_by.empty()) {
+    const Place& line = before.prevented_by.front();
+    if (std::ranges::count(before.keeps, line) > 0 && !occurs(line)) return 0;
+  }
+  const auto strongest = std::span(before.keeps).first(std::min(kKeeps, before.keeps.size()));
+  const auto common = static_cast<double>(std::ranges::count_if(strongest, occurs));
+  // A fault point that is gone cannot occur, so it says nothing.
+  const auto possible = static_cast<double>(
+      std::ranges::count_if(strongest, [&](const Place& place) { return code.contains(place) || occurs(place); }));
+  if (possible == 0) return same_cause && before.prevented_by.empty() ? kSomeErrors : 0;
+  // Either list may hold bystanders that the other lacks.
+  const double share = std::min(1.0, common / std::clamp(static_cast<double>(now.keeps.size()), 1.0, possible));
+  const bool has_line = !now.prevented_by.empty() && WasAmong(now.prevented_by.front(), strongest, code);
+  const bool same = common >= kSameErrors * possible || (same_cause && share >= kSomeErrors) ||
+                    (share >= kSameErrors && (has_line || now.prevented_by.empty()));
+  return same ? share + (has_line ? 1 : 0) + (same_cause ? 1 : 0) : 0;
+}
+
+// One of the two is damage. After a crash requests fail alike whatever the cause, so errors say nothing here.
+double LikenessOfDamage(const Story& before, const Story& now, const Places& code) {
+  if (!before.margin || !now.margin) return 0;
+  // Known damage excuses no metastable failure, but an outage counts as confirmed until knock-outs call it damage.
+  if (!now.damage && !now.open) return 0;
+  if (!before.prevented_by.empty() && !now.prevented_by.empty()) return ShareLine(before, now, code) ? kByLine : 0;
+  const bool same =
+      before.margin->soak == now.margin->soak && IsSameTrigger(before.margin->trigger, now.margin->trigger, code);
+  return same ? 1 : 0;
+}
+
+}  // namespace
+
+double Likeness(const Story& before, const Story& now, const Places& code) {
+  const bool same_id = before.id == now.id && !now.id.empty();
+  if (before.damage || now.damage) return same_id ? kById : LikenessOfDamage(before, now, code);
+  // The id of a stitched finding is that of its loops, which two outages may share.
+  if (!before.prevented_by.empty() && !now.prevented_by.empty() && !ShareLine(before, now, code)) return 0;
+  if (same_id) return kById;
+  if (!before.prevented_by.empty() && !now.prevented_by.empty()) return kByLine;
+  if (ShareLoops(before.loops, now.loops, code)) return kByLoops;
+  if (!before.margin || !now.margin || before.margin->soak != now.margin->soak) return 0;
+  if (before.prevented_by.empty() && std::ranges::count(now.former_ids, before.id) > 0) return kByFormerId;
+  return LikenessOfErrors(before, now, ShareCause(before, *before.margin, now, code), code);
+}
+
+}  // namespace csnake::gate

@@ -1,0 +1,203 @@
+// Outages with a line to repair, and damage: which are known in the next campaign, and which fail a build.
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "gate/update.h"
+#include "gate/verdict.h"
+#include "report/formats.h"
+
+namespace csnake::gate {
+namespace {
+
+using model::Fault;
+using model::Kind;
+using Statuses = std::vector<Status>;
+
+constexpr Fault kAppend{{1}, Kind::kDelay, 0}, kCopy{{2}, Kind::kDelay, 0}, kTimeout{{3}, Kind::kDetector, 1},
+    kLag{{4}, Kind::kDetector, 1}, kRefused{{5}, Kind::kThrow, 0}, kFailed{{6}, Kind::kThrow, 0},
+    kBystander{{7}, Kind::kNegation, 0};
+
+model::Catalogue Code() {
+  model::Catalogue catalogue;
+  for (const Fault& fault : {kAppend, kCopy, kTimeout, kLag, kRefused, kFailed, kBystander}) {
+    const std::string name = "F" + std::to_string(fault.site.value);
+    model::Site& site = catalogue.sites[fault.site];
+    site.id = fault.site;
+    site.kind = fault.kind;
+    site.file = "src/kv.cc";
+    site.function = {fault.site.value};
+    site.text = "text of " + name;
+    catalogue.functions[site.function] = {.id = site.function, .name = name, .file = site.file, .branches = {}};
+  }
+  return catalogue;
+}
+
+// Without `line`, its explanation is open.
+model::Confirmation Outage(const std::vector<Fault>& line, const std::vector<Fault>& persists,
+                           Fault trigger = kAppend) {
+  model::Confirmation outage;
+  outage.setup.name = "writers";
+  outage.trigger = {.fault = trigger, .length_ns = 600'000'000};
+  outage.persists = persists;
+  for (const Fault& fault : line) outage.prevented_by.push_back({.fault = fault, .keeps_firing = true});
+  if (!line.empty()) outage.explanation = model::Explanation::kCascade;
+  return outage;
+}
+
+// Each campaign has ids of its own.
+std::vector<Story> Campaign(const std::string& name, const std::vector<model::Confirmation>& outages) {
+  model::Findings findings;
+  findings.confirmations = outages;
+  for (size_t i = 0; i < outages.size(); ++i) {
+    findings.cycles.push_back({.verdict = model::Verdict::kConfirmed});
+    findings.clusters.push_back({.id = "c-" + name + std::to_string(i), .cycles = {i}, .confirmation = i});
+  }
+  return StoriesOf(Code(), findings);
+}
+
+std::vector<Story> Damaged(Fault trigger, int64_t length_ns = 600'000'000,
+                           const std::string& why = "a process is gone") {
+  model::Findings findings;
+  findings.damage.push_back(
+      {.setup = {"writers", {}}, .trigger = {.fault = trigger, .length_ns = length_ns}, .why = why});
+  return StoriesOf(Code(), findings);
+}
+
+Baseline Committed(const std::vector<Story>& stories, const Baseline& before = {}) {
+  return BaselineFromText(ToText(Update(before, stories, CodeOf(Code()))), "baseline").value();
+}
+
+// Of the stories of `now`.
+Statuses After(const std::vector<Story>& before, const std::vector<Story>& now) {
+  Statuses statuses;
+  for (const Compared& one : Compare(Committed(before).stories, now, CodeOf(Code())))
+    if (one.now) statuses.push_back(one.status);
+  return statuses;
+}
+
+Judgement JudgeDamage(const Known& known, const std::vector<Story>& now) {
+  return Judge(known, now, CodeOf(Code()), {.fail_on = {"new-damage"}, .today = "2027-02-01"});
+}
+
+TEST(Outages, TheLineToRepairDecidesWhateverPersists) {
+  const auto before = Campaign("a", {Outage({kTimeout, kFailed}, {kTimeout, kRefused, kFailed})});
+  EXPECT_EQ(After(before, Campaign("b", {Outage({kTimeout}, {kBystander}, kCopy)})), Statuses{Status::kKnown});
+  EXPECT_EQ(After(before, Campaign("b", {Outage({kFailed}, {kFailed})})), Statuses{Status::kKnown});
+  EXPECT_EQ(After(before, Campaign("b", {Outage({kLag}, {kTimeout, kRefused, kFailed})})), Statuses{Status::kNew});
+}
+
+TEST(Outages, AnotherLineUnderTheSameIdIsNewAndUndecided) {
+  const Known known{.baseline = Committed(Campaign("a", {Outage({kTimeout}, {kTimeout})})),
+                    .decisions = {{.id = "c-a0", .reason = "until 2.4"}}};
+  EXPECT_TRUE(Judge(known, Campaign("a", {Outage({kLag}, {kLag})}), CodeOf(Code()), {}).findings.at(0).fatal);
+}
+
+TEST(Outages, AnOpenExplanationMatchesEitherWayRound) {
+  const auto explained = Campaign("a", {Outage({kTimeout}, {kTimeout, kRefused, kFailed})});
+  const auto open = Campaign("b", {Outage({}, {kTimeout, kFailed}, kCopy)});
+  EXPECT_EQ(After(explained, open), Statuses{Status::kKnown});
+  EXPECT_EQ(After(open, explained), Statuses{Status::kKnown});
+  EXPECT_EQ(After(explained, Campaign("b", {Outage({}, {kLag, kRefused, kFailed})})), Statuses{Status::kNew})
+      << "requests fail alike, but the known line does not fire";
+  EXPECT_EQ(Committed(open, Committed(explained)), Committed(explained)) << "an update keeps the line";
+}
+
+TEST(Outages, AnEntryWithoutALineIsOneOutageOnly) {
+  const auto before = Campaign("a", {Outage({}, {kTimeout, kRefused, kFailed})});
+  const auto now = Campaign("b", {Outage({kLag}, {kLag, kRefused, kFailed}), Outage({kTimeout}, {kTimeout, kFailed})});
+  EXPECT_EQ(After(before, now), (Statuses{Status::kNew, Status::kKnown}));
+}
+
+TEST(Outages, ATimeOutThatTheEntryLacksNeedsItsTriggerOrItsLoop) {
+  auto before = Campaign("a", {Outage({}, {kBystander, kRefused, kFailed})});
+  EXPECT_EQ(After(before, Campaign("b", {Outage({kTimeout}, {kTimeout, kFailed})})), Statuses{Status::kKnown});
+  model::Confirmation other = Outage({kTimeout}, {kTimeout, kFailed}, kCopy);
+  EXPECT_EQ(After(before, Campaign("b", {other})), Statuses{Status::kNew});
+  before[0].loops = {PlaceOf(Code(), kCopy.site)};
+  other.work = {{.fault = kCopy}};
+  EXPECT_EQ(After(before, Campaign("b", {other})), Statuses{Status::kKnown});
+}
+
+TEST(Outages, ACycleThroughAPlaceThatIsGoneIsNotFixedButCanBePruned) {
+  const Known known{.baseline = {.stories = {{.id = "c-a", .loops = {{"Log", "src/log.cc", "return NULL"}}}}}};
+  const Finding finding = Judge(known, {}, CodeOf(Code()), {}).findings.at(0);
+  EXPECT_EQ(finding.status, Status::kNotChecked);
+  EXPECT_TRUE(finding.note.contains("gone: Log (src/log.cc): return NULL")) << finding.note;
+  EXPECT_TRUE(Prune(known.baseline, {}, CodeOf(Code())).stories.empty());
+}
+
+TEST(Damage, IsListedAndPassesUnlessItsRuleIsSet) {
+  const auto now = Damaged(kAppend);
+  const Judgement judgement = Judge({}, now, CodeOf(Code()), {});
+  EXPECT_EQ(Conclude(judgement), Ending::kPass);
+  EXPECT_TRUE(ToText(judgement).contains(now[0].id + "  soak writers stayed down after delay in F1: a process is gone"))
+      << ToText(judgement);
+  EXPECT_TRUE(Sentence(judgement, "").contains("stayed down after 1 trigger "));
+  const auto json = nlohmann::json::parse(ToJson(judgement));
+  EXPECT_TRUE(json.at("findings").empty());
+  EXPECT_EQ(json.at("stayed_down").at(0).at("damage"), json.at("damage").at(0).at("id"));
+}
+
+TEST(Damage, FailsWithItsRuleOnceItHappenedAgain) {
+  auto now = Campaign("a", {Outage({kTimeout}, {kTimeout})});
+  now.push_back(Damaged(kCopy)[0]);
+  Judgement judgement = JudgeDamage({}, now);
+  Finding& damage = judgement.findings.at(0);
+  EXPECT_EQ(damage.damage, 0U);
+  EXPECT_EQ(Conclude(judgement), Ending::kInconclusive) << "nobody tried yet";
+  damage.again = Again::kHappened;
+  EXPECT_EQ(Conclude(judgement), Ending::kFail);
+  EXPECT_TRUE(Sentence(judgement, "").starts_with("FAILED: new damage: soak writers stayed down"));
+  const model::Catalogue code = Code();
+  const model::Findings none;
+  report::Subject subject{.catalogue = code, .findings = none, .project = "kv"};
+  subject.verdict = VerdictOf(judgement);
+  EXPECT_TRUE(report::ToJunit(subject).contains("failures=\"1\""));
+  EXPECT_TRUE(report::ToAnnotations(subject).starts_with("::error "));
+  EXPECT_TRUE(report::ToCodeQuality(subject).contains("critical"));
+}
+
+TEST(Damage, IsKnownByItsSoakAndTrigger) {
+  const Known known{.baseline = Committed(Damaged(kAppend))};
+  const auto again = Damaged(kAppend, 2'000'000'000, "the system stands still");
+  EXPECT_EQ(again[0].id, known.baseline.stories.at(0).id);
+  EXPECT_EQ(Conclude(JudgeDamage(known, again)), Ending::kPass);
+  EXPECT_TRUE(JudgeDamage(known, Damaged(kCopy)).findings.at(0).fatal);
+}
+
+TEST(Damage, ADecisionHoldsUntilItExpires) {
+  const auto now = Damaged(kAppend);
+  Known known{.decisions = {{.id = now[0].id, .reason = "until 2.4", .expires = "2027-02-01"}}};
+  EXPECT_FALSE(JudgeDamage(known, now).findings.at(0).fatal);
+  known.decisions[0].expires = "2027-01-31";
+  EXPECT_TRUE(JudgeDamage(known, now).findings.at(0).fatal);
+}
+
+TEST(Damage, ExcusesAnOpenOutageAndNoCascade) {
+  const auto open = Campaign("b", {Outage({}, {kTimeout})});
+  EXPECT_EQ(After(Damaged(kAppend), open), Statuses{Status::kKnown});
+  EXPECT_EQ(After(open, Damaged(kAppend)), Statuses{Status::kKnown});
+  EXPECT_EQ(Committed(open, Committed(Damaged(kAppend))), Committed(Damaged(kAppend)));
+  EXPECT_EQ(After(Damaged(kAppend), Campaign("b", {Outage({kTimeout}, {kTimeout})})), Statuses{Status::kNew});
+}
+
+TEST(Damage, IsFixedOnlyWhenItsTriggerWasSurvivedWithoutAKnockOut) {
+  const Known known{.baseline = Committed(Damaged(kAppend))};
+  model::Trial trial{.setup = {"writers", {}},
+                     .trigger = {.fault = kAppend, .length_ns = 600'000'000},
+                     .outcome = model::Outcome::kRecovered,
+                     .knocked_out = {kTimeout}};
+  Tried tried = CodeOf(Code());
+  AddTrial(Code(), trial, tried);
+  EXPECT_EQ(Judge(known, {}, tried, {}).findings.at(0).status, Status::kNotChecked);
+  trial.knocked_out.clear();
+  AddTrial(Code(), trial, tried);
+  EXPECT_EQ(Judge(known, {}, tried, {}).findings.at(0).status, Status::kFixed);
+}
+
+}  // namespace
+}  // namespace csnake::gate
