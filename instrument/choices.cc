@@ -3,10 +3,12 @@
 #include <clang/AST/StmtCXX.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "instrument/detectors.h"
 #include "instrument/function_rewriter.h"
 #include "instrument/status_types.h"
+#include "instrument/texts.h"
 #include "instrument/throwing_calls.h"
 
 namespace csnake::instrument {
@@ -122,6 +124,7 @@ void FunctionRewriter::FinishSwitches() {
 
 void FunctionRewriter::VisitFailingCases(const clang::SwitchStmt* stmt) {
   SwitchPoint& point = switches_.at(stmt);
+  const bool names = OnlyNamesValues(stmt);
   const auto* block = llvm::dyn_cast<clang::CompoundStmt>(stmt->getBody());
   for (const Stmt* sibling : block ? block->body() : clang::CompoundStmt::body_const_range(nullptr, nullptr)) {
     const auto* label = llvm::dyn_cast<clang::CaseStmt>(sibling);
@@ -133,8 +136,9 @@ void FunctionRewriter::VisitFailingCases(const clang::SwitchStmt* stmt) {
       if (*at != sibling && llvm::isa<clang::SwitchCase>(*at)) break;
       guarded.push_back(*at == sibling ? label->getSubStmt() : *at);
     }
-    const Detector detector = ClassifyFailingCase(guarded, error);
+    Detector detector = ClassifyFailingCase(guarded, error);
     if (!detector.verdict) continue;
+    if (names) detector = {kNamesValue, ""};
     const std::string text = "case " + TextOf(unit_.context, label->getLHS()->getSourceRange());
     model::Site& site = AddSite(model::Kind::kDetector, label->getBeginLoc(), text, *detector.verdict);
     if (!detector.verdict->empty()) continue;
@@ -142,6 +146,15 @@ void FunctionRewriter::VisitFailingCases(const clang::SwitchStmt* stmt) {
     site.role = detector.role;
     point.detectors.push_back({site.id, label, CellForAgain()});
   }
+}
+
+bool FunctionRewriter::IsLogLevelTest(const Stmt* stmt) const {
+  std::vector<const Stmt*> around = path_;
+  const Stmt* below = nullptr;
+  for (; llvm::isa<Expr>(stmt) && !around.empty(); around.pop_back()) below = std::exchange(stmt, around.back());
+  const auto* branch = llvm::dyn_cast<clang::IfStmt>(stmt);
+  return branch && (!below || below == branch->getCond()) &&
+         TestsLogLevel(function_, around, branch, IsWritten(branch));
 }
 
 bool FunctionRewriter::LeadsToThrow(const Stmt* arm) const {

@@ -28,7 +28,8 @@ bool IsStatementOf(const Stmt* above, const Stmt* stmt) {
 
 const ErrorValues& FunctionRewriter::Errors() {
   if (!error_values_)
-    error_values_.emplace(unit_.context, unit_.scope, unit_.error_types, function_, function_->getBody());
+    error_values_.emplace(unit_.context, unit_.scope, unit_.error_types, unit_.successes, function_,
+                          function_->getBody());
   return *error_values_;
 }
 
@@ -176,7 +177,17 @@ bool FunctionRewriter::IsWrittenBetween(const clang::VarDecl* variable, const St
   });
 }
 
+// `if (failed) error = make_error("...");` before a common exit. A return or jump in the same block is hooked instead.
+void FunctionRewriter::VisitKeptError(const Expr* statement) {
+  const Stmt* above = path_.empty() ? body_ : path_.back();
+  if (above == body_ || !IsStatementOf(above, statement) || !Errors().IsKept(statement)) return;
+  const auto* block = llvm::dyn_cast<CompoundStmt>(above);
+  if (block && llvm::isa<clang::ReturnStmt, clang::GotoStmt>(block->body_back())) return;
+  AddErrorSite(model::Kind::kErrorReturn, statement, statement->getSourceRange(), "");
+}
+
 void FunctionRewriter::VisitReport(const Expr* statement) {
+  VisitKeptError(statement);
   const Stmt* above = path_.empty() ? body_ : path_.back();
   if (!IsStatementOf(above, statement) || !Errors().IsReported(statement)) return;
   const Stmt* next = nullptr;

@@ -7,6 +7,7 @@
 #include <cstdlib>
 
 #include "instrument/status_types.h"
+#include "instrument/texts.h"
 
 namespace csnake::instrument {
 namespace {
@@ -15,6 +16,8 @@ using clang::CXXRecordDecl;
 using clang::Expr;
 using clang::QualType;
 using clang::Stmt;
+
+constexpr const char* kCallersGoOn = "success: its callers go on after this value, and fail after another";
 
 const CXXRecordDecl* RecordOf(QualType type) { return type.getNonReferenceType()->getAsCXXRecordDecl(); }
 
@@ -61,14 +64,6 @@ bool IsItsValue(const CXXRecordDecl* result, QualType type) {
          first.getAsType().getCanonicalType() == type.getNonReferenceType().getUnqualifiedType().getCanonicalType();
 }
 
-std::optional<int64_t> ConstantOf(const clang::ASTContext& context, const Expr* value) {
-  Expr::EvalResult result;
-  if (value->isValueDependent() || !value->getType()->isIntegralOrEnumerationType() ||
-      !value->EvaluateAsInt(result, context))
-    return std::nullopt;
-  return result.Val.getInt().isRepresentableByInt64() ? std::optional(result.Val.getInt().getExtValue()) : std::nullopt;
-}
-
 void CollectArms(const Expr* value, std::vector<const Expr*>& arms) {
   value = Strip(value);
   if (const auto* choice = llvm::dyn_cast<clang::ConditionalOperator>(value)) {
@@ -91,8 +86,13 @@ std::vector<const Expr*> ArmsOf(const Expr* value) {
 }
 
 ErrorValues::ErrorValues(clang::ASTContext& context, const Scope& scope, const std::vector<std::string>& named,
-                         const clang::FunctionDecl* function, const Stmt* body)
-    : context_(context), scope_(scope), named_(named), function_(function) {
+                         const Successes& successes, const clang::FunctionDecl* function, const Stmt* body)
+    : context_(context),
+      scope_(scope),
+      named_(named),
+      successes_(successes),
+      function_(function),
+      returns_error_(successes.ReturnsError(function)) {
   ForEachStmt(body, [this](const Stmt* stmt) {
     const Expr* value = nullptr;
     if (const auto* s = llvm::dyn_cast<clang::ReturnStmt>(stmt)) value = s->getRetValue();
@@ -114,6 +114,7 @@ Verdict ErrorValues::Returned(const Expr* value) const {
   value = arms[0];
   const QualType type = ResultType(value);
   if (type->isDependentType() || value->isTypeDependent()) return std::nullopt;
+  if (returns_error_) return OfErrorPointer(value);
   if (type->isBooleanType() && !IsNamed(type)) return OfBool(value);
   const auto is_error = [&](const Expr* e) { return IsError(type, e); };
   const CXXRecordDecl* record = RecordOf(type);
@@ -129,6 +130,11 @@ Verdict ErrorValues::Returned(const Expr* value) const {
     if (record) return "the function makes nothing but errors; those who return them are hooked";
     return type->isPointerType() ? "the function returns nothing but null" : "the function returns nothing but errors";
   }
+  if (OnlyNamesValues(function_)) return kNamesValue;
+  if (const auto number = ConstantOf(context_, value); number && type->isSignedIntegerType() &&
+                                                       !type->isEnumeralType() && !IsNamed(type) &&
+                                                       successes_.IsSuccess(function_, *number))
+    return kCallersGoOn;
   if (type->isIntegerType() && OnlyLooks(function_)) {
     const auto is = [&](int64_t number) {
       return std::ranges::any_of(returned_, [&](const Expr* e) { return ConstantOf(context_, e) == number; });
@@ -140,7 +146,27 @@ Verdict ErrorValues::Returned(const Expr* value) const {
   return "";
 }
 
+Verdict ErrorValues::OfErrorPointer(const Expr* value) const {
+  if (IsEmptyResult(context_, value)) return "success: the function returns an error, and here there is none";
+  if (!successes_.MakesError(value)) return std::nullopt;
+  const bool always = std::ranges::all_of(returned_, [this](const Expr* e) { return successes_.MakesError(e); });
+  return always ? "the function makes nothing but errors; those who return them are hooked" : "";
+}
+
+bool ErrorValues::IsKept(const Expr* statement) const {
+  const auto [target, value] = AssignmentOf(Strip(statement));
+  const clang::VarDecl* variable = returns_error_ ? LocalOf(target) : nullptr;
+  return variable && successes_.MakesError(value) &&
+         std::ranges::any_of(returned_, [&](const Expr* e) { return LocalOf(e) == variable; });
+}
+
 Verdict ErrorValues::OfBool(const Expr* value) const {
+  const auto truth = [this](const Expr* e) { return ConstantOf(context_, e); };
+  if (truth(value) && successes_.IsSuccess(function_, 0) && !LooksInView(scope_, function_)) {
+    if (truth(value) == 0) return IsLiteralFalse(value) ? Verdict(kCallersGoOn) : std::nullopt;
+    const bool always = std::ranges::all_of(returned_, [&](const Expr* e) { return truth(e) == truth(value); });
+    return always ? "the function returns nothing but errors" : "";
+  }
   if (!IsLiteralFalse(value)) return std::nullopt;
   if (LooksInView(scope_, function_)) return "`false` answers a question; its callers are hooked as negations";
   return std::ranges::all_of(returned_, IsLiteralFalse) ? Verdict("the function returns nothing but `false`")

@@ -11,6 +11,8 @@
 // | class with ok(), has_value(), or a test and an error/message/code | made out of details, or of such a value |
 // | std::pair, std::tuple | its first element |
 // | std::variant | an alternative that is one of these |
+//
+// What callers do with a result overrules this table (successes.h).
 #pragma once
 
 #include <clang/AST/ASTContext.h>
@@ -20,6 +22,7 @@
 #include <vector>
 
 #include "instrument/classify.h"
+#include "instrument/successes.h"
 
 namespace csnake::instrument {
 
@@ -28,7 +31,7 @@ class ErrorValues {
  public:
   // `named`: qualified names of further error types.
   ErrorValues(clang::ASTContext& context, const Scope& scope, const std::vector<std::string>& named,
-              const clang::FunctionDecl* function, const clang::Stmt* body);
+              const Successes& successes, const clang::FunctionDecl* function, const clang::Stmt* body);
 
   // Of `return` or `co_return`, or of an arm of ?: there.
   Verdict Returned(const clang::Expr* value) const;
@@ -36,6 +39,8 @@ class ErrorValues {
   bool IsError(clang::QualType type, const clang::Expr* value) const;
   // Whether the statement gives an error to a parameter that points or refers to the caller's variable.
   bool IsReported(const clang::Expr* statement) const;
+  // Whether the statement gives a new error to a variable that the function returns as its pointer to an error.
+  bool IsKept(const clang::Expr* statement) const;
 
  private:
   bool IsErrorNumber(clang::QualType type, const clang::Expr* value) const;
@@ -49,12 +54,15 @@ class ErrorValues {
   bool IsStatus(const clang::CXXRecordDecl* record) const;
   bool ZeroIsSuccess() const;
   clang::QualType ResultType(const clang::Expr* value) const;
+  Verdict OfErrorPointer(const clang::Expr* value) const;
   Verdict OfBool(const clang::Expr* value) const;
 
   clang::ASTContext& context_;
   const Scope& scope_;
   const std::vector<std::string>& named_;
+  const Successes& successes_;
   const clang::FunctionDecl* function_;
+  bool returns_error_;                        // Successes::ReturnsError
   std::vector<const clang::Expr*> returned_;  // All values, arms of ?: apart.
 };
 

@@ -13,6 +13,7 @@
 #include "instrument/loop_kinds.h"
 #include "instrument/predicates.h"
 #include "instrument/status_types.h"
+#include "instrument/texts.h"
 #include "instrument/unit.h"
 
 namespace csnake::instrument {
@@ -330,9 +331,10 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
     const auto* call = llvm::dyn_cast<clang::CallExpr>(part);
     return !call || ClassifyPredicate(unit_.scope, call) != "";
   });
-  const Detector detector = ClassifyDetector(
+  Detector detector = ClassifyDetector(
       unit_.subjects, {function_, owner, BodyThatBreakLeaves(unit_.context, path_), guards_error, asks_predicate});
   if (!detector.verdict || (!detector.verdict->empty() && !IsWritten(owner))) return;
+  if (IsLogLevelTest(owner)) detector = {kLogLevel, ""};
   model::Site& site = AddSite(model::Kind::kDetector, condition->getBeginLoc(),
                               TextOf(unit_.context, condition->getSourceRange()), *detector.verdict);
   if (!detector.verdict->empty()) return;
@@ -362,6 +364,7 @@ void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
   if (verdict->empty() && IsAllThatFunctionReturns(call))
     verdict = "passed on as it is: the calls of this function are the fault points";
   if (!verdict->empty() && !IsWritten(call)) return;
+  if (verdict->empty() && IsLogLevelTest(call)) verdict = kLogLevel;
   // The name of an arrow or dot call counts as its place: chains of calls share their beginning.
   model::Site& site =
       AddSite(model::Kind::kNegation, call->getExprLoc(), TextOf(unit_.context, call->getSourceRange()), *verdict);

@@ -60,6 +60,7 @@ struct UnitState {
   std::vector<FunctionPlace> places;              // Of all functions met, by number.
   const std::function<bool(const std::string&)>& excludes;  // Of UnitRequest.
   Subjects subjects;                                        // Of detectors.
+  Successes successes = {context, scope};
   WrittenText written = {};
   model::Across across = {};  // What this unit tells others, and what it must know of them.
   Handlers handlers = {};
@@ -141,6 +142,7 @@ class FunctionRewriter {
   void VisitReturn(const clang::Stmt* stmt, const clang::Expr* value);
   void VisitGoto(const clang::GotoStmt* jump);
   bool IsExitBeside(const clang::GotoStmt* jump) const;
+  void VisitKeptError(const clang::Expr* statement);
   void VisitReport(const clang::Expr* statement);
   bool VisitThrowingCall(const clang::CallExpr* call);
   void VisitSwitch(const clang::SwitchStmt* stmt);
@@ -152,6 +154,8 @@ class FunctionRewriter {
   void SettleId();
   void VisitHandlers(const clang::CXXTryStmt* body);
   void VisitCall(const clang::CallExpr* call);
+  // Whether the statement, a child of the end of the path, is an `if` on a log level or a part of its condition.
+  bool IsLogLevelTest(const clang::Stmt* stmt) const;
   // The name of a new cell, if a question here is asked again in the same execution; else empty.
   std::string CellForAgain();
   // Whether nobody asks for the value of an expression, a child of the end of the path.

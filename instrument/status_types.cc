@@ -145,6 +145,41 @@ bool IsHolder(const CXXRecordDecl* record) {
   return IsStd(record, "optional") || IsStd(record, "unique_ptr") || IsStd(record, "shared_ptr");
 }
 
+bool IsEmptyResult(const clang::ASTContext& context, const clang::Expr* value) {
+  value = Strip(value);
+  if (value->getType().isNull() || value->isTypeDependent()) return false;
+  const auto* construct = llvm::dyn_cast<clang::CXXConstructExpr>(value);
+  const auto* list = llvm::dyn_cast<clang::InitListExpr>(value);
+  const CXXRecordDecl* record = value->getType()->getAsCXXRecordDecl();
+  return (construct && construct->getNumArgs() == 0 && IsHolder(record)) || (list && list->getNumInits() == 0) ||
+         value->getType()->isNullPtrType() || IsStd(record, "nullopt_t") || llvm::isa<clang::GNUNullExpr>(value) ||
+         (llvm::isa<clang::IntegerLiteral>(value) && ConstantOf(context, value) == 0);
+}
+
+std::optional<int64_t> ConstantOf(const clang::ASTContext& context, const clang::Expr* value) {
+  clang::Expr::EvalResult result;
+  if (value->getType().isNull() || value->isValueDependent() || !value->getType()->isIntegralOrEnumerationType() ||
+      !value->EvaluateAsInt(result, context))
+    return std::nullopt;
+  return result.Val.getInt().isRepresentableByInt64() ? std::optional(result.Val.getInt().getExtValue()) : std::nullopt;
+}
+
+const clang::VarDecl* LocalOf(const clang::Expr* expr) {
+  const auto* use = llvm::dyn_cast_or_null<clang::DeclRefExpr>(Strip(expr));
+  const auto* variable = use ? llvm::dyn_cast<clang::VarDecl>(use->getDecl()) : nullptr;
+  return variable && variable->hasLocalStorage() ? variable : nullptr;
+}
+
+std::pair<const clang::Expr*, const clang::Expr*> AssignmentOf(const clang::Stmt* stmt) {
+  if (const auto* assign = llvm::dyn_cast_or_null<clang::BinaryOperator>(stmt);
+      assign && assign->getOpcode() == clang::BO_Assign)
+    return {Strip(assign->getLHS()), assign->getRHS()};
+  if (const auto* assign = llvm::dyn_cast_or_null<clang::CXXOperatorCallExpr>(stmt);
+      assign && assign->getOperator() == clang::OO_Equal)
+    return {Strip(assign->getArg(0)), assign->getArg(1)};
+  return {};
+}
+
 const clang::EnumConstantDecl* SuccessOf(const clang::EnumDecl* type) {
   for (const clang::EnumConstantDecl* enumerator : type->enumerators()) {
     const std::vector<std::string> words = WordsOf(enumerator->getName());

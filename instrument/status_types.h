@@ -3,6 +3,10 @@
 
 #include <clang/AST/DeclCXX.h>
 
+#include <cstdint>
+#include <optional>
+#include <utility>
+
 #include "instrument/scope.h"
 
 namespace csnake::instrument {
@@ -18,6 +22,14 @@ bool HasErrorShape(const clang::CXXRecordDecl* record);
 
 // std::optional and owning pointers: empty means failure.
 bool IsHolder(const clang::CXXRecordDecl* record);
+
+// A null pointer, or an optional or owning pointer without a value.
+bool IsEmptyResult(const clang::ASTContext& context, const clang::Expr* value);
+std::optional<int64_t> ConstantOf(const clang::ASTContext& context, const clang::Expr* value);
+// The local variable or parameter that the expression names; null for anything else, and for null.
+const clang::VarDecl* LocalOf(const clang::Expr* expr);
+// The two sides of `target = value`; two nulls for any other statement.
+std::pair<const clang::Expr*, const clang::Expr*> AssignmentOf(const clang::Stmt* stmt);
 
 // The enumerator that means success, or null when the enumeration has none: its last word is ok, success, none ...
 const clang::EnumConstantDecl* SuccessOf(const clang::EnumDecl* type);
