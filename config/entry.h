@@ -74,5 +74,7 @@ model::Result<void> ReadEntries(const Config& config, const input::Node& node, s
 // `tests` (tests.cc) and `soaks` (soaks.cc).
 model::Result<Test> ReadTest(const Config& config, const input::Node& node);
 model::Result<Soak> ReadSoak(const Config& config, const input::Node& node);
+// `health` of a soak whose `run` and `vary` are read (health.cc).
+void ReadHealth(const Config& config, Entry& entry, Soak& soak);
 
 }  // namespace csnake::config

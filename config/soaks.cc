@@ -13,7 +13,6 @@ namespace {
 constexpr std::array<std::string_view, 9> kKeys = {"name",   "run",    "dir",    "env", "vary",
                                                    "warmup", "health", "events", "cpus"};
 constexpr std::array<std::string_view, 6> kEventKeys = {"name", "run", "pause", "kill", "restart", "match"};
-constexpr std::array<std::string_view, 1> kHealthKeys = {"run"};
 
 model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
   Entry entry(config, node, "events", kEventKeys);
@@ -38,24 +37,6 @@ model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node
     entry.Complain("match", "chooses among the processes of pause, kill or restart; run has none");
   if (!entry.End()) return std::unexpected(entry.End().error());
   return event;
-}
-
-void ReadHealth(const Config& config, Entry& entry, Soak& soak) {
-  constexpr std::string_view kNumber = "{number}";
-  if (!entry.Has("health")) return;
-  if (entry.At("health").IsMap()) {
-    Entry command(config, entry.At("health"), "health", kHealthKeys);
-    command.Texts("run", soak.health_run);
-    if (soak.health_run.empty()) command.Complain("needs run: a command that prints a number");
-    return entry.Take(command);
-  }
-  entry.Text("health", soak.health);
-  const size_t place = soak.health.find(kNumber);
-  if (place == std::string::npos || soak.health.find(kNumber, place + 1) != std::string::npos)
-    entry.Complain("health",
-                   "expected a line of the output with {number} once, where its number stands, such as \"ops/s: "
-                   "{number}\", or {run: [COMMAND]}; not \"" +
-                       soak.health + "\"");
 }
 
 // Settings that commands use must be defined, and the other way round.

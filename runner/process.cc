@@ -21,6 +21,7 @@
 
 #include "runner/process_tree.h"
 #include "runner/supervisor.h"
+#include "runner/terminal.h"
 
 namespace csnake::runner {
 namespace {
@@ -55,6 +56,7 @@ class SharedReport {
   SharedReport& operator=(const SharedReport&) = delete;
   bool good() const { return memory_ != MAP_FAILED; }
   int file() const { return file_; }
+  void SetTerminal(const std::string& path) { path.copy(static_cast<Report*>(memory_)->terminal, kTerminalMax); }
   const Report& operator*() const { return *static_cast<Report*>(memory_); }
 
  private:
@@ -159,6 +161,7 @@ std::string ToText(const Exit& exit) {
 
 struct Process::State {
   SharedReport report;
+  std::unique_ptr<Terminal> terminal;
   pid_t supervisor = -1;
   int handle = -1;      // Its pidfd.
   bool over = false;    // The supervisor ended, and everything with it.
@@ -249,6 +252,8 @@ Result<Process> Process::Start(const Command& command) {
   state->mark = MarkOf(command);
   state->grace_ns = command.grace_ns;
   if (!state->report.good()) return Fail(Code::kUnavailable, "cannot map memory: " + ErrorText(errno));
+  if (command.terminal) state->terminal = Terminal::Open(command.output);
+  if (state->terminal) state->report.SetTerminal(state->terminal->path());
   const int error = StartSupervisor(command, state->report.file(), state->supervisor);
   if (error != 0) state->supervisor = -1;
   if (error == ENOENT || error == EACCES)
@@ -281,6 +286,7 @@ Result<Exit> Process::Wait(const std::atomic<int>& stop, int kill_at) {
 }
 
 Result<Exit> Process::End() const {
+  if (state_->terminal) state_->terminal->Drain();
   const Report& report = *state_->report;
   const std::string& program = state_->program;
   if (report.start_error != 0 && report.no_directory)

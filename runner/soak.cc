@@ -97,7 +97,7 @@ class RunningSoak : public Soak {
       : parts_(std::move(parts)),
         process_(std::move(process)),
         counts_(parts_.directory->path() + "/spool", store::LiveCounts::Ended::kDelete),
-        health_(soak.health, parts_.command.output, parts_.health),
+        health_(soak, parts_.command.output, parts_.health),
         events_(config.root, parts_.command, tree_) {
     tree_.AddSupervisor(process_.supervisor());
   }
@@ -156,7 +156,8 @@ class RunningSoak : public Soak {
     return events_.Finish(event);
   }
 
-  LogCounts TakeLogs() override { return logs_.Take(tree_.Find()); }
+  LogCounts TakeLogs() override { return logs_.Take(tree_.Find(), parts_.command.output); }
+  std::string WhyNoHealth() const override { return health_.WhyNone(); }
   std::string Output() const override { return TailOf(parts_.command.output, kOutputTail); }
 
  private:
@@ -185,6 +186,7 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   const std::string where = soak.dir.empty() ? config.root : (std::filesystem::path(config.root) / soak.dir).string();
   Command command{*arguments, *environment, where, path + "/output", kNoTimeout};
   command.grace_ns = kSystemGraceNs;
+  UnbufferLoad(soak, command);
   // What asks for the health is no part of the system: it neither counts nor makes a fault.
   Command asking{*health, *environment, where, path + "/health", kHealthTimeout};
   SetVariable(asking.environment, CSNAKE_ENV_SPOOL "=");

@@ -1,74 +1,110 @@
 #include "runner/soak_health.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <charconv>
+#include <cctype>
+#include <chrono>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "config/load_tools.h"
+#include "runner/health_pattern.h"
+#include "runner/terminal.h"
 
 namespace csnake::runner {
 namespace {
 
-constexpr std::string_view kNumber = "{number}";
 constexpr int64_t kReadMax = 256 << 10;       // Of output that came since the last look; health is in its end.
 constexpr int64_t kAskEvery = 2'000'000'000;  // A health command is a process, and takes time from the system.
-constexpr size_t kAnswerMax = 4 << 10;
+constexpr size_t kAnswerMax = 64 << 10;
+constexpr std::string_view kLineEnds = "\r\n\b";
 
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
-
-std::string_view TrimLeft(std::string_view text) {
-  return text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
-}
-std::string_view TrimRight(std::string_view text) { return text.substr(0, text.find_last_not_of(" \t") + 1); }
-
-// A number at the beginning of `text`, which is shortened by it.
-double TakeNumber(std::string_view& text) {
-  std::string digits;
-  size_t at = 0;
-  const auto group = [&] { return text.size() >= at + 4 && std::ranges::all_of(text.substr(at + 1, 3), IsDigit); };
-  for (; at < text.size() && (IsDigit(text[at]) || (text[at] == ',' && group())); ++at)
-    if (text[at] != ',') digits += text[at];
-  digits += text.substr(at);
-  double value = 0;
-  const auto [rest, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-  text = text.substr(text.size() - static_cast<size_t>(digits.data() + digits.size() - rest));
-  constexpr std::string_view kScales = "kMG";
-  const size_t scale = text.empty() ? std::string_view::npos : kScales.find(text[0]);
-  if (scale != std::string_view::npos && (text.size() == 1 || text[1] == ' ')) {
-    for (size_t i = 0; i <= scale; ++i) value *= 1000;
-    text.remove_prefix(1);
-  }
-  return value;
+const std::string& PatternIn(const config::Soak& soak) {
+  return soak.health_counter.empty() ? soak.health : soak.health_counter;
 }
 
-std::optional<double> NumberInLine(std::string_view line, std::string_view before, std::string_view after) {
-  std::optional<double> last;
-  for (size_t at = 0; at < line.size(); ++at) {
-    if (!IsDigit(line[at])) continue;
-    std::string_view rest = line.substr(at);
-    const double value = TakeNumber(rest);
-    if (TrimRight(line.substr(0, at)).ends_with(before) && TrimLeft(rest).starts_with(after)) last = value;
-    at = line.size() - rest.size();
+// How long ago a file was last written.
+int64_t AgeNs(const std::string& file) {
+  std::error_code error;
+  const auto written = std::filesystem::last_write_time(file, error);
+  return error ? 0 : std::chrono::nanoseconds(std::chrono::file_clock::now() - written).count();
+}
+
+std::string Lower(std::string text) {
+  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  return text;
+}
+
+// The line that shares the most pairs of characters with `wanted`; of equals the last, and one with a digit.
+std::string NearestLine(const std::vector<std::string>& lines, std::string wanted) {
+  for (const std::string_view name : {"{number}", "{any}"})
+    for (size_t at = wanted.find(name); at != std::string::npos; at = wanted.find(name))
+      wanted.replace(at, name.size(), "\n");
+  wanted = Lower(wanted);
+  std::pair<int, std::string> best;
+  for (const std::string& line : lines) {
+    const std::string lower = Lower(line);
+    int score = std::ranges::any_of(line, IsDigit) ? 1 : 0;
+    for (size_t at = 0; at + 1 < wanted.size(); ++at) score += lower.contains(wanted.substr(at, 2)) ? 2 : 0;
+    if (score >= best.first) best = {score, line};
   }
-  return last;
+  return best.second;
+}
+
+std::string WhyNoProgress(const config::LoadTool& tool, const std::vector<std::string>& lines) {
+  return fmt::format("The load has printed no progress line of {}, such as {}. {} If {} runs without printing it, {}.",
+                     tool.name, QuotedLine(tool.line),
+                     lines.empty() ? "Its output is empty." : "Its last line is " + QuotedLine(lines.back()) + ".",
+                     tool.name, tool.advice);
+}
+
+std::string WhyNoMatch(const std::string& pattern, const std::vector<std::string>& lines, const std::string& output) {
+  const std::string buffers = fmt::format(
+      "If the load prints its health into a pipe or a file, or buffers it, make it flush each line{}.",
+      Terminal::Open(output) ? ", or start it with stdbuf -oL" : ": this machine has no terminal (/dev/pts) for it");
+  if (lines.empty()) return "The load has printed nothing, so no line matches " + QuotedLine(pattern) + ". " + buffers;
+  if (HealthPattern(pattern).Read(lines.back()).value)
+    return "The line " + QuotedLine(lines.back()) + " matches, but has no end yet. End each line with \\n or \\r.";
+  return fmt::format(
+      "No line of the load matches {}; the nearest is {}. Copy the text beside the number into health. {}",
+      QuotedLine(pattern), QuotedLine(NearestLine(lines, pattern)), buffers);
 }
 
 }  // namespace
 
-std::optional<double> NumberIn(std::string_view text, std::string_view pattern) {
-  const size_t number = pattern.find(kNumber);
-  if (number == std::string_view::npos) return std::nullopt;
-  const std::string_view before = TrimRight(pattern.substr(0, number));
-  const std::string_view after = TrimLeft(pattern.substr(number + kNumber.size()));
-  while (!text.empty()) {
-    const size_t end = text.find_last_of("\r\n");
-    const size_t begin = end == std::string_view::npos ? 0 : end + 1;
-    if (const auto found = NumberInLine(text.substr(begin), before, after)) return found;
-    text = text.substr(0, begin == 0 ? 0 : end);
-  }
-  return std::nullopt;
+void UnbufferLoad(const config::Soak& soak, Command& load) {
+  load.terminal = !PatternIn(soak).empty() && soak.health_run.empty();
+  if (!load.terminal) return;
+  // Programs should draw and page no more than they do in a file.
+  if (!soak.env.contains("TERM")) SetVariable(load.environment, "TERM=dumb");
+  if (!soak.env.contains("PAGER")) SetVariable(load.environment, "PAGER=cat");
 }
 
-void SoakHealth::ReadOutput(int64_t now_ns) {
-  if (const auto value = NumberIn(NewLinesOf(output_, read_to_, kReadMax, "\r\n"), pattern_))
-    newest_ = Health{*value, now_ns};
+SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command command)
+    : soak_(soak), reader_(MakeHealthReader(soak)), output_(std::move(output)), command_(std::move(command)) {}
+
+// Looks are a fifth of a second apart, too far to time a total that is printed each second; its file knows better.
+model::Result<void> SoakHealth::Take(std::string_view text, const std::string& file, int64_t now_ns) {
+  if (text.empty()) return {};
+  const int64_t printed_ns = std::min(now_ns, std::max(now_ns - AgeNs(file), looked_ns_));
+  const auto rate = reader_->Take(PlainLines(text), printed_ns);
+  if (!rate)
+    return model::Fail(rate.error().code,
+                       "the health of the soak \"" + soak_.name + "\" cannot be read. " + rate.error().message);
+  if (const std::optional<double>& value = *rate) newest_ = Health{*value, now_ns};
+  return {};
+}
+
+model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
+  const int64_t before = read_to_;
+  std::string text = NewLinesOf(output_, read_to_, kReadMax, kLineEnds);
+  // Where output was skipped, the first line may begin within its number.
+  if (const int64_t begin = read_to_ - std::ssize(text); begin != before && begin != 0)
+    text.erase(0, text.find_first_of(kLineEnds));
+  return Take(text, output_, now_ns);
 }
 
 model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
@@ -77,8 +113,12 @@ model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
     const auto exit = asked_->End();
     asked_.reset();
     if (!exit) return std::unexpected(exit.error());
+    const std::string text = TailOf(command_.output, kAnswerMax);
+    const std::vector<std::string> lines = PlainLines(text);
+    answer_ = fmt::format("ended with {} and printed {}", ToText(*exit),
+                          lines.empty() ? "nothing" : QuotedLine(NearestLine(lines, soak_.health_counter)));
     if (exit->ending != model::Ending::kPassed) return {};  // No answer is no number: the last one grows old.
-    if (const auto value = NumberIn(TailOf(command_.output, kAnswerMax), kNumber)) newest_ = Health{*value, now_ns};
+    if (auto taken = Take(text, command_.output, now_ns); !taken) return taken;
   }
   if (asked_ns_ != 0 && now_ns - asked_ns_ < kAskEvery) return {};
   asked_ns_ = now_ns;
@@ -89,11 +129,28 @@ model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
 }
 
 model::Result<void> SoakHealth::Look(int64_t now_ns) {
-  if (!pattern_.empty())
-    ReadOutput(now_ns);
-  else if (!command_.arguments.empty())
-    return AskCommand(now_ns);
-  return {};
+  if (!soak_.ReportsHealth()) return {};
+  auto looked = command_.arguments.empty() ? ReadOutput(now_ns) : AskCommand(now_ns);
+  looked_ns_ = now_ns;
+  return looked;
+}
+
+void SoakHealth::NoteRestarts(int64_t restarts) {
+  if (std::exchange(restarts_, restarts) == restarts || !command_.arguments.empty()) return;
+  read_to_ = 0;
+  reader_->Restart();
+}
+
+std::string SoakHealth::WhyNone() const {
+  if (newest_ || !soak_.ReportsHealth()) return "";
+  if (std::string doubt = reader_->Doubt(); !doubt.empty()) return doubt;
+  if (!command_.arguments.empty())
+    return fmt::format("The health command {} {}. It must print {} and end with 0.", QuotedLine(command_.arguments[0]),
+                       answer_.empty() ? "has not ended yet" : answer_,
+                       soak_.health_counter.empty() ? "a number" : "a line like " + QuotedLine(soak_.health_counter));
+  const std::vector<std::string> lines = PlainLines(TailOf(output_, kAnswerMax));
+  if (const config::LoadTool* tool = config::FindLoadTool(soak_.health_tool)) return WhyNoProgress(*tool, lines);
+  return WhyNoMatch(PatternIn(soak_), lines, output_);
 }
 
 }  // namespace csnake::runner

@@ -1,22 +1,25 @@
 // runner/soak_health.h — the sign of health that a soak names: a number in its output, or one that a command prints.
 //
-//   "ops/s: {number}" + new lines of the output => newest()
-//   health command, now and then                => newest()
+//   new lines of the output      => health_readers.h => newest()
+//   health command, now and then =>
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "config/config.h"
 #include "model/status.h"
+#include "runner/health_readers.h"
 #include "runner/process.h"
 
 namespace csnake::runner {
 
-// The last number in `text` that stands where `pattern` has "{number}". Spaces around it may differ;
-// "12,345" and "1.2k" are numbers, too.
-std::optional<double> NumberIn(std::string_view text, std::string_view pattern);
+// Gives the load a terminal where its health is read from its output by a pattern. The load tools with a preset pass
+// each line on without one.
+void UnbufferLoad(const config::Soak& soak, Command& load);
 
 struct Health {
   double value = 0;
@@ -26,24 +29,34 @@ struct Health {
 // Threads: one at a time. Cost of Look(): reads at most 256 KiB of new output.
 class SoakHealth {
  public:
-  // `pattern` is looked for in the file `output`; when it is empty, `command` is asked; without arguments, nothing.
-  SoakHealth(std::string pattern, std::string output, Command command)
-      : pattern_(std::move(pattern)), output_(std::move(output)), command_(std::move(command)) {}
+  // `output` is the file that the load prints into; `command` is asked instead when it has arguments.
+  SoakHealth(const config::Soak& soak, std::string output, Command command);
 
-  // Never waits for the command. Errors: kUnavailable  it cannot be started.
+  // Never waits for the command.
+  // Errors: kUnavailable      the command cannot be started;
+  //         kInvalidArgument  what is printed cannot be read as a rate (quotes the line, and says what to change).
   model::Result<void> Look(int64_t now_ns);
+  // Tells how often the load was started again so far. Each start begins its output, and its total, anew.
+  void NoteRestarts(int64_t restarts);
   const std::optional<Health>& newest() const { return newest_; }
+  // As Soak::WhyNoHealth().
+  std::string WhyNone() const;
 
  private:
-  void ReadOutput(int64_t now_ns);
+  model::Result<void> Take(std::string_view text, const std::string& file, int64_t now_ns);
+  model::Result<void> ReadOutput(int64_t now_ns);
   model::Result<void> AskCommand(int64_t now_ns);
 
-  std::string pattern_;
+  config::Soak soak_;
+  std::unique_ptr<HealthReader> reader_;
   std::string output_;
   int64_t read_to_ = 0;
+  int64_t looked_ns_ = 0;
+  int64_t restarts_ = 0;
   Command command_;
   std::optional<Process> asked_;
   int64_t asked_ns_ = 0;
+  std::string answer_;  // How the command last ended and what it printed, for WhyNone().
   std::optional<Health> newest_;
 };
 

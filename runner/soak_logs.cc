@@ -84,7 +84,7 @@ std::string PatternOf(std::string_view line) {
   return pattern.replace(kPatternMax / 2, pattern.size() - kPatternMax + kCut.size(), kCut);
 }
 
-LogCounts SoakLogs::Take(std::span<const pid_t> processes) {
+LogCounts SoakLogs::Take(std::span<const pid_t> processes, const std::string& output) {
   LogCounts counts;
   std::set<File> seen;
   for (const pid_t pid : processes) {
@@ -99,6 +99,8 @@ LogCounts SoakLogs::Take(std::span<const pid_t> processes) {
         Count(it->path(), read_to_[file], counts);
     }
   }
+  if (struct stat status{}; stat(output.c_str(), &status) == 0 && !seen.contains({status.st_dev, status.st_ino}))
+    Count(output, read_to_[{status.st_dev, status.st_ino}], counts);
   return counts;
 }
 

@@ -31,7 +31,8 @@ class SoakLogs {
   // Lines that were completed since the last call in files that the processes append to or that are
   // their output. Of each file at most the newest MiB is read; the rest counts as if it were alike.
   // Cost: some 100 us a process, and reading.
-  LogCounts Take(std::span<const pid_t> processes);
+  // `output` is read too: a file that gets their output through a terminal, so that none of them need have it open.
+  LogCounts Take(std::span<const pid_t> processes, const std::string& output = "");
 
  private:
   using File = std::pair<dev_t, ino_t>;

@@ -57,7 +57,8 @@ void CloseAllFrom(unsigned first) {
   setrlimit(RLIMIT_CORE, &no_core);
   const int input = open("/dev/null", O_RDONLY);
   const int output = open(launch.output, O_WRONLY | O_APPEND);
-  if (input < 0 || output < 0 || dup2(input, 0) < 0 || dup2(output, 1) < 0 || dup2(output, 2) < 0) {
+  const int printed = report.terminal[0] == '\0' ? output : open(report.terminal, O_WRONLY | O_NOCTTY);
+  if (input < 0 || output < 0 || printed < 0 || dup2(input, 0) < 0 || dup2(printed, 1) < 0 || dup2(output, 2) < 0) {
     report.start_error = errno;
     _exit(127);
   }

@@ -21,6 +21,7 @@ namespace csnake::runner {
 // to SIGKILL in ns, then the target's command. Its environment is the target's. All signals are blocked.
 inline constexpr int kSupervisorArguments = 7;  // With its own name.
 inline constexpr int kReportFile = 3;           // Descriptor of the memory file with the report.
+inline constexpr unsigned kTerminalMax = 63;
 
 // csnake may read it at any time. Who reads a flag first and then what it speaks of sees that whole.
 struct Report {
@@ -39,6 +40,8 @@ struct Report {
   int64_t wall_ns;
   std::atomic<int> lost;   // Processes with fault points that did not follow the run (followers.h),
   char lost_program[256];  // and the program of the first.
+
+  char terminal[kTerminalMax + 1];  // From csnake: the path of a terminal for stdout, or empty.
 };
 
 }  // namespace csnake::runner

@@ -28,5 +28,7 @@ void GateFiles(std::string_view bytes);
 // In sources.cc. The two halves are two texts of a source, which are compared and followed by their names.
 void Source(std::string_view bytes);
 void BuildRecord(std::string_view bytes);  // model::DecodeBuildRecord, also behind a checksum that fits.
+// In health.cc. The first line is a pattern, and the rest what a load prints: a rate is finite and not negative.
+void Health(std::string_view bytes);
 
 }  // namespace csnake::fuzz

@@ -125,14 +125,53 @@ TEST_F(EntriesTest, HealthIsANumberInTheOutputOrACommand) {
   EXPECT_EQ(config->soaks[0].warmup_ns, 3'000'000'000);
   const std::string expected =
       "expected a line of the output with {number} once, where its number stands, such as \"ops/s: {number}\", or "
-      "{run: [COMMAND]}";
+      "{run: [COMMAND]}, {tool: NAME} or {counter: LINE}";
   EXPECT_EQ(SoakError("name: a, run: x, health: \"ops/s\""),
             "csnake.yml:3:31: soaks: health: " + expected + "; not \"ops/s\"");
   EXPECT_NE(SoakError("name: a, run: x, health: \"{number}/{number}\"").find(expected), std::string::npos);
   EXPECT_EQ(SoakError("name: a, run: x, health: {rum: [y]}"),
             "csnake.yml:3:32: health: unknown key \"rum\"; did you mean \"run\"?");
   EXPECT_EQ(SoakError("name: a, run: x, health: {}"),
-            "csnake.yml:3:31: health: needs run: a command that prints a number");
+            "csnake.yml:3:31: health: needs tool: the name of a load tool, counter: a line with a running total, or "
+            "run: a command that prints a number");
+}
+
+TEST_F(EntriesTest, HealthIsALoadToolOrARunningTotal) {
+  const auto config = LoadText(R"(version: 1
+soaks:
+  - {name: a, run: [memtier_benchmark], health: {tool: memtier_benchmark}}
+  - {name: b, run: [bin/ycsb.sh, run, -s], health: {tool: YCSB}}
+  - {name: c, run: x, health: {counter: "done: {number}"}}
+  - {name: d, run: x, health: {run: [stats], counter: "total {number}"}}
+)");
+  ASSERT_TRUE(config) << config.error().message;
+  EXPECT_EQ(config->soaks[0].health_tool, "memtier");
+  EXPECT_EQ(config->soaks[1].health_tool, "ycsb");
+  EXPECT_EQ(config->soaks[2].health_counter, "done: {number}");
+  EXPECT_EQ(config->soaks[3].health_run, std::vector<std::string>{"stats"});
+  EXPECT_TRUE(SoakError("name: a, run: x, health: {tool: pgbnch}").contains("did you mean \"pgbench\"?"));
+  EXPECT_TRUE(SoakError("name: a, run: x, health: pgbench").contains("{tool: pgbench}"));
+  EXPECT_TRUE(SoakError("name: a, run: x, health: {counter: done}").contains("{number} once"));
+  EXPECT_TRUE(SoakError("name: a, run: x, health: {tool: ycsb, run: y}").contains("stands alone"));
+}
+
+TEST_F(EntriesTest, ALoadToolThatWouldPrintNoProgressIsToldItsFlag) {
+  const auto error = [&](const std::string& tool, const std::string& run) {
+    const auto config = LoadText("version: 1\nsoaks: [{name: a, health: {tool: " + tool + "}, run: " + run + "}]\n");
+    return config ? std::string() : config.error().message;
+  };
+  for (const char* run : {"[pgbench, -T, 600]", "[/usr/bin/pgbench, --progress-timestamp]", "[nice, pgbench]",
+                          "[sh, -c, 'psql -P x && exec pgbench -T 600']"})
+    EXPECT_TRUE(error("pgbench", run).ends_with("add -P 1")) << run;
+  for (const char* run : {"[pgbench, -P, 1]", "[pgbench, -nP1]", "[pgbench, --progress=1]", "[./load.sh, pgbench]",
+                          "[sh, -c, 'pgbench $FLAGS']", "[pgbench, '{flag}'], vary: {flag: [-P1, -P2]}"})
+    EXPECT_EQ(error("pgbench", run), "") << run;
+  EXPECT_TRUE(error("sysbench", "[sysbench, cpu, run]").ends_with("add --report-interval=1"));
+  EXPECT_EQ(error("sysbench", "[sysbench, cpu, --report_interval=1, run]"), "");
+  EXPECT_TRUE(error("db_bench", "[./db_bench]").ends_with("add --stats_interval_seconds=1"));
+  EXPECT_EQ(error("db_bench", "[./db_bench, -stats_interval_seconds, 1]"), "");
+  EXPECT_TRUE(error("ycsb", "[bin/ycsb, run, redis, -threads, 4]").contains("add -s"));
+  EXPECT_TRUE(error("redis-benchmark", "[redis-benchmark, --csv]").contains("leave out --csv"));
 }
 
 TEST_F(EntriesTest, AnEventIsOneThing) {
