@@ -9,3 +9,10 @@ csnake_unit_test(runner SOURCES adapters_test.cc batch_test.cc process_test.cc p
 target_compile_definitions(runner_test PRIVATE FAKE_TARGET="$<TARGET_FILE:fake_target>" FAKE_SYSTEM="$<TARGET_FILE:fake_system>")
 target_sources(runner_test PRIVATE health_pattern_test.cc)
 add_dependencies(runner_test fake_target fake_system)
+
+# The presets of `health` against the real load tools, which `./dev test --all` installs.
+add_executable(load_tools_test load_tools_test.cc)
+target_link_libraries(load_tools_test PRIVATE csnake_options csnake::runner csnake_test_support GTest::gtest_main)
+target_compile_definitions(load_tools_test PRIVATE POSTGRESQL="${PROJECT_SOURCE_DIR}/build/postgresql")
+add_test(NAME load_tools COMMAND load_tools_test)
+set_tests_properties(load_tools PROPERTIES LABELS slow RUN_SERIAL ON TIMEOUT 900)
