@@ -12,6 +12,7 @@
 #include "cli/finding_counts.h"
 #include "cli/known.h"
 #include "model/cycle.h"
+#include "report/account.h"
 #include "report/fold.h"
 #include "report/json.h"
 #include "report/outage.h"
@@ -51,15 +52,14 @@ std::string Line(const campaign::Analysis& analysis, const model::Cluster& clust
   const model::Cycle& first = analysis.findings.cycles[cluster.cycles.front()];
   const std::string ways =
       verbose && cluster.cycles.size() > 1 ? fmt::format("  (+{} other cycles)", cluster.cycles.size() - 1) : "";
-  const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
-  std::string text = fmt::format("{}  {:<9}  {}{}\n", cluster.id, StatusOf(first),
-                                 first.edges.empty() ? report::StoryOf(analysis.catalogue, analysis.findings, cluster)
-                                                     : report::OneLine(analysis.catalogue, analysis.findings, first),
-                                 ways);
-  if (cluster.confirmation && !first.edges.empty()) {
-    const model::Confirmation& outage = analysis.findings.confirmations[*cluster.confirmation];
-    text += fmt::format("{:<27}in {}: {}\n", "", report::NameOf(outage.setup), report::Sentence(outage, name));
+  if (cluster.confirmation) {
+    const report::Account account =
+        report::AccountOf(analysis.catalogue, analysis.findings.confirmations[*cluster.confirmation]);
+    return fmt::format("{}  {:<9}  {}{}\n{:<27}{}\n", cluster.id, StatusOf(first), account.title, ways, "",
+                       account.Paragraph());
   }
+  std::string text = fmt::format("{}  {:<9}  {}{}\n", cluster.id, StatusOf(first),
+                                 report::Arrows(analysis.catalogue, analysis.findings, first), ways);
   const auto ran_once = [&](size_t index) {
     const model::Edge& edge = analysis.findings.edges[index];
     return !model::IsStructural(edge.type) && edge.injected_runs == 1;
@@ -73,6 +73,7 @@ std::string Listing(const campaign::Analysis& analysis, bool verbose) {
   std::string text;
   for (const model::Cluster& cluster : analysis.findings.clusters) {
     text += Line(analysis, cluster, verbose);
+    if (cluster.confirmation) continue;
     if (const std::string others = report::OtherLoops(analysis.catalogue, analysis.findings, cluster); !others.empty())
       text += fmt::format("{:<27}also when one of these is slow: {}\n", "", others);
   }
@@ -87,16 +88,6 @@ std::string EdgeList(const campaign::Analysis& analysis) {
                         report::Describe(analysis.catalogue, e.effect), e.workload, e.injected_with, e.injected_runs,
                         e.injected_mean, e.plain_with, e.plain_runs, e.plain_mean, e.q);
   return text;
-}
-
-// What soak trials confirmed of the finding that this cycle leads; empty when nothing.
-std::string Outage(const campaign::Analysis& analysis, const model::Cycle& cycle) {
-  for (const model::Cluster& cluster : analysis.findings.clusters)
-    if (cluster.confirmation && &analysis.findings.cycles[cluster.cycles.front()] == &cycle)
-      return report::HeadingOf(analysis.findings, cycle) + ": confirmed\n\n" +
-             report::Tell(analysis.catalogue, analysis.findings.confirmations[*cluster.confirmation], TerminalWidth()) +
-             "\n";
-  return "";
 }
 
 solver::Compatibility CompatibilityFor(const config::Config& config, const campaign::AnalysisOptions& options,
@@ -206,10 +197,11 @@ class CyclesCommand final : public Command {
       else if (analysis.findings.clusters.empty())
         Print((analysis.findings.cycles.empty() ? "No cycle found. " : "No finding matches. In all: ") + summary);
       else
-        PrintFolded(Listing(analysis, globals.verbosity > 0) +
-                    "\nEach may be a metastable failure: its cycle leads back to its first fault. Confirmed: soak "
-                    "trials reproduced it. Plausible: tests showed each edge. More: csnake show ID\n" +
-                    summary);
+        PrintFolded(
+            Listing(analysis, globals.verbosity > 0) +
+            "\nConfirmed: soak trials reproduced this metastable failure. Plausible: tests showed each edge of a "
+            "cycle that leads back to its first fault. More: csnake show ID\n" +
+            summary);
       return kPass;
     });
   }
@@ -242,33 +234,50 @@ class CyclesCommand final : public Command {
 class ShowCommand final : public Command {
  public:
   const char* name() const override { return "show"; }
-  const char* help() const override { return "Show one finding: its cycle with source, tests, numbers and conditions"; }
+  const char* help() const override {
+    return "Show one finding: the line to repair or its cycle, with source and evidence";
+  }
   const char* example() const override { return "csnake show a3f1 --source 3"; }
   void AddFlags(CLI::App& app) override {
     AddAnalysisFlags(app, options_);
     app.add_option("FP", fingerprint_, "Id of a finding, or fingerprint of a cycle, or a prefix of either")->required();
     app.add_option("--source", lines_, "Source lines around each fault")->check(CLI::Range(0, 50));
-    app.add_flag("--evidence", evidence_, "List every experiment behind each edge");
+    app.add_flag("--evidence", evidence_, "List every experiment behind each edge, and all that persists in an outage");
   }
   int Run(const Globals& globals) override {
-    return WithAnalysis(
-        globals, options_, [&](const config::Config& config, const campaign::Analysis& analysis) -> int {
-          const auto cycle = campaign::FindCycle(analysis, fingerprint_);
-          if (!cycle) return Report(cycle.error());
-          if (globals.json())
-            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, *cycle));
-          else if ((*cycle)->edges.empty())
-            PrintFolded(Outage(analysis, **cycle));
-          else
-            PrintFolded(Outage(analysis, **cycle) +
-                        report::Show(analysis.catalogue, analysis.findings, **cycle, config.root, lines_) +
-                        Refused(config, options_, analysis, **cycle) +
-                        (evidence_ ? AllEvidence(analysis, **cycle) : ""));
-          return kPass;
-        });
+    return WithAnalysis(globals, options_,
+                        [&](const config::Config& config, const campaign::Analysis& analysis) -> int {
+                          const auto cycle = campaign::FindCycle(analysis, fingerprint_);
+                          if (!cycle) return Report(cycle.error());
+                          if (globals.json())
+                            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, *cycle));
+                          else
+                            PrintFolded(Text(config, analysis, **cycle));
+                          return kPass;
+                        });
   }
 
  private:
+  std::string Text(const config::Config& config, const campaign::Analysis& analysis, const model::Cycle& cycle) const {
+    const model::Confirmation* outage = report::ConfirmationOf(analysis.findings, cycle);
+    std::string text = outage ? Outage(config, analysis, cycle, *outage) : "";
+    if (outage && !evidence_) return text + fmt::format("  More: csnake show {} --evidence\n", fingerprint_);
+    if (cycle.edges.empty()) return text;
+    text += (outage ? "\n" : "") + report::Show(analysis.catalogue, analysis.findings, cycle, config.root, lines_);
+    return text + Refused(config, options_, analysis, cycle) + (evidence_ ? AllEvidence(analysis, cycle) : "");
+  }
+
+  std::string Outage(const config::Config& config, const campaign::Analysis& analysis, const model::Cycle& cycle,
+                     const model::Confirmation& outage) const {
+    report::Telling telling{.heading = report::HeadingOf(analysis.findings, cycle) + ", confirmed: ",
+                            .whole = evidence_};
+    if (!outage.prevented_by.empty() && lines_ > 0)
+      if (const model::Site* site = analysis.catalogue.Find(outage.prevented_by.front().fault.site))
+        telling.source = report::SourceLines(config.root, *site, lines_);
+    if (!cycle.edges.empty()) telling.from_tests = report::Arrows(analysis.catalogue, analysis.findings, cycle);
+    return report::Tell(analysis.catalogue, outage, TerminalWidth(), telling);
+  }
+
   campaign::AnalysisOptions options_;
   std::string fingerprint_;
   int lines_ = 1;

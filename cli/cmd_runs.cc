@@ -6,8 +6,9 @@
 #include <regex>
 
 #include "cli/command.h"
-#include "cli/soaks.h"
+#include "report/json_parts.h"
 #include "report/story.h"
+#include "report/trials.h"
 #include "store/campaign.h"
 
 namespace csnake::cli {
@@ -31,26 +32,18 @@ const char* ToWord(model::Ending ending) {
   return "unknown";
 }
 
-std::string Indented(const std::string& output) {
-  std::string text;
-  for (size_t begin = 0; begin < output.size();) {
-    const size_t end = std::min(output.find('\n', begin), output.size());
-    text += "      | " + output.substr(begin, end - begin) + "\n";
-    begin = end + 1;
-  }
-  return text;
-}
-
 class RunsCommand final : public Command {
  public:
   const char* name() const override { return "runs"; }
   const char* help() const override {
-    return "List stored runs and soak trials with their result, time and lost data; -v adds their output";
+    return "List stored runs and soak trials with their result, time, health and lost data; -v adds their output";
   }
   const char* example() const override { return "csnake runs --test Failover --failed -v"; }
   void AddFlags(CLI::App& app) override {
     app.add_option("--test", test_, "Only tests and soaks whose name matches this regular expression")->type_name("RE");
     app.add_flag("--failed", failed_, "Only runs that did not pass, and trials whose system did not recover");
+    app.add_option("--trial", trial_, "Only the soak trial with this id, or a prefix of it, with all its output")
+        ->type_name("ID");
   }
 
   int Run(const Globals& globals) override {
@@ -61,11 +54,25 @@ class RunsCommand final : public Command {
     pattern_ = *pattern;
     const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
     if (!campaign) return Report(campaign.error());
-    const auto listed = List(globals, **campaign);
+    const auto listed = trial_.empty() ? List(globals, **campaign) : ShowTrial(globals, **campaign);
     return listed ? kPass : Report(listed.error());
   }
 
  private:
+  Result<void> ShowTrial(const Globals& globals, const store::Campaign& campaign) const {
+    const auto catalogue = campaign.ReadCatalogue();
+    if (!catalogue) return std::unexpected(catalogue.error());
+    auto trials = campaign.ReadTrials();
+    if (!trials) return std::unexpected(trials.error());
+    std::erase_if(*trials, [&](const model::Trial& trial) { return !report::IdOf(trial).starts_with(trial_); });
+    if (trials->empty())
+      return std::unexpected(model::Error{
+          model::Code::kInvalidArgument, fmt::format("no soak trial has the id {}; `csnake runs` lists them", trial_)});
+    for (const model::Trial& trial : *trials)
+      Print(globals.json() ? ToJson(*catalogue, trial) : report::TrialList(*catalogue, {trial}, true));
+    return {};
+  }
+
   Result<void> List(const Globals& globals, const store::Campaign& campaign) const {
     const auto catalogue = campaign.ReadCatalogue();
     if (!catalogue) return std::unexpected(catalogue.error());
@@ -98,7 +105,7 @@ class RunsCommand final : public Command {
       for (const model::Trial& trial : *trials) Print(ToJson(*catalogue, trial));
       return {};
     }
-    Print(TrialList(*catalogue, *trials));
+    Print(report::TrialList(*catalogue, *trials, globals.verbosity > 0));
     Print(fmt::format("{} of {} runs, {} soak trials\n", listed, runs, trials->size()));
     return {};
   }
@@ -109,7 +116,7 @@ class RunsCommand final : public Command {
     return fmt::format("{:<11} {:>8.2f} s  {}  {}, run {}{}\n", ToWord(run.ending),
                        static_cast<double>(run.start_ns + run.body_ns) / 1e9, run.workload,
                        run.fault ? report::Describe(catalogue, *run.fault) : "without a fault", run.repeat, lost) +
-           Indented(output);
+           report::Quoted(output);
   }
 
   static std::string ToJson(const model::Catalogue& catalogue, const model::Run& run, const std::string& output) {
@@ -141,11 +148,11 @@ class RunsCommand final : public Command {
       json["fault"] = {{"site", model::ToHex(trial.trigger.fault->site.value)},
                        {"story", report::Describe(catalogue, *trial.trigger.fault)}};
     if (!trial.trigger.event.empty()) json["event"] = trial.trigger.event;
-    json["note"] = trial.note;
+    json.update(report::TrialDetailsJson(catalogue, trial));
     return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
   }
 
-  std::string test_;
+  std::string test_, trial_;
   std::regex pattern_;
   bool failed_ = false;
 };

@@ -12,6 +12,7 @@
 #include "cli/soaks.h"
 #include "cli/tests.h"
 #include "report/story.h"
+#include "report/trials.h"
 
 namespace csnake::cli {
 namespace {
@@ -58,8 +59,8 @@ class SoakCommand final : public Command {
     if (!report) return Report(report.error());
     const auto catalogue = (*campaign)->ReadCatalogue();
     if (!catalogue) return Report(catalogue.error());
-    if (globals.verbosity > 0 && !globals.json()) Print(TrialList(*catalogue, report->trials));
-    Print(globals.json() ? SoakJson(*report) : SoakText(*catalogue, *report, TerminalWidth()));
+    if (globals.verbosity > 0 && !globals.json()) Print(report::TrialList(*catalogue, report->trials));
+    Print(globals.json() ? SoakJson(*catalogue, *report) : SoakText(*catalogue, *report, TerminalWidth()));
     if (report->interrupted)
       return Report({model::Code::kInterrupted, "interrupted; the same command continues where it was"});
     if (report->trials.empty())

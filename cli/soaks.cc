@@ -58,29 +58,12 @@ std::string VerdictOf(const campaign::SoakReport& report) {
 
 }  // namespace
 
-std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials) {
-  constexpr size_t kPersisting = 5;
-  const auto name = [&](const model::Fault& fault) { return report::Describe(catalogue, fault); };
-  std::string text;
-  for (const model::Trial& trial : trials) {
-    text += fmt::format("{:<17} {:>6} {}{}: {}\n", model::ToName(trial.outcome),
-                        trial.outcome == model::Outcome::kRecovered ? report::FormatSpan(trial.recovery_ns) : "",
-                        trial.fresh ? "fresh " : "", report::NameOf(trial.setup), report::NameOf(trial.trigger, name));
-    for (const model::Fault& fault : std::span(trial.persists).first(std::min(kPersisting, trial.persists.size())))
-      text += "      keeps occurring: " + report::DescribeEffect(catalogue, fault) + "\n";
-    for (const model::Fault& fault : trial.stopped)
-      text += "      stopped: " + report::DescribeEffect(catalogue, fault) + "\n";
-    if (!trial.note.empty()) text += "      " + trial.note.substr(0, trial.note.find('\n')) + "\n";
-  }
-  return text;
-}
-
 std::string SoakText(const model::Catalogue& catalogue, const campaign::SoakReport& report, size_t width) {
   const auto name = [&](const model::Fault& fault) { return report::Describe(catalogue, fault); };
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : report.confirmed)
-    text += "\nconfirmed:\n" + report::Tell(catalogue, outage, width);
+    text += "\nconfirmed: " + report::Tell(catalogue, outage, width) + "\n";
   for (const campaign::Outage& outage : report.unconfirmed)
     text += fmt::format("stayed down, not confirmed yet: after {} ({})\n", report::NameOf(outage.trigger, name),
                         report::NameOf(outage.setup));
@@ -92,10 +75,10 @@ std::string SoakText(const model::Catalogue& catalogue, const campaign::SoakRepo
   return text + VerdictOf(report) + "\n";
 }
 
-std::string SoakJson(const campaign::SoakReport& report) {
+std::string SoakJson(const model::Catalogue& catalogue, const campaign::SoakReport& report) {
   using Json = nlohmann::ordered_json;
   Json confirmed = Json::array();
-  for (const model::Confirmation& outage : report.confirmed) confirmed.push_back(report::SoakJson(outage));
+  for (const model::Confirmation& outage : report.confirmed) confirmed.push_back(report::SoakJson(catalogue, outage));
   Json damage = Json::array();
   for (const auto& [trial, why] : campaign::DamageOf(report.trials, report.confirmed))
     damage.push_back({{"name", trial.setup.name},

@@ -1,4 +1,4 @@
-// cli/soaks.h — soak trials in words, for `soak`, `run` and `runs`.
+// cli/soaks.h — soak trials in words, for `soak` and `run`.
 #pragma once
 
 #include <string>
@@ -11,10 +11,7 @@ namespace csnake::cli {
 // What the trials showed, the verdict in the last line. `width`: of the terminal.
 std::string SoakText(const model::Catalogue& catalogue, const campaign::SoakReport& report, size_t width);
 
-// One line for each trial: outcome, trigger, what persisted.
-std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials);
-
 // Its figures, and each confirmed outage as `soak` of `csnake cycles --json`.
-std::string SoakJson(const campaign::SoakReport& report);
+std::string SoakJson(const model::Catalogue& catalogue, const campaign::SoakReport& report);
 
 }  // namespace csnake::cli

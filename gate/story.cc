@@ -63,18 +63,6 @@ std::string NameOf(const model::Catalogue& catalogue, const Fault& fault) {
   return name.substr(0, name.rfind(" ("));
 }
 
-// An outage that no cycle explains has only a beginning and what never ends.
-std::string WordsOf(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
-  const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-  if (!first.edges.empty() || !cluster.confirmation) return report::OneLine(catalogue, findings, first);
-  const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
-  const std::string trigger =
-      outage.trigger.fault ? NameOf(catalogue, *outage.trigger.fault) : "event " + outage.trigger.event;
-  std::string endless = outage.persists.empty() ? "work" : NameOf(catalogue, outage.persists.front());
-  if (!outage.prevented_by.empty()) endless = NameOf(catalogue, outage.prevented_by.front().fault);
-  return trigger + " -> " + endless + " without end";
-}
-
 std::vector<Place> LinesOf(const model::Catalogue& catalogue, std::span<const model::Prevention> prevented_by) {
   std::vector<Place> lines;
   for (const model::Prevention& one : prevented_by) AddPlace(catalogue, one.fault, lines);
@@ -111,7 +99,7 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     story.id = cluster.id;
     story.verdict = first.verdict;
     story.doubtful = model::IsDoubtful(first);
-    story.words = WordsOf(catalogue, findings, cluster);
+    story.words = report::OneLine(catalogue, findings, first);
     story.loops = LoopsOf(catalogue, findings, first);
     story.tests = TestsOf(findings, first);
     if (!cluster.confirmation) continue;

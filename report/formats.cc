@@ -70,6 +70,8 @@ Place PlaceOf(const Subject& subject, const Finding& finding) {
   if (finding.outage) {
     faults = finding.outage->persists;
     if (finding.outage->trigger.fault) faults.insert(faults.begin(), *finding.outage->trigger.fault);
+    if (!finding.outage->prevented_by.empty())
+      faults.insert(faults.begin(), finding.outage->prevented_by.front().fault);
   }
   for (const model::Fault& fault : faults)
     if (const model::Site* site = subject.catalogue.Find(fault.site))

@@ -40,7 +40,8 @@ std::string ToFindingsJson(const Subject& subject);
 // Commands in the log of a GitHub workflow, which shows them at the lines that they name.
 std::string ToAnnotations(const Subject& subject);
 
-// Where programs that want one place show a finding. `file` is relative to project.root: see FromTop().
+// Where programs that want one place show a finding: at the line to repair, if one is known.
+// `file` is relative to project.root: see FromTop().
 struct Place {
   std::string file;
   int line = 1;

@@ -104,7 +104,8 @@ std::string ToJson(const model::Catalogue& catalogue, const model::Findings& fin
                         {"loops", FaultsJson(catalogue, cluster.loops)},
                         {"cycles_total", cluster.cycles.size()},
                         {"cycles", std::move(cycles)}});
-    if (cluster.confirmation) clusters.back()["soak"] = SoakJson(findings.confirmations[*cluster.confirmation]);
+    if (cluster.confirmation)
+      clusters.back()["soak"] = SoakJson(catalogue, findings.confirmations[*cluster.confirmation]);
   }
   const Json json = {
       {"schema", 1}, {"campaign", campaign}, {"complete", findings.complete}, {"clusters", std::move(clusters)}};

@@ -3,9 +3,12 @@
 #include <fmt/format.h>
 
 #include <cmath>
+#include <optional>
+#include <vector>
 
 #include "model/work.h"
 #include "report/internal/characters.h"
+#include "report/trials.h"
 
 namespace csnake::report {
 namespace {
@@ -14,18 +17,44 @@ using Json = nlohmann::ordered_json;
 
 Json Milliseconds(int64_t ns) { return static_cast<double>(ns) / 1e6; }
 
-Json TimelineJson(const model::Course& course) {
-  Json rates = Json::array();
-  for (const model::RateLine& rate : course.rates) {
-    Json values = Json::array();
-    for (const double value : rate.per_second) values.push_back(std::round(value * 10) / 10);
-    rates.push_back({{"site", rate.fault ? Json(model::ToHex(rate.fault->site.value)) : Json(nullptr)},
-                     {"usual", {rate.usual_low, rate.usual_high}},
-                     {"per_second", std::move(values)}});
+Json WithHealth(const std::optional<model::HealthChange>& health, Json json) {
+  if (health) json["health"] = {{"before", health->before}, {"after", health->after}, {"back", health->back}};
+  return json;
+}
+
+Json FunctionsJson(const model::Catalogue& catalogue, const std::vector<model::FunctionId>& functions) {
+  Json json = Json::array();
+  for (const model::FunctionId id : functions) {
+    const model::Function* function = catalogue.Find(id);
+    json.push_back(function ? Json{{"function", function->name}, {"file", function->file}, {"line", function->line}}
+                            : Json{{"function", model::ToHex(id.value)}});
   }
-  return {{"window_ms", Milliseconds(course.window_ns)},
-          {"trigger", {course.trigger_begin, course.trigger_end}},
-          {"rates", std::move(rates)}};
+  return json;
+}
+
+Json RatesJson(const model::Catalogue& catalogue, const std::vector<model::Rate>& rates) {
+  const auto rounded = [](double value) { return std::round(value * 1000) / 1000; };
+  Json json = Json::array();
+  for (const model::Rate& rate : rates) {
+    Json one = FaultJson(catalogue, rate.fault);
+    one["before"] = rounded(rate.usual);
+    one["after"] = rounded(rate.per_second);
+    if (rate.fault.kind == model::Kind::kDelay) one["more_time"] = rounded(rate.more_time);
+    one["callers"] = FunctionsJson(catalogue, rate.callers);
+    json.push_back(std::move(one));
+  }
+  return json;
+}
+
+Json PreventionsJson(const model::Catalogue& catalogue, const std::vector<model::Prevention>& preventions) {
+  Json json = Json::array();
+  for (const model::Prevention& prevention : preventions) {
+    Json one = FaultJson(catalogue, prevention.fault);
+    one["with"] = fmt::format("{}/{}", prevention.with, prevention.with_of);
+    one["keeps_firing"] = prevention.keeps_firing;
+    json.push_back(std::move(one));
+  }
+  return json;
 }
 
 }  // namespace
@@ -63,7 +92,21 @@ Json TriggerJson(const model::Trigger& trigger) {
   return json;
 }
 
-Json SoakJson(const model::Confirmation& outage) {
+Json TimelineJson(const model::Course& course) {
+  Json rates = Json::array();
+  for (const model::RateLine& rate : course.rates) {
+    Json values = Json::array();
+    for (const double value : rate.per_second) values.push_back(std::round(value * 10) / 10);
+    rates.push_back({{"site", rate.fault ? Json(model::ToHex(rate.fault->site.value)) : Json(nullptr)},
+                     {"usual", {rate.usual_low, rate.usual_high}},
+                     {"per_second", std::move(values)}});
+  }
+  return {{"window_ms", Milliseconds(course.window_ns)},
+          {"trigger", {course.trigger_begin, course.trigger_end}},
+          {"rates", std::move(rates)}};
+}
+
+Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   Json persists = Json::array(), others = Json::array(), log = Json::array();
   for (const model::Fault& fault : outage.persists) persists.push_back(model::ToHex(fault.site.value));
   for (const model::Trigger& trigger : outage.others) others.push_back(TriggerJson(trigger));
@@ -71,18 +114,42 @@ Json SoakJson(const model::Confirmation& outage) {
     log.push_back({{"text", CleanText(line.text)},
                    {"before", std::round(line.usual * 10) / 10},
                    {"after", std::round(line.per_second * 10) / 10}});
-  return {{"name", outage.setup.name},
-          {"settings", outage.setup.settings},
-          {"trigger", TriggerJson(outage.trigger)},
-          {"recovered_ms", Milliseconds(outage.recovered_ns)},
-          {"stayed_ms", Milliseconds(outage.trigger.length_ns)},
-          {"rough", outage.rough},
-          {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
-          {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
-          {"persists", std::move(persists)},
-          {"other_triggers", std::move(others)},
-          {"timeline", TimelineJson(outage.course)},
-          {"log", std::move(log)}};
+  Json json = {{"name", outage.setup.name},
+               {"settings", outage.setup.settings},
+               {"trigger", TriggerJson(outage.trigger)},
+               {"recovered_ms", Milliseconds(outage.recovered_ns)},
+               {"stayed_ms", Milliseconds(outage.trigger.length_ns)},
+               {"rough", outage.rough},
+               {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
+               {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
+               {"persists", std::move(persists)},
+               {"other_triggers", std::move(others)},
+               {"timeline", TimelineJson(outage.course)},
+               {"log", std::move(log)},
+               {"explanation", model::ToName(outage.explanation)},
+               {"knock_outs", outage.knock_outs},
+               {"prevented_by", PreventionsJson(catalogue, outage.prevented_by)},
+               {"failures", RatesJson(catalogue, outage.failures)},
+               {"work", RatesJson(catalogue, outage.work)},
+               {"path", FunctionsJson(catalogue, outage.path)}};
+  return WithHealth(outage.health, std::move(json));
+}
+
+Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& trial) {
+  const auto faults = [&](const std::vector<model::Fault>& all) {
+    Json json = Json::array();
+    for (const model::Fault& fault : all) json.push_back(FaultJson(catalogue, fault));
+    return json;
+  };
+  Json json = {{"id", IdOf(trial)},
+               {"role", model::ToName(trial.role)},
+               {"knocked_out", faults(trial.knocked_out)},
+               {"settled", trial.settled},
+               {"void", trial.is_void},
+               {"failures", faults(trial.failures)},
+               {"note", trial.note},
+               {"output", trial.output}};
+  return WithHealth(trial.health, std::move(json));
 }
 
 }  // namespace csnake::report

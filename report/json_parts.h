@@ -1,5 +1,5 @@
 // report/json_parts.h — parts of the stable machine form (json.h) that the explorer's answers have too.
-// Private to report/ and explorer/.
+// Private to report/, explorer/ and cli/.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -17,7 +17,11 @@ nlohmann::ordered_json FaultJson(const model::Catalogue& catalogue, const model:
 
 // `ms`; `site` and `kind`, or `event`; `process` where several reach it.
 nlohmann::ordered_json TriggerJson(const model::Trigger& trigger);
+nlohmann::ordered_json TimelineJson(const model::Course& course);
 // What soak trials confirmed.
-nlohmann::ordered_json SoakJson(const model::Confirmation& outage);
+nlohmann::ordered_json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage);
+// What a reader needs to check the verdict of a trial: `id`, `role`, `knocked_out`, `health`, `settled`, `void`,
+// `failures`, `note` and `output`.
+nlohmann::ordered_json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& trial);
 
 }  // namespace csnake::report

@@ -1,6 +1,6 @@
-// report/outage.h — an outage that a soak trial made happen, in words.
+// report/outage.h — soaks and triggers by name, and a confirmed outage for a terminal.
 //
-//   model::Confirmation => what was done, what never came back, how much would have been survived, and the timeline
+//   model::Confirmation => account.h => the line to repair, one round with its log lines, the evidence
 #pragma once
 
 #include <functional>
@@ -18,10 +18,15 @@ std::string NameOf(const model::SoakSetup& setup);
 // "300 ms of delay in kv::Log::Apply (src/apply.cc:120)"; "event restart"; "nothing".
 std::string NameOf(const model::Trigger& trigger, const NameOfFault& name);
 
-// One sentence, for lists: trigger, what keeps occurring, tipping point.
-std::string Sentence(const model::Confirmation& outage, const NameOfFault& name);
-// The whole outage for a terminal of `width` characters.
-std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width);
+struct Telling {
+  std::string heading = {};     // Stands in front of the first line.
+  std::string source = {};      // Lines of source around the line to repair, ready to be printed.
+  std::string from_tests = {};  // The stitched cycle through it, in one line.
+  bool whole = false;           // Every list and every rate of the timeline is shown.
+};
+// The outage for a terminal of `width` characters. Its first line names the line to repair.
+std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width,
+                 const Telling& telling = {});
 
 // "2 of server"; empty when the trigger names no program. Without a folder: it stands in baselines, which are read in
 // other checkouts.

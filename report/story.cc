@@ -9,6 +9,8 @@
 #include <span>
 
 #include "model/work.h"
+#include "report/account.h"
+#include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/outage.h"
 #include "report/timeline.h"
@@ -94,16 +96,18 @@ std::string DoseOf(const model::Findings& findings, size_t index) {
   return fmt::format(" ({}{})", DoseText(edge.dose), shortest == edge.dose ? "" : "; enough: " + DoseText(shortest));
 }
 
+}  // namespace
+
 std::string SourceLines(std::string_view root, const model::Site& site, int context) {
   std::ifstream in(std::string(root) + "/" + site.file);
   std::string out, line;
-  for (int number = 1; std::getline(in, line) && number <= site.line + context; ++number)
+  for (int number = 1; std::getline(in, line) && number <= site.line + context; ++number) {
+    if (line.ends_with('\r')) line.pop_back();
     if (number >= site.line - context)
-      out += fmt::format("      {} {:>5} | {}\n", number == site.line ? '>' : ' ', number, line);
+      out += fmt::format("      {} {:>5} | {}\n", number == site.line ? '>' : ' ', number, CleanText(line));
+  }
   return out;
 }
-
-}  // namespace
 
 model::Dose ShortestDose(const model::Findings& findings, size_t edge) {
   const model::Edge& known = findings.edges[edge];
@@ -167,7 +171,7 @@ std::string_view Explain(model::Reason reason) {
   return "";
 }
 
-std::string OneLine(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle) {
+std::string Arrows(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle) {
   constexpr size_t kSteps = 5;
   auto steps = StepsOf(catalogue, findings, cycle);
   if (steps.size() > kSteps) {  // The beginning, and how it comes back.
@@ -176,6 +180,18 @@ std::string OneLine(const model::Catalogue& catalogue, const model::Findings& fi
     steps.erase(steps.begin() + 3, steps.end() - 2);
   }
   return ToPlain(fmt::format("{}", fmt::join(steps, " -> ")));
+}
+
+const model::Confirmation* ConfirmationOf(const model::Findings& findings, const model::Cycle& cycle) {
+  for (const model::Cluster& cluster : findings.clusters)
+    if (cluster.confirmation && &findings.cycles[cluster.cycles.front()] == &cycle)
+      return &findings.confirmations[*cluster.confirmation];
+  return nullptr;
+}
+
+std::string OneLine(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle) {
+  const model::Confirmation* outage = ConfirmationOf(findings, cycle);
+  return outage ? AccountOf(catalogue, *outage).lasting_title : Arrows(catalogue, findings, cycle);
 }
 
 std::string Story(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle) {
@@ -187,10 +203,9 @@ std::string MarkedStory(const model::Catalogue& catalogue, const model::Findings
 }
 
 std::string StoryOf(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
-  const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-  if (!first.edges.empty() || !cluster.confirmation) return Story(catalogue, findings, first);
-  return report::Sentence(findings.confirmations[*cluster.confirmation],
-                          [&](const model::Fault& fault) { return Describe(catalogue, fault); });
+  if (!cluster.confirmation) return Story(catalogue, findings, findings.cycles[cluster.cycles.front()]);
+  const Account account = AccountOf(catalogue, findings.confirmations[*cluster.confirmation]);
+  return ToPlain(account.title + ". " + account.Paragraph());
 }
 
 std::string OtherLoops(const model::Catalogue& catalogue, const model::Findings& findings,

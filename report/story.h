@@ -27,14 +27,20 @@ std::string_view Explain(model::Reason reason);
 
 // One line: "Log::Apply is slow -> Log::Report throws TimeOut -> Log::Apply has more to do". Of more than
 // five steps the middle is left out.
+std::string Arrows(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle);
+
+// What soak trials confirmed of the finding that this cycle leads; null when nothing. `cycle`: one of findings.cycles.
+const model::Confirmation* ConfirmationOf(const model::Findings& findings, const model::Cycle& cycle);
+
+// The finding that this cycle leads, without line numbers: the line to repair of a confirmed one, otherwise Arrows().
 std::string OneLine(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle);
 
-// The same as a sentence.
+// The cycle as a sentence.
 std::string Story(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle);
 // The same sentence, in which `backquotes` mark what is code.
 std::string MarkedStory(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle);
 
-// Of a cluster: its best cycle, or the outage that soak trials confirmed and no cycle explains.
+// Of a cluster: the outage that soak trials confirmed, otherwise its best cycle.
 std::string StoryOf(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster);
 
 // The functions whose loops can begin it too, besides those of its best cycle: "Log::Flush,
@@ -45,7 +51,10 @@ std::string OtherLoops(const model::Catalogue& catalogue, const model::Findings&
 // "finding c-3f2a90b1c4d5", or which way of it the cycle is. `cycle`: one of findings.cycles.
 std::string HeadingOf(const model::Findings& findings, const model::Cycle& cycle);
 
-// The whole finding for a terminal. With a source root, `context` lines of source around each fault (0: none).
+// `context` lines before and after the site, read below `root`; empty when the file cannot be read.
+std::string SourceLines(std::string_view root, const model::Site& site, int context);
+
+// The whole cycle for a terminal. With a source root, `context` lines of source around each fault (0: none).
 std::string Show(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle,
                  std::string_view source_root, int context);
 

@@ -8,22 +8,11 @@
 #include <iterator>
 
 #include "report/internal/phrase.h"
-#include "report/outage.h"
-#include "report/timeline.h"
 
 namespace csnake::report {
 namespace {
 
 constexpr uintmax_t kFileMost = 8 << 20;  // Bytes of a source file.
-
-std::string TitleOfOutage(const model::Catalogue& catalogue, const model::Trigger& trigger) {
-  if (!trigger.fault)
-    return fmt::format("The system does not recover from {}",
-                       trigger.event.empty() ? "nothing" : "event " + Code(trigger.event));
-  const Step step = StepOf(catalogue, *trigger.fault);
-  return fmt::format("{} {} for {}: the system does not recover", Code(step.who), step.does,
-                     FormatSpan(trigger.length_ns));
-}
 
 std::string TitleOfCycle(const model::Catalogue& catalogue, const model::Findings& findings,
                          const model::Cycle& cycle) {
@@ -40,8 +29,9 @@ Finding FindingOf(const Subject& subject, const model::Cluster& cluster) {
   if (const auto found = subject.judged.find(cluster.id); found != subject.judged.end())
     finding.judged = &found->second;
   if (finding.outage) {
-    finding.title = TitleOfOutage(subject.catalogue, finding.outage->trigger);
-    finding.sentence = Sentence(*finding.outage, PhraseOf(subject.catalogue));
+    finding.account = AccountOf(subject.catalogue, *finding.outage);
+    finding.title = finding.account.title;
+    finding.sentence = finding.account.Paragraph();
   } else if (!finding.cycle->edges.empty()) {
     finding.title = TitleOfCycle(subject.catalogue, subject.findings, *finding.cycle);
     finding.sentence = SentenceOf(subject.catalogue, subject.findings, *finding.cycle);
@@ -98,6 +88,9 @@ std::vector<model::Fault> FaultsShown(const Subject& subject) {
     if (!finding.outage) continue;
     if (finding.outage->trigger.fault) faults.push_back(*finding.outage->trigger.fault);
     std::ranges::copy(finding.outage->persists, std::back_inserter(faults));
+    for (const model::Prevention& line : finding.outage->prevented_by) faults.push_back(line.fault);
+    for (const model::Rate& rate : finding.outage->failures) faults.push_back(rate.fault);
+    for (const model::Rate& rate : finding.outage->work) faults.push_back(rate.fault);
   }
   std::ranges::sort(faults);
   const auto rest = std::ranges::unique(faults);

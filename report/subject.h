@@ -12,6 +12,7 @@
 
 #include "model/cycle.h"
 #include "model/site.h"
+#include "report/account.h"
 #include "report/judged.h"
 #include "report/verdict.h"
 
@@ -45,8 +46,9 @@ struct Finding {
   const model::Confirmation* outage = nullptr;  // Null: no soak trial confirmed it.
   const Judged* judged = nullptr;               // Null: no gate has looked.
   // Phrases: `backquotes` mark code.
-  std::string title = {};     // "`EditLog::FlushLoop` slow for 200 ms: the system does not recover"
+  std::string title = {};     // Account::title, or "`EditLog::FlushLoop` may keep itself slow".
   std::string sentence = {};  // What happened in a soak trial, or what may happen.
+  Account account = {};       // Of `outage`.
 
   bool confirmed() const { return outage != nullptr; }
   // For programs that know only good and bad: it fails the build or, when no gate has looked, it is confirmed.

@@ -54,6 +54,7 @@ std::string FormatRate(double per_second) {
     return rounded >= 1'000'000 ? fmt::format("{:.1f}M", per_second / 1e6)
                                 : fmt::format("{},{:03}", rounded / 1000, rounded % 1000);
   }
+  if (per_second > 0 && per_second < 0.1) return fmt::format("{:.1g}", per_second);
   return per_second >= 10 || per_second == 0 ? fmt::format("{:.0f}", per_second) : fmt::format("{:.1f}", per_second);
 }
 
@@ -62,6 +63,15 @@ std::string FormatSpan(int64_t duration_ns) {
   if (ms < 999.5) return fmt::format("{:.0f} ms", ms);
   if (ms < 10'000) return fmt::format("{:.1f} s", ms / 1000);
   return ms < 120'000 ? fmt::format("{:.0f} s", ms / 1000) : fmt::format("{:.0f} min", ms / 60'000);
+}
+
+Rise RiseOf(const model::Course& course, const model::RateLine& rate) {
+  const std::span<const double> values(rate.per_second);
+  const size_t begin = std::min(values.size(), static_cast<size_t>(course.trigger_begin));
+  const size_t end = std::min(values.size(), static_cast<size_t>(course.trigger_end));
+  const double late = Mean(values.last((values.size() - end) / 3));
+  // What is rare needs the whole watch to be counted.
+  return {Mean(values.first(begin)), late >= 1 || !rate.fault ? late : Mean(values.subspan(end))};
 }
 
 std::string DrawTimeline(const model::Course& course, const std::function<std::string(const model::RateLine&)>& name,

@@ -20,6 +20,13 @@ std::string FormatRate(double per_second);
 // "45 ms", "2.5 s", "2 min".
 std::string FormatSpan(int64_t duration_ns);
 
+// The mean of a rate before the trigger, and in the last third of the watch.
+struct Rise {
+  double before = 0;
+  double after = 0;
+};
+Rise RiseOf(const model::Course& course, const model::RateLine& rate);
+
 // `name` tells what a rate is of. `width`: characters for the whole line, at least 60.
 std::string DrawTimeline(const model::Course& course, const std::function<std::string(const model::RateLine&)>& name,
                          size_t width);

@@ -26,7 +26,7 @@ Value FaultValues(const model::Catalogue& catalogue, std::span<const model::Faul
 }
 
 Value SoakRow(const model::Catalogue& catalogue, const model::Confirmation& outage) {
-  const Value soak = report::SoakJson(outage);
+  const Value soak = report::SoakJson(catalogue, outage);
   Value row = {
       {"name", soak["name"]},
       {"trigger", soak["trigger"]},

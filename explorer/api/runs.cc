@@ -92,23 +92,20 @@ void AddCommand(Value& json, const Snapshot& snapshot, const store::Campaign& ca
   json["environment"] = std::move(environment);
 }
 
-// An outage has all that a trial has to show.
-Value TrialValue(const model::Trial& trial, bool with_course) {
-  model::Confirmation outage;
-  outage.setup = trial.setup, outage.trigger = trial.trigger, outage.persists = trial.persists;
-  if (with_course) outage.course = trial.course;
-  Value soak = report::SoakJson(outage);
-  Value json = {{"soak", soak["name"]},
-                {"settings", soak["settings"]},
-                {"trigger", soak["trigger"]},
-                {"persists", soak["persists"]},
+Value TrialValue(const model::Catalogue& catalogue, const model::Trial& trial, bool with_course) {
+  Value persists = Value::array();
+  for (const model::Fault& fault : trial.persists) persists.push_back(model::ToHex(fault.site.value));
+  Value json = {{"soak", trial.setup.name},
+                {"settings", trial.setup.settings},
+                {"trigger", report::TriggerJson(trial.trigger)},
+                {"persists", std::move(persists)},
                 {"repeat", trial.repeat},
                 {"fresh", trial.fresh},
                 {"outcome", model::ToName(trial.outcome)},
-                {"watched_ms", Milliseconds(trial.watched_ns)},
-                {"note", trial.note}};
+                {"watched_ms", Milliseconds(trial.watched_ns)}};
+  json.update(Value(report::TrialDetailsJson(catalogue, trial)));
   if (trial.outcome == model::Outcome::kRecovered) json["recovery_ms"] = Milliseconds(trial.recovery_ns);
-  if (with_course) json["timeline"] = std::move(soak["timeline"]);
+  if (with_course) json["timeline"] = report::TimelineJson(trial.course);
   return json;
 }
 
@@ -153,8 +150,8 @@ std::optional<Value> RunAnswer(const Snapshot& snapshot, const Conclusions& conc
 Value TrialsAnswer(const Snapshot& snapshot) {
   Value trials = Value::array();
   for (const model::Trial& trial : snapshot.trials)
-    trials.push_back(
-        TrialValue(trial, trial.outcome != model::Outcome::kRecovered || snapshot.trials.size() <= kDrawn));
+    trials.push_back(TrialValue(snapshot.catalogue, trial,
+                                trial.outcome != model::Outcome::kRecovered || snapshot.trials.size() <= kDrawn));
   Value sites = SitesNamedIn(trials, snapshot.catalogue, nullptr);
   return {{"trials", std::move(trials)}, {"sites", std::move(sites)}};
 }

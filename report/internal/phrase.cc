@@ -13,8 +13,6 @@
 namespace csnake::report {
 namespace {
 
-constexpr size_t kTextMost = 60;  // Columns of source in a phrase.
-
 // The names between `::`, those of template arguments left out.
 std::vector<std::string> Names(std::string_view function) {
   std::vector<std::string> names(1);
@@ -75,15 +73,17 @@ std::string Does(const model::Fault& fault, const model::Site* site) {
 
 }  // namespace
 
-std::string Code(std::string_view text) {
+std::string Words(std::string_view text) {
   std::string line = CleanText(text);
   for (char& c : line)
     if (c == '`')
       c = '\'';
     else if (c == '\n' || c == '\t')
       c = ' ';
-  return "`" + Shorten(line, kTextMost) + "`";
+  return line;
 }
+
+std::string Code(std::string_view text, size_t columns) { return "`" + Shorten(Words(text), columns) + "`"; }
 
 std::string CalledIn(std::string_view text) {
   if (text.starts_with("::")) text.remove_prefix(2);
@@ -145,17 +145,6 @@ std::string SentenceOf(const model::Catalogue& catalogue, const model::Findings&
   const auto steps = StepsOf(catalogue, findings, cycle);
   return fmt::format("When {}, {}, and it begins again.", steps.front(),
                      fmt::join(steps.begin() + 1, steps.end(), ", then "));
-}
-
-NameOfFault PhraseOf(const model::Catalogue& catalogue) {
-  return [&catalogue](const model::Fault& fault) {
-    const Step step = StepOf(catalogue, fault);
-    const model::Site* site = catalogue.Find(fault.site);
-    if (model::HasOutcomes(fault.kind) && site)
-      return fmt::format("{} being {} in {}", Code(site->text), fault.value ? "true" : "false", Code(step.who));
-    if (IsCall(site)) return fmt::format("slow {} in {}", Code(CalledIn(site->text)), Code(step.who));
-    return fmt::format("{} in {}", Noun(fault.kind), Code(step.who));
-  };
 }
 
 }  // namespace csnake::report

@@ -7,12 +7,13 @@
 
 #include "model/cycle.h"
 #include "model/site.h"
-#include "report/outage.h"
 
 namespace csnake::report {
 
-// Source text or a name between backquotes, on one line. It cannot end them.
-std::string Code(std::string_view text);
+// What users wrote, as a part of a phrase: it is on one line, and marks no code.
+std::string Words(std::string_view text);
+// Source text or a name between backquotes, on one line of at most `columns`. It cannot end them.
+std::string Code(std::string_view text, size_t columns = 60);
 // Without the backquotes.
 std::string ToPlain(std::string_view phrase);
 
@@ -39,9 +40,6 @@ std::vector<std::string> StepsOf(const model::Catalogue& catalogue, const model:
                                  const model::Cycle& cycle);
 // The same as a sentence.
 std::string SentenceOf(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle);
-
-// For the functions of outage.h: "delay in `NameNode::ApplyReport`", "slow `fsync` in `Log::Sync`".
-NameOfFault PhraseOf(const model::Catalogue& catalogue);
 
 // The last two names of a function, without template arguments. A lambda goes by the function that it is in.
 std::string NameWithClass(std::string_view function);

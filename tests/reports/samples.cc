@@ -118,11 +118,29 @@ void Confirm(Sample& sample, const std::vector<model::Fault>& persists) {
   outage.with = outage.with_of = outage.without_of = 3;
   outage.persists = persists;
   outage.course = CourseOf(persists);
+  outage.earlier = true;
   sample.findings.confirmations.push_back(outage);
   sample.findings.clusters.back().confirmation = sample.findings.confirmations.size() - 1;
   model::Cycle& cycle = sample.findings.cycles[sample.findings.clusters.back().cycles.front()];
   cycle.verdict = model::Verdict::kConfirmed;
   cycle.reason = model::Reason::kStayed;
+}
+
+// `line` is to be repaired, `also` is necessary too, and `work` has five times as much to do.
+void Explain(Sample& sample, const model::Fault& line, const model::Fault& also, const model::Fault& work) {
+  const auto function = [&](const model::Fault& fault) { return sample.catalogue.sites.at(fault.site).function; };
+  model::Confirmation& outage = sample.findings.confirmations.back();
+  outage.earlier = false;
+  outage.explanation = model::Explanation::kCascade;
+  outage.knock_outs = 9;
+  outage.health = {.before = 500, .after = 60, .back = false};
+  outage.prevented_by = {{.fault = line, .with_of = 3, .keeps_firing = true},
+                         {.fault = also, .with_of = 1, .keeps_firing = true}};
+  outage.failures = {{.fault = line, .per_second = 48}, {.fault = also, .per_second = .2, .usual = .01}};
+  outage.work = {{.fault = work, .per_second = 2500, .usual = 500, .more_time = .7, .callers = {function(also)}}};
+  outage.path = {function(line), function(also), function(work)};
+  outage.log = {{.text = "node # is dead", .per_second = 48},
+                {.text = "copying block #", .per_second = 96, .usual = 2}};
 }
 
 std::vector<model::Fault> AddSteps(Sample& sample, int steps) {
@@ -145,6 +163,32 @@ Sample OutageOf(int steps) {
   const auto faults = AddSteps(sample, 8);
   AddFinding(sample, {faults.begin(), faults.begin() + steps});
   Confirm(sample, faults);
+  return sample;
+}
+
+Sample Cascade(bool with_cycle) {
+  Sample sample;
+  const auto faults = AddSteps(sample, 8);
+  const model::Fault &stall = faults[0], &bystander = faults[2], &time_out = faults[6], &work = faults[7];
+  const model::Fault limit = AddSite(
+      sample, {Kind::kDetector, "blockstore::NameNode::MarkDead", "src/nodes.cc", 20, "copies < options_.replication"},
+      faults.size() + 1);
+  sample.catalogue.sites[time_out.site].role.checks = model::Checks::kTime;
+  sample.catalogue.sites[limit.site].role.checks = model::Checks::kLimit;
+  AddFinding(sample, with_cycle ? std::vector{work, time_out} : std::vector<model::Fault>{});
+  Confirm(sample, {bystander, time_out, limit, work});
+  sample.findings.confirmations.back().trigger.fault = stall;
+  sample.findings.confirmations.back().others = {{.event = "restart"}};
+  Explain(sample, time_out, limit, work);
+  return sample;
+}
+
+Sample WithoutCause(model::Explanation explanation) {
+  Sample sample = Cascade(false);
+  model::Confirmation& outage = sample.findings.confirmations.back();
+  outage.explanation = explanation;
+  outage.prevented_by.clear();
+  outage.path.clear();
   return sample;
 }
 
@@ -182,6 +226,8 @@ Sample Hostile() {
     sample.findings.edges[edge].workload = "=1+1 \"</title>\"\n%0A::warning::x `` [a](b)";
   sample.findings.cycles.front().needs = {"name == \"</code><script>\""};
   Confirm(sample, faults);
+  Explain(sample, faults[1], faults[2], faults[0]);
+  sample.findings.confirmations.front().log = {{.text = "</code><script>\n::error::x `", .per_second = 1}};
   sample.findings.confirmations.front().setup = {"<soak>\n\n# x", {{"`a`", "]]>"}}};
   sample.judged[sample.findings.clusters.front().id] = {
       .status = Status::kSuppressed, .reason = "</p><script>\n\n```\n\xff", .owner = "@all"};
@@ -203,6 +249,10 @@ std::vector<std::pair<std::string, Sample>> AllSamples() {
       {"empty", {}}, {"judged", Judgements()}, {"hostile", Hostile()}, {"unchecked", Unchecked()}};
   for (const int steps : {1, 2, 3, 5, 8}) samples.emplace_back("cycle" + std::to_string(steps), CycleOf(steps));
   for (const int steps : {0, 4}) samples.emplace_back("outage" + std::to_string(steps), OutageOf(steps));
+  samples.emplace_back("cascade", Cascade(true));
+  samples.emplace_back("cascade-alone", Cascade(false));
+  samples.emplace_back("open", WithoutCause(model::Explanation::kOpen));
+  samples.emplace_back("unexplained", WithoutCause(model::Explanation::kUnexplained));
   return samples;
 }
 

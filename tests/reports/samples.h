@@ -31,8 +31,12 @@ struct Sample {
 
 // A plausible cycle of 1 to 8 steps, with names as C++ has them.
 Sample CycleOf(int steps);
-// An outage that soak trials confirmed: with a cycle that explains it, or without.
+// An outage that a release without knock-outs confirmed: with a cycle that explains it, or without.
 Sample OutageOf(int steps);
+// An outage with a time-out to repair, a limit that it needs too, and a bystander. `with_cycle`: tests showed a cycle.
+Sample Cascade(bool with_cycle);
+// The same outage, whose knock-outs are still to be made or did not prevent it.
+Sample WithoutCause(model::Explanation explanation);
 // All of the above, with a verdict of the gate on each, and two findings that are gone.
 Sample Judgements();
 // Names, source and decisions that try to end a string, a tag, a cell, a command.

@@ -100,7 +100,7 @@ for _ in {1..50}; do pgrep -f "$work/shop/shop|\./shop 6" >/dev/null || break; s
 ! pgrep -f "\./shop 6" >/dev/null || die "the system outlived csnake"
 
 csnake soak --soak hasty --fault "$serve" >said
-grep -q "3 of 3 fresh systems stayed down with it, 0 of 3 without it" said || die "not confirmed: $(<said)"
+grep -q "3 of 3 fresh systems stayed down with the trigger.*, and 0 of 3 without it" said || die "not confirmed: $(<said)"
 grep -q "would have been survived" said || die "no tipping point: $(<said)"
 csnake cycles >cycles
 [[ $(head -n 1 cycles) == *confirmed* ]] || die "$(<cycles)"

@@ -69,7 +69,7 @@ TEST(Stories, OfOutagesTellWhatKeepsOccurringAndTheMargin) {
   findings.confirmations.push_back(outage);
   const Story story = StoriesOf(Code(), findings)[1];
   EXPECT_TRUE(story.loops.empty());
-  EXPECT_EQ(story.words, "delay in relay::Serve -> exception in relay::Deliver without end");
+  EXPECT_EQ(story.words, "The system does not recover from a stall in `relay::Serve`");
   EXPECT_EQ(story.keeps, (std::vector<Place>{{"relay::Deliver", "src/a.cc", "Deliver"}}));
   EXPECT_EQ(story.margin, (Margin{"soak writers, replicas 3", "relay::Serve (src/a.cc): Serve", "", 300, 600}));
 }

@@ -1,0 +1,194 @@
+#include "report/account.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+
+#include "report/internal/outage_phrase.h"
+#include "report/internal/phrase.h"
+#include "report/outage.h"
+#include "report/timeline.h"
+#include "report/verdict.h"
+
+namespace csnake::report {
+namespace {
+
+using model::Catalogue;
+using model::Confirmation;
+
+constexpr size_t kNamed = 3;  // Functions in one sentence.
+
+std::string Capital(std::string text) {
+  if (!text.empty() && text.front() >= 'a' && text.front() <= 'z') text.front() -= 'a' - 'A';
+  return text;
+}
+
+// "a", "a and b", "a, b and c", "a, b, c and 2 more".
+std::string Enumerate(std::vector<std::string> names) {
+  if (names.size() > kNamed) {
+    names[kNamed] = fmt::format("{} more", names.size() - kNamed);
+    names.resize(kNamed + 1);
+  }
+  std::string text;
+  for (size_t i = 0; i < names.size(); ++i) text += (i == 0 ? "" : i + 1 == names.size() ? " and " : ", ") + names[i];
+  return text;
+}
+
+// A release without records kept no rates. They are read from the course, and are 0 for a fault that it does not draw.
+std::vector<model::Rate> RatesOfCourse(const Confirmation& outage, bool errors) {
+  std::vector<model::Rate> rates;
+  for (const model::Fault& fault : outage.persists) {
+    if (model::IsError(fault.kind) != errors) continue;
+    const auto line = std::ranges::find_if(outage.course.rates, [&](const auto& one) { return one.fault == fault; });
+    const Rise rise = line == outage.course.rates.end() ? Rise{} : RiseOf(outage.course, *line);
+    rates.push_back({.fault = fault, .per_second = rise.after, .usual = rise.before});
+  }
+  return rates;
+}
+
+std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool lasting) {
+  if (outage.prevented_by.empty())
+    return "The system does not recover from " + TriggerPhrase(catalogue, outage.trigger, !lasting);
+  const model::Prevention& line = outage.prevented_by.front();
+  const Condition condition = ConditionOf(catalogue, line.fault);
+  const std::string name = lasting ? fmt::format("{} in {}", condition.noun, condition.function) : condition.Name();
+  return fmt::format("The {} {}: {}{}", name, line.keeps_firing ? "keeps the outage going" : "starts the outage",
+                     condition.source, lasting ? "" : " in " + condition.function);
+}
+
+std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
+  const std::string after = "After " + TriggerPhrase(catalogue, outage.trigger, true);
+  if (outage.health)
+    return outage.health->back ? fmt::format("{}, failures keep occurring, though health is back at {} ({} before).",
+                                             after, FormatRate(outage.health->after), FormatRate(outage.health->before))
+                               : fmt::format("{}, health stays at {} ({} before).", after,
+                                             FormatRate(outage.health->after), FormatRate(outage.health->before));
+  if (!outage.earlier) return after + ", failures keep occurring; the soak reports no health.";
+  const auto health = std::ranges::find_if(outage.course.rates, [](const auto& line) { return !line.fault; });
+  if (health == outage.course.rates.end()) return after + ", the outage goes on.";
+  const Rise rise = RiseOf(outage.course, *health);
+  return fmt::format("{}, the outage goes on, with health at {} ({} before).", after, FormatRate(rise.after),
+                     FormatRate(rise.before));
+}
+
+std::string StayedDown(const model::Prevention& line) {
+  return fmt::format("{} of {} stayed down", line.with, Counted(static_cast<size_t>(line.with_of), "system"));
+}
+
+std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
+  const bool open = outage.explanation == model::Explanation::kOpen;
+  if (!outage.prevented_by.empty()) {
+    const model::Prevention& line = outage.prevented_by.front();
+    const Condition condition = ConditionOf(catalogue, line.fault);
+    return fmt::format("It {} when this {} {} ({}).{}", line.with == 0 ? "does not happen" : "happens less often",
+                       condition.noun, condition.cannot, StayedDown(line),
+                       open ? " Further knock-outs are still to be made; `csnake soak` makes them." : "");
+  }
+  if (outage.earlier) return "Its trials are from a release that made no knock-outs, so no line is named as its cause.";
+  if (open) return "The knock-outs that name the line to repair are still to be made; `csnake soak` makes them.";
+  if (outage.knock_outs == 0) return "No suspect could be knocked out, so its cause is not known.";
+  return Counted(static_cast<size_t>(outage.knock_outs), "knock-out") +
+         " did not prevent it, so its cause is not known.";
+}
+
+// Lambdas go by the name of the function around them, so neighbours of the path may have one name.
+std::vector<std::string> Callees(const Catalogue& catalogue, const Confirmation& outage) {
+  std::vector<std::string> names;
+  for (const model::FunctionId function : outage.path) names.push_back(FunctionPhrase(catalogue, function));
+  const auto repeated = std::ranges::unique(names);
+  names.erase(repeated.begin(), repeated.end());
+  if (!names.empty()) names.erase(names.begin());
+  return names;
+}
+
+std::string Round(const Catalogue& catalogue, const Confirmation& outage) {
+  const model::Prevention& line = outage.prevented_by.front();
+  const Condition condition = ConditionOf(catalogue, line.fault);
+  const auto rate = std::ranges::find(outage.failures, line.fault, &model::Rate::fault);
+  std::string text = fmt::format("The {} {} {}", condition.noun, condition.occurs,
+                                 !line.keeps_firing              ? "only around the trigger"
+                                 : rate == outage.failures.end() ? "long after the trigger"
+                                                                 : HowOften(*rate));
+  const std::vector<std::string> callees = Callees(catalogue, outage);
+  for (size_t i = 0; i < callees.size(); ++i)
+    text += (i == 0 ? " and is followed by calls of " : ", then ") + callees[i];
+  return text + (outage.work.empty() ? "." : ". " + WorkPhrase(catalogue, outage.work.front()) + ".");
+}
+
+std::vector<std::string> FunctionsOf(const Catalogue& catalogue, const std::vector<FaultInWords>& faults) {
+  std::vector<std::string> names;
+  for (const FaultInWords& one : faults)
+    if (const std::string name = Code(StepOf(catalogue, one.fault).who); std::ranges::count(names, name) == 0)
+      names.push_back(name);
+  return names;
+}
+
+std::string Persisting(const Catalogue& catalogue, const Account& account) {
+  const auto failing = FunctionsOf(catalogue, account.failures), working = FunctionsOf(catalogue, account.work);
+  const std::string failures = failing.empty() ? "" : "The failures are in " + Enumerate(failing) + ".";
+  if (working.empty()) return failures;
+  return fmt::format("{}{}{} {} more to do.", failures, failures.empty() ? "" : " ", Enumerate(working),
+                     working.size() == 1 ? "has" : "have");
+}
+
+std::string TippingPoint(const Confirmation& outage) {
+  if (outage.trigger.length_ns == 0) return "";
+  const std::string survived = FormatSpan(outage.recovered_ns), stayed = FormatSpan(outage.trigger.length_ns);
+  if (outage.rough)
+    return outage.recovered_ns > 0 ? fmt::format("The tipping point lies between {} and {}.", survived, stayed)
+                                   : "The tipping point is not known yet.";
+  return outage.recovered_ns > 0 ? fmt::format("A trigger of {} would have been survived.", survived)
+                                 : "No shorter trigger that was tried is survived.";
+}
+
+void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& account) {
+  for (size_t i = 1; i < outage.prevented_by.size(); ++i) {
+    const model::Prevention& line = outage.prevented_by[i];
+    account.also_necessary.push_back(
+        {line.fault, fmt::format("{} ({})", ConditionOf(catalogue, line.fault).Whole(), StayedDown(line))});
+  }
+  for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, true) : outage.failures)
+    account.failures.push_back(
+        {rate.fault, ConditionOf(catalogue, rate.fault).Whole() + (rate.per_second > 0 ? ", " + HowOften(rate) : "")});
+  for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, false) : outage.work)
+    account.work.push_back({rate.fault, WorkPhrase(catalogue, rate)});
+  for (const model::Trigger& trigger : outage.others)
+    account.other_triggers.push_back(TriggerPhrase(catalogue, trigger, true) + TriggerPlace(catalogue, trigger));
+}
+
+}  // namespace
+
+std::string Account::Paragraph() const { return symptom + " " + cause + (round.empty() ? "" : " " + round); }
+
+Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
+  Account account{
+      .title = Title(catalogue, outage, false),
+      .lasting_title = Title(catalogue, outage, true),
+      .symptom = Symptom(catalogue, outage),
+      .cause = Cause(catalogue, outage),
+      .systems = fmt::format("In {}, {} of {} fresh systems stayed down with the trigger{}, and {} of {} without it.",
+                             Words(NameOf(outage.setup)), outage.with, outage.with_of,
+                             TriggerPlace(catalogue, outage.trigger), outage.without, outage.without_of),
+      .tipping_point = TippingPoint(outage)};
+  AddLists(catalogue, outage, account);
+  account.round = outage.prevented_by.empty() ? Persisting(catalogue, account) : Round(catalogue, outage);
+  return account;
+}
+
+std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {
+  return Capital(fmt::format("{} does not come back after {}{}, in {} of {}{}{}", Words(NameOf(damage.setup)),
+                             TriggerPhrase(catalogue, damage.trigger, true), TriggerPlace(catalogue, damage.trigger),
+                             damage.with, Counted(static_cast<size_t>(damage.with_of), "trial"),
+                             damage.why.empty() ? "" : ": ", Words(damage.why)));
+}
+
+std::vector<model::Fault> LeadingFaults(const Confirmation& outage) {
+  if (outage.prevented_by.empty()) return outage.persists;
+  std::vector<model::Fault> faults = {outage.prevented_by.front().fault};
+  if (!outage.work.empty()) faults.push_back(outage.work.front().fault);
+  return faults;
+}
+
+}  // namespace csnake::report

@@ -1,0 +1,50 @@
+// report/account.h — a confirmed outage in sentences, which the terminal, the reports and the explorer lay out.
+//
+//   model::Confirmation => the line to repair, what happens, what shows that
+//
+// Every text is a phrase on one line, in which `backquotes` mark code. None says more than the trials showed: only a
+// knock-out names a cause, and recorded calls only follow each other. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/site.h"
+#include "model/soak.h"
+
+namespace csnake::report {
+
+struct FaultInWords {
+  model::Fault fault;
+  std::string words;
+};
+
+struct Account {
+  // "The time-out at src/producer.cc:112 keeps the outage going: `now > deadline` is true in `Producer::Expire`".
+  // Without a line to repair: "The system does not recover from a stall of 2.0 s in `Broker::Append`".
+  std::string title = {};
+  // The same without line numbers and lengths, which would make a committed file change with each campaign.
+  std::string lasting_title = {};
+  std::string symptom = {};  // "After a stall of 2.0 s in `Broker::Append`, health stays at 0 (500 before)."
+  std::string cause = {};    // What the knock-outs showed, or why they name no line.
+  // From the line to repair to the extra work. Without such a line it names what persists, and blames nothing.
+  std::string round = {};
+  std::string systems = {};        // How many stayed down with the trigger and without it.
+  std::string tipping_point = {};  // Empty for a trigger without a length.
+  std::vector<FaultInWords> also_necessary = {};
+  std::vector<FaultInWords> failures = {};
+  std::vector<FaultInWords> work = {};
+  std::vector<std::string> other_triggers = {};
+
+  std::string Paragraph() const;  // Symptom, cause and round.
+};
+
+Account AccountOf(const model::Catalogue& catalogue, const model::Confirmation& outage);
+
+// "After a stall of 2.0 s in `Broker::Append` (src/broker.cc:40), soak writers does not come back (3 of 3 trials): ...".
+std::string WordsOf(const model::Catalogue& catalogue, const model::Damage& damage);
+
+// What a picture of the outage shows: the line to repair and the main work; without such a line, all that persists.
+std::vector<model::Fault> LeadingFaults(const model::Confirmation& outage);
+
+}  // namespace csnake::report

@@ -1,0 +1,106 @@
+#include "report/trials.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+
+#include "model/ids.h"
+#include "report/internal/characters.h"
+#include "report/log_text.h"
+#include "report/outage.h"
+#include "report/story.h"
+#include "report/timeline.h"
+
+namespace csnake::report {
+namespace {
+
+constexpr size_t kListed = 5;
+constexpr size_t kIdDigits = 8;
+
+uint64_t HashOf(uint64_t seed, const model::Fault& fault) {
+  return model::HashMix(model::HashMix(seed, fault.site.value), fault.value);
+}
+
+std::string Detail(std::string_view name, std::string_view text) {
+  return fmt::format("      {}: {}\n", name, OneLine(text));
+}
+
+std::string Faults(const model::Catalogue& catalogue, std::string_view name, const std::vector<model::Fault>& faults,
+                   bool whole) {
+  const size_t shown = whole ? faults.size() : std::min(kListed, faults.size());
+  std::string text;
+  for (size_t i = 0; i < shown; ++i) text += Detail(name, DescribeEffect(catalogue, faults[i]));
+  return shown == faults.size() ? text : text + Detail(name, fmt::format("{} more", faults.size() - shown));
+}
+
+std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial) {
+  const auto name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
+  const std::string what =
+      fmt::format("{}{}: {}", trial.fresh ? "fresh " : "", NameOf(trial.setup), NameOf(trial.trigger, name));
+  return fmt::format("{:<18} {:>6}  {}  {:<9}  {}\n", model::ToName(trial.outcome),
+                     trial.outcome == model::Outcome::kRecovered ? FormatSpan(trial.recovery_ns) : "", IdOf(trial),
+                     model::ToName(trial.role), OneLine(what));
+}
+
+std::string Findings(const model::Catalogue& catalogue, const model::Trial& trial, bool whole) {
+  std::string text;
+  if (trial.is_void) text += Detail("void", "it says nothing about the system, and is made again");
+  if (trial.health)
+    text +=
+        Detail("health", fmt::format("{} before, {} after{}", FormatRate(trial.health->before),
+                                     FormatRate(trial.health->after), trial.health->back ? "" : "; it is not back"));
+  if (trial.settled)
+    text += Detail("settled in another state", "the service is as before, but other rates stay changed");
+  return text + Faults(catalogue, "keeps occurring", trial.persists, whole) +
+         Faults(catalogue, "stopped", trial.stopped, whole);
+}
+
+std::string_view LastLine(std::string_view output) {
+  output = output.substr(0, output.find_last_not_of(" \t\r\n") + 1);
+  return output.substr(output.rfind('\n') + 1);
+}
+
+std::string Remarks(const model::Trial& trial, bool whole) {
+  const std::string_view note = trial.note;
+  const size_t end = std::min(note.find('\n'), note.size());
+  const std::string text = note.empty() ? "" : Detail("note", note.substr(0, end));
+  if (!whole) return text + Quoted(LastLine(trial.output));
+  return text + Quoted(note.substr(std::min(end + 1, note.size()))) + (trial.output.empty() ? "" : "      output:\n") +
+         Quoted(trial.output);
+}
+
+}  // namespace
+
+std::string IdOf(const model::Trial& trial) {
+  const model::Trigger& trigger = trial.trigger;
+  uint64_t hash =
+      model::Hash(fmt::format("{}\n{}\n{}\n{} {} {} {}", NameOf(trial.setup), trigger.event, trigger.program,
+                              trigger.instance, trigger.length_ns, model::ToName(trial.role), trial.repeat));
+  hash = HashOf(hash, trigger.fault.value_or(model::Fault{}));
+  for (const model::Fault& fault : trial.knocked_out) hash = HashOf(hash, fault);
+  return model::ToHex(hash).substr(0, kIdDigits);
+}
+
+std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials, bool whole) {
+  std::string text;
+  for (const model::Trial& trial : trials)
+    text += Heading(catalogue, trial) + Faults(catalogue, "knocked out", trial.knocked_out, whole) +
+            Findings(catalogue, trial, whole) + Remarks(trial, whole);
+  return text;
+}
+
+std::string Quoted(std::string_view output) {
+  std::string text;
+  for (size_t begin = 0; begin < output.size();) {
+    const size_t end = std::min(output.find('\n', begin), output.size());
+    std::string_view line = output.substr(begin, end - begin);
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    text += "      | " + CleanText(line) + "\n";
+    begin = end + 1;
+  }
+  return text;
+}
+
+}  // namespace csnake::report

@@ -1,0 +1,23 @@
+// report/trials.h — soak trials in words, with all that a reader needs to check their verdicts.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/site.h"
+#include "model/soak.h"
+
+namespace csnake::report {
+
+// Eight hexadecimal digits, made of the trial's plan, so that further trials do not change them.
+std::string IdOf(const model::Trial& trial);
+
+// A line for each trial with its outcome, role and trigger. Below it stand what was knocked out, the health, what
+// persisted, the note and the last line of the output. `whole`: no list, note or output is cut short.
+std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials, bool whole = false);
+
+// The output of a program for a terminal, with a bar in front of each line.
+std::string Quoted(std::string_view output);
+
+}  // namespace csnake::report
