@@ -191,4 +191,14 @@ std::vector<model::Fault> LeadingFaults(const Confirmation& outage) {
   return faults;
 }
 
+model::Course LeadingCourse(const Confirmation& outage, size_t most) {
+  const std::vector<model::Fault> leading = LeadingFaults(outage);
+  model::Course course = outage.course;
+  size_t kept = 0;
+  std::erase_if(course.rates, [&](const model::RateLine& rate) {
+    return rate.fault && (std::ranges::count(leading, *rate.fault) == 0 || ++kept > most);
+  });
+  return course;
+}
+
 }  // namespace csnake::report

@@ -6,6 +6,7 @@
 // knock-out names a cause, and recorded calls only follow each other. Pure.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -46,5 +47,7 @@ std::string WordsOf(const model::Catalogue& catalogue, const model::Damage& dama
 
 // What a picture of the outage shows: the line to repair and the main work; without such a line, all that persists.
 std::vector<model::Fault> LeadingFaults(const model::Confirmation& outage);
+// The course with the health and at most `most` rates, all of them of those faults.
+model::Course LeadingCourse(const model::Confirmation& outage, size_t most);
 
 }  // namespace csnake::report

@@ -21,6 +21,8 @@ struct Counts {
 
 std::string Details(const Subject& subject, const Finding& finding) {
   std::string text = ToPlain(finding.sentence) + "\n";
+  if (finding.outage) text += ToPlain(finding.account.systems + " " + finding.account.tipping_point) + "\n";
+  if (finding.outage && !finding.cycle->edges.empty()) text += "Evidence from the tests:\n";
   for (const size_t index : finding.cycle->edges) {
     const model::Edge& edge = subject.findings.edges[index];
     text += fmt::format("{} {} {}\n  {}\n", Describe(subject.catalogue, edge.cause), Effect(edge),

@@ -8,7 +8,6 @@
 #include "report/internal/characters.h"
 #include "report/internal/markdown_text.h"
 #include "report/internal/phrase.h"
-#include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
 
@@ -16,6 +15,7 @@ namespace csnake::report {
 namespace {
 
 constexpr size_t kToldWhole = 5;  // Findings of a summary with their steps; the others are a line each.
+constexpr size_t kListed = 6;
 
 // A label of a diagram. What is no plain character is written as its number: nothing in a name can end the label.
 std::string Label(std::string_view text) {
@@ -55,22 +55,23 @@ std::string StepList(const Subject& subject, const model::Cycle& cycle) {
   return text;
 }
 
-std::string OutageList(const Subject& subject, const model::Confirmation& outage) {
-  constexpr size_t kShown = 6;
-  std::string text = fmt::format(
-      "- {} was healthy before. {} of {} fresh systems stayed down with the trigger, {} of {} without it.\n",
-      PlainToMarkdown(NameOf(outage.setup)), outage.with, outage.with_of, outage.without, outage.without_of);
-  if (outage.trigger.length_ns > 0 && outage.recovered_ns > 0)
-    text += fmt::format("- Tipping point: {} is survived, {} is not.\n", FormatSpan(outage.recovered_ns),
-                        FormatSpan(outage.trigger.length_ns));
-  if (!outage.persists.empty()) text += "- Rates that stay elevated, strongest first:\n";
-  for (size_t i = 0; i < std::min(kShown, outage.persists.size()); ++i) {
-    const Step step = StepOf(subject.catalogue, outage.persists[i]);
-    text += fmt::format("  - {} {} ({})\n", ToMarkdown(Code(step.who)), ToMarkdown(step.does),
-                        ToMarkdown(Code(step.place)));
-  }
-  if (outage.persists.size() > kShown) text += fmt::format("  - and {} more\n", outage.persists.size() - kShown);
-  return text;
+std::string FaultList(std::string_view title, const std::vector<FaultInWords>& faults) {
+  std::string text = faults.empty() ? "" : fmt::format("- {}:\n", title);
+  for (size_t i = 0; i < std::min(kListed, faults.size()); ++i) text += "  - " + ToMarkdown(faults[i].words) + "\n";
+  return faults.size() > kListed ? text + fmt::format("  - and {} more\n", faults.size() - kListed) : text;
+}
+
+std::string OutageList(const model::Confirmation& outage, const Account& account) {
+  constexpr size_t kLogColumns = 200;
+  std::string text;
+  if (outage.prevented_by.empty())
+    text = FaultList("These keep occurring", account.failures) + FaultList("The extra work", account.work);
+  if (!outage.log.empty()) text += "- Its logs repeat:\n";
+  for (const model::LogLine& line : outage.log)
+    text += fmt::format("  - {} ({}/s)\n", ToMarkdown(Code(line.text, kLogColumns)), FormatRate(line.per_second));
+  text += "- " + ToMarkdown(account.systems) + "\n";
+  if (!account.tipping_point.empty()) text += "- " + ToMarkdown(account.tipping_point) + "\n";
+  return text + FaultList("The outage also needs", account.also_necessary);
 }
 
 // "new", "suppressed until 2027-01-31 by ann: back-off comes with 2.4".
@@ -83,7 +84,8 @@ std::string StatusText(const Judged& judged) {
 
 std::string Body(const Subject& subject, const Finding& finding) {
   std::string text = ToMarkdown(finding.sentence) + "\n\n";
-  if (finding.outage) text += OutageList(subject, *finding.outage) + "\n";
+  if (finding.outage) text += OutageList(*finding.outage, finding.account) + "\n";
+  if (finding.outage && !finding.cycle->edges.empty()) text += "Evidence from the tests:\n\n";
   if (!finding.cycle->edges.empty())
     text += Diagram(subject, *finding.cycle) + "\n" + StepList(subject, *finding.cycle) + "\n";
   for (const std::string& need : finding.cycle->needs) text += fmt::format("- It needs {}.\n", ToMarkdown(Code(need)));

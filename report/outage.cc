@@ -41,18 +41,10 @@ std::string Log(const model::Confirmation& outage, bool whole) {
 
 // Unless all is asked for, it has the health and the rates that the text names.
 std::string Timeline(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width, bool whole) {
-  model::Course course = outage.course;
-  const std::vector<model::Fault> leading = LeadingFaults(outage);
-  if (!whole) {
-    std::erase_if(course.rates, [&](const model::RateLine& rate) {
-      return rate.fault && std::ranges::count(leading, *rate.fault) == 0;
-    });
-    course.rates.resize(std::min(course.rates.size(), kListed));
-  }
   const auto name = [&](const model::RateLine& rate) {
     return rate.fault ? OneLine(DescribeEffect(catalogue, *rate.fault)) : std::string("health");
   };
-  return DrawTimeline(course, name, width);
+  return DrawTimeline(whole ? outage.course : LeadingCourse(outage, kListed), name, width);
 }
 
 }  // namespace

@@ -68,39 +68,77 @@ Json PhysicalLocation(const Subject& subject, const Place& place, const model::S
   return location;
 }
 
-// A step of a code flow.
-Json FlowLocation(const Subject& subject, const model::Fault& fault, const std::string& message, size_t order) {
-  const model::Site* site = subject.catalogue.Find(fault.site);
-  Json location = {{"message", Message(message)}};
-  if (site)
-    location["physicalLocation"] =
-        PhysicalLocation(subject, {site->file, std::max(1, site->line), std::max(1, site->column)}, site);
-  return {{"location", std::move(location)}, {"executionOrder", order}};
+// The steps of a code flow.
+class Flow {
+ public:
+  explicit Flow(const Subject& subject) : subject_(subject) {}
+
+  void Add(const model::Fault& fault, const std::string& message) {
+    const model::Site* site = subject_.catalogue.Find(fault.site);
+    Add(site ? PhysicalLocation(subject_, {site->file, std::max(1, site->line), std::max(1, site->column)}, site)
+             : Json(),
+        message);
+  }
+  void AddCall(model::FunctionId id) {
+    if (const model::Function* function = subject_.catalogue.Find(id); function && !function->file.empty())
+      Add(PhysicalLocation(subject_, {function->file, std::max(1, function->line)}, nullptr),
+          "A call of " + NameWithClass(function->name) + " follows.");
+  }
+  void AppendTo(Json& flows, const std::string& message) const {
+    if (locations_.empty()) return;
+    flows.push_back(
+        {{"message", Message(ToPlain(message))}, {"threadFlows", Json::array({Json{{"locations", locations_}}})}});
+  }
+
+ private:
+  void Add(Json place, const std::string& message) {
+    Json location = {{"message", Message(ToPlain(message))}};
+    if (!place.is_null()) location["physicalLocation"] = std::move(place);
+    locations_.push_back({{"location", std::move(location)}, {"executionOrder", locations_.size() + 1}});
+  }
+
+  const Subject& subject_;
+  Json locations_ = Json::array();
+};
+
+// From the trigger through the line to repair to the extra work.
+Flow OutageFlow(const Subject& subject, const model::Confirmation& outage) {
+  Flow flow(subject);
+  if (outage.trigger.fault)
+    flow.Add(*outage.trigger.fault, HappeningOf(subject.catalogue, *outage.trigger.fault) + ", for a moment.");
+  const std::vector<model::Fault> faults = LeadingFaults(outage);
+  for (size_t i = 0; i < faults.size(); ++i) {
+    const Step step = PersistingStepOf(subject.catalogue, faults[i]);
+    const bool is_line = i == 0 && !outage.prevented_by.empty();
+    flow.Add(faults[i],
+             step.who + " " + step.does + (is_line ? "; the outage needs this." : ", and this does not end."));
+    for (size_t call = 1; is_line && call < outage.path.size(); ++call) flow.AddCall(outage.path[call]);
+  }
+  return flow;
 }
 
-Json CodeFlow(const Subject& subject, const Finding& finding) {
-  Json locations = Json::array();
-  const auto add = [&](const model::Fault& fault, const std::string& message) {
-    locations.push_back(FlowLocation(subject, fault, message, locations.size() + 1));
-  };
-  const auto tell = [&](const model::Fault& fault) {
-    const Step step = StepOf(subject.catalogue, fault);
-    return ToPlain(step.who + " " + step.does);
-  };
-  for (const size_t index : finding.cycle->edges) {
+Flow CycleFlow(const Subject& subject, const model::Cycle& cycle) {
+  Flow flow(subject);
+  for (const size_t index : cycle.edges) {
     const model::Edge& edge = subject.findings.edges[index];
-    add(edge.cause, fmt::format("{}. It {} the next fault. {}.", tell(edge.cause), Effect(edge), Evidence(edge)));
+    flow.Add(edge.cause, fmt::format("{}. It {} the next fault. {}.", HappeningOf(subject.catalogue, edge.cause),
+                                     Effect(edge), Evidence(edge)));
   }
-  if (!finding.cycle->edges.empty()) {
-    const model::Fault& first = subject.findings.edges[finding.cycle->edges.front()].cause;
-    add(first, tell(first) + " again.");
-  } else if (finding.outage) {
-    if (finding.outage->trigger.fault)
-      add(*finding.outage->trigger.fault, tell(*finding.outage->trigger.fault) + ", for a moment.");
-    for (const model::Fault& fault : finding.outage->persists) add(fault, tell(fault) + ", and this does not end.");
-  }
-  return {{"message", Message(ToPlain(finding.sentence))},
-          {"threadFlows", Json::array({Json{{"locations", std::move(locations)}}})}};
+  const model::Fault& first = subject.findings.edges[cycle.edges.front()].cause;
+  flow.Add(first, HappeningOf(subject.catalogue, first) + " again.");
+  return flow;
+}
+
+Json CodeFlows(const Subject& subject, const Finding& finding) {
+  Json flows = Json::array();
+  const bool has_cycle = !finding.cycle->edges.empty();
+  if (finding.outage && (!has_cycle || !finding.outage->prevented_by.empty()))
+    OutageFlow(subject, *finding.outage).AppendTo(flows, finding.sentence);
+  if (has_cycle)
+    CycleFlow(subject, *finding.cycle)
+        .AppendTo(flows, (finding.outage ? "Evidence from the tests: " : "") +
+                             Story(subject.catalogue, subject.findings, *finding.cycle));
+  return flows;
 }
 
 void AddJudged(Json& result, const Judged& judged) {
@@ -147,8 +185,7 @@ Json Result(const Subject& subject, const Finding& finding) {
        {{"primaryLocationLineHash", finding.cluster->id + ":1"}, {"csnakeStory/v1", finding.cluster->id}}},
       {"properties",
        {{"repeat", "csnake repro " + finding.cycle->fingerprint}, {"verdict", model::ToName(finding.cycle->verdict)}}}};
-  if (Json flow = CodeFlow(subject, finding); !flow["threadFlows"][0]["locations"].empty())
-    result["codeFlows"] = Json::array({std::move(flow)});
+  if (Json flows = CodeFlows(subject, finding); !flows.empty()) result["codeFlows"] = std::move(flows);
   if (!subject.judged.empty()) AddJudged(result, finding.judged ? *finding.judged : Judged{});
   return result;
 }

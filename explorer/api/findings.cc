@@ -5,6 +5,7 @@
 
 #include "explorer/api/answers.h"
 #include "model/cycle.h"
+#include "report/account.h"
 #include "report/json.h"
 #include "report/json_parts.h"
 #include "report/story.h"
@@ -35,7 +36,25 @@ Value SoakRow(const model::Catalogue& catalogue, const model::Confirmation& outa
       {"persists",
        FaultValues(catalogue, std::span(outage.persists).first(std::min(kPersisting, outage.persists.size())))}};
   if (outage.trigger.fault) row["fault"] = report::FaultJson(catalogue, *outage.trigger.fault);
+  if (!outage.prevented_by.empty()) row["repair"] = report::FaultJson(catalogue, outage.prevented_by.front().fault);
+  row["title"] = report::AccountOf(catalogue, outage).title;
   return row;
+}
+
+Value AccountValue(const report::Account& account) {
+  const auto list = [](const std::vector<report::FaultInWords>& faults) {
+    Value json = Value::array();
+    for (const report::FaultInWords& one : faults)
+      json.push_back({{"site", model::ToHex(one.fault.site.value)}, {"words", one.words}});
+    return json;
+  };
+  return {{"title", account.title},
+          {"symptom", account.symptom},
+          {"cause", account.cause},
+          {"round", account.round},
+          {"also_necessary", list(account.also_necessary)},
+          {"failures", list(account.failures)},
+          {"work", list(account.work)}};
 }
 
 Value Row(const Snapshot& snapshot, const Marks& marks, size_t rank) {
@@ -115,6 +134,9 @@ std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks,
   const auto cluster = std::ranges::find(findings.clusters, id, &model::Cluster::id);
   if (cluster == findings.clusters.end()) return std::nullopt;
   Value json = ClusterValue(snapshot, *cluster);
+  if (cluster->confirmation)
+    json["account"] =
+        AccountValue(report::AccountOf(snapshot.catalogue, findings.confirmations[*cluster->confirmation]));
   json["situations"] = SituationsOf(snapshot, findings.cycles[cluster->cycles.front()]);
   json["refused"] = RefusedValue(snapshot.catalogue,
                                  conclusions.refused(snapshot.catalogue, findings, snapshot.unstable_terms, *cluster));

@@ -60,8 +60,13 @@ Value FindingsThrough(const model::Findings& findings, model::SiteId site) {
     return std::ranges::any_of(findings.cycles[cycle].edges,
                                [&](size_t edge) { return findings.edges[edge].cause.site == site; });
   };
+  const auto needs = [&](const model::Cluster& cluster) {
+    return cluster.confirmation &&
+           std::ranges::any_of(findings.confirmations[*cluster.confirmation].prevented_by,
+                               [&](const model::Prevention& line) { return line.fault.site == site; });
+  };
   for (const model::Cluster& cluster : findings.clusters)
-    if (std::ranges::any_of(cluster.cycles, passes)) json.push_back(cluster.id);
+    if (std::ranges::any_of(cluster.cycles, passes) || needs(cluster)) json.push_back(cluster.id);
   return json;
 }
 

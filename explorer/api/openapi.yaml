@@ -111,10 +111,20 @@ components:
             runs: {type: integer}
             trials: {type: integer}
             wall_ms: {type: number}
+        damage: {type: array, description: "Triggers after which a system does not come back, though nothing sustains its failure", items: {$ref: "#/components/schemas/Damage"}}
         notices:
           type: array
           description: "What a reader must know before trusting the rest, worst first."
           items: {$ref: "#/components/schemas/Notice"}
+    Damage:
+      type: object
+      required: [soak, settings, trigger, words]
+      properties:
+        soak: {type: string}
+        settings: {type: object, additionalProperties: {type: string}}
+        trigger: {$ref: "#/components/schemas/Trigger"}
+        words: {$ref: "#/components/schemas/Phrase"}
+    Phrase: {type: string, description: "Words in which `backquotes` mark what is code"}
     Notice:
       type: object
       required: [severity, text]
@@ -165,11 +175,13 @@ components:
         soak:
           type: object
           description: Of a confirmed one
-          required: [name, trigger, recovered_ms, stayed_ms]
+          required: [name, title, trigger, recovered_ms, stayed_ms]
           properties:
             name: {type: string}
             trigger: {$ref: "#/components/schemas/Trigger"}
             fault: {$ref: "#/components/schemas/Fault"}  # The trigger's.
+            title: {$ref: "#/components/schemas/Phrase"}
+            repair: {$ref: "#/components/schemas/Fault"}  # The line to repair.
             recovered_ms: {type: number}
             stayed_ms: {type: number}
             persists: {type: array, items: {$ref: "#/components/schemas/Fault"}, description: "What keeps occurring, strongest first; three are enough."}
@@ -224,6 +236,7 @@ components:
         cycles_total: {type: integer}
         cycles: {type: array, minItems: 1, description: "The best first, at most 20.", items: {$ref: "#/components/schemas/Cycle"}}
         soak: {$ref: "#/components/schemas/Soak"}
+        account: {$ref: "#/components/schemas/Account"}
         status: {$ref: "#/components/schemas/Status"}
         triage: {$ref: "#/components/schemas/Triage"}
         history: {type: array, description: "Earlier decisions, newest first; from version control.", items: {$ref: "#/components/schemas/PastTriage"}}
@@ -233,6 +246,22 @@ components:
           additionalProperties: {$ref: "#/components/schemas/SiteWithSource"}
         situations: {type: array, description: "Of cycles[0], one for each fault: where it was seen as an effect, and where it was injected.", items: {$ref: "#/components/schemas/Meeting"}}
         refused: {type: array, description: "Links between faults of this finding that were refused, and why.", items: {$ref: "#/components/schemas/Refusal"}}
+    Account:
+      type: object
+      description: A confirmed outage in the sentences of `csnake show`.
+      required: [title, symptom, cause, round, also_necessary, failures, work]
+      properties:
+        title: {$ref: "#/components/schemas/Phrase"}
+        symptom: {$ref: "#/components/schemas/Phrase"}
+        cause: {$ref: "#/components/schemas/Phrase"}
+        round: {$ref: "#/components/schemas/Phrase"}
+        also_necessary: {type: array, items: {$ref: "#/components/schemas/SiteInWords"}}
+        failures: {type: array, items: {$ref: "#/components/schemas/SiteInWords"}}
+        work: {type: array, items: {$ref: "#/components/schemas/SiteInWords"}}
+    SiteInWords:
+      type: object
+      required: [site, words]
+      properties: {site: {$ref: "#/components/schemas/SiteId"}, words: {$ref: "#/components/schemas/Phrase"}}
     PastTriage:
       type: object
       required: [state, at_s]
@@ -304,7 +333,34 @@ components:
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
         other_triggers: {type: array, items: {$ref: "#/components/schemas/Trigger"}}
         timeline: {$ref: "#/components/schemas/Timeline"}
-        log: {type: array, description: "Log lines that repeat while the system is down, most frequent first", items: {$ref: "#/components/schemas/LogLine"}}
+        log: {type: array, description: "Log lines that repeat while the system is down, in the order of one round", items: {$ref: "#/components/schemas/LogLine"}}
+        explanation: {type: string, enum: [open, cascade, unexplained]}
+        knock_outs: {type: integer, description: Trials that were made for the explanation}
+        prevented_by: {type: array, description: The line to repair comes first., items: {$ref: "#/components/schemas/Prevention"}}
+        health: {$ref: "#/components/schemas/HealthChange"}
+        failures: {type: array, items: {$ref: "#/components/schemas/Rate"}}
+        work: {type: array, items: {$ref: "#/components/schemas/Rate"}}
+        path: {type: array, description: Recorded calls that follow the line to repair, items: {$ref: "#/components/schemas/Function"}}
+    Prevention:
+      allOf:
+        - $ref: "#/components/schemas/Fault"
+        - type: object
+          required: [with, keeps_firing]
+          properties: {with: {$ref: "#/components/schemas/Share"}, keeps_firing: {type: boolean}}
+    Rate:
+      allOf:
+        - $ref: "#/components/schemas/Fault"
+        - type: object
+          required: [before, after, callers]
+          properties: {before: {type: number}, after: {type: number}, more_time: {type: number}, callers: {type: array, items: {$ref: "#/components/schemas/Function"}}}
+    Function:
+      type: object
+      required: [function]
+      properties: {function: {type: string}, file: {type: string}, line: {type: integer}}
+    HealthChange:
+      type: object
+      required: [before, after, back]
+      properties: {before: {type: number}, after: {type: number}, back: {type: boolean}}
     LogLine:
       type: object
       required: [text]
@@ -441,8 +497,9 @@ components:
         sites: {type: object, additionalProperties: {$ref: "#/components/schemas/Fault"}}
     Trial:
       type: object
-      required: [soak, settings, trigger, repeat, fresh, outcome]
+      required: [id, soak, settings, trigger, repeat, fresh, outcome, role]
       properties:
+        id: {type: string, pattern: "^[0-9a-f]{8}$", description: What `csnake runs --trial` takes}
         soak: {type: string}
         settings: {type: object, additionalProperties: {type: string}}
         trigger: {$ref: "#/components/schemas/Trigger"}
@@ -452,6 +509,13 @@ components:
         recovery_ms: {type: number}
         watched_ms: {type: number}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
+        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect]}
+        knocked_out: {type: array, items: {$ref: "#/components/schemas/Fault"}}
+        health: {$ref: "#/components/schemas/HealthChange"}
+        failures: {type: array, items: {$ref: "#/components/schemas/Fault"}}
+        settled: {type: boolean, description: "It recovered, but other rates stay changed."}
+        void: {type: boolean, description: "The machine or the load tool spoiled it, and it is made again."}
+        output: {type: string, description: The end of what the soak printed}
         note: {type: string}
         timeline: {$ref: "#/components/schemas/Timeline"}
     TrialList:

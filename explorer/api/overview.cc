@@ -4,6 +4,7 @@
 
 #include "explorer/api/answers.h"
 #include "model/cycle.h"
+#include "report/account.h"
 #include "report/json_parts.h"
 #include "store/losses.h"
 
@@ -39,6 +40,16 @@ Value Notices(const Snapshot& snapshot) {
   if (!snapshot.findings.complete)
     json.push_back(
         {{"severity", "note"}, {"text", "The search reached its bound: there may be more findings than these."}});
+  return json;
+}
+
+Value DamageOf(const Snapshot& snapshot) {
+  Value json = Value::array();
+  for (const model::Damage& damage : snapshot.findings.damage)
+    json.push_back({{"soak", damage.setup.name},
+                    {"settings", damage.setup.settings},
+                    {"trigger", report::TriggerJson(damage.trigger)},
+                    {"words", report::WordsOf(snapshot.catalogue, damage)}});
   return json;
 }
 
@@ -97,6 +108,7 @@ Value OverviewAnswer(const Snapshot& snapshot, bool read_only) {
           {"complete", snapshot.findings.complete},
           {"verdicts", VerdictsOf(snapshot.findings)},
           {"done", done},
+          {"damage", DamageOf(snapshot)},
           {"notices", Notices(snapshot)}};
 }
 

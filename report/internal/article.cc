@@ -7,7 +7,6 @@
 #include "report/internal/draw.h"
 #include "report/internal/page.h"
 #include "report/internal/phrase.h"
-#include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
 
@@ -16,8 +15,7 @@ namespace {
 
 constexpr int kContext = 4;  // Lines of source before and after the one that counts.
 
-void AddSource(Node parent, const Subject& subject, const model::Fault& fault) {
-  const Step step = StepOf(subject.catalogue, fault);
+void AddSource(Node parent, const Subject& subject, const model::Fault& fault, const Step& step) {
   const model::Site* site = subject.catalogue.Find(fault.site);
   Node figure = Add(parent, "figure");
   Node caption = Add(figure, "figcaption");
@@ -47,8 +45,8 @@ void AddHop(Node parent, const Subject& subject, const Finding& finding, size_t 
   if (!model::IsStructural(edge.type))
     Add(hop, "code", {{"class", "command"}}, fmt::format("csnake repro {}/{}", finding.cycle->fingerprint, number));
   Node pair = Add(hop, "div", {{"class", "pair"}});
-  AddSource(pair, subject, edge.cause);
-  AddSource(pair, subject, edge.effect);
+  AddSource(pair, subject, edge.cause, cause);
+  AddSource(pair, subject, edge.effect, StepOf(subject.catalogue, edge.effect));
 }
 
 void AddFact(Node facts, const char* name, std::string_view value) {
@@ -57,31 +55,23 @@ void AddFact(Node facts, const char* name, std::string_view value) {
   Add(fact, "dd", {}, value);
 }
 
-void AddFacts(Node parent, const model::Confirmation& outage) {
+void AddTippingPoint(Node parent, const model::Confirmation& outage) {
+  if (outage.trigger.length_ns == 0) return;
   Node facts = Add(parent, "dl", {{"class", "facts"}});
-  if (outage.trigger.length_ns > 0) {
-    AddFact(facts, "Shortest trigger that is not survived", FormatSpan(outage.trigger.length_ns));
-    AddFact(facts, "Longest trigger that is survived",
-            outage.recovered_ns > 0 ? FormatSpan(outage.recovered_ns) : "none that was tried");
-  }
-  AddFact(facts, "Fresh systems that stayed down with it", fmt::format("{} of {}", outage.with, outage.with_of));
-  AddFact(facts, "And without it", fmt::format("{} of {}", outage.without, outage.without_of));
+  AddFact(facts, "Shortest trigger that is not survived", FormatSpan(outage.trigger.length_ns));
+  AddFact(facts, "Longest trigger that is survived",
+          outage.recovered_ns > 0 ? FormatSpan(outage.recovered_ns) : "none that was tried");
 }
 
-// Where soak trials alone speak: the trigger, and what does not end.
-void AddPersisting(Node parent, const Subject& subject, const model::Confirmation& outage) {
+void AddFaults(Node parent, const char* title, const std::vector<FaultInWords>& faults) {
   constexpr size_t kShown = 6;
-  if (outage.trigger.fault) {
-    Add(parent, "h3", {}, "What began it");
-    AddSource(Add(parent, "div", {{"class", "pair"}}), subject, *outage.trigger.fault);
-  }
-  if (outage.persists.empty()) return;
-  Add(parent, "h3", {}, "Rates that stay elevated, strongest first");
-  Node pair = Add(parent, "div", {{"class", "pair"}});
-  for (size_t i = 0; i < std::min(kShown, outage.persists.size()); ++i) AddSource(pair, subject, outage.persists[i]);
-  if (outage.persists.size() > kShown)
+  if (faults.empty()) return;
+  Add(parent, "h3", {}, title);
+  Node list = Add(parent, "ul", {{"style", "overflow-wrap:anywhere"}});
+  for (size_t i = 0; i < std::min(kShown, faults.size()); ++i) AddPhrase(Add(list, "li"), faults[i].words);
+  if (faults.size() > kShown)
     Add(parent, "p", {{"class", "dim small"}},
-        fmt::format("And {} more; csnake cycles --json lists them.", outage.persists.size() - kShown));
+        fmt::format("And {} more; csnake cycles --json lists them.", faults.size() - kShown));
 }
 
 void AddLog(Node parent, const model::Confirmation& outage) {
@@ -94,6 +84,25 @@ void AddLog(Node parent, const model::Confirmation& outage) {
     Add(entry, "span", {{"class", "dim small"}},
         fmt::format(" {}/s, {}/s without the trigger", FormatRate(line.per_second), FormatRate(line.usual)));
   }
+}
+
+// The source of the line to repair and of the extra work, the log of one round, then the evidence.
+void AddOutage(Node parent, const Subject& subject, const Finding& finding) {
+  const model::Confirmation& outage = *finding.outage;
+  if (outage.prevented_by.empty()) {
+    AddFaults(parent, "These keep occurring", finding.account.failures);
+    AddFaults(parent, "The extra work", finding.account.work);
+  } else {
+    Node pair = Add(parent, "div", {{"class", "pair"}});
+    for (const model::Fault& fault : LeadingFaults(outage))
+      AddSource(pair, subject, fault, PersistingStepOf(subject.catalogue, fault));
+  }
+  AddLog(parent, outage);
+  Add(parent, "h3", {}, "Evidence from soak trials");
+  AddPhrase(Add(parent, "p"), finding.account.systems);
+  AddTippingPoint(parent, outage);
+  DrawFinding(parent, subject, finding);
+  AddFaults(parent, "The outage also needs", finding.account.also_necessary);
 }
 
 void AddConditions(Node parent, const model::Cycle& cycle) {
@@ -130,14 +139,15 @@ void AddArticle(Node main, const Subject& subject, const Finding& finding) {
     Add(article, "p", {{"class", "dim"}},
         "Each edge was seen in a test of its own. No run has shown the whole cycle: something that the tests do not "
         "reach may limit it.");
-  DrawFinding(article, subject, finding);
-  if (finding.outage) AddFacts(article, *finding.outage);
+  if (finding.outage)
+    AddOutage(article, subject, finding);
+  else
+    DrawFinding(article, subject, finding);
   Add(article, "h3", {}, "See it happen");
   Add(article, "code", {{"class", "command"}}, "csnake repro " + finding.cycle->fingerprint);
-  if (!finding.cycle->edges.empty()) Add(article, "h3", {}, "Step by step");
+  if (!finding.cycle->edges.empty())
+    Add(article, "h3", {}, finding.outage ? "Evidence from the tests" : "Step by step");
   for (size_t i = 0; i < finding.cycle->edges.size(); ++i) AddHop(article, subject, finding, i);
-  if (finding.cycle->edges.empty() && finding.outage) AddPersisting(article, subject, *finding.outage);
-  if (finding.outage) AddLog(article, *finding.outage);
   AddConditions(article, *finding.cycle);
 }
 

@@ -9,6 +9,7 @@
 #include "report/internal/characters.h"
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
+#include "report/outage.h"
 #include "report/timeline.h"
 
 namespace csnake::report {
@@ -63,7 +64,7 @@ void DrawRate(Node svg, double y, const Subject& subject, const model::Course& c
                                           FormatRate(Mean(values.last((values.size() - end + 2) / 3))));
   std::string name = "sign of health";
   if (rate.fault) {
-    const Step step = StepOf(subject.catalogue, *rate.fault);
+    const Step step = PersistingStepOf(subject.catalogue, *rate.fault);
     name = ToPlain(step.who + " " + step.does);
   }
   const double room = kWidth - 16 - kNoteWidth * static_cast<double>(Columns(numbers));
@@ -89,7 +90,7 @@ void DrawAxis(Node svg, double y, const model::Course& course, size_t windows, d
 }  // namespace
 
 double DrawCourse(Node svg, double y, const Subject& subject, const model::Confirmation& outage) {
-  const model::Course& course = outage.course;
+  const model::Course course = LeadingCourse(outage, kRatesMost);
   std::vector<const model::RateLine*> rates;
   for (const model::RateLine& rate : course.rates)
     if (!rate.per_second.empty() && rates.size() < kRatesMost) rates.push_back(&rate);

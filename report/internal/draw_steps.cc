@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <vector>
 
 #include "report/internal/characters.h"
 #include "report/internal/draw.h"
@@ -116,14 +117,15 @@ double DrawOutage(Node svg, double y, const Subject& subject, const model::Confi
            "these keep occurring, though nothing is injected any more");
   y += kBetween;
   const double first = y;
-  const size_t shown = std::min(kShown, outage.persists.size());
+  const std::vector<model::Fault> faults = LeadingFaults(outage);
+  const size_t shown = std::min(kShown, faults.size());
   for (size_t i = 0; i < shown; ++i, y += kHeight + 8) {
-    const Step kept = StepOf(subject.catalogue, outage.persists[i]);
+    const Step kept = PersistingStepOf(subject.catalogue, faults[i]);
     DrawCard(svg, y, kept, kept.does);
   }
   if (shown > 0) DrawReturn(svg, first, y - 8);
-  if (outage.persists.size() > shown)
-    DrawText(svg, kArrow + 16, y + 10, "cs-note", fmt::format("and {} more", outage.persists.size() - shown));
+  if (faults.size() > shown)
+    DrawText(svg, kArrow + 16, y + 10, "cs-note", fmt::format("and {} more", faults.size() - shown));
   return y + 26;
 }
 

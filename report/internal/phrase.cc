@@ -111,6 +111,12 @@ Step StepOf(const model::Catalogue& catalogue, const model::Fault& fault) {
           .place = site ? fmt::format("{}:{}", site->file, site->line) : ""};
 }
 
+Step PersistingStepOf(const model::Catalogue& catalogue, const model::Fault& fault) {
+  Step step = StepOf(catalogue, fault);
+  if (fault.kind == model::Kind::kDelay) step.does = "has more to do";
+  return step;
+}
+
 std::string HappeningOf(const model::Catalogue& catalogue, const model::Fault& fault) {
   const Step step = StepOf(catalogue, fault);
   return Code(step.who) + " " + step.does;

@@ -28,6 +28,8 @@ struct Step {
   std::string place;  // "src/name_node.cc:168"
 };
 Step StepOf(const model::Catalogue& catalogue, const model::Fault& fault);
+// Of what goes on in an outage, where a loop is not slow but "has more to do".
+Step PersistingStepOf(const model::Catalogue& catalogue, const model::Fault& fault);
 
 // "`NameNode::ApplyReport` is slow".
 std::string HappeningOf(const model::Catalogue& catalogue, const model::Fault& fault);

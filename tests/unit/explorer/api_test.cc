@@ -113,6 +113,30 @@ TEST_F(ApiTest, TrialsHaveTheirCourse) {
   EXPECT_EQ(trials[0]["timeline"]["trigger"], (json{2, 3}));
 }
 
+TEST_F(ApiTest, TrialsHaveWhatTheirVerdictRestsOn) {
+  const json trials = Get("/api/trials")["trials"];
+  EXPECT_NE(trials[0]["id"], trials[1]["id"]);
+  EXPECT_EQ(trials[0]["role"], "knock-out");
+  EXPECT_EQ(trials[0]["knocked_out"][0]["site"], Hex(kThrow));
+  EXPECT_EQ(trials[0]["health"]["after"], 5);
+  EXPECT_TRUE(trials[0]["output"].get<std::string>().starts_with("ops/s: 5"));
+}
+
+TEST_F(ApiTest, AConfirmedFindingBeginsWithTheLineToRepair) {
+  const json finding = Get(std::string("/api/findings/") + kFinding);
+  EXPECT_TRUE(finding["account"]["title"].get<std::string>().starts_with("The error at src/relay.cc:4 keeps"));
+  const json row = Get("/api/findings")["findings"][0]["soak"];
+  EXPECT_EQ(row["title"], finding["account"]["title"]);
+  EXPECT_EQ(row["repair"]["line"], 4);
+}
+
+TEST_F(ApiTest, TheOverviewListsDamage) {
+  const json damage = Get("/api/overview")["damage"];
+  ASSERT_EQ(damage.size(), 1);
+  EXPECT_TRUE(damage[0]["words"].get<std::string>().starts_with(
+      "Soak writers does not come back after the event `kill`, in 1 of 1 trial: "));
+}
+
 TEST_F(ApiTest, UnknownAddressesSaySo) {
   for (const char* address : {"/other", "/api", "/api/none", "/api/sites/a1", "/api/findings/a/b"})
     EXPECT_TRUE(Get(address, 404).contains("error")) << address;

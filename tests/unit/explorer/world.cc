@@ -79,7 +79,15 @@ model::Findings MakeFindings() {
                              .without_of = 3,
                              .persists = {kLate},
                              .others = {},
-                             .course = MakeCourse()}};
+                             .course = MakeCourse(),
+                             .explanation = model::Explanation::kCascade,
+                             .prevented_by = {{.fault = kLate, .with_of = 3, .keeps_firing = true}},
+                             .knock_outs = 4,
+                             .health = model::HealthChange{.before = 100, .after = 5, .back = false},
+                             .failures = {{.fault = kLate, .per_second = 9}},
+                             .work = {{.fault = kSlow, .per_second = 50, .usual = 10, .callers = {kDeliver}}},
+                             .path = {kDeliver, kDrain}}};
+  findings.damage = {{.setup = {"writers", {}}, .trigger = {.event = "kill"}, .why = kMarkup, .with = 1, .with_of = 1}};
   return findings;
 }
 
@@ -127,7 +135,11 @@ void World::WriteCampaign() const {
                      .outcome = model::Outcome::kStayed,
                      .watched_ns = 9'000'000'000,
                      .persists = {kLate},
-                     .course = MakeCourse()};
+                     .course = MakeCourse(),
+                     .role = model::TrialRole::kKnockOut,
+                     .knocked_out = {kLate},
+                     .health = model::HealthChange{.before = 100, .after = 5, .back = false},
+                     .output = std::string("ops/s: 5 \xff ") + kMarkup};
   ASSERT_TRUE((*campaign)->WriteTrial(trial));
   trial.outcome = model::Outcome::kRecovered, trial.recovery_ns = 2'000'000'000, trial.trigger = {.event = "restart"};
   ASSERT_TRUE((*campaign)->WriteTrial(trial));

@@ -136,6 +136,11 @@ TEST_F(OutageTest, EveryReportStandsAtTheLineToRepair) {
   const auto result = nlohmann::json::parse(ToSarif(subject))["runs"][0]["results"][0];
   EXPECT_EQ(result["locations"][0]["physicalLocation"]["artifactLocation"]["uri"], "src/name_node_monitor.cc");
   EXPECT_EQ(result["locations"][0]["physicalLocation"]["region"]["startLine"], 13);
+  const auto& flow = result["codeFlows"][0]["threadFlows"][0]["locations"];
+  ASSERT_EQ(flow.size(), 5U) << "the trigger, the line, two calls and the work";
+  EXPECT_EQ(flow[2]["location"]["physicalLocation"]["artifactLocation"]["uri"], "src/nodes.cc");
+  EXPECT_EQ(result["codeFlows"].size(), 2U) << "the stitched cycle is the second";
+  for (const std::string& text : {ToHtml(subject), ToSummary(subject)}) EXPECT_FALSE(Has(text, kBystander));
   EXPECT_EQ(nlohmann::json::parse(ToCodeQuality(subject))[0]["location"]["lines"]["begin"], 13);
   EXPECT_TRUE(Has(ToAnnotations(subject), "::error file=src/name_node_monitor.cc,line=13,"));
   EXPECT_TRUE(Has(ToJunit(subject), R"(file="src/name_node_monitor.cc" line="13")"));
