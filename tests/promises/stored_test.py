@@ -83,13 +83,22 @@ class Stored(unittest.TestCase):
 
 
 class Slow(unittest.TestCase):
-    def test_the_guard_catches_the_failure_in_a_new_build(self):
+    def new_build(self):
         project = stored_project(Path(self.enterContext(tempfile.TemporaryDirectory())))
         for sources, program in (["src/shop.cc"], "shop"), (["src/relay.cc", "test/relay_test.cc"], "relay_test"):
             subprocess.run([BIN / "csnake-c++", "-std=c++20", "-O1", "-Isrc", *sources, "-o", program, "-lgtest",
                             "-lgtest_main", "-pthread"], cwd=project, check=True)
-        done = csnake(project, "guard", "--run", f"csnake-guards/{CONFIRMED}.yml")
+        return project
+
+    def test_the_guard_catches_the_failure_in_a_new_build(self):
+        done = csnake(self.new_build(), "guard", "--run", f"csnake-guards/{CONFIRMED}.yml")
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+
+    def test_a_guard_whose_fault_point_is_gone_says_so(self):
+        guard = self.new_build() / f"csnake-guards/{CONFIRMED}.yml"
+        guard.write_text(guard.read_text().replace("Serve (src/shop.cc)", "Deleted (src/deleted.cc)"))
+        said = output(guard.parents[1], "guard", "--run", str(guard), code=3)
+        self.assertRegex(said, r"^INCONCLUSIVE: .* no fault point any more at Deleted \(src/deleted.cc\)")
 
 
 if __name__ == "__main__":
