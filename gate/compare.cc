@@ -35,6 +35,8 @@ class Older {
     if (by_place_.empty()) IndexPlaces();
     std::set<size_t> near = Near(now.loops);
     if (same_id != by_id_.end()) near.insert(same_id->second);
+    for (const std::string& id : now.former_ids)
+      if (const auto former = by_id_.find(id); former != by_id_.end()) near.insert(former->second);
     if (now.margin) near.insert(outages_.begin(), outages_.end());
     return near;
   }

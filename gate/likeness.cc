@@ -90,8 +90,11 @@ double Likeness(const Story& before, const Story& now, const Places& code) {
   if (same_id) return kById;
   if (!before.prevented_by.empty() && !now.prevented_by.empty()) return kByLine;
   if (ShareLoops(before.loops, now.loops, code)) return kByLoops;
-  if (!before.margin || !now.margin || before.margin->soak != now.margin->soak) return 0;
-  if (before.prevented_by.empty() && std::ranges::count(now.former_ids, before.id) > 0) return kByFormerId;
+  const bool had_id = std::ranges::count(now.former_ids, before.id) > 0;
+  // No cycle is attached to an outage without a line, though one that the project knows may persist in it as a whole.
+  if (!before.margin) return had_id && now.prevented_by.empty() ? kByFormerId : 0;
+  if (!now.margin || before.margin->soak != now.margin->soak) return 0;
+  if (had_id && before.prevented_by.empty()) return kByFormerId;
   return LikenessOfErrors(before, now, ShareCause(before, *before.margin, now, code), code);
 }
 

@@ -122,6 +122,25 @@ TEST(Outages, ATimeOutThatTheEntryLacksNeedsItsTriggerOrItsLoop) {
   EXPECT_EQ(After(before, Campaign("b", {other})), Statuses{Status::kKnown});
 }
 
+TEST(Outages, AKnownCycleCoversAnOutageInWhichItPersistsUntilAnotherLineExplainsIt) {
+  model::Findings findings;
+  findings.edges.resize(2);
+  findings.edges[0].cause = findings.edges[1].effect = kAppend;
+  findings.edges[1].cause = findings.edges[0].effect = kFailed;
+  findings.cycles = {{.edges = {0, 1}}};
+  findings.clusters = {{.id = "c-cycle", .cycles = {0}}};
+  const auto before = StoriesOf(Code(), findings);
+  findings.cycles.push_back({.verdict = model::Verdict::kConfirmed});
+  findings.clusters.push_back({.id = "c-outage", .cycles = {1}, .confirmation = 0});
+  const auto status_of = [&](const model::Confirmation& outage) {
+    findings.confirmations = {outage};
+    return After(before, StoriesOf(Code(), findings)).back();
+  };
+  EXPECT_EQ(status_of(Outage({}, {kFailed, kAppend})), Status::kKnown);
+  EXPECT_EQ(status_of(Outage({}, {kRefused, kAppend})), Status::kNew);
+  EXPECT_EQ(status_of(Outage({kLag}, {kLag, kFailed, kAppend})), Status::kNew);
+}
+
 TEST(Outages, ACycleThroughAPlaceThatIsGoneIsNotFixedButCanBePruned) {
   const Known known{.baseline = {.stories = {{.id = "c-a", .loops = {{"Log", "src/log.cc", "return NULL"}}}}}};
   const Finding finding = Judge(known, {}, CodeOf(Code()), {}).findings.at(0);
