@@ -9,7 +9,6 @@
 #include <tuple>
 #include <utility>
 
-#include "campaign/confirmations.h"
 #include "campaign/soak_story.h"
 #include "fca/calibration.h"
 #include "fca/edges.h"
@@ -121,7 +120,7 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   analysis->trials = trials->size();
-  AddSoaks(analysis->catalogue, ConfirmationsOf(*trials), *trials, analysis->findings);
+  AddSoaks(analysis->catalogue, soak::Conclude(analysis->catalogue, *trials), *trials, analysis->findings);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
   return analysis;
 }

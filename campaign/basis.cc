@@ -8,12 +8,12 @@
 #include <utility>
 
 #include "campaign/analysis.h"
-#include "campaign/confirmations.h"
-#include "campaign/feedback.h"
-#include "campaign/load_check.h"
 #include "campaign/possible.h"
-#include "campaign/shard.h"
+#include "model/shard.h"
 #include "runner/soak.h"
+#include "soak/conclusions.h"
+#include "soak/confirm.h"
+#include "soak/load_check.h"
 #include "store/losses.h"
 
 namespace csnake::campaign {
@@ -77,50 +77,18 @@ Result<void> AddExperiments(const config::Config& config, const store::Campaign&
   return {};
 }
 
-// Whether the series of fresh systems that `fresh` belongs to came to an answer. A control that fails too is no
-// answer: it shows only that the machine was busy, or the load too high.
-bool IsAnswered(const Trial& fresh, std::span<const Trial> trials) {
-  if (fresh.outcome == Outcome::kRecovered || fresh.outcome == Outcome::kDown || LacksFeedback(trials, fresh))
-    return true;
-  const auto supports = [&](const Trial& other) {
-    if (!other.fresh || other.repeat / kSeries != fresh.repeat / kSeries) return false;
-    if (!IsControl(other.repeat)) return other.trigger == fresh.trigger && other.outcome == Outcome::kStayed;
-    return other.trigger.length_ns == fresh.trigger.length_ns && !FailsToo(other, fresh.persists);
-  };
-  return std::ranges::count_if(trials, supports) >= kSeries;
-}
-
-// `trials` are of one setup. One series answers for all triggers that lead to the same outage.
-std::vector<Trial> Unconfirmed(std::span<const Trial> trials) {
-  std::vector<const Trial*> answered, stayed;
-  for (const Trial& trial : trials) {
-    if (!trial.trigger.IsFromOutside()) continue;
-    if (trial.fresh && IsAnswered(trial, trials)) answered.push_back(&trial);
-    if (trial.outcome == Outcome::kStayed && !LacksFeedback(trials, trial)) stayed.push_back(&trial);
-  }
-  const auto has_answer = [&](const Trial* trial) {
-    return std::ranges::any_of(answered, [&](const Trial* one) { return SameTrigger(one->trigger, trial->trigger); });
-  };
-  std::vector<Trial> open;
-  for (const Trial* trial : stayed)
-    if (std::ranges::none_of(stayed, [&](const Trial* other) {
-          return (other == trial || SameCascade(other->persists, trial->persists)) && has_answer(other);
-        }))
-      open.push_back(*trial);
-  return open;
-}
-
 void AddTrials(std::span<const Trial> trials, model::SoakBasis& soak) {
   for (const Trial& trial : trials) {
-    if (trial.trigger.IsNothing()) continue;
+    if (trial.trigger.IsNothing() || !trial.knocked_out.empty()) continue;
     if (trial.outcome == Outcome::kNotMade)
       ++soak.not_made;
     else
       ++(trial.outcome == Outcome::kUndecided ? soak.undecided : soak.trials);
   }
-  soak.fails_by_itself = FailsByItself(trials, soak.setup);
-  soak.unconfirmed = Unconfirmed(trials);
-  if (FollowsAnswers(trials, soak.setup)) soak.notes.emplace_back(kFollowsAnswers);
+  soak.fails_by_itself = soak::FailsByItself(soak::TrialsOf(trials, soak.setup));
+  // Whether an outage is confirmed does not depend on its fault points, only its explanation does.
+  soak.unconfirmed = soak::Conclude({}, trials).unconfirmed;
+  if (soak::FollowsAnswers(trials, soak.setup)) soak.notes.emplace_back(soak::kFollowsAnswers);
 }
 
 // Each shard has a sweep of its own.
@@ -142,7 +110,7 @@ std::vector<std::string> MissingShards(std::span<const store::Sweep> sweeps) {
     if (sweep.shards == shards) there.insert(sweep.shard);
   std::vector<std::string> missing;
   for (uint64_t number = 1; number <= shards && missing.size() < kMost; ++number)
-    if (!there.contains(number)) missing.push_back(ToText(Shard{number, shards}));
+    if (!there.contains(number)) missing.push_back(ToText(model::Shard{number, shards}));
   return missing;
 }
 

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <vector>
 
-#include "campaign/confirmations.h"
 #include "impact/stale.h"
 #include "runner/profile.h"
 #include "store/sweeps.h"
+#include "store/trial_key.h"
 
 namespace csnake::campaign {
 namespace {
@@ -108,22 +109,26 @@ Result<void> AddTime(const store::Campaign& in, store::Campaign& out) {
   return out.WriteMeta(meta);
 }
 
-// Fresh trials belong to series: those of `in` come after those of `out`.
+// The union of both. Two shards may have carried out the same plan, such as a control; then both trials count.
 Result<size_t> MergeTrials(const store::Campaign& in, store::Campaign& out) {
   const auto from = in.ReadTrials(), there = out.ReadTrials();
   if (!from || !there) return std::unexpected(from ? there.error() : from.error());
-  int series = 0;
-  for (const model::Trial& trial : *there)
-    if (trial.fresh) series = std::max(series, trial.repeat / kSeries + 1);
+  std::set<store::TrialKey> taken;
+  for (const model::Trial& trial : *there) taken.insert(store::KeyOf(trial));
   size_t added = 0;
   for (model::Trial trial : *from) {
-    const bool known = std::ranges::any_of(*there, [&](model::Trial other) {
-      if (trial.fresh && other.fresh && other.repeat % kSeries == trial.repeat % kSeries) other.repeat = trial.repeat;
-      return other == trial;
+    const bool known = std::ranges::any_of(*there, [&](const model::Trial& other) {
+      if (other.made_ns != trial.made_ns || other.trigger != trial.trigger) return false;
+      model::Trial renumbered = other;
+      renumbered.repeat = trial.repeat;
+      return renumbered == trial;
     });
     if (known) continue;
-    if (trial.fresh) trial.repeat += series * kSeries;
-    if (auto good = out.WriteTrial(trial); !good) return std::unexpected(good.error());
+    auto record = in.ReadTrialRecord(trial);
+    if (!record) return std::unexpected(record.error());
+    while (!taken.insert(store::KeyOf(trial)).second) ++trial.repeat;
+    if (*record) (*record)->plan.repeat = trial.repeat;
+    if (auto good = out.WriteTrial(trial, *record ? &**record : nullptr); !good) return std::unexpected(good.error());
     ++added;
   }
   return added;

@@ -125,12 +125,12 @@ class Phases {
   }
 
   void Soaks() {
-    SoakOptions options{.soaks = "", .sweep = renewal_.sweep, .seed = options_.tests.run.seed};
-    options.sweep.shard = options_.tests.aim.shard;
+    SoakOptions options{.session = {.sweep = renewal_.sweep}, .seed = options_.tests.run.seed};
+    options.session.sweep.shard = options_.tests.aim.shard;
     if (budget_.time_ns > 0)
-      options.budget_ns = std::max<int64_t>(1, left_ns() - later_ns());
+      options.session.budget_ns = std::max<int64_t>(1, left_ns() - later_ns());
     else if (budget_.runs > 0)
-      options.budget_ns = kSoaksNs;
+      options.session.budget_ns = kSoaksNs;
     auto soaked = RunSoaks(config_, options, campaign_, sink_, stop_);
     if (!soaked) {
       report_.failed = soaked.error();

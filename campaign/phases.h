@@ -24,7 +24,7 @@ struct CampaignOptions {
 
 struct CampaignReport {
   TestReport tests = {};
-  std::optional<SoakReport> soaks = {};  // Absent: there was nothing to try with them, or they were not begun.
+  std::optional<soak::Report> soaks = {};  // Absent: there was nothing to try with them, or they were not begun.
   // Why there are no soak trials, though there should be. What the tests showed stands.
   std::optional<model::Error> failed = {};
   bool interrupted = false;

@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "campaign/shard.h"
 #include "config/config.h"
 #include "model/run.h"
+#include "model/shard.h"
 #include "model/site.h"
 #include "runner/profile.h"
 
@@ -40,7 +40,7 @@ struct Aim {
       {};  // It is one of these, or it is made in another test than known_tests.
   std::set<std::string> known_tests = {};
   Depth depth = {};  // Of `sites` in known_tests.
-  Shard shard = {};
+  model::Shard shard = {};
 
   bool Takes(const model::Catalogue& catalogue, const model::Site& site, const std::string& test) const;
 };

@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "campaign/analysis.h"
-#include "campaign/confirmations.h"
 #include "campaign/experiments.h"
 #include "campaign/soak_story.h"
 #include "model/ordinary.h"
@@ -40,7 +39,8 @@ Result<std::vector<runner::WorkloadProfile>> ReadProfiles(const store::Campaign&
 Result<std::set<model::SiteId>> ReadSuspects(const store::Campaign& campaign, const config::Config& config) {
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
-  if (ConfirmationsOf(*trials).empty()) return {};  // Spares the analysis.
+  if (std::ranges::count(*trials, model::TrialRole::kControl, &model::Trial::role) == 0)
+    return {};  // Spares the analysis.
   const auto analysis = Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   return SuspectsOf(analysis->findings);
@@ -87,7 +87,7 @@ Result<Possible> FindPossible(const config::Config& config, const std::string& t
                             .delay_max_total_ns = config.delay_max_total_ns,
                             .exclusions = config.exclusions,
                             .aim = aim});
-  if (possible.plan.experiments.empty() && aim.shard != Shard{})
+  if (possible.plan.experiments.empty() && aim.shard != model::Shard{})
     return Fail(Code::kNothingToTest,
                 "no fault that is wanted and reached falls into shard " + ToText(aim.shard) + ": take fewer shards");
   if (possible.plan.experiments.empty())

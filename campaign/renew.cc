@@ -6,10 +6,6 @@
 
 #include "campaign/analysis.h"
 #include "campaign/basis.h"
-#include "campaign/confirmations.h"
-#include "campaign/feedback.h"
-#include "campaign/sweep_log.h"
-#include "campaign/trigger_cover.h"
 #include "impact/affected.h"
 #include "impact/build_difference.h"
 #include "impact/revision_changes.h"
@@ -18,6 +14,8 @@
 #include "runner/project.h"
 #include "runner/revision.h"
 #include "runner/soak.h"
+#include "soak/sweep_log.h"
+#include "soak/trigger_cover.h"
 
 namespace csnake::campaign {
 namespace {
@@ -52,32 +50,29 @@ void AddFindings(const Affected& affected, const model::Findings& findings, bool
 
 // What soak trials are worth making again. The loads of soaks run code that no test enters, and only a soak's survey
 // tells which.
-Result<SweepOptions> SweepFor(const Affected& affected, const store::Campaign& campaign) {
+Result<soak::SweepOptions> SweepFor(const Affected& affected, const store::Campaign& campaign) {
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
-  SweepOptions sweep{.only = std::set<model::SiteId>()};
+  soak::SweepOptions sweep{.only = std::set<model::SiteId>()};
   if (affected.functions == 0) return sweep;
-  TriggerCover triggers = CoverErrors(*trials);
+  soak::TriggerCover triggers = soak::CoverErrors(*trials);
   sweep.events = std::move(triggers.events);
   sweep.only = affected.sites;
   sweep.only->merge(triggers.sites);
   return sweep;
 }
 
-// Forgets trials that are made again, and those with other triggers that led to the same outages; and long stalls,
-// which would speak against the feedback of a new outage (feedback.h) though the old build survived them.
-Result<void> ForgetTrials(const SweepOptions& sweep, const std::vector<model::Confirmation>& outages,
+// Forgets trials that are made again, and those with other triggers that led to the same outages.
+Result<void> ForgetTrials(const soak::SweepOptions& sweep, const std::vector<model::Confirmation>& outages,
                           store::Campaign& campaign) {
   const auto again = [&](const model::Trigger& trigger) {
     return trigger.fault ? sweep.only->contains(trigger.fault->site) : sweep.events.contains(trigger.event);
   };
   return campaign.ForgetTrials([&](const model::Trial& trial) {
-    if (!sweep.only->empty() && IsSurvivedStall(trial)) return true;
-    return again(trial.trigger) || (trial.outcome == model::Outcome::kStayed &&
-                                    std::ranges::any_of(outages, [&](const model::Confirmation& outage) {
-                                      return again(outage.trigger) && outage.setup == trial.setup &&
-                                             SameCascade(outage.persists, trial.persists);
-                                    }));
+    const auto is_its = [&](const model::Trigger& other) { return soak::SameTrigger(other, trial.trigger); };
+    return again(trial.trigger) || std::ranges::any_of(outages, [&](const model::Confirmation& outage) {
+             return again(outage.trigger) && outage.setup == trial.setup && std::ranges::any_of(outage.others, is_its);
+           });
   });
 }
 
@@ -227,7 +222,7 @@ class Renewer {
         if (auto good = campaign_.ForgetRuns(test); !good) return good;
     // The trials that are kept must not pass for this build if the campaign ends before its soaks begin.
     if (!sweep->only->empty() || !sweep->events.empty())
-      if (const auto log = SweepLog::Begin(SetupsOf(config_), *sweep, campaign_); !log)
+      if (const auto log = soak::SweepLog::Begin(SetupsOf(config_), *sweep, campaign_); !log)
         return std::unexpected(log.error());
     if (auto good = ForgetTrials(*sweep, findings.confirmations, campaign_); !good) return good;
     const auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_, programs_);
@@ -242,7 +237,7 @@ class Renewer {
   }
 
   // A soak without trials is new, or has lost them: nothing is known that could narrow its sweep.
-  Result<void> SweepUntried(SweepOptions& sweep) const {
+  Result<void> SweepUntried(soak::SweepOptions& sweep) const {
     const auto trials = campaign_.ReadTrials();
     if (!trials) return std::unexpected(trials.error());
     for (const config::Soak& soak : config_.soaks)

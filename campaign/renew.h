@@ -12,10 +12,10 @@
 #include <string>
 
 #include "campaign/plan.h"
-#include "campaign/soak_strategy.h"
 #include "config/config.h"
 #include "impact/follow_up.h"
 #include "runner/progress.h"
+#include "soak/stages.h"
 #include "store/campaign.h"
 
 namespace csnake::campaign {
@@ -23,7 +23,7 @@ namespace csnake::campaign {
 struct Renewal {
   std::optional<std::set<model::SiteId>> only = {};  // Faults that are worth trying; absent: all.
   std::set<std::string> known_tests = {};  // With `only`: in all other tests, which are new or changed, every fault is.
-  SweepOptions sweep = {};                 // The same for soak trials, where some triggers are worth trying besides.
+  soak::SweepOptions sweep = {};           // The same for soak trials, where some triggers are worth trying besides.
   Depth depth = {};                        // With `only`: in how many of the known tests.
   bool then_the_rest = false;              // With `only`: when these are done, all that is missing is tried.
   impact::Links links = {};                // With `only`: the edges from before the change.

@@ -4,16 +4,16 @@
 // taken port or one busy night would leave every later gate inconclusive.
 #pragma once
 
-#include "campaign/soak_strategy.h"
 #include "config/config.h"
 #include "runner/progress.h"
+#include "soak/stages.h"
 #include "store/campaign.h"
 
 namespace csnake::campaign {
 
 // Forgets trials that say nothing because systems without a trigger failed too, and adds to `sweep` what each soak
 // with a gap needs. Errors: those of the store.
-model::Result<void> ReopenSoaks(const config::Config& config, SweepOptions& sweep, store::Campaign& campaign,
+model::Result<void> ReopenSoaks(const config::Config& config, soak::SweepOptions& sweep, store::Campaign& campaign,
                                 runner::ProgressSink& sink);
 
 }  // namespace csnake::campaign

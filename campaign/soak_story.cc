@@ -7,7 +7,7 @@
 #include <set>
 #include <tuple>
 
-#include "campaign/confirmations.h"
+#include "campaign/earlier_outages.h"
 #include "campaign/tuning.h"
 #include "model/ids.h"
 #include "stitcher/clarity.h"
@@ -18,65 +18,35 @@ namespace {
 using model::Fault;
 using model::Verdict;
 
-// The faults that were really made or seen: structural hops follow from the code.
-std::vector<Fault> MeasuredFaults(const model::Findings& findings, const model::Cycle& cycle) {
-  std::vector<Fault> faults;
-  for (const size_t index : cycle.edges)
-    if (!model::IsStructural(findings.edges[index].type)) faults.push_back(findings.edges[index].cause);
-  return faults;
+bool PassesThrough(const model::Findings& findings, const model::Cycle& cycle, const Fault& fault) {
+  return std::ranges::any_of(cycle.edges, [&](size_t index) {
+    const model::Edge& edge = findings.edges[index];
+    return edge.cause == fault || std::ranges::count(edge.mediators, fault, &model::Mediator::fault) > 0;
+  });
 }
 
-// An error is on the way, which says why, and all that happens keeps occurring, or began the outage. A loop that could
-// have begun it as well, and has no more to do since then, does not keep the system down.
-bool Explains(const model::Findings& findings, const model::Cycle& cycle, const model::Confirmation& outage) {
-  std::vector<Fault> faults = MeasuredFaults(findings, cycle);
-  for (const size_t index : cycle.edges)
-    for (const model::Mediator& mediator : findings.edges[index].mediators) faults.push_back(mediator.fault);
-  const bool has_error =
-      std::ranges::any_of(faults, [](const Fault& fault) { return fault.kind != model::Kind::kDelay; });
-  return has_error && std::ranges::all_of(faults, [&](const Fault& fault) {
-           return std::ranges::find(outage.persists, fault) != outage.persists.end() ||
-                  (fault.kind == model::Kind::kDelay && outage.trigger.fault == fault);
-         });
-}
-
-// A finding that no cycle explains: named by the work that keeps being done, or by the errors when there is none.
-std::string FingerprintOf(const model::Confirmation& outage) {
-  std::set<model::SiteId> loops, errors;
-  for (const Fault& fault : outage.persists) (fault.kind == model::Kind::kDelay ? loops : errors).insert(fault.site);
-  uint64_t hash = model::kHashSeed;
-  for (const model::SiteId site : loops.empty() ? errors : loops) hash = model::HashMix(hash, site.value);
-  return model::ToHex(hash);
-}
-
-// Where its error and its loop stand among what persists: time-outs come first there, and the loops that take the most
-// time. The trigger says little, since a stall of any loop on the same thread or under the same lock does the same.
-size_t PlaceOf(const model::Findings& findings, const model::Cycle& cycle, const model::Confirmation& outage) {
-  size_t sum = 0;
-  for (const Fault& fault : MeasuredFaults(findings, cycle))
-    sum += static_cast<size_t>(std::ranges::find(outage.persists, fault) - outage.persists.begin());
-  return sum;
-}
-
-// The cluster and its cycle that tell the outage with the fewest steps, and by what is strongest in it.
-struct Place {
-  size_t cluster = 0;
-  size_t cycle = 0;  // In Cluster::cycles.
-};
-std::optional<Place> FindExplanation(const model::Catalogue& catalogue, const model::Findings& findings,
-                                     const model::Confirmation& outage) {
+// The cycle through the line to repair, among those with a loop that has more to do in the outage: the one whose loop
+// takes most time there, and then the clearest.
+std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Findings& findings,
+                             const model::Confirmation& outage) {
+  if (outage.prevented_by.empty()) return std::nullopt;
+  const Fault& lead = outage.prevented_by.front().fault;
   std::optional<Place> best;
-  std::tuple<int, int, bool, size_t, stitcher::Clarity> least;
+  std::pair<ptrdiff_t, stitcher::Clarity> least;
   for (size_t c = 0; c < findings.clusters.size(); ++c) {
     const model::Cluster& cluster = findings.clusters[c];
-    // Two outages with other errors must not share an id: the gate would take the second for known.
-    if (cluster.confirmation && !SameCascade(findings.confirmations[*cluster.confirmation].persists, outage.persists))
+    // Outages with different lines to repair must not share an id: the gate would take the second for known.
+    if (const auto* other = cluster.confirmation ? &findings.confirmations[*cluster.confirmation] : nullptr;
+        other != nullptr && (other->prevented_by.empty() || other->prevented_by.front().fault != lead))
       continue;
     for (size_t i = 0; i < cluster.cycles.size(); ++i) {
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];
-      if (!Explains(findings, cycle, outage)) continue;
-      const stitcher::Clarity clarity = stitcher::ClarityOf(catalogue, findings.edges, cycle);
-      const std::tuple cost(clarity.missing, clarity.steps, clarity.vague, PlaceOf(findings, cycle, outage), clarity);
+      if (!PassesThrough(findings, cycle, lead)) continue;
+      const auto work =
+          std::ranges::find_first_of(outage.persists, MeasuredFaults(findings, cycle),
+                                     [](const Fault& a, const Fault& b) { return a == b && !model::IsError(a.kind); });
+      if (work == outage.persists.end()) continue;
+      const std::pair cost(work - outage.persists.begin(), stitcher::ClarityOf(catalogue, findings.edges, cycle));
       if (best && cost >= least) continue;
       best = Place{c, i};
       least = cost;
@@ -85,12 +55,27 @@ std::optional<Place> FindExplanation(const model::Catalogue& catalogue, const mo
   return best;
 }
 
+// A finding without a cycle is named by its line to repair. Without one, its failures name it, or else its work.
+std::string FingerprintOf(const model::Confirmation& outage) {
+  std::set<model::SiteId> sites;
+  if (!outage.prevented_by.empty())
+    sites.insert(outage.prevented_by.front().fault.site);
+  else
+    for (const model::Rate& rate : outage.failures.empty() ? outage.work : outage.failures)
+      sites.insert(rate.fault.site);
+  if (sites.empty()) return EarlierFingerprintOf(outage);
+  uint64_t hash = model::kHashSeed;
+  for (const model::SiteId site : sites) hash = model::HashMix(hash, site.value);
+  return model::ToHex(hash);
+}
+
 // Whether soaks had what the finding needs and came back each time: its delays were triggers, its
 // errors occurred, all recovered.
 bool Recovers(const model::Findings& findings, const model::Cycle& cycle, const std::vector<model::Trial>& trials) {
   const auto faults = MeasuredFaults(findings, cycle);
   bool seen = false;
   for (const model::Trial& trial : trials) {
+    if (!trial.knocked_out.empty()) continue;
     if (!trial.trigger.fault || std::ranges::find(faults, *trial.trigger.fault) == faults.end()) continue;
     const bool all = std::ranges::all_of(faults, [&](const Fault& fault) {
       return fault == *trial.trigger.fault || std::ranges::find(trial.rose, fault) != trial.rose.end();
@@ -126,14 +111,16 @@ int RankOf(const model::Findings& findings, const model::Cluster& cluster) {
 
 }  // namespace
 
-void AddSoaks(const model::Catalogue& catalogue, std::vector<model::Confirmation> confirmations,
-              const std::vector<model::Trial>& trials, model::Findings& findings) {
-  findings.confirmations = std::move(confirmations);
+void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, const std::vector<model::Trial>& trials,
+              model::Findings& findings) {
+  findings.confirmations = std::move(conclusions.confirmed);
+  findings.damage = std::move(conclusions.damage);
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
-    if (const auto place = FindExplanation(catalogue, findings, outage)) {
-      LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
-               findings.confirmations[i].course);
+    if (const auto place = (outage.earlier ? EarlierCycleOf : CycleOf)(catalogue, findings, outage)) {
+      if (outage.earlier)
+        LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
+                 findings.confirmations[i].course);
       // The same cascade under another load: it stands there once for each.
       if (findings.clusters[place->cluster].confirmation) {
         const model::Cluster& told = findings.clusters[place->cluster];
@@ -166,8 +153,10 @@ std::set<model::SiteId> SuspectsOf(const model::Findings& findings) {
   std::set<model::SiteId> suspects;
   for (const model::Cluster& cluster : findings.clusters) {
     if (!cluster.confirmation || !findings.cycles[cluster.cycles.front()].edges.empty()) continue;
+    const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
+    if (!outage.prevented_by.empty()) suspects.insert(outage.prevented_by.front().fault.site);
     size_t errors = 0, loops = 0;
-    for (const Fault& fault : findings.confirmations[*cluster.confirmation].persists)
+    for (const Fault& fault : outage.persists)
       if (model::IsError(fault.kind) ? errors++ < kSuspectErrors : loops++ < kSuspectLoops) suspects.insert(fault.site);
   }
   return suspects;

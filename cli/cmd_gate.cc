@@ -131,7 +131,7 @@ class GateCommand final : public Command {
     if (!budget_.empty() && !budget)
       return model::Fail(model::Code::kInvalidArgument,
                          "cannot read --budget " + budget_ + ": write 15m, 500runs or 500runs/15m");
-    const auto shard = campaign::ShardFromText(shard_);
+    const auto shard = model::ShardFromText(shard_);
     if (!shard) return std::unexpected(shard.error());
     if (!budget && since.empty() && !shard_.empty())
       return model::Fail(model::Code::kInvalidArgument,

@@ -5,8 +5,6 @@
 #include <filesystem>
 #include <string_view>
 
-#include "campaign/again.h"
-#include "campaign/soak_campaign.h"
 #include "cli/command.h"
 #include "cli/interrupt.h"
 #include "cli/known.h"
@@ -14,6 +12,7 @@
 #include "gate/guard.h"
 #include "report/log_text.h"
 #include "runner/project.h"
+#include "soak/real_world.h"
 
 namespace csnake::cli {
 namespace {
@@ -21,7 +20,7 @@ namespace {
 using model::Result;
 
 // A repaired system comes back, and a busy machine may keep it down once.
-constexpr campaign::AgainRule kRule{.stays = 2, .recoveries = 1};
+constexpr soak::Rule kRule{.stays = 2, .recoveries = 1, .controls = 1};
 
 // The inside of a quoted argument of CMake.
 std::string CmakeText(const std::string& text) {
@@ -94,8 +93,9 @@ class GuardCommand final : public Command {
     const std::string file = "csnake-guards/" + story.id + ".yml";
     std::error_code ignored;
     std::filesystem::create_directories(std::filesystem::path(config.root) / "csnake-guards", ignored);
-    auto guard = gate::GuardOf(now->analysis.catalogue, campaign::Surely(now->analysis.findings.confirmations[*outage]),
-                               story.id, story.words);
+    model::Confirmation confirmed = now->analysis.findings.confirmations[*outage];
+    confirmed.trigger = soak::Surely(confirmed.trigger);
+    auto guard = gate::GuardOf(now->analysis.catalogue, confirmed, story.id, story.words);
     // A guard is run in other checkouts.
     if (std::string& program = guard.trigger.program; !program.empty())
       program = std::filesystem::proximate(program, config.root, ignored);
@@ -116,41 +116,42 @@ class GuardCommand final : public Command {
     ProgressLine progress(globals.verbosity);
     runner::Project project;
     if (const auto good = runner::AddPrograms(config, project, progress); !good) return Report(good.error());
-    if (const auto good = runner::CheckInstrumented(project); !good) return Report(good.error());
-    const auto trigger = gate::TriggerIn(*guard, project.catalogue);
+    const auto hooked = runner::CheckInstrumented(project);
+    soak::Sites sites(config.root, std::move(project));
+    // The fault point may be in a program that only the soak's script names.
+    if (!hooked || !gate::TriggerIn(*guard, *sites.Now())) {
+      const auto started = soak::LearnPrograms(config, guard->setup, sites, Interrupted());
+      if (!started && started.error().code == model::Code::kInterrupted) return Report(started.error());
+      if (!hooked && sites.Now()->sites.empty()) return Report(hooked.error());
+    }
+    auto trigger = gate::TriggerIn(*guard, *sites.Now());
     if (!trigger) {
       Print("INCONCLUSIVE: " + report::OneLine(trigger.error().message) + "\n");
       return kInconclusive;
     }
-    model::Confirmation outage;
-    outage.setup = guard->setup;
-    outage.trigger = *trigger;
     std::error_code ignored;
-    if (std::string& program = outage.trigger.program; !program.empty())
+    if (std::string& program = trigger->program; !program.empty())
       program = std::filesystem::weakly_canonical(std::filesystem::path(config.root) / program, ignored);
-    return Judge(config, project.catalogue, outage, *guard);
+    const auto make = soak::TrialMaker(config, sites, Interrupted());
+    return make ? Judge(*make, *trigger, *guard) : Report(make.error());
   }
 
-  static int Judge(const config::Config& config, const model::Catalogue& catalogue, const model::Confirmation& outage,
-                   const gate::Guard& guard) {
-    const auto make = [&](const model::Confirmation& one) {
-      auto trial = campaign::Repeat(config, catalogue, one, Interrupted());
+  static int Judge(const soak::MakeTrial& make, const model::Trigger& trigger, const gate::Guard& guard) {
+    const auto answer = soak::Ask(guard.setup, trigger, kRule, [&](const model::TrialPlan& plan) {
+      auto trial = make(plan);
       if (trial)
-        Print(fmt::format("{}: {}{}\n", one.trigger.IsNothing() ? "without the trigger" : "with the trigger",
+        Print(fmt::format("{}: {}{}\n", plan.trigger.IsNothing() ? "without the trigger" : "with the trigger",
                           model::ToName(trial->outcome), trial->note.empty() ? "" : ": " + trial->note));
       return trial;
-    };
-    const auto answer = campaign::HappensAgain(outage, kRule, make);
+    });
     if (!answer) return Report(answer.error());
-    switch (answer->again) {
-      case campaign::Again::kHappens:
-        Print(fmt::format("FAILED: the metastable failure {} is back: {}\n", guard.id, guard.story));
-        return kFindings;
-      case campaign::Again::kUndecided:
-        Print("INCONCLUSIVE: " + answer->why + "\n");
-        return kInconclusive;
-      case campaign::Again::kRecovers:
-        break;
+    if (answer->answer == soak::Answer::kConfirmed) {
+      Print(fmt::format("FAILED: the metastable failure {} is back: {}\n", guard.id, guard.story));
+      return kFindings;
+    }
+    if (answer->answer != soak::Answer::kRefuted) {
+      Print("INCONCLUSIVE: " + answer->why + "\n");
+      return kInconclusive;
     }
     if (!gate::HadItsLoad(guard, answer->last)) return ReportLowLoad(guard, answer->last);
     Print(fmt::format("PASSED: the system recovers: {} is not back\n", guard.id));

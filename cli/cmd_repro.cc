@@ -5,7 +5,6 @@
 #include <cstdlib>
 
 #include "campaign/analysis.h"
-#include "campaign/soak_campaign.h"
 #include "cli/command.h"
 #include "cli/interrupt.h"
 #include "report/outage.h"
@@ -13,6 +12,7 @@
 #include "report/timeline.h"
 #include "runner/repro.h"
 #include "runner/run_directories.h"
+#include "soak/real_world.h"
 
 namespace csnake::cli {
 namespace {
@@ -74,8 +74,11 @@ class ReproCommand final : public Command {
     const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
     Print(fmt::format("# {}: {}\n", report::NameOf(outage.setup), report::NameOf(outage.trigger, name)));
     CatchInterrupts();
+    soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
+    const auto make = soak::TrialMaker(config, sites, Interrupted());
+    if (!make) return Report(make.error());
     for (int i = 0; i < times_; ++i) {
-      const auto trial = campaign::Repeat(config, analysis.catalogue, outage, Interrupted());
+      const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});
       if (!trial) return Report(trial.error());
       Print(fmt::format(
           "# trial {} of {}: {}{}\n{}", i + 1, times_, model::ToName(trial->outcome),

@@ -35,13 +35,16 @@ class SoakCommand final : public Command {
         "--jobs", jobs_,
         "Systems that run at once: a number, or auto: as many as the processors can take (default: auto, but "
         "at most run.jobs of csnake.yml)");
-    app.add_option("--untriggered", options_.sweep.untriggered,
+    app.add_option("--untriggered", options_.session.sweep.untriggered,
                    "Only run this many controls (trials without a trigger) in each soak, to measure false alarms")
         ->check(CLI::Range(1, 100'000));
-    app.add_flag("--until-confirmed", options_.until_confirmed,
-                 "End when the first metastable failure is confirmed, before the search for its tipping point");
+    app.add_flag("--until-confirmed", options_.session.until_confirmed,
+                 "End when the first metastable failure is confirmed and its knock-outs are made");
     AddShard(app, shard_);
     app.add_flag("--fresh", options_.fresh, "Discard the stored trials of all soaks");
+    app.add_flag("--judge-again", judge_again_,
+                 "Make no trial: judge the records of the stored trials again, by the rules of this release")
+        ->excludes("--fresh");
   }
 
   int Run(const Globals& globals) override {
@@ -52,6 +55,7 @@ class SoakCommand final : public Command {
     if (const auto good = ReadOptions(*config); !good) return Report(good.error());
     auto campaign = store::Campaign::Open(config->root, store::OpenMode::kWrite);
     if (!campaign) return Report(campaign.error());
+    if (judge_again_) return JudgeAgain(globals, *config, **campaign);
     CatchInterrupts();
     ProgressLine progress(globals.verbosity, config->root);
     if (globals.seed_given) options_.seed = globals.seed;
@@ -59,12 +63,11 @@ class SoakCommand final : public Command {
     if (!report) return Report(report.error());
     const auto catalogue = (*campaign)->ReadCatalogue();
     if (!catalogue) return Report(catalogue.error());
-    if (globals.verbosity > 0 && !globals.json()) Print(report::TrialList(*catalogue, report->trials));
-    Print(globals.json() ? SoakJson(*catalogue, *report) : SoakText(*catalogue, *report, TerminalWidth()));
+    Show(globals, *catalogue, *report);
     if (report->interrupted)
       return Report({model::Code::kInterrupted, "interrupted; the same command continues where it was"});
     if (report->trials.empty())
-      return Report({model::Code::kNothingToTest, options_.sweep.only && report->left == 0
+      return Report({model::Code::kNothingToTest, options_.session.sweep.only && report->left == 0
                                                       ? "no soak reaches the chosen faults while it is healthy; "
                                                         "without FP and --fault all that are reached are tried"
                                                       : "no trial ended in time: give a longer --budget"});
@@ -72,18 +75,40 @@ class SoakCommand final : public Command {
   }
 
  private:
+  static void Show(const Globals& globals, const model::Catalogue& catalogue, const soak::Report& report) {
+    if (globals.verbosity > 0 && !globals.json()) Print(report::TrialList(catalogue, report.trials));
+    Print(globals.json() ? SoakJson(catalogue, report) : SoakText(catalogue, report, TerminalWidth()));
+  }
+
+  int JudgeAgain(const Globals& globals, const config::Config& config, store::Campaign& campaign) const {
+    const auto setups = campaign::ChosenSetups(config, options_.soaks);
+    if (!setups) return Report(setups.error());
+    const auto judged = soak::JudgeAgain(*setups, campaign);
+    if (!judged) return Report(judged.error());
+    if (judged->trials == 0)
+      return Report({model::Code::kNothingToTest, "no stored trial has a record; `csnake soak` makes some"});
+    const auto catalogue = campaign.ReadCatalogue();
+    if (!catalogue) return Report(catalogue.error());
+    auto report = soak::ReportOf(*catalogue, *setups, campaign);
+    if (!report) return Report(report.error());
+    report->notes.push_back(fmt::format("{} trials were judged again, and {} of them have another outcome",
+                                        judged->trials, judged->changed));
+    Show(globals, *catalogue, *report);
+    return kPass;
+  }
+
   model::Result<void> ReadOptions(const config::Config& config) {
     if (!budget_.empty()) {
       const auto budget = config::ParseBudget(budget_);
       if (!budget || budget->time_ns == 0)
         return model::Fail(model::Code::kInvalidArgument,
                            "cannot read --budget " + budget_ + ": write a time, such as 10m");
-      options_.budget_ns = budget->time_ns;
+      options_.session.budget_ns = budget->time_ns;
     }
-    if (!jobs_.empty()) options_.jobs = config.jobs;
-    const auto shard = campaign::ShardFromText(shard_);
+    if (!jobs_.empty()) options_.session.jobs = config.jobs;
+    const auto shard = model::ShardFromText(shard_);
     if (!shard) return std::unexpected(shard.error());
-    options_.sweep.shard = *shard;
+    options_.session.sweep.shard = *shard;
     std::set<model::SiteId> only;
     for (const std::string& text : faults_) {
       const auto id = model::FromHex(text);
@@ -92,13 +117,13 @@ class SoakCommand final : public Command {
                            "`" + text + "` is no site's id; `csnake sites list` shows them");
       only.insert({*id});
     }
-    if (!only.empty()) options_.sweep.only = std::move(only);
+    if (!only.empty()) options_.session.sweep.only = std::move(only);
     if (!finding_.empty()) {
       const auto analysis = campaign::AnalyzeStored(config, {});
       if (!analysis) return std::unexpected(analysis.error());
       const auto finding = campaign::FindFinding(analysis->findings, finding_);
       if (!finding) return std::unexpected(finding.error());
-      campaign::AimAt(analysis->findings, *finding, options_.sweep);
+      campaign::AimAt(analysis->findings, *finding, options_.session.sweep);
     }
     return {};
   }
@@ -106,6 +131,7 @@ class SoakCommand final : public Command {
   campaign::SoakOptions options_;
   std::string finding_, budget_, shard_, jobs_;
   std::vector<std::string> faults_;
+  bool judge_again_ = false;
 };
 
 }  // namespace

@@ -4,10 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "campaign/again.h"
 #include "campaign/experiments.h"
-#include "campaign/soak_campaign.h"
 #include "cli/interrupt.h"
+#include "soak/real_world.h"
 #include "store/retries.h"
 
 namespace csnake::cli {
@@ -17,16 +16,20 @@ using model::Result;
 using store::Retry;
 using Outcome = Retry::Outcome;
 
-// A confirmed outage is tried in fresh systems.
-Result<Retry> TriggerAgain(const config::Config& config, const Now& now, const model::Confirmation& outage,
-                           const std::string& id) {
-  const auto make = [&](const model::Confirmation& one) {
-    return campaign::Repeat(config, now.analysis.catalogue, one, Interrupted());
-  };
-  const auto answer = campaign::HappensAgain(campaign::Surely(outage), {}, make);
-  if (!answer) return std::unexpected(answer.error());
-  if (answer->again == campaign::Again::kUndecided) return Retry{id, Outcome::kCannot, answer->why};
-  return Retry{id, answer->again == campaign::Again::kHappens ? Outcome::kHappened : Outcome::kDidNot};
+// It has been confirmed once, so one of three fresh systems that stays down is enough.
+constexpr soak::Rule kOutageAgain{.stays = 1, .recoveries = 3, .controls = 1};
+constexpr soak::Rule kDamageAgain{.stays = 1, .recoveries = 3, .controls = 1, .lost_stays = true};
+
+Result<Retry> TriggerAgain(const config::Config& config, const Now& now, const model::SoakSetup& setup,
+                           const model::Trigger& trigger, const soak::Rule& rule, const std::string& id) {
+  soak::Sites sites(config.root, {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}});
+  const auto make = soak::TrialMaker(config, sites, Interrupted());
+  if (!make) return std::unexpected(make.error());
+  const auto asked = soak::Ask(setup, trigger, rule, *make);
+  if (!asked) return std::unexpected(asked.error());
+  if (asked->answer == soak::Answer::kConfirmed) return Retry{id, Outcome::kHappened};
+  return asked->answer == soak::Answer::kRefuted ? Retry{id, Outcome::kDidNot}
+                                                 : Retry{id, Outcome::kCannot, asked->why};
 }
 
 // The experiments of a stitched cycle get as many runs again.
@@ -45,6 +48,19 @@ Result<Retry> InjectAgain(const config::Config& config, const Now& now, const mo
   return Retry{story.id, there ? Outcome::kHappened : Outcome::kDidNot};
 }
 
+Result<Retry> TryAgain(const config::Config& config, const Now& now, const gate::Finding& finding,
+                       store::Campaign& campaign, runner::ProgressSink& sink) {
+  const model::Findings& findings = now.analysis.findings;
+  if (finding.damage) {
+    const model::Damage& damage = findings.damage[*finding.damage];
+    return TriggerAgain(config, now, damage.setup, damage.trigger, kDamageAgain, finding.story.id);
+  }
+  const model::Cluster& cluster = findings.clusters[finding.now.value_or(0)];
+  if (!cluster.confirmation) return InjectAgain(config, now, cluster, finding.story, campaign, sink);
+  const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
+  return TriggerAgain(config, now, outage.setup, soak::Surely(outage.trigger), kOutageAgain, finding.story.id);
+}
+
 void Apply(const Retry& retry, gate::Finding& finding) {
   finding.again = retry.outcome == Outcome::kHappened ? gate::Again::kHappened
                   : retry.outcome == Outcome::kDidNot ? gate::Again::kDidNot
@@ -60,12 +76,9 @@ Result<void> RetryFatal(const config::Config& config, store::Campaign& campaign,
   std::vector<Retry> retries;
   for (gate::Finding& finding : assessment.judgement.findings) {
     if (!finding.fatal || !finding.now) continue;
-    const model::Cluster& cluster = now.analysis.findings.clusters[*finding.now];
     const std::string& id = finding.story.id;
     sink.OnMessage(runner::Severity::kNote, id + ": reproducing it before the verdict");
-    const auto retry = cluster.confirmation
-                           ? TriggerAgain(config, now, now.analysis.findings.confirmations[*cluster.confirmation], id)
-                           : InjectAgain(config, now, cluster, finding.story, campaign, sink);
+    const auto retry = TryAgain(config, now, finding, campaign, sink);
     if (!retry && retry.error().code == model::Code::kInterrupted) return std::unexpected(retry.error());
     retries.push_back(retry ? *retry : Retry{id, Outcome::kCannot, retry.error().message});
     Apply(retries.back(), finding);

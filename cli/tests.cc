@@ -46,7 +46,7 @@ void AimFlags::Add(CLI::App& app) {
 
 model::Result<void> AimFlags::Apply(const config::Config& config, campaign::TestOptions& options) const {
   options.aim = aim;
-  const auto part = campaign::ShardFromText(shard);
+  const auto part = model::ShardFromText(shard);
   if (!part) return std::unexpected(part.error());
   options.aim.shard = *part;
   if (policy == "random") options.order = campaign::Explorer::Order::kRandom;

@@ -38,13 +38,14 @@ Result<void> AddStoredModules(const store::Campaign& campaign, const std::string
   return {};
 }
 
-Result<model::Catalogue> JoinCampaign(const config::Config& config, std::optional<uint64_t> seed,
-                                      store::Campaign& campaign, ProgressSink& sink) {
+Result<Project> JoinCampaign(const config::Config& config, std::optional<uint64_t> seed, store::Campaign& campaign,
+                             ProgressSink& sink) {
   Project project;
   if (auto good = AddPrograms(config, project, sink); !good) return std::unexpected(good.error());
   if (auto good = AddStoredModules(campaign, config.root, project); !good) return std::unexpected(good.error());
   if (auto good = CheckInstrumented(project); !good) return std::unexpected(good.error());
-  return WriteOrigin(config, project, seed, campaign);
+  if (auto good = WriteOrigin(config, project, seed, campaign); !good) return std::unexpected(good.error());
+  return project;
 }
 
 }  // namespace csnake::runner

@@ -20,9 +20,9 @@ model::Result<model::Catalogue> WriteOrigin(const config::Config& config, const 
 // Those that are gone are left out.
 model::Result<void> AddStoredModules(const store::Campaign& campaign, const std::string& root, Project& project);
 
-// For work that needs no tests: the catalogue of what csnake.yml names and of what the campaign knows.
+// For work that needs no tests: the programs that csnake.yml names and those that the campaign knows.
 // Errors: kNothingToTest  nothing of it has hooks; as WriteOrigin().
-model::Result<model::Catalogue> JoinCampaign(const config::Config& config, std::optional<uint64_t> seed,
-                                             store::Campaign& campaign, ProgressSink& sink);
+model::Result<Project> JoinCampaign(const config::Config& config, std::optional<uint64_t> seed,
+                                    store::Campaign& campaign, ProgressSink& sink);
 
 }  // namespace csnake::runner

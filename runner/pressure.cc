@@ -52,7 +52,6 @@ Pressure PressureMeter::Look(std::span<const pid_t> processes) {
   for (const auto& [thread, waited_ns] : now) {
     const auto before = waited_ns_.find(thread);
     if (before == waited_ns_.end() || waited_ns < before->second) continue;
-    total_.waited_ns += waited_ns - before->second;
     longest_ns = std::max(longest_ns, waited_ns - before->second);
   }
   waited_ns_ = std::move(now);

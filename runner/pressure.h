@@ -13,8 +13,7 @@ namespace csnake::runner {
 
 // Totals since the first look. All are 0 where the kernel does not tell them.
 struct Pressure {
-  int64_t waited_ns = 0;   // Its threads were ready to run and had no processor: the sum over all threads,
-  int64_t longest_ns = 0;  // and the sum over all looks of the longest wait of one thread.
+  int64_t longest_ns = 0;  // The sum over all looks of the longest time that one thread waited for a processor.
   int64_t busy_ns = 0;     // The processors that CSnake may use ran anything, or the host took them away.
 };
 

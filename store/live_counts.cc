@@ -52,7 +52,10 @@ model::Result<void> LiveCounts::Find(const std::vector<std::string>& paths) {
     const bool follows = header.order != 0 && header.order < kCannotFollow &&
                          std::ranges::find(processes_, header.order, &LiveProcess::order) == processes_.end();
     const uint32_t order = follows ? header.order : ++cannot_follow_;
-    processes_.push_back({.pid = static_cast<int>(header.pid), .order = order, .program = ProgramOf(header)});
+    processes_.push_back({.pid = static_cast<int>(header.pid),
+                          .order = order,
+                          .program = ProgramOf(header),
+                          .parent = static_cast<int>(header.parent_pid)});
     known_.insert(path);
     spools_.emplace(order, std::pair(path, std::move(spool)));
   }

@@ -32,6 +32,7 @@ struct LiveProcess {
   std::string program;  // Absolute path, or the end of a long one.
   int instance = 0;     // Its how manyth process, by order of start, from 1.
   bool alive = true;    // And still runs that program.
+  int parent = 0;       // Its parent's pid when it began.
 
   bool operator==(const LiveProcess&) const = default;
 };

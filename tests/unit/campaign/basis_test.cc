@@ -8,10 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "campaign/confirmations.h"
 #include "campaign/merge.h"
 #include "campaign/reopen.h"
-#include "campaign/sweep_log.h"
+#include "soak/sweep_log.h"
 #include "store/losses.h"
 #include "store/retries.h"
 #include "tests/support/scratch.h"
@@ -21,12 +20,18 @@ namespace {
 
 using model::Outcome;
 using model::Trial;
+using soak::SweepLog;
+using soak::SweepOptions;
+
+constexpr int kSeries = 6;  // Three systems with the trigger and three without.
 
 model::SoakSetup Writers() { return {"writers", {}}; }
 
 Trial TrialOf(Outcome outcome, const std::string& event = "restart") {
   Trial trial{.setup = Writers(), .trigger = {.event = event}, .outcome = outcome};
-  if (outcome == Outcome::kStayed) trial.persists = {{{7}, model::Kind::kThrow, 0}};
+  if (outcome != Outcome::kStayed) return trial;
+  trial.failures = {{{7}, model::Kind::kThrow, 0}};
+  trial.persists = {trial.failures.front(), {{8}, model::Kind::kDelay, 0}};
   return trial;
 }
 
@@ -34,8 +39,8 @@ Trial TrialOf(Outcome outcome, const std::string& event = "restart") {
 std::vector<Trial> OutageWith(int fresh) {
   std::vector<Trial> trials = {TrialOf(Outcome::kStayed)};
   for (int i = 0; i < fresh; ++i) {
-    trials.push_back(IsControl(i) ? TrialOf(Outcome::kRecovered, "") : TrialOf(Outcome::kStayed));
-    trials.back().fresh = true;
+    trials.push_back(i % 2 != 0 ? TrialOf(Outcome::kRecovered, "") : TrialOf(Outcome::kStayed));
+    trials.back().role = i % 2 != 0 ? model::TrialRole::kControl : model::TrialRole::kConfirm;
     trials.back().repeat = i;
   }
   return trials;
@@ -100,19 +105,19 @@ class StoredBasis : public testing::Test {
   // A sweep that plans two trials and makes `made` of them.
   static void Sweep(store::Campaign& campaign, const SweepOptions& options, int made) {
     SweepLog log = SweepLog::Begin(std::vector{Writers()}, options, campaign).value();
-    SoakStrategy strategy({});
     std::vector<config::SoakEvent> events(2);
     events[0].name = "a";
     events[1].name = "b";
-    strategy.Offer(Writers(), events, {});
+    soak::Agenda agenda({{Writers(), events}}, {}, {});
+    ASSERT_TRUE(agenda.Take(nullptr));
+    agenda.Surveyed(Writers(), {}, {});
     log.Started(Writers(), {"not steady"});
     for (int i = 0; i < made; ++i) {
-      const TrialRequest request = strategy.Next(nullptr).value_or(TrialRequest{});
-      const Trial trial = TrialOf(Outcome::kRecovered, request.trigger.event);
-      strategy.Learn(request, trial);
+      const Trial trial = TrialOf(Outcome::kRecovered, agenda.Take(nullptr).value_or(soak::Task{}).plan.trigger.event);
+      agenda.Made(trial, {});
       ASSERT_TRUE(campaign.WriteTrial(trial));
     }
-    ASSERT_TRUE(log.End(strategy, campaign));
+    ASSERT_TRUE(log.End(agenda, campaign));
   }
 
  private:
@@ -123,7 +128,7 @@ TEST_F(StoredBasis, AFailureLastsUntilTheSoakStartsAgain) {
   const auto campaign = Open("one");
   SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
   log.Failed(Writers(), "port in use");
-  ASSERT_TRUE(log.End(SoakStrategy({}), *campaign));
+  ASSERT_TRUE(log.End(soak::Agenda({}, {}, {}), *campaign));
   EXPECT_EQ(Read(*campaign).soaks.at(0).failure, "port in use");
   Sweep(*campaign, {}, 1);
   const auto soak = Read(*campaign).soaks.at(0);
@@ -138,20 +143,23 @@ TEST_F(StoredBasis, TheNextGateStartsASoakAgainThatFailed) {
   EXPECT_TRUE(Reopen(*campaign).whole.empty());
   SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
   log.Failed(Writers(), "port in use");
-  ASSERT_TRUE(log.End(SoakStrategy({}), *campaign));
+  ASSERT_TRUE(log.End(soak::Agenda({}, {}, {}), *campaign));
   EXPECT_TRUE(Reopen(*campaign).whole.contains(Writers()));
 }
 
-TEST_F(StoredBasis, TheNextGateGoesOnWithAnOutageAndRepeatsASeriesWhoseControlFailed) {
+TEST_F(StoredBasis, TheNextGateGoesOnWithAnOutageAndRepeatsASoakWhoseControlsFailed) {
   const auto campaign = Open("one");
   auto trials = OutageWith(2);
   for (const Trial& trial : trials) ASSERT_TRUE(campaign->WriteTrial(trial));
   EXPECT_TRUE(Reopen(*campaign).events.contains("restart"));
   EXPECT_EQ(campaign->ReadTrials().value().size(), trials.size());
   trials.back().outcome = Outcome::kDown;
-  ASSERT_TRUE(campaign->WriteTrial(trials.back()));
-  EXPECT_TRUE(Reopen(*campaign).events.contains("restart"));
-  EXPECT_EQ(campaign->ReadTrials().value(), std::vector{trials.front()});
+  for (const int repeat : {1, 3}) {
+    trials.back().repeat = repeat;
+    ASSERT_TRUE(campaign->WriteTrial(trials.back()));
+  }
+  EXPECT_TRUE(Reopen(*campaign).whole.contains(Writers()));
+  EXPECT_TRUE(campaign->ReadTrials().value().empty());
 }
 
 TEST_F(StoredBasis, EarlierTrialsDoNotStandForThoseOfAChange) {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "campaign/confirmations.h"
 #include "runner/profile.h"
+#include "soak/conclusions.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::campaign {
@@ -30,13 +30,18 @@ class MergeTest : public testing::Test {
   }
   // A complete series: three fresh systems stayed down with the trigger, three did not without.
   static void AddOutage(Campaign& campaign, const std::string& event) {
-    for (int i = 0; i < kSeries; ++i) {
-      model::Trial trial{.setup = {"writers", {}}, .trigger = {}, .repeat = i, .fresh = true};
+    for (int i = 0; i < 6; ++i) {
+      model::Trial trial{.setup = {"writers", {}}, .trigger = {}, .repeat = i / 2, .fresh = true};
       trial.watched_ns = static_cast<int64_t>(event.size());  // No two trials are quite the same.
-      if (!IsControl(i)) trial.trigger.event = event;
-      trial.outcome = IsControl(i) ? model::Outcome::kRecovered : model::Outcome::kStayed;
-      if (!IsControl(i)) trial.persists = {{{model::Hash(event)}, model::Kind::kThrow, 0}};
-      ASSERT_TRUE(campaign.WriteTrial(trial));
+      trial.outcome = i % 2 != 0 ? model::Outcome::kRecovered : model::Outcome::kStayed;
+      trial.role = i % 2 != 0 ? model::TrialRole::kControl : model::TrialRole::kConfirm;
+      if (i % 2 == 0) {
+        trial.trigger.event = event;
+        trial.failures = {{{model::Hash(event)}, model::Kind::kThrow, 0}};
+        trial.persists = {trial.failures.front(), {{1}, model::Kind::kDelay, 0}};
+      }
+      const model::TrialRecord record{.plan = model::PlanOf(trial)};
+      ASSERT_TRUE(campaign.WriteTrial(trial, &record));
     }
   }
   static size_t CountRuns(const Campaign& campaign) {
@@ -84,7 +89,10 @@ TEST_F(MergeTest, SeriesOfTrialsStayApart) {
     ASSERT_TRUE(Merge(*one, "one", *all));
     ASSERT_TRUE(Merge(*two, "two", *all));
   }
-  EXPECT_EQ(ConfirmationsOf(*all->ReadTrials()).size(), 2U);
+  const auto trials = all->ReadTrials().value();
+  EXPECT_EQ(trials.size(), 12U) << "both shards had the controls 0 to 2";
+  EXPECT_EQ(soak::Conclude({}, trials).confirmed.size(), 2U);
+  for (const model::Trial& trial : trials) EXPECT_EQ(all->ReadTrialRecord(trial).value()->plan, model::PlanOf(trial));
 }
 
 TEST_F(MergeTest, RefusesAnotherPlanAndNothing) {

@@ -157,10 +157,10 @@ TEST(Plan, ThreeShardsAreTheWholePlan) {
 }
 
 TEST(Shard, IsReadAndRefused) {
-  EXPECT_EQ(*ShardFromText("2/3"), (Shard{2, 3}));
-  EXPECT_EQ(*ShardFromText(""), Shard());
+  EXPECT_EQ(*model::ShardFromText("2/3"), (model::Shard{2, 3}));
+  EXPECT_EQ(*model::ShardFromText(""), model::Shard());
   for (const char* text : {"0/3", "4/3", "2", "2/", "/3", "2/3x", "-1/3", "1 / 3"})
-    EXPECT_FALSE(ShardFromText(text)) << text;
+    EXPECT_FALSE(model::ShardFromText(text)) << text;
 }
 
 model::Site Of(Kind kind, bool in_loop = false) {

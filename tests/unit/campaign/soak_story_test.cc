@@ -35,6 +35,7 @@ model::Findings TwoFindings() {
   return findings;
 }
 
+// The rules for an outage that a release without knock-outs confirmed.
 model::Confirmation Outage(const model::Fault& trigger, std::vector<model::Fault> persists) {
   return {.setup = kSetup,
           .trigger = {.fault = trigger, .length_ns = 300'000'000},
@@ -43,7 +44,20 @@ model::Confirmation Outage(const model::Fault& trigger, std::vector<model::Fault
           .without_of = 3,
           .persists = std::move(persists),
           .others = {},
-          .course = {}};
+          .course = {},
+          .earlier = true};
+}
+
+model::Confirmation Explained(const model::Fault& lead, std::vector<model::Fault> persists) {
+  model::Confirmation outage = Outage(kApply, std::move(persists));
+  outage.earlier = false;
+  outage.prevented_by = {{lead, 0, 3, true}};
+  return outage;
+}
+
+void AddSoaks(const model::Catalogue& catalogue, std::initializer_list<model::Confirmation> confirmed,
+              const std::vector<model::Trial>& trials, model::Findings& findings) {
+  campaign::AddSoaks(catalogue, soak::Conclusions{.confirmed = confirmed}, trials, findings);
 }
 
 model::Trial TrialOf(const model::Fault& trigger, Outcome outcome, std::vector<model::Fault> rose) {
@@ -58,6 +72,36 @@ Verdict VerdictOf(const model::Findings& findings, const std::string& id) {
     if (cluster.id == id) return findings.cycles[cluster.cycles.front()].verdict;
   ADD_FAILURE() << "no cluster " << id;
   return Verdict::kPlausible;
+}
+
+TEST(SoakStoryTest, ACycleThroughTheLineToRepairIsItsEvidence) {
+  model::Findings findings = TwoFindings();
+  AddSoaks({}, {Explained(kTimeout, {kTimeout, kRefused, kGivenUp, kApply})}, {}, findings);
+  EXPECT_EQ(findings.clusters.size(), 2U);
+  EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kConfirmed);
+}
+
+TEST(SoakStoryTest, ACycleThatMerelyPersistsIsNoEvidence) {
+  model::Confirmation open = Explained(kTimeout, {kTimeout, kApply});
+  open.prevented_by.clear();
+  // Another line prevents it; the cycle's loop has no more to do; no knock-out has been made.
+  for (const auto& outage :
+       {Explained(kGivenUp, {kGivenUp, kTimeout, kApply}), Explained(kTimeout, {kTimeout, kOther}), open}) {
+    model::Findings findings = TwoFindings();
+    AddSoaks({}, {outage}, {}, findings);
+    EXPECT_EQ(findings.clusters.size(), 3U);
+    EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
+  }
+}
+
+TEST(SoakStoryTest, TheLineToRepairNamesAFindingWithoutACycle) {
+  model::Findings findings;
+  AddSoaks({},
+           {Explained(kTimeout, {kTimeout, kApply}), Explained(kTimeout, {kTimeout, kRefused, kOther}),
+            Explained(kRefused, {kTimeout, kRefused, kOther})},
+           {}, findings);
+  EXPECT_EQ(findings.clusters.at(0).id, findings.clusters.at(1).id);
+  EXPECT_NE(findings.clusters.at(1).id, findings.clusters.at(2).id);
 }
 
 TEST(SoakStoryTest, AnOutageIsExplainedByTheCycleOfItsTriggerAndItsErrors) {

@@ -1,0 +1,5 @@
+find_package(Threads REQUIRED)
+csnake_library(soak SOURCES agenda.cc conclusions.cc confirm.cc describe.cc healthy.cc judge.cc knock_outs.cc load_check.cc
+                            measures.cc outages.cc real_world.cc recorder.cc session.cc stages.cc start.cc stored.cc survey.cc
+                            sweep_log.cc system.cc tipping_point.cc trials.cc trigger_cover.cc
+               PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE Threads::Threads)

@@ -1,0 +1,194 @@
+#include "soak/conclusions.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "soak/log_lines.h"
+#include "soak/outages.h"
+#include "soak/signs.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::FunctionId;
+using model::Rate;
+using model::Trial;
+
+// Lines that each system with the trigger repeats, and those without it hardly write.
+std::vector<model::LogLine> LogOf(const Series& series) {
+  const auto mean = [](const Trials& trials, const std::string& text, bool in_all) {
+    double sum = 0;
+    for (const Trial* trial : trials) {
+      const auto line = std::ranges::find(trial->log, text, &model::LogLine::text);
+      if (line == trial->log.end() && in_all) return 0.0;
+      if (line != trial->log.end()) sum += line->per_second;
+    }
+    return sum / static_cast<double>(trials.size());
+  };
+  std::vector<model::LogLine> lines;
+  for (const model::LogLine& line : series.stayed.front()->log) {
+    const model::LogLine told{line.text, mean(series.stayed, line.text, true), mean(series.controls, line.text, false)};
+    if (told.per_second > kMoved * told.usual) lines.push_back(told);
+  }
+  KeepCommonest(lines, kLogLinesShown);
+  return lines;
+}
+
+// The mean over the trials that have it.
+std::optional<Rate> RateIn(const Trials& trials, const Fault& fault) {
+  Rate mean{fault};
+  double number = 0;
+  for (const Trial* trial : trials) {
+    const auto rate = std::ranges::find(trial->rates, fault, &Rate::fault);
+    if (rate == trial->rates.end()) continue;
+    number += 1;
+    mean.per_second += (rate->per_second - mean.per_second) / number;
+    mean.usual += (rate->usual - mean.usual) / number;
+    mean.more_time += (rate->more_time - mean.more_time) / number;
+    if (mean.callers.empty()) mean.callers = rate->callers;
+  }
+  return number > 0 ? std::optional(mean) : std::nullopt;
+}
+
+// What most controls show as well comes with time, not with the trigger.
+std::vector<Fault> PersistsOf(const Series& series) {
+  std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
+  const bool earlier = series.stayed.front()->earlier;
+  for (const Trial* control : series.controls)
+    for (const Fault& fault : control->persists)
+      if (earlier || !IsWork(fault)) std::erase(persists, fault);
+  return persists;
+}
+
+// Among the calls that were recorded for what persists: the shortest way from `from` to `to`, or else the longest
+// from `from`, which ends where the work is handed to another thread or process.
+std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vector<Rate>& rates, FunctionId from,
+                               FunctionId to) {
+  std::multimap<FunctionId, FunctionId> calls;
+  for (const Rate& rate : rates) {
+    const model::Site* site = catalogue.Find(rate.fault.site);
+    FunctionId callee = site != nullptr ? site->function : FunctionId{};
+    for (const FunctionId caller : rate.callers) {
+      if (callee) calls.emplace(caller, callee);
+      callee = caller;
+    }
+  }
+  std::map<FunctionId, std::vector<FunctionId>> paths{{from, {from}}};
+  std::vector<FunctionId> longest{from};
+  for (std::deque open{from}; !open.empty(); open.pop_front()) {
+    const std::vector<FunctionId> path = paths.at(open.front());
+    if (open.front() == to) return path;
+    if (path.size() > longest.size()) longest = path;
+    for (auto [call, end] = calls.equal_range(open.front()); call != end; ++call)
+      if (const auto [at, is_new] = paths.try_emplace(call->second, path); is_new) {
+        at->second.push_back(call->second);
+        open.push_back(call->second);
+      }
+  }
+  return longest;
+}
+
+void AddRates(const model::Catalogue& catalogue, const Series& series, model::Confirmation& outage) {
+  const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
+  const std::optional<Fault> lead =
+      outage.prevented_by.empty() ? std::nullopt : std::optional(outage.prevented_by.front().fault);
+  std::vector<Rate> all;
+  for (const Fault& fault : outage.persists)
+    if (const auto rate = RateIn(series.stayed, fault)) all.push_back(*rate);
+  for (const Rate& rate : all)
+    if (IsWork(rate.fault))
+      outage.work.push_back(rate);
+    else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
+      outage.failures.push_back(rate);
+  std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
+  std::ranges::stable_sort(outage.work, std::greater(), &Rate::more_time);
+  const auto function = [&](const Fault& fault) {
+    const model::Site* site = catalogue.Find(fault.site);
+    return site != nullptr ? site->function : FunctionId{};
+  };
+  if (lead && function(*lead))
+    outage.path = PathOf(catalogue, all, function(*lead),
+                         outage.work.empty() ? FunctionId{} : function(outage.work.front().fault));
+}
+
+// The timeline is that of the trigger which the finding names, from the longest watch.
+void AddTipping(const Outage& found, model::Confirmation& outage) {
+  outage.recovered_ns = found.tipping.recovered_ns();
+  outage.rough = outage.trigger.length_ns > 0 && found.tipping.Next().has_value();
+  if (found.tipping.stayed_ns() > 0) outage.trigger.length_ns = found.tipping.stayed_ns();
+  const Trial* shown = nullptr;
+  for (const Trial* trial : found.seen)
+    if (trial->trigger == outage.trigger && (shown == nullptr || trial->watched_ns > shown->watched_ns)) shown = trial;
+  if (shown == nullptr) shown = found.series.stayed.front();
+  outage.course = shown->course;
+  outage.health = found.series.stayed.front()->health;
+}
+
+model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Outage& found) {
+  const Series& series = found.series;
+  const Search& search = found.search;
+  const bool cascade = !search.prevented_by.empty() && search.prevented_by.front().keeps_firing;
+  model::Confirmation outage{.setup = series.stayed.front()->setup,
+                             .trigger = found.trigger,
+                             .with = static_cast<int>(series.stayed.size()),
+                             .with_of = static_cast<int>(series.with.size()),
+                             .without = series.failed_controls,
+                             .without_of = static_cast<int>(series.controls.size()),
+                             .persists = PersistsOf(series),
+                             .others = {},
+                             .course = {},
+                             .log = LogOf(series),
+                             .explanation = cascade                  ? model::Explanation::kCascade
+                                            : search.missing.empty() ? model::Explanation::kUnexplained
+                                                                     : model::Explanation::kOpen,
+                             .knock_outs = search.trials,
+                             .earlier = series.stayed.front()->earlier && search.trials == 0};
+  if (cascade) outage.prevented_by = search.prevented_by;
+  for (const Trial* other : found.others) outage.others.push_back(other->trigger);
+  AddRates(catalogue, series, outage);
+  AddTipping(found, outage);
+  return outage;
+}
+
+void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Damage>& all) {
+  const Trial& first = *found.seen.front();
+  model::Damage damage{.setup = first.setup,
+                       .trigger = found.trigger,
+                       .why = found.why,
+                       .persists = first.persists,
+                       .prevented_by = found.search.prevented_by};
+  for (const Trial* trial : trials) {
+    if (trial->trigger != found.trigger || trial->role == model::TrialRole::kKnockOut) continue;
+    damage.with += static_cast<int>(std::ranges::count(found.seen, trial));
+    damage.with_of += trial->outcome == model::Outcome::kNotMade ? 0 : 1;
+  }
+  all.push_back(std::move(damage));
+}
+
+}  // namespace
+
+Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> trials) {
+  std::set<model::SoakSetup> setups;
+  for (const Trial& trial : trials) setups.insert(trial.setup);
+  Conclusions conclusions;
+  for (const model::SoakSetup& setup : setups) {
+    const Trials some = TrialsOf(trials, setup);
+    for (const Outage& outage : OutagesOf(catalogue, some)) {
+      if (outage.state == State::kConfirmed)
+        conclusions.confirmed.push_back(ConfirmationOf(catalogue, outage));
+      else if (outage.state == State::kDamage)
+        AddDamage(outage, some, conclusions.damage);
+      else if (outage.state == State::kRefuted)
+        ++conclusions.refuted;
+      else
+        conclusions.unconfirmed.push_back(*outage.seen.front());
+    }
+  }
+  return conclusions;
+}
+
+}  // namespace csnake::soak

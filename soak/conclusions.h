@@ -1,0 +1,29 @@
+// soak/conclusions.h — what stored trials say, as the values that findings and reports are made of.
+//
+//   trials of all soaks => outages.h => model::Confirmation, model::Damage, and what is left open
+//
+// Pure.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <vector>
+
+#include "model/site.h"
+#include "model/soak.h"
+
+namespace csnake::soak {
+
+struct Conclusions {
+  std::vector<model::Confirmation> confirmed = {};
+  std::vector<model::Damage> damage = {};
+  // The system stayed down in these trials, and fresh systems have neither confirmed nor refuted that. One for each
+  // outage.
+  std::vector<model::Trial> unconfirmed = {};
+  size_t refuted = 0;
+};
+
+// By setup, and within one in the order in which they were seen.
+Conclusions Conclude(const model::Catalogue& catalogue, std::span<const model::Trial> trials);
+
+}  // namespace csnake::soak

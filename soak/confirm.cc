@@ -1,0 +1,134 @@
+#include "soak/confirm.h"
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+namespace csnake::soak {
+namespace {
+
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+
+constexpr int kSilentMax = 2;  // Trials of one role without a verdict, until the series is given up.
+
+std::string Told(const Trial& trial) {
+  return std::string(model::ToName(trial.outcome)) + (trial.note.empty() ? "" : ": " + trial.note);
+}
+
+bool IsUnhealthy(const Trial& control) {
+  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
+  // An earlier release also said "does not come back" of errors alone.
+  const bool lost = !control.earlier || control.persists.empty() || !control.stopped.empty();
+  return (control.outcome == Outcome::kDown && lost) || (control.health && !control.health->back);
+}
+
+// A control is watched for longer than any system before its trigger, so it may show housekeeping that is no part of
+// the outage.
+bool FailsToo(const Trial& control, const std::vector<model::Fault>& failures) {
+  if (IsUnhealthy(control)) return true;
+  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
+  const auto shows = [&](const model::Fault& fault) { return std::ranges::count(control.failures, fault) > 0; };
+  return !failures.empty() && (shows(failures.front()) || static_cast<double>(std::ranges::count_if(failures, shows)) >=
+                                                              kSameOutage * static_cast<double>(failures.size()));
+}
+
+// Returns how many more systems with the trigger are wanted now.
+int CountWith(const model::Trigger& trigger, const Trials& trials, const Rule& rule, Series& series) {
+  const std::set<model::Fault> ordinary = OrdinaryFailures(trials);
+  int recovered = 0, silent = 0;
+  for (const Trial* trial : trials) {
+    if (trial->role != TrialRole::kConfirm || trial->trigger != trigger) continue;
+    const bool lost = trial->outcome == Outcome::kDown;
+    if (trial->outcome == Outcome::kNotMade || trial->outcome == Outcome::kUndecided) {
+      series.why = Told(*trial);
+      ++silent;
+      continue;
+    }
+    series.with.push_back(trial);
+    if (lost && !rule.lost_stays) {
+      series.answer = Answer::kLost;
+      series.why = Told(*trial);
+      return 0;
+    }
+    if (lost || Stays(*trial, ordinary))
+      series.stayed.push_back(trial);
+    else
+      ++recovered;
+  }
+  const int wanted = std::max(0, rule.stays - static_cast<int>(series.stayed.size()));
+  if (recovered >= rule.recoveries)
+    series.answer = Answer::kRefuted;
+  else if (wanted > 0 && silent >= kSilentMax)
+    series.answer = Answer::kUnclear;
+  // The first system goes alone: most of what stayed by chance or as a slow backlog ends there.
+  return series.stayed.empty() ? 1 : wanted;
+}
+
+// Returns how many more controls are wanted.
+int CountControls(const model::Trigger& trigger, const Trials& trials, const Rule& rule, Series& series) {
+  const std::vector<model::Fault> failures = InMost(series.stayed, &Trial::failures);
+  int silent = 0;
+  for (const Trial* trial : trials) {
+    if (trial->role != TrialRole::kControl || trial->trigger.length_ns < trigger.length_ns ||
+        trial->made_ns < series.with.front()->made_ns)
+      continue;
+    if (trial->outcome == Outcome::kNotMade) {
+      ++silent;
+      series.why = "no system without the trigger could be watched (" + Told(*trial) + ")";
+      continue;
+    }
+    series.controls.push_back(trial);
+    if (!FailsToo(*trial, failures)) continue;
+    ++series.failed_controls;
+    series.why = "the system gets into trouble without the trigger, too (" + Told(*trial) +
+                 "): is this machine too busy for its load?";
+  }
+  // Among several controls one may fail by chance. Then twice as many have to show that it was chance.
+  const int wanted = (series.failed_controls > 0 ? 2 : 1) * rule.controls - static_cast<int>(series.controls.size());
+  if (series.failed_controls > (rule.controls > 1 ? 1 : 0) || (wanted > 0 && silent >= kSilentMax))
+    series.answer = Answer::kUnclear;
+  return std::max(0, wanted);
+}
+
+}  // namespace
+
+Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, const Trials& trials, const Rule& rule) {
+  Series series;
+  const int with = CountWith(trigger, trials, rule, series);
+  if (series.answer != Answer::kOpen) return series;
+  const int controls = series.stayed.empty() ? 0 : CountControls(trigger, trials, rule, series);
+  if (series.answer != Answer::kOpen) return series;
+  series.why.clear();
+  AddPlans({setup, {.length_ns = trigger.length_ns}, TrialRole::kControl}, controls, trials, series.missing);
+  AddPlans({setup, trigger, TrialRole::kConfirm}, with, trials, series.missing);
+  std::ranges::stable_sort(series.missing, {}, &model::TrialPlan::repeat);  // With and without the trigger in turn.
+  if (series.missing.empty()) series.answer = Answer::kConfirmed;
+  return series;
+}
+
+bool FailsByItself(const Trials& trials) {
+  return std::ranges::count_if(
+             trials, [](const Trial* trial) { return trial->role == TrialRole::kControl && IsUnhealthy(*trial); }) >= 2;
+}
+
+model::Result<Asked> Ask(const model::SoakSetup& setup, const model::Trigger& trigger, const Rule& rule,
+                         const MakeTrial& make) {
+  std::deque<Trial> made;
+  Trials trials;
+  Asked asked;
+  for (;;) {
+    Series series = Confirm(setup, trigger, trials, rule);
+    if (series.answer != Answer::kOpen) return Asked{series.answer, std::move(series.why), std::move(asked.last)};
+    // One system at a time: a control is worth its time only when the others have stayed down.
+    const auto with = std::ranges::find(series.missing, TrialRole::kConfirm, &model::TrialPlan::role);
+    auto trial = make(with != series.missing.end() ? *with : series.missing.front());
+    if (!trial) return std::unexpected(trial.error());
+    trial->made_ns = static_cast<int64_t>(made.size());
+    if (trial->role == TrialRole::kConfirm) asked.last = *trial;
+    trials.push_back(&made.emplace_back(*std::move(trial)));
+  }
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,148 @@
+#include "soak/describe.h"
+
+#include <algorithm>
+#include <limits>
+#include <span>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "soak/signs.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Outcome;
+using model::Series;
+using model::TrialRecord;
+using Some = std::vector<const Series*>;
+
+constexpr size_t kDrawn = 2;  // Of the errors, and of the loops.
+constexpr size_t kLooksDrawnBefore = 20;
+
+// The callers with which the fault gained most.
+std::vector<model::FunctionId> CallersOf(const Measures& measures, const model::Fault& fault) {
+  const TrialRecord& record = measures.record();
+  const double share = static_cast<double>(measures.Length({record.trigger_begin, record.looks.size()})) /
+                       static_cast<double>(std::max<int64_t>(1, record.before_ns));
+  std::vector<model::FunctionId> callers;
+  double most = -std::numeric_limits<double>::infinity();
+  for (const model::CallCount& call : record.calls) {
+    const double gain = static_cast<double>(call.after) - share * static_cast<double>(call.before);
+    if (call.fault != fault || call.after == 0 || gain <= most) continue;
+    most = gain;
+    callers.assign(call.callers.begin(), std::ranges::find(call.callers, model::FunctionId{}));
+  }
+  return callers;
+}
+
+model::Rate RateOf(const Measures& measures, const Series& series, Span late) {
+  const bool work = IsWork(series.fault);
+  return {.fault = series.fault,
+          .per_second = measures.Rate(series, late),
+          .usual = measures.Usual(series),
+          .more_time = work ? measures.Occupancy(series, late) - measures.Occupancy(series, measures.before()) : 0,
+          .callers = CallersOf(measures, series.fault)};
+}
+
+// In the order of their first occurrence since the trigger began, which is the order of cause and effect.
+Some Risen(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  const Span all{record.trigger_begin, record.looks.size()};
+  Some risen;
+  for (const Series& series : record.series) {
+    const auto rose = [&](Span span) {
+      return IsWork(series.fault) ? measures.IsAbove(series, span, kMoreWork) : measures.IsNew(series, span);
+    };
+    if (rose(all) || rose(measures.watch().Part(0, 2)) || rose(measures.watch().Part(1, 2))) risen.push_back(&series);
+  }
+  std::ranges::stable_sort(risen, {}, [&](const Series* series) {
+    const auto counts = std::span(series->counts).subspan(all.begin);
+    const auto first = std::ranges::find_if(counts, [](uint64_t count) { return count > 0; }) - counts.begin();
+    return std::pair(IsWork(series->fault), first);
+  });
+  return risen;
+}
+
+// What is still there in the second half of the watch, in the order of model::Trial::persists.
+Some Persisting(const Measures& measures, Some risen, Span late) {
+  std::erase_if(risen, [&](const Series* series) {
+    return IsWork(series->fault) ? !measures.IsAbove(*series, late, kMoreWork) : !measures.IsNew(*series, late);
+  });
+  std::ranges::stable_sort(risen, {}, [&](const Series* series) {
+    if (!IsWork(series->fault))
+      return std::tuple(!IsExplicit(series->fault, series->role) ? 2 : ChecksTime(series->role) ? 0 : 1, 0.0);
+    return std::tuple(3, measures.Occupancy(*series, measures.before()) - measures.Occupancy(*series, late));
+  });
+  return risen;
+}
+
+template <typename Value>
+model::RateLine LineOf(std::optional<model::Fault> fault, Span shown, size_t trigger_begin, const Value& value) {
+  model::RateLine line{.fault = fault, .per_second = {}};
+  for (size_t look = shown.begin; look < shown.end; ++look) line.per_second.push_back(value(Span{look, look + 1}));
+  if (const auto before = std::span(line.per_second).first(trigger_begin - shown.begin); !before.empty()) {
+    line.usual_low = std::ranges::min(before);
+    line.usual_high = std::ranges::max(before);
+  }
+  return line;
+}
+
+model::Course CourseOf(const Measures& measures, const Some& some) {
+  const TrialRecord& record = measures.record();
+  const Span shown{record.trigger_begin - std::min(record.trigger_begin, kLooksDrawnBefore), record.looks.size()};
+  model::Course course{.window_ns = kLookNs,
+                       .trigger_begin = static_cast<int>(record.trigger_begin - shown.begin),
+                       .trigger_end = static_cast<int>(record.trigger_end - shown.begin),
+                       .rates = {}};
+  if (measures.health_gap_ns() > 0)
+    course.rates.push_back(LineOf({}, shown, record.trigger_begin, [&](Span look) { return measures.Health(look); }));
+  size_t errors = 0, loops = 0;
+  for (const Series* series : some)
+    if ((IsWork(series->fault) ? loops++ : errors++) < kDrawn)
+      course.rates.push_back(
+          LineOf(series->fault, shown, record.trigger_begin, [&](Span look) { return measures.Rate(*series, look); }));
+  return course;
+}
+
+void AddPersisting(const Measures& measures, const Some& persisting, Span late, model::Trial& trial) {
+  for (const Series* series : persisting) {
+    trial.persists.push_back(series->fault);
+    trial.rates.push_back(RateOf(measures, *series, late));
+    if (IsExplicit(series->fault, series->role)) trial.failures.push_back(series->fault);
+  }
+  for (const Series& series : measures.record().series)
+    if (trial.outcome == Outcome::kDown && IsWork(series.fault) && Measures::Count(series, late) == 0 &&
+        measures.IsBelow(series, late, kMoved))
+      trial.stopped.push_back(series.fault);
+}
+
+}  // namespace
+
+model::Trial Describe(const Measures& measures, Outcome outcome) {
+  const TrialRecord& record = measures.record();
+  model::Trial trial{.setup = record.plan.setup,
+                     .trigger = record.plan.trigger,
+                     .repeat = record.plan.repeat,
+                     .fresh = record.fresh,
+                     .outcome = outcome,
+                     .watched_ns = measures.Length({record.trigger_end, record.looks.size()}),
+                     .log = record.log,
+                     .role = record.plan.role,
+                     .knocked_out = record.plan.knocked_out,
+                     .made_ns = record.made_ns,
+                     .output = record.output};
+  const Span late = measures.watch().Part(1, 2), last = measures.watch().Part(2, 3);
+  if (measures.health_gap_ns() > 0 && last.begin < last.end)
+    trial.health = {measures.usual_health(), measures.Health(last),
+                    outcome == Outcome::kRecovered || measures.IsHealthBack(last)};
+  const Some risen = outcome == Outcome::kNotMade ? Some() : Risen(measures);
+  for (const Series* series : risen) trial.rose.push_back(series->fault);
+  const Some persisting = outcome == Outcome::kRecovered ? Some() : Persisting(measures, risen, late);
+  AddPersisting(measures, persisting, late, trial);
+  trial.course = CourseOf(measures, persisting.empty() ? risen : persisting);
+  return trial;
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,48 @@
+#include "soak/healthy.h"
+
+#include <span>
+#include <utility>
+
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+
+void Healthy::Add(const model::TrialRecord& record, Span span) {
+  Totals more;
+  for (const model::TrialLook& look : std::span(record.looks).subspan(span.begin, span.end - span.begin)) {
+    more.length_ns += look.length_ns;
+    if (look.health) more.health += *look.health, more.health_values += 1;
+  }
+  const std::scoped_lock lock(mutex_);
+  Totals& totals = totals_[record.plan.setup];
+  // A system that begins much healthier shows that those before it had tipped over while they started.
+  if (span.begin == 0 && totals.health * more.health_values < kHealthLost * more.health * totals.health_values)
+    totals = {};
+  totals.length_ns += more.length_ns;
+  totals.health += more.health;
+  totals.health_values += more.health_values;
+  for (const model::Series& series : record.series)
+    totals.counts[series.fault] += static_cast<uint64_t>(Measures::Count(series, span));
+}
+
+void Healthy::SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> faults) {
+  const std::scoped_lock lock(mutex_);
+  ordinary_[setup] = std::move(faults);
+}
+
+void Healthy::Fill(model::TrialRecord& record) const {
+  const std::scoped_lock lock(mutex_);
+  const auto totals = totals_.find(record.plan.setup);
+  if (totals == totals_.end()) return;
+  const auto ordinary = ordinary_.find(record.plan.setup);
+  const Totals& known = totals->second;
+  record.healthy_ns = known.length_ns;
+  if (known.health_values > 0) record.healthy_health = known.health / known.health_values;
+  for (model::Series& series : record.series) {
+    const auto count = known.counts.find(series.fault);
+    series.in_health = count == known.counts.end() ? 0 : count->second;
+    series.ordinary = ordinary != ordinary_.end() && ordinary->second.contains(series.fault);
+  }
+}
+
+}  // namespace csnake::soak

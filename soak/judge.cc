@@ -1,0 +1,172 @@
+#include "soak/judge.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "soak/describe.h"
+#include "soak/measures.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Outcome;
+using model::Series;
+using model::TrialLook;
+using model::TrialRecord;
+using model::TrialRole;
+
+std::span<const TrialLook> LooksIn(const Measures& measures, Span span) {
+  return std::span(measures.record().looks).subspan(span.begin, span.end - span.begin);
+}
+
+template <typename Test>
+bool AnySeries(const Measures& measures, const Test& test) {
+  return std::ranges::any_of(measures.record().series, test);
+}
+
+bool Fails(const Measures& measures, Span span) {
+  return AnySeries(measures, [&](const Series& series) { return measures.IsFailure(series, span); });
+}
+
+bool LacksProcess(const Measures& measures, Span span) {
+  return std::ranges::all_of(LooksIn(measures, span), [](const TrialLook& look) { return look.missing > 0; });
+}
+
+// The second half is asked by itself, because a system that catches up can hide that it collapses next.
+bool IsAsItWas(const Measures& measures, Span span) {
+  return measures.IsHealthBack(span) && measures.IsHealthBack(span.Part(1, 2)) && !Fails(measures, span) &&
+         !measures.IsFrozen(span) &&
+         std::ranges::none_of(LooksIn(measures, span), [](const TrialLook& look) { return look.missing > 0; });
+}
+
+// Among a thousand rates some are always out of range for a moment, so a rate must be so in both halves.
+bool RatesMoved(const Measures& measures, Span span) {
+  return AnySeries(measures, [&](const Series& series) {
+    const Span first = span.Part(0, 2), second = span.Part(1, 2);
+    return (measures.IsAbove(series, first, kMoved) && measures.IsAbove(series, second, kMoved)) ||
+           (measures.IsBelow(series, first, kMoved) && measures.IsBelow(series, second, kMoved));
+  });
+}
+
+// The end of `watch` that must be as before. It grows with the disturbance, because some outages pause between rounds.
+std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
+  const int64_t disturbed_ns = measures.Length({measures.record().trigger_begin, watch.end});
+  return measures.Last(std::max({kQuietNs, 2 * measures.health_gap_ns(), disturbed_ns / 3}), watch);
+}
+
+// Each third of it has two values of health at least. A knock-out has been watched in full before its release.
+int64_t WatchNs(const Measures& measures) {
+  const model::TrialPlan& plan = measures.record().plan;
+  const bool brief = plan.role == TrialRole::kSweep || plan.role == TrialRole::kKnockOut;
+  const int64_t length_ns = plan.trigger.length_ns;
+  return std::max(6 * measures.health_gap_ns(),
+                  brief ? std::max(kSweepWatchNs, kSweepWatchTriggers * length_ns) : FullWatchNs(length_ns));
+}
+
+// Rates that moved may be the pause of an outage or a backlog, so they are given time to lead to a failure or to end.
+std::optional<Verdict> Recovered(const Measures& measures) {
+  const Span watch = measures.watch();
+  const auto quiet = QuietSpan(measures, watch);
+  if (!quiet || !IsAsItWas(measures, *quiet)) return std::nullopt;
+  if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
+  if (measures.Length(watch) < (Fails(measures, watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
+  return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
+}
+
+// The first third is the trigger's wake. What halves from the second to the last is on its way out.
+std::optional<Verdict> Down(const Measures& measures) {
+  const Span middle = measures.watch().Part(1, 3), last = measures.watch().Part(2, 3);
+  if (LacksProcess(measures, last))
+    return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
+  if (measures.IsFrozen(last)) return Verdict{Outcome::kDown, "the system stands still: it reaches no fault point"};
+  const auto deficit = [&](Span span) { return measures.usual_health() - measures.Health(span); };
+  if (!measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle))
+    return Verdict{Outcome::kStayed, "health is not back"};
+  if (AnySeries(measures, [&](const Series& series) {
+        return measures.IsFailure(series, last) && measures.IsFailure(series, middle) &&
+               2 * Measures::Count(series, last) >= Measures::Count(series, middle);
+      }))
+    return Verdict{Outcome::kStayed, "failures keep occurring"};
+  return std::nullopt;
+}
+
+std::optional<Verdict> Watched(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  if (!record.ending.empty()) return Verdict{Outcome::kDown, record.ending};
+  if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
+  const int64_t watched_ns = measures.Length(measures.watch());
+  const bool early = watched_ns < WatchNs(measures);
+  if (early && record.plan.role == TrialRole::kControl) return std::nullopt;
+  if (auto verdict = Recovered(measures)) return verdict;
+  if (early) return std::nullopt;
+  if (auto verdict = Down(measures)) return verdict;
+  if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
+  return Verdict{Outcome::kUndecided, "the service is neither as before nor down for good"};
+}
+
+Verdict Void(std::string why) { return {.outcome = Outcome::kNotMade, .note = std::move(why), .is_void = true}; }
+
+bool WasHeld(std::span<const TrialLook> looks) {
+  return std::ranges::any_of(looks, [](const TrialLook& look) { return look.held > 0; });
+}
+
+}  // namespace
+
+int64_t FullWatchNs(int64_t trigger_ns) { return std::max(kFullWatchNs, kFullWatchTriggers * trigger_ns); }
+
+std::optional<Verdict> Decide(const TrialRecord& record) {
+  const Measures measures(record);
+  const Span all{record.trigger_begin, record.looks.size()};
+  if (record.ended_well) return Void(record.ending);
+  if (!record.not_made.empty())
+    return measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2))
+               ? Void("the soak stood still without a trigger: it ran, but reached no fault point any more")
+               : Verdict{Outcome::kNotMade, record.not_made};
+  auto verdict = Watched(measures);
+  if (!verdict) return verdict;
+  if (measures.IsStarved(all)) return Void("other processes took the processors that the system asked for");
+  if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
+    return Verdict{Outcome::kNotMade,
+                   "the knock-out changed nothing: its conditions did not arise, or an older csnake-cc built them"};
+  return verdict;
+}
+
+model::Trial Judge(const TrialRecord& record) {
+  const Verdict verdict = Decide(record).value_or(Verdict{.note = "its record ends before there is a verdict"});
+  const Measures measures(record);
+  model::Trial trial = Describe(measures, verdict.outcome);
+  trial.note = verdict.note;
+  trial.settled = verdict.settled;
+  trial.is_void = verdict.is_void;
+  if (verdict.outcome != Outcome::kRecovered) return trial;
+  // Goes back second by second for as long as the service was as before.
+  const Span watch = measures.watch();
+  size_t since = QuietSpan(measures, watch).value_or(watch).begin;
+  while (since > watch.begin) {
+    const Span second = measures.Last(kSecond, {watch.begin, since}).value_or(Span{watch.begin, since});
+    if (!IsAsItWas(measures, second) || (!verdict.settled && RatesMoved(measures, second))) break;
+    since = second.begin;
+  }
+  trial.recovery_ns = measures.Length({watch.begin, since});
+  return trial;
+}
+
+bool IsAtRest(const TrialRecord& record) {
+  const Measures measures(record);
+  const auto quiet = QuietSpan(measures, measures.watch());
+  return quiet && !WasHeld(LooksIn(measures, *quiet)) && IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet);
+}
+
+bool StartsHealthy(const TrialRecord& record) {
+  if (record.healthy_ns == 0) return true;
+  const Measures measures(record);
+  const Span before = measures.before();
+  return measures.Health(before) >= kHealthLost * measures.usual_health() &&
+         !AnySeries(measures, [&](const Series& series) {
+           return measures.IsFailure(series, before.Part(0, 2)) && measures.IsFailure(series, before.Part(1, 2));
+         });
+}
+
+}  // namespace csnake::soak

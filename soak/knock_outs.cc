@@ -1,0 +1,191 @@
+#include "soak/knock_outs.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <tuple>
+
+#include "model/knock_out.h"
+#include "soak/signs.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Trial;
+
+// An engineer can change a time-out or a limit. Of other conditions many prevent an outage only by doing less work.
+enum class Rank : uint8_t { kTimeOut, kLimit, kError, kOther, kEnded };
+
+enum class State : uint8_t {
+  kUntried,
+  kPromising,  // Alone it has prevented the outage, and fewer than kFresh times.
+  kNecessary,
+  kCleared,
+  kSilent,  // Its knock-out crashed the system or changed nothing, which says nothing.
+};
+
+struct Suspect {
+  Fault fault;
+  Rank rank = Rank::kOther;
+  State state = State::kUntried;
+  int prevented = 0;
+};
+
+Rank RankOf(const Fault& fault, const model::Role& role) {
+  if (!IsExplicit(fault, role)) return Rank::kOther;
+  return ChecksTime(role) ? Rank::kTimeOut : ChecksLimit(role) ? Rank::kLimit : Rank::kError;
+}
+
+class Searching {
+ public:
+  Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials)
+      : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut},
+        trials_(trials) {
+    FindSuspects(catalogue, series);
+    const std::set<Fault> ordinary = OrdinaryFailures(trials);
+    for (const Trial* trial : trials)
+      if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
+    for (Suspect& suspect : suspects_) suspect.state = StateOf(suspect);
+  }
+
+  Search Run(std::span<const Fault> first) {
+    Search search{.trials = made_};
+    for (const Suspect& suspect : suspects_)
+      if (suspect.state == State::kNecessary)
+        search.prevented_by.push_back({suspect.fault, 0, suspect.prevented, suspect.rank != Rank::kEnded});
+    search.nothing_sustains = std::ranges::all_of(suspects_, [](const Suspect& suspect) {
+      return suspect.rank == Rank::kEnded || suspect.state == State::kCleared ||
+             (suspect.rank == Rank::kOther && suspect.state == State::kSilent);
+    });
+    std::ranges::stable_sort(suspects_, {}, [&](const Suspect& suspect) {
+      return std::pair(suspect.rank, std::ranges::count(first, suspect.fault) == 0);
+    });
+    for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kError, Rank::kOther, Rank::kEnded}) {
+      // What has ended matters only to tell damage from an outage without an explanation.
+      if (rank == Rank::kEnded && !search.nothing_sustains) break;
+      for (const Suspect& suspect : suspects_)
+        if (suspect.rank == rank && suspect.state == State::kPromising)
+          Ask({suspect.fault}, kFresh - suspect.prevented, search);
+      if (!search.missing.empty() || Has(rank, State::kNecessary)) break;
+      if (made_ < kKnockOutsMax) AskUntried(rank, search);
+      if (!search.missing.empty()) break;
+    }
+    return search;
+  }
+
+ private:
+  struct Results {
+    int prevented = 0;
+    int stayed = 0;
+  };
+
+  // By rank, then in the order in which they arose: a cause comes before its effects.
+  void FindSuspects(const model::Catalogue& catalogue, const Series& series) {
+    const std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
+    std::vector<Fault> arose = InMost(series.stayed, &Trial::rose);
+    arose.insert(arose.end(), persists.begin(), persists.end());
+    std::set<Fault> left_out;
+    for (const Fault& fault : InMost(series.controls, &Trial::rose)) left_out.insert(fault);
+    for (const Fault& fault : arose) {
+      const model::Site* site = catalogue.Find(fault.site);
+      if (IsWork(fault) || site == nullptr || !model::CanBeKnockedOut(*site) || !left_out.insert(fault).second)
+        continue;
+      const Rank rank = RankOf(fault, site->role);
+      if (std::ranges::count(persists, fault) > 0)
+        suspects_.push_back({fault, rank});
+      else if (rank != Rank::kOther)
+        suspects_.push_back({fault, Rank::kEnded});
+    }
+    std::ranges::stable_sort(suspects_, {}, &Suspect::rank);
+  }
+
+  void Count(const Trial& trial, const std::set<Fault>& ordinary) {
+    Results& results = results_[trial.knocked_out];
+    ++made_;
+    if (Stays(trial, ordinary))
+      ++results.stayed;
+    else if (trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed)
+      ++results.prevented;
+    ++tries_[trial.knocked_out];
+  }
+
+  State StateOf(Suspect& suspect) const {
+    if (const auto alone = results_.find({suspect.fault}); alone != results_.end()) {
+      suspect.prevented = alone->second.prevented;
+      if (alone->second.stayed > 0) return State::kCleared;
+      if (suspect.prevented >= kFresh) return State::kNecessary;
+      // One trial without a result is forgiven where another has prevented the outage.
+      return suspect.prevented > 0 && tries_.at(alone->first) - suspect.prevented <= 1 ? State::kPromising
+                                                                                       : State::kSilent;
+    }
+    const bool cleared = std::ranges::any_of(results_, [&](const auto& group) {
+      return group.second.stayed > 0 && std::ranges::count(group.first, suspect.fault) > 0;
+    });
+    return cleared ? State::kCleared : State::kUntried;
+  }
+
+  bool Has(Rank rank, State state) const {
+    return std::ranges::any_of(suspects_, [&](const Suspect& one) { return one.rank == rank && one.state == state; });
+  }
+
+  void Ask(std::vector<Fault> group, int number, Search& search) const {
+    model::TrialPlan plan = plan_;
+    std::ranges::sort(group);
+    plan.knocked_out = std::move(group);
+    AddPlans(std::move(plan), number, trials_, search.missing);
+  }
+
+  // The smallest group with this suspect that prevented the outage or said nothing; null when there is none.
+  const std::vector<Fault>* GroupOf(const Fault& fault) const {
+    const std::vector<Fault>* smallest = nullptr;
+    for (const auto& [group, results] : results_)
+      if (std::ranges::count(group, fault) > 0 && (smallest == nullptr || group.size() < smallest->size()))
+        smallest = &group;
+    return smallest;
+  }
+
+  // Takes up to `most` untried suspects that have been in the same group as the first. A site has one knock-out.
+  std::vector<Fault> Take(std::vector<Fault>& untried, size_t most) const {
+    const std::vector<Fault>* before = GroupOf(untried.front());
+    std::vector<Fault> group;
+    std::erase_if(untried, [&](const Fault& fault) {
+      const bool takes =
+          group.size() < most && GroupOf(fault) == before && std::ranges::count(group, fault.site, &Fault::site) == 0;
+      if (takes) group.push_back(fault);
+      return takes;
+    });
+    return group;
+  }
+
+  // Two trials at a time: more would seldom be needed.
+  void AskUntried(Rank rank, Search& search) const {
+    std::vector<Fault> untried;
+    size_t alone = 0;
+    for (const Suspect& suspect : suspects_) {
+      if (suspect.rank == rank && suspect.state == State::kUntried) untried.push_back(suspect.fault);
+      if (suspect.rank == rank && results_.contains({suspect.fault})) ++alone;
+    }
+    for (int trials = 0; trials < 2 && !untried.empty(); ++trials) {
+      const std::vector<Fault>* before = GroupOf(untried.front());
+      const size_t half = ((before != nullptr ? before->size() : untried.size()) + 1) / 2;
+      Ask(Take(untried, rank != Rank::kOther && alone++ < kAlone ? 1 : std::min(half, kGroup)), 1, search);
+    }
+  }
+
+  model::TrialPlan plan_;
+  const Trials& trials_;
+  std::vector<Suspect> suspects_;
+  std::map<std::vector<Fault>, Results> results_;  // By what was knocked out.
+  std::map<std::vector<Fault>, int> tries_;
+  int made_ = 0;
+};
+
+}  // namespace
+
+Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials,
+                 std::span<const Fault> first) {
+  return Searching(catalogue, series, trials).Run(first);
+}
+
+}  // namespace csnake::soak

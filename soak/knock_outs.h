@@ -1,0 +1,31 @@
+// soak/knock_outs.h — which condition is necessary to a confirmed outage?
+//
+//   the trials that confirm it => suspects, by rank => alone or in groups that are halved => what prevents it
+//
+// A suspect is a condition that a healthy system lacks, that arose after the trigger, and that can be knocked out. The
+// search ends with the first rank that has a necessary suspect which keeps firing. A bad order costs time, not truth.
+// Pure.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "model/site.h"
+#include "soak/confirm.h"
+
+namespace csnake::soak {
+
+struct Search {
+  std::vector<model::TrialPlan> missing = {};        // Empty: the search is over.
+  std::vector<model::Prevention> prevented_by = {};  // The line to repair comes first.
+  int trials = 0;
+  // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.
+  bool nothing_sustains = false;
+};
+
+// `series` is confirmed. Suspects among `first`, the faults of stitched cycles, go before others of their rank; they
+// change only the order of `missing`.
+Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials,
+                 std::span<const model::Fault> first);
+
+}  // namespace csnake::soak

@@ -1,0 +1,88 @@
+#include "soak/real_world.h"
+
+#include <sched.h>
+
+#include <chrono>
+#include <thread>
+
+#include "soak/judge.h"
+#include "soak/recorder.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Result;
+
+// A quota is not meant: the machine is busy when the processors on which systems may run are.
+double AffinityCount() {
+  cpu_set_t usable;
+  return sched_getaffinity(0, sizeof usable, &usable) == 0 ? CPU_COUNT(&usable)
+                                                           : static_cast<int>(std::thread::hardware_concurrency());
+}
+
+void RestUntil(int64_t until_ns) {
+  // The steady clock is CLOCK_MONOTONIC on Linux.
+  std::this_thread::sleep_until(std::chrono::steady_clock::time_point(std::chrono::nanoseconds(until_ns)));
+}
+
+}  // namespace
+
+Sites::Sites(std::string root, runner::Project project, Store store)
+    : root_(std::move(root)),
+      project_(std::move(project)),
+      store_(std::move(store)),
+      catalogue_(std::make_shared<const model::Catalogue>(project_.catalogue)) {}
+
+std::shared_ptr<const model::Catalogue> Sites::Now() const {
+  const std::scoped_lock lock(mutex_);
+  return catalogue_;
+}
+
+Result<std::shared_ptr<const model::Catalogue>> Sites::With(const std::vector<std::string>& modules) {
+  const std::scoped_lock lock(mutex_);
+  bool grown = false;
+  for (const std::string& path : modules) {
+    if (!seen_.insert(path).second) continue;
+    const auto added = runner::AddModule(path, root_, true, project_);
+    if (!added) return std::unexpected(added.error());
+    grown |= *added;
+  }
+  if (!grown) return catalogue_;
+  if (auto good = store_ ? store_(project_) : Result<void>(); !good) return std::unexpected(good.error());
+  return catalogue_ = std::make_shared<const model::Catalogue>(project_.catalogue);
+}
+
+World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectories& directories,
+                const std::atomic<int>& stop) {
+  return {.start = [&](const config::Soak& soak,
+                       const model::SoakSetup& setup) { return runner::StartSoak(config, soak, setup, directories); },
+          .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },
+          .rest_until = RestUntil,
+          .processors = AffinityCount()};
+}
+
+Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup& setup, Sites& sites,
+                           const std::atomic<int>& stop) {
+  auto directories = runner::RunDirectories::Make();
+  if (!directories) return std::unexpected(directories.error());
+  const World world = RealWorld(config, sites, **directories, stop);
+  Healthy healthy;
+  const auto survey = Recorder(config, world, healthy, stop).TakeSurvey(setup);
+  return survey ? Result<void>() : std::unexpected(survey.error());
+}
+
+Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop) {
+  auto directories = runner::RunDirectories::Make();
+  if (!directories) return std::unexpected(directories.error());
+  return [&config, &sites, &stop, folders = std::shared_ptr(*std::move(directories)),
+          healthy = std::make_shared<Healthy>()](const model::TrialPlan& plan) -> Result<model::Trial> {
+    const World world = RealWorld(config, sites, *folders, stop);
+    for (int attempt = 1;; ++attempt) {
+      const auto record = Recorder(config, world, *healthy, stop).Record(plan);
+      if (!record) return std::unexpected(record.error());
+      if (model::Trial trial = Judge(*record); !trial.is_void || attempt == kAttempts) return trial;
+    }
+  };
+}
+
+}  // namespace csnake::soak

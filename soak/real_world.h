@@ -1,0 +1,54 @@
+// soak/real_world.h — real systems and real time, for recorders.
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "runner/project.h"
+#include "runner/run_directories.h"
+#include "soak/confirm.h"
+#include "soak/system.h"
+
+namespace csnake::soak {
+
+// The fault points of every program with hooks that a soak starts, also of one that csnake.yml does not name.
+// Threads: any, at once.
+class Sites {
+ public:
+  using Store = std::function<model::Result<void>(const runner::Project&)>;
+
+  // `store` is called whenever the project has grown; it may be empty.
+  Sites(std::string root, runner::Project project, Store store = {});
+
+  std::shared_ptr<const model::Catalogue> Now() const;
+  // Errors: those of runner::AddModule() and of `store`.
+  model::Result<std::shared_ptr<const model::Catalogue>> With(const std::vector<std::string>& modules);
+
+ private:
+  mutable std::mutex mutex_;
+  std::string root_;
+  runner::Project project_;
+  Store store_;
+  std::set<std::string> seen_;
+  std::shared_ptr<const model::Catalogue> catalogue_;
+};
+
+// All arguments must outlive the world.
+World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectories& directories,
+                const std::atomic<int>& stop);
+
+// Starts a system once, so that `sites` knows its programs. Errors: those of Recorder::TakeSurvey().
+model::Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup& setup, Sites& sites,
+                                  const std::atomic<int>& stop);
+
+// Makes trials in fresh systems, one at a time, and stores nothing. A void trial is made again. The arguments must
+// outlive the result. Errors: kUnavailable  there is no temporary folder.
+model::Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop);
+
+}  // namespace csnake::soak

@@ -1,0 +1,233 @@
+#include "soak/recorder.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <span>
+#include <vector>
+
+#include "soak/judge.h"
+#include "soak/log_lines.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Result;
+using model::TrialRecord;
+using model::TrialRole;
+
+constexpr size_t kLooksEachVerdict = 2;  // A verdict reads the whole record.
+constexpr size_t kOutputKept = 4 << 10;  // Bytes.
+
+// An error comes at every hit. A delay is one stall: spread over many iterations it would let heartbeats and answers
+// through in between, and trip no time-out that is longer than one of its parts.
+runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t process) {
+  runner::Armed armed{.fault = fault, .dose = {}, .process = process};
+  if (fault.kind == model::Kind::kDelay)
+    armed.dose.delay_ns = armed.dose.total_ns = length_ns;
+  else
+    armed.dose.hits = std::numeric_limits<int64_t>::max();
+  return armed;
+}
+
+// One trial while it is made.
+class Recording {
+ public:
+  Recording(Started& started, TrialRecord record, const Healthy& healthy)
+      : started_(started), system_(*started.system), healthy_(healthy), record_(std::move(record)) {}
+
+  Result<TrialRecord> Run() {
+    const model::TrialPlan& plan = record_.plan;
+    const std::vector<store::LiveSlot> before = system_.soak().Slots();
+    const int64_t hold_end_ns = now_ns() + plan.trigger.length_ns + FullWatchNs(plan.trigger.length_ns);
+    auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
+    if (good) good = Trigger();
+    record_.trigger_end = record_.looks.size();
+    system_.soak().TakeLogs();
+    const int64_t logs_ns = now_ns();
+    if (good && !plan.knocked_out.empty()) good = HoldUntil(hold_end_ns);
+    while (good && !Decide(record_)) good = Look(kLooksEachVerdict);
+    if (!good) return std::unexpected(good.error());
+    AddCalls(before);
+    AddLog(static_cast<double>(now_ns() - logs_ns) / kSecond);
+    const std::string output = system_.soak().Output();
+    record_.output = output.substr(output.size() - std::min(output.size(), kOutputKept));
+    return std::move(record_);
+  }
+
+  std::vector<Sample>& samples() { return samples_; }
+
+ private:
+  int64_t now_ns() const { return system_.state().at_ns; }
+  bool Goes() const { return record_.ending.empty() && record_.not_made.empty(); }
+
+  Result<void> Look(size_t times = 1) {
+    for (; times > 0 && record_.ending.empty(); --times) {
+      auto sample = system_.Look();
+      if (!sample) return std::unexpected(sample.error());
+      const size_t known = record_.series.size();
+      system_.Append(*sample, record_);
+      if (record_.series.size() > known) healthy_.Fill(record_);
+      samples_.push_back(*std::move(sample));
+      record_.missing = system_.MissingProgram();
+      if (system_.state().running) continue;
+      record_.ending = "the soak ended by itself (" + system_.state().ending + ")";
+      record_.ended_well = system_.state().ended_well;
+    }
+    return {};
+  }
+
+  Result<void> LookUntil(int64_t until_ns) {
+    Result<void> good;
+    do good = Look();
+    while (good && Goes() && now_ns() + kLookNs / 2 < until_ns);
+    return good;
+  }
+
+  Result<void> Trigger() {
+    const model::Trigger& trigger = record_.plan.trigger;
+    if (trigger.fault) return MakeFault(trigger, *trigger.fault);
+    return trigger.event.empty() ? LookUntil(now_ns() + trigger.length_ns) : MakeEvent(trigger);
+  }
+
+  Result<void> MakeFault(const model::Trigger& trigger, const model::Fault& fault) {
+    const auto process = system_.ProcessOf(trigger);
+    if (!process) {
+      record_.not_made = "the soak has no process " + std::to_string(trigger.instance) + " of " + trigger.program;
+      return {};
+    }
+    const auto number = system_.soak().Arm(ToArm(fault, trigger.length_ns, *process));
+    if (!number) return std::unexpected(number.error());
+    Result<void> good;
+    runner::Made made;
+    size_t begin = record_.looks.size();
+    for (const int64_t end_ns = now_ns() + kReachNs; good && Goes() && made.fired == 0;) {
+      begin = record_.looks.size();
+      good = Look();
+      made = system_.soak().MadeOf(*number);
+      if (made.fired == 0 && now_ns() >= end_ns && Goes())
+        record_.not_made = "the load of this soak did not reach the fault point in time";
+    }
+    if (made.fired > 0) record_.trigger_begin = begin;
+    while (good && Goes() && now_ns() < made.first_ns + trigger.length_ns) good = Look();
+    system_.soak().Disarm(*number);
+    return good;
+  }
+
+  Result<void> MakeEvent(const model::Trigger& trigger) {
+    const std::vector<config::SoakEvent>& events = started_.soak->events;
+    const auto event = std::ranges::find(events, trigger.event, &config::SoakEvent::name);
+    if (event == events.end())
+      return Fail(Code::kNotFound, NameOf(started_.setup) + " has no event named " + trigger.event);
+    if (auto good = system_.soak().Begin(*event); !good) return good;
+    auto looked = LookUntil(now_ns() + trigger.length_ns);
+    auto finished = system_.soak().Finish(*event);
+    return looked ? finished : looked;
+  }
+
+  Result<void> HoldUntil(int64_t end_ns) {
+    Result<void> good;
+    while (good && Goes() && now_ns() < end_ns && !IsAtRest(record_)) good = Look(kLooksEachVerdict);
+    system_.soak().Release();
+    record_.released = record_.looks.size();
+    return good;
+  }
+
+  void AddCalls(const std::vector<store::LiveSlot>& before) {
+    std::map<std::pair<model::Fault, std::array<model::FunctionId, 2>>, std::pair<uint64_t, uint64_t>> totals;
+    std::set<uint32_t> living;
+    for (const store::LiveSlot& slot : system_.soak().Slots()) {
+      living.insert(slot.monitor.process);
+      if (const auto fault = system_.FaultOf(slot.monitor)) totals[{*fault, slot.callers}].second += slot.count;
+    }
+    for (const store::LiveSlot& slot : before)
+      if (const auto fault = system_.FaultOf(slot.monitor); fault && living.contains(slot.monitor.process))
+        totals[{*fault, slot.callers}].first += slot.count;
+    for (const auto& [place, total] : totals)
+      if (total.second > total.first)
+        record_.calls.push_back({place.first, place.second, total.first, total.second - total.first});
+  }
+
+  void AddLog(double seconds) {
+    const runner::LogCounts counts = system_.soak().TakeLogs();
+    for (const auto& [text, count] : counts)
+      if (count.times >= kRepeatedLine && seconds > 0)
+        record_.log.push_back({.text = text, .per_second = count.times / seconds});
+    std::ranges::stable_sort(record_.log, {}, [&](const model::LogLine& line) { return counts.at(line.text).order; });
+    KeepCommonest(record_.log, kLogLines);
+  }
+
+  Started& started_;
+  System& system_;
+  const Healthy& healthy_;
+  TrialRecord record_;
+  std::vector<Sample> samples_;  // Of the looks that this trial added.
+};
+
+// The newest 12 s, or as many looks as hold enough values of a health that is reported seldom.
+void KeepNewest(std::deque<Sample>& samples) {
+  const auto has_health = [](const Sample& sample) { return sample.look.health.has_value(); };
+  while (
+      samples.size() > 4 * kBaselineNs / kLookNs &&
+      (!has_health(samples.front()) || std::cmp_greater(std::ranges::count_if(samples, has_health), kBaselineValues)))
+    samples.pop_front();
+}
+
+}  // namespace
+
+Result<void> Recorder::StartSystem(const model::SoakSetup& setup, Survey* survey) {
+  started_.reset();
+  const auto soak = std::ranges::find(config_.soaks, setup.name, &config::Soak::name);
+  if (soak == config_.soaks.end()) return Fail(Code::kNotFound, "csnake.yml has no soak named " + setup.name);
+  auto started = std::make_unique<Started>(Started{.setup = setup, .soak = &*soak});
+  auto good = Start(world_, healthy_, stop_, *started, survey);
+  if (!started->system)
+    unfinished_ = "the start of " + NameOf(setup);
+  else if (started->loaded)
+    unfinished_ = "the warm-up of " + NameOf(setup);
+  else
+    unfinished_ = NameOf(setup) + (soak->ReportsHealth()
+                                       ? ", which had not reported its health: " + started->system->soak().WhyNoHealth()
+                                       : ", which had reached no fault point");
+  if (!good) return good;
+  for (const Sample& sample : started->at_rest) usage_.Add(sample.look);
+  started_ = std::move(started);
+  return {};
+}
+
+Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup) {
+  Survey survey;
+  if (auto good = StartSystem(setup, &survey); !good) return std::unexpected(good.error());
+  return survey;
+}
+
+Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
+  const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect;
+  if (!started_ || started_->setup != plan.setup || (started_->used && !any_system))
+    if (auto good = StartSystem(plan.setup, nullptr); !good) return std::unexpected(good.error());
+  unfinished_ = "a trial of " + NameOf(plan.setup);
+  std::unique_ptr<Started> started = std::move(started_);
+  TrialRecord begun = BeginRecord(*started, plan, healthy_);
+  begun.processors = world_.processors;
+  started->used = true;
+  Recording recording(*started, std::move(begun), healthy_);
+  auto record = recording.Run();
+  for (const Sample& sample : recording.samples()) usage_.Add(sample.look);
+  if (!record) return record;
+  const Verdict verdict = Decide(*record).value_or(Verdict{});
+  const bool untouched = !record->not_made.empty() && !verdict.is_void;
+  if (!plan.knocked_out.empty() || verdict.settled || (verdict.outcome != model::Outcome::kRecovered && !untouched))
+    return record;
+  // The last quarter is part of the quiet time that the judge asked for. Without a trigger all of it is at rest.
+  const size_t looks = recording.samples().size(), rest = untouched || plan.trigger.IsNothing() ? looks : looks / 4;
+  healthy_.Add(*record, {record->looks.size() - rest, record->looks.size()});
+  for (Sample& sample : std::span(recording.samples()).last(rest)) started->at_rest.push_back(std::move(sample));
+  KeepNewest(started->at_rest);
+  started_ = std::move(started);
+  return record;
+}
+
+}  // namespace csnake::soak

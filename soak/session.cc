@@ -1,0 +1,275 @@
+#include "soak/session.h"
+
+#include <algorithm>
+#include <chrono>
+#include <condition_variable>
+#include <map>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+#include "config/processors.h"
+#include "runner/deadline.h"
+#include "runner/names.h"
+#include "runner/process.h"
+#include "soak/agenda.h"
+#include "soak/judge.h"
+#include "soak/outages.h"
+#include "soak/recorder.h"
+#include "soak/sweep_log.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Code;
+using model::Result;
+using model::SoakSetup;
+using runner::Severity;
+using SteadyClock = std::chrono::steady_clock;
+using Lock = std::unique_lock<std::mutex>;
+
+const config::Soak& SoakOf(const config::Config& config, const SoakSetup& setup) {
+  return *std::ranges::find(config.soaks, setup.name, &config::Soak::name);
+}
+
+std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<SoakSetup>& setups) {
+  std::vector<Subject> subjects;
+  subjects.reserve(setups.size());
+  for (const SoakSetup& setup : setups) subjects.push_back({setup, SoakOf(config, setup).events});
+  return subjects;
+}
+
+Jobs JobsFor(const config::Config& config, const std::vector<SoakSetup>& setups, int jobs) {
+  int cpus = 1;
+  for (const SoakSetup& setup : setups) cpus = std::max(cpus, SoakOf(config, setup).cpus);
+  const int most = config.jobs > 0 ? std::max(1, config.jobs / cpus) : 0;
+  return Jobs(config::UsableProcessors().count, jobs > 0 ? jobs : most, jobs > 0);
+}
+
+// What the threads share: each runs a system of its own, and takes the next task when it is done with one.
+class Session {
+ public:
+  Session(const config::Config& config, const std::vector<SoakSetup>& setups, const SessionOptions& options,
+          std::span<const model::Trial> stored, SweepLog log, Sites& sites, store::Campaign& campaign,
+          runner::ProgressSink& sink, const std::atomic<int>& stop)
+      : config_(config),
+        setups_(setups),
+        options_(options),
+        sites_(sites),
+        campaign_(campaign),
+        sink_(sink),
+        stop_(stop),
+        agenda_(SubjectsOf(config, setups), stored, options.sweep),
+        log_(std::move(log)),
+        jobs_(JobsFor(config, setups, options.jobs)) {
+    for (const model::Trial& trial : stored) newest_ns_ = std::max(newest_ns_, trial.made_ns);
+  }
+
+  Result<Report> Run(runner::RunDirectories& directories) {
+    const World world = RealWorld(config_, sites_, directories, halt_);
+    {
+      std::vector<std::jthread> workers;
+      Lock lock(mutex_);
+      while (working_ > 0 || MayStart()) {
+        while (std::cmp_less(workers.size(), jobs_.Allowed()) && MayStart()) workers.emplace_back([&] { Work(world); });
+        changed_.wait_for(lock, std::chrono::milliseconds(200));
+        if (Stopped() || ended_ || failed_ || OutOfTime(runner::GraceOf(options_.budget_ns).count()))
+          halt_ = runner::kStopStarting;
+        ShowProgress();
+      }
+      lock.unlock();
+    }
+    if (const auto good = log_.End(agenda_, campaign_); !good) Fails(good.error());
+    if (!cut_off_.empty() && !Stopped() && OutOfTime())
+      sink_.OnMessage(Severity::kWarning, "the budget cut off " + runner::Names(cut_off_));
+    if (failed_) return std::unexpected(*failed_);
+    auto report = ReportOf(*sites_.Now(), setups_, campaign_);
+    if (!report) return report;
+    report->notes.insert(report->notes.begin(), notes_.begin(), notes_.end());
+    report->made = made_;
+    report->left = agenda_.Left();
+    report->elapsed_ns = ElapsedNs();
+    report->interrupted = Stopped();
+    return report;
+  }
+
+ private:
+  int64_t ElapsedNs() const { return std::chrono::nanoseconds(SteadyClock::now() - begin_).count(); }
+  bool Stopped() const { return stop_.load() >= runner::kStopStarting; }
+  bool OutOfTime(int64_t more_ns = 0) const {
+    return options_.budget_ns > 0 && ElapsedNs() >= options_.budget_ns + more_ns;
+  }
+  bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
+
+  void Work(const World& world) {
+    Recorder recorder(config_, world, healthy_, halt_);
+    Lock lock(mutex_);
+    while (MayStart()) {
+      jobs_.Add(recorder.TakeUsage());
+      const auto task = working_ < jobs_.Allowed() ? agenda_.Take(recorder.running()) : std::nullopt;
+      if (!task) {
+        ended_ = agenda_.IsIdle();
+        // A system that nobody looks at would go on with a gap in its counts, and take processors.
+        lock.unlock();
+        recorder.EndSystem();
+        lock.lock();
+        changed_.wait_for(lock, std::chrono::milliseconds(100));
+        continue;
+      }
+      systems_ = std::max(systems_, ++working_);
+      const model::Trigger& trigger = task->plan.trigger;
+      latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
+      const auto good = task->is_survey ? Survey(task->plan.setup, recorder, lock) : Try(*task, recorder, lock);
+      if (!good) Drop(*task, good.error(), recorder);
+      --working_;
+      changed_.notify_all();
+    }
+    lock.unlock();  // Ending its system may take seconds.
+  }
+
+  Result<void> Survey(const SoakSetup& setup, Recorder& recorder, Lock& lock) {
+    lock.unlock();
+    auto survey = recorder.TakeSurvey(setup);
+    lock.lock();
+    if (!survey) return std::unexpected(survey.error());
+    log_.Started(setup, survey->notes);
+    for (const std::string& note : survey->notes) notes_.push_back(setup.name + ": " + note);
+    agenda_.Surveyed(setup, *std::move(survey), *sites_.Now());
+    Learn(setup);
+    return {};
+  }
+
+  Result<void> Try(const Task& task, Recorder& recorder, Lock& lock) {
+    // Controls count only for what is older (confirm.h), and a cached campaign may come from a clock that is ahead.
+    const int64_t now_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+    const int64_t made_ns = newest_ns_ = std::max(now_ns, newest_ns_ + 1);
+    lock.unlock();
+    auto record = recorder.Record(task.plan);
+    if (record) record->made_ns = made_ns;
+    model::Trial trial = record ? Judge(*record) : model::Trial();
+    lock.lock();
+    if (!record) return std::unexpected(record.error());
+    if (record->ended_well && record->fresh)
+      return model::Fail(Code::kUnavailable, NameOf(task.plan.setup) +
+                                                 " ended by itself (exit 0) before one trial was over. Let its load "
+                                                 "run without an end, or name its `servers`: then CSnake starts the "
+                                                 "load again");
+    if (trial.is_void && IsRepeated(task, *record, trial)) return {};
+    if (auto good = campaign_.WriteTrial(trial, &*record); !good) {
+      Fails(good.error());
+      return good;
+    }
+    ++made_;
+    agenda_.Made(std::move(trial), *sites_.Now());
+    Learn(task.plan.setup);
+    return {};
+  }
+
+  // Puts a void trial back, unless it has been void too often.
+  bool IsRepeated(const Task& task, const model::TrialRecord& record, const model::Trial& trial) {
+    if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()})) jobs_.Starved(working_);
+    const std::string note = "trials were void and made again: " + trial.note;
+    if (const std::string told = task.plan.setup.name + ": " + note; std::ranges::count(notes_, told) == 0) {
+      notes_.push_back(told);
+      sink_.OnMessage(Severity::kWarning, told);
+    }
+    if (++voids_[task.plan] >= kAttempts) return false;
+    agenda_.Dropped(task);
+    return true;
+  }
+
+  // Outages are announced when their knock-outs are made.
+  void Learn(const SoakSetup& setup) {
+    const Trials& trials = agenda_.TrialsIn(setup);
+    healthy_.SetOrdinary(setup, OrdinaryFailures(trials));
+    const auto whole = std::ranges::count_if(OutagesOf(*sites_.Now(), trials), [](const Outage& outage) {
+      return outage.state == State::kConfirmed && outage.search.missing.empty();
+    });
+    if (whole > std::exchange(announced_[setup], whole))
+      sink_.OnMessage(Severity::kNote, "an outage of soak " + setup.name + " is confirmed; `csnake cycles` lists it");
+    ended_ = ended_ || (options_.until_confirmed && whole > 0);
+  }
+
+  void Drop(const Task& task, const model::Error& error, const Recorder& recorder) {
+    const SoakSetup& setup = task.plan.setup;
+    agenda_.Dropped(task);
+    if (error.code == Code::kInterrupted) cut_off_.push_back(recorder.unfinished());
+    if (error.code == Code::kInterrupted || failed_ || !unusable_.insert(setup).second) return;
+    log_.Failed(setup, error.message);
+    agenda_.LeaveOut(setup);
+    if (error.code == Code::kUnavailable && unusable_.size() < setups_.size())
+      notes_.push_back((task.is_survey ? "no trials here: " : "no further trials here: ") + error.message);
+    else
+      Fails(error);
+    if (failed_ && systems_ > 1)
+      failed_->message +=
+          "\nSeveral systems ran at once. If they share a port or a file, give --jobs 1, or run.jobs: 1 in csnake.yml";
+  }
+
+  void Fails(const model::Error& error) {
+    if (!failed_) failed_ = error;
+  }
+
+  void ShowProgress() {
+    runner::Progress progress{.phase = runner::Phase::kSoak,
+                              .done = made_,
+                              .total = made_ + agenda_.Left(),
+                              .running = static_cast<size_t>(working_),
+                              .latest = latest_};
+    progress.elapsed_ns = ElapsedNs();
+    progress.runs_per_second =
+        static_cast<double>(made_) / std::max(1.0, static_cast<double>(progress.elapsed_ns) / kSecond);
+    if (made_ > 0)
+      progress.remaining_ns =
+          static_cast<int64_t>(static_cast<double>(progress.total - made_) / progress.runs_per_second * kSecond);
+    if (options_.budget_ns > 0)
+      progress.remaining_ns =
+          std::min(progress.remaining_ns, std::max<int64_t>(0, options_.budget_ns - progress.elapsed_ns));
+    sink_.OnProgress(progress);
+  }
+
+  const config::Config& config_;
+  const std::vector<SoakSetup>& setups_;
+  const SessionOptions& options_;
+  Sites& sites_;
+  store::Campaign& campaign_;
+  runner::ProgressSink& sink_;
+  const std::atomic<int>& stop_;
+  const SteadyClock::time_point begin_ = SteadyClock::now();
+  Healthy healthy_;
+  std::atomic<int> halt_ = 0;  // As `stop_`, for trials that run: also when the budget is spent for good.
+
+  std::mutex mutex_;  // Everything below.
+  std::condition_variable changed_;
+  Agenda agenda_;
+  SweepLog log_;
+  Jobs jobs_;
+  std::map<model::TrialPlan, int> voids_;
+  std::map<SoakSetup, ptrdiff_t> announced_;
+  std::set<SoakSetup> unusable_;
+  std::vector<std::string> notes_;
+  std::vector<std::string> cut_off_;  // What systems were doing when they were halted.
+  std::optional<model::Error> failed_;
+  runner::Attempt latest_;
+  int64_t newest_ns_ = 0;  // Of all trials.
+  int working_ = 0;
+  int systems_ = 0;  // The most that worked at once.
+  size_t made_ = 0;
+  bool ended_ = false;  // Nothing is left to do.
+};
+
+}  // namespace
+
+Result<Report> RunSession(const config::Config& config, const std::vector<SoakSetup>& setups,
+                          const SessionOptions& options, Sites& sites, store::Campaign& campaign,
+                          runner::ProgressSink& sink, const std::atomic<int>& stop) {
+  auto log = SweepLog::Begin(setups, options.sweep, campaign);
+  if (!log) return std::unexpected(log.error());
+  const auto stored = campaign.ReadTrials();
+  if (!stored) return std::unexpected(stored.error());
+  auto directories = runner::RunDirectories::Make();
+  if (!directories) return std::unexpected(directories.error());
+  return Session(config, setups, options, *stored, *std::move(log), sites, campaign, sink, stop).Run(**directories);
+}
+
+}  // namespace csnake::soak

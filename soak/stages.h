@@ -1,0 +1,63 @@
+// soak/stages.h — which trials of a soak are missing, and which of them first.
+//
+//   survey + judged trials => Missing() => plans => recorder.h => judge.h => judged trials ...
+//
+// No stage has a state of its own, so to resume or to merge campaigns is to unite their trials. Pure.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "config/config.h"
+#include "model/shard.h"
+#include "model/site.h"
+#include "soak/survey.h"
+#include "soak/trials.h"
+
+namespace csnake::soak {
+
+struct SweepOptions {
+  std::vector<model::Fault> first = {};              // Faults of findings, best first: they are tried before others.
+  std::optional<std::set<model::SiteId>> only = {};  // Absent: all.
+  std::set<std::string> events = {};                 // With `only`: these events as well.
+  std::set<model::SoakSetup> whole = {};             // With `only`: in these setups all are tried nevertheless.
+  model::Shard shard = {};                           // Of these, and of the events.
+  // So many trials without a trigger in each setup, and nothing else: counts false alarms.
+  int untriggered = 0;
+};
+
+bool IsChosen(const model::Trigger& trigger, const model::SoakSetup& setup, const SweepOptions& options);
+
+// The most urgent comes first.
+enum class Stage : uint8_t {
+  kConfirm,
+  kKnockOut,
+  kEachRole,  // Events, the loops of findings and one loop for each role of a thread, at the greatest length.
+  kShorter,   // The same at the other lengths.
+  kDamage,    // One fresh system and one control for what looks like damage.
+  kBisect,
+  kTheRest,      // Failing library calls, then all other loops.
+  kForcedError,  // These confirm nothing.
+};
+
+struct Wanted {
+  Stage stage = Stage::kConfirm;
+  model::TrialPlan plan;
+};
+
+// What the stages need to know of a soak, besides its trials.
+struct Subject {
+  model::SoakSetup setup;
+  std::span<const config::SoakEvent> events = {};
+  Survey survey = {};
+};
+
+// Sorted by stage. A trial that is made may call for more.
+std::vector<Wanted> Missing(const model::Catalogue& catalogue, const Subject& subject, const Trials& trials,
+                            const SweepOptions& options);
+
+}  // namespace csnake::soak

@@ -1,0 +1,192 @@
+#include "soak/start.h"
+
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "model/ordinary.h"
+#include "soak/judge.h"
+#include "soak/signs.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Fault;
+using model::Result;
+
+std::unexpected<model::Error> Unusable(const Started& started, const std::string& why) {
+  return Fail(Code::kUnavailable,
+              NameOf(started.setup) + " " + why + "; it printed last:\n" + started.system->soak().Output());
+}
+
+Result<Sample> Look(Started& started) {
+  auto sample = started.system->Look();
+  if (sample && !started.system->state().running)
+    return Fail(Code::kUnavailable, NameOf(started.setup) + " " + HowItEnded(*started.system));
+  return sample;
+}
+
+// Filling a database takes its time. The load has begun when the soak reports its health or, without health, when a
+// fault point is reached.
+Result<void> AwaitLoad(Started& started) {
+  const bool reports = started.soak->ReportsHealth();
+  const runner::SoakState& state = started.system->state();
+  do {
+    if (auto good = Look(started); !good) return std::unexpected(good.error());
+    if (started.begun_ns == 0) started.begun_ns = state.at_ns;
+    if (state.at_ns - started.begun_ns > kStartNs)
+      return Unusable(started,
+                      reports ? "has not reported its health within 10 minutes: " + started.system->soak().WhyNoHealth()
+                              : "reached no loop of an instrumented program within 10 minutes: build what it "
+                                "starts with csnake-c++");
+  } while (reports ? !state.health : state.counts.empty());
+  started.loaded = true;
+  for (const int64_t warm_ns = state.at_ns + started.soak->warmup_ns; state.at_ns < warm_ns;)
+    if (auto good = Look(started); !good) return std::unexpected(good.error());
+  return {};
+}
+
+Result<void> LookAtRest(Started& started) {
+  auto sample = Look(started);
+  if (!sample) return std::unexpected(sample.error());
+  started.at_rest.push_back(*std::move(sample));
+  started.system->NoteProcesses();
+  return {};
+}
+
+// Guards count only their errors. To see which of them the load reaches, each is armed for a hit that never comes.
+Result<std::vector<Fault>> GuardsReached(Started& started) {
+  runner::Soak& soak = started.system->soak();
+  std::vector<Fault> guards, reached;
+  std::ranges::copy_if(started.system->faults(), std::back_inserter(guards),
+                       [](const Fault& fault) { return !IsWork(fault) && !model::HasOutcomes(fault.kind); });
+  for (size_t first = 0; first < guards.size(); first += runner::kArmedMax) {
+    std::vector<std::pair<Fault, int>> armed;
+    for (const Fault& fault : std::span(guards).subspan(first, std::min(runner::kArmedMax, guards.size() - first))) {
+      const auto number = soak.Arm({.fault = fault, .dose = {.first_hit = std::numeric_limits<int64_t>::max()}});
+      if (!number) return std::unexpected(number.error());
+      armed.emplace_back(fault, *number);
+    }
+    if (auto good = LookAtRest(started); !good) return std::unexpected(good.error());
+    for (const auto& [fault, number] : armed) {
+      if (soak.MadeOf(number).reached > 0) reached.push_back(fault);
+      soak.Disarm(number);
+    }
+  }
+  return reached;
+}
+
+Result<void> Rest(Started& started, int64_t times) {
+  for (;;) {
+    int64_t length_ns = 0;
+    size_t values = 0;
+    for (const Sample& sample : started.at_rest)
+      length_ns += sample.look.length_ns, values += sample.look.health ? 1 : 0;
+    if (length_ns >= times * kBaselineNs && (values >= kBaselineValues || !started.soak->ReportsHealth())) return {};
+    if (length_ns > kStartNs) return Unusable(started, "has stopped reporting its health without any trigger");
+    if (auto good = LookAtRest(started); !good) return good;
+  }
+}
+
+// Forcing what a healthy system answers often would change nothing.
+void AddErrors(const Started& started, const Measures& measures, const std::vector<Fault>& guards, Survey& survey) {
+  const runner::SoakState& state = started.system->state();
+  std::map<Fault, double> rates;
+  for (const model::Series& series : measures.record().series)
+    if (!IsWork(series.fault)) rates[series.fault] = measures.Rate(series, measures.before());
+  std::vector<Fault> errors = guards;
+  for (const auto& [fault, rate] : rates)
+    if (model::HasOutcomes(fault.kind) && rate > 0) errors.push_back({fault.site, fault.kind, fault.value == 0});
+  for (const Fault& fault : errors) {
+    const double rate = rates[fault], other = rates[{fault.site, fault.kind, fault.value == 0}];
+    if (!model::IsOrdinary(fault.kind, rate, rate + other))
+      std::ranges::move(ErrorReached(fault, state.counts, state.processes), std::back_inserter(survey.reached));
+  }
+}
+
+Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey) {
+  const System& system = *started.system;
+  const std::vector<store::LiveSlot> before = system.soak().Slots();
+  const auto guards = GuardsReached(started);
+  if (!guards) return std::unexpected(guards.error());
+  if (auto good = Rest(started, 2); !good) return good;
+  if (std::ranges::none_of(system.faults(), IsWork))
+    return Unusable(started, "reached no loop of an instrumented program. Build what it starts with csnake-c++");
+  survey = {.reached = LoopsReached(before, system.soak().Slots(), system.state().processes,
+                                    [&](const store::Monitor& monitor) { return system.FaultOf(monitor); })};
+  const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+  const Measures measures(record);
+  AddErrors(started, measures, *guards, survey);
+  if (survey.reached.empty())
+    return Unusable(started,
+                    "stands still without any trigger: it runs, but reaches no fault point any more. Does it hang, or "
+                    "has its load ended?");
+  if (const std::string& lost = system.state().lost_program; !lost.empty())
+    survey.notes.push_back(lost +
+                           " has fault points, but does not follow csnake: it runs for another user, in a container, "
+                           "or with an emptied environment");
+  return {};
+}
+
+Result<void> StartOnce(const World& world, const Healthy& healthy, const std::atomic<int>& stop, Started& started,
+                       Survey* survey) {
+  started = {.setup = started.setup, .soak = started.soak};
+  auto soak = world.start(*started.soak, started.setup);
+  if (!soak) return std::unexpected(soak.error());
+  started.system = std::make_unique<System>(*std::move(soak), world, stop);
+  if (auto good = AwaitLoad(started); !good) return good;
+  started.system->soak().TakeLogs();
+  if (auto good = survey != nullptr ? TakeSurvey(started, healthy, *survey) : Rest(started, 1); !good) return good;
+  started.system->FixSeats();
+  const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+  if (const Measures measures(record); started.soak->ReportsHealth() && measures.usual_health() <= 0)
+    return Unusable(started, "reports a health of 0 without any trigger, so no trial could show an outage");
+  return {};
+}
+
+}  // namespace
+
+std::string NameOf(const model::SoakSetup& setup) {
+  std::string text = "soak " + setup.name;
+  for (const auto& [name, value] : setup.settings) text.append(" ").append(name).append("=").append(value);
+  return text;
+}
+
+std::string HowItEnded(const System& system) {
+  const std::string output = system.soak().Output();
+  return "ended by itself (" + system.state().ending + ")" +
+         (output.empty() ? ", without a word" : "\nit printed last:\n" + output);
+}
+
+model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, const Healthy& healthy) {
+  model::TrialRecord record{.plan = std::move(plan), .fresh = !started.used};
+  for (const Sample& sample : started.at_rest) started.system->Append(sample, record);
+  record.trigger_begin = record.trigger_end = record.looks.size();
+  record.before_ns = started.system->state().at_ns - started.begun_ns;
+  healthy.Fill(record);
+  return record;
+}
+
+Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>& stop, Started& started,
+                   Survey* survey) {
+  model::TrialRecord known{.plan = {started.setup}};
+  healthy.Fill(known);
+  for (int attempt = 1;; ++attempt) {
+    auto good = StartOnce(world, healthy, stop, started, survey);
+    // A soak that has run before may have met a taken port: hours of trials should not end for that.
+    if (!good && good.error().code == Code::kUnavailable && known.healthy_ns > 0 && attempt < kAttempts) continue;
+    if (!good) return good;
+    const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+    const bool as_before = StartsHealthy(record);
+    if (as_before) healthy.Add(record, {0, record.looks.size()});
+    if (as_before || attempt == kAttempts) return {};
+  }
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,42 @@
+// soak/start.h — starts a system and watches it at rest, so that a trial can begin.
+//
+//   start => wait for the load => warm-up => some seconds at rest => Started
+#pragma once
+
+#include <atomic>
+#include <deque>
+#include <memory>
+#include <string>
+
+#include "config/config.h"
+#include "soak/healthy.h"
+#include "soak/survey.h"
+#include "soak/system.h"
+
+namespace csnake::soak {
+
+// A system that is ready for a trigger.
+struct Started {
+  model::SoakSetup setup;
+  const config::Soak* soak = nullptr;
+  std::unique_ptr<System> system = {};
+  std::deque<Sample> at_rest = {};  // The newest looks in which nothing disturbed it.
+  int64_t begun_ns = 0;             // Its first look.
+  bool loaded = false;              // Its load has begun.
+  bool used = false;                // A trial has begun in it.
+};
+
+std::string NameOf(const model::SoakSetup& setup);  // "soak writers replicas=3"
+std::string HowItEnded(const System& system);       // "ended by itself (exit 1)", and what it printed last.
+
+// A record that has the looks at rest, and in which the trigger comes next.
+model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, const Healthy& healthy);
+
+// Fills `started`, which has its setup and soak; after an error it tells how far the start came. A system that begins
+// less healthy than those before it is replaced, up to kAttempts times. `survey`: null, or what is to be filled.
+// Errors: kUnavailable  the soak cannot be started, ends by itself, stands still, or has no health without any trigger;
+//         kInterrupted  as asked by `stop`.
+model::Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>& stop, Started& started,
+                          Survey* survey);
+
+}  // namespace csnake::soak

@@ -1,0 +1,38 @@
+// soak/stored.h — what the stored trials say, without making one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "soak/conclusions.h"
+#include "store/campaign.h"
+
+namespace csnake::soak {
+
+struct Report {
+  Conclusions conclusions = {};
+  std::vector<model::Trial> trials = {};  // All that are stored, of the chosen soaks.
+  std::vector<std::string> notes = {};    // About soaks: one does not start, its load is closed-loop, and so on.
+  // These are of the call that made trials.
+  size_t made = 0;
+  size_t left = 0;  // Planned trials that the budget left.
+  int64_t elapsed_ns = 0;
+  bool interrupted = false;
+};
+
+// Errors: those of the store.
+model::Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,
+                               const store::Campaign& campaign);
+
+struct JudgedAgain {
+  size_t trials = 0;   // That have a record.
+  size_t changed = 0;  // Of these: they have another outcome.
+};
+
+// Judges the record of every stored trial of `setups` by the present rules, and stores the result.
+// Errors: those of the store.
+model::Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign);
+
+}  // namespace csnake::soak

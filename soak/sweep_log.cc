@@ -1,0 +1,81 @@
+#include "soak/sweep_log.h"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <utility>
+
+namespace csnake::soak {
+
+model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups, const SweepOptions& options,
+                                        store::Campaign& campaign) {
+  const auto stored = store::ReadSweeps(campaign);
+  if (!stored) return std::unexpected(stored.error());
+  const auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  SweepLog log;
+  log.triggers_ = options.untriggered == 0;
+  for (const model::SoakSetup& setup : setups)
+    log.entries_[setup].sweep = {.setup = setup, .shard = options.shard.number, .shards = options.shard.of};
+  for (const store::Sweep& sweep : *stored)
+    if (const auto found = log.entries_.find(sweep.setup);
+        found != log.entries_.end() && model::Shard{sweep.shard, sweep.shards} == options.shard)
+      found->second.sweep = sweep;
+  const bool chosen = log.triggers_ && options.only.has_value();
+  const bool owed = log.triggers_ && options.only && (!options.only->empty() || !options.events.empty());
+  std::set<model::SoakSetup> tried;
+  for (const model::Trial& trial : *trials) tried.insert(trial.setup);
+  for (auto& [setup, entry] : log.entries_) {
+    entry.chosen = chosen && !options.whole.contains(setup);
+    if (owed) entry.changed = entry.sweep.owed = true;
+    if (tried.contains(setup) || !entry.sweep.left) continue;
+    entry.sweep.left.reset();  // It may speak of trials that were forgotten since.
+    entry.changed = true;
+  }
+  if (auto good = log.Write(campaign); !good) return std::unexpected(good.error());
+  return log;
+}
+
+void SweepLog::Started(const model::SoakSetup& setup, std::vector<std::string> notes) {
+  Entry& entry = entries_.at(setup);
+  entry.started = entry.changed = true;
+  entry.sweep.failure.clear();
+  entry.sweep.notes = std::move(notes);
+}
+
+void SweepLog::Note(const model::SoakSetup& setup, const std::string& note) {
+  std::vector<std::string>& notes = entries_.at(setup).sweep.notes;
+  if (std::ranges::find(notes, note) == notes.end()) notes.push_back(note);
+}
+
+void SweepLog::Failed(const model::SoakSetup& setup, const std::string& why) {
+  Entry& entry = entries_.at(setup);
+  entry.changed = true;
+  entry.sweep.failure = why;
+}
+
+model::Result<void> SweepLog::End(const Agenda& agenda, store::Campaign& campaign) {
+  for (auto& [setup, entry] : entries_) {
+    if (!entry.started || !triggers_) continue;
+    const size_t left = agenda.Left(setup);
+    store::Sweep& sweep = entry.sweep;
+    sweep.owed = sweep.owed && left > 0 && !agenda.HasSwept(setup);
+    sweep.left_chosen = entry.chosen ? left : 0;
+    if (!entry.chosen) sweep.left = left;
+  }
+  return Write(campaign);
+}
+
+model::Result<void> SweepLog::Write(store::Campaign& campaign) {
+  const int64_t now_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+  std::vector<store::Sweep> sweeps;
+  for (auto& [setup, entry] : entries_) {
+    if (!entry.changed) continue;
+    // A cached campaign may come from a machine whose clock is ahead.
+    entry.sweep.at_ns = std::max(now_ns, entry.sweep.at_ns + 1);
+    sweeps.push_back(entry.sweep);
+  }
+  return store::WriteSweeps(sweeps, campaign);
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,43 @@
+// soak/sweep_log.h — notes how a sweep went in each soak, for the verdict (store/sweeps.h).
+//
+// Threads: one at a time.
+#pragma once
+
+#include <map>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "model/soak.h"
+#include "soak/agenda.h"
+#include "store/sweeps.h"
+
+namespace csnake::soak {
+
+class SweepLog {
+ public:
+  // Begins a sweep of `setups`. If it is one over chosen faults, the store says from now on that its trials are owed,
+  // so that a sweep that is killed leaves the truth behind. Errors: those of the store.
+  static model::Result<SweepLog> Begin(std::span<const model::SoakSetup> setups, const SweepOptions& options,
+                                       store::Campaign& campaign);
+
+  void Started(const model::SoakSetup& setup, std::vector<std::string> notes);
+  void Note(const model::SoakSetup& setup, const std::string& note);
+  void Failed(const model::SoakSetup& setup, const std::string& why);
+  // A soak that the sweep did not get to keeps what was stored about it. Errors: those of the store.
+  model::Result<void> End(const Agenda& agenda, store::Campaign& campaign);
+
+ private:
+  struct Entry {
+    store::Sweep sweep;
+    bool chosen = false;  // The sweep is over chosen faults.
+    bool started = false;
+    bool changed = false;
+  };
+  model::Result<void> Write(store::Campaign& campaign);
+
+  std::map<model::SoakSetup, Entry> entries_;
+  bool triggers_ = false;  // False: it only counts false alarms.
+};
+
+}  // namespace csnake::soak

@@ -1,0 +1,147 @@
+#include "soak/system.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "runner/process.h"
+#include "soak/signs.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Result;
+using store::LiveProcess;
+
+bool Lives(const std::vector<LiveProcess>& processes, uint32_t order) {
+  return std::ranges::any_of(processes, [&](const LiveProcess& one) { return one.order == order && one.alive; });
+}
+
+// A server forks children for jobs that end, such as a snapshot.
+bool IsChild(const std::vector<LiveProcess>& processes, const LiveProcess& process) {
+  return std::ranges::any_of(processes, [&](const LiveProcess& other) {
+    return other.alive && other.pid == process.parent && other.program == process.program;
+  });
+}
+
+// Totals never fall, but a process can be read in the middle of its end.
+uint64_t Gain(uint64_t total, uint64_t& last) { return total > last ? total - std::exchange(last, total) : 0; }
+
+}  // namespace
+
+// A site that the catalogue lacks belongs to a program that csnake.yml does not name.
+Result<void> System::LearnSites(const store::Counts& counts) {
+  bool asked = false;
+  for (const auto& [monitor, count] : counts) {
+    const auto [at, is_new] = index_.try_emplace({monitor.site, monitor.value});
+    if (!is_new) continue;
+    while (!catalogue_ || (catalogue_->Find(monitor.site) == nullptr && !std::exchange(asked, true))) {
+      auto catalogue = world_.sites(catalogue_ ? soak_->Modules() : std::vector<std::string>());
+      if (!catalogue) return std::unexpected(catalogue.error());
+      catalogue_ = *std::move(catalogue);
+    }
+    const model::Site* site = catalogue_->Find(monitor.site);
+    if (site == nullptr || !site->excluded.empty() || site->kind == model::Kind::kBranch) continue;
+    at->second = faults_.size();
+    faults_.push_back({monitor.site, site->kind, monitor.value});
+    roles_.push_back(site->role);
+  }
+  counts_.resize(faults_.size());
+  time_us_.resize(faults_.size());
+  return {};
+}
+
+std::optional<model::Fault> System::FaultOf(const store::Monitor& monitor) const {
+  const auto at = index_.find({monitor.site, monitor.value});
+  const std::optional<size_t> index = at == index_.end() ? std::nullopt : at->second;
+  return index ? std::optional(faults_[*index]) : std::nullopt;
+}
+
+Sample System::Since(const runner::SoakState& next) {
+  std::vector<uint64_t> totals(faults_.size());
+  for (const auto& [monitor, count] : next.counts)
+    if (const auto index = index_.at({monitor.site, monitor.value})) totals[*index] += count;
+  Sample sample{.look = {.length_ns = state_.at_ns == 0 ? 0 : next.at_ns - state_.at_ns,
+                         .health = next.health_at_ns != state_.health_at_ns ? next.health : std::nullopt,
+                         .held = Gain(soak_->Held(), held_),
+                         .cpu_ns = next.cpu_ns - state_.cpu_ns,
+                         .longest_wait_ns = next.pressure.longest_ns - state_.pressure.longest_ns,
+                         .machine_busy_ns = next.pressure.busy_ns - state_.pressure.busy_ns}};
+  for (size_t i = 0; i < faults_.size(); ++i) {
+    sample.counts.push_back(Gain(totals[i], counts_[i]));
+    const auto time = IsWork(faults_[i]) ? next.times.find(faults_[i].site) : next.times.end();
+    sample.time_us.push_back(time == next.times.end() ? 0 : Gain(time->second / 1000, time_us_[i]));
+  }
+  return sample;
+}
+
+Result<Sample> System::Look() {
+  if (stop_.load() >= runner::kStopStarting)
+    return model::Fail(model::Code::kInterrupted, "interrupted; the same command continues where it was");
+  world_.rest_until(state_.at_ns == 0 ? 0 : state_.at_ns + kLookNs);
+  auto next = soak_->Now();
+  if (!next) return std::unexpected(next.error());
+  if (auto good = LearnSites(next->counts); !good) return std::unexpected(good.error());
+  Sample sample = Since(*next);
+  state_ = *std::move(next);
+  if (fixed_) Reseat();
+  sample.look.missing = MissingProgram().empty() ? 0 : 1;
+  return sample;
+}
+
+void System::Append(const Sample& sample, model::TrialRecord& record) const {
+  const std::vector<uint64_t> none(record.series.size() < faults_.size() ? record.looks.size() : 0);
+  for (size_t i = record.series.size(); i < faults_.size(); ++i)
+    record.series.push_back({faults_[i], roles_[i], none, IsWork(faults_[i]) ? none : std::vector<uint64_t>()});
+  record.looks.push_back(sample.look);
+  for (size_t i = 0; i < record.series.size(); ++i) {
+    const bool known = i < sample.counts.size();
+    record.series[i].counts.push_back(known ? sample.counts[i] : 0);
+    if (IsWork(faults_[i])) record.series[i].time_us.push_back(known ? sample.time_us[i] : 0);
+  }
+}
+
+void System::NoteProcesses() {
+  const std::vector<LiveProcess>& now = state_.processes;
+  if (!seats_) seats_ = now;
+  std::erase_if(*seats_, [&](const LiveProcess& seat) { return !Lives(now, seat.order) || IsChild(now, seat); });
+}
+
+void System::FixSeats() {
+  NoteProcesses();
+  for (const LiveProcess& process : state_.processes) seen_.insert(process.order);
+  fixed_ = true;
+}
+
+void System::Reseat() {
+  if (!seats_) return;
+  const std::vector<LiveProcess>& now = state_.processes;
+  for (LiveProcess& seat : *seats_) {
+    seat.alive = Lives(now, seat.order);
+    if (seat.alive) continue;
+    const auto successor = std::ranges::find_if(now, [&](const LiveProcess& one) {
+      return one.alive && one.program == seat.program && !seen_.contains(one.order) && !IsChild(now, one);
+    });
+    if (successor == now.end()) continue;
+    seat.order = successor->order;
+    seat.alive = true;
+    seen_.insert(seat.order);
+  }
+}
+
+std::string System::MissingProgram() const {
+  if (!fixed_ || !seats_) return "";
+  const auto empty = std::ranges::find(*seats_, false, &LiveProcess::alive);
+  return empty == seats_->end() ? "" : empty->program.substr(empty->program.rfind('/') + 1);
+}
+
+std::optional<uint32_t> System::ProcessOf(const model::Trigger& trigger) const {
+  if (trigger.program.empty()) return 0;
+  for (const auto& processes : {seats_.value_or(std::vector<LiveProcess>()), state_.processes})
+    for (const LiveProcess& process : processes)
+      if (process.alive && process.program == trigger.program && process.instance == trigger.instance)
+        return process.order;
+  return std::nullopt;
+}
+
+}  // namespace csnake::soak

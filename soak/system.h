@@ -1,0 +1,88 @@
+// soak/system.h — one running system, look by look.
+//
+//   runner::Soak::Now() => Look() => what was counted since the last look => a record
+//
+// Threads: one at a time.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "config/config.h"
+#include "model/site.h"
+#include "model/trial_record.h"
+#include "runner/soak.h"
+
+namespace csnake::soak {
+
+// Where systems, fault points and time come from. Tests put a simulation here.
+struct World {
+  std::function<model::Result<std::unique_ptr<runner::Soak>>(const config::Soak&, const model::SoakSetup&)> start;
+  // The fault points of all programs that are known, and of these. Threads: any, at once.
+  std::function<model::Result<std::shared_ptr<const model::Catalogue>>(const std::vector<std::string>& modules)> sites;
+  std::function<void(int64_t until_ns)> rest_until;  // CLOCK_MONOTONIC.
+  double processors = 1;                             // On which systems may run.
+};
+
+// One look, with an element for each fault that was known then.
+struct Sample {
+  model::TrialLook look;
+  std::vector<uint64_t> counts = {};
+  std::vector<uint64_t> time_us = {};
+};
+
+class System {
+ public:
+  // `world` and `stop` must outlive it.
+  System(std::unique_ptr<runner::Soak> soak, const World& world, const std::atomic<int>& stop)
+      : soak_(std::move(soak)), world_(world), stop_(stop) {}
+
+  // Waits for the time of the next look. Errors: kInterrupted  as asked by `stop`; those of runner::Soak and World.
+  model::Result<Sample> Look();
+  // Adds a sample to a record whose other looks are of this system too.
+  void Append(const Sample& sample, model::TrialRecord& record) const;
+
+  // The processes that have lived since the first call are those of the healthy system. From then on each has a seat,
+  // which passes to a new process of the same program when it ends.
+  void NoteProcesses();
+  void FixSeats();
+  std::string MissingProgram() const;  // The name of a program whose seat is empty; empty when none is.
+  // The process that a trigger means, by order of start; 0: any. Absent: there is none.
+  std::optional<uint32_t> ProcessOf(const model::Trigger& trigger) const;
+
+  runner::Soak& soak() const { return *soak_; }
+  const runner::SoakState& state() const { return state_; }            // As of the last look.
+  const std::vector<model::Fault>& faults() const { return faults_; }  // Reached so far; new ones come at the end.
+  std::optional<model::Fault> FaultOf(const store::Monitor& monitor) const;
+
+ private:
+  model::Result<void> LearnSites(const store::Counts& counts);
+  Sample Since(const runner::SoakState& next);
+  void Reseat();
+
+  std::unique_ptr<runner::Soak> soak_;
+  const World& world_;
+  const std::atomic<int>& stop_;
+  std::shared_ptr<const model::Catalogue> catalogue_;
+  runner::SoakState state_;
+  uint64_t held_ = 0;
+  std::vector<model::Fault> faults_;
+  std::vector<model::Role> roles_;
+  std::vector<uint64_t> counts_, time_us_;  // Totals at the last look.
+  // Into `faults_`. Absent: the site is no fault point.
+  std::map<std::pair<model::SiteId, uint8_t>, std::optional<size_t>> index_;
+  std::optional<std::vector<store::LiveProcess>> seats_;  // `order` and `alive` are those of the present holder.
+  std::set<uint32_t> seen_;                               // Processes that cannot take a seat: they are no successors.
+  bool fixed_ = false;
+};
+
+}  // namespace csnake::soak

@@ -1,0 +1,83 @@
+// soak/tuning.h — the numbers of soak trials, each with its unit and its reason. They were chosen, not fitted;
+// docs/results.md#soak-trials has what they achieve.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+
+namespace csnake::soak {
+
+inline constexpr int64_t kMillisecond = 1'000'000;
+inline constexpr int64_t kSecond = 1'000 * kMillisecond;
+
+// --- recording ---
+inline constexpr int64_t kLookNs = 200 * kMillisecond;  // Between two looks at a system.
+inline constexpr int64_t kStartNs = 600 * kSecond;      // A soak that has not begun by then never will.
+// A fresh system is watched at rest for so long, and for so many values of its health, before its trigger. The first
+// system of a soak is watched twice as long.
+inline constexpr int64_t kBaselineNs = 3 * kSecond;
+inline constexpr size_t kBaselineValues = 3;
+inline constexpr int64_t kReachNs = 5 * kSecond;  // A fault that nobody reaches within this time is not made.
+// A start that goes wrong, or a void trial, is tried so often in a row.
+inline constexpr int kAttempts = 3;
+
+// --- is the service as it was? ---
+inline constexpr double kHealthBack = 0.8;  // Of the usual health. A load at a fixed rate varies by less.
+inline constexpr double kHealthLost = 0.5;  // Of the usual health. Less is never taken for noise.
+inline constexpr double kSilentGaps = 3;    // Health is 0 after so many of its usual intervals without a value.
+// A healthy system lacks what it has so many times less often. Timers and ordinary answers never grow as much.
+inline constexpr double kLacks = 10;
+inline constexpr double kDeviations = 4;  // A count is significant so many standard deviations from its mean.
+inline constexpr double kMoreWork = 1.2;  // A server at 80 % utilisation cannot show much more.
+inline constexpr double kMoved = 2;       // A rate has moved when it is so many times higher or lower.
+// Starved: a thread waited for a processor for this share of the time, while the machine was busy for that share.
+inline constexpr double kStarvedWait = 0.25;
+inline constexpr double kStarvedBusy = 0.8;
+
+// --- how long a system is watched ---
+inline constexpr int64_t kQuietNs = 2 * kSecond;  // Recovered: as before for so long. Many time-outs last a second.
+// Down: not as before after so long, and after so many lengths of the trigger.
+inline constexpr int64_t kSweepWatchNs = 6 * kSecond;
+inline constexpr int64_t kSweepWatchTriggers = 2;
+// The same where a verdict counts: at 90 % utilisation a mere backlog takes ten lengths of the trigger to drain.
+inline constexpr int64_t kFullWatchNs = 10 * kSecond;
+inline constexpr int64_t kFullWatchTriggers = 12;
+inline constexpr int64_t kPatience = 4;  // After so many such watches a trial is undecided.
+
+// --- which trials are made ---
+// The lengths of a stall, in the order of a sweep. Most time-outs lie below the first.
+inline constexpr std::array<int64_t, 3> kStallNs = {6 * kSecond, 2 * kSecond, 600 * kMillisecond};
+inline constexpr double kSameRole = 0.75;   // Two threads have one role when they share this part of their loops.
+inline constexpr size_t kTurn = 4;          // A soak has so many trials of its sweep before another has its turn.
+inline constexpr int kFresh = 3;            // Fresh systems for a confirmation, its controls and each knock-out.
+inline constexpr double kSameOutage = 0.5;  // Two trials show one outage when they share this part of their failures.
+// So many suspects of each rank are knocked out alone, and the others in groups of at most kGroup. One harmful
+// knock-out spoils its group, so groups are small.
+inline constexpr size_t kAlone = 4;
+inline constexpr size_t kGroup = 8;
+inline constexpr int kKnockOutsMax = 30;  // Trials for one explanation.
+
+// --- the tipping point ---
+inline constexpr double kTippingRatio = 1.5;  // Between the longest survived and the shortest that was not.
+inline constexpr int kTippingTrials = 18;     // At most.
+inline constexpr int64_t kShortestNs = 20 * kMillisecond;
+
+// --- logs ---
+inline constexpr double kRepeatedLine = 3;    // A line repeats when a system writes it so often in a watch.
+inline constexpr size_t kLogLines = 100;      // Patterns that are kept of a trial.
+inline constexpr size_t kLogLinesShown = 30;  // Patterns that are kept of an outage.
+
+// --- a load that waits for answers (load_check.h) ---
+// Of the health expected during a trigger: less is the noise of a healthy second.
+inline constexpr double kMissing = 0.3;
+// A load by the clock makes up for nearly all of it, one that waits for nothing.
+inline constexpr double kMadeUp = 0.3;
+inline constexpr size_t kTellingTrials = 3;  // In which health fell.
+
+// --- several systems at once ---
+inline constexpr double kProcessorShare = 0.6;     // Of all cores, that running systems may ask for together.
+inline constexpr double kLeastProcessors = 0.16;   // A system counts for so many cores at least: it may tip over.
+inline constexpr int64_t kUsageNs = 60 * kSecond;  // The systems' use of processors is averaged over this time.
+
+}  // namespace csnake::soak
