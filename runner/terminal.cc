@@ -60,6 +60,7 @@ void Terminal::Copy(bool whole_lines) {
   const std::scoped_lock lock(mutex_);
   std::array<char, kBlock> block{};
   for (int i = 0; i < kBlocksMax; ++i) {
+    // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the master is opened with O_NONBLOCK.
     const ssize_t got = read(master_, block.data(), block.size());
     if (got <= 0) break;
     begun_.append(block.data(), static_cast<size_t>(got));

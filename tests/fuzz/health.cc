@@ -35,8 +35,8 @@ void Health(std::string_view bytes) {
   // The bytes stand where a tool has its rate, so that the search gets past the words before it.
   for (const config::LoadTool& tool : config::LoadTools()) {
     std::string line(tool.line);
-    line.replace(line.find("998"), 3, bytes);
-    ReadAll({.name = "", .run = {}, .health_tool = std::string(tool.name)}, runner::PlainLines(line + "\n" + line));
+    line.replace(line.find("998"), 3, bytes) += '\n';
+    ReadAll({.name = "", .run = {}, .health_tool = std::string(tool.name)}, runner::PlainLines(line + line));
   }
 }
 
