@@ -88,6 +88,7 @@ std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
     if (const std::string problem = missing(soak.health_run[0], directory); !problem.empty())
       return "health: " + problem;
   for (const config::SoakEvent& event : soak.events) {
+    if (event.of_server) continue;
     const std::string program = event.pause + event.kill + event.restart;  // One of them is given, or `run`.
     const std::string problem =
         program.empty() ? missing(event.run[0], directory) : missing(runner::AbsolutePath(config, program), "/");

@@ -84,6 +84,14 @@ Result<void> CheckCommand(const Config& config, const input::Node& command, cons
                 AsList(text, words) + (command.Items().size() > 1 ? ", ...]" : "]"));
 }
 
+// `setup` is one command, or a list of them.
+void AddSetup(const input::Node& setup, const char* key, std::vector<std::pair<std::string, input::Node>>& commands) {
+  if (std::ranges::none_of(setup.Items(), &input::Node::IsSequence))
+    commands.emplace_back(key, setup);
+  else
+    for (const input::Node& command : setup.Items()) commands.emplace_back(key, command);
+}
+
 }  // namespace
 
 Result<void> CheckCommands(const Config& config, const input::Node& file) {
@@ -94,6 +102,13 @@ Result<void> CheckCommands(const Config& config, const input::Node& file) {
           {": run", entry["run"]}, {": list", entry["list"]}, {": health: run", entry["health"]["run"]}};
       const input::Node events = entry["events"];
       for (const input::Node& event : events.Items()) commands.emplace_back(": events: run", event["run"]);
+      AddSetup(entry["setup"], ": setup", commands);
+      const input::Node servers = entry["servers"];
+      for (const input::Node& server : servers.Items()) {
+        commands.emplace_back(": servers: run", server["run"]);
+        commands.emplace_back(": servers: ready: run", server["ready"]["run"]);
+        AddSetup(server["setup"], ": servers: setup", commands);
+      }
       for (const auto& [key, command] : commands)
         if (auto good = CheckCommand(config, command, section + key, entry["dir"].Scalar()); !good) return good;
     }

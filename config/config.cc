@@ -6,6 +6,7 @@
 
 #include "config/schema.h"
 #include "config/settings.h"
+#include "config/soak_texts.h"
 #include "model/ids.h"
 
 namespace csnake::config {
@@ -43,6 +44,13 @@ std::string Print(const Test& test) {
 std::string Print(const Soak& soak) {
   std::string text = soak.name + " " + Join(soak.run) + Join(soak.env);
   for (const auto& [name, values] : soak.vary) text += " " + name + "=" + Join(values);
+  if (soak.rate > 0) text += " rate=" + FormatRate(soak.rate);
+  for (const Server& server : soak.servers)
+    text += " server " + server.name + " " + Join(server.run) + Join(server.env);
+  for (const auto& command : soak.setup) text += " setup " + Join(command);
+  std::vector<std::string> events;
+  for (const SoakEvent& event : soak.events) events.push_back(event.name);
+  if (!soak.servers.empty()) text += " events " + Join(events);
   return text;
 }
 

@@ -1,5 +1,6 @@
 #include "config/entry.h"
 
+#include <algorithm>
 #include <charconv>
 #include <regex>
 
@@ -42,6 +43,13 @@ void Entry::Texts(const std::string& label, const input::Node& value, std::vecto
     out.push_back(item.Scalar());
   }
   if (out.empty()) Complain(value, label + ": expected at least one value");
+}
+
+void Entry::Commands(const char* key, std::vector<std::vector<std::string>>& out) {
+  if (!Has(key)) return;
+  const input::Node list = node_[key];
+  if (std::ranges::none_of(list.Items(), &input::Node::IsSequence)) return Texts(key, list, out.emplace_back());
+  for (const input::Node& command : list.Items()) Texts(key, command, out.emplace_back());
 }
 
 std::vector<std::pair<std::string, input::Node>> Entry::Members(const char* key, std::string_view example) {

@@ -29,8 +29,9 @@ class Entry {
   void Text(const char* key, std::string& out);
   void Texts(const char* key, std::vector<std::string>& out);  // One value is a list of one.
   void Texts(const std::string& label, const input::Node& value, std::vector<std::string>& out);
-  void Variables(const char* key, std::map<std::string, std::string>& out);  // Of an environment.
-  void Pattern(const char* key, std::string& out);                           // A regular expression.
+  void Commands(const char* key, std::vector<std::vector<std::string>>& out);  // One command is a list of one.
+  void Variables(const char* key, std::map<std::string, std::string>& out);    // Of an environment.
+  void Pattern(const char* key, std::string& out);                             // A regular expression.
   void Cpus(int& out);
   // Names and values of a map, in its order. `example` shows one.
   std::vector<std::pair<std::string, input::Node>> Members(const char* key, std::string_view example);
@@ -41,6 +42,7 @@ class Entry {
   void Complain(const input::Node& at, const std::string& what);
 
   void Take(const Entry& part) { good_ = part.good_; }  // A map within this entry, and what was wrong in it.
+  void Take(const model::Result<void>& part) { good_ = good_ ? part : good_; }
 
   const model::Result<void>& End() const { return good_; }
 

@@ -1,18 +1,22 @@
 // One entry of `soaks`.
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include "config/entry.h"
 #include "config/nearest.h"
 #include "config/placeholders.h"
+#include "config/servers.h"
+#include "config/soak_texts.h"
 #include "input/limits.h"
 
 namespace csnake::config {
 namespace {
 
-constexpr std::array<std::string_view, 9> kKeys = {"name",   "run",    "dir",    "env", "vary",
-                                                   "warmup", "health", "events", "cpus"};
-constexpr std::array<std::string_view, 6> kEventKeys = {"name", "run", "pause", "kill", "restart", "match"};
+constexpr std::array<std::string_view, 13> kKeys = {"name",   "run",    "dir",        "env",  "vary",
+                                                    "warmup", "health", "events",     "cpus", "servers",
+                                                    "setup",  "rate",   "auto_events"};
+constexpr std::array<std::string_view, 7> kEventKeys = {"name", "run", "pause", "kill", "restart", "match", "join"};
 
 model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
   Entry entry(config, node, "events", kEventKeys);
@@ -22,14 +26,15 @@ model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node
   entry.Text("pause", event.pause);
   entry.Text("kill", event.kill);
   entry.Text("restart", event.restart);
+  entry.Text("join", event.join);
   entry.Pattern("match", event.match);
   std::string given;
   int count = 0;
-  for (const char* key : {"run", "pause", "kill", "restart"}) {
+  for (const char* key : {"run", "pause", "kill", "restart", "join"}) {
     if (!entry.Has(key)) continue;
     given += (count++ == 0 ? "" : " and ") + std::string(key);
   }
-  const std::string one = "one of run, pause, kill and restart";
+  const std::string one = "one of run, pause, kill, restart and join";
   if (event.name.empty()) entry.Complain("needs a name, such as name: restart");
   if (count == 0) entry.Complain("\"" + event.name + "\" needs " + one + ", such as restart: build/server");
   if (count > 1) entry.Complain("\"" + event.name + "\" takes " + one + ", not " + given);
@@ -37,6 +42,31 @@ model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node
     entry.Complain("match", "chooses among the processes of pause, kill or restart; run has none");
   if (!entry.End()) return std::unexpected(entry.End().error());
   return event;
+}
+
+// A name of a server goes before a program's path.
+void MarkEventsOfServers(Entry& entry, Soak& soak) {
+  for (size_t i = 0; i < soak.events.size() && entry.End(); ++i) {
+    SoakEvent& event = soak.events[i];
+    const input::Node node = entry.At("events").Items()[i];
+    event.of_server = FindServer(soak, event.pause + event.kill + event.restart + event.join) != nullptr;
+    if (!event.join.empty() && !event.of_server)
+      entry.Complain(node["join"], "events: join: \"" + event.join + "\" is none of the soak's servers");
+    if (event.of_server && !event.match.empty())
+      entry.Complain(node["match"], "events: match: chooses among the processes of a program, but this names a server");
+  }
+}
+
+void ReadRate(Entry& entry, Soak& soak) {
+  constexpr double kRateMax = 1e12;
+  std::string text;
+  entry.Text("rate", text);
+  if (text.empty()) return;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), soak.rate);
+  if (error != std::errc() || end != text.data() + text.size() || !(soak.rate > 0 && soak.rate <= kRateMax))
+    entry.Complain("rate", "expected a number above 0, such as 1000, not \"" + input::Excerpt(text) + "\"");
+  if (std::ranges::any_of(soak.vary, [](const auto& setting) { return setting.first == "rate"; }))
+    entry.Complain("rate", "{rate} is a setting of vary already; keep one of the two");
 }
 
 // Settings that commands use must be defined, and the other way round.
@@ -48,16 +78,16 @@ void CheckSettings(Entry& entry, const Soak& soak) {
     for (const std::string& name : PlaceholdersIn(text)) {
       used.insert(name);
       if (!entry.End() || std::ranges::find(known, name) != known.end()) continue;
+      if (name == "dir" || (name == "rate" && soak.rate > 0)) continue;
+      if (name == "rate") return entry.Complain(key, "{rate} needs the number at which it begins, such as rate: 1000");
       const std::string missing = "{" + name + "} is no setting of vary";
       entry.Complain(
           key, missing + (known.empty() ? "; define it: vary: {" + name + ": [VALUE, ...]}" : Suggestion(name, known)));
     }
   };
-  for (const std::string& argument : soak.run) use("run", argument);
-  for (const auto& [name, value] : soak.env) use("env", value);
-  for (const std::string& argument : soak.health_run) use("health", argument);
-  for (const SoakEvent& event : soak.events)
-    for (const std::string& argument : event.run) use("events", argument);
+  for (const SoakText& one : TextsOf(soak)) use(one.key, *one.text);
+  if (soak.rate > 0 && !used.contains("rate"))
+    entry.Complain("rate", "nothing uses it; write {rate} where the load takes its rate");
   for (const auto& [name, values] : soak.vary)
     if (!used.contains(name))
       entry.Complain("vary",
@@ -104,11 +134,17 @@ model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
                    "\" needs run: the command that keeps the system under load, such as [\"build/stress\"]");
   ReadVary(entry, soak);
   ReadWarmup(entry, soak);
+  ReadRate(entry, soak);
+  entry.Commands("setup", soak.setup);
+  const std::vector<SoakEvent> automatic = ReadServers(config, entry, soak);
   ReadHealth(config, entry, soak);
   if (entry.Has("events"))
     if (auto good = ReadEntries(config, entry.At("events"), "events", ReadEvent, soak.events); !good)
       return std::unexpected(good.error());
+  MarkEventsOfServers(entry, soak);
+  AddAutomaticEvents(automatic, soak);
   CheckSettings(entry, soak);
+  CheckPortsAndFolders(entry, soak);
   if (!entry.End()) return std::unexpected(entry.End().error());
   return soak;
 }

@@ -10,6 +10,7 @@
 
 #include "config/paths.h"
 #include "config/placeholders.h"
+#include "config/soak_texts.h"
 #include "runner/programs.h"
 #include "runner/revision.h"
 #include "store/loader_search.h"
@@ -40,11 +41,23 @@ uint64_t HashOf(const std::vector<config::Test>& tests) {
   return sum;
 }
 
+uint64_t HashOf(const config::Server& server, uint64_t hash) {
+  hash = HashOf(server.ready.run, HashOf(Words{server.name, server.ready.port, server.ready.log}, hash));
+  for (const Words& command : server.setup) hash = HashOf(command, hash);
+  return HashOf(server.env, HashOf(server.after, HashOf(server.run, hash)));
+}
+
+// Stored campaigns hold this value, so a key that a soak does not use must leave it as it is.
 uint64_t HashOf(const config::Soak& soak) {
   uint64_t hash = HashOf(Words{soak.dir, soak.health, std::to_string(soak.warmup_ns)}, model::kHashSeed);
   hash = HashOf(soak.env, HashOf(soak.health_run, HashOf(soak.run, hash)));
   for (const config::SoakEvent& event : soak.events)
     hash = HashOf(event.run, HashOf(Words{event.name, event.pause, event.kill, event.restart, event.match}, hash));
+  for (const config::SoakEvent& event : soak.events)
+    if (!event.join.empty()) hash = HashOf(Words{event.name, event.join}, hash);
+  for (const config::Server& server : soak.servers) hash = HashOf(server, hash);
+  for (const Words& command : soak.setup) hash = HashOf(command, model::Hash("setup", hash));
+  if (soak.rate > 0) hash = HashOf(Words{"rate", config::FormatRate(soak.rate)}, hash);
   return hash;
 }
 
@@ -59,32 +72,30 @@ uint64_t HashOfFaults(const config::Config& config) {
 // A program that an entry starts.
 struct Started {
   std::string word, folder;
-  const Environment* environment;
+  Environment environment;
   store::Input users;
 };
 
 std::vector<Started> StartedBy(const config::Config& config) {
-  static const Environment kNone;
   std::vector<Started> all;
   all.reserve(config.programs.size() + config.tests.size() + config.soaks.size());
   for (const std::string& program : config.programs)
-    all.push_back({runner::AbsolutePath(config, program), config.root, &kNone, {.tests = true, .soaks = true}});
+    all.push_back({runner::AbsolutePath(config, program), config.root, {}, {.tests = true, .soaks = true}});
   for (const config::Test& test : config.tests) {
     const auto add = [&](const std::string& word) {
-      all.push_back({word, runner::AbsolutePath(config, test.dir), &test.env, {.tests = true}});
+      all.push_back({word, runner::AbsolutePath(config, test.dir), test.env, {.tests = true}});
     };
     if (!test.binary.empty()) add(runner::AbsolutePath(config, test.binary));
     if (!test.run.empty() && !test.run.front().contains("{test}")) add(test.run.front());
   }
-  for (const config::Soak& soak : config.soaks) {
-    Words words = runner::FirstWordsOf(soak);
-    if (!soak.health_run.empty()) words.push_back(soak.health_run.front());
-    for (const config::SoakEvent& event : soak.events)
-      if (!event.run.empty()) words.push_back(event.run.front());
-    for (const std::string& word : words)
-      if (!word.contains('{'))
-        all.push_back({word, runner::AbsolutePath(config, soak.dir), &soak.env, {.soaks = true}});
-  }
+  for (const config::Soak& soak : config.soaks)
+    for (const config::SoakCommand& command : config::CommandsOf(soak))
+      for (const std::string& word : runner::FirstWordsOf(soak, *command.words))
+        if (!word.contains('{'))
+          all.push_back({word,
+                         runner::AbsolutePath(config, soak.dir),
+                         runner::VariablesOf(soak, command.server),
+                         {.soaks = true}});
   return all;
 }
 
@@ -140,7 +151,7 @@ store::Inputs NamedInputs(const config::Config& config) {
   for (const config::Soak& soak : config.soaks) inputs.soaks[soak.name] = HashOf(soak);
   std::map<std::string, store::Input> programs;  // Thousands of entries may start one program.
   for (const Started& started : StartedBy(config))
-    if (const auto path = runner::FindProgram(started.word, started.folder, *started.environment)) {
+    if (const auto path = runner::FindProgram(started.word, started.folder, started.environment)) {
       programs[*path].tests |= started.users.tests;
       programs[*path].soaks |= started.users.soaks;
     }
@@ -165,10 +176,8 @@ Words WordsOf(const config::Test& test) {
 }
 
 Words WordsOf(const config::Soak& soak) {
-  Words words = soak.run;
-  words.insert(words.end(), soak.health_run.begin(), soak.health_run.end());
-  for (const auto& [name, value] : soak.env) words.push_back(value);
-  for (const config::SoakEvent& event : soak.events) words.insert(words.end(), event.run.begin(), event.run.end());
+  Words words;
+  for (const config::SoakText& one : config::TextsOf(soak)) words.push_back(*one.text);
   const Words plain = words;
   for (const auto& [name, values] : soak.vary)
     for (const std::string& word : plain)

@@ -26,6 +26,8 @@ inline constexpr size_t kPatternBytesMax = 10'000;
 
 // Names under the `vary` of one soak.
 inline constexpr size_t kVaryNamesMax = 64;
+// Servers of one soak. All of them run on one machine.
+inline constexpr size_t kServersMax = 256;
 // Combinations of `vary` in all soaks together. Each one takes minutes to try.
 inline constexpr size_t kSoakSetupsMax = 10'000;
 

@@ -48,8 +48,17 @@ model::Result<std::string> FindProgram(const std::string& word, const std::strin
   return Fail(Code::kNotFound, word + " is not on the PATH; install it, or name a file: ./" + word);
 }
 
-std::vector<std::string> FirstWordsOf(const config::Soak& soak) {
-  std::vector<std::string> words = {soak.run.at(0)};
+std::map<std::string, std::string> VariablesOf(const config::Soak& soak, const config::Server* server) {
+  std::map<std::string, std::string> variables;
+  if (server != nullptr) variables = server->env;
+  variables.insert(soak.env.begin(), soak.env.end());
+  return variables;
+}
+
+std::vector<std::string> FirstWordsOf(const config::Soak& soak) { return FirstWordsOf(soak, soak.run); }
+
+std::vector<std::string> FirstWordsOf(const config::Soak& soak, const std::vector<std::string>& command) {
+  std::vector<std::string> words = {command.at(0)};
   for (const auto& [name, values] : soak.vary) {
     std::vector<std::string> filled;
     for (const std::string& word : words)
@@ -83,6 +92,10 @@ std::vector<NamedProgram> ProgramsOf(const config::Config& config) {
     if (!test.run.empty()) add_command(test.run[0], test.dir, test.env, false);
   for (const config::Soak& soak : config.soaks)
     for (const std::string& word : FirstWordsOf(soak)) add_command(word, soak.dir, soak.env, true);
+  for (const config::Soak& soak : config.soaks)
+    for (const config::Server& server : soak.servers)
+      for (const std::string& word : FirstWordsOf(soak, server.run))
+        add_command(word, soak.dir, VariablesOf(soak, &server), true);
   return programs;
 }
 

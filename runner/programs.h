@@ -20,6 +20,11 @@ model::Result<std::string> FindProgram(const std::string& word, const std::strin
 
 // Every program that a soak's settings make of the first word of its command; mostly one.
 std::vector<std::string> FirstWordsOf(const config::Soak& soak);
+// The same of another of its commands, such as a server's.
+std::vector<std::string> FirstWordsOf(const config::Soak& soak, const std::vector<std::string>& command);
+
+// The variables that csnake.yml sets for a server and its commands; with null, those of the soak.
+std::map<std::string, std::string> VariablesOf(const config::Soak& soak, const config::Server* server);
 
 // A path of csnake.yml, which is relative to project.root; that itself when it is empty.
 std::string AbsolutePath(const config::Config& config, const std::string& path);
@@ -31,7 +36,7 @@ struct NamedProgram {
   bool soaks_only = false;  // Named as the command of a soak, and nowhere else.
 };
 
-// Each once, in this order: test programs, `programs`, the commands of tests and soaks as far as they exist.
+// Each once, in this order: test programs, `programs`, the commands of tests, soaks and servers as far as they exist.
 std::vector<NamedProgram> ProgramsOf(const config::Config& config);
 
 }  // namespace csnake::runner

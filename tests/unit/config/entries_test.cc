@@ -175,10 +175,11 @@ TEST_F(EntriesTest, ALoadToolThatWouldPrintNoProgressIsToldItsFlag) {
 }
 
 TEST_F(EntriesTest, AnEventIsOneThing) {
-  EXPECT_EQ(EventError("name: e"),
-            "csnake.yml:6:5: events: \"e\" needs one of run, pause, kill and restart, such as restart: build/server");
+  EXPECT_EQ(
+      EventError("name: e"),
+      "csnake.yml:6:5: events: \"e\" needs one of run, pause, kill, restart and join, such as restart: build/server");
   EXPECT_EQ(EventError("name: e, run: x, kill: y"),
-            "csnake.yml:6:5: events: \"e\" takes one of run, pause, kill and restart, not run and kill");
+            "csnake.yml:6:5: events: \"e\" takes one of run, pause, kill, restart and join, not run and kill");
   EXPECT_EQ(EventError("kill: y"), "csnake.yml:6:5: events: needs a name, such as name: restart");
   EXPECT_EQ(EventError("name: e, kil: y"), "csnake.yml:6:15: events: unknown key \"kil\"; did you mean \"kill\"?");
   EXPECT_EQ(EventError("name: e, run: y, match: x"),

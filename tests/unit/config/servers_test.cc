@@ -1,0 +1,89 @@
+// The `servers` of a soak in csnake.yml.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "config/config.h"
+#include "config_fixture.h"
+
+namespace csnake::config {
+namespace {
+
+using Words = std::vector<std::string>;
+
+class ServersTest : public ConfigTest {
+ protected:
+  static std::string File(const std::string& servers, const std::string& more = "run: [load]") {
+    return "version: 1\nsoaks:\n- name: s\n  servers: [" + servers + "]\n  " + more + "\n";
+  }
+  Words EventsOf(const std::string& file) {
+    const auto config = LoadText(file);
+    if (!config) return {config.error().message};
+    Words names(config->soaks[0].events.size());
+    std::ranges::transform(config->soaks[0].events, names.begin(), &SoakEvent::name);
+    return names;
+  }
+};
+
+TEST_F(ServersTest, EveryKeyIsRead) {
+  const auto config =
+      LoadText(File(R"({name: a, run: [db, "{port:a}"], ready: {port: "{port:a}"}, setup: [init, "{dir}"]},
+      {name: b, run: db, env: {UP: "{port:a}"}, after: a, ready: {log: in sync}})",
+                    "run: [load, '{rate}']\n  rate: 12.5\n  setup: [[fill, '{dir:b}'], [check]]"));
+  ASSERT_TRUE(config) << config.error().message;
+  const Soak& soak = config->soaks[0];
+  EXPECT_EQ(
+      soak.servers,
+      (std::vector<Server>{
+          {.name = "a", .run = {"db", "{port:a}"}, .setup = {{"init", "{dir}"}}, .ready = {.port = "a"}},
+          {.name = "b", .run = {"db"}, .env = {{"UP", "{port:a}"}}, .after = {"a"}, .ready = {.log = "in sync"}}}));
+  EXPECT_EQ(soak.setup, (std::vector<Words>{{"fill", "{dir:b}"}, {"check"}}));
+  EXPECT_EQ(soak.rate, 12.5);
+}
+
+TEST_F(ServersTest, EventsComeByThemselvesAfterTheUsers) {
+  const std::string two = "{name: a, run: [db, '{dir}']}, {name: b, run: [db, '{dir}'], after: a}";
+  EXPECT_EQ(EventsOf(File(two)), (Words{"pause a", "pause b", "restart a", "restart b", "join b"}));
+  EXPECT_EQ(EventsOf(File(two, "run: [l]\n  events: [{name: nap, pause: b}, {name: restart a, run: [x]}]")),
+            (Words{"nap", "restart a", "pause a", "restart b", "join b"}));
+  EXPECT_EQ(EventsOf(File(two, "run: [l]\n  auto_events: []")), Words());
+  EXPECT_EQ(EventsOf(File(two, "run: [l]\n  auto_events: [join]")), Words{"join b"});
+  EXPECT_EQ(EventsOf(File("{name: a, run: db, auto_events: [join]}, {name: b, run: db, after: a}")),
+            (Words{"pause b", "restart b", "join a"}));
+}
+
+TEST_F(ServersTest, MistakesAreNamed) {
+  const std::string one = "{name: primary, run: [db, '{port:primary}']}";
+  const std::vector<std::pair<std::string, std::string>> cases = {
+      {File(""), "4:12: soaks: servers: expected at least one server"},
+      {File("{run: db}"), "servers: needs a name"},
+      {File("{name: ../a, run: db}"), "\"../a\" is no name"},
+      {File("{name: a}"), "\"a\" needs run"},
+      {File("{name: a, run: db --port 1}"), "servers: run: this is one string"},
+      {File(one + ", " + one), "the name \"primary\" is given twice"},
+      {File(one + ", {name: b, run: db, after: primry}"), "there is no server \"primry\"; did you mean \"primary\"?"},
+      {File("{name: c, run: d, after: a}, {name: a, run: d, after: b}, {name: b, run: d, after: a}"),
+       "none of these can start first: a after b after a"},
+      {File("{name: a, run: d, after: a}"), "a after a"},
+      {File(one, "run: [l, '{port:primry}']"), "5:8: soaks: run: no server is given {port:primry}; did you mean"},
+      {File(one + ", {name: b, run: [db, '{port:primry}']}"), "used only once; did you mean {port:primary}?"},
+      {File(one, "run: [l, '{dir:b}']"), "{dir:b} names no server"},
+      {File("{name: a, run: db, ready: {port: a}}"), "ready: port: no server is given {port:a}"},
+      {File("{name: a, run: db, ready: {port: 70000}}"), "expected a name, or 1 to 65535"},
+      {File("{name: a, run: db, ready: {port: 1, log: up}}"), "takes one of port, log and run"},
+      {File("{name: a, run: [db, '{size}']}"), "{size} is no setting of vary"},
+      {File(one, "run: [l, '{rate}']"), "{rate} needs the number at which it begins"},
+      {File(one, "run: [l]\n  rate: 5"), "rate: nothing uses it"},
+      {File(one, "run: [l, '{rate}']\n  rate: nan"), "expected a number above 0"},
+      {File(one, "run: [l, '{rate}']\n  rate: 5\n  vary: {rate: [a]}"), "a setting of vary already"},
+      {File(one, "run: [l]\n  events: [{name: e, join: b}]"), "\"b\" is none of the soak's servers"},
+      {File(one, "run: [l]\n  events: [{name: e, kill: primary, match: x}]"), "but this names a server"},
+      {File(one, "run: [l]\n  auto_events: false"), "or [] for none"}};
+  for (const auto& [file, expected] : cases) EXPECT_TRUE(ErrorOf(file).contains(expected)) << file << ErrorOf(file);
+}
+
+}  // namespace
+}  // namespace csnake::config
