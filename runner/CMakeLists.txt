@@ -5,12 +5,13 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                        adapters/ctest.cc adapters/ctest_wrap.cc adapters/doctest.cc adapters/frameworks.cc adapters/gtest.cc batch.cc execute.cc origin.cc pressure.cc process.cc process_tree.cc
                        profile.cc programs.cc project.cc recording.cc repro.cc revision.cc run_directories.cc run_page.cc screen.cc session.cc session_profile.cc
                        shell.cc soak.cc soak_events.cc soak_health.cc soak_logs.cc
+                       ports.cc soak_commands.cc soak_load.cc soak_network.cc soak_server.cc soak_servers.cc starts.cc
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_tool_readers.cc numbers.cc terminal.cc)
 
 # Started for each run, so it has nothing to load.
-add_executable(csnake-supervisor descendants.cc followers.cc supervisor.cc)
+add_executable(csnake-supervisor descendants.cc followers.cc namespaces.cc supervisor.cc)
 target_link_libraries(csnake-supervisor PRIVATE csnake_options)
 target_include_directories(csnake-supervisor PRIVATE ${PROJECT_SOURCE_DIR})
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")

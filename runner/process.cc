@@ -64,15 +64,6 @@ class SharedReport {
   void* memory_ = MAP_FAILED;
 };
 
-// Beside this program, wherever both are installed.
-const std::string& SupervisorPath() {
-  static const std::string kPath = [] {
-    std::error_code error;
-    return (std::filesystem::read_symlink("/proc/self/exe", error).parent_path() / "csnake-supervisor").string();
-  }();
-  return kPath;
-}
-
 // Marks the processes of a run, so that they are found when their supervisor was killed.
 std::string MarkOf(const Command& command) { return "CSNAKE_OUTPUT=" + command.output; }
 
@@ -84,7 +75,8 @@ int StartSupervisor(const Command& command, int report, pid_t& pid) {
                                      command.leaves_running ? "1" : "0",
                                      command.directory,
                                      command.output,
-                                     std::to_string(command.grace_ns)};
+                                     std::to_string(command.grace_ns),
+                                     std::to_string(command.network)};
   arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
   std::vector<std::string> environment = command.environment;
   SetVariable(environment, MarkOf(command));
@@ -152,6 +144,14 @@ std::string SignalName(int number) {
 }
 
 }  // namespace
+
+const std::string& SupervisorPath() {
+  static const std::string kPath = [] {
+    std::error_code error;
+    return (std::filesystem::read_symlink("/proc/self/exe", error).parent_path() / "csnake-supervisor").string();
+  }();
+  return kPath;
+}
 
 std::string ToText(const Exit& exit) {
   const std::string cause = exit.misbehaviour.empty() ? "" : ": " + exit.misbehaviour;
@@ -242,7 +242,8 @@ int Process::supervisor() const { return state_->supervisor; }
 std::string Process::LostProgram() const { return (*state_->report).lost > 0 ? (*state_->report).lost_program : ""; }
 
 Result<Process> Process::Start(const Command& command) {
-  const int output = open(command.output.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  const int output =
+      open(command.output.c_str(), O_WRONLY | O_CREAT | (command.appends ? 0 : O_TRUNC) | O_CLOEXEC, 0600);
   if (output < 0)
     return Fail(Code::kUnavailable, "cannot make " + command.output + ": " + ErrorText(errno) + "; free space there");
   close(output);

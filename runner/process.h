@@ -32,6 +32,8 @@ struct Command {
   // Above 0: however the run ends, its processes get SIGTERM first, and SIGKILL if they still run after this time.
   int64_t grace_ns = 0;
   bool terminal = false;  // Its stdout reaches `output` through a terminal, where there is one (terminal.h).
+  int network = 0;        // The process that holds its network namespace (namespaces.h); 0: that of csnake.
+  bool appends = false;   // `output` keeps what an earlier program wrote there.
 };
 
 // The grace period of a soak's programs. It is enough to remove a pid file or to run a shell's trap on a busy machine,
@@ -94,6 +96,9 @@ class Process {
   explicit Process(std::unique_ptr<State> state);
   std::unique_ptr<State> state_;
 };
+
+// csnake-supervisor: beside this program, wherever both are installed.
+const std::string& SupervisorPath();
 
 // The last `bytes_max` bytes of a file, from the beginning of a line; empty when it cannot be read.
 std::string TailOf(const std::string& path, size_t bytes_max);

@@ -147,8 +147,12 @@ bool HeldProcess::AwaitEnd(int timeout_ms) const {
   return true;
 }
 
+void ProcessTree::ForgetEnded() {
+  one_has_ended_ |= std::erase_if(supervisors_, [](const HeldProcess& old) { return old.AwaitEnd(0); }) > 0;
+}
+
 void ProcessTree::AddSupervisor(pid_t pid) {
-  std::erase_if(supervisors_, [](const HeldProcess& old) { return old.AwaitEnd(0); });
+  ForgetEnded();
   supervisors_.emplace_back(pid);
 }
 
@@ -190,12 +194,14 @@ std::optional<HeldProcess> ProcessTree::Hold(pid_t pid) const {
 }
 
 int64_t ProcessTree::CpuNs() {
-  if (Now() - found_ns_ > kFindAgain) Find();
+  ForgetEnded();
+  if (one_has_ended_ || Now() - found_ns_ > kFindAgain) Find();
   int64_t sum = 0;
   for (const pid_t pid : known_)
     if (const auto stat = StatOf(pid)) sum += stat->cpu_ns;
+  if (std::exchange(one_has_ended_, false)) ended_cpu_ns_ = std::max(ended_cpu_ns_, cpu_ns_ - sum);
   // The time of a process that has ended is its parent's a moment later.
-  return cpu_ns_ = std::max(cpu_ns_, sum);
+  return cpu_ns_ = std::max(cpu_ns_, ended_cpu_ns_ + sum);
 }
 
 void KillStrays(pid_t supervisor, const std::string& variable) {

@@ -55,11 +55,14 @@ class ProcessTree {
 
  private:
   bool IsSupervisor(pid_t pid) const;
+  void ForgetEnded();
 
   std::vector<HeldProcess> supervisors_;
   std::vector<pid_t> known_;
   int64_t found_ns_ = 0;
   int64_t cpu_ns_ = 0;
+  int64_t ended_cpu_ns_ = 0;    // Of what ran below supervisors that have ended.
+  bool one_has_ended_ = false;  // Since CpuNs() was called.
 };
 
 // Kills what a killed supervisor has left: the processes of its session, those that have `variable` ("NAME=value") in

@@ -3,25 +3,21 @@
 #include <time.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 
-#include "config/placeholders.h"
-#include "runner/execute.h"
 #include "runner/process.h"
 #include "runner/process_tree.h"
+#include "runner/soak_commands.h"
 #include "runner/soak_events.h"
 #include "runner/soak_health.h"
-#include "runtime/spool.h"
+#include "runner/soak_load.h"
+#include "runner/soak_servers.h"
 #include "store/spool_reader.h"
 
 namespace csnake::runner {
 namespace {
 
-using model::Code;
-using model::Fail;
 using model::Result;
-using Settings = std::map<std::string, std::string>;
 
 constexpr size_t kOutputTail = 16 << 10;
 constexpr int64_t kHealthTimeout = 10'000'000'000;  // Of a health command.
@@ -31,43 +27,6 @@ int64_t Monotonic() {
   timespec now{};
   clock_gettime(CLOCK_MONOTONIC, &now);
   return int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
-}
-
-Result<std::string> Fill(const std::string& text, const Settings& settings) {
-  for (const std::string& name : config::PlaceholdersIn(text)) {
-    if (settings.contains(name)) continue;
-    std::string known;
-    for (const auto& [setting, value] : settings) known += (known.empty() ? "" : ", ") + setting;
-    return Fail(Code::kInvalidArgument, "\"" + text + "\": {" + name + "} is no setting of this soak; " +
-                                            (known.empty() ? "it has none" : "there are: " + known) +
-                                            " (vary in csnake.yml)");
-  }
-  return config::Fill(text, settings);
-}
-
-Result<std::vector<std::string>> Fill(std::vector<std::string> texts, const Settings& settings) {
-  for (std::string& text : texts) {
-    auto filled = Fill(text, settings);
-    if (!filled) return std::unexpected(filled.error());
-    text = *std::move(filled);
-  }
-  return texts;
-}
-
-// All processes of the soak get this: it is recorded, and can be armed, from its start on.
-Result<std::vector<std::string>> Environment(const config::Soak& soak, const Settings& settings,
-                                             const std::string& directory) {
-  std::vector<std::string> environment = TargetEnvironment();
-  for (const auto& [name, text] : soak.env) {
-    const auto value = Fill(text, settings);
-    if (!value) return std::unexpected(value.error());
-    SetVariable(environment, name + "=" + *value);
-  }
-  const RunRequest request{.body = Body::kProcess};
-  for (const auto& [name, value] : RuntimeVariables(request, directory + "/spool"))
-    SetVariable(environment, name + "=" + value);
-  for (const char* name : {"TMPDIR", "TEST_TMPDIR"}) SetVariable(environment, name + ("=" + directory + "/tmp"));
-  return environment;
 }
 
 // What a run directory is removed with, after everything that writes there has ended.
@@ -85,21 +44,36 @@ class OwnDirectory {
 
 struct Parts {
   std::unique_ptr<OwnDirectory> directory;
-  Settings settings;
-  Command command;  // Of the soak itself.
-  Command health;
+  SoakCommands commands;
   RunPage page;
+  Command command;  // Of the soak's `run`.
+  Command health;
 };
+
+std::string Section(const std::string& title, const std::string& file, size_t bytes_max) {
+  const std::string head = "--- " + title.substr(0, bytes_max / 2) + "\n";
+  const std::string tail = TailOf(file, bytes_max - head.size() - 1);
+  return head + tail + (tail.empty() || tail.ends_with('\n') ? "" : "\n");
+}
 
 class RunningSoak : public Soak {
  public:
-  RunningSoak(const config::Config& config, const config::Soak& soak, Parts parts, Process process)
+  RunningSoak(const config::Config& config, const config::Soak& soak, Parts parts)
       : parts_(std::move(parts)),
-        process_(std::move(process)),
         counts_(parts_.directory->path() + "/spool", store::LiveCounts::Ended::kDelete),
-        health_(soak, parts_.command.output, parts_.health),
-        events_(config.root, parts_.command, tree_) {
-    tree_.AddSupervisor(process_.supervisor());
+        starts_(parts_.directory->path() + "/spool"),
+        servers_(parts_.commands, tree_),
+        events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), tree_, starts_),
+        load_(parts_.command, parts_.commands, tree_),
+        health_(soak, parts_.command.output, parts_.health) {}
+  ~RunningSoak() override { servers_.ContinueAll(); }  // The load may need them to end.
+
+  Result<void> Start(const std::atomic<int>& stop) {
+    const auto restarts_program = [](const config::SoakEvent& one) { return !one.restart.empty() && !one.of_server; };
+    if (std::ranges::any_of(parts_.commands.soak().events, restarts_program))
+      if (auto asked = starts_.AskForNotes(); !asked) return asked;
+    if (auto started = servers_.Start(stop); !started) return started;
+    return load_.Start();
   }
 
   Result<SoakState> Now() override {
@@ -113,20 +87,21 @@ class RunningSoak : public Soak {
     if (state.at_ns - pressure_ns_ >= kPressureEvery) {
       pressure_ = meter_.Look(tree_.known());
       pressure_ns_ = state.at_ns;
+      starts_.Tidy();
     }
     state.pressure = pressure_;
-    state.lost_program = process_.LostProgram();
     if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
     if (const auto& health = health_.newest()) {
       state.health = health->value;
       state.health_at_ns = health->at_ns;
     }
-    if (state.at_ns >= unpaused_ns_) process_.EndIfFrozen();
-    state.running = process_.Running();
-    if (state.running) return state;
-    const auto exit = process_.End();
-    state.ending = exit ? ToText(*exit) : exit.error().message;
-    state.ended_well = exit && exit->ending == model::Ending::kPassed;
+    if (state.at_ns >= unpaused_ns_) {
+      servers_.EndFrozenOnes();
+      load_.EndIfFrozen();
+    }
+    servers_.Look(state);
+    events_.Look(state);
+    if (const auto looked = load_.Look(state); !looked) return std::unexpected(looked.error());
     return state;
   }
 
@@ -144,29 +119,45 @@ class RunningSoak : public Soak {
   }
 
   Result<void> Begin(const config::SoakEvent& event) override {
-    config::SoakEvent filled = event;
-    auto run = Fill(event.run, parts_.settings);
-    if (!run) return std::unexpected(run.error());
-    filled.run = *std::move(run);
     unpaused_ns_ = INT64_MAX;
+    if (event.of_server) return servers_.Begin(event);
+    if (!event.restart.empty())  // The configuration of a server says best how to start it.
+      if (const auto found = events_.Find(event.restart, event.match); found && servers_.RestartOwnersOf(*found))
+        return {};
+    config::SoakEvent filled = event;
+    for (std::string& word : filled.run) {
+      if (auto good = parts_.commands.Check(word); !good) return good;
+      word = parts_.commands.Fill(word, nullptr);
+    }
     return events_.Begin(filled);
   }
   Result<void> Finish(const config::SoakEvent& event) override {
     unpaused_ns_ = Monotonic() + kFrozenLagNs;
+    if (event.of_server) servers_.Finish(event);
     return events_.Finish(event);
   }
 
   LogCounts TakeLogs() override { return logs_.Take(tree_.Find(), parts_.command.output); }
   std::string WhyNoHealth() const override { return health_.WhyNone(); }
-  std::string Output() const override { return TailOf(parts_.command.output, kOutputTail); }
+  std::string Output() const override {
+    if (servers_.all().empty()) return TailOf(parts_.command.output, kOutputTail);
+    const size_t share = kOutputTail / (servers_.all().size() + 1);
+    std::string text;
+    for (const SoakServer& server : servers_.all())
+      text += Section("server " + server.config().name, server.output(), share);
+    return text + Section("load", parts_.command.output, share);
+  }
 
  private:
   Parts parts_;  // The directory goes last.
-  Process process_;
   ProcessTree tree_;
   store::LiveCounts counts_;
-  SoakHealth health_;
+  Starts starts_;
+  // The system ends from the last of these to the first.
+  SoakServers servers_;
   SoakEvents events_;
+  SoakLoad load_;
+  SoakHealth health_;
   SoakLogs logs_;
   PressureMeter meter_;
   Pressure pressure_;
@@ -174,25 +165,17 @@ class RunningSoak : public Soak {
   int64_t unpaused_ns_ = 0;  // From then on, no event explains why processes are stopped.
 };
 
-Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const Settings& settings,
+Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
                       const std::string& path) {
   auto directory = std::make_unique<OwnDirectory>(path);
-  auto environment = Environment(soak, settings, path);
-  auto arguments = Fill(soak.run, settings);
-  auto health = Fill(soak.health_run, settings);
-  for (const auto* error : {environment ? nullptr : &environment.error(), arguments ? nullptr : &arguments.error(),
-                            health ? nullptr : &health.error()})
-    if (error != nullptr) return std::unexpected(*error);
-  const std::string where = soak.dir.empty() ? config.root : (std::filesystem::path(config.root) / soak.dir).string();
-  Command command{*arguments, *environment, where, path + "/output", kNoTimeout};
-  command.grace_ns = kSystemGraceNs;
+  auto commands = SoakCommands::Make(config, soak, setup.settings, path);
+  if (!commands) return std::unexpected(commands.error());
+  Command command = commands->OfSystem(soak.run, nullptr, "output");
   UnbufferLoad(soak, command);
-  // What asks for the health is no part of the system: it neither counts nor makes a fault.
-  Command asking{*health, *environment, where, path + "/health", kHealthTimeout};
-  SetVariable(asking.environment, CSNAKE_ENV_SPOOL "=");
+  Command asking = commands->OfHelper(soak.health_run, nullptr, "health", kHealthTimeout);
   auto page = RunPage::Make(path + "/spool", false);
   if (!page) return std::unexpected(page.error());
-  return Parts{std::move(directory), settings, std::move(command), std::move(asking), *std::move(page)};
+  return Parts{std::move(directory), *std::move(commands), *std::move(page), std::move(command), std::move(asking)};
 }
 
 }  // namespace
@@ -213,15 +196,15 @@ std::vector<model::SoakSetup> SetupsOf(const config::Soak& soak) {
 }
 
 Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
-                                        const model::SoakSetup& setup, RunDirectories& directories) {
+                                        const model::SoakSetup& setup, RunDirectories& directories,
+                                        const std::atomic<int>& stop) {
   const auto path = directories.Add();
   if (!path) return std::unexpected(path.error());
-  auto parts = Prepare(config, soak, setup.settings, *path);
+  auto parts = Prepare(config, soak, setup, *path);
   if (!parts) return std::unexpected(parts.error());
-  auto process = Process::Start(parts->command);
-  if (!process) return std::unexpected(process.error());
-  if (const auto begun = process->AwaitStart(); !begun) return std::unexpected(begun.error());
-  return std::make_unique<RunningSoak>(config, soak, *std::move(parts), *std::move(process));
+  auto system = std::make_unique<RunningSoak>(config, soak, *std::move(parts));
+  if (const auto started = system->Start(stop); !started) return std::unexpected(started.error());
+  return system;
 }
 
 }  // namespace csnake::runner

@@ -40,6 +40,15 @@ struct SoakState {
   std::string lost_program = {};
   bool ended_well = false;  // The soak's command has ended with 0.
   Pressure pressure = {};
+  // The rest is about a soak with `servers`. Its `running` stays true, since a load that ends is started again.
+  // Servers that have ended, with hooks or without, and that no event is starting again. In any soak, also the programs
+  // that have ended after an event restarted them.
+  std::vector<std::string> ended_servers = {};
+  // Servers that a restart or a join has not made ready yet. The system has not recovered while there is one.
+  std::vector<std::string> starting_servers = {};
+  // How each of `ended_servers` ended, with its command and the end of its output.
+  std::string server_failure = {};
+  int load_restarts = 0;  // How often the load has ended and was started again.
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,
@@ -77,10 +86,19 @@ class Soak {
 // Every choice of `vary`, in the order of csnake.yml; one without settings when nothing varies.
 std::vector<model::SoakSetup> SetupsOf(const config::Soak& soak);
 
-// `{name}` in its arguments and environment is replaced by the setting of that name. Returns when the program runs.
+// Why only one system of this soak can run at a time, as a sentence; absent when several can.
+std::optional<std::string> MustRunAlone(const config::Config& config, const config::Soak& soak);
+
+inline const std::atomic<int> kNeverStop = 0;
+
+// Starts the servers, runs `setup`, and returns when the command of `run` has begun. `{name}` is replaced by the
+// setting of that name; a setting "rate" goes before `soak.rate`.
 // Errors: kInvalidArgument  a `{name}` that is no setting;
-//         kUnavailable      the program cannot be started (names it and what to do).
+//         kUnavailable      the program cannot be started (names it and what to do); a server or a command of
+//                           `setup` failed (names it, with its command and its output);
+//         kInterrupted      `stop` rose above 0 while it waited.
 model::Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
-                                               const model::SoakSetup& setup, RunDirectories& directories);
+                                               const model::SoakSetup& setup, RunDirectories& directories,
+                                               const std::atomic<int>& stop = kNeverStop);
 
 }  // namespace csnake::runner

@@ -46,22 +46,6 @@ Result<void> KillAll(const std::vector<HeldProcess>& processes) {
   return {};
 }
 
-// How to start a process again. Its arguments and variables lie in its own memory, and some
-// programs write a title there.
-Result<Command> CommandOf(pid_t pid, const std::string& program) {
-  Command command{
-      .arguments = ArgumentsOf(pid), .environment = EnvironmentOf(pid), .directory = DirectoryOf(pid), .output = ""};
-  const bool whole =
-      std::ranges::all_of(command.environment, [](const std::string& entry) { return entry.contains('='); });
-  if (command.arguments.empty() || !whole)
-    return Fail(Code::kUnavailable,
-                "cannot restart " + program +
-                    ": it has overwritten the arguments that it was started with, as "
-                    "programs do that show a title; write an event whose run ends it and starts it again");
-  command.arguments[0] = program;
-  return command;
-}
-
 }  // namespace
 
 Result<std::vector<HeldProcess>> SoakEvents::Find(const std::string& program, const std::string& match) {
@@ -76,7 +60,11 @@ Result<std::vector<HeldProcess>> SoakEvents::Find(const std::string& program, co
     const std::string runs = ProgramOf(pid);
     if (!held || runs.empty()) continue;
     const std::string line = Joined(ArgumentsOf(pid));
-    if (runs == path && std::regex_search(line, *wanted))
+    const auto began_so = [&] {  // A title may have replaced its command line.
+      const auto start = starts_.Of(pid);
+      return start && std::regex_search(Joined(start->arguments), *wanted);
+    };
+    if (runs == path && (std::regex_search(line, *wanted) || began_so()))
       found.push_back(*std::move(held));
     else
       others.insert(runs == path ? line : fs::path(runs).lexically_proximate(root_).string());
@@ -113,24 +101,55 @@ Result<void> SoakEvents::Restart(const config::SoakEvent& event) {
   for (const HeldProcess& process : *found) {
     const pid_t parent = ParentOf(process.pid());
     if (std::ranges::find(*found, parent, &HeldProcess::pid) != found->end()) continue;
-    auto command = CommandOf(process.pid(), ProgramOf(process.pid()));
+    auto command = starts_.Of(process.pid());
     if (!command) return std::unexpected(command.error());
     const auto is_spool = [](const std::string& entry) { return entry.starts_with(CSNAKE_ENV_SPOOL "="); };
     if (std::ranges::none_of(command->environment, is_spool))  // It may have emptied its environment.
       std::ranges::copy_if(base_.environment, std::back_inserter(command->environment), is_spool);
     commands.push_back(*std::move(command));
   }
-  if (auto killed = KillAll(*found); !killed) return killed;
-  for (Command& command : commands)
+  if (auto killed = Kill(*found); !killed) return killed;
+  for (Command& command : commands) {
     if (auto started = Start(event.name, std::move(command)); !started) return started;
+    started_.back().restarts = event.restart;
+  }
   return {};
 }
 
+// The end of what an event kills is no failure of the restart that started it.
+Result<void> SoakEvents::Kill(const std::vector<HeldProcess>& processes) {
+  for (Started& started : started_) {
+    if (started.restarts.empty() || started.process.Gone()) continue;
+    ProcessTree own;
+    own.AddSupervisor(started.process.supervisor());
+    if (std::ranges::any_of(processes, [&](const HeldProcess& one) { return own.Hold(one.pid()).has_value(); }))
+      started.restarts.clear();
+  }
+  return KillAll(processes);
+}
+
+void SoakEvents::Look(SoakState& state) {
+  for (Started& started : started_) {
+    if (started.restarts.empty() || started.process.Running()) continue;
+    const auto exit = started.process.End();
+    if (exit && exit->ending == model::Ending::kPassed && !started.process.Gone()) continue;  // It detached itself.
+    const std::string program = std::exchange(started.restarts, "");
+    failed_[program] = program + " was started again and has ended with " +
+                       (exit ? ToText(*exit) : exit.error().message) + ":\n" + TailOf(started.output, kOutputTail);
+  }
+  for (const auto& [program, failure] : failed_) {
+    state.ended_servers.push_back(program);
+    state.server_failure += (state.server_failure.empty() ? "" : "\n") + failure;
+  }
+}
+
 Result<void> SoakEvents::Start(const std::string& event, Command command) {
-  std::erase_if(started_, [](Started& old) { return old.process.Gone(); });
+  std::erase_if(started_, [](Started& old) { return old.restarts.empty() && old.process.Gone(); });
   command.output = base_.output + "-event-" + std::to_string(outputs_++);
   command.timeout_ns = kNoTimeout;
   command.leaves_running = true;
+  command.grace_ns = base_.grace_ns;
+  command.network = base_.network;
   command.grace_ns = kSystemGraceNs;
   auto process = Process::Start(command);
   if (!process) return std::unexpected(process.error());
@@ -145,7 +164,7 @@ Result<void> SoakEvents::Begin(const config::SoakEvent& event) {
   if (!event.restart.empty()) return Restart(event);
   if (!event.kill.empty()) {
     const auto found = Find(event.kill, event.match);
-    return found ? KillAll(*found) : std::unexpected(found.error());
+    return found ? Kill(*found) : std::unexpected(found.error());
   }
   Command command = base_;
   command.arguments = event.run;

@@ -14,6 +14,8 @@
 #include "model/status.h"
 #include "runner/process.h"
 #include "runner/process_tree.h"
+#include "runner/soak.h"
+#include "runner/starts.h"
 
 namespace csnake::runner {
 
@@ -22,8 +24,8 @@ class SoakEvents {
  public:
   // `root`: where the paths of programs begin. `base`: environment and directory of commands;
   // outputs are made beside its own.
-  SoakEvents(std::string root, Command base, ProcessTree& tree)
-      : root_(std::move(root)), base_(std::move(base)), tree_(tree) {}
+  SoakEvents(std::string root, Command base, ProcessTree& tree, const Starts& starts)
+      : root_(std::move(root)), base_(std::move(base)), tree_(tree), starts_(starts) {}
 
   // Errors: kNotFound         no process runs the program, or none with a command line as `match` says;
   //         kInvalidArgument  `match` is no regular expression;
@@ -33,22 +35,30 @@ class SoakEvents {
   // end of its output is in the message.
   model::Result<void> Finish(const config::SoakEvent& event);
 
- private:
+  // Adds the programs that have ended after their restart to `state.ended_servers`.
+  void Look(SoakState& state);
+  // The processes that an event of this program would act on. Errors: as Begin().
   model::Result<std::vector<HeldProcess>> Find(const std::string& program, const std::string& match);
+
+ private:
   model::Result<void> Pause(const config::SoakEvent& event);
   model::Result<void> Restart(const config::SoakEvent& event);
+  model::Result<void> Kill(const std::vector<HeldProcess>& processes);
   model::Result<void> Start(const std::string& event, Command command);
 
   struct Started {
     std::string event;
     std::string output;
     Process process;
-    bool told = false;  // That it ended.
+    bool told = false;          // That it ended.
+    std::string restarts = {};  // The program that it starts again, until that ends.
   };
 
   std::string root_;
   Command base_;
   ProcessTree& tree_;
+  const Starts& starts_;
+  std::map<std::string, std::string> failed_;  // How a program ended after its restart.
   int outputs_ = 0;
   std::vector<Started> started_;
   std::multimap<std::string, HeldProcess> paused_;  // By the event's name.

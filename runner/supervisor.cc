@@ -19,6 +19,7 @@
 
 #include "runner/descendants.h"
 #include "runner/followers.h"
+#include "runner/namespaces.h"
 #include "runtime/spool.h"
 
 namespace csnake::runner {
@@ -220,6 +221,8 @@ void Supervise(const Launch& launch, Report& report) {
 
 int main(int count, char** arguments) {
   using namespace csnake::runner;
+  if (count == 2 && (arguments[1] == kHoldNetwork || arguments[1] == kTryNetwork))
+    return MakeNetwork(arguments[1] == kHoldNetwork);
   if (count <= kSupervisorArguments) return 2;
   void* memory = mmap(nullptr, sizeof(Report), PROT_READ | PROT_WRITE, MAP_SHARED, kReportFile, 0);
   if (memory == MAP_FAILED) return 2;
@@ -227,6 +230,9 @@ int main(int count, char** arguments) {
       arguments + kSupervisorArguments,   arguments[4],           arguments[5],
       strtoll(arguments[2], nullptr, 10), arguments[3][0] == '1', static_cast<pid_t>(strtol(arguments[1], nullptr, 10)),
       strtoll(arguments[6], nullptr, 10)};
-  Supervise(launch, *static_cast<Report*>(memory));
+  Report& report = *static_cast<Report*>(memory);
+  if (const auto holder = static_cast<pid_t>(strtol(arguments[7], nullptr, 10)); holder != 0)
+    report.start_error = EnterNetwork(holder);
+  if (report.start_error == 0) Supervise(launch, report);
   return 0;
 }

@@ -85,6 +85,9 @@ int csnake_recording(void);
 
 /* modules.c: appends the path of the program or library that contains `place` to CSNAKE_MODULES_FILE. */
 void csnake_note_module(const void* place);
+/* starts.c: at the start of a program, and in the child of a fork. `directory` is that of the spools. */
+void csnake_note_start(const char* directory);
+void csnake_note_fork(const char* directory);
 
 /* The calling thread's slot for a key, made when missing. Never NULL: when memory cannot be had, or when called from
  * a signal handler that interrupted this function, the loss is counted and a scratch slot returned. */

@@ -359,6 +359,7 @@ static void AfterForkInChild(void) {
   scratch_page.header.body_begin_ns = header->body_begin_ns;
   munmap(header, CSNAKE_SPOOL_HEADER_BYTES);
   header = NULL;
+  csnake_note_fork(spool_directory);
   CreateFile();
   if (header && scratch_page.header.body_begin_ns) header->body_begin_ns = 1;
   for (int i = 0; i < mapped_count; ++i) {
@@ -406,6 +407,7 @@ static void Open(const char* directory) {
     return;
   }
   strcpy(spool_directory, directory);
+  csnake_note_start(spool_directory);
   if (pthread_key_create(&thread_end, ReturnTable) == 0) CreateFile();
 }
 

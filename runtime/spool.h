@@ -25,6 +25,9 @@
 #define CSNAKE_INJECTION_STATES 8u
 
 #define CSNAKE_MODULES_FILE "modules" /* Beside the spools: paths of programs and libraries with hooks, one a line. */
+/* Where this folder exists beside the spools, each process notes how it was started in a file that is named by its id.
+ * Each text ends with 0: its program, its working directory, its variables, an empty text, its arguments. */
+#define CSNAKE_STARTS_FOLDER "starts"
 
 /* Environment read when the process starts. CSNAKE_FAULT and CSNAKE_BODY are for a page that is not there yet. */
 #define CSNAKE_ENV_SPOOL "CSNAKE_SPOOL" /* Directory for spools. Unset or empty: nothing is recorded. */

@@ -1,0 +1,126 @@
+#include "runner/soak_commands.h"
+
+#include <chrono>
+#include <filesystem>
+#include <system_error>
+#include <thread>
+#include <utility>
+
+#include "config/placeholders.h"
+#include "config/soak_texts.h"
+#include "runner/execute.h"
+#include "runner/programs.h"
+#include "runner/run_directories.h"
+#include "runner/shell.h"
+#include "runtime/spool.h"
+
+namespace csnake::runner {
+
+using model::Code;
+using model::Fail;
+using model::Result;
+
+Result<SoakCommands> SoakCommands::Make(const config::Config& config, const config::Soak& soak,
+                                        const Settings& settings, const std::string& directory) {
+  SoakCommands made;
+  made.soak_ = soak;
+  made.directory_ = directory;
+  made.working_directory_ = AbsolutePath(config, soak.dir);
+  made.setup_timeout_ns_ = config.timeout_max_ns;
+  made.values_ = made.settings_ = settings;
+  if (soak.rate > 0) made.values_.emplace("rate", config::FormatRate(soak.rate));
+  for (const config::SoakText& one : config::TextsOf(soak))
+    if (const auto good = made.Check(*one.text); !good) return std::unexpected(good.error());
+  for (const config::Server& server : soak.servers) made.values_["dir:" + server.name] = made.FolderOf(&server);
+  for (const std::string& name : config::PortNamesOf(soak)) {
+    auto port = ReservedPort::Make();
+    if (!port) return std::unexpected(port.error());
+    made.values_["port:" + name] = std::to_string(port->number());
+    made.ports_.push_back(*std::move(port));
+  }
+  if (const auto good = MakeEmptyFolder(made.FolderOf(nullptr)); !good) return std::unexpected(good.error());
+  auto network = MakeSoakNetwork(config, soak, directory);
+  if (!network) return std::unexpected(network.error());
+  made.network_ = *std::move(network);
+  return made;
+}
+
+Result<void> SoakCommands::Check(const std::string& text) const {
+  for (const std::string& name : config::PlaceholdersIn(text)) {
+    if (values_.contains(name) || name == "dir") continue;
+    std::string known;
+    for (const auto& [setting, value] : settings_) known += (known.empty() ? "" : ", ") + setting;
+    return Fail(Code::kInvalidArgument, "\"" + text + "\": {" + name + "} is no setting of this soak; " +
+                                            (known.empty() ? "it has none" : "there are: " + known) +
+                                            " (vary in csnake.yml)");
+  }
+  return {};
+}
+
+std::string SoakCommands::FolderOf(const config::Server* server) const {
+  return directory_ + (server != nullptr ? "/servers/" + server->name : "/load");
+}
+
+int SoakCommands::PortOf(const std::string& name_or_number) const {
+  const auto named = values_.find("port:" + name_or_number);
+  return config::PortNumber(named != values_.end() ? named->second : name_or_number);
+}
+
+std::string SoakCommands::Fill(const std::string& text, const config::Server* server) const {
+  Settings values = values_;
+  values.emplace("dir", FolderOf(server));
+  return config::Fill(text, values);
+}
+
+Command SoakCommands::OfSystem(const Words& words, const config::Server* server, const std::string& output) const {
+  Command command{words, TargetEnvironment(), working_directory_, directory_ + "/" + output, kNoTimeout};
+  for (std::string& word : command.arguments) word = Fill(word, server);
+  const auto set = [&](const std::string& name, const std::string& value) {
+    SetVariable(command.environment, name + "=" + value);
+  };
+  for (const auto& [name, text] : VariablesOf(soak_, server)) set(name, Fill(text, server));
+  for (const auto& [name, value] : RuntimeVariables({.body = Body::kProcess}, directory_ + "/spool")) set(name, value);
+  for (const char* name : {"TMPDIR", "TEST_TMPDIR"}) set(name, directory_ + "/tmp");
+  command.grace_ns = kSystemGraceNs;
+  command.network = network_.pid;
+  command.appends = true;
+  return command;
+}
+
+Command SoakCommands::OfHelper(const Words& words, const config::Server* server, const std::string& output,
+                               int64_t timeout_ns) const {
+  Command command = OfSystem(words, server, output);
+  SetVariable(command.environment, CSNAKE_ENV_SPOOL "=");
+  command.timeout_ns = timeout_ns;
+  command.grace_ns = 0;
+  command.appends = false;
+  return command;
+}
+
+std::string SoakCommands::Explain(const std::string& what, const Command& command) const {
+  constexpr size_t kOutputTail = 2 << 10;
+  std::string output = TailOf(command.output, kOutputTail);
+  output.erase(output.find_last_not_of("\r\n") + 1);
+  return what + ".\nCommand: " + ShellWords(command.arguments) +
+         (output.empty() ? "\nIt printed nothing." : "\nIt printed:\n" + output) + network_.advice;
+}
+
+void EndInTurn(Process& process) {
+  constexpr std::chrono::milliseconds kTurn(500);
+  process.AskToEnd();
+  const auto until = std::chrono::steady_clock::now() + kTurn;
+  while (!process.Gone() && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+}
+
+Result<void> MakeEmptyFolder(const std::string& path) {
+  RunDirectories::Remove(path);
+  std::error_code error;
+  const bool is_new = std::filesystem::create_directories(path, error);
+  if (is_new) std::filesystem::permissions(path, std::filesystem::perms::owner_all, error);  // Databases insist on it.
+  if (is_new && !error) return {};
+  return Fail(Code::kUnavailable, "cannot make the empty folder " + path + ": " +
+                                      (error ? error.message() : "its files cannot be deleted"));
+}
+
+}  // namespace csnake::runner

@@ -1,0 +1,67 @@
+// runner/soak_commands.h — the commands of one system, with its settings, ports and folders filled in.
+//
+//   <run directory>/servers/NAME   {dir} of a server, and {dir:NAME}
+//   <run directory>/load           {dir} of all other commands
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "config/config.h"
+#include "model/status.h"
+#include "runner/ports.h"
+#include "runner/process.h"
+#include "runner/soak_network.h"
+
+namespace csnake::runner {
+
+// It owns the ports and the network of the system, so it must outlive the processes.
+class SoakCommands {
+ public:
+  using Words = std::vector<std::string>;
+  using Settings = std::map<std::string, std::string>;
+
+  // `directory` is that of the run. Errors: those of Check(), ReservedPort and MakeSoakNetwork().
+  static model::Result<SoakCommands> Make(const config::Config& config, const config::Soak& soak,
+                                          const Settings& settings, const std::string& directory);
+
+  // In the next four, `server` is the one to which the command or text belongs, or null. `output` names a file.
+  // A part of the system: it is recorded, can be armed, and ends by SIGTERM.
+  Command OfSystem(const Words& words, const config::Server* server, const std::string& output) const;
+  // A command that prepares or asks the system: it neither counts nor makes a fault.
+  Command OfHelper(const Words& words, const config::Server* server, const std::string& output,
+                   int64_t timeout_ns) const;
+  std::string Fill(const std::string& text, const config::Server* server) const;
+  std::string FolderOf(const config::Server* server) const;
+  int PortOf(const std::string& name_or_number) const;
+
+  // Errors: kInvalidArgument  `text` has a `{name}` that is no setting.
+  model::Result<void> Check(const std::string& text) const;
+  // "WHAT; its command: ...; it printed: ...", for the error of a command that has run.
+  std::string Explain(const std::string& what, const Command& command) const;
+
+  const config::Soak& soak() const { return soak_; }
+  int64_t setup_timeout_ns() const { return setup_timeout_ns_; }
+
+ private:
+  SoakCommands() = default;
+
+  config::Soak soak_;
+  std::string directory_;
+  std::string working_directory_;
+  int64_t setup_timeout_ns_ = 0;
+  Settings settings_;
+  Settings values_;  // The settings, {rate}, and every {port:NAME} and {dir:NAME}.
+  std::vector<ReservedPort> ports_;
+  SoakNetwork network_;
+};
+
+// Asks a program of a system to end, and waits a short time for that, so that the next one ends after it. One that
+// takes longer shares the rest of its grace period with the others.
+void EndInTurn(Process& process);
+
+// Makes an empty folder for its owner alone, and deletes what was there. Errors: kUnavailable.
+model::Result<void> MakeEmptyFolder(const std::string& path);
+
+}  // namespace csnake::runner

@@ -1,0 +1,74 @@
+#include "runner/soak_load.h"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <string>
+#include <utility>
+
+namespace csnake::runner {
+namespace {
+
+using model::Result;
+using Clock = std::chrono::steady_clock;
+
+constexpr int64_t kAtOnceNs = 1'000'000'000;      // A load that fails sooner did no work,
+constexpr std::chrono::milliseconds kPause(500);  // and waits this long, so that its starts are no load of their own.
+constexpr int kAttempts = 3;                      // Of one that has never worked.
+
+}  // namespace
+
+SoakLoad::SoakLoad(Command command, const SoakCommands& commands, ProcessTree& system)
+    : command_(std::move(command)), commands_(commands), system_(system) {}
+
+SoakLoad::~SoakLoad() {
+  if (process_) EndInTurn(*process_);
+}
+
+Result<void> SoakLoad::Start() {
+  auto process = Process::Start(command_);
+  if (!process) return std::unexpected(process.error());
+  if (auto begun = process->AwaitStart(); !begun) return begun;
+  system_.AddSupervisor(process->supervisor());
+  process_.emplace(*std::move(process));
+  return {};
+}
+
+Result<void> SoakLoad::NoteEnd(const Result<Exit>& exit, const SoakState& state) {
+  const config::Soak& soak = commands_.soak();
+  const bool passed = exit && exit->ending == model::Ending::kPassed;
+  const bool lasted = exit && exit->wall_ns >= kAtOnceNs;
+  const bool prints_health = soak.ReportsHealth() && soak.health_run.empty();
+  has_worked_ |= prints_health ? state.health.has_value() || (passed && lasted) : passed || lasted;
+  next_start_ = Clock::now() + (passed || lasted ? std::chrono::milliseconds(0) : kPause);
+  if (has_worked_ || restarts_ + 1 < kAttempts) return {};
+  const std::string what = fmt::format("the load has ended {} times{}, the last time with {}", restarts_ + 1,
+                                       prints_health ? " and has never reported its health" : " at once",
+                                       exit ? ToText(*exit) : exit.error().message);
+  return model::Fail(model::Code::kUnavailable, (state.server_failure.empty() ? "" : state.server_failure + "\nThen ") +
+                                                    commands_.Explain(what, command_));
+}
+
+Result<void> SoakLoad::Look(SoakState& state) {
+  if (process_ && state.lost_program.empty()) state.lost_program = process_->LostProgram();
+  if (process_ && commands_.soak().servers.empty()) {
+    state.running = process_->Running();
+    if (state.running) return {};
+    const auto exit = process_->End();
+    state.ending = exit ? ToText(*exit) : exit.error().message;
+    state.ended_well = exit && exit->ending == model::Ending::kPassed;
+    return {};
+  }
+  if (process_ && process_->Gone()) {
+    if (auto noted = NoteEnd(process_->End(), state); !noted) return noted;
+    process_.reset();
+  }
+  if (!process_ && Clock::now() >= next_start_) {
+    ++restarts_;
+    if (auto started = Start(); !started) return started;
+  }
+  state.load_restarts = restarts_;
+  return {};
+}
+
+}  // namespace csnake::runner

@@ -1,0 +1,48 @@
+// runner/soak_load.h — the command of a soak's `run`.
+//
+// Beside `servers` it is the load alone, and is started again when it ends: load tools stop after a time or a number of
+// requests, and many give up when a server restarts. Without `servers` it is the whole system, and its end is final.
+#pragma once
+
+#include <optional>
+
+#include "model/status.h"
+#include "runner/deadline.h"
+#include "runner/process.h"
+#include "runner/process_tree.h"
+#include "runner/soak.h"
+#include "runner/soak_commands.h"
+
+namespace csnake::runner {
+
+// Threads: one at a time.
+class SoakLoad {
+ public:
+  // `commands` and `system` outlive it.
+  SoakLoad(Command command, const SoakCommands& commands, ProcessTree& system);
+  ~SoakLoad();
+  SoakLoad(const SoakLoad&) = delete;
+  SoakLoad& operator=(const SoakLoad&) = delete;
+
+  // Errors: kUnavailable  it cannot be started.
+  model::Result<void> Start();
+  // Starts it again when that is due, and writes what `state` says about it. `state` has its health and servers.
+  // Errors: kUnavailable  it has ended several times and has never worked; the message has its output.
+  model::Result<void> Look(SoakState& state);
+  void EndIfFrozen() {
+    if (process_) process_->EndIfFrozen();
+  }
+
+ private:
+  model::Result<void> NoteEnd(const model::Result<Exit>& exit, const SoakState& state);
+
+  Command command_;
+  const SoakCommands& commands_;
+  ProcessTree& system_;
+  std::optional<Process> process_;
+  Instant next_start_;
+  int restarts_ = 0;
+  bool has_worked_ = false;
+};
+
+}  // namespace csnake::runner

@@ -1,0 +1,206 @@
+#include "runner/soak_server.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "runner/ports.h"
+#include "runner/shell.h"
+
+namespace csnake::runner {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Result;
+using Clock = std::chrono::steady_clock;
+
+constexpr std::chrono::seconds kReadyPatience(60);
+constexpr std::chrono::milliseconds kAskEvery(50);  // The command of `ready`.
+constexpr int64_t kAskTimeoutNs = 5'000'000'000;
+constexpr int64_t kReadMax = 1 << 20;  // Of output, in one step.
+constexpr int kSignalRounds = 20;      // Of looking for processes that began while the others got the signal.
+
+int64_t SizeOf(const std::string& path) {
+  std::error_code error;
+  const auto size = std::filesystem::file_size(path, error);
+  return error ? 0 : static_cast<int64_t>(size);
+}
+
+}  // namespace
+
+std::string SetupSteps::Explain(const std::string& what) const {
+  return commands_.Explain((server_ != nullptr ? "the setup of server " + server_->name : "the setup") + " " + what,
+                           command_);
+}
+
+Result<bool> SetupSteps::Advance() {
+  if (process_) {
+    if (!process_->Gone()) return false;
+    const auto exit = process_->End();
+    process_.reset();
+    if (!exit) return Fail(Code::kUnavailable, Explain("failed: " + exit.error().message));
+    if (exit->ending != model::Ending::kPassed) return Fail(Code::kUnavailable, Explain("ended with " + ToText(*exit)));
+  }
+  const auto& all = server_ != nullptr ? server_->setup : commands_.soak().setup;
+  if (begun_ == all.size()) return true;
+  command_ = commands_.OfHelper(all[begun_++], server_, server_ != nullptr ? "setup." + server_->name : "setup",
+                                commands_.setup_timeout_ns());
+  auto process = Process::Start(command_);
+  if (!process) return std::unexpected(process.error());
+  process_.emplace(*std::move(process));
+  return false;
+}
+
+SoakServer::SoakServer(const config::Server& server, const SoakCommands& commands, ProcessTree& system)
+    : server_(server),
+      commands_(commands),
+      system_(system),
+      command_(commands.OfSystem(server.run, &server, "output." + server.name)),
+      ready_command_(commands.OfHelper(server.ready.run, &server, "ready." + server.name, kAskTimeoutNs)) {
+  command_.leaves_running = true;
+}
+
+void SoakServer::Join() {
+  joins_ = true;
+  Restart();
+}
+
+void SoakServer::Restart() {
+  asked_.reset();
+  setup_.reset();
+  if (process_) process_->AskToEnd();
+  phase_ = Phase::kEnding;
+  Advance();
+}
+
+void SoakServer::End() {
+  if (process_) EndInTurn(*process_);
+}
+
+bool SoakServer::Signal(int number) {
+  std::set<pid_t> reached;
+  for (int round = 0; round < kSignalRounds; ++round) {
+    const size_t before = reached.size();
+    for (const pid_t pid : own_.Find())
+      if (const auto held = own_.Hold(pid); held && !reached.contains(pid) && held->Signal(number)) reached.insert(pid);
+    if (reached.size() == before) break;
+  }
+  return !reached.empty();
+}
+
+void SoakServer::Advance() {
+  const auto stepped = Step();
+  if (stepped) return;
+  failure_ = stepped.error().message;
+  phase_ = Phase::kEnded;
+  asked_.reset();
+  if (process_) process_->AskToEnd();
+}
+
+Result<void> SoakServer::Step() {
+  if (phase_ == Phase::kEnding && (!process_ || process_->Gone())) {
+    process_.reset();
+    phase_ = Phase::kPreparing;
+    if (joins_) setup_.emplace(commands_, &server_);
+    if (joins_ && starts_ > 0)
+      if (auto made = MakeEmptyFolder(commands_.FolderOf(&server_)); !made) return made;
+  }
+  if (phase_ == Phase::kPreparing) {
+    const auto prepared = setup_ ? setup_->Advance() : true;
+    if (!prepared) return std::unexpected(prepared.error());
+    if (!*prepared) return {};
+    if (auto launched = Launch(); !launched) return launched;
+  }
+  if (phase_ != Phase::kStarting && phase_ != Phase::kReady) return {};
+  if (auto alive = CheckAlive(); !alive || phase_ == Phase::kReady) return alive;
+  const auto ready = IsReady();
+  if (!ready) return Fail(Code::kUnavailable, "server " + server_.name + ": ready: " + ready.error().message);
+  if (*ready) phase_ = Phase::kReady;
+  if (*ready || Clock::now() - started_ < kReadyPatience) return {};
+  return Fail(Code::kUnavailable, WhatIsAwaited());
+}
+
+Result<void> SoakServer::Launch() {
+  joins_ = false;
+  setup_.reset();
+  read_to_ = SizeOf(command_.output);  // An earlier start may have printed that it is ready.
+  auto process = Process::Start(command_);
+  const auto begun = process ? process->AwaitStart() : std::unexpected(process.error());
+  if (!begun) return Fail(Code::kUnavailable, "server " + server_.name + ": " + begun.error().message);
+  own_.AddSupervisor(process->supervisor());
+  system_.AddSupervisor(process->supervisor());
+  process_.emplace(*std::move(process));
+  ++starts_;
+  started_ = next_question_ = Clock::now();
+  phase_ = Phase::kStarting;
+  return {};
+}
+
+Result<void> SoakServer::CheckAlive() {
+  if (!process_ || process_->Running()) return {};
+  const auto exit = process_->End();
+  if (exit && exit->ending == model::Ending::kPassed && !process_->Gone()) return {};
+  const std::string how = exit ? "ended with " + ToText(*exit) : "ended (" + exit.error().message + ")";
+  return Fail(
+      Code::kUnavailable,
+      commands_.Explain(fmt::format("server {}{} {}{}", server_.name, starts_ > 1 ? " was started again and" : "", how,
+                                    phase_ == Phase::kStarting ? " before it was ready" : ""),
+                        command_));
+}
+
+Result<bool> SoakServer::IsReady() {
+  const config::Ready& ready = server_.ready;
+  if (!ready.run.empty()) return AskReadyCommand();
+  if (!ready.log.empty()) return HasPrinted(commands_.Fill(ready.log, &server_));
+  return ready.port.empty() || (process_ && Listens(process_->supervisor(), commands_.PortOf(ready.port)));
+}
+
+Result<bool> SoakServer::AskReadyCommand() {
+  if (asked_) {
+    if (!asked_->Gone()) return false;
+    const auto exit = asked_->End();
+    asked_.reset();
+    if (!exit) return std::unexpected(exit.error());
+    if (exit->ending == model::Ending::kPassed) return true;
+    constexpr size_t kAnswerMax = 512;
+    answer_ = ToText(*exit) + ": " + TailOf(ready_command_.output, kAnswerMax);
+    answer_.erase(answer_.find_last_not_of(": \r\n") + 1);
+  }
+  if (Clock::now() < next_question_) return false;
+  next_question_ = Clock::now() + kAskEvery;
+  auto process = Process::Start(ready_command_);
+  if (!process) return std::unexpected(process.error());
+  asked_.emplace(*std::move(process));
+  return false;
+}
+
+// The text needs no line end, and may lie across two reads.
+bool SoakServer::HasPrinted(const std::string& text) {
+  const int64_t size = SizeOf(command_.output);
+  if (size < read_to_) read_to_ = 0;
+  std::string news(static_cast<size_t>(std::min(size - read_to_, kReadMax + std::ssize(text))), '\0');
+  std::ifstream(command_.output, std::ios::binary).seekg(read_to_).read(news.data(), std::ssize(news));
+  read_to_ += std::max<int64_t>(0, std::ssize(news) - std::ssize(text));
+  return news.contains(text);
+}
+
+std::string SoakServer::WhatIsAwaited() const {
+  if (setup_) return setup_->Explain("had not ended");
+  const config::Ready& ready = server_.ready;
+  std::string missing = "it has not printed \"" + commands_.Fill(ready.log, &server_) + "\"";
+  if (!ready.port.empty()) missing = fmt::format("nothing listens on port {}", commands_.PortOf(ready.port));
+  if (!ready.run.empty())
+    missing = ShellWords(ready_command_.arguments) + (answer_.empty() ? " has not ended" : " ends with " + answer_);
+  const auto waited = std::chrono::round<std::chrono::seconds>(Clock::now() - started_);
+  return commands_.Explain(fmt::format("server {} is not ready after {} s: {}", server_.name, waited.count(), missing),
+                           command_);
+}
+
+}  // namespace csnake::runner

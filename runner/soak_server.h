@@ -1,0 +1,97 @@
+// runner/soak_server.h — one server of a soak, from its empty folder to its end.
+//
+//   Join()    => ending => empty folder, `setup` => starting => ready => ended
+//   Restart() => ending ==========================> starting
+//
+// Nothing here waits for the server: Advance() takes the steps that are due. So one way serves the start of a system
+// and an event between two looks. A server may detach itself: it lives as long as a process of it does, unless its
+// command fails.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "config/config.h"
+#include "model/status.h"
+#include "runner/deadline.h"
+#include "runner/process.h"
+#include "runner/process_tree.h"
+#include "runner/soak_commands.h"
+
+namespace csnake::runner {
+
+// Runs the commands of a `setup` one after the other.
+class SetupSteps {
+ public:
+  // `server`: whose `setup` it is; null for the soak's own.
+  SetupSteps(const SoakCommands& commands, const config::Server* server) : commands_(commands), server_(server) {}
+
+  // True when all have ended with 0. Errors: kUnavailable  one has not; the message has its command and output.
+  model::Result<bool> Advance();
+  // `what` happened to the command that began last.
+  std::string Explain(const std::string& what) const;
+
+ private:
+  const SoakCommands& commands_;
+  const config::Server* server_;
+  size_t begun_ = 0;
+  Command command_;
+  std::optional<Process> process_;
+};
+
+class SoakServer {
+ public:
+  enum class Phase : uint8_t { kUnstarted, kEnding, kPreparing, kStarting, kReady, kEnded };
+
+  // Its processes become part of `system`. All three outlive it.
+  SoakServer(const config::Server& server, const SoakCommands& commands, ProcessTree& system);
+
+  void Join();
+  void Restart();
+  void Advance();
+  // Sends the signal to all its processes. False when it has none.
+  bool Signal(int number);
+  bool Owns(pid_t pid) const { return own_.Hold(pid).has_value(); }
+  // Asks it to end, and waits a short time for that. The destructor waits for the rest.
+  void End();
+  void EndIfFrozen() {
+    if (process_) process_->EndIfFrozen();
+  }
+
+  const config::Server& config() const { return server_; }
+  Phase phase() const { return phase_; }
+  std::string LostProgram() const { return process_ ? process_->LostProgram() : ""; }
+  const std::string& output() const { return command_.output; }
+  const std::string& failure() const { return failure_; }  // In kEnded: why, with its command and output.
+  std::string WhatIsAwaited() const;                       // Before kReady: the same of what it has not done yet.
+
+ private:
+  model::Result<void> Step();
+  model::Result<void> Launch();
+  model::Result<void> CheckAlive();
+  model::Result<bool> IsReady();
+  model::Result<bool> AskReadyCommand();
+  bool HasPrinted(const std::string& text);
+
+  const config::Server& server_;
+  const SoakCommands& commands_;
+  ProcessTree& system_;
+  ProcessTree own_;
+  Command command_;
+  Command ready_command_;
+  Phase phase_ = Phase::kUnstarted;
+  bool joins_ = false;  // Its next start is one with an empty folder.
+  int starts_ = 0;
+  Instant started_;
+  Instant next_question_;
+  int64_t read_to_ = 0;  // Of its output, for `ready.log`.
+  std::string answer_;   // How the command of `ready` last failed.
+  std::string failure_;
+  std::optional<SetupSteps> setup_;
+  std::optional<Process> process_;
+  std::optional<Process> asked_;
+};
+
+}  // namespace csnake::runner

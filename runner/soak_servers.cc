@@ -1,0 +1,129 @@
+#include "runner/soak_servers.h"
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <ranges>
+#include <thread>
+
+namespace csnake::runner {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Result;
+using Phase = SoakServer::Phase;
+
+// Most servers are ready within milliseconds, and those that take seconds need not be asked as often.
+void Nap(Instant begin) {
+  using std::chrono::milliseconds;
+  constexpr int kShareOfWait = 8;
+  std::this_thread::sleep_for(std::clamp<std::chrono::nanoseconds>(
+      (std::chrono::steady_clock::now() - begin) / kShareOfWait, milliseconds(2), milliseconds(50)));
+}
+
+std::string ServerOf(const config::SoakEvent& event) { return event.pause + event.kill + event.restart + event.join; }
+
+}  // namespace
+
+SoakServers::SoakServers(const SoakCommands& commands, ProcessTree& system) : commands_(commands) {
+  for (const config::Server& server : commands.soak().servers) servers_.emplace_back(server, commands, system);
+}
+
+SoakServers::~SoakServers() {
+  for (SoakServer* server : std::views::reverse(started_)) server->End();
+}
+
+SoakServer* SoakServers::Find(const std::string& name) {
+  const auto found = std::ranges::find_if(servers_, [&](const SoakServer& one) { return one.config().name == name; });
+  return found == servers_.end() ? nullptr : &*found;
+}
+
+// True when all are ready.
+Result<bool> SoakServers::AdvanceStart() {
+  const auto is_ready = [&](const std::string& name) {
+    const SoakServer* server = Find(name);
+    return server != nullptr && server->phase() == Phase::kReady;
+  };
+  for (SoakServer& server : servers_) {
+    if (server.phase() != Phase::kUnstarted) {
+      server.Advance();
+    } else if (std::ranges::all_of(server.config().after, is_ready)) {
+      started_.push_back(&server);
+      server.Join();
+    }
+    if (server.phase() == Phase::kEnded) return Fail(Code::kUnavailable, server.failure());
+  }
+  return std::ranges::all_of(servers_, [](const SoakServer& one) { return one.phase() == Phase::kReady; });
+}
+
+Result<void> SoakServers::Start(const std::atomic<int>& stop) {
+  for (const SoakServer& server : servers_)  // A command may write into the {dir:NAME} of one that starts later.
+    if (auto made = MakeEmptyFolder(commands_.FolderOf(&server.config())); !made) return made;
+  SetupSteps setup(commands_, nullptr);
+  for (const Instant begin = std::chrono::steady_clock::now();; Nap(begin)) {
+    const auto ready = AdvanceStart();
+    const auto done = ready && *ready ? setup.Advance() : ready;
+    if (!done) return std::unexpected(done.error());
+    if (*done) return {};
+    if (stop.load() < kStopStarting) continue;
+    const auto late =
+        std::ranges::find_if(started_, [](const SoakServer* one) { return one->phase() != Phase::kReady; });
+    return Fail(Code::kInterrupted,
+                "the start of the system was given up: " +
+                    (late != started_.end() ? (*late)->WhatIsAwaited() : setup.Explain("had not ended")));
+  }
+}
+
+void SoakServers::Look(SoakState& state) {
+  for (SoakServer& server : servers_) {
+    server.Advance();
+    if (state.lost_program.empty()) state.lost_program = server.LostProgram();
+    if (server.phase() == Phase::kReady) continue;
+    const bool ended = server.phase() == Phase::kEnded;
+    (ended ? state.ended_servers : state.starting_servers).push_back(server.config().name);
+    if (ended) state.server_failure += (state.server_failure.empty() ? "" : "\n") + server.failure();
+  }
+}
+
+Result<void> SoakServers::Begin(const config::SoakEvent& event) {
+  SoakServer* const server = Find(ServerOf(event));
+  if (server == nullptr) return Fail(Code::kNotFound, "the soak has no server " + ServerOf(event));
+  if (!event.restart.empty()) {
+    server->Restart();
+  } else if (!event.join.empty()) {
+    server->Join();
+  } else if (!server->Signal(event.pause.empty() ? SIGKILL : SIGSTOP)) {
+    server->Advance();
+    return Fail(Code::kNotFound, "server " + ServerOf(event) + " does not run" +
+                                     (server->phase() == Phase::kEnded ? ": " + server->failure() : ""));
+  }
+  if (!event.pause.empty()) paused_.push_back(server);
+  return {};
+}
+
+void SoakServers::Finish(const config::SoakEvent& event) {
+  SoakServer* const server = Find(ServerOf(event));
+  if (!event.pause.empty() && std::erase(paused_, server) > 0) server->Signal(SIGCONT);
+}
+
+bool SoakServers::RestartOwnersOf(const std::vector<HeldProcess>& processes) {
+  bool any = false;
+  for (SoakServer& server : servers_) {
+    if (std::ranges::none_of(processes, [&](const HeldProcess& one) { return server.Owns(one.pid()); })) continue;
+    server.Restart();
+    any = true;
+  }
+  return any;
+}
+
+void SoakServers::EndFrozenOnes() {
+  for (SoakServer& server : servers_) server.EndIfFrozen();
+}
+
+void SoakServers::ContinueAll() {
+  for (SoakServer* server : paused_) server->Signal(SIGCONT);
+  paused_.clear();
+}
+
+}  // namespace csnake::runner

@@ -1,0 +1,54 @@
+// runner/soak_servers.h — all servers of one system: their start, their events and their end.
+#pragma once
+
+#include <atomic>
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "config/config.h"
+#include "model/status.h"
+#include "runner/process_tree.h"
+#include "runner/soak.h"
+#include "runner/soak_commands.h"
+#include "runner/soak_server.h"
+
+namespace csnake::runner {
+
+// Threads: one at a time.
+class SoakServers {
+ public:
+  // Both outlive it.
+  SoakServers(const SoakCommands& commands, ProcessTree& system);
+  ~SoakServers();  // Ends them in the reverse order of their start.
+  SoakServers(const SoakServers&) = delete;
+  SoakServers& operator=(const SoakServers&) = delete;
+
+  // Starts each server as soon as those of its `after` are ready, so that peers which need each other come up
+  // together. Then runs the soak's `setup`. Errors: as StartSoak().
+  model::Result<void> Start(const std::atomic<int>& stop);
+  // Takes the steps of restarts that are due, and writes what `state` says about servers.
+  void Look(SoakState& state);
+
+  // Of an event with `of_server`. Errors: kNotFound  there is no such server, or it does not run.
+  // A server that does not start again is one of SoakState::ended_servers.
+  model::Result<void> Begin(const config::SoakEvent& event);
+  void Finish(const config::SoakEvent& event);
+  // Restarts the servers that these processes belong to. False when they belong to none.
+  bool RestartOwnersOf(const std::vector<HeldProcess>& processes);
+  void ContinueAll();
+  void EndFrozenOnes();  // As Process::EndIfFrozen().
+
+  const std::deque<SoakServer>& all() const { return servers_; }
+
+ private:
+  SoakServer* Find(const std::string& name);
+  model::Result<bool> AdvanceStart();
+
+  const SoakCommands& commands_;
+  std::deque<SoakServer> servers_;
+  std::vector<SoakServer*> started_;
+  std::vector<SoakServer*> paused_;
+};
+
+}  // namespace csnake::runner

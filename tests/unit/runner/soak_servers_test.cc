@@ -1,0 +1,361 @@
+// Soaks with `servers`, from csnake.yml to their processes.
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+#include <iterator>
+#include <memory>
+#include <set>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "runner/ports.h"
+#include "runner/process.h"
+#include "runner/process_tree.h"
+#include "runner/programs.h"
+#include "runner/soak.h"
+
+namespace csnake::runner {
+namespace {
+
+namespace fs = std::filesystem;
+using std::chrono_literals::operator""ms;
+using std::chrono_literals::operator""s;
+using Names = std::vector<std::string>;
+
+// The project's folder has the program `fake`, and a file `said` into which the commands of a test write.
+class Servers : public testing::Test {
+ protected:
+  Servers() : home_(fs::path(testing::TempDir()) / ("csnake-servers-" + std::to_string(getpid()))) {
+    fs::create_directories(home_);
+    fs::create_symlink(FAKE_SYSTEM, home_ / "fake");
+    directories_ = std::move(RunDirectories::Make(home_.string()).value());
+  }
+  ~Servers() override {
+    system_.reset();
+    directories_.reset();
+    fs::remove_all(home_);
+  }
+
+  void Configure(const std::string& soak, const std::string& rest = "") {
+    std::ofstream(home_ / "csnake.yml") << "version: 1\n" << rest << "\nsoaks:\n  - name: s" << soak;
+    config::Sources sources;
+    sources.directory = home_;
+    const auto loaded = config::Load(sources);
+    ASSERT_TRUE(loaded) << loaded.error().message;
+    config_ = *loaded;
+  }
+  model::Result<std::unique_ptr<Soak>> Try(const std::atomic<int>& stop = kNeverStop) {
+    return StartSoak(config_, config_.soaks.at(0), SetupsOf(config_.soaks.at(0)).at(0), *directories_, stop);
+  }
+  testing::AssertionResult Start(const std::string& soak) {
+    Configure(soak);
+    auto started = Try();
+    if (!started) return testing::AssertionFailure() << started.error().message;
+    system_ = *std::move(started);
+    return testing::AssertionSuccess();
+  }
+  std::string ErrorOf(const std::string& soak) {
+    Configure(soak);
+    const auto started = Try();
+    return started ? "no error" : started.error().message;
+  }
+  // Looks until `holds`, for as long as a slow machine may need.
+  bool Await(const std::function<bool()>& holds) {
+    for (const auto end = std::chrono::steady_clock::now() + 60s; std::chrono::steady_clock::now() < end;
+         std::this_thread::sleep_for(10ms)) {
+      const auto now = system_->Now();
+      error_ = now ? "" : now.error().message;
+      state_ = now.value_or(state_);
+      if (holds()) return true;
+    }
+    return false;
+  }
+  const config::SoakEvent& Event(const std::string& name) const {
+    const auto& events = config_.soaks.at(0).events;
+    return events.at(static_cast<size_t>(std::ranges::find(events, name, &config::SoakEvent::name) - events.begin()));
+  }
+  bool Make(const std::string& event) {
+    return system_->Begin(Event(event)) && system_->Finish(Event(event)) &&
+           Await([&] { return state_.starting_servers.empty(); });
+  }
+  Names Said() const {
+    std::ifstream in(home_ / "said");
+    return {std::istream_iterator<std::string>(in), {}};
+  }
+
+  fs::path home_;
+  config::Config config_;
+  std::unique_ptr<RunDirectories> directories_;
+  std::unique_ptr<Soak> system_;
+  SoakState state_;
+  std::string error_;
+};
+
+TEST_F(Servers, StartInOrderAndEndInReverse) {
+  ASSERT_TRUE(Start(R"(
+    servers:
+      - name: second
+        run: [sh, -c, "trap 'echo second-ends >>said; exit' TERM; echo second >>said; touch {dir}/up; sleep 99 & wait"]
+        after: first
+        ready: {run: [test, -e, "{dir}/up"]}
+      - name: first
+        setup: [sh, -c, "echo prepared >{dir}/note"]
+        run: [sh, -c, "trap 'echo first-ends >>said; exit' TERM; sleep .1; cat {dir}/note >>said; printf up; sleep 99 & wait"]
+        ready: {log: up}
+    setup: [[sh, -c, "cat {dir:first}/note >>said"], [sh, -c, "echo filled$CSNAKE_SPOOL >>said"]]
+    rate: 2e6
+    run: [sh, -c, "trap 'echo load-ends >>said; exit' TERM; echo {rate} >>said; sleep 99 & wait"])"));
+  ASSERT_TRUE(Await([&] { return Said().size() == 5; }));
+  ASSERT_TRUE(system_->Begin(Event("pause second")));
+  system_.reset();
+  EXPECT_EQ(Said(),
+            (Names{"prepared", "second", "prepared", "filled", "2000000", "load-ends", "second-ends", "first-ends"}));
+}
+
+TEST_F(Servers, PeersThatNeedEachOtherStartTogether) {
+  EXPECT_TRUE(Start(R"(
+    servers:
+      - {name: a, run: [sh, -c, "touch {dir}/up; exec sleep 99"], ready: {run: [test, -e, "{dir:b}/up"]}}
+      - {name: b, run: [sh, -c, "touch {dir}/up; exec sleep 99"], ready: {run: [test, -e, "{dir:a}/up"]}}
+    run: [sleep, "99"])"));
+}
+
+TEST_F(Servers, SystemsThatStartAtOnceSharePortsAndFoldersWithNone) {
+  Configure(R"(
+    servers:
+      - name: a
+        env: {PORT: "{port:a}"}
+        run: [sh, -c, "echo $PORT {port:admin} {dir} >>said; exec ./fake --listen $PORT"]
+        ready: {port: a}
+    setup: [sh, -c, "echo {dir} >>said"]
+    run: [sleep, "99"])");
+  EXPECT_FALSE(MustRunAlone(config_, config_.soaks[0]));
+  std::vector<model::Result<std::unique_ptr<Soak>>> systems(3);
+  std::vector<std::jthread> threads;
+  threads.reserve(systems.size());
+  for (auto& system : systems) threads.emplace_back([&] { system = Try(); });
+  threads.clear();
+  for (const auto& system : systems) ASSERT_TRUE(system) << system.error().message;
+  const Names said = Said();
+  EXPECT_EQ(std::set(said.begin(), said.end()).size(), 12U);
+  EXPECT_TRUE(Listens(getpid(), std::stoi(said.at(0))));
+}
+
+TEST_F(Servers, SettingsAndOtherBracesKeepTheirMeaning) {
+  ASSERT_TRUE(Start(R"(
+    vary: {dir: [here], rate: [fast]}
+    run: [sh, -c, "echo {dir} {rate} {port:a} {dir:a} >>said; exec sleep 99"])"));
+  EXPECT_TRUE(Await([&] { return Said() == Names{"here", "fast", "{port:a}", "{dir:a}"}; }));
+}
+
+TEST_F(Servers, WhatFailsIsNamedWithItsCommandAndOutput) {
+  EXPECT_EQ(
+      ErrorOf(R"(
+    servers: [{name: db, run: [sh, -c, "echo no disk; exit 3"], ready: {log: up}}]
+    auto_events: []
+    run: [ls, "{dir:db}"])"),
+      "server db ended with exit 3 before it was ready.\nCommand: sh -c 'echo no disk; exit 3'\nIt printed:\nno disk");
+  EXPECT_EQ(ErrorOf(R"(
+    servers: [{name: db, run: [./fake, "{port:db}"], setup: ["false"]}]
+    run: [./fake])"),
+            "the setup of server db ended with exit 1.\nCommand: false\nIt printed nothing.");
+  EXPECT_EQ(ErrorOf("\n    setup: [sh, -c, 'echo full; exit 2']\n    run: [./fake]"),
+            "the setup ended with exit 2.\nCommand: sh -c 'echo full; exit 2'\nIt printed:\nfull");
+  EXPECT_TRUE(ErrorOf("\n    servers: [{name: db, run: [./none]}]\n    run: [./fake]")
+                  .starts_with("server db: cannot start ./none"));
+}
+
+TEST_F(Servers, AStopEndsTheWaitAndSaysWhatWasAwaited) {
+  Configure(R"(
+    servers: [{name: db, run: [./fake, "{port:db}"], ready: {port: db}}]
+    run: [./fake])");
+  const auto started = Try(kStopStarting);
+  ASSERT_FALSE(started);
+  EXPECT_EQ(started.error().code, model::Code::kInterrupted);
+  EXPECT_TRUE(started.error().message.contains("server db is not ready after")) << started.error().message;
+}
+
+TEST_F(Servers, HealthIsTheLoadsAndLogsAreEverybodys) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: db, run: [./fake, "{port:db}"], ready: {log: "errors/s"}}]
+    health: "ops/s: {number}"
+    run: [sh, -c, "echo ops/s: 0.5; exec sleep 99"])"));
+  ASSERT_TRUE(Await([&] { return state_.health.has_value(); }));
+  const size_t printed = system_->Output().size();
+  ASSERT_TRUE(Await([&] { return system_->Output().size() > printed; }));
+  EXPECT_EQ(state_.health, 0.5);
+  EXPECT_TRUE(system_->Output().starts_with("--- server db\nops/s: ")) << system_->Output();
+  EXPECT_TRUE(system_->Output().contains("\n--- load\nops/s: 0.5")) << system_->Output();
+  EXPECT_TRUE(system_->TakeLogs().contains("ops/s: #  errors/s: #"));
+  EXPECT_TRUE(std::ranges::count(ProgramsOf(config_), "./fake", &NamedProgram::name));
+}
+
+TEST_F(Servers, OneThatEndsIsLostButOneThatDetachesItselfIsNot) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: db, run: [sh, -c, "setsid ./fake --listen {port:db} &"], ready: {port: db}}]
+    events: [{name: crash, kill: db}]
+    run: [sleep, "99"])"));
+  ASSERT_TRUE(Await([&] { return !state_.counts.empty(); }));
+  EXPECT_EQ(state_.ended_servers, Names());
+  ASSERT_TRUE(Make("crash"));
+  ASSERT_TRUE(Await([&] { return state_.ended_servers == Names{"db"}; }));
+  EXPECT_TRUE(state_.running);
+  EXPECT_FALSE(system_->Begin(Event("pause db")));
+  ASSERT_TRUE(Make("restart db"));
+  EXPECT_EQ(state_.ended_servers, Names());
+}
+
+TEST_F(Servers, APauseStopsOneUntilItIsFinished) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: db, run: [./fake, --listen, "{port:db}"], ready: {log: ops}}]
+    run: [sleep, "99"])"));
+  ASSERT_TRUE(system_->Begin(Event("pause db")));
+  std::this_thread::sleep_for(100ms);
+  const store::Counts paused = system_->Now()->counts;
+  std::this_thread::sleep_for(100ms);
+  EXPECT_EQ(system_->Now()->counts, paused);
+  ASSERT_TRUE(system_->Finish(Event("pause db")));
+  EXPECT_TRUE(Await([&] { return state_.counts != paused; }));
+}
+
+TEST_F(Servers, ARestartKeepsTheFolderAndAJoinEmptiesIt) {
+  ASSERT_TRUE(Start(R"(
+    servers:
+      - name: db
+        setup: [sh, -c, "printf new >>{dir}/data"]
+        run: [sh, -c, "printf + >>{dir}/data; xargs <{dir}/data >>said; exec ./fake --listen {port:db} --title"]
+        ready: {log: ops}
+        auto_events: [restart, join]
+    events: [{name: by program, restart: fake}]
+    run: [sleep, "99"])"));
+  ASSERT_TRUE(Make("restart db") && Make("by program") && Make("join db"));
+  EXPECT_EQ(Said(), (Names{"new+", "new++", "new+++", "new+"}));
+  EXPECT_EQ(state_.ended_servers, Names());
+}
+
+TEST_F(Servers, ARestartThatFailsLeavesALostServer) {
+  ASSERT_TRUE(Start(R"(
+    servers:
+      - {name: db, run: [sh, -c, "mkdir {dir}/lock && exec ./fake --listen {port:db}"], ready: {port: db}}
+    run: [sleep, "99"])"));
+  ASSERT_TRUE(Make("restart db"));
+  EXPECT_EQ(state_.ended_servers, Names{"db"});
+  EXPECT_TRUE(
+      state_.server_failure.starts_with("server db was started again and ended with exit 1 before it was ready"));
+  EXPECT_TRUE(state_.server_failure.contains("\nmkdir: ")) << state_.server_failure;
+}
+
+TEST_F(Servers, AProgramWithATitleIsRestartedAsItBegan) {
+  ASSERT_TRUE(Start(R"(
+    events: [{name: again, restart: fake, match: as-replica}]
+    run: [sh, -c, "./fake as-replica --detach --title; exec sleep 99"])"));
+  const auto lives = [&] { return std::ranges::count(state_.processes, true, &store::LiveProcess::alive); };
+  for (const size_t processes : {2U, 4U, 6U}) {
+    ASSERT_TRUE(Await([&] { return state_.processes.size() == processes && lives() == 1; }));
+    const int pid = std::ranges::find(state_.processes, true, &store::LiveProcess::alive)->pid;
+    ASSERT_TRUE(Await([&] { return ArgumentsOf(pid).at(0) == "fake: working"; }));
+    EXPECT_EQ(state_.ended_servers, Names());
+    ASSERT_TRUE(Make("again"));
+  }
+}
+
+TEST_F(Servers, AShortTitleWithoutHooksIsRefused) {
+  fs::copy_file("/bin/sleep", home_ / "plain");
+  ASSERT_TRUE(Start(R"(
+    events: [{name: again, restart: plain}]
+    run: [bash, -c, "exec -a 'plain: ready' ./plain 99"])"));
+  model::Result<void> told;
+  ASSERT_TRUE(
+      Await([&] { return (told = system_->Begin(Event("again"))) || told.error().code != model::Code::kNotFound; }));
+  EXPECT_TRUE(!told && told.error().message.contains("has written a title"));
+}
+
+TEST_F(Servers, AProgramThatEndsLongAfterItsRestartIsLost) {
+  fs::copy_file("/bin/sh", home_ / "plain");
+  ASSERT_TRUE(Start(R"(
+    events: [{name: again, restart: plain}]
+    run: [sh, -c, "./plain -c 'echo x >>said; until test -e go; do sleep .02; done; echo no lock; exit 5'; exec sleep 99"])"));
+  ASSERT_TRUE(Await([&] { return !Said().empty(); }) && Make("again"));
+  std::ofstream(home_ / "go").close();
+  ASSERT_TRUE(Await([&] { return state_.ended_servers == Names{"plain"}; }));
+  EXPECT_EQ(state_.server_failure, "plain was started again and has ended with exit 5:\nno lock\n");
+}
+
+TEST_F(Servers, ALoadThatEndsIsStartedAgain) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: db, run: [./fake, "{port:db}"]}]
+    health: "done: {number}"
+    run: [sh, -c, "echo x >>said; printf done:; wc -l <said"])"));
+  ASSERT_TRUE(Await([&] { return !error_.empty() || !state_.running || state_.health >= 5; }));
+  EXPECT_EQ(error_, "");
+  EXPECT_TRUE(state_.running);
+  EXPECT_GE(state_.load_restarts, 4);
+}
+
+TEST_F(Servers, ALoadThatNeverWorksIsAnError) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: db, run: [./fake, "{port:db}"]}]
+    health: "done: {number}"
+    run: [sh, -c, "echo unknown option; exit 2"])"));
+  ASSERT_TRUE(Await([&] { return !error_.empty(); }));
+  EXPECT_TRUE(error_.starts_with("the load has ended 3 times and has never reported its health")) << error_;
+  EXPECT_TRUE(error_.contains("It printed:\nunknown option")) << error_;
+}
+
+class FixedPorts : public Servers {
+ protected:
+  // `more`: further words of the load.
+  std::string Soak(const std::string& more = "") const {
+    const std::string port = std::to_string(port_.number());
+    return "\n    servers: [{name: db, run: [./fake, --listen, " + port + "], ready: {port: " + port +
+           "}}]\n    health: {run: [./fake, --reach, " + port + "]}\n    run: [./fake" + more + "]";
+  }
+  std::string WhyAlone() { return MustRunAlone(config_, config_.soaks.at(0)).value_or("several at once"); }
+
+  ReservedPort port_ = ReservedPort::Make().value();
+};
+
+TEST_F(FixedPorts, EachSystemHasANetworkOfItsOwn) {
+  Configure(Soak());
+  if (WhyAlone().contains("permits no network namespace")) GTEST_SKIP() << WhyAlone();
+  const auto first = Try();
+  ASSERT_TRUE(first) << first.error().message;
+  ASSERT_TRUE(Start(Soak()));
+  EXPECT_FALSE(Listens(getpid(), port_.number()));
+  ASSERT_TRUE(Make("restart db"));
+  EXPECT_EQ(state_.ended_servers, Names());
+  EXPECT_TRUE(Await([&] { return state_.health == 1; })) << "the health command reaches the server";
+}
+
+TEST_F(FixedPorts, InTheMachinesNetworkOneRunsAtATime) {
+  Configure(Soak(), "run: {jobs: 1}");
+  EXPECT_EQ(WhyAlone(), "soak s runs one system at a time: it has the fixed port " + std::to_string(port_.number()) +
+                            ", and run.jobs is 1");
+  const auto first = Try();
+  ASSERT_TRUE(first) << first.error().message;
+  const auto second = Try();
+  ASSERT_FALSE(second);
+  EXPECT_TRUE(second.error().message.starts_with("another program listens on port")) << second.error().message;
+}
+
+TEST_F(FixedPorts, WhatTalksToTheOutsideIsNotCutOff) {
+  Configure(Soak(", --store, 's3://bucket.example/data'"));
+  EXPECT_TRUE(WhyAlone().contains("it talks to bucket.example")) << WhyAlone();
+  Configure(Soak(", --host, localhost, --bind, 0.0.0.0, -h, 127.0.0.1"));
+  EXPECT_FALSE(WhyAlone().contains("it talks to")) << WhyAlone();
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: other, run: [sh, -c, "echo {port:a} >said; exec ./fake --listen {port:a}"], ready: {port: a}}]
+    run: [sleep, "99"])"));
+  Configure(Soak(", '--registry=localhost:" + Said().at(0) + "'"));
+  EXPECT_TRUE(WhyAlone().contains("it talks to port " + Said().at(0))) << WhyAlone();
+}
+
+}  // namespace
+}  // namespace csnake::runner
