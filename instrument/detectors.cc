@@ -3,6 +3,7 @@
 #include <clang/AST/StmtCXX.h>
 
 #include <algorithm>
+#include <array>
 
 #include "instrument/conditions.h"
 #include "instrument/guards.h"
@@ -26,6 +27,9 @@ struct Effects {
   bool writes = false;   // Something that outlives the function's own variables.
   bool changes = false;  // Calls what may change an object: queue.push(x), close_client(c).
   bool calls = false;    // Calls anything else.
+  bool asks = false;     // ... and that is a function of the program which does more than print.
+  bool sets = false;     // Assigns a variable of the function.
+  bool flags = false;    // ... and the value is a constant, or one more.
 };
 
 // The variable or field that is assigned, without subscripts, members and dereferences.
@@ -71,12 +75,16 @@ void NoteCall(const clang::CallExpr* call, Effects& effects) {
   if (const auto* assigns = llvm::dyn_cast<clang::CXXOperatorCallExpr>(call)) {
     const bool steps = assigns->getOperator() == clang::OO_PlusPlus || assigns->getOperator() == clang::OO_MinusMinus;
     if (assigns->isAssignmentOp() || steps) effects.writes |= OutlivesCall(assigns->getArg(0));
+    effects.sets |= assigns->isAssignmentOp() || steps;
+    effects.asks |= assigns->getOperator() == clang::OO_Call;
     return;
   }
   const auto* member = llvm::dyn_cast<clang::CXXMemberCallExpr>(call);
   const clang::CXXMethodDecl* method = member ? member->getMethodDecl() : nullptr;
   if (!method) {
     if (callee && MayChangeAnArgument(call, callee)) effects.changes = true;
+    effects.asks |= !callee || (!callee->isVariadic() && callee->getBuiltinID() == 0 &&
+                                !callee->getASTContext().getSourceManager().isInSystemHeader(callee->getLocation()));
     effects.calls |= !callee || callee->getBuiltinID() == 0 || !callee->isInStdNamespace();
     return;
   }
@@ -84,6 +92,7 @@ void NoteCall(const clang::CallExpr* call, Effects& effects) {
     effects.changes = true;
   else
     effects.calls = true;
+  effects.asks |= !IsInStd(method) || !method->isConst();
 }
 
 Effects EffectsOf(const Stmt* guarded) {
@@ -92,6 +101,11 @@ Effects EffectsOf(const Stmt* guarded) {
   effects.leaves = NeverFallsThrough(guarded);
   ForEachStmt(guarded, [&](const Stmt* stmt) {
     if (const Expr* target = WrittenBy(stmt)) effects.writes |= OutlivesCall(target);
+    if (WrittenBy(stmt)) {
+      const auto* assign = llvm::dyn_cast<clang::BinaryOperator>(stmt);
+      effects.sets = true;
+      effects.flags |= !assign || Conditions::IsConfiguration(assign->getRHS());
+    }
     if (llvm::isa<clang::CXXDeleteExpr>(stmt)) effects.changes = true;
     if (const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt)) NoteCall(call, effects);
     const auto* returned = llvm::dyn_cast<clang::ReturnStmt>(stmt);
@@ -210,7 +224,7 @@ Detector Judge(const Subject& subject, const Guarding& guarding) {
   const Expr* condition = ConditionAndBranches(guarding.owner, then, otherwise);
   if (subject.kind == Kind::kNone && !subject.numbers)
     return subject.unfit.empty() ? Detector{} : Detector{subject.unfit, ""};
-  const std::string looks = "looks at " + std::string(ToText(subject.kind));
+  const std::string looks = "looks at " + std::string(ToText(subject.Checks()));
   if (subject.kind != Kind::kNone) {
     if (guarding.error) return {looks + ", but guards an error, which is hooked", ""};
     if (guarding.predicate) return {looks + ", but asks a predicate, which is hooked", ""};
@@ -218,7 +232,7 @@ Detector Judge(const Subject& subject, const Guarding& guarding) {
       if (subject.kind < Kind::kSize ||
           ((subject.kind == Kind::kSize || !subject.values.empty()) && ComparesOwnProgress(condition, then)))
         return {looks + ", but bounds a loop", ""};
-      return {"", looks + ", and a loop waits for it", {subject.kind, Reaction::kWaits}};
+      return {"", looks + ", and a loop waits for it", {subject.Checks(), Reaction::kWaits}};
     }
     if (IsClamp(then, condition)) return {looks + ", but only takes the smaller or larger one", ""};
   }
@@ -229,12 +243,137 @@ Detector Judge(const Subject& subject, const Guarding& guarding) {
   if (subject.kind != Kind::kNone)
     return handling.empty()
                ? Detector{looks + ", but " + reason, ""}
-               : Detector{"", looks + ", and what it guards " + handling.words, {subject.kind, handling.reaction}};
+               : Detector{"", looks + ", and what it guards " + handling.words, {subject.Checks(), handling.reaction}};
   const bool covered = guarding.error || guarding.predicate || !llvm::isa<clang::IfStmt>(guarding.owner);
   return handling.empty() || covered ? Detector{} : Detector{kOnlyNumbers, ""};
 }
 
+// By what the condition looks at, and by whether what it guards is handling.
+Detector JudgeHandling(const Subject& subject, const Guarding& guarding) {
+  Detector seen = Judge(subject, guarding);
+  if (subject.kind >= Kind::kTime || subject.values.empty()) return seen;
+  Detector timed = Judge({Kind::kTime, false, "", false, subject.values}, guarding);
+  if (timed.verdict != "") return seen;
+  timed.values = subject.values;
+  timed.excluded = seen.verdict.value_or(kOnlyNumbers);
+  timed.otherwise = seen.basis;
+  timed.otherwise_role = seen.role;
+  return timed;
+}
+
+bool IsBound(Kind checks) { return checks == Kind::kTime || checks == Kind::kWait || checks == Kind::kLimit; }
+
+Detector Hooked(Kind checks, Handled handling) {
+  return {"", "looks at " + std::string(ToText(checks)) + ", and " + handling.words, {checks, handling.reaction}};
+}
+
+// Another fault point stands for it.
+Detector Covered(Kind checks, const char* why) {
+  return {"looks at " + std::string(ToText(checks)) + ", but " + why, ""};
+}
+
+Detector Missing(Kind checks, const char* why) {
+  Detector detector = Covered(checks, why);
+  detector.role.checks = checks;
+  return detector;
+}
+
+// How guarded code changes what the program does. Of numbers that only may be times, a computed local does not count,
+// because each hook in arithmetic would cost time.
+Handled Change(const Effects& effects, const Guarding& guarding, bool sure) {
+  const bool acts = effects.writes || effects.changes || effects.calls;
+  if (effects.leaves && (acts || guarding.error))
+    return {Reaction::kGivesUp, "what it guards leaves early with an answer"};
+  if (effects.leaves) return {Reaction::kOnlyLeaves, "what it guards leaves early"};
+  if (guarding.error || effects.selects) return {Reaction::kGivesUp, "what it guards may leave early"};
+  if (effects.writes || effects.changes) return {Reaction::kHandles, "what it guards changes a state"};
+  if (effects.flags || (sure && effects.sets)) return {Reaction::kHandles, "what it guards sets a variable"};
+  return effects.asks ? Handled{Reaction::kHandles, "what it guards calls what handles it"} : Handled{};
+}
+
+// A branch that compares with a clock or a limit, as `checks` says.
+Detector JudgeBound(Kind checks, const Subject& subject, const Guarding& guarding, bool sure) {
+  const Stmt* then = nullptr;
+  const Stmt* otherwise = nullptr;
+  const Expr* condition = ConditionAndBranches(guarding.owner, then, otherwise);
+  if (guarding.own_error) return Covered(checks, "guards an error, which is hooked");
+  if (subject.orders) return Covered(checks, "only orders two elements");
+  if (!llvm::isa<clang::IfStmt>(guarding.owner)) {
+    if (checks != Kind::kWait && ComparesOwnProgress(condition, then)) return Covered(checks, "bounds a loop");
+    return Hooked(checks, {Reaction::kWaits, "a loop waits for it"});
+  }
+  if (IsClamp(then, condition)) return Missing(checks, "only takes the smaller or larger one");
+  const Effects effects = EffectsOfBranch(then, guarding.once);
+  if (guarding.in_predicate && !effects.writes)
+    return Covered(checks, "selects the value of a predicate, which is hooked");
+  Handled change = Change(effects, guarding, sure);
+  if (change.empty()) change = Change(EffectsOfBranch(otherwise, guarding.once), guarding, sure);
+  if (!change.empty()) return Hooked(checks, change);
+  return Missing(checks, effects.calls ? "guards calls alone, which print or are outside the program"
+                                       : "guards nothing that outlives the function");
+}
+
+// `bound`, if other units show that one of `values` is a clock's or a wait's; else `otherwise`.
+Detector DependingOn(const std::set<std::string>& values, Detector bound, const Detector& otherwise) {
+  if (bound.verdict != "") {
+    if (!otherwise.verdict || bound.role.checks == Kind::kNone) return otherwise;
+    Detector listed = otherwise;
+    if (bound.role.checks == Kind::kTime && listed.verdict != "") listed.values = values;
+    return listed;
+  }
+  bound.values = values;
+  bound.excluded = otherwise.verdict.value_or(kOnlyNumbers);
+  bound.otherwise = otherwise.basis;
+  bound.otherwise_role = otherwise.role;
+  return bound;
+}
+
+// `a < b ? a : b`
+bool SelectsOperand(const Stmt* user, const Expr* comparison, const clang::ASTContext& context) {
+  const auto* choice = llvm::dyn_cast<clang::ConditionalOperator>(user);
+  const auto sides = ComparisonIn(comparison);
+  if (!choice || !sides) return false;
+  const auto text = [&](const Expr* expr) { return TextOf(context, Strip(expr)->getSourceRange()); };
+  return std::ranges::any_of(std::array{choice->getTrueExpr(), choice->getFalseExpr()}, [&](const Expr* arm) {
+    return (text(arm).contains(text(sides->left)) && text(arm).contains(text(sides->right))) ||
+           text(arm) == text(sides->left) || text(arm) == text(sides->right);
+  });
+}
+
+Detector JudgeValue(Kind checks, const Subject& subject, const Comparing& comparing) {
+  const bool returned = llvm::isa<clang::ReturnStmt>(comparing.user);
+  const bool sorts =
+      comparing.function->isOverloadedOperator() &&
+      (comparing.function->getOverloadedOperator() != clang::OO_Call || comparing.function->getNumParams() > 1);
+  // A sort with an order that contradicts itself leaves its range.
+  if (subject.orders || sorts || (returned && comparing.in_predicate)) return {};
+  if (const auto* loop = llvm::dyn_cast<clang::ForStmt>(comparing.user); loop && comparing.child == loop->getCond()) {
+    if (ComparesOwnProgress(comparing.comparison, loop)) return {};
+    return Hooked(checks, {Reaction::kWaits, "a loop waits for it"});
+  }
+  if (const auto* choice = llvm::dyn_cast<clang::ConditionalOperator>(comparing.user)) {
+    // This is the form of `assert`.
+    if (choice->getType()->isVoidType()) return Missing(checks, "only asserts it");
+    if (SelectsOperand(choice, comparing.comparison, comparing.function->getASTContext()))
+      return Missing(checks, "only takes the smaller or larger one");
+  }
+  if (comparing.in_predicate) return {};
+  return Hooked(checks,
+                {Reaction::kHandles, returned ? "its function returns the answer" : "the answer is used as a value"});
+}
+
 }  // namespace
+
+Detector ClassifyComparison(const Subjects& subjects, const Comparing& comparing) {
+  const Subject subject = subjects.Of(comparing.comparison);
+  const Kind checks = subject.Checks();
+  Detector detector;
+  if (checks == Kind::kTime || checks == Kind::kLimit) detector = JudgeValue(checks, subject, comparing);
+  if (!subject.values.empty())
+    detector = DependingOn(subject.values, JudgeValue(Kind::kTime, subject, comparing), detector);
+  detector.bound_only = detector.needs_source = true;
+  return detector;
+}
 
 Detector ClassifyFailingCase(const std::vector<const Stmt*>& guarded, bool error) {
   if (error) return {"looks at a result, but guards an error, which is hooked", ""};
@@ -263,17 +402,27 @@ Detector ClassifyDetector(const Subjects& subjects, const Guarding& guarding) {
   const Stmt* then = nullptr;
   const Stmt* otherwise = nullptr;
   const Expr* condition = ConditionAndBranches(guarding.owner, then, otherwise);
-  if (!condition || condition->isTypeDependent()) return {};
-  const Subject subject = subjects.Of(condition);
-  Detector seen = Judge(subject, guarding);
-  if (subject.kind >= Kind::kTime || subject.values.empty()) return seen;
-  Detector timed = Judge({Kind::kTime, false, "", false, subject.values}, guarding);
-  if (timed.verdict != "") return seen;
-  timed.values = subject.values;
-  timed.excluded = seen.verdict.value_or(kOnlyNumbers);
-  timed.otherwise = seen.basis;
-  timed.otherwise_role = seen.role;
-  return timed;
+  if (!condition || (condition->isTypeDependent() && !guarding.waits)) return {};
+  const Subject subject = condition->isTypeDependent() ? Subject{} : subjects.Of(condition);
+  const Detector handled = JudgeHandling(subject, guarding);
+  const Kind checks = guarding.waits ? Kind::kWait : subject.Checks();
+  const bool always = handled.verdict == "" && handled.excluded.empty();
+  if (always && (!guarding.waits || handled.role.checks == Kind::kWait)) return handled;
+  Detector detector = handled.values.empty() ? handled : Judge(subject, guarding);
+  if (IsBound(checks)) {
+    const Detector bound = JudgeBound(checks, subject, guarding, true);
+    if (bound.verdict == "" || !always) detector = bound;
+  }
+  if (checks != Kind::kWait && !handled.values.empty())
+    detector = DependingOn(handled.values, handled, detector);
+  else if (checks != Kind::kWait && handled.verdict != "" && !guarding.wrappers.empty() && !IsBound(checks))
+    detector = DependingOn(guarding.wrappers, JudgeBound(Kind::kWait, subject, guarding, true),
+                           {detector.verdict.value_or("no timed wait decides what the call returns"), ""});
+  else if (checks != Kind::kWait && checks != Kind::kTime && !subject.values.empty())
+    detector = DependingOn(subject.values, JudgeBound(Kind::kTime, subject, guarding, false), detector);
+  detector.bound_only = !handled.verdict;
+  detector.needs_source = handled.verdict != "";
+  return detector;
 }
 
 }  // namespace csnake::instrument

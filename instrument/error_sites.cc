@@ -76,6 +76,7 @@ void FunctionRewriter::HookArms(const clang::ConditionalOperator* choice) {
     point.forces.push_back({site.id, wanted, true, false});
     site.guard = point.number;
     site.guard_forced_to = wanted;
+    DescribeGuard(site, choice);
   }
 }
 
@@ -210,6 +211,7 @@ void FunctionRewriter::AddErrorSite(model::Kind kind, const Stmt* stmt, clang::S
   const Guard guard = FindGuard(path_, body_, [this](const Stmt* owner) { return branches_.contains(owner); });
   path_.pop_back();
   site.excluded = HookError(site, stmt, guard);
+  if (site.excluded.empty() && guard.way == Guard::Way::kBranch) DescribeGuard(site, guard.owner);
 }
 
 std::string FunctionRewriter::HookError(model::Site& site, const Stmt* stmt, const Guard& guard) {
@@ -253,7 +255,7 @@ std::string FunctionRewriter::HookError(model::Site& site, const Stmt* stmt, con
     site.guard = point.number;
     site.guard_forced_to = guard.wanted;
     for (const auto& [owner, wanted] : guard.outer)
-      branches_.at(owner).forces.push_back({site.id, wanted, false, owner != guard.outer.back().first});
+      branches_.at(owner).forces.push_back({site.id, wanted, false, owner != guard.outer.back().first, true});
   }
   return "";
 }

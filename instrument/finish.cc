@@ -47,6 +47,7 @@ void FunctionRewriter::Finish() {
     part.functions.emplace(info_.id, info_);
     unit_.catalogue.Merge(std::move(part));
   }
+  FinishWaits();
   if (!shows_ && sites_.empty()) return;
   FinishBranches(HasLabels(body_));
   FinishLoops();
@@ -79,7 +80,8 @@ void FunctionRewriter::FinishBranches(bool jumps) {
     for (const Force& force : point.forces) {
       const std::string site = point.frame + ", &" + SiteName(force.site);
       if (force.claimed) before += "(csnake_claimed(" + site + ") ? " + (force.wanted ? "3" : "2") + " : ";
-      before += (force.by_outcome ? "csnake_arm(" : "csnake_force(") + site + ", " + (force.wanted ? "1" : "0") + ", ";
+      const char* hook = force.by_outcome ? "csnake_arm(" : force.around ? "csnake_force_around(" : "csnake_force(";
+      before += hook + site + ", " + (force.wanted ? "1" : "0") + ", ";
       after += force.claimed ? "))" : ")";
     }
     if (point.detector) {

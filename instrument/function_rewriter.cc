@@ -5,10 +5,8 @@
 
 #include <algorithm>
 #include <array>
-#include <ranges>
 
 #include "instrument/classify.h"
-#include "instrument/detectors.h"
 #include "instrument/local_names.h"
 #include "instrument/loop_kinds.h"
 #include "instrument/predicates.h"
@@ -34,15 +32,6 @@ bool IsSetjmp(const clang::CallExpr* call) {
 
 bool IsLoop(const Stmt* stmt) {
   return llvm::isa<clang::ForStmt, clang::WhileStmt, clang::DoStmt, clang::CXXForRangeStmt>(stmt);
-}
-
-// Where `path` ends: the body of the `do { } while (0)` that a `break` would leave; null when it leaves something else.
-const Stmt* BodyThatBreakLeaves(const clang::ASTContext& context, const std::vector<const Stmt*>& path) {
-  for (const Stmt* stmt : path | std::views::reverse) {
-    if (RunsOnce(context, stmt)) return llvm::cast<clang::DoStmt>(stmt)->getBody();
-    if (IsLoop(stmt) || llvm::isa<clang::SwitchStmt>(stmt)) return nullptr;
-  }
-  return nullptr;
 }
 
 // Over elements, as far as its form tells.
@@ -114,6 +103,7 @@ void FunctionRewriter::Visit() {
     VisitHandlers(tried);
   if (!coroutine_) HookGotoLoops();  // A coroutine may go on in another thread.
   HookRepetition();
+  DescribeResult();
   if (!sites_.empty()) unit_.calls.AddHooks(function_);
   SettleId();
 }
@@ -259,7 +249,7 @@ void FunctionRewriter::Visit(const Stmt* stmt) {
   if (const auto* choice = llvm::dyn_cast<clang::SwitchStmt>(stmt)) return VisitSwitch(choice);
   if (const auto* jump = llvm::dyn_cast<clang::GotoStmt>(stmt)) return VisitGoto(jump);
   if (const auto* suspended = AwaitedBy(stmt)) return Visit(suspended);
-  if (const auto* expr = llvm::dyn_cast<clang::Expr>(stmt)) VisitReport(expr), VisitChoice(expr);
+  if (const auto* expr = llvm::dyn_cast<clang::Expr>(stmt)) VisitReport(expr), VisitChoice(expr), VisitComparison(expr);
   if (const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt)) VisitCall(call);
   if (const auto* made = llvm::dyn_cast<clang::CXXConstructExpr>(stmt)) VisitLibraryConstruct(made);
   if (const auto* thrown = llvm::dyn_cast<clang::CXXThrowExpr>(stmt)) VisitThrow(thrown);
@@ -323,33 +313,6 @@ void FunctionRewriter::AddBranch(const Stmt* owner, const clang::Expr* condition
   branch_order_.push_back(owner);
 }
 
-void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
-  const auto point = branches_.find(owner);
-  if (point == branches_.end()) return;
-  const clang::Expr* condition = ConditionOf(owner);
-  const bool asks_predicate = !ForEachStmt(condition, [&](const Stmt* part) {
-    const auto* call = llvm::dyn_cast<clang::CallExpr>(part);
-    return !call || ClassifyPredicate(unit_.scope, call) != "";
-  });
-  Detector detector = ClassifyDetector(
-      unit_.subjects, {function_, owner, BodyThatBreakLeaves(unit_.context, path_), guards_error, asks_predicate});
-  if (!detector.verdict || (!detector.verdict->empty() && !IsWritten(owner))) return;
-  if (IsLogLevelTest(owner)) detector = {kLogLevel, ""};
-  model::Site& site = AddSite(model::Kind::kDetector, condition->getBeginLoc(),
-                              TextOf(unit_.context, condition->getSourceRange()), *detector.verdict);
-  if (!detector.verdict->empty()) return;
-  site.branch = point->second.number;
-  site.basis = detector.basis;
-  site.role = detector.role;
-  if (!detector.values.empty())
-    unit_.across.open[site.id] = {detector.values,    detector.basis, detector.excluded,
-                                  detector.otherwise, detector.role,  detector.otherwise_role};
-  point->second.detector = site.id;
-  path_.push_back(owner);
-  point->second.cell = CellForAgain();
-  path_.pop_back();
-}
-
 // --- predicates and lambdas ---
 
 void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
@@ -373,6 +336,7 @@ void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
   if (open)
     unit_.across.open[site.id] = {
         {TitleOf(unit_, call->getDirectCallee())}, "", "it acts, or answers more than yes and no", ""};
+  DescribePredicate(site, call);
   const std::string cell = CellForAgain();
   std::string hook = std::string(cell.empty() ? "csnake_negate(" : "csnake_negate_again(") + Frame() + ", &" +
                      SiteName(site.id) + ", ";
@@ -449,9 +413,9 @@ void FunctionRewriter::VisitLambda(const clang::LambdaExpr* lambda) {
 // --- sites ---
 
 model::Site& FunctionRewriter::AddSite(model::Kind kind, clang::SourceLocation where, const std::string& text,
-                                       std::string excluded) {
+                                       std::string excluded, bool apart) {
   const clang::PresumedLoc place = unit_.context.getSourceManager().getPresumedLoc(where);
-  const std::string key = std::string(model::ToName(kind)) + "|" + signature_ + "|" + text;
+  const std::string key = std::string(model::ToName(kind)) + "|" + signature_ + "|" + text + (apart ? "|apart" : "");
   model::Site site;
   site.id = model::SiteId{model::HashMix(model::Hash(key), static_cast<uint64_t>(ordinals_[key]++))};
   site.kind = kind;

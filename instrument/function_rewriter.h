@@ -27,8 +27,10 @@
 
 #include "instrument/call_graph.h"
 #include "instrument/conditions.h"
+#include "instrument/detectors.h"
 #include "instrument/edits.h"
 #include "instrument/error_values.h"
+#include "instrument/grounds.h"
 #include "instrument/guards.h"
 #include "instrument/handlers.h"
 #include "instrument/library_table.h"
@@ -64,7 +66,9 @@ struct UnitState {
   WrittenText written = {};
   model::Across across = {};  // What this unit tells others, and what it must know of them.
   Handlers handlers = {};
-  std::string sleep = {};  // faults.sleep
+  std::string sleep = {};                       // faults.sleep
+  std::unique_ptr<GroundsFinder> grounds = {};  // Only while functions are visited.
+  std::set<model::SiteId> kept_branches = {};   // Sites whose condition a knock-out must not force.
 };
 
 // What units call a function among each other; one that others cannot see has its file in it.
@@ -88,8 +92,9 @@ class FunctionRewriter {
   struct Force {
     model::SiteId site;
     bool wanted;
-    bool by_outcome;  // The outcome is the occurrence: an arm of ?:, && or ||.
-    bool claimed;     // A guard around may have been forced for it.
+    bool by_outcome;      // The outcome is the occurrence: an arm of ?:, && or ||.
+    bool claimed;         // A guard around may have been forced for it.
+    bool around = false;  // It is such a guard around.
   };
   struct SwitchForce {
     model::SiteId site;
@@ -116,6 +121,11 @@ class FunctionRewriter {
     const clang::Stmt* around;  // The outermost loop around it, its own included; null if none.
     const clang::Stmt* inside;  // The innermost.
     std::string frame;          // Frame() there.
+  };
+  struct LongWait {
+    TimedWait::Time time;
+    std::vector<model::SiteId> sites;  // That it decides.
+    bool for_callers;                  // It decides what the function returns.
   };
   struct LoopPoint {
     size_t wrap;
@@ -187,6 +197,20 @@ class FunctionRewriter {
 
   // Hooks the condition of an if, while or do whose branch point exists, when it is a detector.
   void AddDetector(const clang::Stmt* owner, bool guards_error);
+  // The site's id when it is hooked (detector_sites.cc). `written`: no macro brought it along.
+  model::SiteId AddDetectorSite(const clang::Expr* condition, const Detector& detector, bool written);
+  void VisitComparison(const clang::Expr* expr);
+  // Whether the calls of this function are negations.
+  bool IsPredicate() const;
+  // What a site checks, and how it is knocked out (knock_outs.cc). `owner`: the branch that guards an error.
+  void DescribeGuard(model::Site& site, const clang::Stmt* owner);
+  void DescribePredicate(model::Site& site, const clang::CallExpr* call);
+  void DescribeCondition(model::Site& site, const Grounds& grounds);
+  // What this function's result rests on, for the sites of its callers.
+  void DescribeResult();
+  void AddLongWaits(model::SiteId site, const Grounds& grounds);
+  LongWait& LongWaitAt(const TimedWait& wait);
+  void FinishWaits();
   void AddBranch(const clang::Stmt* owner, const clang::Expr* condition, size_t begin, size_t end, int line);
   void AddExpressionBranch(const clang::Expr* owner, const clang::Expr* condition);
   bool LeadsToThrow(const clang::Stmt* arm) const;
@@ -205,7 +229,9 @@ class FunctionRewriter {
   // The statement as it can stand at function entry; empty when it needs what does not exist there.
   std::string EntryText(const clang::Stmt* site) const;
 
-  model::Site& AddSite(model::Kind kind, clang::SourceLocation where, const std::string& text, std::string excluded);
+  // Sites that are `apart` are numbered among themselves, so that they never change the id of another with their text.
+  model::Site& AddSite(model::Kind kind, clang::SourceLocation where, const std::string& text, std::string excluded,
+                       bool apart = false);
   // Whether the source has the statement itself; else a macro brought it along, and what is no fault
   // point there is not worth a word.
   bool IsWritten(const clang::Stmt* stmt) const;
@@ -266,6 +292,8 @@ class FunctionRewriter {
   std::map<const clang::Stmt*, BranchPoint> branches_;
   std::vector<const clang::Stmt*> branch_order_;
   std::map<std::string, int> ordinals_;
+  std::map<const clang::Expr*, LongWait> long_waits_;                     // By the time that the wait is given.
+  std::map<const clang::CallExpr*, std::vector<model::SiteId>> awaited_;  // Calls that may wait, and what they decide.
 };
 
 }  // namespace csnake::instrument

@@ -138,7 +138,7 @@ class Looker {
     if (IsInStd(callee)) return !method || method->isConst();
     if (scope_.Contains(callee)) return calls.insert(title_(callee)), true;
     return callee->hasAttr<clang::PureAttr>() || callee->hasAttr<clang::ConstAttr>() || IsCompilerBuiltin(callee) ||
-           IsClock(callee) || IsLocking(callee);
+           IsClock(callee) || IsLocking(callee) || IsNamed(callee, {"poll", "ppoll", "select", "pselect"});
   }
 
   const Scope& scope_;

@@ -17,21 +17,6 @@ using clang::BinaryOperatorKind;
 using clang::Expr;
 using Kind = Subject::Kind;
 
-// A local that keeps what it was initialised with is the same as its initialiser.
-const Expr* Behind(const Expr* expr) {
-  expr = Strip(expr);
-  for (int depth = 0; depth < 3; ++depth) {
-    const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(expr);
-    const auto* variable = use ? llvm::dyn_cast<clang::VarDecl>(use->getDecl()) : nullptr;
-    if (!variable || !variable->hasLocalStorage() || llvm::isa<clang::ParmVarDecl>(variable) || !variable->getInit())
-      return expr;
-    const Expr* initializer = Strip(variable->getInit());
-    if (initializer->getType().isNull()) return expr;  // In a template: `T x(y)`.
-    expr = initializer;
-  }
-  return expr;
-}
-
 bool IsClockCall(const clang::FunctionDecl* callee, int depth);
 
 bool CallsClock(const clang::Stmt* root, int depth) {
@@ -117,6 +102,8 @@ const Expr* CountedPart(const Expr* expr) {
 Subject Later(Subject a, Subject b) {
   const bool first = a.kind == Kind::kNone && b.kind == Kind::kNone ? !a.unfit.empty() : a.kind >= b.kind;
   Subject later = first ? a : b;
+  later.checks = MoreTelling(a.Checks(), b.Checks());
+  later.orders = a.orders || b.orders;
   later.numbers = a.numbers || b.numbers;
   later.values.merge(first ? b.values : a.values);
   return later;
@@ -129,6 +116,40 @@ bool IsDifference(const Expr* expr) {
 }
 
 }  // namespace
+
+const Expr* Behind(const Expr* expr) {
+  expr = Strip(expr);
+  for (int depth = 0; depth < 3; ++depth) {
+    const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(expr);
+    const auto* variable = use ? llvm::dyn_cast<clang::VarDecl>(use->getDecl()) : nullptr;
+    if (!variable || !variable->hasLocalStorage() || llvm::isa<clang::ParmVarDecl>(variable) || !variable->getInit())
+      return expr;
+    const Expr* initializer = Strip(variable->getInit());
+    if (initializer->getType().isNull()) return expr;  // In a template: `T x(y)`.
+    expr = initializer;
+  }
+  return expr;
+}
+
+Kind MoreTelling(Kind a, Kind b) {
+  const auto rank = [](Kind kind) {
+    return kind == Kind::kLimit ? Kind::kSize : kind == Kind::kSize ? Kind::kLimit : kind;
+  };
+  return rank(a) >= rank(b) ? a : b;
+}
+
+std::optional<Comparison> ComparisonIn(const Expr* expr) {
+  if (const auto* binary = llvm::dyn_cast<clang::BinaryOperator>(expr);
+      binary && binary->isComparisonOp() && binary->getOpcode() != clang::BO_Cmp)
+    return Comparison{binary->getOpcode(), binary->getLHS(), binary->getRHS()};
+  if (const auto* call = llvm::dyn_cast<clang::CXXOperatorCallExpr>(expr))
+    if (const auto op = OperatorOf(call->getOperator()); op && call->getNumArgs() == 2)
+      return Comparison{*op, call->getArg(0), call->getArg(1)};
+  const auto* rewritten = llvm::dyn_cast<clang::CXXRewrittenBinaryOperator>(expr);
+  if (!rewritten) return std::nullopt;
+  const auto form = rewritten->getDecomposedForm();
+  return Comparison{form.Opcode, form.LHS, form.RHS};
+}
 
 std::string_view ToText(Kind kind) {
   switch (kind) {
@@ -162,6 +183,7 @@ Subjects::Subjects(clang::ASTContext& context, const Scope& scope)
     : context_(context), scope_(scope), flow_(context, scope) {
   ForEachFunction(context, scope, [&](const clang::FunctionDecl* function) {
     written_.merge(FindMutatedFields(context, scope, function));
+    NoteWrites(function);
   });
 }
 
@@ -170,17 +192,10 @@ Subject Subjects::Of(const Expr* condition) const {
   if (const auto* unary = llvm::dyn_cast<clang::UnaryOperator>(condition);
       unary && unary->getOpcode() == clang::UO_LNot)
     return Of(unary->getSubExpr());
-  if (const auto* binary = llvm::dyn_cast<clang::BinaryOperator>(condition)) {
-    if (binary->isLogicalOp()) return Later(Of(binary->getLHS()), Of(binary->getRHS()));
-    if (binary->isComparisonOp()) return OfComparison(binary->getOpcode(), binary->getLHS(), binary->getRHS());
-  }
-  if (const auto* call = llvm::dyn_cast<clang::CXXOperatorCallExpr>(condition))
-    if (const auto op = OperatorOf(call->getOperator()); op && call->getNumArgs() == 2)
-      return OfComparison(*op, call->getArg(0), call->getArg(1));
-  if (const auto* rewritten = llvm::dyn_cast<clang::CXXRewrittenBinaryOperator>(condition)) {
-    const auto form = rewritten->getDecomposedForm();
-    return OfComparison(form.Opcode, form.LHS, form.RHS);
-  }
+  if (const auto* binary = llvm::dyn_cast<clang::BinaryOperator>(condition); binary && binary->isLogicalOp())
+    return Later(Of(binary->getLHS()), Of(binary->getRHS()));
+  if (const auto comparison = ComparisonIn(condition))
+    return OfComparison(comparison->op, comparison->left, comparison->right);
   if (IsTimedWaitCall(condition)) return {Kind::kWait, false, ""};
   const Expr* behind = Behind(condition);
   if (behind != condition && behind->getType()->isBooleanType() && !llvm::isa<clang::CXXBoolLiteralExpr>(behind))
@@ -206,7 +221,34 @@ Subject Subjects::OfComparison(BinaryOperatorKind op, const Expr* left, const Ex
   if (l->isTypeDependent() || r->isTypeDependent()) return {};
   Subject subject = OfSides(op, l, r);
   if (subject.kind < Kind::kTime && IsRelational(op)) subject.values = MaybeTimes(l, r);
+  subject.checks = ChecksOf(subject, {op, l, r});
+  const auto* left_field = llvm::dyn_cast<clang::MemberExpr>(l);
+  const auto* right_field = llvm::dyn_cast<clang::MemberExpr>(r);
+  subject.orders = left_field && right_field && left_field->getMemberDecl() == right_field->getMemberDecl();
   return subject;
+}
+
+Kind Subjects::ChecksOf(const Subject& subject, const Comparison& comparison) const {
+  const auto& [op, l, r] = comparison;
+  if (subject.kind == Kind::kWait) return Kind::kWait;
+  if (subject.kind == Kind::kTime) {
+    const Expr* measure = IsNothing(l) ? r : l;
+    // `deadline > 0` asks whether one is set. An `int` is the status of a function that reads a clock on its way.
+    const bool is_left =
+        IsDifference(measure) || (llvm::isa<clang::CallExpr>(Behind(measure)) &&
+                                  !context_.hasSameUnqualifiedType(measure->getType(), context_.IntTy));
+    return IsRelational(op) && (is_left || !(IsNothing(l) || IsNothing(r))) ? Kind::kTime : Kind::kState;
+  }
+  // What a caller passes is a position or an argument that is checked, not an amount that grows.
+  if (!IsParameter(CountedPart(l)) && IsLimit(comparison)) return Kind::kLimit;
+  return subject.kind == Kind::kLimit ? Kind::kCount : subject.kind;
+}
+
+bool Subjects::AsksForFailure(const Comparison& comparison) const {
+  const auto bound = NumberOf(Strip(comparison.right));
+  if (!bound) return false;
+  if (clang::BinaryOperator::isEqualityOp(comparison.op)) return bound->isNegative();
+  return bound->isZero() && (comparison.op == clang::BO_LT || comparison.op == clang::BO_GE);
 }
 
 // What the numbers may be made of, when they could be times. A number of the caller's is none when it is compared with

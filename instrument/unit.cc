@@ -151,14 +151,17 @@ std::string Quote(const std::string& text) {
   return out;
 }
 
-std::string Sites(const model::Catalogue& catalogue, bool cxx) {
+std::string Sites(const UnitState& unit, bool cxx) {
   std::string text;
-  for (const auto& [id, site] : catalogue.sites) {
+  for (const auto& [id, site] : unit.catalogue.sites) {
     if (!site.excluded.empty()) continue;
+    const bool keeps_branch =
+        unit.kept_branches.contains(id) ||
+        (model::HasOutcomes(site.kind) ? site.role.checks == model::Checks::kResult : site.guard < 0);
     const std::string name = "csnake_s_" + model::ToHex(id.value);
     text += std::string("__attribute__((section(\"csnake_sites\"), visibility(\"hidden\"), no_sanitize(\"address\")") +
             (cxx ? ")) inline" : ", weak))") + " csnake_site " + name + " = {0x" + model::ToHex(id.value) + "ull, " +
-            std::to_string(static_cast<int>(site.kind)) + ", 0, 0, 0, 0};\n";
+            std::to_string(static_cast<int>(site.kind)) + ", 0, 0, " + (keeps_branch ? "1" : "0") + ", 0};\n";
   }
   return text;
 }
@@ -235,10 +238,12 @@ UnitState Hook(const UnitRequest& request, clang::ASTContext& context, const Sco
   unit.handlers = FindHandlers(context, scope);
   for (const clang::FunctionDecl* handler : unit.handlers.kept)
     if (!handler->isDefined() && scope.Contains(handler)) unit.across.handlers.insert(TitleOf(unit, handler));
-  RewriteDeclarations(unit, context.getTranslationUnitDecl());
   unit.across.flows = unit.subjects.flow().Flows();
   unit.across.looks =
       LooksIn(context, scope, [&unit](const clang::FunctionDecl* function) { return TitleOf(unit, function); });
+  unit.grounds = std::make_unique<GroundsFinder>(scope, unit.subjects);
+  RewriteDeclarations(unit, context.getTranslationUnitDecl());
+  unit.grounds.reset();
   unit.calls.Solve();
   for (const auto& function : unit.functions) function->Finish();
   result.hooked = !unit.edits.empty();
@@ -263,10 +268,9 @@ UnitResult Rewrite(const UnitRequest& request, clang::ASTContext& context) {
   UnitResult result;
   UnitState unit = Hook(request, context, scope, result);
   const clang::LangOptions& language = context.getLangOpts();
-  result.text = !result.hooked
-                    ? request.text
-                    : InFront(HooksFor(language) + unit.constants + Sites(unit.catalogue, language.CPlusPlus),
-                              unit.edits.Apply(request.text));
+  result.text = !result.hooked ? request.text
+                               : InFront(HooksFor(language) + unit.constants + Sites(unit, language.CPlusPlus),
+                                         unit.edits.Apply(request.text));
   result.text += Behind(unit, result.hooked);
   result.catalogue = std::move(unit.catalogue);
   return result;
@@ -282,8 +286,7 @@ UnitResult RewriteRest(const UnitRequest& request, clang::ASTContext& context, s
   const Scope scope(context.getSourceManager(), request.included, request.named);
   UnitResult result;
   UnitState unit = Hook(request, context, scope, result);
-  if (result.hooked)
-    result.text = std::string(kOurs) + unit.constants + Sites(unit.catalogue, context.getLangOpts().CPlusPlus);
+  if (result.hooked) result.text = std::string(kOurs) + unit.constants + Sites(unit, context.getLangOpts().CPlusPlus);
   result.text += unit.edits.Apply(text).substr(rest_at) + Behind(unit, result.hooked);
   result.catalogue = std::move(unit.catalogue);
   return result;

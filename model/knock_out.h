@@ -5,9 +5,10 @@
 
 namespace csnake::model {
 
-// Whether holding the site can change what the program does.
+// Whether holding the site lets the program go on as if the condition had been otherwise.
 inline bool CanBeKnockedOut(const Site& site) {
-  if (!site.excluded.empty()) return false;
+  // The code behind a test of a result uses a value that a failed call did not deliver.
+  if (!site.excluded.empty() || site.role.checks == Checks::kResult) return false;
   if (HasOutcomes(site.kind)) return true;
   return (site.kind == Kind::kThrow || site.kind == Kind::kErrorReturn) && site.guard >= 0;
 }

@@ -6,6 +6,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "model/answers.h"
 #include "model/records.h"
 
 namespace csnake::model {
@@ -26,6 +27,30 @@ std::unordered_set<std::string_view> Reach(const Arcs& arcs, std::vector<std::st
       if (reached.insert(name).second) from.push_back(name);
   }
   return reached;
+}
+
+Arcs ArcsOf(const Flows& flows) {
+  Arcs arcs;
+  for (const auto& [value, sources] : flows)
+    for (const std::string& source : sources) arcs[source].push_back(value);
+  return arcs;
+}
+
+// Raises Role::checks of each site to what the functions that it calls check (model/answers.h).
+void DecideChecks(const Arcs& arcs, const std::set<std::string>& clocks, Catalogue& catalogue) {
+  const auto waits = Reach(arcs, {kTimedWait}), limits = Reach(arcs, {kBound}), states = Reach(arcs, {kAnyState});
+  for (auto& [id, site] : catalogue.sites) {
+    Checks& checks = site.role.checks;
+    const std::string compared = ComparedBy(id);
+    if (checks == Checks::kWait || waits.contains(AwaitedBy(id)))
+      checks = Checks::kWait;
+    else if (checks == Checks::kTime || clocks.contains(compared))
+      checks = Checks::kTime;
+    else if (limits.contains(compared))
+      checks = Checks::kLimit;
+    else if (states.contains(compared) && (checks == Checks::kNone || checks == Checks::kResult))
+      checks = Checks::kState;
+  }
 }
 
 std::set<std::string> UnescapeFrom(const std::vector<std::string_view>& fields, size_t first) {
@@ -88,14 +113,11 @@ void Across::Merge(Across other) {
 }
 
 std::set<std::string> ValuesOfClocks(const Across& across) {
-  Arcs arcs;
-  for (const auto& [value, sources] : across.flows)
-    for (const std::string& source : sources) arcs[source].push_back(value);
   std::vector<std::string> named;
   for (const std::string& clock : across.clocks) named.push_back(clock + "()");
   std::vector<std::string_view> from(named.begin(), named.end());
   from.push_back(kClock);
-  const auto reached = Reach(arcs, std::move(from));
+  const auto reached = Reach(ArcsOf(across.flows), std::move(from));
   return {reached.begin(), reached.end()};
 }
 
@@ -116,7 +138,8 @@ std::set<std::string> Predicates(const std::map<std::string, Look>& looks) {
 }
 
 void Decide(const Across& across, Catalogue& catalogue) {
-  if (across.open.empty()) return;
+  const Arcs arcs = ArcsOf(across.flows);
+  const auto waits = Reach(arcs, {kTimedWait});
   const std::set<std::string> clocks = ValuesOfClocks(across);
   const std::set<std::string> predicates = Predicates(across.looks);
   for (const auto& [id, open] : across.open) {
@@ -126,11 +149,13 @@ void Decide(const Across& across, Catalogue& catalogue) {
     const auto& known = site.kind == Kind::kNegation ? predicates
                         : site.kind == Kind::kDelay  ? across.handlers
                                                      : clocks;
-    const bool is = std::ranges::any_of(open.asks, [&](const std::string& name) { return known.contains(name); });
+    const bool is = std::ranges::any_of(
+        open.asks, [&](const std::string& name) { return known.contains(name) || waits.contains(name); });
     site.excluded = is ? "" : open.excluded;
     site.basis = is ? open.basis : open.otherwise;
     site.role = is ? open.role : open.otherwise_role;
   }
+  DecideChecks(arcs, clocks, catalogue);
 }
 
 std::string Encode(const Across& across) {

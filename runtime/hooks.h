@@ -32,7 +32,7 @@ typedef struct csnake_site {
   unsigned char kind;     /* model::Kind */
   unsigned char outcomes; /* kBranch: bit v is set once outcome v was recorded. From here on: any thread, relaxed. */
   unsigned char marks;    /* CSNAKE_ANNOUNCED and so on. */
-  unsigned char reserved;
+  unsigned char keeps_branch; /* Constant. 1: a knock-out never forces its condition. */
   unsigned int turn; /* The page's turn in which nothing is to be done here: the site is settled. */
 } csnake_site;
 
@@ -168,10 +168,15 @@ CSNAKE_INLINE CSNAKE_BOOL csnake_branch(csnake_path* path, csnake_frame* frame, 
   return value & 1;
 }
 
-/* The guard of a fault: returns `value`, or 2 + wanted when the fault fires now. */
+/* The guard of a fault: returns `value`, 2 + wanted when the fault fires now, or 2 + !wanted when it is knocked out. */
 CSNAKE_INLINE int csnake_force(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
   if (__builtin_expect(csnake_settled(site), 1)) return value;
   return csnake_force_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, wanted, value);
+}
+
+/* The same for a condition around the guard. A knock-out leaves it alone, because it leads to more than the fault. */
+CSNAKE_INLINE int csnake_force_around(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
+  return (value & 1) == wanted ? value : csnake_force(path, frame, site, wanted, value);
 }
 
 /* Whether a guard around this one was just forced for the same fault: then its condition must not be asked. */
@@ -301,6 +306,7 @@ CSNAKE_INLINE long csnake_owed_ms(csnake_path* path, csnake_frame* frame, csnake
 
 #include "library_hooks.h"
 #include "loop_hooks.h"
+#include "wait_hooks.h"
 
 /* For test bodies. */
 CSNAKE_INLINE void csnake_body_leave(int* unused) {

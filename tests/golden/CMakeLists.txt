@@ -1,6 +1,6 @@
 # One construct a file under cases/: compiled plain and by the wrapper, run unarmed, then once for each fault point.
 add_executable(golden_test case_file.cc golden_test.cc ids_test.cc programs.cc table.cc)
-target_link_libraries(golden_test PRIVATE csnake_options csnake_test_support csnake::config csnake::store GTest::gtest)
+target_link_libraries(golden_test PRIVATE csnake_options csnake_test_support csnake::config csnake::runner csnake::store GTest::gtest)
 target_compile_definitions(golden_test PRIVATE
   GOLDEN_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases" GOLDEN_CLANG="${CMAKE_C_COMPILER}"
   GOLDEN_CLANGXX="${CMAKE_CXX_COMPILER}" GOLDEN_WRAPPERS="$<TARGET_FILE_DIR:csnake-cc>")
@@ -111,6 +111,9 @@ list(APPEND cases
 list(APPEND cases
     cases/coroutine_sleep.cc cases/handlers_elsewhere.c cases/handlers_libevent.c cases/handlers_libuv.c
     cases/goto_exit.c cases/limit.c cases/logging_macro.c cases/predicate_int.c cases/switch_result.c cases/time_in_numbers.c)
+# Clocks, limits and timed waits: their roles and knock-outs.
+list(APPEND cases
+    cases/bounds.c cases/knock_out_forms.cc cases/knock_out_waits.c cases/knock_out_waits.cc cases/roles_elsewhere.cc)
 foreach(case IN LISTS cases)
   get_filename_component(name ${case} NAME)
   string(REGEX REPLACE "[^a-zA-Z0-9]" "_" parameter ${name})
@@ -123,7 +126,7 @@ set_tests_properties(golden.ids PROPERTIES LABELS golden TIMEOUT 300)
 
 # Further units of cases that have more than one; the wrapper compiles them, not this build.
 set_source_files_properties(cases/parts/clock.c cases/parts/commands.c cases/parts/questions.c cases/parts/second_unit.c cases/parts/second_unit.cc cases/parts/visit.c cases/parts/static_second.cc
-  cases/parts/plugin.cc cases/parts/problems.c PROPERTIES HEADER_FILE_ONLY ON)
+  cases/parts/plugin.cc cases/parts/problems.c cases/parts/registry.cc PROPERTIES HEADER_FILE_ONLY ON)
 
 include(CsnakeCheckRegisteredTests)
 csnake_check_registered_tests(${CMAKE_CURRENT_SOURCE_DIR})

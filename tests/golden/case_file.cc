@@ -44,6 +44,10 @@ bool ReadBracket(const std::string& comment, Expectation& out) {
     out.claim = Claim::kExcluded;
     name.erase(0, 1);
   }
+  if (name.starts_with("held ")) {
+    out.claim = out.claim == Claim::kExcluded ? Claim::kNotHeld : Claim::kHeld;
+    name.erase(0, name.find(' ') + 1);
+  }
   if (const size_t equals = name.find('='); equals != std::string::npos) {
     const auto value = Number(name.substr(equals + 1));
     if (!value) return false;
@@ -75,6 +79,7 @@ void ReadComment(const std::string& comment, Expectation out, CaseFile& into) {
   else if (comment.starts_with("from ")) out.claim = Claim::kFrom, out.text = Trim(rest("from "));
   else if (comment.starts_with("asks ")) out.claim = Claim::kAsks, out.text = Trim(rest("asks "));
   else if (comment.starts_with("role ")) out.claim = Claim::kRole, out.text = Trim(rest("role "));
+  else if (comment.starts_with("left out ")) out.claim = Claim::kLeftOut, out.text = Trim(rest("left out "));
   else if (comment.starts_with("when ")) out.claim = Claim::kWhen, out.text = Trim(rest("when "));
   else return;
   if (good) into.expectations.push_back(std::move(out));

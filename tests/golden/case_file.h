@@ -14,6 +14,11 @@
 //   // [negation=1] text    the same with the value that is forced; also [detector=1]
 //   // [delay]              a hooked loop; slowed down, the program prints what it always does, or the text behind it
 //   // [!throw] words       a candidate that is not hooked, for a reason with these words
+//   // [held throw] text    with this site knocked out the program prints `text`, which it does not print otherwise; also
+//                           [held detector=1], with the outcome that does not happen. Only such runs have GOLDEN_HELD set
+//   // [!held throw]        the site cannot be knocked out, and holding it changes nothing. Either one stands for
+//                           [throw] or [error_return], which cannot be injected where the error occurs anyway
+//   // left out time        a candidate on this line is not hooked, and its role says that it checks this
 //   // iterations 5         of the loop on this line, in the unarmed run
 //   // occurs 2             natural occurrences of the error on this line; of a negation or detector: how often it was true
 //   // inside 7             the loop on this line was always entered from an iteration of the loop on line 7; 0: from none
@@ -32,7 +37,7 @@
 
 namespace csnake::golden {
 
-enum class Claim { kHooked, kExcluded, kIterations, kOccurs, kInside, kPaced, kInLoop, kFrom, kAsks, kWhen, kRole };
+enum class Claim { kHooked, kExcluded, kIterations, kOccurs, kInside, kPaced, kInLoop, kFrom, kAsks, kWhen, kRole, kHeld, kNotHeld, kLeftOut };
 
 struct Expectation {
   std::string file;  // Relative to the folder of cases.

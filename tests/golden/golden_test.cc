@@ -3,14 +3,17 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <map>
 #include <set>
 
 #include "case_file.h"
+#include "model/knock_out.h"
 #include "model/run.h"
 #include "programs.h"
+#include "runner/run_page.h"
 #include "store/binary_catalogue.h"
 #include "store/spool_reader.h"
 #include "table.h"
@@ -122,6 +125,7 @@ class Golden : public testing::TestWithParam<std::string> {
   void CheckPredicates();
   void CheckFormulas();
   void CheckRoles();
+  void CheckKnockOut(const Expectation& e);
 
   CaseFile case_;
   Scratch scratch_;
@@ -135,7 +139,8 @@ class Golden : public testing::TestWithParam<std::string> {
 void Golden::CheckCandidates() {
   std::map<std::pair<std::string, model::Kind>, int> expected;
   for (const Expectation& e : case_.expectations) {
-    if (e.claim == Claim::kHooked) ++expected[{Place(e), e.kind}];
+    const bool held = e.claim == Claim::kHeld || e.claim == Claim::kNotHeld;
+    if (e.claim == Claim::kHooked || (held && !model::HasOutcomes(e.kind))) ++expected[{Place(e), e.kind}];
     if (e.claim != Claim::kExcluded) continue;
     const auto sites = SitesAt(e, false);
     const auto fits = [&](const model::Site& site) { return site.excluded.find(e.text) != std::string::npos; };
@@ -239,15 +244,39 @@ void Golden::CheckLoops() {
   }
 }
 
-// A site has a role exactly when it has a sentence that says it, and claimed roles are there.
+// A site with a sentence has the role that the sentence says, and claimed roles are there.
 void Golden::CheckRoles() {
   std::set<std::pair<std::string, std::string>> roles;
   for (const auto& [id, site] : catalogue_.sites) {
-    EXPECT_EQ(site.basis.empty(), site.role == model::Role()) << Place(site) << ": " << site.basis;
-    if (site.excluded.empty()) roles.emplace(Place(site), model::EncodeRole(site.role));
+    EXPECT_TRUE(site.basis.empty() || site.role != model::Role()) << Place(site) << ": " << site.basis;
+    const std::string role = model::EncodeRole(site.role);
+    roles.emplace(Place(site), site.excluded.empty() ? role : "left out " + role.substr(0, role.find(' ')));
   }
-  for (const Expectation& e : case_.expectations)
+  for (const Expectation& e : case_.expectations) {
     if (e.claim == Claim::kRole) EXPECT_TRUE(roles.contains({Place(e), e.text})) << Place(e) << ": no role " << e.text;
+    if (e.claim == Claim::kLeftOut) EXPECT_TRUE(roles.contains({Place(e), "left out " + e.text})) << Place(e);
+  }
+}
+
+void Golden::CheckKnockOut(const Expectation& e) {
+  SCOPED_TRACE(Place(e));
+  const auto sites = SitesAt(e, true);
+  ASSERT_EQ(sites.size(), 1u) << "this needs one hooked site of its kind on its line";
+  const bool can = e.claim == Claim::kHeld;
+  EXPECT_EQ(model::CanBeKnockedOut(sites[0]), can);
+  const std::string spools = scratch_.NewFolder("held-" + model::ToHex(sites[0].id.value));
+  auto page = runner::RunPage::Make(spools, false);
+  ASSERT_TRUE(page) << page.error().message;
+  const model::Fault fault{sites[0].id, e.kind, static_cast<uint8_t>(e.value)};
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+  ASSERT_TRUE(page->Hold({&fault, 1}, end.time_since_epoch().count()));
+  Environment environment = {{"CSNAKE_SPOOL", spools}};
+  if (can) environment.emplace_back("GOLDEN_HELD", "1");
+  const Outcome outcome = Execute(scratch_, {scratch_.Path("hooked")}, environment);
+  EXPECT_EQ(outcome.status, plain_.status) << outcome.errors;
+  EXPECT_EQ(page->Held() > 0, can);
+  const bool as_said = can ? outcome.out.contains(e.text) && !plain_.out.contains(e.text) : outcome.out == plain_.out;
+  EXPECT_TRUE(as_said) << "printed:\n" << outcome.out << "and without the knock-out:\n" << plain_.out;
 }
 
 void Golden::CheckPredicates() {
@@ -295,6 +324,8 @@ TEST_P(Golden, Case) {
   CheckPredicates();
   CheckRoles();
   CheckFormulas();
+  for (const Expectation& e : case_.expectations)
+    if (e.claim == Claim::kHeld || e.claim == Claim::kNotHeld) CheckKnockOut(e);
 }
 
 std::vector<std::string> Cases() {

@@ -23,7 +23,7 @@ static void tick(struct server *s) {
 }
 
 static void submit(struct server *s) {
-  if (s->pending >= pending_max) {  // [detector=1] refused // role count gives_up loop
+  if (s->pending >= pending_max) {  // [detector=1] refused // role limit gives_up loop
     printf("refused\n");
     return;
   }

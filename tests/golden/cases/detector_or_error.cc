@@ -1,4 +1,4 @@
-// Where an error is hooked, or a predicate asked, the condition needs no second fault point.
+// Where an error is hooked, the condition needs no second fault point. A predicate does not stand for a limit beside it.
 #include <chrono>
 #include <cstdio>
 #include <stdexcept>
@@ -16,7 +16,7 @@ class Buffer {
     items_.push_back(item);
   }
   void Drop() {
-    if (IsFull() && items_.size() > 2) items_.clear();  // [negation=1] still 0 // [!detector] asks a predicate
+    if (IsFull() && items_.size() > 2) items_.clear();  // [negation=1] still 0 // [detector=1] still 0
     std::printf("still %zu\n", items_.size());
   }
   bool IsFull() const { return items_.size() >= kMost; }

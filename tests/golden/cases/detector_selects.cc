@@ -1,4 +1,5 @@
 // Selection is no handling: values chosen in functions that only look, minima, constants, skipped elements.
+// Only a limit is a fault point also where it selects.
 #include <cstdio>
 #include <string>
 #include <vector>
@@ -8,7 +9,8 @@ enum class State { kNew, kOld };
 class Table {
  public:
   int Width() const {
-    if (rows_.size() > 10) return 100;  // [!detector] selects the value
+    if (rows_.size() > 10) return 100;  // [detector=1] 100
+    if (width_ > rows_.front().width) return 20;  // [!detector] selects the value
     return 10;
   }
   int Old() {
@@ -30,6 +32,7 @@ class Table {
  private:
   struct Row {
     State state = State::kNew;
+    int width = 5;
   };
   std::vector<Row> rows_;
   int width_ = 0;

@@ -8,8 +8,8 @@ restart:  // [delay] // iterations 7 // inside 0
   ++rounds;
   printf("round %d\n", rounds);
   if (rounds == 2 && n == 9) return -1;  // [error_return]
-  if (rounds > 3) goto out;
-  if (rounds < n) goto restart;
+  if (rounds > 3) goto out;  // [detector=1]
+  if (rounds < n) goto restart;  // [detector=0]
   printf("fell\n");
   for (int i = 0; i < n; ++i) printf("%d\n", i);  // [delay] // inside 0 // iterations 2
 out:

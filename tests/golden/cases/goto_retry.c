@@ -12,7 +12,7 @@ static int send_all(int count) {
     int tries = 0;
   again:  // [delay] // iterations 9 // inside 11
     if (send_once(tries) != 0) {
-      if (++tries < 5) goto again;
+      if (++tries < 5) goto again;  // [detector=0]
       return -1;  // [error_return]
     }
     ++sent;

@@ -8,8 +8,8 @@ next:  // [delay] // iterations 3 // inside 0
   printf("outer %d\n", outer);
 more:  // [delay] // iterations 6 // inside 6
   printf("inner %d\n", inner);
-  if (++inner < 2) goto more;
-  if (++outer < 3) goto next;
+  if (++inner < 2) goto more;  // [detector=0]
+  if (++outer < 3) goto next;  // [detector=0]
   printf("end\n");
   return 0;
 }

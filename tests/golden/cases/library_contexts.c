@@ -23,7 +23,7 @@ int main(void) {
   (void)write(fd, "", 0);  // [delay] // [library_error]
   long total = 0;
   for (ssize_t n; (n = write(fd, "abcd", 4)) == 4 && total < 8; total += n) {  // [delay] // [library_error] total 0
-    if (total > 100) break;
+    if (total > 100) break;  // [detector=1]
   }
   show("total", total);
   switch (access("/dev/zero", R_OK)) {  // [library_error] denied

@@ -42,12 +42,12 @@ static void describe(const struct client *c) { printf("holds %lu\n", c->reply_by
 static void check_soft(struct client *c) {
   unsigned long used = memory_of(c);
   if (used >= limits.soft) free_later(c);  // [detector=1] freed 2
-  if (used >= limits.soft) describe(c);    // [!detector] guards calls alone
+  if (used >= limits.soft) describe(c);    // [detector=1] holds
   printf("freed %d\n", c->closed);
 }
 
 static void arrive(void) {
-  if (clients >= clients_max) {  // [detector=1] refused 1 // role count gives_up loop
+  if (clients >= clients_max) {  // [detector=1] refused 1 // role limit gives_up loop
     refused++;
     return;
   }

@@ -14,7 +14,7 @@ static void handler(int number) {
 
 static int dive(int n) {  // [delay]
   if (n > 90) return -1; /* [error_return] climbed 1 */
-  while (depth < 9) { /* [delay] */
+  while (depth < 9) { /* [delay] */ /* [detector=0] */
     if (++depth == n && raise(SIGUSR2) != 0) return -2; /* [error_return] */
     if (depth < n) dive(n);
   }
@@ -26,7 +26,7 @@ static int climb(int n) {
   for (;;) { /* [delay] */ /* iterations 1 */
     const int landed = sigsetjmp(landing, 1);
     if (landed != 0) printf("landed %d after %d\n", landed, tries);
-    if (++tries > 3) break;
+    if (++tries > 3) break; /* [detector=1] */
     depth = 0;
     if (dive(n + tries) < 0) break;
   }

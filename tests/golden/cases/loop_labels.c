@@ -8,14 +8,14 @@ again: /* [delay] */ /* iterations 2 */
 inner: /* [delay] */ /* iterations 2 */
   for (int i = 0; i < tries + 3; ++i) { /* [delay] */ /* iterations 6 */ /* inside 8 */
     printf("i %d\n", i);
-    if (i == 1 && done++ < 4) {
+    if (i == 1 && done++ < 4) { /* [detector=1] */
       goto middle;
     }
     continue;
   middle:
     printf("middle\n");
   }
-  if (done < 5) {
+  if (done < 5) { /* [detector=0] */
     done = 9;
     goto inner;
   }

@@ -15,7 +15,7 @@ struct queue {
 static int is_full(struct queue *q) { return q->length == 4; }
 
 static int kind_of(const struct queue *q) {
-  if (q->length > 2) return 7;
+  if (q->length > 2) return 7;  // [detector=1]
   return q->length;
 }
 

@@ -1,0 +1,150 @@
+// Of FunctionRewriter: detectors, which are conditions of branches, or comparisons with a clock or a limit elsewhere.
+#include <algorithm>
+#include <ranges>
+
+#include "instrument/classify.h"
+#include "instrument/detectors.h"
+#include "instrument/function_rewriter.h"
+#include "instrument/loop_kinds.h"
+#include "instrument/status_types.h"
+#include "instrument/texts.h"
+#include "model/answers.h"
+
+namespace csnake::instrument {
+namespace {
+
+using clang::Expr;
+using clang::Stmt;
+using model::Checks;
+
+// Where `path` ends: the body of the `do { } while (0)` that a `break` would leave; null when it leaves something else.
+const Stmt* BodyThatBreakLeaves(const clang::ASTContext& context, const std::vector<const Stmt*>& path) {
+  for (const Stmt* stmt : path | std::views::reverse) {
+    if (RunsOnce(context, stmt)) return llvm::cast<clang::DoStmt>(stmt)->getBody();
+    if (llvm::isa<clang::ForStmt, clang::WhileStmt, clang::DoStmt, clang::CXXForRangeStmt, clang::SwitchStmt>(stmt))
+      return nullptr;
+  }
+  return nullptr;
+}
+
+// A call that is given a length or a point of time, and says whether it succeeded.
+bool LooksLikeWait(const clang::CallExpr* call) {
+  return call->getType()->isBooleanType() &&
+         std::ranges::any_of(call->getDirectCallee()->parameters(), [](auto* taken) {
+           const clang::CXXRecordDecl* record = taken->getType().getNonReferenceType()->getAsCXXRecordDecl();
+           return record && IsInStd(record) && IsNamed(record, {"duration", "time_point"});
+         });
+}
+
+// Whether an expression only hands the truth of its operand on.
+bool PassesTruthOn(const Stmt* stmt) {
+  if (const auto* unary = llvm::dyn_cast<clang::UnaryOperator>(stmt)) return unary->getOpcode() == clang::UO_LNot;
+  if (const auto* binary = llvm::dyn_cast<clang::BinaryOperator>(stmt)) return binary->isLogicalOp();
+  return llvm::isa<clang::ParenExpr, clang::CastExpr, clang::ExprWithCleanups>(stmt);
+}
+
+// Whether a branch asks this flag, so that the branch is the detector.
+bool IsAskedByBranch(const Stmt* body, const Stmt* declaration) {
+  const auto* declared = llvm::dyn_cast<clang::DeclStmt>(declaration);
+  const auto* flag =
+      declared && declared->isSingleDecl() ? llvm::dyn_cast<clang::VarDecl>(declared->getSingleDecl()) : nullptr;
+  if (!flag || !flag->getType()->isBooleanType()) return false;
+  const auto others = [flag](const Stmt* part) {
+    const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(part);
+    return !use || use->getDecl() != flag;
+  };
+  return !ForEachStmt(body, [&](const Stmt* stmt) {
+    const auto* branch = llvm::dyn_cast<clang::IfStmt>(stmt);
+    return !branch || ForEachStmt(branch->getCond(), others);
+  });
+}
+
+}  // namespace
+
+bool FunctionRewriter::IsPredicate() const {
+  const auto* method = llvm::dyn_cast<clang::CXXMethodDecl>(function_);
+  if (function_->isOverloadedOperator() || (method && llvm::isa<clang::CXXConversionDecl>(method))) return false;
+  if (function_->getReturnType()->isBooleanType()) return LooksInView(unit_.scope, function_);
+  const auto look = unit_.across.looks.find(TitleOf(unit_, function_));
+  return look != unit_.across.looks.end() && look->second.answers;
+}
+
+void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
+  const auto point = branches_.find(owner);
+  if (point == branches_.end()) return;
+  const Expr* condition = ConditionOf(owner);
+  const bool asks_predicate = !ForEachStmt(condition, [&](const Stmt* part) {
+    const auto* call = llvm::dyn_cast<clang::CallExpr>(part);
+    return !call || ClassifyPredicate(unit_.scope, call) != "";
+  });
+  const Grounds grounds = unit_.grounds->Of(function_, condition);
+  Guarding guarding{function_, owner, BodyThatBreakLeaves(unit_.context, path_), guards_error, asks_predicate};
+  guarding.own_error = std::ranges::any_of(point->second.forces, [](const Force& force) { return !force.around; });
+  guarding.in_predicate = IsPredicate();
+  guarding.waits = !grounds.waits.empty();
+  for (const clang::CallExpr* call : grounds.awaited)
+    if (LooksLikeWait(call) && ClassifyPredicate(unit_.scope, call) != "")
+      guarding.wrappers.insert(model::AwaitedBy(TitleOf(unit_, AsWritten(call->getDirectCallee()))));
+  Detector detector = ClassifyDetector(unit_.subjects, guarding);
+  if (detector.verdict && IsLogLevelTest(owner))
+    detector = {
+        .verdict = kLogLevel, .basis = "", .bound_only = detector.bound_only, .needs_source = detector.needs_source};
+  const model::SiteId id = AddDetectorSite(condition, detector, IsWritten(owner));
+  if (!id) return;
+  model::Site& site = unit_.catalogue.sites.at(id);
+  site.branch = point->second.number;
+  if (site.role.checks == Checks::kWait) {
+    unit_.kept_branches.insert(id);
+    AddLongWaits(id, grounds);
+  }
+  point->second.detector = id;
+  path_.push_back(owner);
+  point->second.cell = CellForAgain();
+  path_.pop_back();
+}
+
+model::SiteId FunctionRewriter::AddDetectorSite(const Expr* condition, const Detector& detector, bool written) {
+  if (!detector.verdict || (!written && detector.needs_source)) return {};
+  model::Site& site =
+      AddSite(model::Kind::kDetector, condition->getBeginLoc(), TextOf(unit_.context, condition->getSourceRange()),
+              *detector.verdict, detector.bound_only);
+  site.role = detector.role;
+  if (!detector.verdict->empty()) {
+    if (!detector.values.empty()) unit_.across.flows[model::ComparedBy(site.id)] = detector.values;
+    return {};
+  }
+  site.basis = detector.basis;
+  if (!detector.values.empty())
+    unit_.across.open[site.id] = {detector.values,    detector.basis, detector.excluded,
+                                  detector.otherwise, detector.role,  detector.otherwise_role};
+  return site.id;
+}
+
+void FunctionRewriter::VisitComparison(const Expr* expr) {
+  if (!ComparisonIn(expr) || expr->isInstantiationDependent() || in_initializers_) return;
+  const Stmt* child = expr;
+  size_t above = path_.size();
+  // The compiler makes `a >= b` of `(a <=> b) >= 0`, and `a != b` of `!(a == b)`.
+  const auto is_rewritten = [&](const Stmt* stmt) {
+    return llvm::isa<clang::CXXRewrittenBinaryOperator>(stmt) && stmt->getSourceRange() == expr->getSourceRange();
+  };
+  if (std::ranges::any_of(path_, is_rewritten)) return;
+  for (; above > 0 && PassesTruthOn(path_[above - 1]); --above) child = path_[above - 1];
+  if (above == 0 || IsUnused(expr) || !IsWritten(expr)) return;
+  const Stmt* user = path_[above - 1];
+  const bool branch = branches_.contains(user) && llvm::isa<clang::IfStmt, clang::WhileStmt, clang::DoStmt>(user);
+  const bool guards_error = branches_.contains(user) && !branches_.at(user).forces.empty();
+  if (branch || guards_error || IsAskedByBranch(body_, user)) return;
+  if (llvm::isa<clang::ConditionalOperator>(user) && LeadsToThrow(user)) return;
+  const Detector detector = ClassifyComparison(unit_.subjects, {function_, expr, user, child, IsPredicate()});
+  const model::SiteId id = AddDetectorSite(expr, detector, true);
+  if (!id) return;
+  const std::string cell = CellForAgain();
+  const std::string hook = cell.empty() ? "csnake_negate(" + Frame() + ", &" + SiteName(id) + ", "
+                                        : "csnake_negate_again(" + Frame() + ", &" + SiteName(id) + ", &" + cell + ", ";
+  // In C a comparison is an int.
+  const bool cxx = unit_.context.getLangOpts().CPlusPlus;
+  unit_.edits.Wrap(OffsetOf(expr->getBeginLoc()), EndOf(expr->getEndLoc()), (cxx ? "(" : "((int)") + hook, "))");
+}
+
+}  // namespace csnake::instrument

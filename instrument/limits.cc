@@ -1,0 +1,146 @@
+// Of Subjects: whether a comparison holds an amount against a limit, which is a setting or a constant.
+#include <clang/AST/ExprCXX.h>
+
+#include <algorithm>
+
+#include "instrument/subjects.h"
+
+namespace csnake::instrument {
+namespace {
+
+using clang::Expr;
+
+constexpr int kDepthMax = 4;  // Of locals and accessors that stand for one another.
+
+// The variable or field that an expression names; null for anything else.
+const clang::ValueDecl* NamedBy(const Expr* expr) {
+  expr = Strip(expr);
+  if (const auto* member = llvm::dyn_cast<clang::MemberExpr>(expr))
+    return llvm::dyn_cast<clang::FieldDecl>(member->getMemberDecl());
+  const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(expr);
+  const auto* variable = use ? llvm::dyn_cast<clang::VarDecl>(use->getDecl()) : nullptr;
+  return variable ? variable->getCanonicalDecl() : nullptr;
+}
+
+const clang::VarDecl* AsLocal(const clang::ValueDecl* decl) {
+  const auto* variable = llvm::dyn_cast_or_null<clang::VarDecl>(decl);
+  return variable && variable->hasLocalStorage() ? variable : nullptr;
+}
+
+// The parameter or local that a field is reached through; null when it is `this` or a global.
+const clang::VarDecl* OwnerOf(const Expr* expr) {
+  const clang::VarDecl* owner = nullptr;
+  ForEachStmt(expr, [&](const clang::Stmt* part) {
+    if (const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(part)) owner = AsLocal(use->getDecl());
+    return owner == nullptr;
+  });
+  return owner;
+}
+
+// What a setter or a configuration gives has no number of a message or of the function's own in it.
+bool IsComputed(const Expr* value) {
+  return !ForEachStmt(value, [](const clang::Stmt* part) {
+    if (const auto* member = llvm::dyn_cast<clang::MemberExpr>(part)) return OwnerOf(member) == nullptr;
+    const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(part);
+    const clang::VarDecl* local = use ? AsLocal(use->getDecl()) : nullptr;
+    return !local || llvm::isa<clang::ParmVarDecl>(local);
+  });
+}
+
+const Expr* ReturnedByAccessor(const clang::CallExpr* call) {
+  const clang::FunctionDecl* definition = nullptr;
+  if (!call->getDirectCallee() || !call->getDirectCallee()->hasBody(definition) || IsInStd(definition)) return nullptr;
+  const auto* body = llvm::dyn_cast_or_null<clang::CompoundStmt>(definition->getBody());
+  const auto* only = body && body->size() == 1 ? llvm::dyn_cast<clang::ReturnStmt>(body->body_front()) : nullptr;
+  return only ? only->getRetValue() : nullptr;
+}
+
+}  // namespace
+
+void Subjects::NoteWrites(const clang::FunctionDecl* function) {
+  const bool constructs = llvm::isa<clang::CXXConstructorDecl>(function);
+  ForEachStmt(function->getBody(), [&](const clang::Stmt* stmt) {
+    const Expr* target = WrittenBy(stmt);
+    const clang::ValueDecl* decl = target ? NamedBy(target) : nullptr;
+    if (!decl || (constructs && !AsLocal(decl))) return true;
+    const auto* assign = llvm::dyn_cast<clang::BinaryOperator>(stmt);
+    const bool steps = !assign || assign->getOpcode() != clang::BO_Assign;
+    Writes& writes = writes_[decl];
+    writes.steps |= steps;
+    writes.computes |= steps || AsLocal(decl) || IsComputed(assign->getRHS());
+    return true;
+  });
+}
+
+Subjects::Steady Subjects::SteadinessOf(const Expr* expr, int depth) const {
+  expr = Strip(expr);
+  if (expr->getType().isNull() || expr->isTypeDependent() || depth > kDepthMax) return Steady::kMoves;
+  if (IsConstant(expr)) return Steady::kConstant;
+  const auto of = [&](const Expr* part) { return SteadinessOf(part, depth + 1); };
+  if (const auto* choice = llvm::dyn_cast<clang::ConditionalOperator>(expr))
+    return std::min({of(choice->getTrueExpr()), of(choice->getFalseExpr()), Steady::kSetting});
+  if (const auto* binary = llvm::dyn_cast<clang::BinaryOperator>(expr)) {
+    const Steady left = of(binary->getLHS()), right = of(binary->getRHS());
+    // A setting times a factor that grows is a limit that backs off.
+    const bool scales =
+        binary->getOpcode() == clang::BO_Mul && !NumberOf(binary->getLHS()) && !NumberOf(binary->getRHS());
+    return scales ? std::min(std::max(left, right), Steady::kSetting) : std::min(left, right);
+  }
+  if (const auto* call = llvm::dyn_cast<clang::CallExpr>(expr)) {
+    const Expr* returned = ReturnedByAccessor(call);
+    return returned ? of(returned) : Steady::kMoves;
+  }
+  const clang::ValueDecl* decl = NamedBy(expr);
+  if (!decl || !decl->getType().getNonReferenceType()->isArithmeticType()) return Steady::kMoves;
+  if (const auto writes = writes_.find(decl); writes != writes_.end())
+    return writes->second.computes ? Steady::kMoves : Steady::kGiven;
+  const clang::VarDecl* local = AsLocal(decl);
+  if (local && !llvm::isa<clang::ParmVarDecl>(local)) return local->getInit() ? of(local->getInit()) : Steady::kMoves;
+  return OwnerOf(expr) ? Steady::kGiven : Steady::kSetting;
+}
+
+// A size, or a number that is counted up or down.
+bool Subjects::IsAmount(const Expr* expr) const {
+  return IsSize(expr) || !ForEachStmt(expr, [this](const clang::Stmt* part) {
+           const auto* inner = llvm::dyn_cast<Expr>(part);
+           if (!inner || inner->getType().isNull()) return true;
+           const auto writes = writes_.find(NamedBy(inner));
+           return !inner->getType()->isAtomicType() && (writes == writes_.end() || !writes->second.steps);
+         });
+}
+
+bool Subjects::IsLimitOf(clang::BinaryOperatorKind op, const Expr* amount, const Expr* bound) const {
+  const Steady limit = SteadinessOf(bound);
+  if (limit == Steady::kMoves || IsNothing(Behind(bound)) || IsPosition(amount)) return false;
+  const Steady measure = SteadinessOf(amount);
+  if (measure == Steady::kConstant || measure > limit || (NamedBy(amount) && NamedBy(amount) == NamedBy(bound)))
+    return false;
+  const bool counted = IsAmount(amount);
+  if (clang::BinaryOperator::isEqualityOp(op) && (!counted || NumberOf(bound))) return false;
+  if (limit == Steady::kGiven) {
+    // A field of another object is more likely that of a message: a term, an offset.
+    const clang::VarDecl* owner = OwnerOf(Behind(bound));
+    const bool argument = owner && owner == NamedBy(Behind(bound));
+    if (argument) return !IsPosition(bound) && (IsSize(amount) || (counted && AsLocal(NamedBy(amount))));
+    return counted && (!owner || owner == OwnerOf(amount));
+  }
+  const auto* call = llvm::dyn_cast<clang::CallExpr>(Behind(amount));
+  const bool of_library =
+      call && !llvm::isa<clang::CXXMemberCallExpr>(call) && !scope_.Contains(call->getDirectCallee());
+  return counted || (!of_library && IsKept(amount));
+}
+
+bool Subjects::IsLimit(const Comparison& comparison) const {
+  const auto is_number = [](const Expr* side) {
+    const clang::QualType type = Strip(side)->getType().getNonReferenceType();
+    const clang::CXXRecordDecl* record = type->getAsCXXRecordDecl();
+    if (type->isAtomicType() || (record && IsNamed(record, {"atomic", "__atomic_base"}))) return true;
+    return type->isArithmeticType() && !type->isBooleanType() && !type->isAnyCharacterType();
+  };
+  const auto& [op, left, right] = comparison;
+  const bool numbers = (is_number(left) && !left->getType()->isEnumeralType()) ||
+                       (is_number(right) && !right->getType()->isEnumeralType());
+  return numbers && (IsLimitOf(op, left, right) || IsLimitOf(op, right, left));
+}
+
+}  // namespace csnake::instrument
