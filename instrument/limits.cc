@@ -112,6 +112,7 @@ bool Subjects::IsAmount(const Expr* expr) const {
 bool Subjects::IsLimitOf(clang::BinaryOperatorKind op, const Expr* amount, const Expr* bound) const {
   const Steady limit = SteadinessOf(bound);
   if (limit == Steady::kMoves || IsNothing(Behind(bound)) || IsPosition(amount)) return false;
+  if (const auto number = NumberOf(bound); number && number->isNegative()) return false;  // An error code.
   const Steady measure = SteadinessOf(amount);
   if (measure == Steady::kConstant || measure > limit || (NamedBy(amount) && NamedBy(amount) == NamedBy(bound)))
     return false;

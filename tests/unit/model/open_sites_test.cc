@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "model/answers.h"
+#include "model/knock_out.h"
+
 namespace csnake::model {
 namespace {
 
@@ -38,6 +41,27 @@ TEST(OpenSites, ATimeGoesThroughReturnsFieldsAndParameters) {
   all.Merge(std::move(caller));
   EXPECT_EQ(Decided(all).excluded, "");
   EXPECT_EQ(Decided(all).basis, "looks at time");
+}
+
+TEST(OpenSites, AGuardChecksWhatItsFunctionChecksInAnotherUnit) {
+  const auto decided = [](Flows of_function) {
+    Across across;
+    across.flows = std::move(of_function);
+    across.flows[ComparedBy(SiteId{1})] = {ComparedBy("ask")};
+    across.flows[AwaitedBy(SiteId{1})] = {AwaitedBy("ask")};
+    Catalogue catalogue;
+    Site& site = catalogue.sites[SiteId{1}] = SiteOf(1, Kind::kErrorReturn);
+    site.guard = 0;
+    site.role.checks = Checks::kResult;
+    Decide(*DecodeAcross(Encode(across)), catalogue);
+    return std::pair(site.role.checks, CanBeKnockedOut(site));
+  };
+  EXPECT_EQ(decided({}), std::pair(Checks::kResult, false));
+  EXPECT_EQ(decided({{ComparedBy("ask"), {kAnyState}}}), std::pair(Checks::kState, true));
+  EXPECT_EQ(decided({{ComparedBy("ask"), {kBound}}}), std::pair(Checks::kLimit, true));
+  EXPECT_EQ(decided({{ComparedBy("ask"), {kBound, "now"}}, {"now", {kClock}}}), std::pair(Checks::kTime, true));
+  EXPECT_EQ(decided({{AwaitedBy("ask"), {AwaitedBy("read")}}, {AwaitedBy("read"), {kTimedWait}}}),
+            std::pair(Checks::kWait, true));
 }
 
 TEST(OpenSites, WhatAClockIsMadeOfIsNoTime) {
