@@ -4,7 +4,7 @@ find_package(Threads REQUIRED)
 # needs it names it by its path, and no run path of the target is touched. It stays when the library that brought it goes,
 # because threads and forks call into it until the process ends.
 add_library(csnake_rt STATIC contexts.c environment.c events.c faults.c holds.c files.c library.c modules.c page.c spool.c starts.c)
-add_library(csnake_rt_shared SHARED contexts.c environment.c events.c faults.c files.c library.c modules.c page.c spool.c starts.c)
+add_library(csnake_rt_shared SHARED contexts.c environment.c events.c faults.c holds.c files.c library.c modules.c page.c spool.c starts.c)
 foreach(target csnake_rt csnake_rt_shared)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wshadow -O2 -fno-omit-frame-pointer -ftls-model=initial-exec
                          -fno-exceptions -funwind-tables)
