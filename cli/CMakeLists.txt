@@ -25,5 +25,6 @@ target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::input 
 target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc tests.cc)
 target_sources(csnake PRIVATE assess.cc log.cc reports.cc retry.cc)
 target_sources(csnake PRIVATE exit_codes.cc reference.cc)
+target_sources(csnake PRIVATE unhooked_limits.cc)
 install(TARGETS csnake RUNTIME)
 csnake_precompile(csnake program)

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "cli/catalogue.h"
 #include "cli/command.h"
 #include "config/processors.h"
 #include "runner/adapters.h"
@@ -22,6 +23,8 @@ struct Check {
   bool good = false;
   std::string detail;  // What was found, or what is wrong and what to do.
   int exit = kUsage;   // Exit code when it is not good.
+  // Further fields of its JSON.
+  nlohmann::ordered_json fields = nlohmann::ordered_json::object();
 };
 
 Check CheckCompiler() {
@@ -141,6 +144,8 @@ class DoctorCommand final : public Command {
     const auto config = LoadConfig(globals);
     checks.push_back({"csnake.yml", config.has_value(), config ? config->file : config.error().message});
     if (config) CheckProject(*config, checks);
+    if (const auto limits = config ? FindUnhookedLimits(*config) : std::nullopt)
+      checks.push_back({"unhooked limits", true, limits->text, kPass, limits->fields});
     const bool soaks_only = config && config->tests.empty();
     return Answer(checks, soaks_only ? "csnake soak" : "csnake run", globals.json());
   }
@@ -182,6 +187,7 @@ class DoctorCommand final : public Command {
     for (const Check& check : checks) {
       if (!check.good && exit == kPass) exit = check.exit;
       list.push_back({{"check", check.name}, {"ok", check.good}, {"detail", check.detail}});
+      list.back().update(check.fields);
       text += fmt::format("{:<4} {}: {}\n", check.good ? "ok" : "BAD", check.name, check.detail);
     }
     Print(json ? nlohmann::ordered_json{{"schema", 1}, {"ok", exit == kPass}, {"checks", list}}.dump(

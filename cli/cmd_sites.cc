@@ -4,6 +4,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include "cli/catalogue.h"
 #include "cli/command.h"
 #include "config/glob.h"
 #include "report/json.h"
@@ -27,6 +28,8 @@ Result<std::vector<runner::NamedProgram>> ProgramsOf(const config::Config& confi
   if (!targets) return std::unexpected(targets.error());
   return runner::ProgramsOf(config, *targets);
 }
+
+}  // namespace
 
 Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std::vector<std::string>& binaries) {
   std::vector<runner::NamedProgram> programs;
@@ -56,6 +59,8 @@ Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std:
               "csnake.yml names no program with hooks: list them under `programs`, or as `binary` of a test");
 }
 
+namespace {
+
 class SitesCommand final : public Command {
  public:
   const char* name() const override { return "sites"; }
@@ -67,6 +72,8 @@ class SitesCommand final : public Command {
     app.add_option("--file", file_, "Only files that match this pattern")->type_name("GLOB");
     app.add_option("--function", function_, "Only functions that match this pattern")->type_name("GLOB");
     app.add_flag("--why", why_, "Also list what was left out, and give the reason for each decision");
+    app.add_flag("--unhooked-limits", unhooked_limits_,
+                 "Only the comparisons with a clock or a limit that are no fault points");
     app.require_subcommand(1);
     app.add_subcommand("list", "List all fault points, one line each")
         ->fallthrough()
@@ -88,7 +95,9 @@ class SitesCommand final : public Command {
 
  private:
   bool Wanted(const model::Catalogue& catalogue, const model::Site& site) const {
-    if (site.kind == model::Kind::kBranch || (!site.excluded.empty() && !why_)) return false;
+    if (site.kind == model::Kind::kBranch ||
+        (unhooked_limits_ ? !IsUnhookedLimit(site) : !site.excluded.empty() && !why_))
+      return false;
     if (!kind_.empty() && model::ToName(site.kind) != kind_) return false;
     if (!file_.empty() && !config::MatchesGlob(file_, site.file)) return false;
     const model::Function* function = catalogue.Find(site.function);
@@ -120,6 +129,10 @@ class SitesCommand final : public Command {
     }
     if (why_) text += UnitsWithoutHooks(globals, catalogue);
     Print(text);
+    if (unhooked_limits_) {
+      if (!globals.json()) Print(fmt::format("{} left out\n", sites.size()));
+      return kPass;
+    }
     if (hooked == 0)
       return Report(
           {Code::kNothingToTest,
@@ -159,6 +172,7 @@ class SitesCommand final : public Command {
   std::string kind_, file_, function_, id_;
   std::vector<std::string> binaries_;
   bool why_ = false;
+  bool unhooked_limits_ = false;
 };
 
 }  // namespace

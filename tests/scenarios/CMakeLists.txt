@@ -26,6 +26,10 @@ foreach(load idle processors disk)
   set_tests_properties(scenario.history.${load} PROPERTIES LABELS slow TIMEOUT 3600 RUN_SERIAL ON
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
+# What doctor says about time-outs and limits that are no fault points.
+add_test(NAME scenario.unhooked_limits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/unhooked_limits.sh)
+set_tests_properties(scenario.unhooked_limits PROPERTIES LABELS scenario TIMEOUT 120
+                     ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 # docs/reference.md against the program.
 add_test(NAME scenario.reference COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/reference.sh)
 set_tests_properties(scenario.reference PROPERTIES LABELS scenario TIMEOUT 120

@@ -1,0 +1,31 @@
+// cli/catalogue.h — the catalogue of a project's programs, for `sites` and `doctor`, and what it lacks.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "config/config.h"
+#include "model/site.h"
+#include "model/status.h"
+
+namespace csnake::cli {
+
+// Reads `binaries`, or else the programs of csnake.yml, and decides their open sites together (cmd_sites.cc).
+// Errors: those of store::ReadModules; kNothingToTest when no program has hooks.
+model::Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std::vector<std::string>& binaries);
+
+// Whether the site compares with a clock or a limit and is no fault point. The instrumenter gives no role to a
+// comparison for which another fault point stands.
+bool IsUnhookedLimit(const model::Site& site);
+
+struct UnhookedLimits {
+  std::string text;               // Their number, the first few, and the command that lists all.
+  nlohmann::ordered_json fields;  // The same as `count`, `sites` and `command`.
+};
+
+// Nothing when there are none, or when the programs cannot be read, which doctor reports for each program.
+std::optional<UnhookedLimits> FindUnhookedLimits(const config::Config& config);
+
+}  // namespace csnake::cli

@@ -1,0 +1,53 @@
+// What doctor says about comparisons with a clock or a limit that are no fault points: no finding can name them.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <tuple>
+
+#include "cli/catalogue.h"
+#include "report/json.h"
+
+namespace csnake::cli {
+namespace {
+
+constexpr size_t kShown = 5;
+constexpr const char* kListAll = "csnake sites list --unhooked-limits";
+
+// Time-outs come first, because a missing one is the likeliest reason for a missing finding.
+std::vector<const model::Site*> SortedIn(const model::Catalogue& catalogue) {
+  std::vector<const model::Site*> sites;
+  for (const auto& [id, site] : catalogue.sites)
+    if (IsUnhookedLimit(site)) sites.push_back(&site);
+  std::ranges::sort(sites, {}, [](const model::Site* site) {
+    return std::tuple(site->role.checks == model::Checks::kLimit, site->file, site->line, site->column, site->id);
+  });
+  return sites;
+}
+
+}  // namespace
+
+bool IsUnhookedLimit(const model::Site& site) {
+  const model::Checks checks = site.role.checks;
+  return !site.excluded.empty() &&
+         (checks == model::Checks::kTime || checks == model::Checks::kWait || checks == model::Checks::kLimit);
+}
+
+std::optional<UnhookedLimits> FindUnhookedLimits(const config::Config& config) {
+  const auto catalogue = ReadCatalogues(config, {});
+  if (!catalogue) return std::nullopt;
+  std::vector<const model::Site*> sites = SortedIn(*catalogue);
+  const size_t count = sites.size();
+  if (count == 0) return std::nullopt;
+  sites.resize(std::min(count, kShown));
+  std::string text = count == 1 ? "1 comparison with a clock or a limit is no fault point"
+                                : fmt::format("{} comparisons with a clock or a limit are no fault points", count);
+  text += fmt::format("; `{}` lists all", kListAll);
+  auto shown = nlohmann::ordered_json::array();
+  for (const model::Site* site : sites) {
+    text += fmt::format("\n       {}:{}  `{}`  {}", site->file, site->line, site->text, site->excluded);
+    shown.push_back(nlohmann::ordered_json::parse(report::ToJson(*catalogue, *site)));
+  }
+  return UnhookedLimits{text, {{"count", count}, {"sites", shown}, {"command", kListAll}}};
+}
+
+}  // namespace csnake::cli
