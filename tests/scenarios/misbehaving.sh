@@ -67,6 +67,11 @@ for name in good scratch; do # Each run has its own TMPDIR, so deleting it harms
   [[ $(csnake runs --test $name --json) == *'"fault"'* ]] || die "$name had no experiment"
 done
 
+cp bad.sh kept.sh
+echo ./worker >bad.sh
+expect 0 "11 tests take part" alone profile
+mv kept.sh bad.sh
+
 # These misbehave only under a fault.
 mkdir own
 configure "tests: [$good, {adapter: command, name: tidy, dir: own, run: [sh, -c, '../worker || rmdir ../own']}," \
@@ -84,3 +89,22 @@ for name in "${signals[@]}"; do soak "$name" "it sent SIG$name to its parent pro
 soak group "signal 15"
 soak supervisor "its supervisor was killed"
 soak freezes "it froze"
+
+# Ctrl-C gives a harness the time to clean up.
+cat >harness.sh <<'END'
+trap 'sleep 0.1 && rm harness.pid' EXIT
+sleep 1000 &
+echo $! >>pids
+echo $$ >harness.pid
+wait
+END
+configure "soaks: [{name: tidy, run: [bash, harness.sh], health: 'ops/s: {number}'}]"
+interrupt() {
+  timeout --foreground -s KILL 120 setsid csnake soak --jobs 1 &
+  until [[ -s harness.pid ]] || ! kill -0 $! 2>/dev/null; do sleep 0.05; done
+  kill -INT $!
+  wait $!
+}
+expect 130 "" interrupt
+nothing_is_left
+[[ ! -e harness.pid ]] || die "the harness could not clean up"

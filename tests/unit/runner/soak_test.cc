@@ -219,6 +219,19 @@ TEST_F(SoakTest, AFaultIsMadeWhileItIsArmed) {
   EXPECT_TRUE(AwaitTurns(*soak));
 }
 
+TEST_F(SoakTest, ALongPauseOfAllItsProcessesIsNoFreeze) {
+  const auto soak = Start(Fake());
+  ASSERT_TRUE(AwaitTurns(*soak));
+  const config::SoakEvent pause{
+      .name = "p", .run = {}, .pause = fs::path(FAKE_SYSTEM).filename(), .kill = "", .restart = ""};
+  ASSERT_TRUE(soak->Begin(pause));
+  std::this_thread::sleep_for(2600ms);
+  Now(*soak);
+  ASSERT_TRUE(soak->Finish(pause));
+  EXPECT_TRUE(AwaitTurns(*soak));
+  EXPECT_EQ(Now(*soak).ending, "");
+}
+
 class SoakEventTest : public SoakTest {
  protected:
   // A primary and a replica, which run the same program.
