@@ -12,6 +12,7 @@
 #include <functional>
 #include <thread>
 
+#include "runner/process.h"
 #include "runner/process_tree.h"
 
 namespace csnake::runner {
@@ -276,7 +277,11 @@ TEST_F(SoakEventTest, KilledIsWhatRunsTheProgram) {
 TEST_F(SoakEventTest, ARestartKeepsArgumentsEnvironmentAndDirectory) {
   const pid_t before = Now(*soak_).processes.at(1).pid;
   const auto arguments = ArgumentsOf(before);
-  const auto environment = EnvironmentOf(before);
+  const auto unmarked = [](std::vector<std::string> variables) {
+    SetVariable(variables, "CSNAKE_OUTPUT");  // Each supervisor has its own mark.
+    return variables;
+  };
+  const auto environment = unmarked(EnvironmentOf(before));
   const std::string directory = DirectoryOf(before);
   Begin({.name = "r", .run = {}, .pause = "", .kill = "", .restart = program_, .match = "replica"});
   ASSERT_TRUE(AwaitTurns(*soak_, 3));
@@ -286,7 +291,7 @@ TEST_F(SoakEventTest, ARestartKeepsArgumentsEnvironmentAndDirectory) {
   EXPECT_FALSE(state.processes[1].alive);
   const pid_t after = state.processes[2].pid;
   EXPECT_EQ(ArgumentsOf(after), arguments);
-  EXPECT_EQ(EnvironmentOf(after), environment);
+  EXPECT_EQ(unmarked(EnvironmentOf(after)), environment);
   EXPECT_EQ(DirectoryOf(after), directory);
   soak_.reset();
   EXPECT_NE(kill(after, 0), 0) << "it ends with the soak";
