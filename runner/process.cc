@@ -304,7 +304,11 @@ Result<Exit> Process::End() const {
     return Aborted(report, number, "it sent " + SignalName(number) + " to its parent process");
   if (!report.ended && !(report.finished && report.timed_out))
     return Aborted(report, SIGKILL, "its supervisor was killed");
-  return ToExit(report);
+  Exit exit = ToExit(report);
+  // A session tells this of tests itself, for all that share the folder.
+  if (state_->grace_ns > 0 && exit.ending != model::Ending::kPassed && access(state_->directory.c_str(), F_OK) != 0)
+    exit.misbehaviour = "its working directory " + state_->directory + " is gone";
+  return exit;
 }
 
 Result<Exit> Execute(const Command& command, const std::atomic<int>& stop, int kill_at) {

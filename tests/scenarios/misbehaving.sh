@@ -89,6 +89,9 @@ for name in "${signals[@]}"; do soak "$name" "it sent SIG$name to its parent pro
 soak group "signal 15"
 soak supervisor "its supervisor was killed"
 soak freezes "it froze"
+mkdir own
+configure "soaks: [{name: bad, dir: own, run: [sh, -c, 'rmdir ../own; exit 1'], health: 'ops/s: {number}'}]"
+expect 3 "own is gone" alone soak --jobs 1
 
 # Ctrl-C gives a harness the time to clean up.
 cat >harness.sh <<'END'
