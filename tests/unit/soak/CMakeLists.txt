@@ -1,2 +1,6 @@
-csnake_unit_test(soak SOURCES load_check_test.cc simulated_system.cc tipping_point_test.cc trigger_cover_test.cc
-                 LINK csnake::soak csnake_test_support)
+csnake_unit_test(soak SOURCES judge_test.cc load_check_test.cc simulated_system.cc stages_test.cc tipping_point_test.cc
+                              trigger_cover_test.cc
+                 LINK csnake::soak csnake_test_support GTest::gmock)
+target_compile_definitions(soak_test PRIVATE RECORDS="${CMAKE_CURRENT_SOURCE_DIR}/records")
+add_executable(keep_record keep_record.cc)
+target_link_libraries(keep_record PRIVATE csnake_options csnake::store)

@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
+#include <stdexcept>
 #include <utility>
+
+#include "soak/judge.h"
 
 namespace csnake::soak {
 
@@ -15,9 +18,9 @@ constexpr double kStepS = 0.01;
 
 class SimulatedSoak final : public runner::Soak {
  public:
-  explicit SimulatedSoak(SimulatedWorld& world) : world_(world), options_(world.options_), at_ns_(world.now_ns_) {
-    for (const model::SiteId site :
-         {kServeLoop, kAskLoop, kTimeoutError, kStrayError, kJobLoop, kSyncLoop, kTickLoop, kFailError})
+  explicit SimulatedSoak(Simulation& world)
+      : world_(world), options_(world.options_), begun_ns_(world.now_ns_), at_ns_(world.now_ns_) {
+    for (const model::SiteId site : {kServeLoop, kAskLoop, kStrayError, kJobLoop, kTickLoop, kRefused, kUnreached})
       Count(site, 0);
     if (world.started_ == options_.bad_start)
       for (int i = 0; i < options_.served; ++i) Ask(1);
@@ -25,21 +28,28 @@ class SimulatedSoak final : public runner::Soak {
 
   Result<runner::SoakState> Now() override {
     while (at_ns_ + kStepNs <= world_.now_ns_) Step();
+    const int64_t age_ns = at_ns_ - begun_ns_;
     runner::SoakState state{.at_ns = world_.now_ns_,
                             .counts = counts_,
-                            .processes = {{.pid = 1, .order = 1, .program = "server", .alive = !dead_}}};
-    state.health = good_ / std::max(0.01, static_cast<double>(at_ns_ - health_since_ns_) / 1e9);
+                            .processes = {{.pid = 1, .order = 1, .program = "/bin/server", .instance = 1, .alive = !dead_}},
+                            .health = options_.health ? health_ : std::nullopt,
+                            .health_at_ns = options_.health ? health_ns_ : 0};
+    if (dead_ && options_.restarts)
+      state.processes.push_back({.pid = 2, .order = 2, .program = "/bin/server", .instance = 2});
     // The server works for its time; clients are in their loop all the time, mostly waiting.
     state.times = {
         {kServeLoop, counts_[{.process = 1, .site = kServeLoop}] * static_cast<uint64_t>(1e9 / options_.served)},
-        {kAskLoop, 8 * static_cast<uint64_t>(at_ns_)}};
-    state.running = world_.started_ != options_.failed_start;
-    state.cpu_ns = at_ns_ / 10;
-    if (at_ns_ - health_since_ns_ > 1'000'000'000) good_ = 0, health_since_ns_ = at_ns_;
+        {kAskLoop, 8 * static_cast<uint64_t>(age_ns)}};
+    state.ended_well = options_.ends_s > 0 && Age() > options_.ends_s;
+    state.running = world_.started_ != options_.failed_start && !state.ended_well;
+    state.ending = state.running ? "" : state.ended_well ? "exit 0" : "exit 1";
+    state.cpu_ns = age_ns / 10;
+    state.pressure = {static_cast<int64_t>(options_.starved * static_cast<double>(age_ns)),
+                      options_.starved > 0 ? age_ns : age_ns / 10};
     return state;
   }
   Result<int> Arm(const runner::Armed& armed) override {
-    if (armed.fault.kind != Kind::kDelay) return armed.fault.site == kTimeoutError ? 2 : 1;  // Only counted: its calls.
+    if (armed.fault.kind != Kind::kDelay) return armed.fault.site == kRefused ? 2 : 1;  // Only counted: its calls.
     armed_ = armed;
     made_ = {};
     return 0;
@@ -50,6 +60,22 @@ class SimulatedSoak final : public runner::Soak {
   void Disarm(int number) override {
     if (number == 0) armed_.reset();
   }
+  Result<void> Hold(std::span<const model::Fault> faults, int64_t) override {
+    if (options_.can_be_held) holds_.assign(faults.begin(), faults.end());
+    return {};
+  }
+  uint64_t Held() const override { return held_; }
+  void Release() override { holds_.clear(); }
+  // The server has one thread, and the clients another. The time-out is handled in function 1, which calls 2 to ask.
+  std::vector<store::LiveSlot> Slots() const override {
+    std::vector<store::LiveSlot> slots;
+    for (const auto& [monitor, count] : counts_) {
+      const bool client = monitor.site == kAskLoop;
+      slots.push_back({monitor, client ? 2U : 1U, {model::FunctionId{client ? 1U : 0U}}, count});
+    }
+    return slots;
+  }
+  std::vector<std::string> Modules() const override { return {}; }
   Result<void> Begin(const config::SoakEvent&) override {
     paused_ = true;
     return {};
@@ -58,79 +84,90 @@ class SimulatedSoak final : public runner::Soak {
     paused_ = false;
     return {};
   }
-  Result<void> Hold(std::span<const model::Fault>, int64_t) override { return {}; }
-  uint64_t Held() const override { return 0; }
-  void Release() override {}
-  std::vector<store::LiveSlot> Slots() const override { return {}; }
-  std::vector<std::string> Modules() const override { return {}; }
   runner::LogCounts TakeLogs() override { return std::exchange(log_, {}); }
   std::string Output() const override { return "simulated"; }
 
  private:
+  struct Request {
+    int64_t until_ns;
+    int attempt;
+    bool answered = false;
+    bool given_up = false;
+  };
+
+  double Age() const { return static_cast<double>(at_ns_ - begun_ns_) / 1e9; }
+
   void Count(model::SiteId site, double events) {
     uint64_t& count = counts_[{.process = 1, .site = site, .value = 0}];
     if (events > 0) count += std::poisson_distribution<uint64_t>(events)(world_.random_);
   }
 
-  // How much of this step an armed delay takes, and whether an armed error is made.
-  double Slowed() {
-    if (!armed_ || armed_->fault.site != kServeLoop || made_.slept_ns >= armed_->dose.total_ns) return paused_ ? 1 : 0;
-    if (made_.fired++ == 0) made_.first_ns = at_ns_;
-    made_.slept_ns += kStepNs;
-    slept_ns_ += kStepNs;
-    return 1;
+  // A condition has arisen. False when it is knocked out.
+  bool Fires(model::SiteId site, uint8_t value = 1) {
+    if (std::ranges::count(holds_, site, &model::Fault::site) > 0) return ++held_, false;
+    ++counts_[{.process = 1, .site = site, .value = value}];
+    return true;
   }
 
-  void Step() {
-    at_ns_ += kStepNs;
-    if (options_.freezes && world_.started_ == 1 && armed_) return;
-    const double seconds = static_cast<double>(at_ns_ - 1'000'000'000) / 1e9;
-    const double slowed = Slowed();
-    if (slowed > 0 && options_.breaks) broken_ = true;
-    if (slowed > 0 && options_.dies) dead_ = true;
-    if (slowed > 0 && options_.locks_out) locked_out_ = true;
-    if (options_.trims && slept_ns_ > 0) Add(kAttemptsLimit, 1);
+  // Whether an armed delay or a pause takes this step of the server. A stall of another loop harms nobody.
+  bool IsSlowed() {
+    if (!armed_ || armed_->fault.site == kUnreached || made_.slept_ns >= armed_->dose.total_ns) return paused_;
+    if (made_.fired++ == 0) made_.first_ns = at_ns_;
+    made_.slept_ns += kStepNs;
+    return armed_->fault.site == kServeLoop;
+  }
+
+  void Housekeeping(bool slowed) {
+    if (slowed) Fires(kSlowReport);
+    if (slowed && options_.loses_lease && !lease_lost_) lease_lost_ = Fires(kLeaseEnded);
+    if (options_.trims_s > 0 && Age() > options_.trims_s) Fires(kTrimLimit);
+    if (options_.moves && slept_ns_ > 0) Count(kJobLoop, 100 * kStepS), Fires(kLateState);
     Count(kTickLoop, 10 * kStepS);
     log_["tick #"].times += 10 * kStepS;
     Count(kStrayError, options_.stray_errors * kStepS);
     if (options_.bursts > 0 && std::bernoulli_distribution(options_.bursts * kStepS)(world_.random_))
       Count(kJobLoop, 200);
-    if (options_.storm_period_s > 0 && slept_ns_ >= 2'000'000'000 &&
-        std::fmod(seconds, options_.storm_period_s) < options_.storm_period_s / 2) {
-      Count(kSyncLoop, 300 * kStepS);
-      Count(kFailError, 0.5 * kStepS);
-    }
-    const double requests = options_.requests * (1 + options_.drift * seconds) * kStepS;
-    for (int left = std::poisson_distribution<int>(requests)(world_.random_); left > 0; --left) {
-      if (locked_out_ && left % 2 == 0)
-        Add(kFailError);
+    if (options_.storm_period_s == 0 || slept_ns_ < 2'000'000'000) return;
+    const double phase = std::fmod(Age(), options_.storm_period_s);
+    if (phase < options_.storm_period_s / 2) Count(kSyncLoop, 300 * kStepS);
+    if (phase < kStepS && !Fires(kSyncTimeout)) options_.storm_period_s = 0;
+  }
+
+  void Step() {
+    at_ns_ += kStepNs;
+    const bool slowed = IsSlowed();
+    slept_ns_ += slowed ? kStepNs : 0;
+    if (options_.freezes && slept_ns_ > 0) return;
+    dead_ = (options_.dies || options_.restarts) && slept_ns_ > 0;
+    Housekeeping(slowed);
+    for (due_ += options_.requests * (1 + options_.drift * Age()) * kStepS; due_ >= 1; due_ -= 1) {
+      if (lease_lost_ && ++asked_ % 2 == 0 && Fires(kRefused, 0))
+        Count(kAskLoop, 5);
       else
         Ask(1);
     }
-    Serve(slowed > 0 || broken_ || dead_ ? 0 : options_.served * kStepS);
+    Serve(slowed || (slept_ns_ > 0 && (options_.breaks || options_.dies)) ? 0 : options_.served * kStepS);
+    GiveUp();
+    if (at_ns_ - health_ns_ < 1'000'000'000) return;
+    if (health_ns_ > 0) health_ = good_;
+    good_ = 0;
+    health_ns_ = at_ns_;
+  }
+
+  void GiveUp() {
     for (; !waiting_.empty() && waiting_.front()->until_ns <= at_ns_; waiting_.pop_front()) {
-      const Request late = *waiting_.front();
+      Request& late = *waiting_.front();
       if (late.answered) continue;
-      Add(kTimeoutError);
+      if (!Fires(kTimeout)) return;
+      late.given_up = true;
       ++log_["request # timed out"].times;
-      Add(kRetryBranch, 1);
-      if (late.attempt < options_.attempts)
-        Ask(late.attempt + 1);
-      else
-        Add(kAttemptsLimit, 1);
+      Fires(kLateState);
+      if (late.attempt < options_.attempts) Ask(late.attempt + 1);
     }
   }
 
-  struct Request {
-    int64_t until_ns;
-    int attempt;
-    bool answered = false;
-  };
-
-  void Add(model::SiteId site, uint8_t value = 0) { ++counts_[{.process = 1, .site = site, .value = value}]; }
-
   void Ask(int attempt) {
-    Add(kAskLoop);
+    ++counts_[{.process = 1, .site = kAskLoop}];
     waiting_.push_back(
         std::make_shared<Request>(Request{at_ns_ + static_cast<int64_t>(options_.timeout_s * 1e9), attempt}));
     queue_.push_back(waiting_.back());
@@ -140,52 +177,85 @@ class SimulatedSoak final : public runner::Soak {
   void Serve(double capacity) {
     capacity_ = std::min(capacity_, 1.0) + capacity;
     for (; capacity_ >= 1 && !queue_.empty(); capacity_ -= 1) {
-      Add(kServeLoop);
-      good_ += at_ns_ < queue_.front()->until_ns ? 1 : 0;
+      ++counts_[{.process = 1, .site = kServeLoop}];
+      good_ += queue_.front()->given_up ? 0 : 1;
       queue_.front()->answered = true;
       queue_.pop_front();
     }
   }
 
-  SimulatedWorld& world_;
+  Simulation& world_;
   SimulatedOptions options_;
+  int64_t begun_ns_;
   int64_t at_ns_;
-  int64_t health_since_ns_ = at_ns_;
+  int64_t health_ns_ = 0;
+  std::optional<double> health_;
   store::Counts counts_;
   runner::LogCounts log_;
   std::optional<runner::Armed> armed_;
   runner::Made made_;
+  std::vector<model::Fault> holds_;
+  uint64_t held_ = 0;
   std::deque<std::shared_ptr<Request>> waiting_;  // By those who asked, in order of when they give up.
   std::deque<std::shared_ptr<Request>> queue_;
-  double capacity_ = 0, good_ = 0;
-  int64_t slept_ns_ = 0;
-  bool paused_ = false, broken_ = false, dead_ = false;
-  bool locked_out_ = false;
+  double capacity_ = 0, good_ = 0, due_ = 0;
+  int64_t slept_ns_ = 0, asked_ = 0;
+  bool paused_ = false, dead_ = false, lease_lost_ = false;
 };
 
-SoakWorld SimulatedWorld::World() {
-  return {.start = [this](const config::Soak&, const model::SoakSetup&) -> Result<std::unique_ptr<runner::Soak>> {
-            ++started_;
-            return std::make_unique<SimulatedSoak>(*this);
-          },
-          .rest_until = [this](int64_t until_ns) { now_ns_ = std::max(now_ns_, until_ns); }};
+Simulation::Simulation(SimulatedOptions options, uint64_t seed) : options_(options), random_(seed) {
+  config_.soaks.push_back({.name = Setup().name, .run = {}, .warmup_ns = 0, .health = options.health ? "{number}" : ""});
+  config_.soaks.back().events.emplace_back().name = "pause";
+  config_.soaks.back().events.back().pause = "server";
+  world_ = {.start = [this](const config::Soak&, const model::SoakSetup&) -> Result<std::unique_ptr<runner::Soak>> {
+              ++started_;
+              return std::make_unique<SimulatedSoak>(*this);
+            },
+            .sites = [](const auto&) { return std::make_shared<const model::Catalogue>(SimulatedCatalogue()); },
+            .rest_until = [this](int64_t until_ns) { now_ns_ = std::max(now_ns_, until_ns); }};
+}
+
+model::Trigger Simulation::Stall(double seconds, model::SiteId loop) {
+  return {.fault = model::Fault{loop, Kind::kDelay}, .length_ns = std::llround(seconds * 1e9)};
+}
+
+model::TrialRecord Simulation::Record(const model::Trigger& trigger, model::TrialRole role,
+                                      std::vector<model::Fault> knocked_out) {
+  auto record = recorder_.Record({Setup(), trigger, role, std::move(knocked_out)});
+  if (!record) throw std::runtime_error(record.error().message);
+  return *std::move(record);
+}
+
+std::vector<model::Trial> Simulation::Sweep(const SweepOptions& options, Stage last, std::vector<model::Trial> trials) {
+  const Subject subject{Setup(), config_.soaks.front().events, recorder_.TakeSurvey(Setup()).value()};
+  for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
+    const Trials known = TrialsOf(trials, Setup());
+    healthy_.SetOrdinary(Setup(), OrdinaryFailures(known));
+    const std::vector<Wanted> missing = Missing(catalogue, subject, known, options);
+    if (missing.empty() || missing.front().stage > last) return trials;
+    if (trials.size() > 200) throw std::runtime_error("the stages ask for trials without end");
+    model::TrialRecord record = recorder_.Record(missing.front().plan).value();
+    record.made_ns = std::ssize(trials) + 1;
+    trials.push_back(Judge(record));
+  }
 }
 
 model::Catalogue SimulatedCatalogue() {
+  using model::Checks;
   model::Catalogue catalogue;
-  for (const auto& [site, kind] : {std::pair(kServeLoop, Kind::kDelay),
-                                   {kAskLoop, Kind::kDelay},
-                                   {kTimeoutError, Kind::kErrorReturn},
-                                   {kStrayError, Kind::kErrorReturn},
-                                   {kJobLoop, Kind::kDelay},
-                                   {kSyncLoop, Kind::kDelay},
-                                   {kTickLoop, Kind::kDelay},
-                                   {kFailError, Kind::kErrorReturn},
-                                   {kAttemptsLimit, Kind::kDetector},
-                                   {kRetryBranch, Kind::kDetector}})
-    catalogue.sites[site].id = site, catalogue.sites[site].kind = kind;
-  catalogue.sites[kAttemptsLimit].role = {model::Checks::kCount, model::Reaction::kHandles};
-  catalogue.sites[kRetryBranch].role = {model::Checks::kCount, model::Reaction::kOnlyLeaves};
+  const auto add = [&](model::SiteId id, Kind kind, Checks checks = Checks::kNone) {
+    model::Site& site = catalogue.sites[id];
+    site.id = id;
+    site.kind = kind;
+    site.guard = 0;
+    site.function = {id == kTimeout ? 1U : id == kAskLoop ? 2U : 3U};
+    site.role = {checks, kind == Kind::kDetector ? model::Reaction::kHandles : model::Reaction::kNone};
+  };
+  for (const model::SiteId loop : {kServeLoop, kAskLoop, kJobLoop, kSyncLoop, kTickLoop, kUnreached}) add(loop, Kind::kDelay);
+  for (const model::SiteId error : {kStrayError, kRefused}) add(error, Kind::kErrorReturn);
+  for (const model::SiteId time : {kTimeout, kLeaseEnded, kSlowReport, kSyncTimeout}) add(time, Kind::kDetector, Checks::kTime);
+  add(kTrimLimit, Kind::kDetector, Checks::kLimit);
+  add(kLateState, Kind::kDetector, Checks::kState);
   return catalogue;
 }
 

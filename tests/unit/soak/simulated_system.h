@@ -6,12 +6,15 @@
 // With retries, and a server that also serves who gave up, a short slow-down may never end; without it always does.
 #pragma once
 
+#include <atomic>
 #include <memory>
 #include <random>
 #include <string>
+#include <vector>
 
-#include "campaign/trial_executor.h"
 #include "model/site.h"
+#include "soak/recorder.h"
+#include "soak/stages.h"
 
 namespace csnake::soak {
 
@@ -22,30 +25,44 @@ struct SimulatedOptions {
   int attempts = 1;           // Of a client, one after the other.
   double stray_errors = 0;    // A second, of a kind that means nothing.
   double bursts = 0;          // A second: a job that turns its loop 200 times at once.
-  double drift = 0;           // Share by which the load grows each second.
+  double drift = 0;           // Share by which the load grows each second of a system.
   bool breaks = false;        // The first slow-down stops the server for ever.
+  bool freezes = false;       // ... or stops everything,
   bool dies = false;          // ... or ends its process,
-  bool locks_out = false;     // ... or has half of all requests refused from then on.
-  bool trims = false;         // ... or finds a limit reached from then on, which harms nobody.
+  bool restarts = false;      // ... which a new one replaces,
+  bool loses_lease = false;   // ... or ends a lease, so that half of all requests are refused and sent five times,
+  bool moves = false;         // ... or leaves a job running from then on, which harms nobody.
   double storm_period_s = 0;  // After a slow-down of 2 s it synchronises all again each such period, for half of it.
   int bad_start = 0;  // The system that is started as this one, from 1, begins with a second of requests in its queue.
-  int failed_start = 0;  // ... or ends at once.
-  bool freezes = false;  // The first system stands still from the moment that a delay is armed.
+  int failed_start = 0;    // ... or ends at once.
+  double ends_s = 0;       // The soak ends with 0 after so long; 0: never.
+  double trims_s = 0;      // After so long a limit is reached for good, which harms nobody; 0: never.
+  double starved = 0;      // Share of the time in which it waits for processors that others take.
+  bool health = true;      // It reports its health.
+  bool can_be_held = true;  // False: it ignores knock-outs.
 };
 
 // Sites of the simulated program.
-inline constexpr model::SiteId kServeLoop{11}, kAskLoop{12}, kTimeoutError{13}, kStrayError{14}, kJobLoop{15},
-    kSyncLoop{16}, kTickLoop{17}, kFailError{18}, kAttemptsLimit{19}, kRetryBranch{20};
+inline constexpr model::SiteId kServeLoop{11}, kAskLoop{12}, kTimeout{13}, kStrayError{14}, kJobLoop{15}, kSyncLoop{16},
+    kTickLoop{17}, kRefused{18}, kTrimLimit{19}, kLateState{20}, kLeaseEnded{21}, kSlowReport{22}, kSyncTimeout{23},
+    kUnreached{24};
 model::Catalogue SimulatedCatalogue();
 
-// Virtual time, and systems that live in it.
-class SimulatedWorld {
+// Virtual time, systems that live in it, and a recorder for them. Its soak is named "shop".
+class Simulation {
  public:
-  explicit SimulatedWorld(SimulatedOptions options, uint64_t seed = 1) : options_(options), random_(seed) {}
+  explicit Simulation(SimulatedOptions options, uint64_t seed = 1);
 
-  SoakWorld World();
+  static model::SoakSetup Setup() { return {"shop", {}}; }
+  static model::Trigger Stall(double seconds, model::SiteId loop = kServeLoop);
+
+  model::TrialRecord Record(const model::Trigger& trigger, model::TrialRole role = model::TrialRole::kSweep,
+                            std::vector<model::Fault> knocked_out = {});
+  // Makes the trials that an agenda asks for, up to and with `last`. Returns them in order.
+  std::vector<model::Trial> Sweep(const SweepOptions& options, Stage last, std::vector<model::Trial> stored = {});
+
+  Recorder& recorder() { return recorder_; }
   int started() const { return started_; }
-  int64_t now_ns() const { return now_ns_; }
 
  private:
   friend class SimulatedSoak;
@@ -53,6 +70,11 @@ class SimulatedWorld {
   std::mt19937_64 random_;
   int64_t now_ns_ = 1'000'000'000;
   int started_ = 0;
+  config::Config config_;
+  World world_;
+  Healthy healthy_;
+  std::atomic<int> stop_ = 0;
+  Recorder recorder_{config_, world_, healthy_, stop_};
 };
 
 }  // namespace csnake::soak

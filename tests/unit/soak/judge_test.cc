@@ -1,0 +1,203 @@
+// One trial at a time in a simulated system, and trials that were recorded in real ones: is the service as it was?
+#include "soak/judge.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "simulated_system.h"
+#include "store/convert.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Kind;
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+constexpr model::Fault kTimesOut{kTimeout, Kind::kDetector, 1};
+
+Trial After(double stall_s, const SimulatedOptions& options, TrialRole role = TrialRole::kSweep) {
+  return Judge(Simulation(options).Record(Simulation::Stall(stall_s), role));
+}
+
+TEST(Judge, ASystemWithoutRetriesRecoversAndServesTheNextTrial) {
+  Simulation simulation({});
+  for (int i = 0; i < 2; ++i) {
+    const Trial trial = Judge(simulation.Record(Simulation::Stall(2)));
+    EXPECT_EQ(trial.outcome, Outcome::kRecovered);
+    EXPECT_EQ(trial.fresh, i == 0);
+    EXPECT_THAT(trial.rose, Contains(kTimesOut));
+    EXPECT_NEAR(static_cast<double>(trial.recovery_ns), 3e9, 1.5e9) << "1,000 requests drain at 400 a second";
+  }
+  EXPECT_EQ(simulation.started(), 1);
+}
+
+TEST(Judge, RetriesKeepALongStallAliveAndSurviveAShortOne) {
+  const Trial trial = After(0.6, {.attempts = 5});
+  EXPECT_EQ(trial.outcome, Outcome::kStayed);
+  EXPECT_THAT(trial.failures, ElementsAre(kTimesOut));
+  EXPECT_EQ(trial.health, (model::HealthChange{500, 0, false}));
+  EXPECT_EQ(trial.persists.at(2).site, kServeLoop) << "the loop that takes more time comes before one that grew by more";
+  EXPECT_EQ(trial.output, "simulated");
+  EXPECT_EQ(After(0.1, {.attempts = 5}).outcome, Outcome::kRecovered);
+}
+
+TEST(Judge, FailuresAloneShowAnOutageWhereNoHealthIsReported) {
+  const Trial trial = After(0.6, {.attempts = 5, .health = false});
+  EXPECT_EQ(trial.outcome, Outcome::kStayed);
+  EXPECT_FALSE(trial.health);
+}
+
+TEST(Judge, ABacklogThatTakesItsTimeIsNoOutageWhereTheVerdictCounts) {
+  const SimulatedOptions busy{.requests = 800};
+  EXPECT_EQ(After(2, busy).outcome, Outcome::kStayed);
+  EXPECT_EQ(After(2, busy, TrialRole::kConfirm).outcome, Outcome::kRecovered);
+}
+
+TEST(Judge, ALostProcessOrAFrozenSystemIsNoRecoveryEvenInTheFirstTrial) {
+  for (const bool health : {true, false}) {
+    const Trial dead = After(0.6, {.dies = true, .health = health});
+    EXPECT_EQ(dead.outcome, Outcome::kDown);
+    EXPECT_EQ(dead.note, "server ended and was not started again");
+    EXPECT_THAT(After(0.6, {.freezes = true, .health = health}).note, HasSubstr("stands still"));
+  }
+}
+
+TEST(Judge, ARestartedProcessIsStillTheSameServer) {
+  Simulation simulation({.restarts = true});
+  model::Trigger trigger = Simulation::Stall(0.6);
+  trigger.program = "/bin/server";
+  trigger.instance = 1;
+  for (int i = 0; i < 2; ++i) EXPECT_EQ(Judge(simulation.Record(trigger)).outcome, Outcome::kRecovered);
+  EXPECT_EQ(simulation.started(), 1);
+}
+
+TEST(Judge, RatesThatMovedAreAnotherStateAndNoOutage) {
+  Simulation simulation({.moves = true});
+  const Trial trial = Judge(simulation.Record(Simulation::Stall(0.6)));
+  EXPECT_EQ(trial.outcome, Outcome::kRecovered);
+  EXPECT_TRUE(trial.settled);
+  EXPECT_EQ(simulation.recorder().running(), nullptr) << "the next trial needs a system in the usual state";
+}
+
+TEST(Judge, AnOutageWithPausesAndFullHealthIsNoRecovery) {
+  const Trial trial = After(2.2, {.storm_period_s = 4}, TrialRole::kConfirm);
+  EXPECT_EQ(trial.outcome, Outcome::kStayed);
+  EXPECT_THAT(trial.failures, ElementsAre(model::Fault{kSyncTimeout, Kind::kDetector, 1}));
+  EXPECT_TRUE(trial.health.value_or(model::HealthChange{.back = false}).back);
+}
+
+TEST(Judge, AControlIsWatchedAsLongAsASystemThatStaysDown) {
+  const Trial control = Judge(Simulation({}).Record({.length_ns = 2 * kSecond}, TrialRole::kControl));
+  EXPECT_EQ(control.outcome, Outcome::kRecovered);
+  EXPECT_EQ(control.watched_ns, After(2, {.attempts = 5}, TrialRole::kConfirm).watched_ns);
+}
+
+TEST(Judge, WhatWasNotMadeIsNoRecovery) {
+  const Trial trial = Judge(Simulation({}).Record(Simulation::Stall(0.6, kUnreached)));
+  EXPECT_EQ(trial.outcome, Outcome::kNotMade);
+  EXPECT_FALSE(trial.is_void);
+}
+
+TEST(Judge, StarvationAndALoadThatEndsMakeATrialVoid) {
+  for (const Trial& trial : {After(0.6, {.attempts = 5, .starved = 0.5}), After(2, {.ends_s = 6})}) {
+    EXPECT_EQ(trial.outcome, Outcome::kNotMade);
+    EXPECT_TRUE(trial.is_void) << trial.note;
+  }
+  EXPECT_EQ(After(0.6, {.attempts = 5, .starved = 0.05}).outcome, Outcome::kStayed);
+}
+
+TEST(Judge, AKnockOutIsReleasedOnlyWhenTheBacklogIsGone) {
+  const auto record = Simulation({.attempts = 5}).Record(Simulation::Stall(4), TrialRole::kKnockOut, {kTimesOut});
+  EXPECT_EQ(Judge(record).outcome, Outcome::kRecovered);
+  EXPECT_GE(record.released.value_or(0), record.trigger_end + 5 * kSecond / kLookNs);
+}
+
+TEST(Judge, AKnockOutThatChangesNothingSaysNothing) {
+  Simulation simulation({.attempts = 5, .can_be_held = false});
+  EXPECT_EQ(Judge(simulation.Record(Simulation::Stall(1), TrialRole::kKnockOut, {kTimesOut})).outcome, Outcome::kNotMade);
+}
+
+TEST(Judge, NoTrialWithoutATriggerLooksLikeAnOutageInANoisySystem) {
+  for (uint64_t seed = 1; seed <= 4; ++seed) {
+    Simulation simulation({.attempts = 5, .stray_errors = 1, .bursts = 0.2}, seed);
+    for (int i = 0; i < 25; ++i)
+      ASSERT_EQ(Judge(simulation.Record({.length_ns = kSecond})).outcome, Outcome::kRecovered) << "seed " << seed;
+  }
+}
+
+TEST(Judge, AStoredRecordGivesTheSameTrialAndAnyBeginningOfItCanBeJudged) {
+  auto record = Simulation({.attempts = 5}).Record(Simulation::Stall(1), TrialRole::kConfirm);
+  EXPECT_EQ(store::DecodeTrialRecord(store::EncodeTrialRecord(record), "it").value(), record);
+  while (record.looks.size() > record.trigger_end + 1) {
+    record.looks.resize(record.looks.size() - 2);
+    for (model::Series& series : record.series) {
+      series.counts.resize(record.looks.size());
+      if (!series.time_us.empty()) series.time_us.resize(record.looks.size());
+    }
+    EXPECT_EQ(Judge(record).outcome, Outcome::kUndecided);
+  }
+}
+
+// The name of a file begins with the outcome that it must have (tests/unit/soak/records/README.md).
+TEST(Judge, RecordedTrialsKeepTheirOutcomes) {
+  size_t records = 0;
+  for (const auto& file : std::filesystem::directory_iterator(RECORDS)) {
+    if (file.path().extension() != ".record") continue;
+    std::ostringstream bytes;
+    bytes << std::ifstream(file.path(), std::ios::binary).rdbuf();
+    const Trial trial = Judge(store::DecodeTrialRecord(bytes.str(), file.path().string()).value());
+    const std::string outcome = trial.settled                      ? "settled"
+                                : trial.outcome == Outcome::kDown ? "down"
+                                                                  : std::string(model::ToName(trial.outcome));
+    EXPECT_THAT(file.path().filename().string(), testing::StartsWith(outcome + "-"));
+    ++records;
+  }
+  EXPECT_GE(records, 4U);
+}
+
+TEST(Start, ASystemThatTipsOverOrEndsWhileItStartsIsStartedAgain) {
+  for (const SimulatedOptions& options :
+       {SimulatedOptions{.attempts = 5, .bad_start = 2}, SimulatedOptions{.attempts = 5, .failed_start = 2}}) {
+    Simulation simulation(options);
+    for (int i = 0; i < 2; ++i)
+      EXPECT_EQ(Judge(simulation.Record(Simulation::Stall(0.1), TrialRole::kConfirm)).outcome, Outcome::kRecovered);
+    EXPECT_EQ(simulation.started(), 3);
+  }
+}
+
+TEST(Start, ASoakWithoutHealthOrWithoutLifeIsRefused) {
+  const auto why = [](const SimulatedOptions& options) {
+    return Simulation(options).recorder().TakeSurvey(Simulation::Setup()).error().message;
+  };
+  EXPECT_THAT(why({.served = 0.001}), HasSubstr("a health of 0"));
+  EXPECT_THAT(why({.failed_start = 1}), HasSubstr("ended by itself (exit 1)"));
+}
+
+TEST(Jobs, TheirNumberFollowsWhatSystemsAskForAndFallsWhenOneStarves) {
+  Jobs jobs(4);
+  EXPECT_EQ(jobs.Allowed(), 1);
+  Usage usage;
+  usage.Add({.length_ns = 10 * kSecond, .cpu_ns = kSecond, .longest_wait_ns = 4 * kSecond});
+  jobs.Add(usage);
+  EXPECT_EQ(jobs.Allowed(), 4) << "a tenth of a core that it got, and four that it waited for";
+  jobs.Starved(4);
+  EXPECT_EQ(jobs.Allowed(), 3);
+  for (int i = 0; i < 30; ++i) jobs.Add(usage);
+  EXPECT_EQ(jobs.Allowed(), 4);
+  Jobs bounded(64, 2), chosen(1, 5, true);
+  bounded.Add(usage);
+  EXPECT_EQ(bounded.Allowed(), 2);
+  EXPECT_EQ(chosen.Allowed(), 5);
+}
+
+}  // namespace
+}  // namespace csnake::soak
