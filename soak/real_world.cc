@@ -54,11 +54,12 @@ Result<std::shared_ptr<const model::Catalogue>> Sites::With(const std::vector<st
 
 World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectories& directories,
                 const std::atomic<int>& stop) {
-  return {.start = [&](const config::Soak& soak,
-                       const model::SoakSetup& setup) { return runner::StartSoak(config, soak, setup, directories); },
-          .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },
-          .rest_until = RestUntil,
-          .processors = AffinityCount()};
+  return {
+      .start = [&](const config::Soak& soak,
+                   const model::SoakSetup& setup) { return runner::StartSoak(config, soak, setup, directories, stop); },
+      .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },
+      .rest_until = RestUntil,
+      .processors = AffinityCount()};
 }
 
 Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup& setup, Sites& sites,

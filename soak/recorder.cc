@@ -53,7 +53,8 @@ class Recording {
     if (!good) return std::unexpected(good.error());
     AddCalls(before);
     AddLog(static_cast<double>(now_ns() - logs_ns) / kSecond);
-    const std::string output = system_.soak().Output();
+    const std::string& failure = system_.state().server_failure;
+    const std::string output = system_.soak().Output() + (failure.empty() ? "" : "\n" + failure);
     record_.output = output.substr(output.size() - std::min(output.size(), kOutputKept));
     return std::move(record_);
   }
@@ -64,6 +65,14 @@ class Recording {
   int64_t now_ns() const { return system_.state().at_ns; }
   bool Goes() const { return record_.ending.empty() && record_.not_made.empty(); }
 
+  // A loop that cannot leave asks its condition at full speed. It would starve all other systems on the machine.
+  bool Spins() const {
+    const model::TrialLook& look = record_.looks.back();
+    const model::TrialLook& at_rest = record_.looks.front();
+    return static_cast<double>(look.held) > kSpinning * static_cast<double>(look.length_ns) / kSecond &&
+           look.cpu_ns > 2 * at_rest.cpu_ns + look.length_ns / 2;
+  }
+
   Result<void> Look(size_t times = 1) {
     for (; times > 0 && record_.ending.empty(); --times) {
       auto sample = system_.Look();
@@ -73,6 +82,7 @@ class Recording {
       if (record_.series.size() > known) healthy_.Fill(record_);
       samples_.push_back(*std::move(sample));
       record_.missing = system_.MissingProgram();
+      if (Spins()) record_.not_made = "the knock-out made the system spin, which says nothing about the outage";
       if (system_.state().running) continue;
       record_.ending = "the soak ended by itself (" + system_.state().ending + ")";
       record_.ended_well = system_.state().ended_well;
@@ -125,6 +135,8 @@ class Recording {
     if (auto good = system_.soak().Begin(*event); !good) return good;
     auto looked = LookUntil(now_ns() + trigger.length_ns);
     auto finished = system_.soak().Finish(*event);
+    // A restart lasts until the server is ready again or has been given up.
+    while (looked && finished && Goes() && !system_.state().starting_servers.empty()) looked = Look();
     return looked ? finished : looked;
   }
 
@@ -185,7 +197,7 @@ Result<void> Recorder::StartSystem(const model::SoakSetup& setup, Survey* survey
   auto started = std::make_unique<Started>(Started{.setup = setup, .soak = &*soak});
   auto good = Start(world_, healthy_, stop_, *started, survey);
   if (!started->system)
-    unfinished_ = "the start of " + NameOf(setup);
+    unfinished_ = "the start of " + NameOf(setup) + (good ? "" : " (" + good.error().message + ")");
   else if (started->loaded)
     unfinished_ = "the warm-up of " + NameOf(setup);
   else

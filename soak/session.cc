@@ -62,6 +62,7 @@ class Session {
         agenda_(SubjectsOf(config, setups), stored, options.sweep),
         log_(std::move(log)),
         jobs_(JobsFor(config, setups, options.jobs)) {
+    for (const SoakSetup& setup : setups) RunAloneIfNeeded(SoakOf(config, setup));
     for (const model::Trial& trial : stored) newest_ns_ = std::max(newest_ns_, trial.made_ns);
   }
 
@@ -94,6 +95,15 @@ class Session {
   }
 
  private:
+  // With one thread, each system has ended before the next starts.
+  void RunAloneIfNeeded(const config::Soak& soak) {
+    const auto why = runner::MustRunAlone(config_, soak);
+    if (!why || std::ranges::count(notes_, *why) > 0) return;
+    jobs_ = Jobs(1, 1, true);
+    notes_.push_back(*why);
+    sink_.OnMessage(Severity::kNote, *why);
+  }
+
   int64_t ElapsedNs() const { return std::chrono::nanoseconds(SteadyClock::now() - begin_).count(); }
   bool Stopped() const { return stop_.load() >= runner::kStopStarting; }
   bool OutOfTime(int64_t more_ns = 0) const {

@@ -29,6 +29,9 @@ Result<Sample> Look(Started& started) {
   auto sample = started.system->Look();
   if (sample && !started.system->state().running)
     return Fail(Code::kUnavailable, NameOf(started.setup) + " " + HowItEnded(*started.system));
+  if (sample && !started.system->state().ended_servers.empty())
+    return Fail(Code::kUnavailable, NameOf(started.setup) + " lost a server without any trigger: " +
+                                        started.system->state().server_failure);
   return sample;
 }
 

@@ -130,6 +130,7 @@ void System::Reseat() {
 }
 
 std::string System::MissingProgram() const {
+  if (!state_.ended_servers.empty()) return state_.ended_servers.front();
   if (!fixed_ || !seats_) return "";
   const auto empty = std::ranges::find(*seats_, false, &LiveProcess::alive);
   return empty == seats_->end() ? "" : empty->program.substr(empty->program.rfind('/') + 1);

@@ -19,6 +19,8 @@ inline constexpr int64_t kStartNs = 600 * kSecond;      // A soak that has not b
 inline constexpr int64_t kBaselineNs = 3 * kSecond;
 inline constexpr size_t kBaselineValues = 3;
 inline constexpr int64_t kReachNs = 5 * kSecond;  // A fault that nobody reaches within this time is not made.
+// A knock-out that acts so often a second, while the system takes half a core more than twice its usual share, spins.
+inline constexpr double kSpinning = 50'000;
 // A start that goes wrong, or a void trial, is tried so often in a row.
 inline constexpr int kAttempts = 3;
 

@@ -45,7 +45,8 @@ TEST(Judge, RetriesKeepALongStallAliveAndSurviveAShortOne) {
   EXPECT_EQ(trial.outcome, Outcome::kStayed);
   EXPECT_THAT(trial.failures, ElementsAre(kTimesOut));
   EXPECT_EQ(trial.health, (model::HealthChange{500, 0, false}));
-  EXPECT_EQ(trial.persists.at(2).site, kServeLoop) << "the loop that takes more time comes before one that grew by more";
+  EXPECT_EQ(trial.persists.at(2).site, kServeLoop)
+      << "the loop that takes more time comes before one that grew by more";
   EXPECT_EQ(trial.output, "simulated");
   EXPECT_EQ(After(0.1, {.attempts = 5}).outcome, Outcome::kRecovered);
 }
@@ -123,7 +124,8 @@ TEST(Judge, AKnockOutIsReleasedOnlyWhenTheBacklogIsGone) {
 
 TEST(Judge, AKnockOutThatChangesNothingSaysNothing) {
   Simulation simulation({.attempts = 5, .can_be_held = false});
-  EXPECT_EQ(Judge(simulation.Record(Simulation::Stall(1), TrialRole::kKnockOut, {kTimesOut})).outcome, Outcome::kNotMade);
+  EXPECT_EQ(Judge(simulation.Record(Simulation::Stall(1), TrialRole::kKnockOut, {kTimesOut})).outcome,
+            Outcome::kNotMade);
 }
 
 TEST(Judge, NoTrialWithoutATriggerLooksLikeAnOutageInANoisySystem) {
@@ -155,7 +157,7 @@ TEST(Judge, RecordedTrialsKeepTheirOutcomes) {
     std::ostringstream bytes;
     bytes << std::ifstream(file.path(), std::ios::binary).rdbuf();
     const Trial trial = Judge(store::DecodeTrialRecord(bytes.str(), file.path().string()).value());
-    const std::string outcome = trial.settled                      ? "settled"
+    const std::string outcome = trial.settled                     ? "settled"
                                 : trial.outcome == Outcome::kDown ? "down"
                                                                   : std::string(model::ToName(trial.outcome));
     EXPECT_THAT(file.path().filename().string(), testing::StartsWith(outcome + "-"));

@@ -15,8 +15,8 @@ int main(int argc, char** argv) try {
   if (!campaign) return std::cerr << campaign.error().message << "\n", 1;
   const auto trials = (*campaign)->ReadTrials().value();
   for (size_t i = 0; i < trials.size() && arguments.size() == 2; ++i)
-    std::cout << i << " " << model::ToName(trials[i].outcome) << ": " << store::Describe(store::KeyOf(trials[i])) << "; "
-              << trials[i].note << "\n";
+    std::cout << i << " " << model::ToName(trials[i].outcome) << ": " << store::Describe(store::KeyOf(trials[i]))
+              << "; " << trials[i].note << "\n";
   if (arguments.size() == 2) return 0;
   auto record = (*campaign)->ReadTrialRecord(trials.at(std::strtoul(arguments[2], nullptr, 10))).value();
   if (!record) return std::cerr << "this trial has no record\n", 1;

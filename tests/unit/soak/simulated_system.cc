@@ -29,11 +29,12 @@ class SimulatedSoak final : public runner::Soak {
   Result<runner::SoakState> Now() override {
     while (at_ns_ + kStepNs <= world_.now_ns_) Step();
     const int64_t age_ns = at_ns_ - begun_ns_;
-    runner::SoakState state{.at_ns = world_.now_ns_,
-                            .counts = counts_,
-                            .processes = {{.pid = 1, .order = 1, .program = "/bin/server", .instance = 1, .alive = !dead_}},
-                            .health = options_.health ? health_ : std::nullopt,
-                            .health_at_ns = options_.health ? health_ns_ : 0};
+    runner::SoakState state{
+        .at_ns = world_.now_ns_,
+        .counts = counts_,
+        .processes = {{.pid = 1, .order = 1, .program = "/bin/server", .instance = 1, .alive = !dead_}},
+        .health = options_.health ? health_ : std::nullopt,
+        .health_at_ns = options_.health ? health_ns_ : 0};
     if (dead_ && options_.restarts)
       state.processes.push_back({.pid = 2, .order = 2, .program = "/bin/server", .instance = 2});
     // The server works for its time; clients are in their loop all the time, mostly waiting.
@@ -204,7 +205,8 @@ class SimulatedSoak final : public runner::Soak {
 };
 
 Simulation::Simulation(SimulatedOptions options, uint64_t seed) : options_(options), random_(seed) {
-  config_.soaks.push_back({.name = Setup().name, .run = {}, .warmup_ns = 0, .health = options.health ? "{number}" : ""});
+  config_.soaks.push_back(
+      {.name = Setup().name, .run = {}, .warmup_ns = 0, .health = options.health ? "{number}" : ""});
   config_.soaks.back().events.emplace_back().name = "pause";
   config_.soaks.back().events.back().pause = "server";
   world_ = {.start = [this](const config::Soak&, const model::SoakSetup&) -> Result<std::unique_ptr<runner::Soak>> {
@@ -251,9 +253,11 @@ model::Catalogue SimulatedCatalogue() {
     site.function = {id == kTimeout ? 1U : id == kAskLoop ? 2U : 3U};
     site.role = {checks, kind == Kind::kDetector ? model::Reaction::kHandles : model::Reaction::kNone};
   };
-  for (const model::SiteId loop : {kServeLoop, kAskLoop, kJobLoop, kSyncLoop, kTickLoop, kUnreached}) add(loop, Kind::kDelay);
+  for (const model::SiteId loop : {kServeLoop, kAskLoop, kJobLoop, kSyncLoop, kTickLoop, kUnreached})
+    add(loop, Kind::kDelay);
   for (const model::SiteId error : {kStrayError, kRefused}) add(error, Kind::kErrorReturn);
-  for (const model::SiteId time : {kTimeout, kLeaseEnded, kSlowReport, kSyncTimeout}) add(time, Kind::kDetector, Checks::kTime);
+  for (const model::SiteId time : {kTimeout, kLeaseEnded, kSlowReport, kSyncTimeout})
+    add(time, Kind::kDetector, Checks::kTime);
   add(kTrimLimit, Kind::kDetector, Checks::kLimit);
   add(kLateState, Kind::kDetector, Checks::kState);
   return catalogue;

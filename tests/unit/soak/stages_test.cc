@@ -156,7 +156,10 @@ Trial TrialOf(const TrialPlan& plan, Outcome outcome, const std::vector<Fault>& 
 
 Asked Asking(const Rule& rule, const std::string& with, const std::string& without, int& made) {
   const auto outcome = [](char c) {
-    return c == 's' ? Outcome::kStayed : c == 'r' ? Outcome::kRecovered : c == 'd' ? Outcome::kDown : Outcome::kUndecided;
+    return c == 's'   ? Outcome::kStayed
+           : c == 'r' ? Outcome::kRecovered
+           : c == 'd' ? Outcome::kDown
+                      : Outcome::kUndecided;
   };
   made = 0;
   return Ask({}, Simulation::Stall(1), rule,
@@ -194,8 +197,11 @@ TEST(Confirm, ControlsOfAnOlderSeriesDoNotCount) {
   std::vector<Trial> trials;
   for (int i = 0; i < 2 * kFresh; ++i) {
     const bool control = i < kFresh;
-    const TrialPlan plan{{}, control ? model::Trigger{.length_ns = kSecond} : Simulation::Stall(1),
-                         control ? TrialRole::kControl : TrialRole::kConfirm, {}, i};
+    const TrialPlan plan{{},
+                         control ? model::Trigger{.length_ns = kSecond} : Simulation::Stall(1),
+                         control ? TrialRole::kControl : TrialRole::kConfirm,
+                         {},
+                         i};
     trials.push_back(TrialOf(plan, control ? Outcome::kRecovered : Outcome::kStayed, {{kRefused, Kind::kThrow}}));
     trials.back().made_ns = i;
   }
