@@ -20,7 +20,7 @@ namespace {
 using model::Result;
 
 // A repaired system comes back, and a busy machine may keep it down once.
-constexpr soak::Rule kRule{.stays = 2, .recoveries = 1, .controls = 1};
+constexpr soak::Rule kRule{.stays = 2, .recoveries = 1, .controls = 1, .excused = 0};
 
 // The inside of a quoted argument of CMake.
 std::string CmakeText(const std::string& text) {

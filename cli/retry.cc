@@ -17,8 +17,8 @@ using store::Retry;
 using Outcome = Retry::Outcome;
 
 // It has been confirmed once, so one of three fresh systems that stays down is enough.
-constexpr soak::Rule kOutageAgain{.stays = 1, .recoveries = 3, .controls = 1};
-constexpr soak::Rule kDamageAgain{.stays = 1, .recoveries = 3, .controls = 1, .lost_stays = true};
+constexpr soak::Rule kOutageAgain{.stays = 1, .recoveries = 3, .controls = 1, .excused = 0};
+constexpr soak::Rule kDamageAgain{.stays = 1, .recoveries = 3, .controls = 1, .excused = 0, .lost_stays = true};
 
 Result<Retry> TriggerAgain(const config::Config& config, const Now& now, const model::SoakSetup& setup,
                            const model::Trigger& trigger, const soak::Rule& rule, const std::string& id) {

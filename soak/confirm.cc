@@ -85,10 +85,8 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
     series.why = "the system gets into trouble without the trigger, too (" + Told(*trial) +
                  "): is this machine too busy for its load?";
   }
-  // Among several controls one may fail by chance. Then twice as many have to show that it was chance.
   const int wanted = (series.failed_controls > 0 ? 2 : 1) * rule.controls - static_cast<int>(series.controls.size());
-  if (series.failed_controls > (rule.controls > 1 ? 1 : 0) || (wanted > 0 && silent >= kSilentMax))
-    series.answer = Answer::kUnclear;
+  if (series.failed_controls > rule.excused || (wanted > 0 && silent >= kSilentMax)) series.answer = Answer::kUnclear;
   return std::max(0, wanted);
 }
 

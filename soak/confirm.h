@@ -22,6 +22,7 @@ struct Rule {
   int stays = kFresh;  // So many systems have to stay down,
   int recoveries = 1;  // unless so many come back first.
   int controls = kFresh;
+  int excused = 1;          // So many controls may fail by chance. Then twice as many are made.
   bool lost_stays = false;  // A lost process or a frozen system counts as staying down.
 };
 

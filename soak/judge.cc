@@ -50,10 +50,15 @@ bool RatesMoved(const Measures& measures, Span span) {
   });
 }
 
-// The end of `watch` that must be as before. It grows with the disturbance, because some outages pause between rounds.
+// The end of `watch` that must be as before. Some outages pause between their rounds, so it grows with the
+// disturbance, and a time-out that the trigger has tripped gets the time to fire again.
 std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
-  const int64_t disturbed_ns = measures.Length({measures.record().trigger_begin, watch.end});
-  return measures.Last(std::max({kQuietNs, 2 * measures.health_gap_ns(), disturbed_ns / 3}), watch);
+  const model::TrialPlan& plan = measures.record().plan;
+  const Span disturbed{measures.record().trigger_begin, watch.end};
+  const int64_t triggers = !Fails(measures, disturbed) ? 0 : plan.role == TrialRole::kSweep ? 1 : 2;
+  return measures.Last(std::max({kQuietNs, 2 * measures.health_gap_ns(), measures.Length(disturbed) / 3,
+                                 triggers * plan.trigger.length_ns}),
+                       watch);
 }
 
 // Each third of it has two values of health at least. A knock-out has been watched in full before its release.

@@ -120,8 +120,8 @@ class Finder {
     // A process that was lost once is never excused by a system that keeps it.
     if (outage.series.answer == Answer::kRefuted && outage.seen.front()->outcome != Outcome::kDown)
       outage.state = State::kRefuted;
-    if (outage.series.failed_controls == 0) return;
-    outage.state = State::kUnclear;
+    if (outage.series.failed_controls == 0 || outage.series.answer == Answer::kConfirmed) return;
+    outage.state = outage.series.answer == Answer::kOpen ? State::kUnconfirmed : State::kUnclear;
     outage.why = outage.series.why;
   }
 

@@ -172,8 +172,9 @@ Asked Asking(const Rule& rule, const std::string& with, const std::string& witho
 }
 
 TEST(Confirm, AsksForWhatItsRuleNeedsAndNoMore) {
-  const Rule gate{.stays = 1, .recoveries = 3, .controls = 1}, guard{.stays = 2, .recoveries = 1, .controls = 1};
-  const Rule damage{.stays = 1, .controls = 1, .lost_stays = true};
+  const Rule gate{.stays = 1, .recoveries = 3, .controls = 1, .excused = 0},
+      guard{.stays = 2, .recoveries = 1, .controls = 1, .excused = 0};
+  const Rule damage{.stays = 1, .controls = 1, .excused = 0, .lost_stays = true};
   for (const auto& [rule, with, without, answer] : {std::tuple(Rule{}, "sss", "rrr", Answer::kConfirmed),
                                                     {{}, "ssr", "", Answer::kRefuted},
                                                     {{}, "suss", "rrr", Answer::kConfirmed},
