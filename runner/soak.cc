@@ -102,6 +102,7 @@ class RunningSoak : public Soak {
     servers_.Look(state);
     events_.Look(state);
     if (const auto looked = load_.Look(state); !looked) return std::unexpected(looked.error());
+    health_.NoteRestarts(state.load_restarts);
     return state;
   }
 

@@ -299,6 +299,19 @@ TEST_F(Servers, ALoadThatEndsIsStartedAgain) {
   EXPECT_GE(state_.load_restarts, 4);
 }
 
+TEST_F(Servers, EachStartOfALoadIsReadThoughItPrintsTheSame) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: db, run: [./fake, "{port:db}"]}]
+    health: "ops/s: {number}"
+    run: [echo, "ops/s: 5"])"));
+  for (int value = 0; value < 5; ++value) {
+    const int64_t before = state_.health_at_ns;
+    const int restarts = state_.load_restarts;
+    ASSERT_TRUE(Await([&] { return state_.health_at_ns > before; })) << error_;
+    EXPECT_LE(state_.load_restarts, restarts + 3);
+  }
+}
+
 TEST_F(Servers, ALoadThatNeverWorksIsAnError) {
   ASSERT_TRUE(Start(R"(
     servers: [{name: db, run: [./fake, "{port:db}"]}]
