@@ -57,6 +57,8 @@ uint64_t HashOf(const config::Soak& soak) {
     if (!event.join.empty()) hash = HashOf(Words{event.name, event.join}, hash);
   for (const config::Server& server : soak.servers) hash = HashOf(server, hash);
   for (const Words& command : soak.setup) hash = HashOf(command, model::Hash("setup", hash));
+  if (!soak.health_tool.empty() || !soak.health_counter.empty())
+    hash = HashOf(Words{soak.health_tool, soak.health_counter}, hash);
   if (soak.rate > 0) hash = HashOf(Words{"rate", config::FormatRate(soak.rate)}, hash);
   return hash;
 }

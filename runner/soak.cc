@@ -138,7 +138,17 @@ class RunningSoak : public Soak {
     return events_.Finish(event);
   }
 
-  LogCounts TakeLogs() override { return logs_.Take(tree_.Find(), parts_.command.output); }
+  LogCounts TakeLogs() override {
+    LogCounts all;
+    const auto add = [&](const LogCounts& more) {
+      const size_t before = all.size();
+      for (const auto& [pattern, count] : more)
+        all.try_emplace(pattern, LogCount{.order = before + count.order}).first->second.times += count.times;
+    };
+    for (const SoakServer& server : servers_.all()) add(logs_.Take({}, server.output()));
+    add(logs_.Take(tree_.Find(), parts_.command.output));
+    return all;
+  }
   std::string WhyNoHealth() const override { return health_.WhyNone(); }
   std::string Output() const override {
     if (servers_.all().empty()) return TailOf(parts_.command.output, kOutputTail);

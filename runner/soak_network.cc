@@ -62,7 +62,8 @@ std::string TextOf(const config::Soak& soak) {
 // already. Empty when csnake.yml shows none.
 std::string OutsideAddressOf(const config::Soak& soak) {
   static const std::regex kHost(
-      R"((?:://(?:[^ /@]{1,200}@)?|host[ =]| -h )(\w[\w.-]{0,250})|\b((?:\d{1,3}\.){3}\d{1,3})\b)", std::regex::icase);
+      R"((?:://(?:[^ /@]{1,200}@)?|[^l]host[ =]| -h )(\w[\w.-]{0,250})|\b((?:\d{1,3}\.){3}\d{1,3})\b)",
+      std::regex::icase);
   static const std::regex kPort(R"((?:localhost:|127\.0\.0\.1:|port[ =]| -p ?)(\d{1,5})\b)", std::regex::icase);
   const std::string text = TextOf(soak);
   for (std::sregex_iterator it(text.begin(), text.end(), kHost), end; it != end; ++it)

@@ -65,6 +65,7 @@ SoakServer::SoakServer(const config::Server& server, const SoakCommands& command
       command_(commands.OfSystem(server.run, &server, "output." + server.name)),
       ready_command_(commands.OfHelper(server.ready.run, &server, "ready." + server.name, kAskTimeoutNs)) {
   command_.leaves_running = true;
+  command_.terminal = !server.ready.log.empty();  // Into a file, C's stdout would hold the awaited line back.
 }
 
 void SoakServer::Join() {

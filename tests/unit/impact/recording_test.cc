@@ -196,8 +196,14 @@ TEST_F(RecordingTest, AFileOutsideOfTheProjectCountsWhenAScriptNamesIt) {
 
 TEST_F(RecordingTest, EverySettingOfASoakCountsButItsValues) {
   const std::vector<std::function<void(config::Soak&)>> changes = {
-      [](config::Soak& soak) { soak.run.emplace_back("--fast"); }, [](config::Soak& soak) { soak.env["RATE"] = "9"; },
-      [](config::Soak& soak) { soak.health = "ops: {number}"; }, [](config::Soak& soak) { soak.warmup_ns = 1; },
+      [](config::Soak& soak) { soak.run.emplace_back("--fast"); },
+      [](config::Soak& soak) { soak.env["RATE"] = "9"; },
+      [](config::Soak& soak) { soak.health = "ops: {number}"; },
+      [](config::Soak& soak) { soak.warmup_ns = 1; },
+      [](config::Soak& soak) { soak.servers.push_back({.name = "db", .run = {"./stress"}}); },
+      [](config::Soak& soak) { soak.setup = {{"./stress"}}; },
+      [](config::Soak& soak) { soak.rate = 5; },
+      [](config::Soak& soak) { soak.health_tool = "pgbench"; },
       [](config::Soak& soak) { soak.events.push_back({"stop", {}, "stress", "", ""}); }};
   for (const auto& change : changes) {
     Read(User::kSoaks, {});

@@ -119,6 +119,12 @@ TEST_F(Servers, StartInOrderAndEndInReverse) {
             (Names{"prepared", "second", "prepared", "filled", "2000000", "load-ends", "second-ends", "first-ends"}));
 }
 
+TEST_F(Servers, ALineThatAFileWouldHoldBackIsSeen) {
+  EXPECT_TRUE(Start(R"(
+    servers: [{name: a, run: [sh, -c, "(echo up on {port:a}; sleep 99) | grep up"], ready: {log: "up on {port:a}"}}]
+    run: [sleep, "99"])"));
+}
+
 TEST_F(Servers, PeersThatNeedEachOtherStartTogether) {
   EXPECT_TRUE(Start(R"(
     servers:
@@ -361,7 +367,7 @@ TEST_F(FixedPorts, InTheMachinesNetworkOneRunsAtATime) {
 TEST_F(FixedPorts, WhatTalksToTheOutsideIsNotCutOff) {
   Configure(Soak(", --store, 's3://bucket.example/data'"));
   EXPECT_TRUE(WhyAlone().contains("it talks to bucket.example")) << WhyAlone();
-  Configure(Soak(", --host, localhost, --bind, 0.0.0.0, -h, 127.0.0.1"));
+  Configure(Soak(", --host, localhost, 2, --bind, 0.0.0.0, -h, 127.0.0.1"));
   EXPECT_FALSE(WhyAlone().contains("it talks to")) << WhyAlone();
   ASSERT_TRUE(Start(R"(
     servers: [{name: other, run: [sh, -c, "echo {port:a} >said; exec ./fake --listen {port:a}"], ready: {port: a}}]
