@@ -304,7 +304,7 @@ Detector JudgeBound(Kind checks, const Subject& subject, const Guarding& guardin
   }
   if (IsClamp(then, condition)) return Missing(checks, "only takes the smaller or larger one");
   const Effects effects = EffectsOfBranch(then, guarding.once);
-  if (guarding.in_predicate && !effects.writes)
+  if (guarding.in_predicate && effects.selects && !effects.writes)
     return Covered(checks, "selects the value of a predicate, which is hooked");
   Handled change = Change(effects, guarding, sure);
   if (change.empty()) change = Change(EffectsOfBranch(otherwise, guarding.once), guarding, sure);

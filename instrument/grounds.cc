@@ -31,6 +31,17 @@ bool IsHandle(clang::QualType type) {
 
 bool IsStatus(const clang::CXXRecordDecl* record) { return HasStatusShape(record) || HasErrorShape(record); }
 
+// `reply.status == Status::kNotFound` picks a failure that no wait can prevent.
+bool PicksOtherFailure(const Comparison& comparison) {
+  const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(Strip(comparison.right));
+  const auto* enumerator = use ? llvm::dyn_cast<clang::EnumConstantDecl>(use->getDecl()) : nullptr;
+  const auto* success = enumerator ? SuccessOf(llvm::cast<clang::EnumDecl>(enumerator->getDeclContext())) : nullptr;
+  if (!success || success == enumerator) return false;
+  const llvm::StringRef name = enumerator->getName();
+  return !name.contains_insensitive("time") && !name.contains_insensitive("deadline") &&
+         !name.contains_insensitive("expire");
+}
+
 bool ChoosesAnExit(const clang::IfStmt* branch) {
   const auto stays = [](const Stmt* stmt) {
     return !llvm::isa<clang::ReturnStmt, clang::GotoStmt, clang::CXXThrowExpr>(stmt);
@@ -198,8 +209,10 @@ void GroundsFinder::WalkComparison(const Expr* expr, const Comparison& compariso
     return;
   }
   const size_t waits = grounds.waits.size();
+  const size_t awaited = grounds.awaited.size();
   Walk(comparison.left, search);
   Walk(comparison.right, search);
+  if (PicksOtherFailure(comparison)) grounds.awaited.resize(awaited);
   if (grounds.waits.size() == waits) return;
   if (!grounds.waits.back().counts || !subjects_.AsksForFailure(comparison)) return;
   grounds.waits.resize(waits);

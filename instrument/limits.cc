@@ -2,6 +2,7 @@
 #include <clang/AST/ExprCXX.h>
 
 #include <algorithm>
+#include <optional>
 
 #include "instrument/subjects.h"
 
@@ -38,13 +39,27 @@ const clang::VarDecl* OwnerOf(const Expr* expr) {
 }
 
 // What a setter or a configuration gives has no number of a message or of the function's own in it.
-bool IsComputed(const Expr* value) {
-  return !ForEachStmt(value, [](const clang::Stmt* part) {
+bool IsComputed(const Expr* value, int depth = 0) {
+  return !ForEachStmt(value, [depth](const clang::Stmt* part) {
     if (const auto* member = llvm::dyn_cast<clang::MemberExpr>(part)) return OwnerOf(member) == nullptr;
     const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(part);
     const clang::VarDecl* local = use ? AsLocal(use->getDecl()) : nullptr;
-    return !local || llvm::isa<clang::ParmVarDecl>(local);
+    if (!local || llvm::isa<clang::ParmVarDecl>(local)) return true;
+    return depth < kDepthMax && local->getType().isConstQualified() && !IsComputed(local->getInit(), depth + 1);
   });
+}
+
+// An enumerator without a value of its own is a step in an order of states. A negative number is an error code.
+bool IsCode(const Expr* bound, const std::optional<llvm::APSInt>& number) {
+  const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(Strip(bound));
+  const auto* enumerator = use ? llvm::dyn_cast<clang::EnumConstantDecl>(use->getDecl()) : nullptr;
+  return (enumerator && !enumerator->getInitExpr()) || (number && number->isNegative());
+}
+
+// `term_`, unlike `options_.most`: another unit of the class may change it.
+bool IsOwnField(const Expr* expr) {
+  const auto* member = llvm::dyn_cast<clang::MemberExpr>(Behind(expr));
+  return member && llvm::isa<clang::CXXThisExpr>(Strip(member->getBase()));
 }
 
 const Expr* ReturnedByAccessor(const clang::CallExpr* call) {
@@ -88,10 +103,11 @@ Subjects::Steady Subjects::SteadinessOf(const Expr* expr, int depth) const {
   }
   if (const auto* call = llvm::dyn_cast<clang::CallExpr>(expr)) {
     const Expr* returned = ReturnedByAccessor(call);
-    return returned ? of(returned) : Steady::kMoves;
+    return returned ? std::min(of(returned), OwnerOf(call->getCallee()) ? Steady::kGiven : Steady::kConstant)
+                    : Steady::kMoves;
   }
   const clang::ValueDecl* decl = NamedBy(expr);
-  if (!decl || !decl->getType().getNonReferenceType()->isArithmeticType()) return Steady::kMoves;
+  if (!decl || IsInStd(decl) || !decl->getType().getNonReferenceType()->isArithmeticType()) return Steady::kMoves;
   if (const auto writes = writes_.find(decl); writes != writes_.end())
     return writes->second.computes ? Steady::kMoves : Steady::kGiven;
   const clang::VarDecl* local = AsLocal(decl);
@@ -112,7 +128,7 @@ bool Subjects::IsAmount(const Expr* expr) const {
 bool Subjects::IsLimitOf(clang::BinaryOperatorKind op, const Expr* amount, const Expr* bound) const {
   const Steady limit = SteadinessOf(bound);
   if (limit == Steady::kMoves || IsNothing(Behind(bound)) || IsPosition(amount)) return false;
-  if (const auto number = NumberOf(bound); number && number->isNegative()) return false;  // An error code.
+  if (IsCode(bound, NumberOf(bound))) return false;
   const Steady measure = SteadinessOf(amount);
   if (measure == Steady::kConstant || measure > limit || (NamedBy(amount) && NamedBy(amount) == NamedBy(bound)))
     return false;
@@ -122,9 +138,11 @@ bool Subjects::IsLimitOf(clang::BinaryOperatorKind op, const Expr* amount, const
     // A field of another object is more likely that of a message: a term, an offset.
     const clang::VarDecl* owner = OwnerOf(Behind(bound));
     const bool argument = owner && owner == NamedBy(Behind(bound));
+    if (argument && clang::BinaryOperator::isEqualityOp(op)) return false;
     if (argument) return !IsPosition(bound) && (IsSize(amount) || (counted && AsLocal(NamedBy(amount))));
     return counted && (!owner || owner == OwnerOf(amount));
   }
+  if (limit == Steady::kSetting && measure != Steady::kMoves && IsOwnField(bound)) return false;
   const auto* call = llvm::dyn_cast<clang::CallExpr>(Behind(amount));
   const bool of_library =
       call && !llvm::isa<clang::CXXMemberCallExpr>(call) && !scope_.Contains(call->getDirectCallee());

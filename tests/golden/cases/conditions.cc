@@ -54,7 +54,7 @@ class Node {
     if ((options_.flags & 4u) != 0) std::printf("flag ");  // when (!= I"Options::flags & 4" 0)
     if (n % 8 / 2 == 3) std::printf("part ");  // when (= i"(n % 8) / 2" 3)
     int k = n;
-    if (k > 2) --k;  // when (> i"k@13" 2)
+    if (k > 2) --k;  // when (> i"k@13" 2)  // [detector=0]
     if (k > 2 && k < 9) std::printf("k ");  // when (and (> i"k@14" 2) (< i"k@14" 9))
     std::printf("%s ", options_.strict ? "strict" : "lax");  // when B"Options::strict"
     std::printf("%d ", n > 2 ? 1 : 0);  // Not on configuration: no branch.

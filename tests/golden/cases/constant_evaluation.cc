@@ -45,7 +45,7 @@ int main() {
   try {
     std::printf("route %d\n", Route(2));
     std::printf("route %d %d %d\n", Route(1), shared, per_thread);
-    std::printf("%d %d\n", Checked(shared), IsLong(shared > 3 ? "long one" : "s"));
+    std::printf("%d %d\n", Checked(shared), IsLong(shared > 3 ? "long one" : "s"));  // [detector=0]
   } catch (const std::exception& e) {
     std::printf("%s\n", e.what());
   }

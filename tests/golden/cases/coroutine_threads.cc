@@ -38,7 +38,7 @@ static Task Work(int n) {
     for (int i = 0; i < n; ++i) {  // [delay] // iterations 4
       const int got = co_await Hop{i % 2 == 0};
       std::printf("step %d got %d\n", i, Check(got));
-      if (got > 5) co_return;
+      if (got > 5) co_return;  // [detector=1]
     }
   } catch (const std::exception& e) {
     std::printf("caught %s\n", e.what());

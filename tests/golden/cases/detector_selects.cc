@@ -10,7 +10,7 @@ class Table {
  public:
   int Width() const {
     if (rows_.size() > 10) return 100;  // [detector=1] 100
-    if (width_ > rows_.front().width) return 20;  // [!detector] selects the value
+    if (width_ > added_) return 20;  // [!detector] selects the value
     return 10;
   }
   int Old() {
@@ -27,15 +27,15 @@ class Table {
     if (width_ > n) width = n;  // [!detector] nothing that outlives
     width_ += width;
   }
-  void Add() { rows_.push_back({}); }
+  void Add() { rows_.push_back({}), added_ += 5; }
 
  private:
   struct Row {
     State state = State::kNew;
-    int width = 5;
   };
   std::vector<Row> rows_;
   int width_ = 0;
+  int added_ = 0;
 };
 
 int main() {

@@ -12,7 +12,7 @@ retry:  // [delay] // iterations 11
     std::printf("\n");
     if (n > limit) throw std::runtime_error("limit");  // [throw]
   }
-  if (++n < 3) goto retry;
+  if (++n < 3) goto retry;  // [detector=0]
   return n;
 }
 

@@ -10,11 +10,11 @@ static int Nested(int rows, int columns) {
     if (r == 1) continue;
     for (int c = 0; c < columns; ++c) {  // [delay] // iterations 9 // inside 9
       if (c == r) continue;
-      if (c > 3) break;
+      if (c > 3) break;  // [detector=1]
       Print(r * 10 + c);
       ++seen;
     }
-    if (r > 2) break;
+    if (r > 2) break;  // [detector=1]
   }
   return seen;
 }

@@ -19,7 +19,7 @@ static int Find(int wanted) {
   for (int i = 0;; ++i) {  // [delay]
     std::printf("i %d\n", i);
     if (i == wanted) return i;
-    if (i < 3) continue;
+    if (i < 3) continue;  // [detector=0]
     throw std::out_of_range("not found");  // [throw] not found // not in loop
   }
 }
