@@ -5,23 +5,57 @@ tests:
 programs: [build/cachedb-server, build/cachedb-bench]
 soaks:
   - name: mixed
-    run: [soak/soak]
+    servers:
+      - name: primary
+        run: [build/cachedb-server, soak/mixed.conf, --dir, "{dir}", --port, "{port:primary}"]
+        ready: {port: primary}
+      - name: replica
+        run: [build/cachedb-server, soak/mixed.conf, --dir, "{dir}", --port, "{port:replica}", --primary-port, "{port:primary}"]
+        after: primary
+        ready: {port: replica}
+    setup: &in-sync  # The load begins when the replica follows, so that there is little to copy.
+      [bash, -c, "exec 3<>/dev/tcp/127.0.0.1/{port:replica}; until [[ $line == *link=1* ]]; do sleep .005; echo INFO >&3; read -r line <&3 || exit; done"]
+    run: [build/cachedb-bench, --port, "{port:primary}", --replica-port, "{port:replica}"]
     health: "ops/s: {number}"
     events: &events
-      - {name: replica pause, pause: build/cachedb-server, match: "--primary-port"}
-      - {name: replica restart, restart: build/cachedb-server, match: "--primary-port"}
+      - {name: replica pause, pause: replica}
+      - {name: replica restart, restart: replica}
   - name: large-keys
-    run: [soak/soak, --keys, "2000", --key-load-delay, "400", --repl-timeout, "500", --repl-ping, "100",
-          --repl-backlog-size, "16384", --value-bytes, "300", --writes, "500"]
+    servers:
+      - name: primary
+        run: [build/cachedb-server, soak/large-keys.conf, --dir, "{dir}", --port, "{port:primary}"]
+        ready: {port: primary}
+      - name: replica
+        run: [build/cachedb-server, soak/large-keys.conf, --dir, "{dir}", --port, "{port:replica}", --primary-port, "{port:primary}"]
+        after: primary
+        ready: {port: replica}
+    setup: *in-sync
+    run: [build/cachedb-bench, --port, "{port:primary}", --replica-port, "{port:replica}",
+          --keys, "2000", --value-bytes, "300", --writes, "500"]
     health: "ops/s: {number}"
     events: *events
+    auto_events: []
   - name: small-buffers
-    run: [soak/soak, --keys, "2000", --key-load-delay, "500", --repl-timeout, "10000", --repl-backlog-size, "16384",
-          --replica-output-limit, "100000", --socket-buffer, "32768", --value-bytes, "700", --writes, "500"]
+    servers:
+      - name: primary
+        run: [build/cachedb-server, soak/small-buffers.conf, --dir, "{dir}", --port, "{port:primary}"]
+        ready: {port: primary}
+      - name: replica
+        run: [build/cachedb-server, soak/small-buffers.conf, --dir, "{dir}", --port, "{port:replica}", --primary-port, "{port:primary}"]
+        after: primary
+        ready: {port: replica}
+    setup: *in-sync
+    run: [build/cachedb-bench, --port, "{port:primary}", --replica-port, "{port:replica}",
+          --keys, "2000", --value-bytes, "700", --writes, "500"]
     health: "ops/s: {number}"
     events: *events
+    auto_events: []
   - name: many-clients
-    run: [soak/soak, --replicas, "0", --clients, "100", --timeout, "150", --handshake-delay, "2500", --reads, "400"]
+    servers:
+      - name: primary
+        run: [build/cachedb-server, soak/mixed.conf, --dir, "{dir}", --port, "{port:primary}", --handshake-delay, "2500"]
+        ready: {port: primary}
+    run: [build/cachedb-bench, --port, "{port:primary}", --clients, "100", --timeout, "150", --reads, "400"]
     health: "ops/s: {number}"
-    events:
-      - {name: primary pause, pause: build/cachedb-server}
+    events: [{name: primary pause, pause: primary}]
+    auto_events: []

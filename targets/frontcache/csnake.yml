@@ -19,3 +19,16 @@ soaks:
   - name: followers
     run: [build/soak, --load, pages, --followers, "4"]
     health: "ops/s: {number}"
+  - name: servers  # The fleet of `mixed` without build/soak. Its cache begins empty, and its health is that of one front-end.
+    servers:
+      - name: database
+        run: [build/frontcache_db, --port, "{port:database}", --table, "{dir}/table"]
+        ready: {port: database}
+      - {name: cache, run: [build/frontcache_cache, --port, "{port:cache}"], ready: {port: cache}}
+      - name: front-end-1
+        run: &front-end [build/frontcache_front_end, --cache-port, "{port:cache}", --database-port, "{port:database}"]
+        after: [database, cache]
+      - {name: front-end-2, run: *front-end, after: [database, cache]}
+    run: *front-end
+    warmup: 6s
+    health: {counter: "served in all: {number}"}

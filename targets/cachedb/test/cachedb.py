@@ -1,7 +1,6 @@
-"""Servers, clients and load on this machine, for tests, `prove` and `soak`."""
+"""Servers, clients and load on this machine, for tests and `prove`."""
 import os
 import pathlib
-import random
 import shutil
 import signal
 import socket
@@ -26,18 +25,6 @@ def wait_for(what, condition):
         if time.monotonic() > deadline:
             raise AssertionError(f"not within {PATIENCE} s: {what}")
         time.sleep(0.005)
-
-
-def free_port():
-    """Below those that systems give to outgoing connections, so that it is free after a restart, too."""
-    while True:
-        port = random.randrange(20000, 32000)
-        with socket.socket() as probe:
-            try:
-                probe.bind(("127.0.0.1", port))
-                return port
-            except OSError:
-                pass
 
 
 class Client:

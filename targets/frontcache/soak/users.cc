@@ -45,8 +45,8 @@ void Users::Run() {
     std::this_thread::sleep_for(kReportInterval);
     const uint64_t served_before = std::exchange(served, served_.load());
     const uint64_t failed_before = std::exchange(failed, failed_ + pace_.missed());
-    std::printf("%llu %llu\n", static_cast<unsigned long long>(served - served_before),
-                static_cast<unsigned long long>(failed - failed_before));
+    std::printf("%llu %llu (served in all: %llu)\n", static_cast<unsigned long long>(served - served_before),
+                static_cast<unsigned long long>(failed - failed_before), static_cast<unsigned long long>(served));
     std::fflush(stdout);
   }
 }
