@@ -8,6 +8,7 @@
 #include "instrument/loop_kinds.h"
 #include "instrument/status_types.h"
 #include "instrument/texts.h"
+#include "instrument/waits.h"
 #include "model/answers.h"
 
 namespace csnake::instrument {
@@ -16,6 +17,25 @@ namespace {
 using clang::Expr;
 using clang::Stmt;
 using model::Checks;
+
+// Whether the function only sleeps, and reads clocks to know for how long: a rate limiter, a back-off, a simulated
+// device. Its conditions give nothing up, so they are no time-outs, and without them the program is merely faster.
+bool OnlyPaces(const clang::FunctionDecl* function) {
+  bool sleeps = false;
+  const bool does_no_more = ForEachStmt(function->getBody(), [&](const Stmt* stmt) {
+    const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt);
+    const clang::FunctionDecl* callee = call != nullptr ? call->getDirectCallee() : nullptr;
+    if (callee == nullptr) return call == nullptr && !llvm::isa<clang::CXXThrowExpr>(stmt);
+    sleeps |= IsSleep(callee);
+    return function->getASTContext().getSourceManager().isInSystemHeader(callee->getLocation()) ||
+           (call->getNumArgs() == 0 && !callee->getReturnType()->isVoidType() &&
+            !llvm::isa<clang::CXXMemberCallExpr>(call));
+  });
+  const bool loops = !ForEachStmt(function->getBody(), [](const Stmt* stmt) {
+    return !llvm::isa<clang::WhileStmt, clang::ForStmt, clang::DoStmt, clang::CXXForRangeStmt>(stmt);
+  });
+  return sleeps && does_no_more && !loops && function->getReturnType()->isVoidType();
+}
 
 // Where `path` ends: the body of the `do { } while (0)` that a `break` would leave; null when it leaves something else.
 const Stmt* BodyThatBreakLeaves(const clang::ASTContext& context, const std::vector<const Stmt*>& path) {
@@ -89,6 +109,9 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
   if (detector.verdict && IsLogLevelTest(owner))
     detector = {
         .verdict = kLogLevel, .basis = "", .bound_only = detector.bound_only, .needs_source = detector.needs_source};
+  if (detector.verdict && OnlyPaces(function_))
+    for (model::Role* role : {&detector.role, &detector.otherwise_role})
+      if (role->reaction != model::Reaction::kNone) role->reaction = model::Reaction::kWaits;
   const model::SiteId id = AddDetectorSite(condition, detector, IsWritten(owner));
   if (!id) return;
   model::Site& site = unit_.catalogue.sites.at(id);

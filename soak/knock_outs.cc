@@ -30,7 +30,22 @@ struct Suspect {
   Rank rank = Rank::kOther;
   State state = State::kUntried;
   int prevented = 0;
+  bool has_setting = false;
 };
+
+bool HasSetting(const model::Catalogue& catalogue, const model::Formula& formula) {
+  if (formula.op == model::Op::kTerm) return formula.stable && catalogue.IsStable(formula.name);
+  return std::ranges::any_of(formula.arguments, [&](const auto& part) { return HasSetting(catalogue, part); });
+}
+
+// Whether its condition compares with a value that is fixed when the program starts.
+bool HasSetting(const model::Catalogue& catalogue, const model::Site& site) {
+  const model::Function* function = catalogue.Find(site.function);
+  if (function == nullptr) return false;
+  const auto branch =
+      std::ranges::find(function->branches, site.guard >= 0 ? site.guard : site.branch, &model::Branch::number);
+  return branch != function->branches.end() && HasSetting(catalogue, branch->condition);
+}
 
 Rank RankOf(const Fault& fault, const model::Role& role) {
   if (!IsExplicit(fault, role)) return Rank::kOther;
@@ -80,7 +95,7 @@ class Searching {
     int stayed = 0;
   };
 
-  // By rank, then in the order in which they arose: a cause comes before its effects.
+  // By rank, then those with a setting, then in the order in which they arose: a cause comes before its effects.
   void FindSuspects(const model::Catalogue& catalogue, const Series& series) {
     const std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
     std::vector<Fault> arose = InMost(series.stayed, &Trial::rose);
@@ -93,11 +108,11 @@ class Searching {
         continue;
       const Rank rank = RankOf(fault, site->role);
       if (std::ranges::count(persists, fault) > 0)
-        suspects_.push_back({fault, rank});
+        suspects_.push_back({.fault = fault, .rank = rank, .has_setting = HasSetting(catalogue, *site)});
       else if (rank != Rank::kOther)
         suspects_.push_back({fault, Rank::kEnded});
     }
-    std::ranges::stable_sort(suspects_, {}, &Suspect::rank);
+    std::ranges::stable_sort(suspects_, {}, [](const Suspect& one) { return std::pair(one.rank, !one.has_setting); });
   }
 
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {

@@ -18,6 +18,7 @@ inline bool IsExplicit(const model::Fault& fault, const model::Role& role) {
   if (!model::HasOutcomes(fault.kind)) return !IsWork(fault);
   if (!ChecksTime(role) && !ChecksLimit(role)) return false;
   if (fault.kind == model::Kind::kNegation) return true;
+  if (role.reaction == model::Reaction::kWaits && role.checks != model::Checks::kWait) return false;  // It only paces.
   // A detector fails where its branch reacts. If the branch only leaves ("not due yet"), the code behind it reacts.
   const bool reacts = role.reaction == model::Reaction::kGivesUp || role.reaction == model::Reaction::kHandles;
   return reacts == (fault.value != 0);

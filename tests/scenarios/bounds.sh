@@ -66,7 +66,7 @@ expect 3 "cannot enter" csnake profile
 
 configure 'soaks: [{name: mute, run: [./worker, forever], health: "ops/s: {number}"}]'
 said=$(timeout 60 csnake soak --budget 1s 2>&1) && die "a soak that never got ready passed: $said"
-[[ $said == *"the budget cut off soak mute, which had printed nothing that matches"* ]] || die "$said"
+[[ $said == *"the budget cut off soak mute, which had not reported its health"* ]] || die "$said"
 expect 2 "run.jobs" csnake gate --jobs none
 
 first=$(sed -n 's/^Cpus_allowed_list:[[:space:]]*\([0-9]*\).*/\1/p' /proc/self/status)
