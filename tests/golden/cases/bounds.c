@@ -2,6 +2,7 @@
 // Each comparison with a clock or a limit that changes what the program does is a fault point.
 #include <stdbool.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "parts/clock.h"
 
@@ -68,6 +69,12 @@ static void learn(struct link* link, const struct vote* vote) {
   }
 }
 
+// A function that only sleeps gives nothing up.
+static void pace(const struct link* link) {
+  if (time_msec() < link->deadline) return;  // role time waits loop
+  usleep(1);
+}
+
 int main(void) {
   struct link link = {.deadline = time_msec() + 50000, .open = true};
   const struct vote vote = {0};
@@ -75,6 +82,7 @@ int main(void) {
   printf("step %d\n", next_step(&link));
   append(&link, 10);
   sweep(&link);
+  pace(&link);
   learn(&link, &vote);
   link.deadline = 0;
   return expire(&link);
