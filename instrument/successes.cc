@@ -23,7 +23,8 @@ constexpr int kDepthMax = 3;  // Of functions that return what another one retur
 QualType HeldBy(QualType type) {
   if (type->isPointerType()) return type->getPointeeType();
   const auto* holder = llvm::dyn_cast_or_null<clang::ClassTemplateSpecializationDecl>(type->getAsCXXRecordDecl());
-  return IsHolder(holder) && !type->isDependentType() ? holder->getTemplateArgs()[0].getAsType() : QualType();
+  if (!holder || !IsHolder(holder) || type->isDependentType()) return {};
+  return holder->getTemplateArgs()[0].getAsType();
 }
 
 // Null for `char*`, `void*` and std::string, which mean something else in each function.

@@ -18,9 +18,9 @@ static struct budget budget;
 
 static bool shows(const struct module *module, enum level level) { return module->level >= (int)level; }
 
-static void say(enum level level, struct budget *from, const char *format, ...) {
+static void say(int level, struct budget *from, const char *format, ...) {
   va_list arguments;
-  from->spent += (int)level;
+  from->spent += level;
   va_start(arguments, format);
   vprintf(format, arguments);
   va_end(arguments);
