@@ -48,8 +48,10 @@ bool HasSetting(const model::Catalogue& catalogue, const model::Site& site) {
 }
 
 Rank RankOf(const Fault& fault, const model::Role& role) {
+  // Either outcome of a limit may be the one that matters: "full", or "there are attempts left".
+  if (ChecksLimit(role) && role.reaction != model::Reaction::kWaits) return Rank::kLimit;
   if (!IsExplicit(fault, role)) return Rank::kOther;
-  return ChecksTime(role) ? Rank::kTimeOut : ChecksLimit(role) ? Rank::kLimit : Rank::kError;
+  return ChecksTime(role) ? Rank::kTimeOut : Rank::kError;
 }
 
 class Searching {

@@ -15,6 +15,15 @@ using model::Trial;
 using model::TrialRole;
 using model::Trigger;
 
+// Without their length.
+std::set<Trigger> Unreached(const Trials& trials) {
+  std::set<Trigger> unreached;
+  for (const Trial* trial : trials)
+    if (trial->role == TrialRole::kSweep && trial->outcome == model::Outcome::kNotMade && !trial->is_void)
+      unreached.insert(WithLength(trial->trigger, 0));
+  return unreached;
+}
+
 // The loops of findings in their busiest process; then, for each role, the busiest loop that fewest other roles run.
 // A stall in code that clients share would stop them too, and so take the load away.
 std::vector<const Reached*> OneForEachRole(const std::vector<const Reached*>& loops, const SweepOptions& options) {
@@ -37,13 +46,17 @@ std::vector<const Reached*> OneForEachRole(const std::vector<const Reached*>& lo
   return chosen;
 }
 
-// Counts differ from survey to survey. A loop that has been tried stands for its role also in the next call.
+// Counts differ from survey to survey. A loop that has been tried stands for its role also in the next call, unless the
+// load did not reach it.
 std::vector<const Reached*> LoopsOf(const Subject& subject, const Trials& trials, const SweepOptions& options) {
   std::map<Trigger, int64_t> first_ns;
   for (const Trial* trial : trials) first_ns.try_emplace(WithLength(trial->trigger, 0), trial->made_ns);
+  const std::set<Trigger> unreached = Unreached(trials);
   std::vector<const Reached*> loops;
   for (const Reached& reached : subject.survey.reached)
-    if (!reached.roles.empty() && IsChosen(reached.trigger, subject.setup, options)) loops.push_back(&reached);
+    if (!reached.roles.empty() && !unreached.contains(reached.trigger) &&
+        IsChosen(reached.trigger, subject.setup, options))
+      loops.push_back(&reached);
   std::ranges::stable_sort(loops, {}, [&](const Reached* loop) {
     const auto tried = first_ns.find(loop->trigger);
     return tried == first_ns.end() ? INT64_MAX : tried->second;
@@ -78,9 +91,7 @@ std::vector<Wanted> Sweep(const Subject& subject, const Trials& trials, const Sw
 
 // Triggers, without their length, of which another length would tell nothing new.
 std::set<Trigger> Settled(const std::vector<Outage>& outages, const Trials& trials) {
-  std::set<Trigger> settled;
-  for (const Trial* trial : trials)
-    if (trial->outcome == model::Outcome::kNotMade && !trial->is_void) settled.insert(WithLength(trial->trigger, 0));
+  std::set<Trigger> settled = Unreached(trials);
   for (const Outage& outage : outages) {
     if (outage.state != State::kConfirmed && outage.state != State::kUnconfirmed) continue;
     settled.insert(WithLength(outage.trigger, 0));
@@ -131,9 +142,15 @@ std::vector<Wanted> Missing(const model::Catalogue& catalogue, const Subject& su
       if (known.insert(plan).second) wanted.push_back({StageOf(outage, plan), plan});
   }
   const std::set<Trigger> settled = Settled(outages, trials);
+  // Most triggers lead to an outage that is known already, and each of them costs a system. Other soaks come first.
+  const Stage first = std::ranges::count(outages, State::kConfirmed, &Outage::state) +
+                                  std::ranges::count(outages, State::kUnconfirmed, &Outage::state) >
+                              0
+                          ? Stage::kFurther
+                          : Stage::kEachRole;
   for (Wanted& one : Sweep(subject, trials, options))
     if (!settled.contains(WithLength(one.plan.trigger, 0)) && known.insert(one.plan).second)
-      wanted.push_back(std::move(one));
+      wanted.push_back({std::max(one.stage, first), std::move(one.plan)});
   std::ranges::stable_sort(wanted, {}, &Wanted::stage);
   return wanted;
 }

@@ -38,6 +38,7 @@ enum class Stage : uint8_t {
   kKnockOut,
   kEachRole,  // Events, the loops of findings and one loop for each role of a thread, at the greatest length.
   kShorter,   // The same at the other lengths.
+  kFurther,   // These two stages in a soak that has an outage.
   kDamage,    // One fresh system and one control for what looks like damage.
   kBisect,
   kTheRest,      // Failing library calls, then all other loops.

@@ -95,10 +95,10 @@ TEST(Sweep, EachRoleHasOneLongStallFirst) {
 }
 
 TEST(Sweep, ItGoesOnFromAnyBeginningWithoutMakingATrialTwice) {
-  const auto whole = Simulation({.attempts = 5}).Sweep({}, Stage::kShorter);
+  const auto whole = Simulation({.attempts = 5}).Sweep({}, Stage::kFurther);
   for (size_t made = 0; made <= whole.size(); made += 4) {
     const auto trials = Simulation({.attempts = 5}, made)
-                            .Sweep({}, Stage::kShorter, {whole.begin(), whole.begin() + static_cast<ptrdiff_t>(made)});
+                            .Sweep({}, Stage::kFurther, {whole.begin(), whole.begin() + static_cast<ptrdiff_t>(made)});
     EXPECT_EQ(trials.size(), whole.size()) << made;
   }
   auto shuffled = whole;
