@@ -12,8 +12,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
-const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'the system does not recover', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
-  'sites/0000000000000001': 'Reached by', health: 'left out or lost', compare: 'another campaign' };
+const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'The line to repair', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
+  'trials/0000000a': 'Knocked out', 'sites/0000000000000001': 'Reached by', health: 'left out or lost', compare: 'another campaign' };
 
 for (const colorScheme of ['light', 'dark'])
   test(`every screen shows its answer and is accessible, ${colorScheme}`, () => withPage(async (page) => {
@@ -28,6 +28,24 @@ for (const colorScheme of ['light', 'dark'])
     }
     assert.deepEqual(all, []);
   }, story(), { colorScheme, bypassCSP: true }));
+
+test('an outage leads with the line to repair, and blames none that no knock-out named', () => withPage(async (page, server) => {
+  await see(page, 'name_node is gone');
+  await visit(page, `findings/${confirmed}`);
+  await read(page, 'The error at src/name_node_stub.cc:9 keeps the outage going');
+  assert.match(await page.locator('article').innerText(), /cannot occur.*The line to repair.*The extra work.*also needs.*In the logs.*Reproduced in soak trials.*Evidence from the tests/s);
+  server.answers[`/api/findings/${confirmed}`].soak.prevented_by = [];
+  await page.reload();
+  await see(page, 'These keep occurring');
+  assert.doesNotMatch(await page.locator('article').innerText(), /The line to repair/);
+}));
+
+test('a trial shows what its verdict rests on', () => withPage(async (page) => {
+  await visit(page, 'runs?of=soaks');
+  for (const text of ['knock-out', 'without src/name_node.cc:40', '100 → 6', 'settled']) await see(page, text);
+  await visit(page, 'trials/0000000a');
+  for (const text of ['IsStale(node)', '100 before, 6 after; it is not back', 'The log was cut.', 'ops/s: 6']) await see(page, text);
+}));
 
 test('the command of a run can be pasted into a shell', () => withPage(async (page) => {
   await visit(page, 'runs/r2');
@@ -65,7 +83,7 @@ const ways = {
   },
   'five keys and a reason': async (page) => {
     await page.keyboard.press('Enter');
-    await see(page, 'the system does not recover');
+    await read(page, 'keeps the outage going');
     for (const key of ['t', 'ArrowRight', 'Tab']) await page.keyboard.press(key);
     await page.keyboard.type('Version 4 repairs it.');
     await page.keyboard.press('Control+Enter');
@@ -86,13 +104,13 @@ test('a decision is written, and one that was overtaken is not', () => withPage(
   const second = await context.newPage();
   await second.goto(server.url);
   await second.evaluate((to) => { location.hash = `#/findings/${to}`; }, confirmed);
-  await see(second, 'the system does not recover');
+  await read(second, 'keeps the outage going');
   const write = async (one, reason) => {
     await one.locator('form').getByText('Accepted', { exact: true }).click();
     await one.getByLabel('Reason').fill(reason);
     await one.getByRole('button', { name: 'Save' }).click();
   };
-  await see(page, 'the system does not recover');
+  await read(page, 'keeps the outage going');
   await write(page, 'Version 4 repairs it.');
   await page.getByText('Written to the triage file').waitFor();
   await write(second, 'Mine.');
@@ -144,7 +162,7 @@ test('a running campaign tells how far it is, and its time goes on by itself', (
   await see(page, '1 short trigger keeps');
   server.publish({ running: true, version: '1', phase: 'soak trials', done: 12, total: 48, elapsed_ms: 61_000, remaining_ms: 179_000, trying: 'soak writers: delay in NameNode::ApplyReport', finding: confirmed });
   const running = page.getByRole('region', { name: 'Running now' });
-  for (const text of ['Running: soak trials', '12 of 48', 'Soak writers: delay in NameNode::ApplyReport', 'and the system does not recover']) await running.getByText(text).waitFor();
+  for (const text of ['Running: soak trials', '12 of 48', 'Soak writers: delay in NameNode::ApplyReport', 'keeps the outage going']) await running.getByText(text).waitFor();
   const times = async () => (await running.locator('.time').innerText()).match(/^for 1 min (\d\d) s, about 2 min (\d\d) s left$/).slice(1).map(Number);
   const [elapsed, remaining] = await times();
   await page.waitForTimeout(1500);
@@ -187,7 +205,7 @@ test('a decision has its history', () => withPage(async (page) => {
 test('text from the program never becomes markup', () => {
   const evil = `</script><img src=x onerror="globalThis.hacked=1"><script>globalThis.hacked=1</script>`;
   const soiled = JSON.parse(JSON.stringify(story()), (key, value) =>
-    (['function', 'text', 'reason', 'condition', 'output', 'workload', 'project', 'explanation'].includes(key) && typeof value === 'string' ? value + evil : key === 'lines' ? value.map((line) => line + evil) : value));
+    (['function', 'text', 'reason', 'condition', 'output', 'workload', 'project', 'explanation', 'title', 'symptom', 'round', 'words', 'note'].includes(key) && typeof value === 'string' ? value + evil : key === 'lines' ? value.map((line) => line + evil) : value));
   return withPage(async (page) => {
     for (const path of Object.keys(screens)) {
       await visit(page, path);

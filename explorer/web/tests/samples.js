@@ -36,7 +36,7 @@ export function fromFindings(stored, root, project) {
     return {
       id: cluster.id, fingerprint: best.fingerprint, verdict: cluster.verdict, explanation: cluster.explanation, rank: cluster.rank, story: cluster.story, faults: best.faults,
       workloads: [...new Set(best.edges.map((edge) => edge.workload).filter(Boolean))],
-      ...(cluster.soak && { soak: { name: cluster.soak.name, trigger: cluster.soak.trigger, ...(sites.has(cluster.soak.trigger.site) && { fault: sites.get(cluster.soak.trigger.site) }), recovered_ms: cluster.soak.recovered_ms, stayed_ms: cluster.soak.stayed_ms,
+      ...(cluster.soak && { soak: { name: cluster.soak.name, title: cluster.story.split('. ')[0], trigger: cluster.soak.trigger, ...(sites.has(cluster.soak.trigger.site) && { fault: sites.get(cluster.soak.trigger.site) }), recovered_ms: cluster.soak.recovered_ms, stayed_ms: cluster.soak.stayed_ms,
         persists: cluster.soak.persists.filter((site) => sites.has(site)).slice(0, 3).map((site) => sites.get(site)) } }),
     };
   });

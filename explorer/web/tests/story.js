@@ -8,6 +8,16 @@ const edge = (from, to, type, workload, more = {}) => ({ from, to, type, workloa
   dose: { delay_ms: 5, total_ms: 500 }, shortest_dose: { delay_ms: 2, total_ms: 200 }, ...more });
 const many = 'PromptReports.ASlowAndTwoFastWritersAreReportedSoon', throttled = 'ThrottledReports.ManyBlocksTravelInOneReport';
 
+const account = {
+  title: 'The error at src/name_node_stub.cc:9 keeps the outage going: `throw RpcError("no answer")` in `NameNodeStub::ReportBlocks`',
+  symptom: 'After a stall of 300 ms in `NameNode::ApplyReport`, health stays at 6 (100 before).',
+  cause: 'It does not happen when this error cannot occur (0 of 3 systems stayed down).',
+  round: 'The error occurs 46 times a second (none before). `NameNode::ApplyReport` has 4.9 times the work.',
+  also_necessary: [{ site: stale.site, words: 'the condition at src/name_node.cc:40: `IsStale(node)` is true' }],
+  failures: [{ site: error.site, words: 'the error at src/name_node_stub.cc:9, 46 times a second' }],
+  work: [{ site: loop.site, words: '`NameNode::ApplyReport` has 4.9 times the work' }],
+};
+
 function soak() {
   const windows = Array.from({ length: 160 }, (_, i) => i);
   const rates = [
@@ -17,6 +27,9 @@ function soak() {
   ];
   return { name: 'writers', settings: { replicas: '3' }, trigger: { ms: 300, site: loop.site, kind: 'delay' }, recovered_ms: 100, stayed_ms: 300, with: '3/3', without: '0/3', persists: [error.site, loop.site, stale.site],
     other_triggers: [{ ms: 600, event: 'restart' }, { ms: 600, site: stale.site, kind: 'negation' }], timeline: { window_ms: 100, trigger: [20, 30], rates },
+    explanation: 'cascade', knock_outs: 6, health: { before: 100, after: 6, back: false }, path: [{ function: error.function, file: error.file, line: 5 }],
+    prevented_by: [{ ...error, with: '0/3', keeps_firing: true }, { ...stale, with: '0/1', keeps_firing: true }],
+    failures: [{ ...error, before: 0, after: 46, callers: [] }], work: [{ ...loop, before: 200, after: 980, more_time: 0.7, callers: [{ function: 'blockstore::NameNode::Serve' }] }],
     log: [{ text: 'report of # blocks failed: no answer within # ms', before: 0, after: 48 }, { text: 'sending # blocks again', before: 0.1, after: 47 }] };
 }
 
@@ -40,12 +53,13 @@ export function story() {
   return {
     '/api/overview': { project: 'blockstore', campaign: 'blockstore, seed 1', created_s: 1750000000, read_only: false, complete: true, verdicts: { confirmed: 1, plausible: 1 },
       done: { workloads: 24, workloads_excluded: 1, sites: 412, sites_reached: 288, experiments: 610, edges: 530, runs: 1840, trials: 85, wall_ms: 1_800_000 },
+      damage: [{ soak: 'writers', settings: {}, trigger: { ms: 0, event: 'kill' }, words: 'Soak writers does not come back after the event `kill`, in 2 of 2 trials: name_node is gone' }],
       notices: [{ severity: 'warning', text: 'Parts of a spool did not make sense and were skipped.', count: 2 }] },
     '/api/findings': { findings: [
-      row(confirmed, 1, 'confirmed', loops, { status: 'new', soak: { name: 'writers', trigger: proof.trigger, fault: loop, recovered_ms: 100, stayed_ms: 300, persists: [error, loop] }, log: log.map((line) => line.text) }),
+      row(confirmed, 1, 'confirmed', loops, { status: 'new', soak: { name: 'writers', title: account.title, repair: error, trigger: proof.trigger, fault: loop, recovered_ms: 100, stayed_ms: 300, persists: [error, loop] }, log: log.map((line) => line.text) }),
       row(plausible, 2, 'plausible', longer, { doubtful: true, status: 'known', triage: { state: 'accepted', reason: 'Back-off comes with version 4.', owner: 'Ada', expires: '2031-01-31', revision: '7' } })],
       gone: [{ id: 'c-00000000000a', status: 'fixed', story: 'Lease recovery holds up the name node, and fails again' }] },
-    [`/api/findings/${confirmed}`]: { id: confirmed, verdict: 'confirmed', rank: 1, status: 'new', soak: { ...proof, log }, ...found,
+    [`/api/findings/${confirmed}`]: { id: confirmed, verdict: 'confirmed', rank: 1, status: 'new', soak: { ...proof, log }, account, ...found,
       history: [{ state: 'open', at_s: 1741000000, author: 'Ben', commit: 'a'.repeat(40) }, { state: 'accepted', reason: 'Seen once in February.', owner: 'Ada', at_s: 1740000000, author: 'Ada Lovelace', commit: 'b'.repeat(40) }] },
     [`/api/findings/${plausible}`]: { id: plausible, verdict: 'plausible', doubtful: true, rank: 2, status: 'known', triage: { state: 'accepted', reason: 'Back-off comes with version 4.', owner: 'Ada', expires: '2031-01-31', revision: '7' }, ...found, cycles: [longer], cycles_total: 1, explanation: 'an error lies on the way, and errors have a threshold: a larger load may bring it every time' },
     '/api/map': { faults: [loop, error, stale], from: [0, 1, 0, 2], to: [1, 0, 2, 1], type: ['E(D)', 'S+(I)', 'E(D)', 'E(I)'], workloads: [2, 1, 1, 1], findings: { [confirmed]: [0, 1], [plausible]: [0, 2, 1] } },
@@ -56,8 +70,9 @@ export function story() {
     '/api/runs/r2': { run: runs[1], command: ['build/blockstore_test', `--gtest_filter=${many}`], environment: ['CSNAKE_SPOOL=$(mktemp -d)', 'REPL_TIMEOUT=3 s'], injection: { hits: 41, fired: 41, first_ms: 12, last_ms: 520, slept_ms: 500 },
       events: [{ site: error.site, count: 12, usual: 0, first_ms: 130, last_ms: 900 }], losses: [{ severity: 'note', text: 'Frames lay deeper than the shadow stack follows.', count: 3 }], output: 'Segmentation fault', sites: { [loop.site]: loop, [error.site]: error } },
     '/api/trials': { sites: { [loop.site]: loop, [error.site]: error }, trials: [
-      { soak: 'writers', settings: { replicas: '3' }, trigger: proof.trigger, repeat: 0, fresh: true, outcome: 'stayed', watched_ms: 13000, persists: [error.site], timeline: proof.timeline },
-      { soak: 'writers', settings: { replicas: '1' }, trigger: { ms: 600, event: 'restart' }, repeat: 0, fresh: false, outcome: 'recovered', recovery_ms: 900, watched_ms: 2000 }] },
+      { id: '0000000a', role: 'knock-out', knocked_out: [stale], health: proof.health, output: 'ops/s: 6', note: 'The log was cut.',
+        soak: 'writers', settings: { replicas: '3' }, trigger: proof.trigger, repeat: 0, fresh: true, outcome: 'stayed', watched_ms: 13000, persists: [error.site], timeline: proof.timeline },
+      { id: '0000000b', role: 'sweep', settled: true, soak: 'writers', settings: { replicas: '1' }, trigger: { ms: 600, event: 'restart' }, repeat: 0, fresh: false, outcome: 'recovered', recovery_ms: 900, watched_ms: 2000 }] },
     '/api/health': { workloads: [{ name: 'Scrub.FindsRot', reason: 'flaky: 1 of 5 runs without a fault failed' }], endings: { passed: 1200, failed: 90, 'timed out': 4 }, losses: [{ severity: 'warning', text: 'Parts of a spool did not make sense and were skipped.', count: 2 }],
       exclusions: [{ reason: 'its bound is a constant', count: 31, examples: [loop] }], units: [{ file: 'src/generated.cc', reason: 'excluded by csnake.yml' }] },
   };

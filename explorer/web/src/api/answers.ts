@@ -17,6 +17,7 @@ export type Overview = Schemas['Overview'];
 export type Notice = Schemas['Notice'];
 export type FindingRow = Schemas['FindingRow'];
 export type Finding = Schemas['Finding'];
+export type Account = Schemas['Account'];
 export type Cycle = Schemas['Cycle'];
 export type Dose = Schemas['Dose'];
 export type Edge = Schemas['Edge'];

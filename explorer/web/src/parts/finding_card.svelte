@@ -1,11 +1,11 @@
-<!-- A few findings below each other. `grouped`: under the heading of their verdict. -->
+<!-- A few findings below each other. -->
 <script lang="ts">
   import type { FindingRow } from '../api/answers';
   import Row from './finding_row.svelte';
-  let { rows, grouped = false }: { rows: { finding: FindingRow; note?: string }[]; grouped?: boolean } = $props();
+  let { rows }: { rows: { finding: FindingRow; note?: string }[] } = $props();
 </script>
 
-<div class="card">{#each rows as row (row.finding.id)}<div class="finding"><Row {...row} {grouped} /></div>{/each}</div>
+<div class="card">{#each rows as row (row.finding.id)}<div class="finding"><Row {...row} /></div>{/each}</div>
 
 <style>
   .finding { height: 54px; }

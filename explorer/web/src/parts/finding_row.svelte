@@ -1,15 +1,15 @@
-<!-- A finding in a list: verdict, sentence, the loop in short, and what is known about it. `grouped`: under the heading of its verdict. -->
+<!-- A finding in a list: verdict, sentence, the loop in short, and what is known about it. -->
 <script lang="ts">
   import type { FindingRow } from '../api/answers';
   import Phrase from '../marks/phrase.svelte';
   import VerdictMark from '../marks/verdict_mark.svelte';
   import { live } from '../state/live.svelte';
   import { href } from '../state/route.svelte';
-  import { headlineOfRow, nameOf, shortHeadline, standingOf, statuses } from '../words/phrases';
+  import { headlineOfRow, nameOf, plain, standingOf, statuses, triggerPhrase } from '../words/phrases';
   import { plural, span } from '../words/units';
 
-  interface Props { finding: FindingRow; grouped?: boolean; current?: boolean; note?: string; picked?: boolean; pick?: () => void }
-  let { finding, grouped = false, current = false, note, picked = false, pick }: Props = $props();
+  interface Props { finding: FindingRow; current?: boolean; note?: string; picked?: boolean; pick?: () => void }
+  let { finding, current = false, note, picked = false, pick }: Props = $props();
   const path = $derived(finding.faults.map(nameOf).filter((name, i, all) => name !== all[i - 1]));
 </script>
 
@@ -17,8 +17,8 @@
   {#if pick}<input type="checkbox" checked={picked} onchange={pick} aria-label="Choose" />{/if}
   <VerdictMark verdict={standingOf(finding)} />
   <a href={href(`findings/${finding.id}`)} aria-current={current ? 'true' : undefined}>
-    <span class="title cut"><Phrase phrase={grouped ? shortHeadline(finding) : headlineOfRow(finding)} /></span>
-    <span class="path cut">{[finding.soak && `soak ${finding.soak.name}`, path.length > 0 && `${path.join(' → ')} → again`].filter(Boolean).join(': ')}</span>
+    <span class="title cut"><Phrase phrase={headlineOfRow(finding)} /></span>
+    <span class="path cut">{finding.soak ? `soak ${finding.soak.name}: ${plain(triggerPhrase(finding.soak.trigger, finding.soak.fault))}` : `${path.join(' → ')} → again`}</span>
   </a>
   <span class="state">{note !== undefined ? note : live.now?.running && live.now.finding === finding.id ? 'Tried now' : finding.triage && finding.triage.state !== 'open' ? finding.triage.state.replace('-', ' ') : finding.status ? statuses[finding.status] : ''}</span>
   <span class="tipping">{#if finding.soak && finding.soak.recovered_ms > 0}{span(finding.soak.recovered_ms)} is survived{:else if !finding.soak}{plural(finding.workloads.length, 'test')}{/if}</span>

@@ -1,4 +1,4 @@
-<!-- One finding, in the order in which one judges it: sentence, loop, proof, steps, conditions, decision. -->
+<!-- One finding, in the order in which one judges it: sentence, the line to repair or the loop, proof, steps, conditions, decision. -->
 <script lang="ts">
   import { api, type Fault, type Site } from '../api/answers';
   import Decision from '../finding/decision.svelte';
@@ -6,6 +6,7 @@
   import HopView from '../finding/hop.svelte';
   import LogLines from '../finding/log_lines.svelte';
   import Loop from '../finding/loop.svelte';
+  import Outage from '../finding/outage.svelte';
   import { hopsOf, stationsOf } from '../finding/ring';
   import SoakTimeline from '../finding/soak_timeline.svelte';
   import TippingPoint from '../finding/tipping_point.svelte';
@@ -18,7 +19,7 @@
   import { live } from '../state/live.svelte';
   import { href, route } from '../state/route.svelte';
   import { copy } from '../state/toast.svelte';
-  import { aftermath, capital, headline, phraseOf, inOrder, marked, plain, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
+  import { capital, headline, phraseOf, inOrder, marked, plain, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
   import { plural, share } from '../words/units';
 
   let { id }: { id: string } = $props();
@@ -33,7 +34,9 @@
   const siteFor = (site: string): Site | undefined => finding?.sites[site];
   const siteOf = (fault: Fault): Site => ({ ...finding?.sites[fault.site], ...fault });
   const soak = $derived(finding?.soak);
-  const title = $derived(finding && cycle ? headline(cycle.faults, finding.verdict, soak?.trigger, soak?.trigger.site ? siteFor(soak.trigger.site) : undefined) : []);
+  const title = $derived(finding && cycle ? headline(cycle.faults, finding.verdict, finding.account?.title) : []);
+  // Beside a line to repair, only the health and the main work are drawn: the other rates may be bystanders.
+  const drawn = $derived(soak?.timeline.rates.filter(({ site }) => !soak.prevented_by?.length || [null, soak.prevented_by[0]?.site, soak.work?.[0]?.site].includes(site)) ?? []);
   const settings = $derived(Object.entries(soak?.settings ?? {}).map(([name, value]) => `${name} ${value}`).join(', '));
 
   const hop = $derived(route.query.get('hop'));
@@ -61,6 +64,11 @@
   ]);
 </script>
 
+{#snippet loop()}
+  {#if cycle?.sentence}<p class="why"><Phrase phrase={marked(cycle.sentence)} /></p>{/if}
+  {#if stations.length > 0}<div class="loop"><Loop {stations} {id} /></div>{/if}
+{/snippet}
+
 {#if answer.problem && !finding}
   <p class="problem">{answer.problem}</p>
 {:else if finding && cycle}
@@ -74,9 +82,7 @@
           {#if live.now?.running && live.now.finding === id}<span class="status">Tried right now</span>{/if}
         </p>
         <h1><Phrase phrase={title} /></h1>
-        {#if cycle.sentence}<p class="why">{#if soak}<span class="muted">Sustaining loop:</span>{' '}{/if}<Phrase phrase={marked(cycle.sentence)} /></p>{/if}
-        {#if stations.length > 0}<div class="loop"><Loop {stations} {id} /></div>
-        {:else}<p class="after">No test has shown the edges of its cycle yet, so it cannot be drawn. <code>csnake run</code> tries them one by one.</p>{/if}
+        {#if soak && finding.account}<Outage account={finding.account} {soak} {siteFor} />{:else}{@render loop()}{/if}
       </div>
       <aside>
         <section id="decision">
@@ -92,25 +98,25 @@
     </div>
 
     {#if soak}
+      {#if soak.log?.length}<LogLines lines={soak.log} />{/if}
       <section>
         <header><h2>Reproduced in soak trials</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}</span></header>
-        <p class="after"><Phrase phrase={aftermath(soak, siteFor)} /></p>
-        <SoakTimeline timeline={soak.timeline} trigger={soak.trigger} faultOf={siteFor} />
+        <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} faultOf={siteFor} />
         <div class="proof">
           <TippingPoint {soak} />
-          <FaultList faults={soak.persists.map(siteFor)} skip={soak.timeline.rates.length - 1} />
+          <FaultList faults={soak.persists.filter((site) => !drawn.some((one) => one.site === site)).map(siteFor)} skip={0} />
           {#if soak.other_triggers?.length}
             <details><summary>{plural(soak.other_triggers.length, 'other trigger')} with the same end</summary>
               <ul>{#each soak.other_triggers as other, i (i)}<li><Phrase phrase={capital(triggerPhrase(other, other.site ? siteFor(other.site) : undefined))} /></li>{/each}</ul></details>
           {/if}
         </div>
-        {#if soak.log?.length}<LogLines lines={soak.log} />{/if}
       </section>
     {/if}
 
     {#if hops.length > 0}
       <section>
-        <header><h2>Edge by edge</h2><span class="muted">{plural(cycle.delays + cycle.errors, 'fault')} injected, each alone, in {plural(new Set(hops.map((one) => one.edge.workload)).size, 'test')}</span></header>
+        <header><h2>{soak ? 'Evidence from the tests' : 'Edge by edge'}</h2><span class="muted">{plural(cycle.delays + cycle.errors, 'fault')} injected, each alone, in {plural(new Set(hops.map((one) => one.edge.workload)).size, 'test')}</span></header>
+        {#if soak}{@render loop()}{/if}
         <ol>
           {#each hops as one, i (one.index)}
             <HopView hop={one} number={i + 1} fingerprint={cycle.fingerprint} {siteOf} meeting={cycle === finding.cycles[0] ? finding.situations?.[one.edge.to] : undefined} chosen={hop === String(one.index)} />
@@ -149,8 +155,9 @@
   .facts { display: flex; align-items: center; gap: 10px; margin-bottom: 6px; }
   .status { padding: 0 7px; border: 1px solid var(--edge); border-radius: 10px; font-size: 12px; }
   .why { margin-top: 8px; max-width: 110ch; text-wrap: pretty; font-size: 14px; line-height: 1.6; }
-  .after { margin-bottom: 8px; color: var(--muted); }
   .loop { margin-top: 20px; }
+  section > .loop { max-width: 940px; margin-bottom: 20px; }
+  h1 { overflow-wrap: anywhere; }
   aside { display: flex; flex-direction: column; gap: 20px; padding-left: 24px; border-left: 1px solid var(--line); }
   h2 { margin-bottom: 8px; }
   article > section { margin-top: 32px; }

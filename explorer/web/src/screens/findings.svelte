@@ -25,17 +25,18 @@
   let search = $state<HTMLInputElement>();
 
   const folder = (file = '') => file.split('/').slice(0, -1).join('/') || file;
+  const faultsOf = (row: FindingRow) => (row.soak?.repair ? [row.soak.repair, ...row.faults] : row.faults);
   // What a finding has of each facet.
   const traits: Record<string, { title: string; of: (row: FindingRow) => string[]; word: (value: string) => string }> = {
     verdict: { title: 'Verdict', of: (row) => [standingOf(row)], word: (value) => verdicts[value as Standing] },
     status: { title: 'Against the baseline file', of: (row) => (row.status ? [row.status] : []), word: (value) => statuses[value as keyof typeof statuses] },
     decision: { title: 'Decision', of: (row) => [row.triage?.state ?? 'open'], word: (value) => decisions[value as keyof typeof decisions] ?? value },
-    kind: { title: 'Kind of fault', of: (row) => row.faults.map((fault) => fault.kind), word: (value) => nouns[value as keyof typeof nouns] },
-    in: { title: 'Folder', of: (row) => row.faults.map((fault) => folder(fault.file)), word: (value) => value },
+    kind: { title: 'Kind of fault', of: (row) => faultsOf(row).map((fault) => fault.kind), word: (value) => nouns[value as keyof typeof nouns] },
+    in: { title: 'Folder', of: (row) => faultsOf(row).map((fault) => folder(fault.file)), word: (value) => value },
     test: { title: 'Test', of: (row) => row.workloads, word: (value) => value },
   };
   const textOf = (row: FindingRow) =>
-    [row.id, row.fingerprint, plain(headlineOfRow(row)), row.story, ...row.workloads, ...row.faults.flatMap((fault) => [fault.function, fault.file, fault.text]), ...(row.log ?? [])].join(' ').toLowerCase();
+    [row.id, row.fingerprint, plain(headlineOfRow(row)), row.story, ...row.workloads, ...faultsOf(row).flatMap((fault) => [fault.function, fault.file, fault.text]), ...(row.log ?? [])].join(' ').toLowerCase();
   const texts = $derived(new Map(all.map((row) => [row, textOf(row)])));
 
   const filter = $derived(filterOf(route.query.get('q') ?? ''));
@@ -108,7 +109,7 @@
         <VirtualList items={lines} heightOf={(line) => (typeof line === 'string' ? 34 : 54)} label="Findings" cursor={current && cursor > 0 ? lines.indexOf(current) : 0}>
           {#snippet row(line: FindingRow | Standing)}
             {#if typeof line === 'string'}<h2><strong>{verdicts[line]}</strong> <span class="muted">{verdictMeanings[line]}</span></h2>
-            {:else}<Row finding={line} grouped current={line === current} picked={picked.has(line.id)} pick={() => pick(line.id)} />{/if}
+            {:else}<Row finding={line} current={line === current} picked={picked.has(line.id)} pick={() => pick(line.id)} />{/if}
           {/snippet}
         </VirtualList>
       {:else if all.length > 0}<p class="problem">No finding fits. <button onclick={() => route.adjust({})}>Show all {all.length}</button></p>

@@ -1,13 +1,14 @@
 <!-- The state of the campaign in one sentence, the findings to begin with, and what this rests on. -->
 <script lang="ts">
   import { api } from '../api/answers';
+  import Phrase from '../marks/phrase.svelte';
   import FindingCard from '../parts/finding_card.svelte';
   import Notices from '../parts/notices.svelte';
   import Running from '../parts/running.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
-  import { standingOf, verdictMeanings, verdicts, type Standing } from '../words/phrases';
+  import { marked, standingOf, verdictMeanings, verdicts, type Standing } from '../words/phrases';
   import { count, date, plural, span } from '../words/units';
 
   const answer = answerOf(api.overview);
@@ -22,8 +23,10 @@
   const first = $derived(groups[0]?.rows[0]);
   const confirmed = $derived(overview?.verdicts.confirmed ?? 0);
   const plausible = $derived(overview?.verdicts.plausible ?? 0);
+  const damage = $derived(overview?.damage ?? []);
   const verdict = $derived(
     confirmed > 0 ? `${plural(confirmed, 'short trigger')} ${confirmed === 1 ? 'keeps' : 'keep'} ${overview?.project} down long after ${confirmed === 1 ? 'it is' : 'they are'} over`
+    : damage.length > 0 ? `${overview?.project} does not come back after ${plural(damage.length, 'trigger')}; no metastable failure is confirmed`
     : plausible > 0 ? `${plural(plausible, 'cycle')} may keep ${overview?.project} down; none is confirmed yet`
     : `No metastable failure was found in ${overview?.project}`);
   const basis = $derived(overview ? [
@@ -44,10 +47,17 @@
     {#each groups as group (group.standing)}
       <section>
         <header><h2>{verdicts[group.standing]}</h2><span class="muted">{verdictMeanings[group.standing]}</span></header>
-        <FindingCard rows={group.rows.map((finding) => ({ finding }))} grouped />
+        <FindingCard rows={group.rows.map((finding) => ({ finding }))} />
       </section>
     {/each}
     {#if groups.length > 0}<p class="all"><a href={href('findings')}>All {plural(list.value?.findings.length ?? 0, 'finding')}</a></p>{/if}
+    {#if damage.length > 0}
+      <section>
+        <header><h2>Damage</h2><span class="muted">the system does not come back, though nothing sustains its failure</span></header>
+        <ul class="card">{#each damage as one, i (i)}<li><Phrase phrase={marked(one.words)} /></li>{/each}</ul>
+        <p class="all"><a href={href('runs', { of: 'soaks' })}>The soak trials, with their output</a></p>
+      </section>
+    {/if}
     <div class="two">
       <section>
         <h2>What this rests on</h2>
@@ -74,6 +84,8 @@
   h2 { margin-bottom: 8px; }
   header { display: flex; align-items: baseline; gap: 10px; }
   .all { margin-top: 10px; }
+  li { padding: 8px 12px; overflow-wrap: anywhere; }
+  li + li { border-top: 1px solid var(--line); }
   .two { display: grid; grid-template-columns: 1fr 1fr; gap: 48px; }
   dl > div { display: grid; grid-template-columns: 1fr auto; padding: 7px 0; border-bottom: 1px solid var(--line); }
   dl + p { margin-top: 10px; }

@@ -7,8 +7,8 @@
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
   import { filterOf } from '../words/filter';
-  import { plain } from '../words/phrases';
-  import { doseText, faultPhrase, settingsText, trialId, triggerOf } from '../words/runs';
+  import { placeOf, plain } from '../words/phrases';
+  import { doseText, faultPhrase, healthText, outcomeOf, settingsText, triggerOf } from '../words/runs';
   import { count, plural, span } from '../words/units';
 
   const runs = answerOf(api.runs);
@@ -22,12 +22,13 @@
   // What went wrong first.
   const sortedRuns = $derived([...(runs.value?.runs ?? [])].sort((a, b) => Number(unusual(b.ending)) - Number(unusual(a.ending))));
   const shownRuns = $derived(sortedRuns.filter((run) => filter(runTexts.get(run) ?? '')));
+  const knockedOut = (trial: Trial) => (trial.knocked_out ?? []).map(placeOf).join(', ');
   const interesting = ['stayed', 'does not come back', 'undecided', 'recovered', 'not made'];
   const sortedTrials = $derived([...(trials.value?.trials ?? [])].sort((a, b) => interesting.indexOf(a.outcome) - interesting.indexOf(b.outcome) || (b.recovery_ms ?? 0) - (a.recovery_ms ?? 0)));
-  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.outcome} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
+  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.outcome} ${outcomeOf(trial)} ${trial.role} ${trial.id} ${knockedOut(trial)} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
   const length = $derived(soaking ? shownTrials.length : shownRuns.length);
   const runLink = (run: Run) => href(`runs/${run.id}`);
-  const trialLink = (trial: Trial) => href(`trials/${trialId(trial)}`);
+  const trialLink = (trial: Trial) => href(`trials/${trial.id}`);
   const open = () => {
     const run = shownRuns[cursor], trial = shownTrials[cursor];
     if (soaking && trial) route.go(trialLink(trial));
@@ -56,13 +57,15 @@
   </header>
   {#if soaking ? trials.problem : runs.problem}<p class="problem">{soaking ? trials.problem : runs.problem}</p>
   {:else if soaking && trials.value}
-    <div class="row trial head"><span>Outcome</span><span>Trigger</span><span>Soak</span><span class="number">Back after</span></div>
+    <div class="row trial head"><span>Outcome</span><span>Role</span><span>Trigger</span><span>Soak</span><span class="number">Health</span><span class="number">Back after</span></div>
     <VirtualList items={shownTrials} heightOf={() => 32} label="Soak trials" {cursor}>
       {#snippet row(trial: Trial, i: number)}
         <a class="row trial" class:current={i === cursor} href={trialLink(trial)}>
-          <span class:accent={trial.outcome === 'stayed'} class:muted={!unusual(trial.outcome)}>{trial.outcome}</span>
-          <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /></span>
+          <span class:accent={trial.outcome === 'stayed'} class:muted={!unusual(trial.outcome)}>{outcomeOf(trial)}</span>
+          <span class="muted">{trial.role}</span>
+          <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} />{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
           <span class="cut muted">{trial.soak} {settingsText(trial.settings)}</span>
+          <span class="number" class:accent={trial.health?.back === false}>{healthText(trial)}</span>
           <span class="number">{trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
         </a>
       {/snippet}
@@ -93,7 +96,7 @@
   nav a { padding: 3px 10px; border-radius: 6px; text-decoration: none; white-space: nowrap; }
   nav a[aria-current='true'] { background: var(--hover); font-weight: 550; }
   .row { display: grid; grid-template-columns: 96px minmax(0, 3fr) minmax(0, 4fr) 210px 70px; align-items: center; gap: 16px; height: 32px; padding: 0 24px; border-bottom: 1px solid var(--line); text-decoration: none; }
-  .trial { grid-template-columns: 150px minmax(0, 5fr) minmax(0, 2fr) 100px; }
+  .trial { grid-template-columns: 150px 70px minmax(0, 5fr) minmax(0, 2fr) 120px 100px; }
   a.row:hover, .current { background: var(--hover); }
   .current { box-shadow: inset 3px 0 var(--text); }
   .head { flex: none; color: var(--muted); overflow: hidden; scrollbar-gutter: stable; }  /* As wide as the rows, which have a scroll bar beside them. */

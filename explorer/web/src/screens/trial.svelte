@@ -1,4 +1,4 @@
-<!-- One soak trial. -->
+<!-- One soak trial, with all that a reader needs to check its verdict. -->
 <script lang="ts">
   import { api } from '../api/answers';
   import SoakTimeline from '../finding/soak_timeline.svelte';
@@ -7,15 +7,20 @@
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
-  import { settingsText, trialId, triggerOf } from '../words/runs';
-  import { span } from '../words/units';
+  import { capital, phraseOf, placeOf } from '../words/phrases';
+  import { settingsText, triggerOf } from '../words/runs';
+  import { rate, span } from '../words/units';
 
   let { id }: { id: string } = $props();
   const answer = answerOf(api.trials);
-  const trial = $derived(answer.value?.trials.find((one) => trialId(one) === id));
+  const trial = $derived(answer.value?.trials.find((one) => one.id === id));
   const faultOf = (site: string) => answer.value?.sites[site];
   const ends: Record<string, string> = {
-    recovered: 'and the system recovered', stayed: 'and the system does not recover', 'does not come back': 'and the system does not come back', undecided: 'and it was not decided', 'not made': 'was never made: the fault was not reached',
+    recovered: 'and the system recovered', stayed: 'and the system does not recover', 'does not come back': 'and the system does not come back', undecided: 'and it was not decided', 'not made': 'and the trial was not made',
+  };
+  const roles: Record<string, string> = {
+    sweep: 'it looks for an outage', confirm: 'it repeats the trigger of an outage', control: 'it watches a system without a trigger',
+    'knock-out': 'it repeats the trigger while suspects cannot occur', bisect: 'it tries another length of the trigger',
   };
   useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs', { of: 'soaks' })) }]);
 </script>
@@ -24,15 +29,32 @@
 {:else if trial && answer.value}
   <article class="page">
     <p class="muted"><a href={href('runs', { of: 'soaks' })}>Soak trials</a></p>
-    <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {ends[trial.outcome]}</h1>
+    <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {trial.void ? 'and the trial is void' : trial.settled ? 'and the system settled in another state' : ends[trial.outcome]}</h1>
     <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}; {trial.fresh ? 'started for this trial' : 'already running'}.
-      {#if trial.outcome === 'recovered'}All rates were back in their baseline range after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}Watched for {span(trial.watched_ms)} after the trigger.{/if} {trial.note ?? ''}</p>
+      {#if trial.outcome === 'recovered'}The service was as before after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}Watched for {span(trial.watched_ms)} after the trigger.{/if}</p>
+    <dl>
+      <dt>Role</dt><dd>{trial.role}: {roles[trial.role]}</dd>
+      {#if trial.knocked_out?.length}
+        <dt>Knocked out</dt>
+        <dd>{#each trial.knocked_out as fault, i (i)}<p><a href={href(`sites/${fault.site}`)}><Phrase phrase={capital(phraseOf(fault))} /></a> <span class="muted">{placeOf(fault)}</span> <code>{fault.text}</code></p>{/each}</dd>
+      {/if}
+      {#if trial.health}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it is not back'}</dd>{/if}
+      {#if trial.settled}<dt>Settled</dt><dd>The service is as before, but other rates stay changed. That is no outage.</dd>{/if}
+      {#if trial.void}<dt>Void</dt><dd>It says nothing about the system, and is made again.</dd>{/if}
+      {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}
+    </dl>
     {#if trial.timeline}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} {faultOf} /></section>{/if}
     <FaultList faults={(trial.persists ?? []).map(faultOf)} skip={0} />
+    {#if trial.output}<section><h2>End of its output</h2><!-- svelte-ignore a11y_no_noninteractive_tabindex --><pre class="card" tabindex="0">{trial.output}</pre></section>{/if}
   </article>
 {/if}
 
 <style>
   .lead { margin-top: 6px; font-size: 14px; }
   section { margin: 24px 0 12px; }
+  h2 { margin-bottom: 8px; }
+  dl { display: grid; grid-template-columns: 100px minmax(0, 1fr); gap: 4px 16px; margin: 16px 0; }
+  dt { color: var(--muted); }
+  .note, pre { white-space: pre-wrap; overflow-wrap: anywhere; }
+  pre { padding: 12px; max-height: 420px; overflow: auto; }
 </style>

@@ -1,6 +1,6 @@
 // phrases.ts — faults and findings in sentences. Names from the program are parts of their own, so that they can be set as code.
-import type { EdgeType, Fault, FindingRow, Kind, Soak, Status, Timeline, Triage, Trigger, Verdict } from '../api/answers';
-import { capitalised, rate, span } from './units';
+import type { EdgeType, Fault, FindingRow, Kind, Status, Timeline, Triage, Trigger, Verdict } from '../api/answers';
+import { capitalised, span } from './units';
 
 export type Part = string | { code: string; title?: string };
 export type Phrase = Part[];
@@ -79,9 +79,9 @@ export function triggerPhrase(trigger: Trigger, fault: Fault | undefined): Phras
   return [`${span(trigger.ms)} of ${during[kind]} `, fault ? code(fault) : { code: trigger.site ?? '?' }];
 }
 
-// The finding in one sentence.
-export function headline(faults: Fault[], verdict: Verdict, trigger?: Trigger, triggerFault?: Fault): Phrase {
-  if (verdict === 'confirmed' && trigger) return capital([...triggerPhrase(trigger, triggerFault), ', and the system does not recover']);
+// The finding in one sentence. `title`: the server's, of a confirmed outage.
+export function headline(faults: Fault[], verdict: Verdict, title?: string): Phrase {
+  if (title) return marked(title);
   const delayed = faults.filter((fault) => fault.kind === 'delay');
   const errors = faults.filter((fault) => fault.kind !== 'delay');
   const first = delayed[0] ?? errors[0];
@@ -107,11 +107,8 @@ export function capital(phrase: Phrase): Phrase {
 }
 
 export function headlineOfRow(row: FindingRow): Phrase {
-  return headline(row.faults, row.verdict, row.soak?.trigger, row.soak?.fault);
+  return headline(row.faults, row.verdict, row.soak?.title);
 }
-
-// Where all around it were made to happen, the trigger tells enough.
-export const shortHeadline = (row: FindingRow): Phrase => (row.soak ? capital(triggerPhrase(row.soak.trigger, row.soak.fault)) : headlineOfRow(row));
 
 // The server's sentences mark code with `backquotes`.
 export const marked = (text: string): Phrase => text.split('`').map((part, i) => (i % 2 === 0 ? part : { code: part }));
@@ -124,20 +121,4 @@ export function riseOf(timeline: Timeline, perSecond: number[]): { before: numbe
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
   const [begin = 0, end = 0] = timeline.trigger;
   return { before: mean(perSecond.slice(0, begin)), after: mean(perSecond.slice(perSecond.length - Math.floor((perSecond.length - end) / 3))) };
-}
-
-const happens: Record<Kind, string> = {
-  delay: 'turns', throw: 'throws', error_return: 'returns an error', library_error: 'gets an error from a library', negation: 'gets this answer', detector: 'finds this',
-};
-
-// What still happens long after the trigger.
-export function aftermath(soak: Soak, faultOf: (site: string) => Fault | undefined): Phrase {
-  const strongest = soak.timeline.rates.find((one) => one.site !== null);
-  const fault = strongest?.site ? faultOf(strongest.site) : undefined;
-  if (!strongest || !fault) return [];
-  const { before, after } = riseOf(soak.timeline, strongest.per_second);
-  const watched = (strongest.per_second.length - (soak.timeline.trigger[1] ?? 0)) * soak.timeline.window_ms;
-  const often = (value: number) => (value < 0.05 ? 'never' : `${rate(value)} times`);
-  return [`${span(watched)} after the trigger was over, `, code(fault), ` still ${happens[fault.kind]} `, ...(isCall(fault) || fault.kind === 'negation' || fault.kind === 'detector' ? ['(', { code: fault.text ?? '' }, ') '] : []),
-    `${often(after)} a second. Before the trigger: ${often(before)}.`];
 }

@@ -1,7 +1,7 @@
 // runs.ts — runs and soak trials in words.
 import type { Fault, Run, Trial } from '../api/answers';
 import { capital, phraseOf, triggerPhrase, type Phrase } from './phrases';
-import { span } from './units';
+import { rate, span } from './units';
 
 export const faultPhrase = (run: Run, sites: Record<string, Fault>): Phrase => {
   const fault = run.fault ? sites[run.fault] : undefined;
@@ -20,13 +20,10 @@ export const triggerOf = (trial: Trial, sites: Record<string, Fault>): Phrase =>
 
 export const settingsText = (settings: Record<string, string>): string => Object.entries(settings).map(([name, value]) => `${name} ${value}`).join(', ');
 
-// In addresses: the same trial has the same name when others come before it.
-export function trialId(trial: Trial): string {
-  const { soak, settings, trigger, fresh, repeat } = trial;
-  let hash = 0x811c9dc5;
-  for (const letter of JSON.stringify([soak, settings, trigger.site, trigger.kind, trigger.event, trigger.process, trigger.ms, fresh, repeat])) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
-  return (hash >>> 0).toString(16).padStart(8, '0');
-}
+// "void" and "settled" say more than the outcomes that they belong to.
+export const outcomeOf = (trial: Trial): string => (trial.void ? 'void' : trial.settled ? 'settled' : trial.outcome);
+
+export const healthText = ({ health }: Trial): string => (health ? `${rate(health.before)} → ${rate(health.after)}` : '');
 
 const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll(`'`, `'\\''`)}'`);
 
