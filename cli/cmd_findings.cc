@@ -15,6 +15,7 @@
 #include "report/account.h"
 #include "report/fold.h"
 #include "report/json.h"
+#include "report/log_text.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/verdict.h"
@@ -53,10 +54,10 @@ std::string Line(const campaign::Analysis& analysis, const model::Cluster& clust
   const std::string ways =
       verbose && cluster.cycles.size() > 1 ? fmt::format("  (+{} other cycles)", cluster.cycles.size() - 1) : "";
   if (cluster.confirmation) {
-    const report::Account account =
-        report::AccountOf(analysis.catalogue, analysis.findings.confirmations[*cluster.confirmation]);
-    return fmt::format("{}  {:<9}  {}{}\n{:<27}{}\n", cluster.id, StatusOf(first), account.title, ways, "",
-                       account.Paragraph());
+    const model::Confirmation& outage = analysis.findings.confirmations[*cluster.confirmation];
+    const report::Account account = report::AccountOf(analysis.catalogue, outage);
+    return fmt::format("{}  {:<9}  {}{}\n{:<27}In {}: {}\n", cluster.id, StatusOf(first), account.title, ways, "",
+                       report::OneLine(report::NameOf(outage.setup)), account.Paragraph());
   }
   std::string text = fmt::format("{}  {:<9}  {}{}\n", cluster.id, StatusOf(first),
                                  report::Arrows(analysis.catalogue, analysis.findings, first), ways);

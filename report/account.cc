@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cstddef>
 #include <string_view>
 
@@ -21,14 +22,14 @@ using model::Confirmation;
 constexpr size_t kNamed = 3;  // Functions in one sentence.
 
 std::string Capital(std::string text) {
-  if (!text.empty() && text.front() >= 'a' && text.front() <= 'z') text.front() -= 'a' - 'A';
+  if (!text.empty()) text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
   return text;
 }
 
-// "a", "a and b", "a, b and c", "a, b, c and 2 more".
+// "a", "a and b", "a, b and c", "a, b, c and 2 other functions".
 std::string Enumerate(std::vector<std::string> names) {
   if (names.size() > kNamed) {
-    names[kNamed] = fmt::format("{} more", names.size() - kNamed);
+    names[kNamed] = Counted(names.size() - kNamed, "other function");
     names.resize(kNamed + 1);
   }
   std::string text;
@@ -86,8 +87,8 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
                        condition.noun, condition.cannot, StayedDown(line),
                        open ? " Further knock-outs are still to be made; `csnake soak` makes them." : "");
   }
-  if (outage.earlier) return "Its trials are from a release that made no knock-outs, so no line is named as its cause.";
   if (open) return "The knock-outs that name the line to repair are still to be made; `csnake soak` makes them.";
+  if (outage.earlier) return "Its trials are from a release that made no knock-outs, so its cause is not known.";
   if (outage.knock_outs == 0) return "No suspect could be knocked out, so its cause is not known.";
   return Counted(static_cast<size_t>(outage.knock_outs), "knock-out") +
          " did not prevent it, so its cause is not known.";
@@ -168,7 +169,7 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
       .lasting_title = Title(catalogue, outage, true),
       .symptom = Symptom(catalogue, outage),
       .cause = Cause(catalogue, outage),
-      .systems = fmt::format("In {}, {} of {} fresh systems stayed down with the trigger{}, and {} of {} without it.",
+      .systems = fmt::format("In {}: {} of {} fresh systems stayed down with the trigger{}, and {} of {} without it.",
                              Words(NameOf(outage.setup)), outage.with, outage.with_of,
                              TriggerPlace(catalogue, outage.trigger), outage.without, outage.without_of),
       .tipping_point = TippingPoint(outage)};

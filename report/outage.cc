@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "report/account.h"
-#include "report/internal/characters.h"
+#include "report/internal/outage_phrase.h"
 #include "report/log_text.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -42,7 +42,9 @@ std::string Log(const model::Confirmation& outage, bool whole) {
 // Unless all is asked for, it has the health and the rates that the text names.
 std::string Timeline(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width, bool whole) {
   const auto name = [&](const model::RateLine& rate) {
-    return rate.fault ? OneLine(DescribeEffect(catalogue, *rate.fault)) : std::string("health");
+    if (!rate.fault) return std::string("health");
+    if (!model::IsError(rate.fault->kind)) return OneLine(DescribeEffect(catalogue, *rate.fault));
+    return "the " + ConditionOf(catalogue, *rate.fault).Name();
   };
   return DrawTimeline(whole ? outage.course : LeadingCourse(outage, kListed), name, width);
 }

@@ -37,8 +37,11 @@ std::string Callers(const model::Catalogue& catalogue, const model::Rate& rate) 
   std::string text, last = Code(StepOf(catalogue, rate.fault).who);
   for (const model::FunctionId caller : rate.callers) {
     const std::string name = FunctionPhrase(catalogue, caller);
-    if (catalogue.Find(caller) == nullptr || name == last) continue;
-    text += (text.empty() ? ", called by " : " from ") + name;
+    const model::Function* function = catalogue.Find(caller);
+    if (function == nullptr || name == last) continue;
+    // A lambda may run in another thread than the function whose name it goes by.
+    text += fmt::format("{} {}{}", text.empty() ? ", called by" : " from",
+                        function->name.contains("::lambda") ? "a lambda of " : "", name);
     last = name;
   }
   return text;

@@ -49,6 +49,12 @@ class Stored(unittest.TestCase):
                          [4, 1, 32, 64, 24])
         self.assertEqual(status["findings"], {"confirmed": 1, "plausible": 1})
 
+    def test_a_stored_outage_and_each_of_its_trials_can_be_shown(self):
+        self.assertIn("the error at src/shop.cc:55", output(self.project, "show", CONFIRMED))
+        trials = [one for one in documents(output(self.project, "runs", "--json")) if "soak" in one]
+        self.assertEqual(len({trial["id"] for trial in trials}), len(trials))
+        self.assertEqual(json.loads(output(self.project, "runs", "--trial", trials[-1]["id"], "--json")), trials[-1])
+
     def test_a_copy_that_today_s_program_wrote_has_the_same_findings(self):
         original = self.project
         self.project = stored_project(original.parent / "copy")

@@ -76,6 +76,8 @@ TEST_F(OutageTest, TheLineIsNamedByWhatItChecks) {
 }
 
 TEST_F(OutageTest, ALineIsNotBlamedForMoreThanTheTrialsShowed) {
+  sample().catalogue.functions.at(outage().work.front().callers.front()).name += "::lambda1";
+  EXPECT_TRUE(Has(account().round, "called by a lambda of `NameNode::MarkDead`"));
   outage().prevented_by.front().with = 1;
   outage().prevented_by.front().keeps_firing = false;
   EXPECT_TRUE(Has(account().title, "starts the outage"));
@@ -110,7 +112,7 @@ TEST_F(OutageTest, WithoutAKnockOutThatPreventsItNoLineIsBlamed) {
 
 TEST_F(OutageTest, AnOutageOfAnEarlierReleaseIsToldFromItsCourse) {
   sample() = OutageOf(0);
-  for (const char* part : {"with health at 6", "a release that made no knock-outs", "the error at src/data_node.cc:72",
+  for (const char* part : {"with health at 6", "`csnake soak` makes them", "the error at src/data_node.cc:72",
                            "times a second (none before)", "`NameNode::ApplyReport` at src/name_node.cc:168 has more"})
     EXPECT_TRUE(Has(Told(), part));
 }
