@@ -22,7 +22,7 @@ namespace {
 
 constexpr size_t kWidth = 100;
 constexpr std::string_view kLine = "The time-out at src/name_node_monitor.cc:13 keeps the outage going";
-constexpr std::string_view kBystander = "IsStale";
+constexpr std::string_view kBystander = "src/replication_manager.cc";
 
 testing::AssertionResult Has(std::string_view text, std::string_view part) {
   return testing::AssertionResult(text.contains(part)) << "looked for \"" << part << "\" in:\n" << text;
@@ -142,7 +142,7 @@ TEST_F(OutageTest, EveryReportStandsAtTheLineToRepair) {
   ASSERT_EQ(flow.size(), 5U) << "the trigger, the line, two calls and the work";
   EXPECT_EQ(flow[2]["location"]["physicalLocation"]["artifactLocation"]["uri"], "src/nodes.cc");
   EXPECT_EQ(result["codeFlows"].size(), 2U) << "the stitched cycle is the second";
-  for (const std::string& text : {ToHtml(subject), ToSummary(subject)}) EXPECT_FALSE(Has(text, kBystander));
+  for (const std::string& text : {ToHtml(subject), ToSummary(subject)}) EXPECT_FALSE(Has(text, "IsStale"));
   EXPECT_EQ(nlohmann::json::parse(ToCodeQuality(subject))[0]["location"]["lines"]["begin"], 13);
   EXPECT_TRUE(Has(ToAnnotations(subject), "::error file=src/name_node_monitor.cc,line=13,"));
   EXPECT_TRUE(Has(ToJunit(subject), R"(file="src/name_node_monitor.cc" line="13")"));
