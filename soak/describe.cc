@@ -37,12 +37,23 @@ std::vector<model::FunctionId> CallersOf(const Measures& measures, const model::
   return callers;
 }
 
+// Time in a loop may be work or waiting. A client's loop that waits longer in each iteration does no more work, so the
+// extra iterations count at most with what one took in health.
+double ExtraTime(const Measures& measures, const Series& loop, Span late) {
+  const double usual = measures.Rate(loop, measures.before()), before = measures.Occupancy(loop, measures.before());
+  const double more = std::max(0.0, measures.Occupancy(loop, late) - before);
+  if (usual > 0) return std::clamp((measures.Rate(loop, late) / usual - 1) * before, 0.0, more);
+  // An iteration is timed when it ends. One that outlasted all the looks at rest shows a thread that waited for work.
+  const auto since = std::span(loop.time_us).subspan(std::min(loop.time_us.size(), measures.before().end));
+  const auto first = std::ranges::find_if(since, [](uint64_t time_us) { return time_us > 0; });
+  return first != since.end() && std::cmp_greater(*first, measures.Length(measures.before()) / 1000) ? 0 : more;
+}
+
 model::Rate RateOf(const Measures& measures, const Series& series, Span late) {
-  const bool work = IsWork(series.fault);
   return {.fault = series.fault,
           .per_second = measures.Rate(series, late),
           .usual = measures.Usual(series),
-          .more_time = work ? measures.Occupancy(series, late) - measures.Occupancy(series, measures.before()) : 0,
+          .more_time = IsWork(series.fault) ? ExtraTime(measures, series, late) : 0,
           .callers = CallersOf(measures, series.fault)};
 }
 
@@ -73,7 +84,7 @@ Some Persisting(const Measures& measures, Some risen, Span late) {
   std::ranges::stable_sort(risen, {}, [&](const Series* series) {
     if (!IsWork(series->fault))
       return std::tuple(!IsExplicit(series->fault, series->role) ? 2 : ChecksTime(series->role) ? 0 : 1, 0.0);
-    return std::tuple(3, measures.Occupancy(*series, measures.before()) - measures.Occupancy(*series, late));
+    return std::tuple(3, -ExtraTime(measures, *series, late));
   });
   return risen;
 }

@@ -115,6 +115,16 @@ class Searching {
         suspects_.push_back({fault, Rank::kEnded});
     }
     std::ranges::stable_sort(suspects_, {}, [](const Suspect& one) { return std::pair(one.rank, !one.has_setting); });
+    // `if (!Wait(deadline)) return kTimedOut;` has two fault points, and one knock-out will do.
+    const std::vector<Suspect> all = suspects_;
+    std::erase_if(suspects_, [&](const Suspect& one) {
+      const model::Site& site = *catalogue.Find(one.fault.site);
+      return site.kind == model::Kind::kNegation && std::ranges::any_of(all, [&](const Suspect& other) {
+               const model::Site& error = *catalogue.Find(other.fault.site);
+               return !model::HasOutcomes(error.kind) && other.rank == one.rank && error.function == site.function &&
+                      error.line == site.line;
+             });
+    });
   }
 
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {

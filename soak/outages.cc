@@ -22,6 +22,12 @@ constexpr Rule kDamageRule{.stays = 1, .recoveries = 1, .controls = 1, .lost_sta
 
 std::string FirstLine(const std::string& text) { return text.substr(0, text.find('\n')); }
 
+State StateOf(Answer answer) {
+  if (answer == Answer::kOpen) return State::kUnconfirmed;
+  if (answer == Answer::kConfirmed) return State::kConfirmed;
+  return answer == Answer::kUnclear ? State::kUnclear : State::kRefuted;  // A lost process is a candidate of its own.
+}
+
 class Finder {
  public:
   Finder(const model::Catalogue& catalogue, const Trials& trials, std::span<const Fault> first)
@@ -104,7 +110,8 @@ class Finder {
       outage.state = State::kDamage;
       outage.why = "it stays down, but only after a forced internal error, which may be an impossible state";
     } else if (std::ranges::none_of(outage.seen, [](const Trial* one) { return HasExtraWork(*one); })) {
-      Damaged(FirstLine(outage.seen.front()->note) + ", and no loop has more to do than before", outage);
+      if (HasSeries(outage.trigger) || !AskShorter(outage))
+        Damaged(FirstLine(outage.seen.front()->note) + ", and no loop has more to do than before", outage);
     } else if (HasSeries(outage.trigger) || !AskShorter(outage)) {
       ConfirmAtSomeLength(outage);
     }
@@ -117,12 +124,13 @@ class Finder {
     outage.missing = outage.series.missing;
     outage.why = std::move(why);
     outage.state = State::kDamage;
-    // A process that was lost once is never excused by a system that keeps it.
-    if (outage.series.answer == Answer::kRefuted && outage.seen.front()->outcome != Outcome::kDown)
-      outage.state = State::kRefuted;
-    if (outage.series.failed_controls == 0 || outage.series.answer == Answer::kConfirmed) return;
-    outage.state = outage.series.answer == Answer::kOpen ? State::kUnconfirmed : State::kUnclear;
-    outage.why = outage.series.why;
+    const Series& series = outage.series;
+    if (series.answer == Answer::kConfirmed) return;
+    // A lost process is never excused by a system that keeps it. Anything else may have come with the system's age.
+    if (series.failed_controls == 0 && (outage.seen.front()->outcome == Outcome::kDown || !series.stayed.empty()))
+      return;
+    outage.state = StateOf(series.answer);
+    outage.why = series.why;
   }
 
   // Each second of a trigger costs a confirmation minutes, so the short lengths of a sweep are tried first.
@@ -162,11 +170,7 @@ class Finder {
     if (outage.series.answer == Answer::kRefuted && length_ns > 0 && std::cmp_less(lengths.size(), kSeriesMax) &&
         (length_ns < kStallNs[0] || !outage.series.stayed.empty()))
       at(2 * length_ns);
-    const Answer answer = outage.series.answer;
-    outage.state = answer == Answer::kOpen        ? State::kUnconfirmed
-                   : answer == Answer::kConfirmed ? State::kConfirmed
-                   : answer == Answer::kUnclear   ? State::kUnclear
-                                                  : State::kRefuted;  // The lost process is a candidate of its own.
+    outage.state = StateOf(outage.series.answer);
     outage.missing = outage.series.missing;
     outage.why = outage.series.why;
   }
