@@ -1,11 +1,10 @@
 #include "soak/conclusions.h"
 
 #include <algorithm>
-#include <deque>
-#include <map>
 #include <optional>
 #include <set>
 
+#include "soak/calls.h"
 #include "soak/log_lines.h"
 #include "soak/outages.h"
 #include "soak/signs.h"
@@ -68,28 +67,9 @@ std::vector<Fault> PersistsOf(const Series& series) {
 // from `from`, which ends where the work is handed to another thread or process.
 std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vector<Rate>& rates, FunctionId from,
                                FunctionId to) {
-  std::multimap<FunctionId, FunctionId> calls;
-  for (const Rate& rate : rates) {
-    const model::Site* site = catalogue.Find(rate.fault.site);
-    FunctionId callee = site != nullptr ? site->function : FunctionId{};
-    for (const FunctionId caller : rate.callers) {
-      if (callee) calls.emplace(caller, callee);
-      callee = caller;
-    }
-  }
-  std::map<FunctionId, std::vector<FunctionId>> paths{{from, {from}}};
-  std::vector<FunctionId> longest{from};
-  for (std::deque open{from}; !open.empty(); open.pop_front()) {
-    const std::vector<FunctionId> path = paths.at(open.front());
-    if (open.front() == to) return path;
-    if (path.size() > longest.size()) longest = path;
-    for (auto [call, end] = calls.equal_range(open.front()); call != end; ++call)
-      if (const auto [at, is_new] = paths.try_emplace(call->second, path); is_new) {
-        at->second.push_back(call->second);
-        open.push_back(call->second);
-      }
-  }
-  return longest;
+  const auto paths = PathsFrom(catalogue, rates, from);
+  if (paths.contains(to)) return paths.at(to);
+  return std::ranges::max_element(paths, {}, [](const auto& path) { return path.second.size(); })->second;
 }
 
 void AddRates(const model::Catalogue& catalogue, const Series& series, model::Confirmation& outage) {

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "model/knock_out.h"
+#include "soak/calls.h"
 #include "soak/signs.h"
 
 namespace csnake::soak {
@@ -30,7 +31,7 @@ struct Suspect {
   Rank rank = Rank::kOther;
   State state = State::kUntried;
   int prevented = 0;
-  bool has_setting = false;
+  const model::Site* site = nullptr;
 };
 
 bool HasSetting(const model::Catalogue& catalogue, const model::Formula& formula) {
@@ -54,12 +55,58 @@ Rank RankOf(const Fault& fault, const model::Role& role) {
   return ChecksTime(role) ? Rank::kTimeOut : Rank::kError;
 }
 
+// In the order in which they arose: a cause comes before its effects.
+std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& series) {
+  const std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
+  std::vector<Fault> arose = InMost(series.stayed, &Trial::rose);
+  arose.insert(arose.end(), persists.begin(), persists.end());
+  std::set<Fault> left_out;
+  for (const Fault& fault : InMost(series.controls, &Trial::rose)) left_out.insert(fault);
+  std::vector<Suspect> suspects;
+  for (const Fault& fault : arose) {
+    const model::Site* site = catalogue.Find(fault.site);
+    if (IsWork(fault) || site == nullptr || !model::CanBeKnockedOut(*site) || !left_out.insert(fault).second) continue;
+    const Rank rank = RankOf(fault, site->role);
+    const bool keeps_firing = std::ranges::count(persists, fault) > 0;
+    if (keeps_firing || rank != Rank::kOther)
+      suspects.push_back({.fault = fault, .rank = keeps_firing ? rank : Rank::kEnded, .site = site});
+  }
+  return suspects;
+}
+
+// By rank. Within one, a time-out comes before the callers that only pass it on, and a setting before other values.
+std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series) {
+  const std::vector<Suspect> all = Arisen(catalogue, series);
+  std::vector<Suspect> suspects;
+  std::map<Fault, std::tuple<Rank, bool, bool>> places;
+  for (const Suspect& one : all) {
+    const auto any = [&](const auto& test) {
+      return std::ranges::any_of(all,
+                                 [&](const Suspect& other) { return other.rank == one.rank && test(*other.site); });
+    };
+    const model::Site& site = *one.site;
+    // `if (!Wait(deadline)) return kTimedOut;` has two fault points, and one knock-out will do.
+    if (site.kind == model::Kind::kNegation && any([&](const model::Site& other) {
+          return !model::HasOutcomes(other.kind) && other.function == site.function && other.line == site.line;
+        }))
+      continue;
+    const auto callees = PathsFrom(catalogue, series.stayed.front()->rates, site.function);
+    const bool passes_on = site.role.checks == model::Checks::kWait && any([&](const model::Site& other) {
+                             return other.function != site.function && callees.contains(other.function);
+                           });
+    places[one.fault] = {one.rank, passes_on, !HasSetting(catalogue, site)};
+    suspects.push_back(one);
+  }
+  std::ranges::stable_sort(suspects, {}, [&](const Suspect& one) { return places.at(one.fault); });
+  return suspects;
+}
+
 class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials)
       : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut},
-        trials_(trials) {
-    FindSuspects(catalogue, series);
+        trials_(trials),
+        suspects_(SuspectsOf(catalogue, series)) {
     const std::set<Fault> ordinary = OrdinaryFailures(trials);
     for (const Trial* trial : trials)
       if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
@@ -96,36 +143,6 @@ class Searching {
     int prevented = 0;
     int stayed = 0;
   };
-
-  // By rank, then those with a setting, then in the order in which they arose: a cause comes before its effects.
-  void FindSuspects(const model::Catalogue& catalogue, const Series& series) {
-    const std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
-    std::vector<Fault> arose = InMost(series.stayed, &Trial::rose);
-    arose.insert(arose.end(), persists.begin(), persists.end());
-    std::set<Fault> left_out;
-    for (const Fault& fault : InMost(series.controls, &Trial::rose)) left_out.insert(fault);
-    for (const Fault& fault : arose) {
-      const model::Site* site = catalogue.Find(fault.site);
-      if (IsWork(fault) || site == nullptr || !model::CanBeKnockedOut(*site) || !left_out.insert(fault).second)
-        continue;
-      const Rank rank = RankOf(fault, site->role);
-      if (std::ranges::count(persists, fault) > 0)
-        suspects_.push_back({.fault = fault, .rank = rank, .has_setting = HasSetting(catalogue, *site)});
-      else if (rank != Rank::kOther)
-        suspects_.push_back({fault, Rank::kEnded});
-    }
-    std::ranges::stable_sort(suspects_, {}, [](const Suspect& one) { return std::pair(one.rank, !one.has_setting); });
-    // `if (!Wait(deadline)) return kTimedOut;` has two fault points, and one knock-out will do.
-    const std::vector<Suspect> all = suspects_;
-    std::erase_if(suspects_, [&](const Suspect& one) {
-      const model::Site& site = *catalogue.Find(one.fault.site);
-      return site.kind == model::Kind::kNegation && std::ranges::any_of(all, [&](const Suspect& other) {
-               const model::Site& error = *catalogue.Find(other.fault.site);
-               return !model::HasOutcomes(error.kind) && other.rank == one.rank && error.function == site.function &&
-                      error.line == site.line;
-             });
-    });
-  }
 
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {
     Results& results = results_[trial.knocked_out];

@@ -20,6 +20,9 @@ set_tests_properties(scenario.incremental scenario.incremental.all scenario.soak
                      PROPERTIES LABELS scenario RUN_SERIAL ON TIMEOUT 3600
                      ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONDONTWRITEBYTECODE=1")
 set_tests_properties(scenario.incremental.all scenario.soak_reuse.verdicts PROPERTIES LABELS slow)
+add_test(NAME scenario.soak.tipping COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/soak.sh tipping)
+set_tests_properties(scenario.soak.tipping PROPERTIES LABELS slow TIMEOUT 900 RUN_SERIAL ON
+                     ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 # The whole history, on machines that others use as well.
 foreach(load idle processors disk)
   add_test(NAME scenario.history.${load} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/history.sh ${load})

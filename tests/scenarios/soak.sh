@@ -1,6 +1,6 @@
 #!/bin/bash
-# Soak trials on a small service whose clients ask again: a confirmed outage with its tipping point; kill -9 and resume; soaks that die,
-# are silent or have no hooks.
+# Soak trials on a small service whose clients ask again: a confirmed outage with its line to repair; kill -9 and resume; soaks
+# that die, end or stand still. `soak.sh tipping` also finds the tipping point.
 . "$(dirname "$0")/lib.sh"
 mkdir -p "$work/shop/src" && cd "$work/shop"
 cat >src/shop.cc <<'CODE'
@@ -89,23 +89,31 @@ serve=$(csnake sites list --kind delay | awk '/Serve/ { print $1; exit }')
 expect 3 "out of shelves" csnake soak --soak dies
 expect 3 "stands still" csnake soak --soak hangs
 expect 5 "no soak of csnake.yml matches" csnake soak --soak nosuch
-csnake soak --soak "patient|dies" --fault "$serve" --budget 20s >said
-grep -q -E 'came back (each time|in ([0-9]+) of \2 trials)' said || die "$(<said)"
+csnake soak --soak "patient|dies" --untriggered 1 >said
+grep -q 'came back each time' said || die "$(<said)"
 grep -q "no trials here: soak dies ended by itself" said || die "one that dies is not told: $(<said)"
 
 # Killed in the middle: nothing that ended is lost, nothing goes on running.
 csnake soak --soak hasty --fault "$serve" >/dev/null 2>&1 & soak=$!
-sleep 12; kill -9 $soak; wait $soak 2>/dev/null || true
+for _ in {1..120}; do csnake runs | grep -q '^stayed' && break; sleep 0.5; done
+kill -9 $soak; wait $soak 2>/dev/null || true
 for _ in {1..50}; do pgrep -f "$work/shop/shop|\./shop 6" >/dev/null || break; sleep 0.1; done
 ! pgrep -f "\./shop 6" >/dev/null || die "the system outlived csnake"
+expect 0 "health is not back" csnake runs
 
-csnake soak --soak hasty --fault "$serve" >said
-grep -q "3 of 3 fresh systems stayed down with the trigger.*, and 0 of 3 without it" said || die "not confirmed: $(<said)"
-grep -q "would have been survived" said || die "no tipping point: $(<said)"
+csnake soak --soak hasty --fault "$serve" --jobs 5 --until-confirmed >said
+grep -q "3 of 3 fresh systems stayed down" said || die "not confirmed: $(<said)"
+grep -q "^confirmed: The time-out at src/shop.cc:.* in .GiveUp" said || die "the time-out is not named: $(<said)"
+expect 0 "and 0 of them have another outcome" csnake soak --judge-again
+if [[ ${1:-} == tipping ]]; then
+  expect 0 "survived" csnake soak --soak hasty --fault "$serve"
+  expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(csnake cycles | cut -d ' ' -f 1 | head -n 1)"
+fi
 csnake cycles >cycles
 [[ $(head -n 1 cycles) == *confirmed* ]] || die "$(<cycles)"
 csnake cycles --json >json
 grep -q '"verdict":"confirmed"' json && grep -q '"with":"3/3","without":"0/3"' json || die "$(<json)"
+grep -q '"prevented_by":\[{[^]]*"with":"0/3","keeps_firing":true' json || die "$(<json)"
 expect 0 "^ trigger" csnake show "$(prints json | head -n 1)"
 expect 0 "trial 1 of 1: stayed" csnake repro "$(prints json | head -n 1)"
 expect 5 "no soak of csnake.yml matches" csnake soak --fresh --soak nosuch  # A typing error forgets nothing.
@@ -115,8 +123,18 @@ echo '{"schema": 1, "findings": []}' >nothing.json
 expect 0 "confirmed" csnake cycles --new-since nothing.json
 csnake baseline init >/dev/null
 expect 0 "No finding matches" csnake cycles --new-since csnake-baseline.json
-# An outage that no cycle explains is aimed at by its trigger: nothing else is tried.
-expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(prints json | head -n 1)"
-csnake soak --soak hasty --until-confirmed --json >json
-grep -q '"confirmed":\[{' json && ! grep -q '"left":0' json || die "it did not end at the confirmed failure: $(<json)"
 expect 5 "no soak reaches the chosen faults" csnake soak --soak patient --fresh --fault 0000000000000001
+
+# A load that ends by itself is no fault of a trigger, and a program that csnake.yml does not name counts all the same.
+cp shop hidden && mv shop "$work/shop.unused" && echo 'void Idle(volatile int* n) { while (*n) --*n; } int main() {}' >src/idle.cc
+csnake-c++ -O1 src/idle.cc -o idle
+cat >csnake.yml <<'CODE'
+version: 1
+project: {include: ["src/**"]}
+programs: [idle]
+soaks:
+  - {name: timed, run: [sh, -c, "./hidden 1 & sleep 9"], warmup: 0s, health: "ops/s: {number}"}
+CODE
+rm -r .csnake
+expect 3 "ended by itself (exit 0) before one trial was over" csnake soak
+expect 0 "Serve" csnake sites list
