@@ -23,6 +23,13 @@ model::Result<void> WriteNew(const std::string& path, const std::string& text) {
   return WriteFile(path, text);
 }
 
+std::string SoakLine(const SoakDraft& soak) {
+  if (soak.complete)
+    return fmt::format("A soak runs {} against {}: read the lines marked CHECK", soak.load.run[0],
+                       soak.servers[0].run[0]);
+  return "The soak is a draft in comments: complete it, since only a soak confirms a finding";
+}
+
 class InitCommand final : public Command {
  public:
   const char* name() const override { return "init"; }
@@ -48,13 +55,13 @@ class InitCommand final : public Command {
     std::string next;
     for (const std::string& command : scan->build) next += "  " + command + "\n";
     Print(fmt::format(
-        "{}, {}\nNext:\n{}  csnake doctor\nwritten: {}\n",
+        "{}, {}\n{}\nNext:\n{}  csnake doctor\nwritten: {}\n",
         scan->system.empty() ? "No build system that csnake knows" : scan->system,
         scan->tests.empty()
             ? "no tests found: name them in csnake.yml"
             : fmt::format("{} of tests",
                           scan->tests.size() == 1 ? "one entry" : fmt::format("{} entries", scan->tests.size())),
-        next, path));
+        SoakLine(scan->soak), next, path));
     return kPass;
   }
 

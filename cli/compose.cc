@@ -1,6 +1,10 @@
 // The text of a first csnake.yml.
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cctype>
+#include <ranges>
+
 #include "cli/project_scan.h"
 
 namespace csnake::cli {
@@ -39,15 +43,52 @@ std::string Entry(const config::Test& test) {
   return "  - {" + text + "}\n";
 }
 
+// A line break in the name of a file would end a comment.
+std::string Comment(const std::string& indent, std::string text) {
+  std::ranges::replace_if(text, [](char c) { return std::iscntrl(static_cast<unsigned char>(c)) != 0; }, '?');
+  return indent + "# " + text + "\n";
+}
+
+std::string Checks(const std::string& indent, const std::vector<std::string>& checks) {
+  std::string text;
+  for (const std::string& check : checks) text += Comment(indent, "CHECK: " + check);
+  return text;
+}
+
+std::string SoakEntry(const SoakDraft& soak) {
+  std::string text = "soaks:\n  - name: steady\n";
+  if (!soak.servers.empty()) text += "    servers:\n";
+  for (const SoakDraft::Server& server : soak.servers)
+    text += Checks("      ", server.checks) +
+            fmt::format("      - name: {0}\n        run: {1}\n        ready: {{port: {0}}}\n", Word(server.name),
+                        List(server.run));
+  text += Checks("    ", soak.load.checks);
+  if (!soak.load.setup.empty()) text += "    setup: [" + List(soak.load.setup) + "]\n";
+  text += "    run: " + List(soak.load.run) + "\n";
+  if (!soak.load.tool.empty()) return text + "    health: {tool: " + soak.load.tool + "}\n";
+  return text + "    health: " + Word(soak.load.health) + "\n";
+}
+
+std::string CommentedOut(const std::string& lines) {
+  std::string text;
+  for (const auto line : std::views::split(lines, '\n'))
+    if (!line.empty()) text += Comment("", std::string(line.begin(), line.end()));
+  return text;
+}
+
+std::string SoakSection(const SoakDraft& soak) {
+  std::string text =
+      "\n# Programs with fault points that tests or a soak's script start as processes of their own:\n" +
+      Comment("", "programs: " + List(soak.programs)) +
+      "\n# A soak keeps the system under steady load. CSnake disturbs it for a moment and looks whether it\n"
+      "# comes back: that proves a finding. `csnake doctor` tries it, and `csnake help soak` explains it.\n";
+  for (const std::string& note : soak.notes) text += Comment("", note);
+  if (soak.complete) return text + SoakEntry(soak);
+  return text + "# Complete the lines below, and remove the \"# \" at the beginning of each.\n" +
+         CommentedOut(SoakEntry(soak));
+}
+
 constexpr std::string_view kRest = R"(
-# Servers that tests and soaks start as processes of their own:
-# programs: [build/server]
-
-# A command that keeps the system under steady load until it is ended, such as your stress test. CSnake slows one loop for a
-# moment and looks whether the system comes back: that proves a finding. `csnake help soak` tells more.
-# soaks:
-#   - {name: writers, run: ["build/stress", "--rate", "2000"], health: "ops/s: {number}"}
-
 # Options for `--profile pr`:
 # profiles:
 #   pr: {budget: 15m, changed_since: auto}
@@ -74,7 +115,7 @@ std::string Compose(const Scan& scan) {
   text += "tests:\n";
   for (const config::Test& test : scan.tests) text += Entry(test);
   if (scan.tests.empty()) text += "#   - {adapter: gtest, binary: build/my_test}\n";
-  return text + std::string(kRest);
+  return text + SoakSection(scan.soak) + std::string(kRest);
 }
 
 }  // namespace csnake::cli

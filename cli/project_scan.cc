@@ -11,6 +11,8 @@
 #include <regex>
 #include <set>
 
+#include "cli/program_scan.h"
+#include "cli/project_text.h"
 #include "config/paths.h"
 #include "runner/adapters.h"
 #include "runner/run_directories.h"
@@ -24,9 +26,9 @@ namespace fs = std::filesystem;
 constexpr int kDepthMax = 6;
 constexpr std::string_view kHookedBuild = "build-csnake";  // A build folder of its own, beside the one for daily work.
 
-const std::set<std::string, std::less<>> kForeign = {"third_party", "third-party", "thirdparty", "3rdparty",
-                                                     "external",    "extern",      "vendor",     "deps",
-                                                     "contrib",     "submodules",  "googletest", "node_modules"};
+const std::set<std::string, std::less<>> kForeign = {
+    "third_party", "third-party", "thirdparty", "3rdparty",   "external",     "extern",     "vendor",
+    "deps",        "contrib",     "submodules", "googletest", "node_modules", "subprojects"};
 const std::set<std::string, std::less<>> kTests = {"test",      "tests", "t",         "testing",    "unittest",
                                                    "unittests", "bench", "benchmark", "benchmarks", "example",
                                                    "examples",  "fuzz",  "fuzzing",   "docs",       "doc"};
@@ -36,8 +38,8 @@ bool Exists(const fs::path& path) {
   return fs::exists(path, ignored);
 }
 
-bool IsSource(const fs::path& file) {
-  static const std::set<std::string> kEndings = {".c", ".cc", ".cpp", ".cxx", ".c++", ".C"};
+bool IsHeader(const fs::path& file) {
+  static const std::set<std::string> kEndings = {".h", ".hh", ".hpp", ".hxx", ".h++", ".inl", ".ipp", ".tcc"};
   return kEndings.contains(file.extension().string());
 }
 
@@ -68,7 +70,7 @@ void FindCode(const fs::path& root, Scan& scan) {
     std::error_code ignored;
     if (entry.is_directory(ignored) && kForeign.contains(relative.filename().string()))
       exclude.insert(depth == 0 ? relative.string() + "/**" : "**/" + relative.filename().string() + "/**");
-    if (foreign || !IsSource(relative) || !entry.is_regular_file(ignored)) return true;
+    if (foreign || !(IsSource(relative) || IsHeader(relative)) || !entry.is_regular_file(ignored)) return true;
     const std::string top = relative.begin()->string();
     if (depth == 0)
       include.insert("*" + relative.extension().string());
@@ -163,6 +165,10 @@ model::Result<void> ScanCmake(const fs::path& root, const std::string& named, Sc
   const fs::path folder = named.empty() ? FindCtest(root) : fs::absolute(named).lexically_normal();
   const std::string own = config::PathBelow(root.string(), folder.string()).value_or(folder.string());
   const std::string build = !folder.empty() && IsHooked(folder) ? own : std::string(kHookedBuild);
+  scan.build_folder = build;
+  scan.built_folder = folder;
+  for (const std::string_view name : {std::string_view("build"), kHookedBuild})
+    if (folder.empty() && Exists(root / name / "CMakeCache.txt")) scan.built_folder = root / name;
   scan.build = {"csnake build -- cmake -S . -B " + runner::ShellWord(build) + " -DCMAKE_BUILD_TYPE=Release",
                 "csnake build -- cmake --build " + runner::ShellWord(build) + " --parallel"};
   if (!folder.empty()) {
@@ -201,17 +207,10 @@ void FindPrograms(const fs::path& root, Scan& scan) {
   });
 }
 
-std::string ReadText(const fs::path& path) {
-  std::ifstream in(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
-}
-
-void ScanMakefile(const fs::path& root, Scan& scan) {
-  scan.system = "Makefile";
-  scan.build = {"make clean", "csnake build -- make"};
+void FindMakeTests(const fs::path& root, const std::vector<const char*>& makefiles, Scan& scan) {
   FindPrograms(root, scan);
   if (!scan.tests.empty()) return scan.notes.push_back("These test programs are there now.");
-  for (const char* file : {"GNUmakefile", "makefile", "Makefile"}) {
+  for (const char* file : makefiles) {
     std::smatch found;
     const std::string text = ReadText(root / file);
     if (!std::regex_search(text, found, std::regex("(^|\\n)(check|test)[ \\t]*:"))) continue;
@@ -219,6 +218,75 @@ void ScanMakefile(const fs::path& root, Scan& scan) {
     return scan.notes.push_back(
         "One test for all is coarse: name the test programs, or use adapter list, as soon as you can.");
   }
+}
+
+void ScanMeson(const fs::path& root, Scan& scan) {
+  const std::string build(kHookedBuild);
+  scan.system = "Meson";
+  scan.build_folder = build;
+  std::error_code error;
+  for (fs::directory_iterator it(root, error), end; !error && it != end; it.increment(error))
+    if (Exists(it->path() / "meson-info") && (scan.built_folder.empty() || it->path().filename() == build))
+      scan.built_folder = it->path();
+  scan.build = {"csnake build -- meson setup " + build + " --buildtype=debugoptimized",
+                "csnake build -- meson compile -C " + build};
+  // A listed name may follow its suites, as in "project:suite / name" and "suite - project:name".
+  scan.tests.push_back({.adapter = "list",
+                        .run = {"meson", "test", "-C", build, "--no-rebuild", "--timeout-multiplier", "0", "{test}"},
+                        .match = "^(?!ninja: |No tests defined)(?:.* [-/] )?(.+)$",
+                        .list = {"meson", "test", "-C", build, "--no-rebuild", "--list"}});
+  scan.notes.push_back("These are all that `meson test` lists. Name the programs that they run under `programs`.");
+}
+
+// `make check` cannot run twice at once in one folder, so each test is started as its harness would start it.
+config::Test AutomakeTests(const fs::path& folder) {
+  return {.adapter = "list",
+          .name = folder.string(),
+          .run = {"make", "-s", "--eval",
+                  "csnake-run: ; @export srcdir=$(srcdir); $(AM_TESTS_ENVIRONMENT) $(TESTS_ENVIRONMENT) "
+                  "$(LOG_COMPILER) ./{test}",
+                  "csnake-run"},
+          .dir = folder.string(),
+          .list = {"make", "-s", "--eval", "csnake-list: ; @printf '%s\\n' $(TESTS)", "csnake-list"}};
+}
+
+void FindAutotoolsTests(const fs::path& root, const std::vector<fs::path>& files, Scan& scan) {
+  for (const fs::path& file : files)
+    if (file.filename() == "Makefile.am" && SetsVariable(ReadText(root / file), "TESTS"))
+      scan.tests.push_back(AutomakeTests(file.parent_path()));
+  if (!scan.tests.empty()) {
+    scan.build.push_back("csnake build -- make check TESTS=");
+    scan.notes.push_back("These are Automake's TESTS. Name the programs that they run under `programs`.");
+  }
+  for (const fs::path& file : files) {
+    if (file.filename() != "testsuite.at") continue;
+    const std::string suite = fs::path(file).replace_extension().string();
+    scan.build.push_back("csnake build -- make " + runner::ShellWord(suite));
+    scan.tests.push_back({.adapter = "list",
+                          .name = suite,
+                          .run = {"make", "-s", "check", "TESTSUITEFLAGS={test}"},
+                          .match = "^ *([0-9]+): ",
+                          .list = {"./" + suite, "--list"}});
+    scan.notes.push_back("Autotest's groups share a folder: set `run: {jobs: 1}`. Add -k KEYWORD to `list` for fewer.");
+  }
+}
+
+void ScanAutotools(const fs::path& root, const std::vector<fs::path>& files, Scan& scan) {
+  scan.system = "Autotools";
+  if (!Exists(root / "configure")) {
+    constexpr std::array kScripts = {"autogen.sh", "boot.sh", "bootstrap", "bootstrap.sh", "buildconf"};
+    const auto* const script = std::ranges::find_if(kScripts, [&](const char* name) { return Exists(root / name); });
+    scan.build.push_back(script == kScripts.end() ? "autoreconf --install" : std::string("./") + *script);
+  }
+  scan.build.insert(scan.build.end(), {"csnake build -- ./configure", "make clean", "csnake build -- make"});
+  FindAutotoolsTests(root, files, scan);
+  if (scan.tests.empty()) FindMakeTests(root, {"Makefile.am", "GNUmakefile.in", "Makefile.in"}, scan);
+}
+
+void ScanMakefile(const fs::path& root, Scan& scan) {
+  scan.system = "Makefile";
+  scan.build = {"make clean", "csnake build -- make"};
+  FindMakeTests(root, {"GNUmakefile", "makefile", "Makefile"}, scan);
 }
 
 void ScanOthers(const fs::path& root, Scan& scan) {
@@ -247,18 +315,48 @@ void ScanOthers(const fs::path& root, Scan& scan) {
 
 }  // namespace
 
+bool IsSource(const fs::path& file) {
+  static const std::set<std::string> kEndings = {".c", ".cc", ".cpp", ".cxx", ".c++", ".C"};
+  return kEndings.contains(file.extension().string());
+}
+
+std::string ReadText(const fs::path& path) {
+  std::ifstream in(path, std::ios::binary);
+  return {std::istreambuf_iterator<char>(in), {}};
+}
+
+std::vector<fs::path> FilesBelow(const fs::path& folder) {
+  std::vector<fs::path> files;
+  Walk(folder, [&](const fs::directory_entry& entry, int) {
+    const fs::path relative = entry.path().lexically_relative(folder);
+    const bool others = std::ranges::any_of(relative, [](const fs::path& part) {
+      return kForeign.contains(part.string()) || part == "_deps" || part == "CMakeFiles" || part == "meson-private";
+    });
+    if (std::error_code ignored; !others && entry.is_regular_file(ignored)) files.push_back(relative);
+    return true;
+  });
+  std::ranges::sort(files);
+  return files;
+}
+
 model::Result<Scan> ScanProject(const std::string& folder, const std::string& ctest_folder) {
   const fs::path root = fs::path(folder).lexically_normal();
   Scan scan{.name = root.filename().string()};
   FindCode(root, scan);
+  const std::vector<fs::path> files = FilesBelow(root);
   if (Exists(root / "CMakeLists.txt") || !ctest_folder.empty()) {
     if (auto good = ScanCmake(root, ctest_folder, scan); !good) return std::unexpected(good.error());
+  } else if (Exists(root / "meson.build")) {
+    ScanMeson(root, scan);
+  } else if (Exists(root / "configure.ac") || Exists(root / "configure.in")) {
+    ScanAutotools(root, files, scan);
   } else if (Exists(root / "Makefile") || Exists(root / "makefile") || Exists(root / "GNUmakefile")) {
     ScanMakefile(root, scan);
   }
   ScanOthers(root, scan);
   if (scan.system.empty()) FindPrograms(root, scan);
   if (scan.build.empty()) scan.build = {"csnake build -- BUILD-COMMAND"};
+  scan.soak = DraftSoak(FindProjectPrograms(root, files, scan), scan.name);
   return scan;
 }
 

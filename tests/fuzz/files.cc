@@ -3,6 +3,7 @@
 #include <set>
 #include <string>
 
+#include "cli/project_text.h"
 #include "gate/baseline.h"
 #include "gate/guard.h"
 #include "gate/triage.h"
@@ -64,6 +65,18 @@ void GateFiles(std::string_view bytes) {
   for (const char* head :
        {"", "version: 1\nfindings:", "version: 1\nfindings:\n- {id: c-1, state: expected, reason: r"})
     EditTriage(head + text);
+}
+
+void ProjectText(std::string_view bytes) {
+  for (const char* head : {"", "add_executable(a ${", "x = executable('a', ", "bin_PROGRAMS = $(A)\nA += $("}) {
+    const std::string text = head + std::string(bytes);
+    for (const auto& targets : {cli::CmakeTargets(text, "p"), cli::AutomakeTargets(text), cli::MakefileTargets(text)})
+      Require(std::ranges::count(targets, "", &cli::BuildTarget::path) == 0, "a program has no name");
+    (void)cli::MesonTargets(text);
+    (void)cli::CmakeProgramFolder(text);
+    store::Outline outline;
+    cli::AddSource(text, outline);
+  }
 }
 
 }  // namespace csnake::fuzz

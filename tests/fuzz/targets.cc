@@ -26,6 +26,7 @@
 #include "store/internal/checksum.h"
 #include "store/internal/seal.h"
 #include "store/live_counts.h"
+#include "store/program_outline.h"
 #include "store/spool_reader.h"
 #include "tests/support/scratch.h"
 
@@ -135,7 +136,11 @@ void Spool(std::string_view bytes) {
   (void)store::LiveCounts(Folder().Path("")).Read();
 }
 
-void Program(std::string_view bytes) { (void)store::ReadBinaryCatalogue(Write("program", bytes)); }
+void Program(std::string_view bytes) {
+  const std::string path = Write("program", bytes);
+  (void)store::ReadBinaryCatalogue(path);
+  (void)store::ReadOutline(path);
+}
 
 void Catalogue(std::string_view bytes) {
   const auto catalogue = model::DecodeCatalogue(bytes);
