@@ -8,6 +8,7 @@
 
 #include "cli/catalogue.h"
 #include "cli/command.h"
+#include "cli/doctor_soaks.h"
 #include "config/processors.h"
 #include "runner/adapters.h"
 #include "runner/programs.h"
@@ -25,6 +26,8 @@ struct Check {
   int exit = kUsage;   // Exit code when it is not good.
   // Further fields of its JSON.
   nlohmann::ordered_json fields = nlohmann::ordered_json::object();
+  bool skipped = false;    // Nothing is known to be wrong, but it was not checked.
+  std::string lines = {};  // They follow it in the text.
 };
 
 Check CheckCompiler() {
@@ -87,6 +90,10 @@ std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
   };
   for (const std::string& word : runner::FirstWordsOf(soak))
     if (const std::string problem = missing(word, directory); !problem.empty()) return problem;
+  for (const config::Server& server : soak.servers)
+    for (const std::string& word : runner::FirstWordsOf(soak, server.run))
+      if (const auto path = runner::FindProgram(word, directory, runner::VariablesOf(soak, &server)); !path)
+        return "server " + server.name + ": " + path.error().message;
   if (!soak.health_run.empty())
     if (const std::string problem = missing(soak.health_run[0], directory); !problem.empty())
       return "health: " + problem;
@@ -104,7 +111,10 @@ std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
 std::vector<store::Module> ModulesOf(const config::Config& config, const config::Soak& soak) {
   std::vector<std::string> paths;
   for (const std::string& program : config.programs) paths.push_back(runner::AbsolutePath(config, program));
-  for (const std::string& word : runner::FirstWordsOf(soak))
+  std::vector<std::string> words = runner::FirstWordsOf(soak);
+  for (const config::Server& server : soak.servers)
+    std::ranges::move(runner::FirstWordsOf(soak, server.run), std::back_inserter(words));
+  for (const std::string& word : words)
     if (auto path = runner::FindProgram(word, runner::AbsolutePath(config, soak.dir), soak.env))
       paths.push_back(*std::move(path));
   std::vector<store::Module> all;
@@ -113,13 +123,14 @@ std::vector<store::Module> ModulesOf(const config::Config& config, const config:
   return all;
 }
 
-Check CheckSoak(const config::Config& config, const config::Soak& soak) {
+// `tried`: a try will show whether it starts hooked programs that csnake.yml does not name.
+Check CheckSoak(const config::Config& config, const config::Soak& soak, bool tried) {
   const std::string name = "soak " + soak.name;
   if (const std::string problem = ProblemOf(config, soak); !problem.empty()) return {name, false, problem};
   const auto modules = ModulesOf(config, soak);
   if (const auto old = std::ranges::find(modules, true, &store::Module::old_wrappers); old != modules.end())
     return {name, false, fmt::format("{} {}", old->path, store::kOldWrappersInSoak)};
-  if (modules.empty())
+  if (modules.empty() && !tried)
     return {name, false,
             soak.run[0] +
                 " has no hooks, and csnake.yml names no program with hooks that it starts: list the servers under "
@@ -135,23 +146,42 @@ Check CheckSoak(const config::Config& config, const config::Soak& soak) {
 class DoctorCommand final : public Command {
  public:
   const char* name() const override { return "doctor"; }
-  const char* help() const override { return "Check toolchain, configuration, instrumented programs and tests"; }
-  const char* example() const override { return "csnake doctor"; }
+  const char* help() const override {
+    return "Check toolchain, configuration, instrumented programs and tests, and try each soak";
+  }
+  const char* example() const override { return "csnake doctor   or, for one soak,   csnake doctor --soak writers"; }
+  void AddFlags(CLI::App& app) override { tries_.AddFlags(app); }
 
   int Run(const Globals& globals) override {
+    if (const auto good = tries_.ReadFlags(); !good) return Report(good.error());
     std::vector<Check> checks = {CheckCompiler(), CheckWrapper("csnake-cc"), CheckWrapper("csnake-c++"),
                                  CheckProcessors()};
     const auto config = LoadConfig(globals);
     checks.push_back({"csnake.yml", config.has_value(), config ? config->file : config.error().message});
-    if (config) CheckProject(*config, checks);
+    std::vector<const config::Soak*> startable;
+    if (config) CheckProject(*config, checks, startable);
     if (const auto limits = config ? FindUnhookedLimits(*config) : std::nullopt)
       checks.push_back({"unhooked limits", true, limits->text, kPass, limits->fields});
+    const auto answers = config ? tries_.Run(*config, startable, globals.verbosity < 0) : std::vector<SoakAnswer>();
+    if (!answers) return Report(answers.error());
+    nlohmann::ordered_json soaks = nlohmann::ordered_json::array();
+    for (const SoakAnswer& answer : *answers) {
+      checks.push_back({answer.name,
+                        answer.exit == kPass,
+                        answer.summary,
+                        answer.exit,
+                        {{"skipped", answer.skipped}},
+                        answer.skipped,
+                        answer.lines});
+      soaks.push_back(answer.json);
+    }
     const bool soaks_only = config && config->tests.empty();
-    return Answer(checks, soaks_only ? "csnake soak" : "csnake run", globals.json());
+    return Answer(checks, soaks, soaks_only ? "csnake soak" : "csnake run", globals.json());
   }
 
  private:
-  static void CheckProject(const config::Config& config, std::vector<Check>& checks) {
+  void CheckProject(const config::Config& config, std::vector<Check>& checks,
+                    std::vector<const config::Soak*>& startable) const {
     if (config.tests.empty() && config.soaks.empty())
       checks.push_back(
           {"tests", false, "csnake.yml lists none: add `tests: [{adapter: gtest, binary: PATH}]`", kNothing});
@@ -168,7 +198,8 @@ class DoctorCommand final : public Command {
       if (!path)
         checks.push_back({"test " + (test.name.empty() ? test.run[0] : test.name), false, path.error().message});
     }
-    for (const config::Soak& soak : config.soaks) checks.push_back(CheckSoak(config, soak));
+    for (const config::Soak& soak : config.soaks)
+      if (checks.emplace_back(CheckSoak(config, soak, all && tries_.MayTry())).good && all) startable.push_back(&soak);
     if (!all || config.tests.empty()) return;
     auto directories = runner::RunDirectories::Make();
     if (!directories) return checks.push_back({"run directories", false, directories.error().message, kInconclusive});
@@ -180,7 +211,8 @@ class DoctorCommand final : public Command {
                                                                             : kInconclusive});
   }
 
-  static int Answer(const std::vector<Check>& checks, const char* next, bool json) {
+  static int Answer(const std::vector<Check>& checks, const nlohmann::ordered_json& soaks, const char* next,
+                    bool json) {
     int exit = kPass;
     nlohmann::ordered_json list = nlohmann::ordered_json::array();
     std::string text;
@@ -188,15 +220,21 @@ class DoctorCommand final : public Command {
       if (!check.good && exit == kPass) exit = check.exit;
       list.push_back({{"check", check.name}, {"ok", check.good}, {"detail", check.detail}});
       list.back().update(check.fields);
-      text += fmt::format("{:<4} {}: {}\n", check.good ? "ok" : "BAD", check.name, check.detail);
+      const char* const good = check.skipped ? "SKIP" : "ok";
+      text += fmt::format("{:<4} {}: {}\n{}", check.good ? good : "BAD", check.name, check.detail, check.lines);
     }
-    Print(json ? nlohmann::ordered_json{{"schema", 1}, {"ok", exit == kPass}, {"checks", list}}.dump(
-                     1, ' ', false, nlohmann::json::error_handler_t::replace) +
-                     "\n"
-               : text + (exit == kPass ? fmt::format("all is well: {}\n", next)
-                                       : "not ready: see the lines marked BAD\n"));
+    const char* const well = std::ranges::any_of(checks, &Check::skipped)
+                                 ? "nothing is wrong, but the soaks marked SKIP were not checked"
+                                 : "all is well";
+    Print(json
+              ? nlohmann::ordered_json{{"schema", 1}, {"ok", exit == kPass}, {"checks", list}, {"soaks", soaks}}.dump(
+                    1, ' ', false, nlohmann::json::error_handler_t::replace) +
+                    "\n"
+              : text + (exit == kPass ? fmt::format("{}: {}\n", well, next) : "not ready: see the lines marked BAD\n"));
     return exit;
   }
+
+  SoakTries tries_;
 };
 
 }  // namespace

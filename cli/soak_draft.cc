@@ -133,7 +133,7 @@ std::string OptionOf(const ProjectProgram& program, std::initializer_list<std::s
   for (const std::string& name : names) {
     const std::string option = "--" + name;
     const auto names_it = [&](const std::string& text) {
-      return text == name || text == option || text.contains(option + " ") || text.contains(option + "=") ||
+      return text == name || text.ends_with(option) || text.contains(option + " ") || text.contains(option + "=") ||
              text == name + ",p" || text == "p," + name;
     };
     if (std::ranges::any_of(program.whole.texts, names_it)) return option;

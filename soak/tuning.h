@@ -77,6 +77,22 @@ inline constexpr double kMissing = 0.3;
 inline constexpr double kMadeUp = 0.3;
 inline constexpr size_t kTellingTrials = 3;  // In which health fell.
 
+// --- the short try of `csnake doctor` (checkup.h) ---
+inline constexpr int64_t kTryLookNs = 50 * kMillisecond;  // Reports of health are timed more finely than in trials.
+inline constexpr int64_t kTryWarmupNs = 10 * kSecond;     // A longer `warmup` is cut to this.
+inline constexpr int64_t kTryRestNs = 1 * kSecond;        // At rest: at least so long, and for so many reports,
+inline constexpr size_t kTryValues = 4;
+inline constexpr int64_t kTryRestMaxNs = 10 * kSecond;  // but no longer than this.
+inline constexpr int64_t kTryStallsNs = 15 * kSecond;   // No stall begins after so much time for stalls,
+inline constexpr int64_t kTryEventsNs = 12 * kSecond;   // and no event after so much for events.
+inline constexpr size_t kTryStalls = 3;
+// A stall lasts one and a half intervals of the health, so that a whole interval falls into it, within these bounds.
+inline constexpr int64_t kTryStallMinNs = 400 * kMillisecond;
+inline constexpr int64_t kTryStallMaxNs = 3 * kSecond;
+inline constexpr double kMostlyMadeUp = 0.5;  // Between kMadeUp and this share, one stall decides nothing.
+inline constexpr double kFewFailures = 0.05;  // Of the missing answers: so few errors cannot account for them.
+inline constexpr double kFilling = 0.5;       // A system that takes so many processors may be filling its data.
+
 // --- several systems at once ---
 inline constexpr double kProcessorShare = 0.6;     // Of all cores, that running systems may ask for together.
 inline constexpr double kLeastProcessors = 0.16;   // A system counts for so many cores at least: it may tip over.

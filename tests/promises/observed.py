@@ -72,6 +72,7 @@ def of_soaks(project):
     (project / "csnake.yml").write_text((project / "csnake.yml").read_text() + IDLE_SOAK)
     (project / "src/idle.c").write_text(IDLE)
     subprocess.run([BIN / "csnake-cc", "src/idle.c", "-o", "idle"], cwd=project, check=True)
+    yield from answer(project, "doctor", "doctor", "--soak", "idle|dies")
     yield from answer(project, "soak", "soak", "--soak", "idle", "--untriggered", "1")
     yield f"exit {csnake(project, 'soak', '--soak', 'dies').returncode} from a soak that ends by itself"
     with subprocess.Popen([BIN / "csnake", "-C", project, "profile", "--fresh", "--repeat", "1000"], text=True,

@@ -66,7 +66,7 @@ add_test(NAME scenario.misbehaving COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/misbehavi
 set_tests_properties(scenario.bounds scenario.misbehaving PROPERTIES LABELS scenario TIMEOUT 600 RUN_SERIAL ON
                      ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 # The soak that `csnake init` drafts, and what `csnake doctor` shows of a soak.
-foreach(scenario init)
+foreach(scenario doctor init)
   add_test(NAME scenario.${scenario} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${scenario}.sh)
   set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

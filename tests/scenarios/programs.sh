@@ -43,8 +43,8 @@ expect 5 "server has no instrumented site; build it with csnake-c++" csnake doct
 expect 5 "list the servers under \`programs\`" csnake doctor
 csnake-c++ -O1 src/server.cc -o server
 expect 0 "2 fault points" csnake sites list
-expect 0 "all is well" csnake doctor
-csnake doctor >said
+expect 0 "all is well" csnake doctor --no-try
+csnake doctor --no-try >said
 [[ $(grep -c "^ok   server: 2 fault points in 1 units" said) == 1 && $(grep -c server: said) == 1 ]] || die "not one line for the server: $(<said)"
 grep -q "^ok   soak steady: ./load.sh" said || die "$(<said)"
 grep -q "^ok   tests: 4 tests" said || die "$(<said)"
@@ -57,4 +57,8 @@ expect 2 "BAD  soak steady: event crash: $work/p/sever does not exist" csnake --
 chmod -x load.sh
 expect 2 "chmod +x" csnake doctor
 sed -i '/^tests:/,/twice/d' csnake.yml && chmod +x load.sh
-expect 0 "all is well: csnake soak" csnake doctor
+sed -i '/^programs:/d; s/name: steady,/& warmup: 100ms,/' csnake.yml # The try sees the server that the script starts.
+expect 0 "soak steady: it runs, and reached 2 of 2 fault points" csnake doctor
+expect 5 "list the servers under \`programs\`" csnake doctor --no-try
+sed -i 's/^soaks:/programs: [server]\n&/' csnake.yml
+expect 0 "all is well: csnake soak" csnake doctor --no-try
