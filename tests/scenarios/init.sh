@@ -116,7 +116,7 @@ has_soak src/keeper src/keeper-bench
 # A server of a known protocol gets the tool for it, and a draft where that is not installed.
 project protocol
 rm src/bench.c
-echo 'const char* answer = "NOT_STORED\r\n";' >>src/keeper.c
+echo 'const char* answer = "NOT_STORED";' >>src/keeper.c
 echo 'keeper: src/keeper.o' >Makefile
 mkdir tools
 PATH=$CSNAKE_BIN:$PWD/tools csnake init >log
