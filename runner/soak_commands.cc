@@ -1,5 +1,7 @@
 #include "runner/soak_commands.h"
 
+#include <fmt/format.h>
+
 #include <chrono>
 #include <filesystem>
 #include <system_error>
@@ -50,9 +52,9 @@ Result<void> SoakCommands::Check(const std::string& text) const {
     if (values_.contains(name) || name == "dir") continue;
     std::string known;
     for (const auto& [setting, value] : settings_) known += (known.empty() ? "" : ", ") + setting;
-    return Fail(Code::kInvalidArgument, "\"" + text + "\": {" + name + "} is no setting of this soak; " +
-                                            (known.empty() ? "it has none" : "there are: " + known) +
-                                            " (vary in csnake.yml)");
+    return Fail(Code::kInvalidArgument,
+                fmt::format("\"{}\": {{{}}} is no setting of this soak; {} (vary in csnake.yml)", text, name,
+                            known.empty() ? "it has none" : "there are: " + known));
   }
   return {};
 }
