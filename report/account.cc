@@ -97,6 +97,7 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
 // Lambdas go by the name of the function around them, so neighbours of the path may have one name.
 std::vector<std::string> Callees(const Catalogue& catalogue, const Confirmation& outage) {
   std::vector<std::string> names;
+  names.reserve(outage.path.size());
   for (const model::FunctionId function : outage.path) names.push_back(FunctionPhrase(catalogue, function));
   const auto repeated = std::ranges::unique(names);
   names.erase(repeated.begin(), repeated.end());
