@@ -105,9 +105,10 @@ struct Rate {
   Fault fault;
   double per_second = 0;
   double usual = 0;
-  double more_time = 0;  // Of a loop: the seconds a second that threads spend in it beyond the usual.
+  double more_time = 0;  // Of a loop: the seconds a second that its extra iterations take.
   // The nearest two callers of most of the extra occurrences; fewer where the stack ends.
   std::vector<FunctionId> callers = {};
+  bool reversed = false;  // A healthy system reaches this condition too, and gets the other answer.
 
   bool operator==(const Rate&) const = default;
 };

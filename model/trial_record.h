@@ -27,6 +27,7 @@ struct TrialLook {
   // These are read about once a second, and are 0 in the looks between (runner::Pressure).
   int64_t longest_wait_ns = 0;
   int64_t machine_busy_ns = 0;
+  bool unready = false;  // A server that was started again runs, and is not ready yet.
 
   bool operator==(const TrialLook&) const = default;
 };

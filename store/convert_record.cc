@@ -18,6 +18,7 @@ void Put(const model::TrialLook& look, schema::Look& out) {
   out.set_cpu_ns(look.cpu_ns);
   out.set_longest_wait_ns(look.longest_wait_ns);
   out.set_machine_busy_ns(look.machine_busy_ns);
+  out.set_unready(look.unready);
 }
 
 bool Take(const schema::Look& stored, model::TrialLook& out) {
@@ -27,7 +28,8 @@ bool Take(const schema::Look& stored, model::TrialLook& out) {
          .held = stored.held(),
          .cpu_ns = stored.cpu_ns(),
          .longest_wait_ns = stored.longest_wait_ns(),
-         .machine_busy_ns = stored.machine_busy_ns()};
+         .machine_busy_ns = stored.machine_busy_ns(),
+         .unready = stored.unready()};
   return out.length_ns >= 0;
 }
 

@@ -41,6 +41,7 @@ void Put(const model::Rate& rate, schema::Rate& out) {
   out.set_per_second(rate.per_second);
   out.set_usual(rate.usual);
   out.set_more_time(rate.more_time);
+  out.set_reversed(rate.reversed);
   for (const model::FunctionId caller : rate.callers) out.add_callers(caller.value);
 }
 
@@ -48,6 +49,7 @@ bool Take(const schema::Rate& stored, model::Rate& out) {
   out.per_second = stored.per_second();
   out.usual = stored.usual();
   out.more_time = stored.more_time();
+  out.reversed = stored.reversed();
   for (const uint64_t caller : stored.callers()) out.callers.push_back({caller});
   return Take(stored.fault(), out.fault);
 }
