@@ -80,7 +80,7 @@ bool Recovers(const model::Findings& findings, const model::Cycle& cycle, const 
     const bool all = std::ranges::all_of(faults, [&](const Fault& fault) {
       return fault == *trial.trigger.fault || std::ranges::find(trial.rose, fault) != trial.rose.end();
     });
-    if (trial.outcome == model::Outcome::kStayed) return false;
+    if (trial.outcome != model::Outcome::kRecovered && trial.outcome != model::Outcome::kNotMade) return false;
     seen |= all && trial.outcome == model::Outcome::kRecovered;
   }
   return seen;

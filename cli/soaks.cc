@@ -68,8 +68,8 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
   for (const model::Confirmation& outage : report.conclusions.confirmed)
     text += "\nconfirmed: " + report::Tell(catalogue, outage, width) + "\n";
   for (const model::Trial& outage : report.conclusions.unconfirmed)
-    text += fmt::format("stayed down, not confirmed yet: after {} ({})\n", report::NameOf(outage.trigger, name),
-                        report::NameOf(outage.setup));
+    text += fmt::format("stayed down, not confirmed yet: after {} ({}): {}\n", report::NameOf(outage.trigger, name),
+                        report::NameOf(outage.setup), outage.note.substr(0, outage.note.find('\n')));
   text += Damage(report.conclusions.damage, name) + Slowest(report.trials, name);
   const double minutes = static_cast<double>(report.elapsed_ns) / 60e9;
   text += fmt::format(

@@ -55,7 +55,7 @@ std::vector<std::string> SlowerRecoveries(std::span<const Recovery> before, std:
   return notes;
 }
 
-// Each trigger once. One that was survived when it lasted as long or longer was only there when the system tipped over.
+// Each trigger once.
 std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& tried) {
   std::vector<Margin> down;
   for (const Story& trial : tried.unconfirmed) {
@@ -66,10 +66,7 @@ std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& trie
     const auto tells = [&](const Story& story) {
       return story.margin && (same(*story.margin) || IsSame(story, trial, tried.code));
     };
-    const auto refutes = [&](const Recovery& one) { return same(one) && one.trigger_ms >= margin.stayed_ms; };
-    if (std::ranges::none_of(down, same) && std::ranges::none_of(stories, tells) &&
-        std::ranges::none_of(tried.survived, refutes))
-      down.push_back(margin);
+    if (std::ranges::none_of(down, same) && std::ranges::none_of(stories, tells)) down.push_back(margin);
   }
   return down;
 }

@@ -48,7 +48,9 @@ struct SoakState {
   std::vector<std::string> starting_servers = {};
   // How each of `ended_servers` ended, with its command and the end of its output.
   std::string server_failure = {};
-  int load_restarts = 0;  // How often the load has ended and was started again.
+  std::vector<pid_t> of_load = {};  // The processes of the load, as of a moment ago.
+  bool event_runs = false;          // The command of an event has not ended yet. This is set in any soak.
+  int load_restarts = 0;            // How often the load has ended and was started again.
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,

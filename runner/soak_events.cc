@@ -129,6 +129,7 @@ Result<void> SoakEvents::Kill(const std::vector<HeldProcess>& processes) {
 }
 
 void SoakEvents::Look(SoakState& state) {
+  state.event_runs = !started_.empty() && started_.back().restarts.empty() && started_.back().process.Running();
   for (Started& started : started_) {
     if (started.restarts.empty() || started.process.Running()) continue;
     const auto exit = started.process.End();

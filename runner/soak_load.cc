@@ -30,6 +30,7 @@ Result<void> SoakLoad::Start() {
   if (!process) return std::unexpected(process.error());
   if (auto begun = process->AwaitStart(); !begun) return begun;
   system_.AddSupervisor(process->supervisor());
+  own_.AddSupervisor(process->supervisor());
   process_.emplace(*std::move(process));
   return {};
 }
@@ -68,6 +69,11 @@ Result<void> SoakLoad::Look(SoakState& state) {
     if (auto started = Start(); !started) return started;
   }
   state.load_restarts = restarts_;
+  if (state.at_ns - found_ns_ > kAtOnceNs) {
+    own_.Find();
+    found_ns_ = state.at_ns;
+  }
+  state.of_load = own_.known();
   return {};
 }
 

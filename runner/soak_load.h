@@ -39,8 +39,10 @@ class SoakLoad {
   Command command_;
   const SoakCommands& commands_;
   ProcessTree& system_;
+  ProcessTree own_;
   std::optional<Process> process_;
   Instant next_start_;
+  int64_t found_ns_ = 0;  // When `own_` was searched last.
   int restarts_ = 0;
   bool has_worked_ = false;
 };

@@ -124,7 +124,8 @@ Result<void> SoakServer::Step() {
   const auto ready = IsReady();
   if (!ready) return Fail(Code::kUnavailable, "server " + server_.name + ": ready: " + ready.error().message);
   if (*ready) phase_ = Phase::kReady;
-  if (*ready || Clock::now() - started_ < kReadyPatience) return {};
+  // A server that does not get ready after a restart may be in the very outage that a trial looks for.
+  if (*ready || starts_ > 1 || Clock::now() - started_ < kReadyPatience) return {};
   return Fail(Code::kUnavailable, WhatIsAwaited());
 }
 

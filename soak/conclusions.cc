@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <tuple>
 
 #include "soak/calls.h"
 #include "soak/log_lines.h"
@@ -105,6 +106,11 @@ void AddTipping(const Outage& found, model::Confirmation& outage) {
     if (trial->trigger == outage.trigger && (shown == nullptr || trial->watched_ns > shown->watched_ns)) shown = trial;
   if (shown == nullptr) shown = found.series.stayed.front();
   outage.course = shown->course;
+  // A used system may still have been making up for the trial before, so a fresh one tells what is usual.
+  const std::vector<model::RateLine>& fresh = found.series.stayed.front()->course.rates;
+  for (model::RateLine& rate : outage.course.rates)
+    if (const auto usual = std::ranges::find(fresh, rate.fault, &model::RateLine::fault); usual != fresh.end())
+      std::tie(rate.usual_low, rate.usual_high) = std::pair(usual->usual_low, usual->usual_high);
   outage.health = found.series.stayed.front()->health;
 }
 
@@ -164,8 +170,8 @@ Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> t
         AddDamage(outage, some, conclusions.damage);
       else if (outage.state == State::kRefuted)
         ++conclusions.refuted;
-      else
-        conclusions.unconfirmed.push_back(*outage.seen.front());
+      else if (Trial& open = conclusions.unconfirmed.emplace_back(*outage.seen.front()); !outage.why.empty())
+        open.note = outage.why;
     }
   }
   return conclusions;

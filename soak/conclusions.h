@@ -18,7 +18,7 @@ struct Conclusions {
   std::vector<model::Confirmation> confirmed = {};
   std::vector<model::Damage> damage = {};
   // The system stayed down in these trials, and fresh systems have neither confirmed nor refuted that. One for each
-  // outage.
+  // outage; its note says why, where fresh systems could not decide.
   std::vector<model::Trial> unconfirmed = {};
   size_t refuted = 0;
 };

@@ -17,21 +17,14 @@ std::string Told(const Trial& trial) {
   return std::string(model::ToName(trial.outcome)) + (trial.note.empty() ? "" : ": " + trial.note);
 }
 
-bool IsUnhealthy(const Trial& control) {
-  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
-  // An earlier release also said "does not come back" of errors alone.
-  const bool lost = !control.earlier || control.persists.empty() || !control.stopped.empty();
-  return (control.outcome == Outcome::kDown && lost) || (control.health && !control.health->back);
-}
-
 // A control is watched for longer than any system before its trigger, so it may show housekeeping that is no part of
 // the outage.
 bool FailsToo(const Trial& control, const std::vector<model::Fault>& failures) {
   if (IsUnhealthy(control)) return true;
   if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
   const auto shows = [&](const model::Fault& fault) { return std::ranges::count(control.failures, fault) > 0; };
-  return !failures.empty() && (shows(failures.front()) || static_cast<double>(std::ranges::count_if(failures, shows)) >=
-                                                              kSameOutage * static_cast<double>(failures.size()));
+  const auto shown = static_cast<double>(std::ranges::count_if(failures, shows));
+  return shown > 0 && shown >= kSameOutage * static_cast<double>(failures.size());
 }
 
 // Returns how many more systems with the trigger are wanted now.
@@ -68,15 +61,16 @@ int CountWith(const model::Trigger& trigger, const Trials& trials, const Rule& r
 
 // Returns how many more controls are wanted.
 int CountControls(const model::Trigger& trigger, const Trials& trials, const Rule& rule, Series& series) {
-  const std::vector<model::Fault> failures = InMost(series.stayed, &Trial::failures);
+  std::vector<model::Fault> failures = InMost(series.stayed, &Trial::failures);
+  std::erase_if(failures, [ordinary = OrdinaryFailures(trials)](const auto& one) { return ordinary.contains(one); });
   int silent = 0;
   for (const Trial* trial : trials) {
     if (trial->role != TrialRole::kControl || trial->trigger.length_ns < trigger.length_ns ||
         trial->made_ns < series.with.front()->made_ns)
       continue;
-    if (trial->outcome == Outcome::kNotMade) {
+    if (trial->outcome == Outcome::kNotMade || (trial->outcome == Outcome::kUndecided && !trial->earlier)) {
       ++silent;
-      series.why = "no system without the trigger could be watched (" + Told(*trial) + ")";
+      series.why = "systems without the trigger give no verdict (" + Told(*trial) + ")";
       continue;
     }
     series.controls.push_back(trial);

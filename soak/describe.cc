@@ -37,12 +37,13 @@ std::vector<model::FunctionId> CallersOf(const Measures& measures, const model::
   return callers;
 }
 
-// Time in a loop may be work or waiting. A client's loop that waits longer in each iteration does no more work, so the
-// extra iterations count at most with what one took in health.
+// Time in a loop may be work or waiting. Where an iteration has become long, as in a client that waits for its time-out,
+// the extra iterations count with what one took in health.
 double ExtraTime(const Measures& measures, const Series& loop, Span late) {
   const double usual = measures.Rate(loop, measures.before()), before = measures.Occupancy(loop, measures.before());
   const double more = std::max(0.0, measures.Occupancy(loop, late) - before);
-  if (usual > 0) return std::clamp((measures.Rate(loop, late) / usual - 1) * before, 0.0, more);
+  const double rate = measures.Rate(loop, late), each = rate > 0 ? measures.Occupancy(loop, late) / rate : 0;
+  if (usual > 0) return std::clamp((rate - usual) * (each < kWaitingSeconds ? each : before / usual), 0.0, more);
   // An iteration is timed when it ends. One that outlasted all the looks at rest shows a thread that waited for work.
   const auto since = std::span(loop.time_us).subspan(std::min(loop.time_us.size(), measures.before().end));
   const auto first = std::ranges::find_if(since, [](uint64_t time_us) { return time_us > 0; });
@@ -54,7 +55,8 @@ model::Rate RateOf(const Measures& measures, const Series& series, Span late) {
           .per_second = measures.Rate(series, late),
           .usual = measures.Usual(series),
           .more_time = IsWork(series.fault) ? ExtraTime(measures, series, late) : 0,
-          .callers = CallersOf(measures, series.fault)};
+          .callers = CallersOf(measures, series.fault),
+          .reversed = measures.IsReversed(series)};
 }
 
 // In the order of their first occurrence since the trigger began, which is the order of cause and effect.
@@ -82,9 +84,10 @@ Some Persisting(const Measures& measures, Some risen, Span late) {
     return IsWork(series->fault) ? !measures.IsAbove(*series, late, kMoreWork) : !measures.IsNew(*series, late);
   });
   std::ranges::stable_sort(risen, {}, [&](const Series* series) {
-    if (!IsWork(series->fault))
-      return std::tuple(!IsExplicit(series->fault, series->role) ? 2 : ChecksTime(series->role) ? 0 : 1, 0.0);
-    return std::tuple(3, -ExtraTime(measures, *series, late));
+    if (IsWork(series->fault)) return std::tuple(4, -ExtraTime(measures, *series, late));
+    if (!measures.IsFailure(*series, late)) return std::tuple(3, measures.IsReversed(*series) ? 0.0 : 1.0);
+    const bool in_new_code = model::HasOutcomes(series->fault.kind) && !measures.IsReversed(*series);
+    return std::tuple(in_new_code ? 2 : ChecksTime(series->role) ? 0 : 1, 0.0);
   });
   return risen;
 }
@@ -121,7 +124,7 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
   for (const Series* series : persisting) {
     trial.persists.push_back(series->fault);
     trial.rates.push_back(RateOf(measures, *series, late));
-    if (IsExplicit(series->fault, series->role)) trial.failures.push_back(series->fault);
+    if (measures.IsFailure(*series, late)) trial.failures.push_back(series->fault);
   }
   for (const Series& series : measures.record().series)
     if (trial.outcome == Outcome::kDown && IsWork(series.fault) && Measures::Count(series, late) == 0 &&

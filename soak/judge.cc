@@ -37,8 +37,9 @@ bool LacksProcess(const Measures& measures, Span span) {
 // The second half is asked by itself, because a system that catches up can hide that it collapses next.
 bool IsAsItWas(const Measures& measures, Span span) {
   return measures.IsHealthBack(span) && measures.IsHealthBack(span.Part(1, 2)) && !Fails(measures, span) &&
-         !measures.IsFrozen(span) &&
-         std::ranges::none_of(LooksIn(measures, span), [](const TrialLook& look) { return look.missing > 0; });
+         !measures.IsFrozen(span) && std::ranges::none_of(LooksIn(measures, span), [](const TrialLook& look) {
+           return look.missing > 0 || look.unready;
+         });
 }
 
 // Among a thousand rates some are always out of range for a moment, so a rate must be so in both halves.
@@ -50,6 +51,18 @@ bool RatesMoved(const Measures& measures, Span span) {
   });
 }
 
+bool ReportsHealth(const Measures& measures, Span span) {
+  return measures.health_gap_ns() == 0 ||
+         std::ranges::any_of(LooksIn(measures, span), [](const TrialLook& look) { return look.health.has_value(); });
+}
+
+// A restart has no length in its plan, and leaves a backlog all the same.
+int64_t TriggerNs(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  const int64_t planned_ns = record.plan.trigger.length_ns;
+  return planned_ns > 0 ? planned_ns : measures.Length({record.trigger_begin, record.trigger_end});
+}
+
 // The end of `watch` that must be as before. Some outages pause between their rounds, so it grows with the
 // disturbance, and a time-out that the trigger has tripped gets the time to fire again.
 std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
@@ -57,7 +70,7 @@ std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
   const Span disturbed{measures.record().trigger_begin, watch.end};
   const int64_t triggers = !Fails(measures, disturbed) ? 0 : plan.role == TrialRole::kSweep ? 1 : 2;
   return measures.Last(std::max({kQuietNs, 2 * measures.health_gap_ns(), measures.Length(disturbed) / 3,
-                                 triggers * plan.trigger.length_ns}),
+                                 triggers * TriggerNs(measures)}),
                        watch);
 }
 
@@ -65,7 +78,7 @@ std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
 int64_t WatchNs(const Measures& measures) {
   const model::TrialPlan& plan = measures.record().plan;
   const bool brief = plan.role == TrialRole::kSweep || plan.role == TrialRole::kKnockOut;
-  const int64_t length_ns = plan.trigger.length_ns;
+  const int64_t length_ns = TriggerNs(measures);
   return std::max(6 * measures.health_gap_ns(),
                   brief ? std::max(kSweepWatchNs, kSweepWatchTriggers * length_ns) : FullWatchNs(length_ns));
 }
@@ -74,7 +87,7 @@ int64_t WatchNs(const Measures& measures) {
 std::optional<Verdict> Recovered(const Measures& measures) {
   const Span watch = measures.watch();
   const auto quiet = QuietSpan(measures, watch);
-  if (!quiet || !IsAsItWas(measures, *quiet)) return std::nullopt;
+  if (!quiet || !IsAsItWas(measures, *quiet) || !ReportsHealth(measures, *quiet)) return std::nullopt;
   if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
   if (measures.Length(watch) < (Fails(measures, watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
   return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
@@ -89,6 +102,8 @@ std::optional<Verdict> Down(const Measures& measures) {
   const auto deficit = [&](Span span) { return measures.usual_health() - measures.Health(span); };
   if (!measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle))
     return Verdict{Outcome::kStayed, "health is not back"};
+  if (std::ranges::all_of(LooksIn(measures, last), &TrialLook::unready))
+    return Verdict{Outcome::kStayed, "a server that was started again runs, and does not get ready"};
   if (AnySeries(measures, [&](const Series& series) {
         return measures.IsFailure(series, last) && measures.IsFailure(series, middle) &&
                2 * Measures::Count(series, last) >= Measures::Count(series, middle);
@@ -108,6 +123,8 @@ std::optional<Verdict> Watched(const Measures& measures) {
   if (early) return std::nullopt;
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
+  if (std::ranges::any_of(LooksIn(measures, measures.watch().Part(2, 3)), &TrialLook::missing))
+    return Verdict{Outcome::kDown, "a process ends again and again"};
   return Verdict{Outcome::kUndecided, "the service is neither as before nor down for good"};
 }
 

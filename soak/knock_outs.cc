@@ -16,7 +16,16 @@ using model::Fault;
 using model::Trial;
 
 // An engineer can change a time-out or a limit. Of other conditions many prevent an outage only by doing less work.
-enum class Rank : uint8_t { kTimeOut, kLimit, kError, kOther, kEnded };
+// An outage runs much code that a healthy system never does. Most conditions there are its effects, so those come first
+// that a healthy system asks too, or that end in an error.
+enum class Rank : uint8_t {
+  kTimeOut,
+  kLimit,
+  kInNewCode,  // Time-outs and limits that a healthy system never asks.
+  kError,      // Other errors, and other conditions whose answer is reversed.
+  kOther,
+  kEnded,  // A failure that does not keep firing.
+};
 
 enum class State : uint8_t {
   kUntried,
@@ -48,16 +57,35 @@ bool HasSetting(const model::Catalogue& catalogue, const model::Site& site) {
   return branch != function->branches.end() && HasSetting(catalogue, branch->condition);
 }
 
-Rank RankOf(const Fault& fault, const model::Role& role) {
+// Of a suspect that keeps firing.
+Rank RankOf(const Fault& fault, const model::Role& role, const Trial& trial, bool is_failure) {
+  const auto rate = std::ranges::find(trial.rates, fault, &model::Rate::fault);
+  const bool reversed = rate != trial.rates.end() && rate->reversed;
+  const bool known = reversed || trial.earlier || !model::HasOutcomes(fault.kind);
   // Either outcome of a limit may be the one that matters: "full", or "there are attempts left".
-  if (ChecksLimit(role) && role.reaction != model::Reaction::kWaits) return Rank::kLimit;
-  if (!IsExplicit(fault, role)) return Rank::kOther;
-  return ChecksTime(role) ? Rank::kTimeOut : Rank::kError;
+  if (ChecksLimit(role) && (is_failure || reversed)) return known ? Rank::kLimit : Rank::kInNewCode;
+  if (ChecksTime(role) && is_failure) return known ? Rank::kTimeOut : Rank::kInNewCode;
+  return is_failure || reversed ? Rank::kError : Rank::kOther;
+}
+
+// Without a condition that only paces, the system is faster, which prevents any outage and explains none.
+bool IsSuspect(const model::Site& site) {
+  return model::CanBeKnockedOut(site) &&
+         (site.role.reaction != model::Reaction::kWaits || site.role.checks == model::Checks::kWait);
+}
+
+// Whether a time-out or a library error keeps occurring that no knock-out can reach. It may sustain the outage.
+bool HasUntouchable(const model::Catalogue& catalogue, const Series& series) {
+  return std::ranges::any_of(InMost(series.stayed, &Trial::failures), [&](const Fault& fault) {
+    const model::Site* site = catalogue.Find(fault.site);
+    return site != nullptr && !IsSuspect(*site) && (fault.kind == model::Kind::kLibraryError || ChecksTime(site->role));
+  });
 }
 
 // In the order in which they arose: a cause comes before its effects.
 std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& series) {
   const std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
+  const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
   std::vector<Fault> arose = InMost(series.stayed, &Trial::rose);
   arose.insert(arose.end(), persists.begin(), persists.end());
   std::set<Fault> left_out;
@@ -65,10 +93,10 @@ std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& ser
   std::vector<Suspect> suspects;
   for (const Fault& fault : arose) {
     const model::Site* site = catalogue.Find(fault.site);
-    if (IsWork(fault) || site == nullptr || !model::CanBeKnockedOut(*site) || !left_out.insert(fault).second) continue;
-    const Rank rank = RankOf(fault, site->role);
+    if (IsWork(fault) || site == nullptr || !IsSuspect(*site) || !left_out.insert(fault).second) continue;
+    const Rank rank = RankOf(fault, site->role, *series.stayed.front(), std::ranges::count(failures, fault) > 0);
     const bool keeps_firing = std::ranges::count(persists, fault) > 0;
-    if (keeps_firing || rank != Rank::kOther)
+    if (keeps_firing || IsExplicit(fault, site->role))
       suspects.push_back({.fault = fault, .rank = keeps_firing ? rank : Rank::kEnded, .site = site});
   }
   return suspects;
@@ -106,7 +134,8 @@ class Searching {
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials)
       : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut},
         trials_(trials),
-        suspects_(SuspectsOf(catalogue, series)) {
+        suspects_(SuspectsOf(catalogue, series)),
+        has_untouchable_(HasUntouchable(catalogue, series)) {
     const std::set<Fault> ordinary = OrdinaryFailures(trials);
     for (const Trial* trial : trials)
       if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
@@ -118,14 +147,14 @@ class Searching {
     for (const Suspect& suspect : suspects_)
       if (suspect.state == State::kNecessary)
         search.prevented_by.push_back({suspect.fault, 0, suspect.prevented, suspect.rank != Rank::kEnded});
-    search.nothing_sustains = std::ranges::all_of(suspects_, [](const Suspect& suspect) {
+    search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Suspect& suspect) {
       return suspect.rank == Rank::kEnded || suspect.state == State::kCleared ||
              (suspect.rank == Rank::kOther && suspect.state == State::kSilent);
     });
     std::ranges::stable_sort(suspects_, {}, [&](const Suspect& suspect) {
       return std::pair(suspect.rank, std::ranges::count(first, suspect.fault) == 0);
     });
-    for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kError, Rank::kOther, Rank::kEnded}) {
+    for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.
       if (rank == Rank::kEnded && !search.nothing_sustains) break;
       for (const Suspect& suspect : suspects_)
@@ -213,13 +242,16 @@ class Searching {
     for (int trials = 0; trials < 2 && !untried.empty(); ++trials) {
       const std::vector<Fault>* before = GroupOf(untried.front());
       const size_t half = ((before != nullptr ? before->size() : untried.size()) + 1) / 2;
-      Ask(Take(untried, rank != Rank::kOther && alone++ < kAlone ? 1 : std::min(half, kGroup)), 1, search);
+      Ask(Take(untried,
+               (rank <= Rank::kLimit || rank == Rank::kEnded) && alone++ < kAlone ? 1 : std::min(half, kGroup)),
+          1, search);
     }
   }
 
   model::TrialPlan plan_;
   const Trials& trials_;
   std::vector<Suspect> suspects_;
+  bool has_untouchable_;
   std::map<std::vector<Fault>, Results> results_;  // By what was knocked out.
   std::map<std::vector<Fault>, int> tries_;
   int made_ = 0;

@@ -29,6 +29,8 @@ std::optional<double> MadeUp(const model::Course& course) {
     most_behind = std::max(most_behind, behind);
   }
   if (most_behind < kMissing * std::max(1, course.trigger_end - course.trigger_begin)) return std::nullopt;
+  // A trial ends when the service is back, and that may be before all is made up for.
+  if (std::ranges::max(health.subspan(begin)) >= kMoved * kHealthBack * std::ranges::min(health.first(begin))) return 1;
   return std::clamp(1 - behind / most_behind, 0.0, 1.0);
 }
 

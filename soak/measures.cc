@@ -77,14 +77,23 @@ bool Measures::IsNew(const Series& series, Span span) const {
   const double count = Count(series, span), usual = Usual(series);
   if (series.in_health == 0) return count > 0;
   if (count <= kLacks * usual * Seconds(span) || count < kDeviations) return false;
+  return !model::IsOrdinary(series.fault.kind, usual, UsualAnswers(series));
+}
+
+double Measures::UsualAnswers(const Series& series) const {
   double answers = 0;
   for (const Series& other : record_.series)
     if (other.fault.site == series.fault.site) answers += Usual(other);
-  return !model::IsOrdinary(series.fault.kind, usual, answers);
+  return answers;
 }
 
 bool Measures::IsFailure(const Series& series, Span span) const {
-  return IsExplicit(series.fault, series.role) && IsNew(series, span);
+  if (!IsExplicit(series.fault, series.role) || !IsNew(series, span)) return false;
+  // Another healthy state runs other code, with its own "not found" and "is it due?". An exception is never that, nor is
+  // a time-out that ends in an error or that a healthy system asks without its firing.
+  const bool times_out = ChecksTime(series.role) && (!model::HasOutcomes(series.fault.kind) || IsReversed(series));
+  return health_.empty() || times_out || series.fault.kind == model::Kind::kThrow ||
+         Rate(series, span) < model::kOrdinaryCount || !IsHealthBack(span);
 }
 
 // Of a count over so many seconds: its own noise, which is at least that of a Poisson process, and that of its mean.

@@ -44,7 +44,11 @@ class Measures {
 
   // Whether it occurs in the span, and a healthy system has it hardly or never. False for loops.
   bool IsNew(const model::Series& series, Span span) const;
-  bool IsFailure(const model::Series& series, Span span) const;  // New, and explicit (signs.h).
+  // New, and explicit (signs.h). What a system in good health answers many times a second is no failure either.
+  bool IsFailure(const model::Series& series, Span span) const;
+  // Whether a healthy system asks this condition too, and gets the other answer.
+  bool IsReversed(const model::Series& series) const { return UsualAnswers(series) > Usual(series); }
+  double UsualAnswers(const model::Series& series) const;  // Of its condition, with either outcome; a second.
   // Whether its count is significantly more than `factor` times the usual one.
   bool IsAbove(const model::Series& series, Span span, double factor) const;
   // Whether it occurred in every second of health, and has significantly less than that divided by `factor`.

@@ -4,6 +4,7 @@
 #include <optional>
 #include <ranges>
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace csnake::soak {
@@ -59,7 +60,10 @@ class Finder {
     std::vector<Trials> all;
     for (const Trial* trial : trials_) {
       const bool lost = trial->outcome == Outcome::kDown;
-      if (trial->trigger.IsNothing() || trial->role == TrialRole::kKnockOut || !(lost || Stays(*trial, ordinary_)))
+      const bool open = trial->outcome == Outcome::kUndecided && trial->role == TrialRole::kSweep && !trial->earlier &&
+                        trial->trigger.IsFromOutside();
+      if (trial->trigger.IsNothing() || trial->role == TrialRole::kKnockOut ||
+          !(lost || open || Stays(*trial, ordinary_)))
         continue;
       const auto same = std::ranges::find_if(all, [&](const Trials& seen) {
         return SameTrigger(seen.front()->trigger, trial->trigger) && (seen.front()->outcome == Outcome::kDown) == lost;
@@ -79,11 +83,20 @@ class Finder {
            SameOutage(FailuresOf(a, ordinary_), FailuresOf(b, ordinary_));
   }
 
+  // A further failure may be that of a cascade, which must not pass for what fails no gate.
+  bool HasNoMore(const Trial& trial, const Outage& outage) const {
+    return std::ranges::all_of(FailuresOf(trial, ordinary_), [&](const Fault& fault) {
+      return std::ranges::any_of(outage.seen,
+                                 [&](const Trial* one) { return std::ranges::count(one->rose, fault) > 0; });
+    });
+  }
+
   Outage* Same(const Trials& seen, std::vector<Outage>& outages) const {
     int refuted = 0;
     for (Outage& outage : outages)
       if (std::ranges::any_of(outage.seen, [&](const Trial* one) { return AreAlike(*one, *seen.front()); }) &&
-          (outage.state != State::kRefuted || ++refuted == kRefutedMax))
+          (outage.state != State::kDamage || HasNoMore(*seen.front(), outage)) &&
+          (outage.state != State::kRefuted || (HasNoMore(*seen.front(), outage) && ++refuted == kRefutedMax)))
         return &outage;
     return nullptr;
   }
@@ -161,13 +174,19 @@ class Finder {
       outage.series = Confirm(outage.seen.front()->setup, outage.trigger, trials_, {});
       return outage.series.answer;
     };
-    const std::set<int64_t> lengths = LengthsTried(outage.trigger);
     const int64_t shortest_ns = outage.trigger.length_ns;
-    if (lengths.empty()) at(shortest_ns < kStallNs[1] ? 2 * shortest_ns : shortest_ns);
-    for (const int64_t length_ns : lengths)
-      if (at(length_ns) == Answer::kConfirmed) break;
-    const int64_t length_ns = outage.trigger.length_ns;
-    if (outage.series.answer == Answer::kRefuted && length_ns > 0 && std::cmp_less(lengths.size(), kSeriesMax) &&
+    std::set<int64_t> lengths = LengthsTried(outage.trigger);
+    std::erase_if(lengths,
+                  [&](int64_t length_ns) { return at(length_ns) == Answer::kLost && length_ns > shortest_ns; });
+    const bool doubles = shortest_ns < kStallNs[1] && !LengthsTried(outage.trigger).contains(2 * shortest_ns);
+    if (lengths.empty()) lengths.insert(doubles ? 2 * shortest_ns : shortest_ns);
+    // A confirmed series comes first, then an open one, then the longest.
+    const auto merit = [&](int64_t length_ns) {
+      const Answer answer = at(length_ns);
+      return std::tuple(answer == Answer::kConfirmed, answer == Answer::kOpen, length_ns);
+    };
+    const int64_t length_ns = std::ranges::max(lengths, {}, merit);
+    if (at(length_ns) == Answer::kRefuted && length_ns > 0 && std::cmp_less(lengths.size(), kSeriesMax) &&
         (length_ns < kStallNs[0] || !outage.series.stayed.empty()))
       at(2 * length_ns);
     outage.state = StateOf(outage.series.answer);
@@ -196,6 +215,8 @@ class Finder {
     bool blocked = outage.trigger.length_ns == 0;
     for (const Trial* trial : trials_) {
       if (trial->role == TrialRole::kKnockOut || !SameTrigger(trial->trigger, outage.trigger)) continue;
+      // A longer trigger that is survived says nothing about the shortest that is not.
+      if (trial->outcome == Outcome::kRecovered && trial->trigger.length_ns > outage.trigger.length_ns) continue;
       if (trial->outcome == Outcome::kStayed || trial->outcome == Outcome::kRecovered)
         outage.tipping.Add(trial->trigger.length_ns, Stays(*trial, ordinary_));
       else

@@ -42,7 +42,10 @@ class Recording {
   Result<TrialRecord> Run() {
     const model::TrialPlan& plan = record_.plan;
     const std::vector<store::LiveSlot> before = system_.soak().Slots();
-    const int64_t hold_end_ns = now_ns() + plan.trigger.length_ns + FullWatchNs(plan.trigger.length_ns);
+    // How long an event without a length takes is not known beforehand.
+    const int64_t hold_end_ns =
+        now_ns() + (plan.trigger.length_ns > 0 ? plan.trigger.length_ns + FullWatchNs(plan.trigger.length_ns)
+                                               : kEventNs + FullWatchNs(kStallNs[1]));
     auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
     if (good) good = Trigger();
     record_.trigger_end = record_.looks.size();
@@ -135,8 +138,10 @@ class Recording {
     if (auto good = system_.soak().Begin(*event); !good) return good;
     auto looked = LookUntil(now_ns() + trigger.length_ns);
     auto finished = system_.soak().Finish(*event);
-    // A restart lasts until the server is ready again or has been given up.
-    while (looked && finished && Goes() && !system_.state().starting_servers.empty()) looked = Look();
+    const runner::SoakState& state = system_.state();
+    for (const int64_t end_ns = now_ns() + kEventNs;
+         looked && finished && Goes() && now_ns() < end_ns && (state.event_runs || !state.starting_servers.empty());)
+      looked = Look();
     return looked ? finished : looked;
   }
 
@@ -197,7 +202,8 @@ Result<void> Recorder::StartSystem(const model::SoakSetup& setup, Survey* survey
   auto started = std::make_unique<Started>(Started{.setup = setup, .soak = &*soak});
   auto good = Start(world_, healthy_, stop_, *started, survey);
   if (!started->system)
-    unfinished_ = "the start of " + NameOf(setup) + (good ? "" : " (" + good.error().message + ")");
+    unfinished_ = "the start of " + NameOf(setup) +
+                  (good ? "" : " (" + good.error().message.substr(0, good.error().message.find('\n')) + ")");
   else if (started->loaded)
     unfinished_ = "the warm-up of " + NameOf(setup);
   else
@@ -235,9 +241,13 @@ Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
     return record;
   // The last quarter is part of the quiet time that the judge asked for. Without a trigger all of it is at rest.
   const size_t looks = recording.samples().size(), rest = untouched || plan.trigger.IsNothing() ? looks : looks / 4;
-  healthy_.Add(*record, {record->looks.size() - rest, record->looks.size()});
-  for (Sample& sample : std::span(recording.samples()).last(rest)) started->at_rest.push_back(std::move(sample));
-  KeepNewest(started->at_rest);
+  const Span last{record->looks.size() - rest, record->looks.size()};
+  const Measures measures(*record);
+  if (kHealthBack * measures.Health(last) <= measures.usual_health()) {  // Otherwise it is still catching up.
+    healthy_.Add(*record, last);
+    for (Sample& sample : std::span(recording.samples()).last(rest)) started->at_rest.push_back(std::move(sample));
+    KeepNewest(started->at_rest);
+  }
   started_ = std::move(started);
   return record;
 }

@@ -88,7 +88,7 @@ class Session {
     if (!report) return report;
     report->notes.insert(report->notes.begin(), notes_.begin(), notes_.end());
     report->made = made_;
-    report->left = agenda_.Left();
+    report->left = std::max(report->left, agenda_.Left());
     report->elapsed_ns = ElapsedNs();
     report->interrupted = Stopped();
     return report;
@@ -179,8 +179,7 @@ class Session {
   bool IsRepeated(const Task& task, const model::TrialRecord& record, const model::Trial& trial) {
     if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()})) jobs_.Starved(working_);
     const std::string note = "trials were void and made again: " + trial.note;
-    if (const std::string told = task.plan.setup.name + ": " + note; std::ranges::count(notes_, told) == 0) {
-      notes_.push_back(told);
+    if (const std::string told = task.plan.setup.name + ": " + note; warned_.insert(told).second) {
       sink_.OnMessage(Severity::kWarning, told);
     }
     if (++voids_[task.plan] >= kAttempts) return false;
@@ -257,6 +256,7 @@ class Session {
   std::map<model::TrialPlan, int> voids_;
   std::map<SoakSetup, ptrdiff_t> announced_;
   std::set<SoakSetup> unusable_;
+  std::set<std::string> warned_;
   std::vector<std::string> notes_;
   std::vector<std::string> cut_off_;  // What systems were doing when they were halted.
   std::optional<model::Error> failed_;
@@ -273,6 +273,7 @@ class Session {
 Result<Report> RunSession(const config::Config& config, const std::vector<SoakSetup>& setups,
                           const SessionOptions& options, Sites& sites, store::Campaign& campaign,
                           runner::ProgressSink& sink, const std::atomic<int>& stop) {
+  if (auto good = ForgetUnclear(setups, campaign); !good) return std::unexpected(good.error());
   auto log = SweepLog::Begin(setups, options.sweep, campaign);
   if (!log) return std::unexpected(log.error());
   const auto stored = campaign.ReadTrials();

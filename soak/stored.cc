@@ -1,11 +1,13 @@
 #include "soak/stored.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "soak/confirm.h"
 #include "soak/judge.h"
 #include "soak/load_check.h"
+#include "soak/outages.h"
 
 namespace csnake::soak {
 namespace {
@@ -34,12 +36,33 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
                              "the machine alone: csnake soak --fresh --jobs 1");
     else if (FollowsAnswers(*trials, setup))
       report.notes.push_back(setup.name + ": " + std::string(kFollowsAnswers));
+    const auto lost = std::ranges::count_if(some, [](const Trial* trial) { return trial->is_void; });
+    report.left += static_cast<size_t>(lost);
+    if (lost > 0)
+      report.notes.push_back(setup.name + ": " + std::to_string(lost) +
+                             " trials were void each time, so an outage may have been missed; `csnake runs` shows "
+                             "their health, and the next call makes them again");
     if (const size_t ordinary = OrdinaryFailures(some).size(); ordinary > 0)
       report.notes.push_back(setup.name + ": systems without a trigger begin to show " + std::to_string(ordinary) +
                              " of its failures too, so these are no sign of an outage; `csnake runs` lists them");
   }
   report.trials = *std::move(trials);
   return report;
+}
+
+Result<void> ForgetUnclear(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign) {
+  const auto trials = ReadTrials(setups, campaign);
+  if (!trials) return std::unexpected(trials.error());
+  std::set<std::pair<model::SoakSetup, model::Trigger>> unclear;
+  for (const model::SoakSetup& setup : setups)
+    for (const Outage& outage : OutagesOf({}, TrialsOf(*trials, setup)))
+      if (outage.state == State::kUnclear)
+        unclear.insert({{setup, outage.trigger}, {setup, {.length_ns = outage.trigger.length_ns}}});
+  if (unclear.empty()) return {};
+  return campaign.ForgetTrials([&](const Trial& trial) {
+    const bool spoilt = trial.role == model::TrialRole::kControl && trial.outcome != model::Outcome::kRecovered;
+    return (spoilt || trial.role == model::TrialRole::kConfirm) && unclear.contains({trial.setup, trial.trigger});
+  });
 }
 
 Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign) {

@@ -17,7 +17,7 @@ struct Report {
   std::vector<std::string> notes = {};    // About soaks: one does not start, its load is closed-loop, and so on.
   // These are of the call that made trials.
   size_t made = 0;
-  size_t left = 0;  // Planned trials that the budget left.
+  size_t left = 0;  // Planned trials that the budget left, or that were void.
   int64_t elapsed_ns = 0;
   bool interrupted = false;
 };
@@ -25,6 +25,10 @@ struct Report {
 // Errors: those of the store.
 model::Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,
                                const store::Campaign& campaign);
+
+// A series that could not decide asks for no further trial. This forgets it, so that it is made again.
+// Errors: those of the store.
+model::Result<void> ForgetUnclear(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign);
 
 struct JudgedAgain {
   size_t trials = 0;   // That have a record.

@@ -85,6 +85,7 @@ Result<Sample> System::Look() {
   Sample sample = Since(*next);
   state_ = *std::move(next);
   if (fixed_) Reseat();
+  sample.look.unready = !state_.starting_servers.empty();
   sample.look.missing = MissingProgram().empty() ? 0 : 1;
   return sample;
 }
@@ -104,7 +105,9 @@ void System::Append(const Sample& sample, model::TrialRecord& record) const {
 void System::NoteProcesses() {
   const std::vector<LiveProcess>& now = state_.processes;
   if (!seats_) seats_ = now;
-  std::erase_if(*seats_, [&](const LiveProcess& seat) { return !Lives(now, seat.order) || IsChild(now, seat); });
+  std::erase_if(*seats_, [&](const LiveProcess& seat) {
+    return !Lives(now, seat.order) || IsChild(now, seat) || std::ranges::count(state_.of_load, seat.pid) > 0;
+  });
 }
 
 void System::FixSeats() {
@@ -131,7 +134,7 @@ void System::Reseat() {
 
 std::string System::MissingProgram() const {
   if (!state_.ended_servers.empty()) return state_.ended_servers.front();
-  if (!fixed_ || !seats_) return "";
+  if (!fixed_ || !seats_ || !state_.starting_servers.empty()) return "";
   const auto empty = std::ranges::find(*seats_, false, &LiveProcess::alive);
   return empty == seats_->end() ? "" : empty->program.substr(empty->program.rfind('/') + 1);
 }

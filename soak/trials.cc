@@ -37,12 +37,18 @@ bool SameOutage(const std::vector<Fault>& a, const std::vector<Fault>& b) {
   return static_cast<double>(common) >= kSameOutage * static_cast<double>(std::min(a.size(), b.size()));
 }
 
+bool IsUnhealthy(const Trial& control) {
+  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
+  // An earlier release also said "does not come back" of errors alone.
+  if (control.outcome == Outcome::kDown && (!control.earlier || control.persists.empty() || !control.stopped.empty()))
+    return true;
+  return control.health ? !control.health->back : !control.earlier && HasExtraWork(control);
+}
+
 std::set<Fault> OrdinaryFailures(const Trials& trials) {
   std::set<Fault> once, twice;
   for (const Trial* trial : trials) {
-    if (trial->role != model::TrialRole::kControl || trial->earlier || trial->outcome == Outcome::kDown ||
-        (trial->health && !trial->health->back))
-      continue;
+    if (trial->role != model::TrialRole::kControl || trial->earlier || IsUnhealthy(*trial)) continue;
     for (const Fault& fault : trial->failures)
       if (!once.insert(fault).second) twice.insert(fault);
   }
@@ -58,7 +64,8 @@ std::vector<Fault> FailuresOf(const Trial& trial, const std::set<Fault>& ordinar
 
 bool Stays(const Trial& trial, const std::set<Fault>& ordinary) {
   return trial.outcome == Outcome::kStayed &&
-         (trial.earlier || (trial.health && !trial.health->back) || !FailuresOf(trial, ordinary).empty());
+         (trial.earlier || trial.failures.empty() || (trial.health && !trial.health->back) ||
+          !FailuresOf(trial, ordinary).empty());
 }
 
 bool HasExtraWork(const Trial& trial) { return std::ranges::any_of(trial.persists, IsWork); }

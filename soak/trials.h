@@ -20,6 +20,8 @@ model::Trigger WithLength(model::Trigger trigger, int64_t length_ns);
 // Whether two lists of failures are of one outage: they share half of the shorter one, or both are empty.
 bool SameOutage(const std::vector<model::Fault>& a, const std::vector<model::Fault>& b);
 
+// Whether a control has lost a process or its health. Without health, failures with extra work count as that.
+bool IsUnhealthy(const model::Trial& control);
 // Failures that two controls have in spite of good health. They belong to the soak, and are no sign of an outage.
 std::set<model::Fault> OrdinaryFailures(const Trials& trials);
 std::vector<model::Fault> FailuresOf(const model::Trial& trial, const std::set<model::Fault>& ordinary);

@@ -21,6 +21,8 @@ inline constexpr size_t kBaselineValues = 3;
 inline constexpr int64_t kReachNs = 5 * kSecond;  // A fault that nobody reaches within this time is not made.
 // A knock-out that acts so often a second, while the system takes half a core more than twice its usual share, spins.
 inline constexpr double kSpinning = 50'000;
+// A restart or a command lasts until it is done, and at most so long. Then the watch begins.
+inline constexpr int64_t kEventNs = 15 * kSecond;
 // A start that goes wrong, or a void trial, is tried so often in a row.
 inline constexpr int kAttempts = 3;
 
@@ -30,9 +32,10 @@ inline constexpr double kHealthLost = 0.5;  // Of the usual health. Less is neve
 inline constexpr double kSilentGaps = 3;    // Health is 0 after so many of its usual intervals without a value.
 // A healthy system lacks what it has so many times less often. Timers and ordinary answers never grow as much.
 inline constexpr double kLacks = 10;
-inline constexpr double kDeviations = 4;  // A count is significant so many standard deviations from its mean.
-inline constexpr double kMoreWork = 1.2;  // A server at 80 % utilisation cannot show much more.
-inline constexpr double kMoved = 2;       // A rate has moved when it is so many times higher or lower.
+inline constexpr double kDeviations = 4;         // A count is significant so many standard deviations from its mean.
+inline constexpr double kMoreWork = 1.2;         // A server at 80 % utilisation cannot show much more.
+inline constexpr double kMoved = 2;              // A rate has moved when it is so many times higher or lower.
+inline constexpr double kWaitingSeconds = 0.01;  // An iteration that takes longer in an outage mostly waits.
 // Starved: a thread waited for a processor for this share of the time, while the machine was busy for that share.
 inline constexpr double kStarvedWait = 0.25;
 inline constexpr double kStarvedBusy = 0.8;

@@ -119,6 +119,7 @@ class SimulatedSoak final : public runner::Soak {
   }
 
   void Housekeeping(bool slowed) {
+    for (const model::SiteId asked : {kTimeout, kSlowReport, kLeaseEnded}) ++counts_[{.process = 1, .site = asked}];
     if (slowed) Fires(kSlowReport);
     if (slowed && options_.loses_lease && !lease_lost_) lease_lost_ = Fires(kLeaseEnded);
     if (options_.trims_s > 0 && Age() > options_.trims_s) Fires(kTrimLimit);
