@@ -86,7 +86,8 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, model::Co
     else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
       outage.failures.push_back(rate);
   std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
-  std::ranges::stable_sort(outage.work, std::greater(), &Rate::more_time);
+  std::ranges::stable_sort(outage.work, std::greater(),
+                           [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
   const auto function = [&](const Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);
     return site != nullptr ? site->function : FunctionId{};

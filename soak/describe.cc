@@ -84,7 +84,11 @@ Some Persisting(const Measures& measures, Some risen, Span late) {
     return IsWork(series->fault) ? !measures.IsAbove(*series, late, kMoreWork) : !measures.IsNew(*series, late);
   });
   std::ranges::stable_sort(risen, {}, [&](const Series* series) {
-    if (IsWork(series->fault)) return std::tuple(4, -ExtraTime(measures, *series, late));
+    if (IsWork(series->fault)) {
+      if (const double time = ExtraTime(measures, *series, late); time >= kLeastTime) return std::tuple(4, -time);
+      // Where time does not tell, the loop that grew least comes first: it is saturated, and the retries are not.
+      return std::tuple(5, -measures.Usual(*series) / measures.Rate(*series, late));
+    }
     if (!measures.IsFailure(*series, late)) return std::tuple(3, measures.IsReversed(*series) ? 0.0 : 1.0);
     const bool in_new_code = model::HasOutcomes(series->fault.kind) && !measures.IsReversed(*series);
     return std::tuple(in_new_code ? 2 : ChecksTime(series->role) ? 0 : 1, 0.0);

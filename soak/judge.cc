@@ -156,7 +156,8 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
 }
 
 model::Trial Judge(const TrialRecord& record) {
-  const Verdict verdict = Decide(record).value_or(Verdict{.note = "its record ends before there is a verdict"});
+  const Verdict verdict =
+      Decide(record).value_or(Verdict{.note = "its record ends before there is a verdict", .is_void = true});
   const Measures measures(record);
   model::Trial trial = Describe(measures, verdict.outcome);
   trial.note = verdict.note;

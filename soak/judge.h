@@ -26,7 +26,7 @@ struct Verdict {
 // Absent: the record is too short to say.
 std::optional<Verdict> Decide(const model::TrialRecord& record);
 
-// A record that is too short to say is undecided.
+// A record that is too short to say is undecided, and void, so that it is made again.
 model::Trial Judge(const model::TrialRecord& record);
 
 // Of a knock-out that is still held: whether it can be released, because it changes nothing any more and all rates are

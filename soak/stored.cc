@@ -40,7 +40,7 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
     report.left += static_cast<size_t>(lost);
     if (lost > 0)
       report.notes.push_back(setup.name + ": " + std::to_string(lost) +
-                             " trials were void each time, so an outage may have been missed; `csnake runs` shows "
+                             " trials are void, so an outage may have been missed; `csnake runs` shows "
                              "their health, and the next call makes them again");
     if (const size_t ordinary = OrdinaryFailures(some).size(); ordinary > 0)
       report.notes.push_back(setup.name + ": systems without a trigger begin to show " + std::to_string(ordinary) +

@@ -36,6 +36,7 @@ inline constexpr double kDeviations = 4;         // A count is significant so ma
 inline constexpr double kMoreWork = 1.2;         // A server at 80 % utilisation cannot show much more.
 inline constexpr double kMoved = 2;              // A rate has moved when it is so many times higher or lower.
 inline constexpr double kWaitingSeconds = 0.01;  // An iteration that takes longer in an outage mostly waits.
+inline constexpr double kLeastTime = 0.01;       // Less extra time in a loop, in seconds a second, is noise.
 // Starved: a thread waited for a processor for this share of the time, while the machine was busy for that share.
 inline constexpr double kStarvedWait = 0.25;
 inline constexpr double kStarvedBusy = 0.8;
