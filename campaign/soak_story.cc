@@ -86,9 +86,13 @@ bool Recovers(const model::Findings& findings, const model::Cycle& cycle, const 
   return seen;
 }
 
-// The sentence about an outage names the first rate behind its health: that should be the error of its story.
-void LeadWith(const std::vector<Fault>& story, model::Course& course) {
-  std::ranges::stable_partition(course.rates, [&](const model::RateLine& rate) {
+// The tests have shown which of the extra work comes back as the error. An earlier outage has only its timeline, whose
+// first rate behind the health should be the error of the cycle.
+void LeadWith(const std::vector<Fault>& story, model::Confirmation& outage) {
+  std::ranges::stable_partition(outage.work,
+                                [&](const model::Rate& rate) { return std::ranges::count(story, rate.fault) > 0; });
+  if (!outage.earlier) return;
+  std::ranges::stable_partition(outage.course.rates, [&](const model::RateLine& rate) {
     return !rate.fault || (model::IsError(rate.fault->kind) && std::ranges::count(story, *rate.fault) > 0);
   });
 }
@@ -118,9 +122,8 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
     if (const auto place = (outage.earlier ? EarlierCycleOf : CycleOf)(catalogue, findings, outage)) {
-      if (outage.earlier)
-        LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
-                 findings.confirmations[i].course);
+      LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
+               findings.confirmations[i]);
       // The same cascade under another load: it stands there once for each.
       if (findings.clusters[place->cluster].confirmation) {
         const model::Cluster& told = findings.clusters[place->cluster];
