@@ -18,23 +18,50 @@ using clang::Expr;
 using clang::Stmt;
 using model::Checks;
 
+constexpr int kPacingDepth = 2;  // Of the program's own functions around a sleep.
+
+// `now()`, `clock_.now()`, `rate_.CostOf(bytes)`
+bool OnlyReads(const clang::CallExpr* call, const clang::FunctionDecl* callee) {
+  if (callee->getReturnType()->isVoidType()) return false;
+  const auto* member = llvm::dyn_cast<clang::CXXMemberCallExpr>(call);
+  return member ? member->getMethodDecl()->isConst() : call->getNumArgs() == 0;
+}
+
 // Whether the function only sleeps, and reads clocks to know for how long: a rate limiter, a back-off, a simulated
 // device. Its conditions give nothing up, so they are no time-outs, and without them the program is merely faster.
-bool OnlyPaces(const clang::FunctionDecl* function) {
+bool OnlyPaces(const clang::FunctionDecl* function, int depth = kPacingDepth) {
   bool sleeps = false;
   const bool does_no_more = ForEachStmt(function->getBody(), [&](const Stmt* stmt) {
     const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt);
     const clang::FunctionDecl* callee = call != nullptr ? call->getDirectCallee() : nullptr;
     if (callee == nullptr) return call == nullptr && !llvm::isa<clang::CXXThrowExpr>(stmt);
     sleeps |= IsSleep(callee);
-    return function->getASTContext().getSourceManager().isInSystemHeader(callee->getLocation()) ||
-           (call->getNumArgs() == 0 && !callee->getReturnType()->isVoidType() &&
-            !llvm::isa<clang::CXXMemberCallExpr>(call));
+    if (function->getASTContext().getSourceManager().isInSystemHeader(callee->getLocation())) return true;
+    const clang::FunctionDecl* definition = nullptr;
+    const bool paces = depth > 0 && callee->hasBody(definition) && OnlyPaces(definition, depth - 1);
+    sleeps |= paces;
+    return paces || OnlyReads(call, callee);
   });
   const bool loops = !ForEachStmt(function->getBody(), [](const Stmt* stmt) {
     return !llvm::isa<clang::WhileStmt, clang::ForStmt, clang::DoStmt, clang::CXXForRangeStmt>(stmt);
   });
   return sleeps && does_no_more && !loops && function->getReturnType()->isVoidType();
+}
+
+// `leaves_with_error`: a branch that leaves with an error gives up, also when that error is no fault point.
+void AdjustReactions(Detector& detector, bool leaves_with_error, bool only_paces) {
+  for (model::Role* role : {&detector.role, &detector.otherwise_role}) {
+    if (leaves_with_error && role->reaction == model::Reaction::kOnlyLeaves) role->reaction = model::Reaction::kGivesUp;
+    if (only_paces && role->reaction != model::Reaction::kNone) role->reaction = model::Reaction::kWaits;
+  }
+}
+
+// Whether a hooked error forces one of `points`, which are branches or switches, within `owner`.
+bool HoldsForce(const Stmt* owner, const auto& points) {
+  return !ForEachStmt(owner, [&](const Stmt* part) {
+    const auto point = points.find(part);
+    return point == points.end() || point->second.forces.empty();
+  });
 }
 
 // Where `path` ends: the body of the `do { } while (0)` that a `break` would leave; null when it leaves something else.
@@ -98,7 +125,8 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
     return !call || ClassifyPredicate(unit_.scope, call) != "";
   });
   const Grounds grounds = unit_.grounds->Of(function_, condition);
-  Guarding guarding{function_, owner, BodyThatBreakLeaves(unit_.context, path_), guards_error, asks_predicate};
+  const bool hooked_error = guards_error && (HoldsForce(owner, branches_) || HoldsForce(owner, switches_));
+  Guarding guarding{function_, owner, BodyThatBreakLeaves(unit_.context, path_), hooked_error, asks_predicate};
   guarding.own_error = std::ranges::any_of(point->second.forces, [](const Force& force) { return !force.around; });
   guarding.in_predicate = IsPredicate();
   guarding.waits = !grounds.waits.empty();
@@ -109,9 +137,7 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
   if (detector.verdict && IsLogLevelTest(owner))
     detector = {
         .verdict = kLogLevel, .basis = "", .bound_only = detector.bound_only, .needs_source = detector.needs_source};
-  if (detector.verdict && OnlyPaces(function_))
-    for (model::Role* role : {&detector.role, &detector.otherwise_role})
-      if (role->reaction != model::Reaction::kNone) role->reaction = model::Reaction::kWaits;
+  if (detector.verdict) AdjustReactions(detector, guards_error && !guarding.in_predicate, OnlyPaces(function_));
   const model::SiteId id = AddDetectorSite(condition, detector, IsWritten(owner));
   if (!id) return;
   model::Site& site = unit_.catalogue.sites.at(id);

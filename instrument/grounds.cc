@@ -72,6 +72,31 @@ std::optional<TimedWait> WaitAskedAgain(const clang::ASTContext& context, const 
   return TimedWaitOf(call);
 }
 
+bool IsLiteral(const Expr* value) { return llvm::isa<clang::IntegerLiteral, clang::CXXBoolLiteralExpr>(Strip(value)); }
+
+// The locals that get a literal in either branch.
+std::set<const clang::Decl*> FlagsSetBy(const clang::IfStmt* choice) {
+  std::set<const clang::Decl*> flags;
+  for (const Stmt* branch : {choice->getThen(), choice->getElse()})
+    ForEachStmt(branch, [&](const Stmt* stmt) {
+      const auto* assign = llvm::dyn_cast<clang::BinaryOperator>(stmt);
+      if (assign && assign->isAssignmentOp() && IsLiteral(assign->getRHS()) &&
+          (assign->getOpcode() == clang::BO_Assign || assign->getOpcode() == clang::BO_OrAssign))
+        if (const clang::VarDecl* flag = LocalIn(assign->getLHS())) flags.insert(flag);
+      return true;
+    });
+  return flags;
+}
+
+// A flag checks the clock or limit that its condition checks. A result or a wait stays with that condition, because
+// the code that needs the value stands there.
+void AddBounds(const Grounds& condition, Grounds& flag) {
+  if (condition.compares == Checks::kTime || condition.compares == Checks::kLimit)
+    flag.compares = MoreTelling(flag.compares, condition.compares);
+  flag.values.insert(condition.values.begin(), condition.values.end());
+  flag.predicates.insert(flag.predicates.end(), condition.predicates.begin(), condition.predicates.end());
+}
+
 }  // namespace
 
 const FunctionDecl* AsWritten(const FunctionDecl* function) {
@@ -108,6 +133,10 @@ void GroundsFinder::Read(const Stmt* stmt, const Stmt* region, const clang::ASTC
       call && call->getOperator() == clang::OO_Equal)
     note(LocalIn(call->getArg(0)), call->getArg(1));
   const auto* choice = llvm::dyn_cast<clang::IfStmt>(stmt);
+  // A condition that sets a flag is noted like a value of the flag, and is its own region.
+  if (choice && choice->getCond())
+    for (const clang::Decl* flag : FlagsSetBy(choice))
+      body.assignments[flag].push_back({choice->getCond(), choice->getCond()});
   const bool repeats = llvm::isa<clang::WhileStmt, clang::ForStmt, clang::CXXForRangeStmt, clang::SwitchStmt>(stmt);
   const Stmt* before = nullptr;
   for (const Stmt* child : stmt->children()) {
@@ -238,8 +267,19 @@ void GroundsFinder::WalkCall(const clang::CallExpr* call, const Search& search) 
 void GroundsFinder::WalkLocal(const clang::DeclRefExpr* use, const Search& search) {
   const auto found = search.body.assignments.find(use->getDecl());
   if (found == search.body.assignments.end()) return;
+  const auto chooses = [](const Assignment& one) { return one.region == one.value; };
+  const bool is_flag = std::ranges::all_of(found->second, [&](const Assignment& one) {
+    return chooses(one) || IsLiteral(one.value) || ComparisonIn(Strip(one.value));
+  });
   for (const Assignment& assignment : found->second | std::views::reverse) {
     if (!(assignment.value->getEndLoc() < use->getBeginLoc())) continue;
+    if (chooses(assignment)) {
+      Grounds condition;
+      if (is_flag && search.followed.insert(assignment.value).second)
+        Walk(assignment.value, {search.body, condition, search.followed});
+      AddBounds(condition, search.grounds);
+      continue;
+    }
     if (search.followed.insert(assignment.value).second) Walk(assignment.value, search);
     if (!(assignment.region->getEndLoc() < use->getBeginLoc())) return;
   }

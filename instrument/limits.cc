@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <vector>
 
 #include "instrument/subjects.h"
 
@@ -29,13 +30,43 @@ const clang::VarDecl* AsLocal(const clang::ValueDecl* decl) {
 }
 
 // The parameter or local that a field is reached through; null when it is `this` or a global.
-const clang::VarDecl* OwnerOf(const Expr* expr) {
-  const clang::VarDecl* owner = nullptr;
-  ForEachStmt(expr, [&](const clang::Stmt* part) {
-    if (const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(part)) owner = AsLocal(use->getDecl());
-    return owner == nullptr;
+// An index owns nothing: `limits[kind].most` belongs to `limits`.
+const clang::VarDecl* OwnerOf(const clang::Stmt* stmt) {
+  if (!stmt || llvm::isa<clang::LambdaExpr>(stmt)) return nullptr;
+  if (const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(stmt)) return AsLocal(use->getDecl());
+  if (const auto* element = llvm::dyn_cast<clang::ArraySubscriptExpr>(stmt)) return OwnerOf(element->getLHS());
+  for (const clang::Stmt* child : stmt->children())
+    if (const clang::VarDecl* owner = OwnerOf(child)) return owner;
+  return nullptr;
+}
+
+// All that a local is given by its declaration and by plain assignments; nothing when only a lambda assigns it.
+std::vector<const Expr*> ValuesOf(const clang::VarDecl* local) {
+  const auto* function = llvm::dyn_cast<clang::FunctionDecl>(local->getDeclContext());
+  if (!function || llvm::isa<clang::ParmVarDecl>(local) || local->getType()->isReferenceType()) return {};
+  std::vector<const Expr*> values;
+  ForEachStmt(function->getBody(), [&](const clang::Stmt* stmt) {
+    const auto* assign = llvm::dyn_cast<clang::BinaryOperator>(stmt);
+    if (assign && assign->getOpcode() == clang::BO_Assign && NamedBy(assign->getLHS()) == local)
+      values.push_back(assign->getRHS());
+    return true;
   });
-  return owner;
+  if (!values.empty() && local->getInit()) values.push_back(local->getInit());
+  return values;
+}
+
+// `most = options.most; if (bulk) most = options.most_in_bulk;` is as steady as its least steady value. A value of an
+// argument or a message makes it move, as in the search for a maximum.
+template <typename Steady>
+Steady SteadinessOfAssigned(const clang::VarDecl* local, const auto& of) {
+  const std::vector<const Expr*> values = ValuesOf(local);
+  Steady least = values.empty() ? Steady::kMoves : Steady::kSetting;
+  for (const Expr* value : values) {
+    const Steady steady = of(value);
+    if (steady == Steady::kMoves || (steady == Steady::kGiven && OwnerOf(value))) return Steady::kMoves;
+    least = std::min(least, steady);
+  }
+  return least;
 }
 
 // What a setter or a configuration gives has no number of a message or of the function's own in it.
@@ -108,9 +139,11 @@ Subjects::Steady Subjects::SteadinessOf(const Expr* expr, int depth) const {
   }
   const clang::ValueDecl* decl = NamedBy(expr);
   if (!decl || IsInStd(decl) || !decl->getType().getNonReferenceType()->isArithmeticType()) return Steady::kMoves;
-  if (const auto writes = writes_.find(decl); writes != writes_.end())
-    return writes->second.computes ? Steady::kMoves : Steady::kGiven;
   const clang::VarDecl* local = AsLocal(decl);
+  if (const auto writes = writes_.find(decl); writes != writes_.end()) {
+    if (local && !writes->second.steps) return SteadinessOfAssigned<Steady>(local, of);
+    return writes->second.computes ? Steady::kMoves : Steady::kGiven;
+  }
   if (local && !llvm::isa<clang::ParmVarDecl>(local)) return local->getInit() ? of(local->getInit()) : Steady::kMoves;
   return OwnerOf(expr) ? Steady::kGiven : Steady::kSetting;
 }
@@ -127,25 +160,28 @@ bool Subjects::IsAmount(const Expr* expr) const {
 
 bool Subjects::IsLimitOf(clang::BinaryOperatorKind op, const Expr* amount, const Expr* bound) const {
   const Steady limit = SteadinessOf(bound);
-  if (limit == Steady::kMoves || IsNothing(Behind(bound)) || IsPosition(amount)) return false;
+  const bool assigned = writes_.contains(NamedBy(bound));
+  if (limit == Steady::kMoves || (!assigned && IsNothing(Behind(bound))) || IsPosition(amount)) return false;
   if (IsCode(bound, NumberOf(bound))) return false;
   const Steady measure = SteadinessOf(amount);
   if (measure == Steady::kConstant || measure > limit || (NamedBy(amount) && NamedBy(amount) == NamedBy(bound)))
     return false;
   const bool counted = IsAmount(amount);
   if (clang::BinaryOperator::isEqualityOp(op) && (!counted || NumberOf(bound))) return false;
+  const auto* call = llvm::dyn_cast<clang::CallExpr>(Behind(amount));
+  const bool of_function = call && !llvm::isa<clang::CXXMemberCallExpr>(call);
+  const bool measured = of_function && scope_.Contains(call->getDirectCallee());
   if (limit == Steady::kGiven) {
     // A field of another object is more likely that of a message: a term, an offset.
     const clang::VarDecl* owner = OwnerOf(Behind(bound));
     const bool argument = owner && owner == NamedBy(Behind(bound));
     if (argument && clang::BinaryOperator::isEqualityOp(op)) return false;
     if (argument) return !IsPosition(bound) && (IsSize(amount) || (counted && AsLocal(NamedBy(amount))));
-    return counted && (!owner || owner == OwnerOf(amount));
+    if (!owner) return counted || (measured && !IsOwnField(bound));
+    return counted && owner == OwnerOf(amount);
   }
   if (limit == Steady::kSetting && measure != Steady::kMoves && IsOwnField(bound)) return false;
-  const auto* call = llvm::dyn_cast<clang::CallExpr>(Behind(amount));
-  const bool of_library =
-      call && !llvm::isa<clang::CXXMemberCallExpr>(call) && !scope_.Contains(call->getDirectCallee());
+  const bool of_library = of_function && !measured;
   return counted || (!of_library && IsKept(amount));
 }
 

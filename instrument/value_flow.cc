@@ -74,6 +74,13 @@ bool IsChrono(QualType type) {
 
 bool IsPointerToFunction(QualType type) { return type.getNonReferenceType()->isFunctionPointerType(); }
 
+// A function outside `project.include` may be a clock that `faults.clocks` names, or have its body in an included file.
+bool IsOfProgram(const Scope& scope, const FunctionDecl* callee) {
+  return scope.Contains(callee) ||
+         (callee->getBuiltinID() == 0 && !IsInStd(callee) && !callee->isImplicit() &&
+          !callee->getASTContext().getSourceManager().isInSystemHeader(callee->getLocation()));
+}
+
 // The caller's variable, through which a function gives something back.
 bool GivesBack(QualType parameter) {
   return (parameter->isPointerType() || parameter->isReferenceType()) &&
@@ -154,7 +161,7 @@ void ValueFlow::AddStmt(const FunctionDecl* function, const clang::Stmt* stmt) {
 }
 
 void ValueFlow::AddCall(const FunctionDecl* callee, llvm::ArrayRef<const Expr*> arguments) {
-  if (!scope_.Contains(callee)) return;
+  if (!IsOfProgram(scope_, callee)) return;
   for (unsigned i = 0; i < callee->getNumParams() && i < arguments.size(); ++i) {
     const QualType type = callee->getParamDecl(i)->getType();
     if (!GivesBack(type)) {
@@ -252,9 +259,11 @@ void ValueFlow::ReadCall(const clang::CallExpr* call, std::set<std::string>& nam
   }
   if (IsClock(callee)) {
     names.insert(model::kClock);
-  } else if (scope_.Contains(callee)) {
-    names.insert(ResultOf(callee));
-  } else if (const auto* member = llvm::dyn_cast<clang::CXXMemberCallExpr>(call)) {  // count(), load(), value().
+    return;
+  }
+  if (IsOfProgram(scope_, callee)) names.insert(ResultOf(callee));
+  if (scope_.Contains(callee)) return;
+  if (const auto* member = llvm::dyn_cast<clang::CXXMemberCallExpr>(call)) {  // count(), load(), value().
     Read(member->getImplicitObjectArgument(), names);
   } else if (const auto* calculates = llvm::dyn_cast<clang::CXXOperatorCallExpr>(call);
              calculates && !IsChrono(call->getType())) {

@@ -71,7 +71,7 @@ static void learn(struct link* link, const struct vote* vote) {
 
 // A function that only sleeps gives nothing up.
 static void pace(const struct link* link) {
-  if (time_msec() < link->deadline) return;  // role time waits loop
+  if (time_msec() < link->deadline) return;  // [detector=0] // role time waits loop
   usleep(1);
 }
 
