@@ -28,6 +28,7 @@ struct Check {
   nlohmann::ordered_json fields = nlohmann::ordered_json::object();
   bool skipped = false;    // Nothing is known to be wrong, but it was not checked.
   std::string lines = {};  // They follow it in the text.
+  bool warns = false;      // It is good, but probably not what the user wants.
 };
 
 Check CheckCompiler() {
@@ -81,6 +82,24 @@ std::optional<Check> CheckProgram(const runner::NamedProgram& program) {
           without == 0 ? "" : fmt::format("; {} of the units could not be hooked: csnake sites list --why", without))};
 }
 
+// A clock outside `project.include` makes every time-out look like a count, and no other check shows that.
+std::optional<Check> CheckClocks(const config::Config& config) {
+  const auto catalogue = ReadCatalogues(config, {});
+  if (!catalogue) return std::nullopt;
+  bool detectors = false;
+  for (const auto& [id, site] : catalogue->sites) {
+    if (site.role.checks == model::Checks::kTime) return std::nullopt;
+    detectors |= site.kind == model::Kind::kDetector && site.excluded.empty();
+  }
+  if (!detectors) return std::nullopt;
+  return Check{.name = "clocks",
+               .good = true,
+               .detail =
+                   "no comparison with a clock was found. If the programs have time-outs, name the function that "
+                   "returns the time in `faults.clocks`, or add its file to `project.include` and rebuild",
+               .warns = true};
+}
+
 // What is wrong with the commands and programs that a soak needs; empty when they are all there.
 std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
   const std::string directory = runner::AbsolutePath(config, soak.dir);
@@ -130,6 +149,7 @@ Check CheckSoak(const config::Config& config, const config::Soak& soak, bool tri
   const auto modules = ModulesOf(config, soak);
   if (const auto old = std::ranges::find(modules, true, &store::Module::old_wrappers); old != modules.end())
     return {name, false, fmt::format("{} {}", old->path, store::kOldWrappersInSoak)};
+  if (modules.empty() && !tried && !soak.servers.empty()) return {name, false, AdviceOnServers(soak), kNothing};
   if (modules.empty() && !tried)
     return {name, false,
             soak.run[0] +
@@ -162,6 +182,7 @@ class DoctorCommand final : public Command {
     if (config) CheckProject(*config, checks, startable);
     if (const auto limits = config ? FindUnhookedLimits(*config) : std::nullopt)
       checks.push_back({"unhooked limits", true, limits->text, kPass, limits->fields});
+    if (auto clocks = config ? CheckClocks(*config) : std::nullopt) checks.push_back(*std::move(clocks));
     const auto answers = config ? tries_.Run(*config, startable, globals.verbosity < 0) : std::vector<SoakAnswer>();
     if (!answers) return Report(answers.error());
     nlohmann::ordered_json soaks = nlohmann::ordered_json::array();
@@ -220,7 +241,7 @@ class DoctorCommand final : public Command {
       if (!check.good && exit == kPass) exit = check.exit;
       list.push_back({{"check", check.name}, {"ok", check.good}, {"detail", check.detail}});
       list.back().update(check.fields);
-      const char* const good = check.skipped ? "SKIP" : "ok";
+      const char* const good = check.skipped ? "SKIP" : check.warns ? "WARN" : "ok";
       text += fmt::format("{:<4} {}: {}\n{}", check.good ? good : "BAD", check.name, check.detail, check.lines);
     }
     const char* const well = std::ranges::any_of(checks, &Check::skipped)

@@ -168,6 +168,8 @@ SoakAnswer AnswerOf(const Choice& choice, const soak::Tried& tried, const model:
     if (failed) answer.exit = tried.end == soak::Tried::End::kNoHooks ? kNothing : kInconclusive;
     answer.summary = (failed ? "" : "it is busy and may still be starting: ") + tried.problem.substr(0, line_end);
     answer.lines = Line(tried.problem.substr(line_end));
+    if (tried.end == soak::Tried::End::kNoHooks && !choice.soak->servers.empty())
+      answer.lines += Line(AdviceOnServers(*choice.soak));
     if (!tried.output.empty()) answer.lines += Line("it printed last:") + LastLines(tried.output);
     answer.json["problem"] = tried.problem;
     answer.json["output"] = tried.output;
@@ -226,6 +228,20 @@ model::Result<int64_t> TimeOf(const std::string& flag, const std::string& text) 
 }
 
 }  // namespace
+
+std::string AdviceOnServers(const config::Soak& soak) {
+  std::vector<std::string> programs;
+  std::string named;
+  for (const config::Server& server : soak.servers) {
+    if (std::ranges::find(programs, server.run[0]) != programs.end()) continue;
+    programs.push_back(server.run[0]);
+    named += fmt::format("{}{} (server {})", named.empty() ? "" : ", ", server.run[0], server.name);
+  }
+  return fmt::format(
+      "{} {} no hooks: build {} with the wrappers (csnake build -- CMD). If a script starts a server, "
+      "name the server's program under `programs`",
+      named, programs.size() == 1 ? "has" : "have", programs.size() == 1 ? "it" : "them");
+}
 
 void SoakTries::AddFlags(CLI::App& app) {
   auto* skip = app.add_flag("--no-try", skip_, "Do not start the soaks; only check that their programs are there");

@@ -40,4 +40,7 @@ class SoakTries {
   int64_t wait_ns_ = 0, budget_ns_ = 0;
 };
 
+// What to do when none of the soak's `servers` has hooks. It names their programs.
+std::string AdviceOnServers(const config::Soak& soak);
+
 }  // namespace csnake::cli

@@ -35,3 +35,22 @@ check, = (c for c in json.load(sys.stdin)["checks"] if c["check"] == "unhooked l
 assert (check["ok"], check["count"]) == (True, 6), check
 assert [(s["file"], s["line"]) for s in check["sites"]] == [("server.c", n) for n in range(7, 12)], check
 assert all("smaller or larger" in s["excluded"] for s in check["sites"]), check'
+if csnake doctor | grep WARN; then die "the clock is known"; fi
+
+# A clock outside project.include is not seen until faults.clocks names it.
+mkdir lib src
+echo 'project: {include: ["src/**"]}' >>csnake.yml
+echo 'long long ticks(void);' >lib/ticks.h
+printf '#include <time.h>\nlong long ticks(void) { return time(NULL); }\n' >lib/ticks.c
+cat >src/server.c <<'CODE'
+#include "../lib/ticks.h"
+struct peer { long long deadline; int late; };
+void sweep(struct peer* peer) { if (ticks() >= peer->deadline) peer->late = 1; }
+int main(void) { struct peer peer = {0, 0}; sweep(&peer); return 0; }
+CODE
+csnake-cc src/server.c lib/ticks.c -o server
+expect 0 "WARN clocks: no comparison with a clock was found" csnake doctor
+expect 0 "\`faults.clocks\`, or add its file to \`project.include\`" csnake doctor
+echo 'faults: {clocks: [ticks]}' >>csnake.yml
+expect 0 "looks at time" csnake sites list --why
+if csnake doctor | grep WARN; then die "faults.clocks names the clock"; fi
