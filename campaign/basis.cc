@@ -88,6 +88,7 @@ void AddTrials(std::span<const Trial> trials, model::SoakBasis& soak) {
   soak.fails_by_itself = soak::FailsByItself(soak::TrialsOf(trials, soak.setup));
   // Whether an outage is confirmed does not depend on its fault points, only its explanation does.
   soak.unconfirmed = soak::Conclude({}, trials).unconfirmed;
+  if (!soak::OrdinaryFailures(soak::TrialsOf(trials, soak.setup)).empty()) soak.notes.emplace_back(soak::kHasOrdinary);
   if (soak::FollowsAnswers(trials, soak.setup)) soak.notes.emplace_back(soak::kFollowsAnswers);
 }
 

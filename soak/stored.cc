@@ -42,9 +42,7 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
       report.notes.push_back(setup.name + ": " + std::to_string(lost) +
                              " trials are void, so an outage may have been missed; `csnake runs` shows "
                              "their health, and the next call makes them again");
-    if (const size_t ordinary = OrdinaryFailures(some).size(); ordinary > 0)
-      report.notes.push_back(setup.name + ": systems without a trigger begin to show " + std::to_string(ordinary) +
-                             " of its failures too, so these are no sign of an outage; `csnake runs` lists them");
+    if (!OrdinaryFailures(some).empty()) report.notes.push_back(setup.name + ": " + std::string(kHasOrdinary));
   }
   report.trials = *std::move(trials);
   return report;

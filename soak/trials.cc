@@ -46,13 +46,19 @@ bool IsUnhealthy(const Trial& control) {
 }
 
 std::set<Fault> OrdinaryFailures(const Trials& trials) {
-  std::set<Fault> once, twice;
+  std::map<Fault, int> times;
+  std::set<Fault> ordinary;
+  int controls = 0;
   for (const Trial* trial : trials) {
-    if (trial->role != model::TrialRole::kControl || trial->earlier || IsUnhealthy(*trial)) continue;
+    if (trial->role != model::TrialRole::kControl || trial->earlier || trial->outcome == Outcome::kNotMade) continue;
+    ++controls;
+    if (IsUnhealthy(*trial)) continue;
+    // Housekeeping comes in most systems. What only some have is the outage, begun by a hiccup of the machine. Later
+    // controls are judged without it, so it stays ordinary.
     for (const Fault& fault : trial->failures)
-      if (!once.insert(fault).second) twice.insert(fault);
+      if (++times[fault] >= 2 && 2 * times[fault] > controls) ordinary.insert(fault);
   }
-  return twice;
+  return ordinary;
 }
 
 std::vector<Fault> FailuresOf(const Trial& trial, const std::set<Fault>& ordinary) {

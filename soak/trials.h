@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <set>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "model/soak.h"
@@ -22,8 +23,11 @@ bool SameOutage(const std::vector<model::Fault>& a, const std::vector<model::Fau
 
 // Whether a control has lost a process or its health. Without health, failures with extra work count as that.
 bool IsUnhealthy(const model::Trial& control);
-// Failures that two controls have in spite of good health. They belong to the soak, and are no sign of an outage.
+// Failures that most controls, and two at least, have in good health. They belong to the soak, and are no sign of an outage.
 std::set<model::Fault> OrdinaryFailures(const Trials& trials);
+inline constexpr std::string_view kHasOrdinary =
+    "systems without a trigger begin to fail too, in good health, so these failures count as no sign of an outage; "
+    "`csnake runs` lists them";
 std::vector<model::Fault> FailuresOf(const model::Trial& trial, const std::set<model::Fault>& ordinary);
 
 // Whether the system stayed down, by its health or by failures that are not ordinary. A lost process is not meant.
