@@ -90,10 +90,11 @@ double Measures::UsualAnswers(const Series& series) const {
 bool Measures::IsFailure(const Series& series, Span span) const {
   if (!IsExplicit(series.fault, series.role) || !IsNew(series, span)) return false;
   // Another healthy state runs other code, with its own "not found" and "is it due?". An exception is never that, nor is
-  // a time-out that ends in an error or that a healthy system asks without its firing.
-  const bool times_out = ChecksTime(series.role) && (!model::HasOutcomes(series.fault.kind) || IsReversed(series));
-  return health_.empty() || times_out || series.fault.kind == model::Kind::kThrow ||
-         Rate(series, span) < model::kOrdinaryCount || !IsHealthBack(span);
+  // a time-out that ends in an error, nor a time-out or limit that a healthy system asks without its firing.
+  const bool gives_up = model::HasOutcomes(series.fault.kind) ? IsReversed(series) : ChecksTime(series.role);
+  // Health above the usual counts wasted work, so it does not show that the system is well.
+  const bool is_well = !health_.empty() && IsHealthBack(span) && kHealthBack * Health(span) <= usual_health_;
+  return !is_well || gives_up || series.fault.kind == model::Kind::kThrow || Rate(series, span) < model::kOrdinaryCount;
 }
 
 // Of a count over so many seconds: its own noise, which is at least that of a Poisson process, and that of its mean.

@@ -57,6 +57,12 @@ TEST(Judge, FailuresAloneShowAnOutageWhereNoHealthIsReported) {
   EXPECT_FALSE(trial.health);
 }
 
+TEST(Judge, HealthThatCountsWastedWorkHidesNoStorm) {
+  const Trial trial = After(0.6, {.attempts = 5, .counts_waste = true});
+  EXPECT_EQ(trial.outcome, Outcome::kStayed);
+  EXPECT_GT(trial.health.value_or(model::HealthChange{}).after, 800);
+}
+
 TEST(Judge, ABacklogThatTakesItsTimeIsNoOutageWhereTheVerdictCounts) {
   const SimulatedOptions busy{.requests = 800};
   EXPECT_EQ(After(2, busy).outcome, Outcome::kStayed);

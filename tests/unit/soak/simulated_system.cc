@@ -123,7 +123,8 @@ class SimulatedSoak final : public runner::Soak {
     if (slowed) Fires(kSlowReport);
     if (slowed && options_.loses_lease && !lease_lost_) lease_lost_ = Fires(kLeaseEnded);
     if (options_.trims_s > 0 && Age() > options_.trims_s) Fires(kTrimLimit);
-    if (options_.moves && slept_ns_ > 0) Count(kJobLoop, 100 * kStepS), Fires(kLateState);
+    if (options_.moves && slept_ns_ > 0)
+      Count(kJobLoop, 100 * kStepS), Count(kStrayError, 100 * kStepS), Fires(kLateState);
     Count(kTickLoop, 10 * kStepS);
     log_["tick #"].times += 10 * kStepS;
     Count(kStrayError, options_.stray_errors * kStepS);
@@ -160,7 +161,7 @@ class SimulatedSoak final : public runner::Soak {
     for (; !waiting_.empty() && waiting_.front()->until_ns <= at_ns_; waiting_.pop_front()) {
       Request& late = *waiting_.front();
       if (late.answered) continue;
-      if (!Fires(kTimeout)) return;
+      if (!(options_.counts_waste ? Fires(kRefused, 0) : Fires(kTimeout))) return;
       late.given_up = true;
       ++log_["request # timed out"].times;
       Fires(kLateState);
@@ -180,7 +181,7 @@ class SimulatedSoak final : public runner::Soak {
     capacity_ = std::min(capacity_, 1.0) + capacity;
     for (; capacity_ >= 1 && !queue_.empty(); capacity_ -= 1) {
       ++counts_[{.process = 1, .site = kServeLoop}];
-      good_ += queue_.front()->given_up ? 0 : 1;
+      good_ += queue_.front()->given_up && !options_.counts_waste ? 0 : 1;
       queue_.front()->answered = true;
       queue_.pop_front();
     }

@@ -34,12 +34,13 @@ struct SimulatedOptions {
   bool moves = false;         // ... or leaves a job running from then on, which harms nobody.
   double storm_period_s = 0;  // After a slow-down of 2 s it synchronises all again each such period, for half of it.
   int bad_start = 0;  // The system that is started as this one, from 1, begins with a second of requests in its queue.
-  int failed_start = 0;     // ... or ends at once.
-  double ends_s = 0;        // The soak ends with 0 after so long; 0: never.
-  double trims_s = 0;       // After so long a limit is reached for good, which harms nobody; 0: never.
-  double starved = 0;       // Share of the time in which it waits for processors that others take.
-  bool health = true;       // It reports its health.
-  bool can_be_held = true;  // False: it ignores knock-outs.
+  int failed_start = 0;       // ... or ends at once.
+  double ends_s = 0;          // The soak ends with 0 after so long; 0: never.
+  double trims_s = 0;         // After so long a limit is reached for good, which harms nobody; 0: never.
+  double starved = 0;         // Share of the time in which it waits for processors that others take.
+  bool health = true;         // It reports its health.
+  bool counts_waste = false;  // Its health counts what was given up, too, and its time-out is a plain error.
+  bool can_be_held = true;    // False: it ignores knock-outs.
 };
 
 // Sites of the simulated program.
