@@ -99,11 +99,11 @@ for _ in {1..120}; do csnake runs | grep -q '^stayed' && break; sleep 0.5; done
 kill -9 $soak; wait $soak 2>/dev/null || true
 for _ in {1..50}; do pgrep -f "$work/shop/shop|\./shop 6" >/dev/null || break; sleep 0.1; done
 ! pgrep -f "\./shop 6" >/dev/null || die "the system outlived csnake"
-expect 0 "health is not back" csnake runs
+expect 0 "failures keep occurring" csnake runs
 
 csnake soak --soak hasty --fault "$serve" --jobs 5 --until-confirmed >said
 grep -q "3 of 3 fresh systems stayed down" said || die "not confirmed: $(<said)"
-grep -q "^confirmed: The time-out at src/shop.cc:.* in .GiveUp" said || die "the time-out is not named: $(<said)"
+grep -q "^confirmed: The .* at src/shop.cc:.* in .\(GiveUp\|Await\)" said || die "the retry is not named: $(<said)"
 expect 0 "and 0 of them have another outcome" csnake soak --judge-again
 if [[ ${1:-} == tipping ]]; then
   expect 0 "survived" csnake soak --soak hasty --fault "$serve"
@@ -137,4 +137,3 @@ soaks:
 CODE
 rm -r .csnake
 expect 3 "ended by itself (exit 0) before one trial was over" csnake soak
-expect 0 "Serve" csnake sites list

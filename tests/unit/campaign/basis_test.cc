@@ -58,7 +58,7 @@ TEST(SoakBasis, OnlyATriggerWithAResultIsATrial) {
   EXPECT_EQ(soak.trials, 2U);
   EXPECT_EQ(soak.not_made, 1U);
   EXPECT_EQ(soak.undecided, 1U);
-  EXPECT_TRUE(soak.unconfirmed.empty());
+  EXPECT_EQ(soak.unconfirmed.size(), 1U) << "fresh systems have to decide what was undecided";
 }
 
 TEST(SoakBasis, AnOutageIsUnconfirmedUntilItsSeriesIsWhole) {

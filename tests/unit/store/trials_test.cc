@@ -45,6 +45,17 @@ class RandomTrials {
     for (size_t i = Below(4); i > 0; --i) trial.course.rates.push_back(Line());
     for (size_t i = Below(4); i > 0; --i) trial.log.push_back({.text = Text(), .per_second = Rate()});
     trial.note = Text();
+    trial.role = static_cast<model::TrialRole>(1 + Below(5));
+    for (size_t i = Below(3); i > 0; --i) trial.knocked_out.push_back(Fault());
+    for (size_t i = Below(3); i > 0; --i) trial.failures.push_back(Fault());
+    for (size_t i = Below(3); i > 0; --i)
+      trial.rates.push_back({Fault(), Rate(), Rate(), Rate(), {{random_()}}, Coin()});
+    if (Coin()) trial.health = {Rate(), Rate(), Coin()};
+    trial.settled = Coin();
+    trial.is_void = Coin();
+    trial.made_ns = Number();
+    trial.output = Text();
+    trial.earlier = Coin();
     return trial;
   }
 
@@ -132,7 +143,7 @@ TEST_F(TrialsTest, ATrialIsRewrittenNeverDuplicated) {
   others[1].trigger.length_ns += 1;
   others[2].trigger.instance = 2;
   others[3].repeat = 1;
-  others[4].fresh = false;
+  others[4].role = model::TrialRole::kBisect;
   for (const model::Trial& other : others) ASSERT_TRUE(campaign->WriteTrial(other));
   EXPECT_EQ(campaign->ReadTrials()->size(), 6U);
 }
@@ -178,7 +189,7 @@ TEST_F(TrialsTest, DamagedBytesAreAnErrorThatNamesTheTrial) {
     ASSERT_FALSE(trials);
     EXPECT_EQ(trials.error().code, model::Code::kCorrupt);
     EXPECT_NE(
-        trials.error().message.find("soak writers (replicas=3), delay 00000000000000a1 for 300 ms, fresh, repeat 2"),
+        trials.error().message.find("soak writers (replicas=3), delay 00000000000000a1 for 300 ms, sweep, repeat 2"),
         std::string::npos)
         << trials.error().message;
   }
