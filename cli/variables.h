@@ -29,6 +29,7 @@ inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_BODY", "instrumented programs",
      "`hook`: the fault is armed only inside a test's body. `process` (default): from the start."},
     {"CSNAKE_ASSERT", "instrumented programs", "`continue`: a fatal assertion does not end the test's body."},
+    {"CSNAKE_OUTPUT", "csnake", "CSnake sets it to mark the processes of a run, so that it can end those that escape."},
     {"GITHUB_ACTIONS", "csnake gate", "When it is set, `--annotate auto` marks findings at their source lines."},
     {"TMPDIR", "all", "The folder for temporary files, if it is writable; else `/tmp` or `/var/tmp`."},
 });

@@ -50,14 +50,12 @@ TEST(Verdict, ASystemThatStayedDownNeverPassesInSilence) {
   EXPECT_EQ(nlohmann::json::parse(ToJson(judgement))["stayed_down"].size(), 1U);
 }
 
-TEST(Verdict, WhatAFindingTellsOrAnotherSystemSurvivedDidNotStayDown) {
+TEST(Verdict, OnlyAFindingAnswersForATriggerThatStayedDown) {
   const Margin margin{.soak = kStorm.margin->soak, .trigger = "event pause", .stayed_ms = 600};
   Tried tried{.unconfirmed = {{.keeps = kStorm.keeps, .margin = margin}}};
   EXPECT_TRUE(Judge({}, std::vector{kStorm}, tried, kRules).stayed_down.empty());
-  tried.survived = {{.soak = margin.soak, .trigger = margin.trigger, .trigger_ms = 599}};
-  EXPECT_EQ(Judge({}, {}, tried, kRules).stayed_down, std::vector{margin});
-  tried.survived.front().trigger_ms = 600;
-  EXPECT_TRUE(Judge({}, {}, tried, kRules).stayed_down.empty());
+  tried.survived = {{.soak = margin.soak, .trigger = margin.trigger, .trigger_ms = 6000}};
+  EXPECT_EQ(Judge({}, {}, tried, kRules).stayed_down, std::vector{margin}) << "a longer stall may be milder";
 }
 
 TEST(Verdict, WhatTheBaselineKnowsPasses) {
