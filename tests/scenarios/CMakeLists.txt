@@ -11,6 +11,7 @@ foreach(scenario build_systems cachedb campaign catch2 ccache commands container
   set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 600
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
+set_tests_properties(scenario.one_parse PROPERTIES LABELS slow)
 # The gate with a stored campaign against the gate without one: a few kinds of change, and all of them.
 add_test(NAME scenario.incremental COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py "blank in its name" "a comment")
 add_test(NAME scenario.incremental.all COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py)

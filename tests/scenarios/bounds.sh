@@ -70,5 +70,5 @@ said=$(timeout 60 csnake soak --budget 1s 2>&1) && die "a soak that never got re
 expect 2 "run.jobs" csnake gate --jobs none
 
 first=$(sed -n 's/^Cpus_allowed_list:[[:space:]]*\([0-9]*\).*/\1/p' /proc/self/status)
-taskset -c "$first" csnake doctor | grep -E -q 'processors: (1 \(processor affinity|0\.[0-9]+ \(cgroup quota)' ||
+taskset -c "$first" csnake doctor --no-try | grep -E -q 'processors: (1 \(processor affinity|0\.[0-9]+ \(cgroup quota)' ||
   die "doctor does not follow the affinity"
