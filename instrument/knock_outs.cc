@@ -141,10 +141,10 @@ void FunctionRewriter::FinishWaits() {
       } else if (call->getType()->isIntegralOrEnumerationType()) {
         // The name is made of the place, because a name that depends on addresses would change the object.
         const std::string name = "csnake_w" + std::to_string(EndOf(call->getEndLoc())) + "_" + model::ToHex(id.value);
-        wrap(call,
-             "__extension__ ({ csnake_await " + name + " __attribute__((cleanup(csnake_await_end))) = {" + site +
-                 ", csnake_await_begin(" + site + ")}; ",
-             "; })");
+        std::string before = "__extension__ ({ csnake_await " + name;
+        before += " __attribute__((cleanup(csnake_await_end))) = {" + site;
+        before += ", csnake_await_begin(" + site + ")}; ";
+        wrap(call, before, "; })");
       }
     }
   }

@@ -2,7 +2,6 @@
 #include <clang/AST/ExprCXX.h>
 
 #include <algorithm>
-#include <optional>
 #include <vector>
 
 #include "instrument/subjects.h"
@@ -81,10 +80,10 @@ bool IsComputed(const Expr* value, int depth = 0) {
 }
 
 // An enumerator without a value of its own is a step in an order of states. A negative number is an error code.
-bool IsCode(const Expr* bound, const std::optional<llvm::APSInt>& number) {
+bool IsCode(const Expr* bound, bool negative) {
   const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(Strip(bound));
   const auto* enumerator = use ? llvm::dyn_cast<clang::EnumConstantDecl>(use->getDecl()) : nullptr;
-  return (enumerator && !enumerator->getInitExpr()) || (number && number->isNegative());
+  return (enumerator && !enumerator->getInitExpr()) || negative;
 }
 
 // `term_`, unlike `options_.most`: another unit of the class may change it.
@@ -129,7 +128,7 @@ Subjects::Steady Subjects::SteadinessOf(const Expr* expr, int depth) const {
     const Steady left = of(binary->getLHS()), right = of(binary->getRHS());
     // A setting times a factor that grows is a limit that backs off.
     const bool scales =
-        binary->getOpcode() == clang::BO_Mul && !NumberOf(binary->getLHS()) && !NumberOf(binary->getRHS());
+        binary->getOpcode() == clang::BO_Mul && !IsNumber(binary->getLHS()) && !IsNumber(binary->getRHS());
     return scales ? std::min(std::max(left, right), Steady::kSetting) : std::min(left, right);
   }
   if (const auto* call = llvm::dyn_cast<clang::CallExpr>(expr)) {
@@ -162,12 +161,12 @@ bool Subjects::IsLimitOf(clang::BinaryOperatorKind op, const Expr* amount, const
   const Steady limit = SteadinessOf(bound);
   const bool assigned = writes_.contains(NamedBy(bound));
   if (limit == Steady::kMoves || (!assigned && IsNothing(Behind(bound))) || IsPosition(amount)) return false;
-  if (IsCode(bound, NumberOf(bound))) return false;
+  if (IsCode(bound, IsNegativeNumber(bound))) return false;
   const Steady measure = SteadinessOf(amount);
   if (measure == Steady::kConstant || measure > limit || (NamedBy(amount) && NamedBy(amount) == NamedBy(bound)))
     return false;
   const bool counted = IsAmount(amount);
-  if (clang::BinaryOperator::isEqualityOp(op) && (!counted || NumberOf(bound))) return false;
+  if (clang::BinaryOperator::isEqualityOp(op) && (!counted || IsNumber(bound))) return false;
   const auto* call = llvm::dyn_cast<clang::CallExpr>(Behind(amount));
   const bool of_function = call && !llvm::isa<clang::CXXMemberCallExpr>(call);
   const bool measured = of_function && scope_.Contains(call->getDirectCallee());

@@ -425,6 +425,13 @@ std::optional<llvm::APSInt> Subjects::NumberOf(const Expr* expr) const {
   return value.Val.getInt();
 }
 
+bool Subjects::IsNumber(const Expr* expr) const { return NumberOf(expr).has_value(); }
+
+bool Subjects::IsNegativeNumber(const Expr* expr) const {
+  const auto number = NumberOf(expr);
+  return number && number->isNegative();
+}
+
 bool Subjects::IsNothing(const Expr* expr) const {
   const auto number = NumberOf(expr);
   return number && number->getSExtValue() <= 1 && number->getSExtValue() >= -1;

@@ -100,6 +100,8 @@ class Subjects {
   bool IsConstant(const clang::Expr* expr) const;
   bool IsNothing(const clang::Expr* expr) const;  // -1, 0 or 1.
   std::optional<llvm::APSInt> NumberOf(const clang::Expr* expr) const;
+  bool IsNumber(const clang::Expr* expr) const;
+  bool IsNegativeNumber(const clang::Expr* expr) const;
   bool IsKept(const clang::Expr* expr) const;      // Of a field, a global, or what a function of the target tells.
   bool IsPosition(const clang::Expr* expr) const;  // Of a variable that elements are found with.
 

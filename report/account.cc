@@ -129,7 +129,7 @@ std::vector<std::string> FunctionsOf(const Catalogue& catalogue, const std::vect
 
 std::string Persisting(const Catalogue& catalogue, const Account& account) {
   const auto failing = FunctionsOf(catalogue, account.failures), working = FunctionsOf(catalogue, account.work);
-  const std::string failures = failing.empty() ? "" : "The failures are in " + Enumerate(failing) + ".";
+  std::string failures = failing.empty() ? "" : "The failures are in " + Enumerate(failing) + ".";
   if (working.empty()) return failures;
   return fmt::format("{}{}{} {} more to do.", failures, failures.empty() ? "" : " ", Enumerate(working),
                      working.size() == 1 ? "has" : "have");

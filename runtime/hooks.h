@@ -33,7 +33,7 @@ typedef struct csnake_site {
   unsigned char outcomes; /* kBranch: bit v is set once outcome v was recorded. From here on: any thread, relaxed. */
   unsigned char marks;    /* CSNAKE_ANNOUNCED and so on. */
   unsigned char keeps_branch; /* Constant. 1: a knock-out never forces its condition. */
-  unsigned int turn; /* The page's turn in which nothing is to be done here: the site is settled. */
+  unsigned int turn;          /* The page's turn in which nothing is to be done here: the site is settled. */
 } csnake_site;
 
 #define CSNAKE_ANNOUNCED 1 /* Of a module's first site: csnake_register saw the module. */
@@ -175,7 +175,8 @@ CSNAKE_INLINE int csnake_force(csnake_path* path, csnake_frame* frame, csnake_si
 }
 
 /* The same for a condition around the guard. A knock-out leaves it alone, because it leads to more than the fault. */
-CSNAKE_INLINE int csnake_force_around(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
+CSNAKE_INLINE int csnake_force_around(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted,
+                                      int value) {
   return (value & 1) == wanted ? value : csnake_force(path, frame, site, wanted, value);
 }
 

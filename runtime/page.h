@@ -68,7 +68,7 @@ typedef struct csnake_page {
   uint32_t bodies;     /* Running bodies, one a process at most. The first and the last add 1 to `turn`. */
   csnake_page_fault fault[CSNAKE_PAGE_FAULTS];
   uint64_t holds;
-  int64_t hold_end_ns; /* The knock-out ends then at the latest: a timed wait is made longer by the time that is left. */
+  int64_t hold_end_ns; /* The knock-out ends then at the latest. A timed wait gets longer by the time that is left. */
   csnake_page_hold hold[CSNAKE_PAGE_HOLDS];
 } csnake_page;
 

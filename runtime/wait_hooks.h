@@ -109,7 +109,7 @@ struct csnake_plain<const T> : csnake_plain<T> {};
 template <class D>
 CSNAKE_INLINE auto csnake_later(csnake_i64 extra_ns, const D& length) -> decltype(D(length.count() + D::period::num)) {
   const long double ticks = length.count() + extra_ns / 1e9L * D::period::den / D::period::num + 1;
-  return ticks < D::max().count() / 2 ? D(static_cast<typename D::rep>(ticks)) : length;
+  return ticks < D::max().count() / 2.0L ? D(static_cast<typename D::rep>(ticks)) : length;
 }
 /* A std::chrono::time_point. */
 template <class P>

@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "runner/run_page.h"
+#include "runtime/hooks.h"
+#include "runtime/wait_hooks.h"
 #include "scenario.h"
 
 namespace csnake::runtime {
@@ -27,7 +29,9 @@ void Want(bool condition, const char* what) {
 }
 
 RunPage Start() {
-  RunPage page = std::move(*RunPage::Make(std::getenv("CSNAKE_SPOOL"), false));
+  const char* spool = std::getenv("CSNAKE_SPOOL");
+  if (spool == nullptr) std::abort();
+  RunPage page = std::move(*RunPage::Make(spool, false));
   Begin();
   return page;
 }

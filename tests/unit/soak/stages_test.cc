@@ -86,6 +86,7 @@ TEST(Sweep, AnOutageThatNoKnockOutReachesIsUnexplainedAndNoDamage) {
 TEST(Sweep, EachRoleHasOneLongStallFirst) {
   const auto trials = Simulation({}).Sweep({}, Stage::kEachRole);
   std::vector<model::Trigger> triggers;
+  triggers.reserve(trials.size());
   for (const Trial& trial : trials) triggers.push_back(trial.trigger);
   EXPECT_THAT(triggers, testing::UnorderedElementsAre(model::Trigger{.event = "pause", .length_ns = 6 * kSecond},
                                                       Simulation::Stall(6), Simulation::Stall(6, kAskLoop)));
