@@ -101,16 +101,18 @@ int RankOf(const model::Findings& findings, const model::Cluster& cluster) {
   switch (findings.cycles[cluster.cycles.front()].verdict) {
     case Verdict::kConfirmed:
       return 0;
-    case Verdict::kPlausible:
+    case Verdict::kConditional:
       return 1;
-    case Verdict::kDamped:
+    case Verdict::kPlausible:
       return 2;
-    case Verdict::kRecovers:
+    case Verdict::kDamped:
       return 3;
-    case Verdict::kExpected:
+    case Verdict::kRecovers:
       return 4;
+    case Verdict::kExpected:
+      return 5;
   }
-  return 5;
+  return 6;
 }
 
 }  // namespace

@@ -97,6 +97,8 @@ struct Soak {
   double rate = 0;                                   // What {rate} stands for; 0: the soak has none.
   std::string health_tool = {};                      // Or the name of a load tool whose output CSnake knows.
   std::string health_counter = {};                   // Or a line with a running total: "done: {number}".
+  // What CSnake may change in search of a vulnerable state.
+  std::vector<std::string> conditions = {"rate", "cost", "clocks"};
 
   bool ReportsHealth() const {
     return !health.empty() || !health_run.empty() || !health_tool.empty() || !health_counter.empty();

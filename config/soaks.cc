@@ -13,9 +13,9 @@
 namespace csnake::config {
 namespace {
 
-constexpr std::array<std::string_view, 13> kKeys = {"name",   "run",    "dir",        "env",  "vary",
-                                                    "warmup", "health", "events",     "cpus", "servers",
-                                                    "setup",  "rate",   "auto_events"};
+constexpr std::array<std::string_view, 14> kKeys = {"name",   "run",    "dir",         "env",       "vary",
+                                                    "warmup", "health", "events",      "cpus",      "servers",
+                                                    "setup",  "rate",   "auto_events", "conditions"};
 constexpr std::array<std::string_view, 7> kEventKeys = {"name", "run", "pause", "kill", "restart", "match", "join"};
 
 model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
@@ -118,6 +118,17 @@ void ReadWarmup(Entry& entry, Soak& soak) {
   soak.warmup_ns = *time;
 }
 
+void ReadConditions(Entry& entry, Soak& soak) {
+  if (!entry.Has("conditions")) return;
+  const std::vector<std::string> known = std::exchange(soak.conditions, {});
+  if (const input::Node node = entry.At("conditions"); node.IsSequence() && node.Items().empty()) return;
+  entry.Texts("conditions", soak.conditions);
+  for (const std::string& name : soak.conditions)
+    if (std::ranges::count(known, name) == 0)
+      entry.Complain("conditions",
+                     "expected some of [rate, cost, clocks], or [] for none, not \"" + input::Excerpt(name) + "\"");
+}
+
 }  // namespace
 
 model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
@@ -135,6 +146,7 @@ model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
   ReadVary(entry, soak);
   ReadWarmup(entry, soak);
   ReadRate(entry, soak);
+  ReadConditions(entry, soak);
   entry.Commands("setup", soak.setup);
   const std::vector<SoakEvent> automatic = ReadServers(config, entry, soak);
   ReadHealth(config, entry, soak);

@@ -26,6 +26,10 @@ struct SoakBasis {
   std::vector<std::string> notes = {};
   // The system stayed down after these, and fresh systems have neither confirmed nor refuted that.
   std::vector<Trial> unconfirmed = {};
+  // All of the above is about the soak as configured. These are the same of its trials under conditions.
+  size_t conditional_trials = 0;
+  std::optional<size_t> conditional_left = {};
+  std::vector<Trial> conditional_unconfirmed = {};
 };
 
 // A test that takes no part.

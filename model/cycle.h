@@ -98,30 +98,33 @@ inline Experiment ExperimentOf(const Edge& edge) { return {edge.cause, edge.dose
 
 // Whether a finding can feed itself, as far as is known. Numbers are frozen: they stand in stores.
 enum class Verdict : uint8_t {
-  kPlausible = 0,  // Stitched; how much comes back is not known.
-  kDamped = 1,     // It dies out, for one of several reasons.
-  kConfirmed = 2,  // It stayed in fresh soaks after a short trigger, and not without: Cluster::confirmation.
-  kRecovers = 3,   // Soaks had its conditions, and the system came back.
-  kExpected = 4,   // Marked by the user.
+  kPlausible = 0,    // Stitched; how much comes back is not known.
+  kDamped = 1,       // It dies out, for one of several reasons.
+  kConfirmed = 2,    // It stayed in fresh soaks after a short trigger, and not without: Cluster::confirmation.
+  kRecovers = 3,     // Soaks had its conditions, and the system came back.
+  kExpected = 4,     // Marked by the user.
+  kConditional = 5,  // As kConfirmed, but only under a condition: Confirmation::IsConditional().
 };
-std::string_view ToName(Verdict verdict);  // "plausible", "damped", "confirmed", "recovers", "expected".
+// "plausible", "damped", "confirmed", "recovers", "expected", "conditional".
+std::string_view ToName(Verdict verdict);
 
 // Why a finding has its verdict; each belongs to one. The first six are what the edges of a cycle tell:
 // stitcher/verdict.h. To add one: a name in ToName(), a verdict in VerdictOf(), a clause in report/story.cc, a row in
 // docs/formats.md#findings. Numbers are frozen: they stand in stores.
 enum class Reason : uint8_t {
-  kNone = 0,           // Not judged.
-  kThreshold = 1,      // Plausible: an error lies on the way, so a small load says nothing about a larger one.
-  kPersists = 2,       // Plausible: errors alone, and each kept occurring after the injection.
-  kReturnsEnough = 3,  // Plausible: where loops only pass work on, as much may come out as went in.
-  kRareRound = 4,      // Damped: all hops together happen in half of the tries at most.
-  kDiesOut = 5,        // Damped: errors alone, and not each of them kept occurring.
-  kReturnsLess = 6,    // Damped: where loops only pass work on, less comes out than went in.
-  kStayed = 7,         // Confirmed by soak trials.
-  kCameBack = 8,       // Recovers, in soak trials.
-  kMarked = 9,         // Expected, says the user.
+  kNone = 0,                   // Not judged.
+  kThreshold = 1,              // Plausible: an error lies on the way, so a small load says nothing about a larger one.
+  kPersists = 2,               // Plausible: errors alone, and each kept occurring after the injection.
+  kReturnsEnough = 3,          // Plausible: where loops only pass work on, as much may come out as went in.
+  kRareRound = 4,              // Damped: all hops together happen in half of the tries at most.
+  kDiesOut = 5,                // Damped: errors alone, and not each of them kept occurring.
+  kReturnsLess = 6,            // Damped: where loops only pass work on, less comes out than went in.
+  kStayed = 7,                 // Confirmed by soak trials.
+  kCameBack = 8,               // Recovers, in soak trials.
+  kMarked = 9,                 // Expected, says the user.
+  kStayedUnderCondition = 10,  // Conditional, by soak trials.
 };
-inline constexpr Reason kLastReason = Reason::kMarked;
+inline constexpr Reason kLastReason = Reason::kStayedUnderCondition;
 std::string_view ToName(
     Reason reason);  // "threshold", "persists", ...: as the enumerators, with underscores; "" for kNone.
 Verdict VerdictOf(Reason reason);
@@ -143,14 +146,24 @@ struct Cycle {
 };
 
 // A finding is what its best cycle is. Doubtful: plausible, but it rests on a link between different callers, so it is
-// set apart until a soak trial decides. Reported: confirmed, or plausible without a doubt.
+// set apart until a soak trial decides. Reported: confirmed, conditional, or plausible without a doubt.
 inline bool IsDoubtful(const Cycle& best) { return best.verdict == Verdict::kPlausible && !best.doubt.empty(); }
 inline bool IsReported(const Cycle& best) {
-  return best.verdict == Verdict::kConfirmed || (best.verdict == Verdict::kPlausible && best.doubt.empty());
+  return best.verdict == Verdict::kConfirmed || best.verdict == Verdict::kConditional ||
+         (best.verdict == Verdict::kPlausible && best.doubt.empty());
 }
 
 // Why it has its verdict, also when soak trials or the user overruled the edges.
 Reason ReasonOf(const Cycle& cycle);
+
+// A trial in which a stitched cycle was put to the test, and after which the system came back.
+struct Survived {
+  SoakSetup setup;  // With the cost in a loop of the cycle, if it had one.
+  Trigger trigger;
+  bool errors_occurred = false;  // All errors of the cycle occurred in it.
+
+  bool operator==(const Survived&) const = default;
+};
 
 struct Cluster {
   // "c-" and 12 hexadecimal digits: of its loops (stitcher/clusters.h), or of the error that joins several
@@ -160,6 +173,9 @@ struct Cluster {
   std::vector<size_t> cycles;
   std::optional<size_t> confirmation = {};  // Index into Findings::confirmations.
   std::vector<Fault> loops = {};            // That feed themselves, as delays; its errors when it has no loop. Sorted.
+  // Of a stitched finding without an outage. Both are empty while it has not been put to the test.
+  std::vector<Survived> survived = {};  // The hardest trial for each soak and loop.
+  std::vector<Fault> unreached = {};    // Its faults that no soak reaches.
 
   bool operator==(const Cluster&) const = default;
 };

@@ -39,6 +39,8 @@ std::string_view ToName(Verdict verdict) {
       return "recovers";
     case Verdict::kExpected:
       return "expected";
+    case Verdict::kConditional:
+      return "conditional";
   }
   return "unknown";
 }
@@ -65,6 +67,8 @@ std::string_view ToName(Reason reason) {
       return "came_back";
     case Reason::kMarked:
       return "marked";
+    case Reason::kStayedUnderCondition:
+      return "stayed_under_condition";
   }
   return "unknown";
 }
@@ -86,6 +90,8 @@ Verdict VerdictOf(Reason reason) {
       return Verdict::kRecovers;
     case Reason::kMarked:
       return Verdict::kExpected;
+    case Reason::kStayedUnderCondition:
+      return Verdict::kConditional;
   }
   return Verdict::kPlausible;
 }
@@ -101,6 +107,8 @@ Reason ReasonOf(const Cycle& cycle) {
       return Reason::kCameBack;
     case Verdict::kExpected:
       return Reason::kMarked;
+    case Verdict::kConditional:
+      return Reason::kStayedUnderCondition;
   }
   return cycle.reason;
 }

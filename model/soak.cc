@@ -14,6 +14,22 @@ std::string_view ToName(TrialRole role) {
       return "knock-out";
     case TrialRole::kBisect:
       return "bisect";
+    case TrialRole::kCapacity:
+      return "capacity";
+  }
+  return "unknown";
+}
+
+std::string_view ToName(Bound bound) {
+  switch (bound) {
+    case Bound::kSystem:
+      return "system";
+    case Bound::kLoadTool:
+      return "load tool";
+    case Bound::kMachine:
+      return "machine";
+    case Bound::kNone:
+      return "none";
   }
   return "unknown";
 }

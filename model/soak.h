@@ -10,17 +10,22 @@
 #include <string>
 #include <vector>
 
+#include "model/condition.h"
+#include "model/margin.h"
 #include "model/run.h"
 
 namespace csnake::model {
 
-// A soak of csnake.yml under one choice of its `vary` settings.
+// A soak of csnake.yml under one choice of its `vary` settings, and under a condition.
 struct SoakSetup {
   std::string name;
   std::map<std::string, std::string> settings;
+  Condition condition = {};
 
   auto operator<=>(const SoakSetup&) const = default;
 };
+
+inline SoakSetup AsConfigured(const SoakSetup& setup) { return {setup.name, setup.settings}; }
 
 // What is done to the running system: a fault for a while, or an event of csnake.yml. Neither: nothing, for controls.
 struct Trigger {
@@ -28,6 +33,7 @@ struct Trigger {
   std::string event = {};    // Name of an event; empty for a fault.
   std::string program = {};  // Only in this program, where several reach the fault; empty: the first process that does.
   int instance = 0;          // Its how manyth process, by order of start, from 1; 0: any.
+  // In real time, as all lengths of a trial. The system's own clocks show Condition::clock_factor times as much.
   int64_t length_ns = 0;
 
   bool IsNothing() const { return !fault && event.empty(); }
@@ -45,9 +51,12 @@ enum class TrialRole : uint8_t {
   kConfirm = 2,   // It repeats the trigger of an outage in a fresh system.
   kControl = 3,   // It watches a fresh system for as long, without a trigger.
   kKnockOut = 4,  // It repeats the trigger in a fresh system in which suspects cannot occur.
-  kBisect = 5,    // It tries another length of the trigger.
+  kBisect = 5,    // It tries another length of the trigger, or another level of the condition.
+  // It has no trigger, and asks what the system bears: the condition of its setup, or a cost that rises step by step in
+  // the loop that its `trigger` names. Its outcome says nothing about an outage.
+  kCapacity = 6,
 };
-std::string_view ToName(TrialRole role);  // "sweep", "confirm", "control", "knock-out", "bisect".
+std::string_view ToName(TrialRole role);  // "sweep", "confirm", "control", "knock-out", "bisect", "capacity".
 
 // What is to be done in one trial. No two stored trials have the same plan.
 struct TrialPlan {
@@ -122,6 +131,28 @@ struct HealthChange {
   bool operator==(const HealthChange&) const = default;
 };
 
+// A loop that turned more often in all, from the beginning of the trigger to the end of the watch, than in health.
+struct ExtraWork {
+  Fault fault;
+  double iterations = 0;  // In addition.
+  double usual = 0;       // A second; 0: it runs only in a recovery.
+  int64_t each_ns = 0;    // What one iteration took; 0: it was not timed.
+
+  bool operator==(const ExtraWork&) const = default;
+};
+
+// What a trial with the role kCapacity has shown.
+struct Borne {
+  double load = 0;  // The system's health, or without one the iterations of its loops a second.
+  // Of a rising cost: the most that the system bears, and what one iteration takes without it (0: it was not timed).
+  int64_t cost_ns = 0;
+  int64_t today_ns = 0;
+  Bound bound = Bound::kSystem;  // Without a rising cost: kNone, or kMachine when all processors were busy.
+  double processors = 0;         // That the system took.
+
+  bool operator==(const Borne&) const = default;
+};
+
 // A trial as it was judged.
 struct Trial {
   SoakSetup setup;
@@ -150,6 +181,9 @@ struct Trial {
   std::string output = {};                  // The end of what the soak printed.
   // A release without records judged it. It has no `rates`, `output` or `made_ns`, and is never judged again.
   bool earlier = false;
+  std::vector<Margin> margins = {};   // Of a sweep: the time-outs and limits that were asked, the nearest first.
+  std::vector<ExtraWork> extra = {};  // Of a sweep.
+  std::optional<Borne> borne = {};    // Of kCapacity.
 
   bool operator==(const Trial&) const = default;
 };
@@ -174,6 +208,35 @@ enum class Explanation : uint8_t {
   kUnexplained,  // Extra work keeps running, and no knock-out that could be made prevents the outage.
 };
 std::string_view ToName(Explanation explanation);  // "open", "cascade", "unexplained".
+
+// The trials with one trigger of one length at one level: a point in the picture of a Vulnerability.
+struct TriedPoint {
+  double level = 0;
+  int64_t length_ns = 0;  // On the system's own clocks; 0: an event without a length.
+  int recovered = 0;
+  int stayed = 0;
+
+  bool operator==(const TriedPoint&) const = default;
+};
+
+// From where on a system has an outage. A level is a value of {rate}, or the nanoseconds that one iteration of the
+// slowed loop takes in all, with what it takes today.
+struct Vulnerability {
+  enum class Knob : uint8_t { kRate, kCost };
+  Knob knob = Knob::kRate;
+  double today = 0;  // The soak as configured. Of a cost 0: the loop was not timed.
+  // The most that the system bears without a trigger. 0: the loop runs only in a recovery, so any cost is borne.
+  double capacity = 0;
+  Bound bound = Bound::kSystem;
+  double stays_from = 0;                // The lowest level at which the system stayed down.
+  double heals_below = 0;               // The highest below that at which it recovered; 0: none that was tried.
+  bool rough = false;                   // The search for these two was cut short.
+  std::vector<TriedPoint> points = {};  // Sorted by level and length.
+
+  // The share of its capacity from which the system is vulnerable; 0: at any load. Findings are ranked by it.
+  double Share() const { return capacity > 0 ? stays_from / capacity : 0; }
+  bool operator==(const Vulnerability&) const = default;
+};
 
 // An outage that stayed in fresh soaks with its trigger and in none without, and that is no damage.
 struct Confirmation {
@@ -201,7 +264,17 @@ struct Confirmation {
   // work on. Empty without `prevented_by`.
   std::vector<FunctionId> path = {};
   bool earlier = false;  // It rests on trials of a release without records (Trial::earlier), and on no knock-out.
+  // Absent: neither the rate nor a cost was varied for it. An outage that needs only faster clocks has none.
+  std::optional<Vulnerability> vulnerability = {};
+  // Other loops with a cost in which the same failures stayed, in trials that were not repeated: level and loop.
+  std::vector<Condition> other_conditions = {};
 
+  // Whether it needs a cost, faster clocks, or more than the configured rate.
+  bool IsConditional() const {
+    const Condition& condition = setup.condition;
+    return condition.slowed || condition.clock_factor > 1 ||
+           (vulnerability && static_cast<double>(condition.rate) > vulnerability->today);
+  }
   bool operator==(const Confirmation&) const = default;
 };
 

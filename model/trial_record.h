@@ -28,6 +28,8 @@ struct TrialLook {
   int64_t longest_wait_ns = 0;
   int64_t machine_busy_ns = 0;
   bool unready = false;  // A server that was started again runs, and is not ready yet.
+  int64_t cost_ns = 0;   // Of a rising cost: what was added to each iteration meanwhile.
+  uint64_t paid = 0;     // Iterations that were slowed by a cost, rising or steady.
 
   bool operator==(const TrialLook&) const = default;
 };
@@ -42,6 +44,18 @@ struct Series {
   bool ordinary = false;               // Controls show it, so it is no sign of an outage.
 
   bool operator==(const Series&) const = default;
+};
+
+// How far one time-out or limit was from firing, in all processes together.
+struct MarginSeries {
+  Fault fault;  // With the outcome that is the failure.
+  // One for each look: the least and the greatest distance from firing, in the unit of its comparison. A timed wait
+  // has nanoseconds: what was left of it, and its length. Both are negative where it was not asked.
+  std::vector<float> least = {};
+  std::vector<float> most = {};
+  bool is_wait = false;
+
+  bool operator==(const MarginSeries&) const = default;
 };
 
 // How often a fault occurred with these callers, in the processes that lived at the end of the trial.
@@ -76,6 +90,7 @@ struct TrialRecord {
   std::vector<CallCount> calls = {};
   std::vector<LogLine> log = {};
   std::string output = {};
+  std::vector<MarginSeries> margins = {};
 
   bool operator==(const TrialRecord&) const = default;
 };

@@ -163,6 +163,8 @@ std::string_view Explain(model::Reason reason) {
       return "its loops only pass work on, and each round produces less work than it consumes";
     case model::Reason::kStayed:
       return "in soak trials the outage continued after a short trigger, and the controls had none";
+    case model::Reason::kStayedUnderCondition:
+      return "in soak trials under a condition the outage continued after a short trigger, and the controls had none";
     case model::Reason::kCameBack:
       return "soak trials met its conditions, and the system recovered";
     case model::Reason::kMarked:

@@ -136,4 +136,13 @@ void RunPage::Release() {
   std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
 }
 
+void RunPage::SetCost(model::SiteId loop, int64_t each_ns) {
+  Store(page_->cost.site, uint64_t{0});
+  Store(page_->cost.each_ns, each_ns);
+  Store(page_->cost.site, each_ns > 0 ? loop.value : 0);
+  std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
+}
+
+uint64_t RunPage::Paid() const { return Load(page_->cost.paid); }
+
 }  // namespace csnake::runner

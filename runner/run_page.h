@@ -60,6 +60,10 @@ class RunPage {
   uint64_t Held() const;  // How often the last knock-out has changed what a process did.
   void Release();
 
+  // Makes each iteration of `loop` so much slower in all processes, in place of any earlier cost; 0 ends it.
+  void SetCost(model::SiteId loop, int64_t each_ns);
+  uint64_t Paid() const;  // Iterations that any cost has slowed so far.
+
  private:
   explicit RunPage(csnake_page* page) : page_(page) {}
   csnake_page* page_;

@@ -114,6 +114,8 @@ class RunningSoak : public Soak {
   }
   uint64_t Held() const override { return parts_.page.Held(); }
   void Release() override { parts_.page.Release(); }
+  void SetCost(model::SiteId loop, int64_t each_ns) override { parts_.page.SetCost(loop, each_ns); }
+  uint64_t Paid() const override { return parts_.page.Paid(); }
   std::vector<store::LiveSlot> Slots() const override { return counts_.Slots(); }
   std::vector<std::string> Modules() const override {
     return store::ReadModuleNames(parts_.directory->path() + "/spool");
@@ -179,7 +181,9 @@ class RunningSoak : public Soak {
 Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
                       const std::string& path) {
   auto directory = std::make_unique<OwnDirectory>(path);
-  auto commands = SoakCommands::Make(config, soak, setup.settings, path);
+  std::map<std::string, std::string> settings = setup.settings;
+  if (setup.condition.rate > 0) settings["rate"] = std::to_string(setup.condition.rate);
+  auto commands = SoakCommands::Make(config, soak, settings, path);
   if (!commands) return std::unexpected(commands.error());
   Command command = commands->OfSystem(soak.run, nullptr, "output");
   UnbufferLoad(soak, command);

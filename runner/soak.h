@@ -68,6 +68,8 @@ class Soak {
   virtual model::Result<void> Hold(std::span<const model::Fault> faults, int64_t end_ns) = 0;
   virtual uint64_t Held() const = 0;
   virtual void Release() = 0;
+  virtual void SetCost(model::SiteId loop, int64_t each_ns) = 0;
+  virtual uint64_t Paid() const = 0;
   // The counts of the living processes by thread and callers.
   virtual std::vector<store::LiveSlot> Slots() const = 0;
   // The paths of the programs and libraries with hooks that its processes have loaded so far.
@@ -94,7 +96,8 @@ std::optional<std::string> MustRunAlone(const config::Config& config, const conf
 inline const std::atomic<int> kNeverStop = 0;
 
 // Starts the servers, runs `setup`, and returns when the command of `run` has begun. `{name}` is replaced by the
-// setting of that name; a setting "rate" goes before `soak.rate`.
+// setting of that name; the rate of the setup's condition goes before a setting "rate", and that before `soak.rate`.
+// The caller sets the condition's cost.
 // Errors: kInvalidArgument  a `{name}` that is no setting;
 //         kUnavailable      the program cannot be started (names it and what to do); a server or a command of
 //                           `setup` failed (names it, with its command and its output);

@@ -3,8 +3,9 @@ find_package(Threads REQUIRED)
 # Static for programs; shared for libraries, so that a program without hooks can load them. That one has no soname: what
 # needs it names it by its path, and no run path of the target is touched. It stays when the library that brought it goes,
 # because threads and forks call into it until the process ends.
-add_library(csnake_rt STATIC contexts.c environment.c events.c faults.c holds.c files.c library.c modules.c page.c spool.c starts.c)
-add_library(csnake_rt_shared SHARED contexts.c environment.c events.c faults.c holds.c files.c library.c modules.c page.c spool.c starts.c)
+set(sources contexts.c costs.c environment.c events.c faults.c holds.c files.c library.c modules.c page.c spool.c starts.c)
+add_library(csnake_rt STATIC ${sources})
+add_library(csnake_rt_shared SHARED ${sources})
 foreach(target csnake_rt csnake_rt_shared)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wshadow -O2 -fno-omit-frame-pointer -ftls-model=initial-exec
                          -fno-exceptions -funwind-tables)

@@ -195,6 +195,7 @@ static inline void Tick(const csnake_frame* own, csnake_site* site, csnake_u64* 
   const unsigned open = csnake_settled(site) ? 0 : csnake_ask(site);
   if (slot != csnake_uncounted && (open || slot[0] >= slot[1])) csnake_slot_time((csnake_spool_slot*)(void*)slot);
   if (open) csnake_delay(own, site, open, owed_ns);
+  if (open & CSNAKE_COSTLY) csnake_pay(site, owed_ns);
 }
 
 void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,

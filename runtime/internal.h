@@ -48,6 +48,10 @@ int csnake_active(void);
 /* The armed faults that this process may make at `site`. None: the site is settled. */
 unsigned csnake_ask(csnake_site* site);
 #define CSNAKE_HELD (1u << CSNAKE_PAGE_FAULTS) /* In what csnake_ask returns: the site is knocked out. */
+#define CSNAKE_COSTLY (CSNAKE_HELD << 1)       /* In the same: the site is the loop with an added cost. */
+
+/* Pays that cost for one iteration. `owed_ns`: as for csnake_delay. */
+void csnake_pay(const csnake_site* site, int64_t* owed_ns);
 
 /* The place of a site that is knocked out, or NULL. */
 csnake_page_hold* csnake_hold_of(const csnake_site* site);

@@ -13,6 +13,8 @@
  * A knock-out is the opposite of a fault, and applies to all processes: while `holds` is above 0, the sites of the first
  * `holds` places of `hold` do not take their outcome. To begin one: fill the places, set `holds`, add 1 to `turn`.
  *
+ * A cost applies to all processes too: each iteration of the loop `cost.site` takes `cost.each_ns` longer.
+ *
  * Everything is read and written by atomics: a process may be killed at any time, so nobody may hold a lock here. */
 #ifndef CSNAKE_RUNTIME_PAGE_H_
 #define CSNAKE_RUNTIME_PAGE_H_
@@ -60,6 +62,12 @@ typedef struct csnake_page_hold {
   uint64_t held;  /* How often a process took the other outcome instead, or made a timed wait long. */
 } csnake_page_hold;
 
+typedef struct csnake_page_cost {
+  uint64_t site;   /* 0: there is none. */
+  int64_t each_ns; /* In real time. */
+  uint64_t paid;   /* Iterations that were slowed. */
+} csnake_page_cost;
+
 typedef struct csnake_page {
   uint32_t turn;      /* Keep it first: hooks look at it. Never 0 while anything is recorded or armed. */
   uint32_t processes; /* Started so far: a process adds 1 and has the sum as its order of start. */
@@ -70,6 +78,7 @@ typedef struct csnake_page {
   uint64_t holds;
   int64_t hold_end_ns; /* The knock-out ends then at the latest. A timed wait gets longer by the time that is left. */
   csnake_page_hold hold[CSNAKE_PAGE_HOLDS];
+  csnake_page_cost cost;
 } csnake_page;
 
 #ifdef __cplusplus

@@ -19,6 +19,8 @@ void Put(const model::TrialLook& look, schema::Look& out) {
   out.set_longest_wait_ns(look.longest_wait_ns);
   out.set_machine_busy_ns(look.machine_busy_ns);
   out.set_unready(look.unready);
+  out.set_cost_ns(look.cost_ns);
+  out.set_paid(look.paid);
 }
 
 bool Take(const schema::Look& stored, model::TrialLook& out) {
@@ -29,7 +31,9 @@ bool Take(const schema::Look& stored, model::TrialLook& out) {
          .cpu_ns = stored.cpu_ns(),
          .longest_wait_ns = stored.longest_wait_ns(),
          .machine_busy_ns = stored.machine_busy_ns(),
-         .unready = stored.unready()};
+         .unready = stored.unready(),
+         .cost_ns = stored.cost_ns(),
+         .paid = stored.paid()};
   return out.length_ns >= 0;
 }
 
@@ -53,6 +57,20 @@ bool Take(const schema::Series& stored, size_t looks, model::Series& out) {
   out.ordinary = stored.ordinary();
   return role && Take(stored.fault(), out.fault) && out.counts.size() == looks &&
          (out.time_us.empty() || out.time_us.size() == looks);
+}
+
+void Put(const model::MarginSeries& series, schema::MarginSeries& out) {
+  Put(series.fault, *out.mutable_fault());
+  out.mutable_least()->Add(series.least.begin(), series.least.end());
+  out.mutable_most()->Add(series.most.begin(), series.most.end());
+  out.set_is_wait(series.is_wait);
+}
+
+bool Take(const schema::MarginSeries& stored, size_t looks, model::MarginSeries& out) {
+  out.least.assign(stored.least().begin(), stored.least().end());
+  out.most.assign(stored.most().begin(), stored.most().end());
+  out.is_wait = stored.is_wait();
+  return Take(stored.fault(), out.fault) && out.least.size() == looks && out.most.size() == looks;
 }
 
 void Put(const model::CallCount& call, schema::CallCount& out) {
@@ -89,6 +107,8 @@ bool TakeCourse(const schema::TrialRecord& stored, model::TrialRecord& out) {
     if (!Take(look, out.looks.emplace_back())) return false;
   for (const schema::Series& series : stored.series())
     if (!Take(series, out.looks.size(), out.series.emplace_back())) return false;
+  for (const schema::MarginSeries& series : stored.margins())
+    if (!Take(series, out.looks.size(), out.margins.emplace_back())) return false;
   for (const schema::CallCount& call : stored.calls())
     if (!Take(call, out.calls.emplace_back())) return false;
   out.trigger_begin = stored.trigger_begin();
@@ -110,6 +130,7 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   out.set_trigger_end(record.trigger_end);
   if (record.released) out.set_released(*record.released);
   for (const model::Series& series : record.series) Put(series, *out.add_series());
+  for (const model::MarginSeries& series : record.margins) Put(series, *out.add_margins());
   out.set_healthy_ns(record.healthy_ns);
   if (record.healthy_health) out.set_healthy_health(*record.healthy_health);
   out.set_processors(record.processors);

@@ -54,6 +54,48 @@ bool Take(const schema::Rate& stored, model::Rate& out) {
   return Take(stored.fault(), out.fault);
 }
 
+void PutHeadroom(const model::Trial& trial, schema::Trial& out) {
+  for (const model::Margin& margin : trial.margins) {
+    schema::Margin& stored = *out.add_margins();
+    Put(margin.fault, *stored.mutable_fault());
+    stored.set_at_rest(margin.at_rest);
+    stored.set_under_trigger(margin.under_trigger);
+    stored.set_fires_after_ns(margin.fires_after_ns);
+    stored.set_wait_ns(margin.wait_ns);
+  }
+  for (const model::ExtraWork& work : trial.extra) {
+    schema::ExtraWork& stored = *out.add_extra();
+    Put(work.fault, *stored.mutable_fault());
+    stored.set_iterations(work.iterations);
+    stored.set_usual(work.usual);
+    stored.set_each_ns(work.each_ns);
+  }
+  if (!trial.borne) return;
+  schema::Borne& borne = *out.mutable_borne();
+  borne.set_load(trial.borne->load);
+  borne.set_cost_ns(trial.borne->cost_ns);
+  borne.set_today_ns(trial.borne->today_ns);
+  borne.set_bound(static_cast<uint32_t>(trial.borne->bound));
+  borne.set_processors(trial.borne->processors);
+}
+
+bool TakeHeadroom(const schema::Trial& stored, model::Trial& out) {
+  for (const schema::Margin& margin : stored.margins()) {
+    out.margins.push_back({{}, margin.at_rest(), margin.under_trigger(), margin.fires_after_ns(), margin.wait_ns()});
+    if (!Take(margin.fault(), out.margins.back().fault)) return false;
+  }
+  for (const schema::ExtraWork& work : stored.extra()) {
+    out.extra.push_back({{}, work.iterations(), work.usual(), work.each_ns()});
+    if (!Take(work.fault(), out.extra.back().fault)) return false;
+  }
+  if (!stored.has_borne()) return true;
+  const schema::Borne& borne = stored.borne();
+  if (borne.bound() > static_cast<uint32_t>(model::Bound::kNone)) return false;
+  out.borne = {borne.load(), borne.cost_ns(), borne.today_ns(), static_cast<model::Bound>(borne.bound()),
+               borne.processors()};
+  return true;
+}
+
 void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   out.set_role(static_cast<uint32_t>(trial.role));
   Put(trial.knocked_out, *out.mutable_knocked_out());
@@ -99,7 +141,7 @@ bool Take(const schema::Trial& stored, model::Trial& out) {
   return stored.outcome() < 256 && ToName(out.outcome) != "unknown" && Take(stored.setup(), out.setup) &&
          Take(stored.trigger(), out.trigger) && Take(stored.persists(), out.persists) &&
          Take(stored.rose(), out.rose) && Take(stored.stopped(), out.stopped) && Take(stored.course(), out.course) &&
-         TakeJudgement(stored, out);
+         TakeJudgement(stored, out) && TakeHeadroom(stored, out);
 }
 
 }  // namespace
@@ -120,6 +162,7 @@ std::string EncodeTrial(const model::Trial& trial) {
   out.set_note(trial.note);
   Put(trial.log, *out.mutable_log());
   PutJudgement(trial, out);
+  PutHeadroom(trial, out);
   return out.SerializeAsString();
 }
 

@@ -28,6 +28,8 @@ void Put(const Sweep& sweep, schema::Sweep& out) {
   out.set_owed(sweep.owed);
   out.set_failure(sweep.failure);
   for (const std::string& note : sweep.notes) out.add_notes(note);
+  if (sweep.left_conditional) out.set_left_conditional(*sweep.left_conditional);
+  for (const model::SiteId site : sweep.reached) out.add_reached(site.value);
 }
 
 Sweep Take(const schema::Sweep& stored) {
@@ -42,6 +44,8 @@ Sweep Take(const schema::Sweep& stored) {
   for (const schema::Setting& setting : stored.setup().settings())
     sweep.setup.settings[setting.name()] = setting.value();
   if (stored.whole()) sweep.left = stored.left();
+  if (stored.has_left_conditional()) sweep.left_conditional = stored.left_conditional();
+  for (const uint64_t site : stored.reached()) sweep.reached.push_back({site});
   return sweep;
 }
 

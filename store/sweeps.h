@@ -26,6 +26,9 @@ struct Sweep {
   bool owed = false;                  // That later sweep made none of its trials.
   std::string failure = {};           // Why the soak did not start or could not go on.
   std::vector<std::string> notes = {};
+  // The same as `left` of the trials under conditions, which `left` does not count. Absent: no sweep has planned them.
+  std::optional<uint64_t> left_conditional = {};
+  std::vector<model::SiteId> reached = {};  // By any of its systems, in health or after a trigger. Sorted.
 
   bool operator==(const Sweep&) const = default;
 };

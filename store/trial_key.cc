@@ -16,6 +16,17 @@ void PutText(std::string& out, const std::string& text) {
   out += std::string(2, '\0');
 }
 
+// A soak as configured has no bytes for it, so keys of releases without conditions stay as they are.
+void PutCondition(std::string& out, const model::Condition& condition) {
+  if (condition.IsNone()) return;
+  out += '\2';
+  PutSigned(out, condition.rate);
+  out += condition.slowed ? '\1' : '\0';
+  if (condition.slowed) PutFault(out, *condition.slowed);
+  PutSigned(out, condition.cost_ns);
+  PutSigned(out, condition.clock_factor);
+}
+
 class KeyReader {
  public:
   explicit KeyReader(std::string_view bytes) : rest_(bytes) {}
@@ -42,6 +53,13 @@ class KeyReader {
     return text;
   }
   model::Fault Fault() { return {{Big(8)}, static_cast<model::Kind>(Byte()), static_cast<uint8_t>(Byte())}; }
+  model::Condition Condition() {
+    model::Condition condition{.rate = Signed()};
+    if (Byte() != '\0') condition.slowed = Fault();
+    condition.cost_ns = Signed();
+    condition.clock_factor = static_cast<int>(Signed());
+    return condition;
+  }
   bool AtEnd() const { return rest_.empty(); }
 
  private:
@@ -67,6 +85,7 @@ std::string EncodeKey(const TrialKey& key) {
     PutText(out, value);
   }
   out += '\0';
+  PutCondition(out, key.setup.condition);
   out += key.trigger.fault ? '\1' : '\0';
   if (key.trigger.fault) PutFault(out, *key.trigger.fault);
   PutText(out, key.trigger.event);
@@ -89,7 +108,12 @@ TrialKey DecodeTrialKey(std::string_view bytes) {
     std::string name = reader.Text();
     key.setup.settings.emplace(std::move(name), reader.Text());
   }
-  if (reader.Byte() != '\0') key.trigger.fault = reader.Fault();
+  char mark = reader.Byte();
+  if (mark == '\2') {
+    key.setup.condition = reader.Condition();
+    mark = reader.Byte();
+  }
+  if (mark != '\0') key.trigger.fault = reader.Fault();
   key.trigger.event = reader.Text();
   key.trigger.program = reader.Text();
   key.trigger.instance = static_cast<int>(reader.Signed());
@@ -106,6 +130,7 @@ std::string Describe(const TrialKey& key) {
   for (const auto& [name, value] : key.setup.settings)
     settings += (settings.empty() ? " (" : ", ") + name + "=" + value;
   std::string text = "soak " + key.setup.name + settings + (settings.empty() ? ", " : "), ");
+  if (!key.setup.condition.IsNone()) text += "under a condition, ";
   const model::Trigger& trigger = key.trigger;
   if (trigger.fault)
     text += std::string(ToName(trigger.fault->kind)) + " " + model::ToHex(trigger.fault->site.value);

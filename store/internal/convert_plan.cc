@@ -21,13 +21,23 @@ void Put(const model::SoakSetup& setup, schema::SoakSetup& out) {
     setting.set_name(name);
     setting.set_value(value);
   }
+  if (setup.condition.IsNone()) return;
+  schema::Condition& condition = *out.mutable_condition();
+  condition.set_rate(setup.condition.rate);
+  if (setup.condition.slowed) Put(*setup.condition.slowed, *condition.mutable_slowed());
+  condition.set_cost_ns(setup.condition.cost_ns);
+  condition.set_clock_factor(setup.condition.clock_factor);
 }
 
 bool Take(const schema::SoakSetup& stored, model::SoakSetup& out) {
   out.name = stored.name();
   for (const schema::Setting& setting : stored.settings())
     if (!out.settings.emplace(setting.name(), setting.value()).second) return false;
-  return true;
+  if (!stored.has_condition()) return true;
+  const schema::Condition& condition = stored.condition();
+  out.condition = {.rate = condition.rate(), .cost_ns = condition.cost_ns(), .clock_factor = condition.clock_factor()};
+  return condition.rate() >= 0 && condition.cost_ns() >= 0 && condition.clock_factor() >= 1 &&
+         (!condition.has_slowed() || Take(condition.slowed(), out.condition.slowed.emplace()));
 }
 
 void Put(const model::Trigger& trigger, schema::Trigger& out) {
@@ -47,7 +57,7 @@ bool Take(const schema::Trigger& stored, model::Trigger& out) {
 }
 
 bool Take(uint32_t stored, model::TrialRole& out) {
-  if (stored < 1 || stored > static_cast<uint32_t>(model::TrialRole::kBisect)) return false;
+  if (stored < 1 || stored > static_cast<uint32_t>(model::TrialRole::kCapacity)) return false;
   out = static_cast<model::TrialRole>(stored);
   return true;
 }

@@ -67,6 +67,8 @@ class SimulatedSoak final : public runner::Soak {
   }
   uint64_t Held() const override { return held_; }
   void Release() override { holds_.clear(); }
+  void SetCost(model::SiteId loop, int64_t each_ns) override { costly_ = loop, cost_ns_ = each_ns; }
+  uint64_t Paid() const override { return paid_; }
   // The server has one thread, and the clients another. The time-out is handled in function 1, which calls 2 to ask.
   std::vector<store::LiveSlot> Slots() const override {
     std::vector<store::LiveSlot> slots;
@@ -199,6 +201,9 @@ class SimulatedSoak final : public runner::Soak {
   runner::Made made_;
   std::vector<model::Fault> holds_;
   uint64_t held_ = 0;
+  model::SiteId costly_;
+  int64_t cost_ns_ = 0;
+  uint64_t paid_ = 0;
   std::deque<std::shared_ptr<Request>> waiting_;  // By those who asked, in order of when they give up.
   std::deque<std::shared_ptr<Request>> queue_;
   double capacity_ = 0, good_ = 0, due_ = 0;

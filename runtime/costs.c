@@ -1,0 +1,44 @@
+/* runtime/costs.c — an added cost (page.h): each iteration of one loop takes longer, in any process.
+ *
+ * A thread sleeps, as it would for a slower device, and so takes no processor from others. No sleep is as short as the
+ * cost of a hot loop, so costs add up to a debt. What a sleep lasted too long is credited, which keeps the mean exact. */
+#include <stdint.h>
+#include <time.h>
+
+#include "internal.h"
+
+enum { kNsPerSecond = 1000000000 };
+static const int64_t kLeastSleepNs = 500000;  /* A shorter one would mostly be the time to wake up. */
+static const int64_t kMostCreditNs = 5000000; /* A thread that was stopped meanwhile earns no more. */
+static const int64_t kLookNs = 10000000;      /* A sleeper looks at the page this often. */
+
+static __thread int64_t debt_ns;
+
+/* Returns the time that has passed. It ends early when the cost is taken away. */
+static int64_t SleepOff(const csnake_page_cost* cost, uint64_t site, int64_t length_ns) {
+  const int64_t begin = csnake_clock();
+  int64_t now = begin;
+  for (; now - begin < length_ns; now = csnake_clock()) {
+    if (__atomic_load_n(&cost->site, __ATOMIC_ACQUIRE) != site) return length_ns;
+    const int64_t end = begin + length_ns < now + kLookNs ? begin + length_ns : now + kLookNs;
+    const struct timespec until = {end / kNsPerSecond, end % kNsPerSecond};
+    clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &until, NULL);
+  }
+  return now - begin;
+}
+
+void csnake_pay(const csnake_site* site, int64_t* owed_ns) {
+  csnake_page_cost* cost = &csnake_the_page()->cost;
+  __atomic_fetch_add(&cost->paid, 1, __ATOMIC_RELAXED);
+  debt_ns += CSNAKE_LOAD(cost->each_ns);
+  if (debt_ns < kLeastSleepNs) return;
+  if (owed_ns) {
+    /* A coroutine sleeps by itself, for whole milliseconds. */
+    const int64_t whole_ns = debt_ns - debt_ns % (kNsPerSecond / 1000);
+    *owed_ns += whole_ns;
+    debt_ns -= whole_ns;
+    return;
+  }
+  debt_ns -= SleepOff(cost, site->id, debt_ns);
+  if (debt_ns < -kMostCreditNs) debt_ns = -kMostCreditNs;
+}
