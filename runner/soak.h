@@ -51,6 +51,10 @@ struct SoakState {
   std::vector<pid_t> of_load = {};  // The processes of the load, as of a moment ago.
   bool event_runs = false;          // The command of an event has not ended yet. This is set in any soak.
   int load_restarts = 0;            // How often the load has ended and was started again.
+  // With a clock factor above 1, in any soak: the first process that should have faster clocks and has not, and why,
+  // as "bin/server keeps real time, because it is linked statically". Nothing that such a system does can be judged.
+  // It may come up to a second after the process began, and it stays.
+  std::string keeps_real_time = {};
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,
