@@ -15,6 +15,9 @@ struct Condition {
   std::optional<Fault> slowed = {};  // A loop, handler or slow call that is slower in every process,
   int64_t cost_ns = 0;               // by so much in each iteration, on the system's own clocks.
   int clock_factor = 1;              // The system's clocks and timed waits run so many times faster.
+  // Of a slowed loop that runs only in a recovery: how long that takes at most, in real time. Trials are watched as
+  // after a trigger of this length, or a slow recovery would pass for an endless one.
+  int64_t recovery_ns = 0;
 
   bool IsNone() const { return *this == Condition(); }
   auto operator<=>(const Condition&) const = default;

@@ -149,6 +149,7 @@ struct Borne {
   int64_t today_ns = 0;
   Bound bound = Bound::kSystem;  // Without a rising cost: kNone, or kMachine when all processors were busy.
   double processors = 0;         // That the system took.
+  double rate_today = 0;         // The soak's own `rate`; 0: it has none.
 
   bool operator==(const Borne&) const = default;
 };

@@ -91,6 +91,7 @@ struct TrialRecord {
   std::vector<LogLine> log = {};
   std::string output = {};
   std::vector<MarginSeries> margins = {};
+  double rate_today = 0;  // The soak's own `rate`; 0: it has none.
 
   bool operator==(const TrialRecord&) const = default;
 };

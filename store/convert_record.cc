@@ -133,6 +133,7 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   for (const model::MarginSeries& series : record.margins) Put(series, *out.add_margins());
   out.set_healthy_ns(record.healthy_ns);
   if (record.healthy_health) out.set_healthy_health(*record.healthy_health);
+  out.set_rate_today(record.rate_today);
   out.set_processors(record.processors);
   out.set_not_made(record.not_made);
   out.set_missing(record.missing);
@@ -155,6 +156,7 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.made_ns = stored.made_ns();
   record.healthy_ns = stored.healthy_ns();
   if (stored.has_healthy_health()) record.healthy_health = stored.healthy_health();
+  record.rate_today = stored.rate_today();
   record.processors = stored.processors();
   record.not_made = stored.not_made();
   record.missing = stored.missing();

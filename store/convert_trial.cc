@@ -77,6 +77,7 @@ void PutHeadroom(const model::Trial& trial, schema::Trial& out) {
   borne.set_today_ns(trial.borne->today_ns);
   borne.set_bound(static_cast<uint32_t>(trial.borne->bound));
   borne.set_processors(trial.borne->processors);
+  borne.set_rate_today(trial.borne->rate_today);
 }
 
 bool TakeHeadroom(const schema::Trial& stored, model::Trial& out) {
@@ -91,8 +92,8 @@ bool TakeHeadroom(const schema::Trial& stored, model::Trial& out) {
   if (!stored.has_borne()) return true;
   const schema::Borne& borne = stored.borne();
   if (borne.bound() > static_cast<uint32_t>(model::Bound::kNone)) return false;
-  out.borne = {borne.load(), borne.cost_ns(), borne.today_ns(), static_cast<model::Bound>(borne.bound()),
-               borne.processors()};
+  out.borne = {borne.load(),       borne.cost_ns(),   borne.today_ns(), static_cast<model::Bound>(borne.bound()),
+               borne.processors(), borne.rate_today()};
   return true;
 }
 

@@ -25,6 +25,7 @@ void PutCondition(std::string& out, const model::Condition& condition) {
   if (condition.slowed) PutFault(out, *condition.slowed);
   PutSigned(out, condition.cost_ns);
   PutSigned(out, condition.clock_factor);
+  PutSigned(out, condition.recovery_ns);
 }
 
 class KeyReader {
@@ -58,6 +59,7 @@ class KeyReader {
     if (Byte() != '\0') condition.slowed = Fault();
     condition.cost_ns = Signed();
     condition.clock_factor = static_cast<int>(Signed());
+    condition.recovery_ns = Signed();
     return condition;
   }
   bool AtEnd() const { return rest_.empty(); }

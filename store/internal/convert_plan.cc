@@ -27,6 +27,7 @@ void Put(const model::SoakSetup& setup, schema::SoakSetup& out) {
   if (setup.condition.slowed) Put(*setup.condition.slowed, *condition.mutable_slowed());
   condition.set_cost_ns(setup.condition.cost_ns);
   condition.set_clock_factor(setup.condition.clock_factor);
+  condition.set_recovery_ns(setup.condition.recovery_ns);
 }
 
 bool Take(const schema::SoakSetup& stored, model::SoakSetup& out) {
@@ -35,7 +36,10 @@ bool Take(const schema::SoakSetup& stored, model::SoakSetup& out) {
     if (!out.settings.emplace(setting.name(), setting.value()).second) return false;
   if (!stored.has_condition()) return true;
   const schema::Condition& condition = stored.condition();
-  out.condition = {.rate = condition.rate(), .cost_ns = condition.cost_ns(), .clock_factor = condition.clock_factor()};
+  out.condition = {.rate = condition.rate(),
+                   .cost_ns = condition.cost_ns(),
+                   .clock_factor = condition.clock_factor(),
+                   .recovery_ns = condition.recovery_ns()};
   return condition.rate() >= 0 && condition.cost_ns() >= 0 && condition.clock_factor() >= 1 &&
          (!condition.has_slowed() || Take(condition.slowed(), out.condition.slowed.emplace()));
 }
