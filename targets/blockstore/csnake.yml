@@ -37,3 +37,7 @@ soaks:
     run: [build/soak, --files, "1", --client-timeout-ms, "100", --lease-timeout-ms, "80", --disk-write-us, "800", --log-writers, "10", --streams, "2",
           --records, "4", --record-bytes, "4096", --fence, "1"]
     health: "ops/s: {number}"
+  - name: ordinary
+    run: [build/soak, --ordinary, "{rate}"]
+    rate: 50
+    health: "ops/s: {number}"

@@ -30,8 +30,11 @@ add_executable(cachedb-server
 add_executable(cachedb-bench
   src/bench.c
   src/conn.c)
+add_executable(cachedb-load
+  soak/load.c
+  src/conn.c)
 
-foreach(target cachedb_net cachedb-server cachedb-bench)
+foreach(target cachedb_net cachedb-server cachedb-bench cachedb-load)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic -Wshadow)
   if(CACHEDB_FIXED)
     target_compile_definitions(${target} PRIVATE CACHEDB_FIXED)
@@ -39,6 +42,7 @@ foreach(target cachedb_net cachedb-server cachedb-bench)
 endforeach()
 target_link_libraries(cachedb-server PRIVATE cachedb_net)
 target_link_libraries(cachedb-bench PRIVATE cachedb_net)
+target_link_libraries(cachedb-load PRIVATE cachedb_net)
 
 enable_testing()
 add_test(NAME runtest COMMAND ${CMAKE_SOURCE_DIR}/test/runtest)

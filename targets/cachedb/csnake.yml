@@ -59,3 +59,19 @@ soaks:
     health: "ops/s: {number}"
     events: [{name: primary pause, pause: primary}]
     auto_events: []
+  - name: ordinary
+    servers:
+      - name: primary
+        run: [build/cachedb-server, soak/ordinary.conf, --dir, "{dir}", --port, "{port:primary}"]
+        ready: {port: primary}
+      - name: replica-1
+        run: [build/cachedb-server, soak/ordinary.conf, --dir, "{dir}", --port, "{port:replica-1}", --primary-port, "{port:primary}"]
+        after: primary
+        ready: {port: replica-1}
+      - name: replica-2
+        run: [build/cachedb-server, soak/ordinary.conf, --dir, "{dir}", --port, "{port:replica-2}", --primary-port, "{port:primary}"]
+        after: primary
+        ready: {port: replica-2}
+    run: [build/cachedb-load, "{rate}", "{port:primary}", "{port:replica-1}", "{port:replica-2}"]
+    rate: 250
+    health: "ops/s: {number}"

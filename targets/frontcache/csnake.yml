@@ -32,3 +32,20 @@ soaks:
     run: *front-end
     warmup: 6s
     health: {counter: "served in all: {number}"}
+  - name: ordinary
+    servers:
+      - name: database
+        run: [build/frontcache_db, --shipped, "1", --port, "{port:database}", --table, "{dir}/table"]
+        ready: {port: database}
+      - {name: cache, run: [build/frontcache_cache, --shipped, "1", --port, "{port:cache}"], ready: {port: cache}}
+      - name: follower-1
+        run: [build/frontcache_cache, --shipped, "1", --port, "{port:follower-1}", --cache-port, "{port:cache}"]
+        after: cache
+        ready: {port: follower-1}
+      - name: follower-2
+        run: [build/frontcache_cache, --shipped, "1", --port, "{port:follower-2}", --cache-port, "{port:cache}"]
+        after: cache
+        ready: {port: follower-2}
+    run: [build/soak, --ordinary, "{rate}", --database-port, "{port:database}", --cache-port, "{port:cache}", --follower-port, "{port:follower-1}"]
+    rate: 80
+    health: "ops/s: {number}"

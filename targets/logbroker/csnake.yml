@@ -19,3 +19,7 @@ soaks:
     run: [build/soak, --rate=200, --partitions=2, --consumers=2, --read-us=2500, --session-timeout-ms=500,
           --join-window-ms=1000, --max-poll-records=400, --fetch-timeout-ms=10000]
     health: "ops/s: {number}"
+  - name: ordinary
+    run: [build/soak, "--ordinary={rate}"]
+    rate: 400
+    health: "ops/s: {number}"

@@ -13,3 +13,7 @@ soaks:
   - name: restarts
     run: [build/soak, --safeguards, "0", --nodes, "5", --log-max, "250", --election-ms, "600", --chunk-us, "38000"]
     health: "ops/s: {number}"
+  - name: ordinary
+    run: [build/soak, --ordinary, "{rate}"]
+    rate: 30
+    health: "ops/s: {number}"

@@ -14,3 +14,7 @@ soaks:
     run: [build/soak, --servers, "4", --tables, "6", --regions, "12", --new-table-s, "5", --favored-nodes, "1", --balance-ms, "20",
           --assign-timeout-ms, "50", --region-open-us, "5000"]
     health: "ops/s: {number}"
+  - name: ordinary
+    run: [build/soak, --ordinary, "{rate}"]
+    rate: 50
+    health: "ops/s: {number}"

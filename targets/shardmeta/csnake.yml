@@ -16,3 +16,7 @@ soaks:
     run: [build/soak, --stores, "2", --regions, "1", --replicas, "1", --learners, "1", --rate, "150", --write-percent, "40", --keys, "900",
           --read-cost-ms, "1", --write-cost-ms, "1", --leader-reads, "1", --read-timeout-ms, "300", --write-timeout-ms, "400", --copy-ticks, "30"]
     health: "ops/s: {number}"
+  - name: ordinary
+    run: [build/soak, --ordinary, "{rate}"]
+    rate: 200
+    health: "ops/s: {number}"

@@ -12,3 +12,7 @@ soaks:
   - name: slow-storage
     run: [build/soak, --checkpoint-timeout-ms, "300", --tolerable-failures, "0", --function-us, "1000", --storage-us, "4000"]
     health: "ops/s: {number}"
+  - name: ordinary
+    run: [build/soak, --ordinary, "{rate}"]
+    rate: 50
+    health: "ops/s: {number}"

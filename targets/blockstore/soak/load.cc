@@ -9,27 +9,38 @@ namespace blockstore::soak {
 namespace {
 
 constexpr size_t kFileWriters = 16;
+constexpr size_t kFileReaders = 8;
 constexpr int kLogSeconds = 30;  // Then a log is closed, and the next one begun.
+constexpr int kLeftKept = 100;    // Writers that vanished and whose files are still there.
+constexpr WriteOptions kModes[] = {{WriteMode::kAsync, false}, {WriteMode::kSync, false}, {WriteMode::kAsync, true}};
+
+void Discard(Client& client, const std::string& path) {
+  try {
+    client.Delete(path);
+  } catch (const Error&) {  // It is gone, or the name node does not answer.
+  }
+}
 
 }  // namespace
 
 Load::Load(const Settings& settings)
     : settings_(settings), cluster_(settings.cluster, settings.nodes), files_(settings.files_per_s),
       records_(settings.records_per_s * static_cast<double>(std::max<size_t>(1, settings.log_writers))),
-      crashes_(std::max(1, settings.crashes_per_s)) {
+      crashes_(settings.crashes_per_s > 0 ? settings.crashes_per_s : 1), reads_(settings.reads_per_s > 0 ? settings.reads_per_s : 1) {
   Fill();
   for (size_t i = 0; i < kFileWriters; ++i) threads_.emplace_back([this] { WriteFiles(); });
   for (size_t i = 0; i < settings.log_writers; ++i) threads_.emplace_back([this, i] { AppendToLog(i); });
+  for (size_t i = 0; i < kFileReaders && settings.reads_per_s > 0; ++i) threads_.emplace_back([this] { ReadFiles(); });
   if (settings.crashes_per_s > 0) threads_.emplace_back([this] { LeaveOpen(); });
 }
 
 Load::~Load() {
-  for (Pace* pace : {&files_, &records_, &crashes_}) pace->Stop();
+  for (Pace* pace : {&files_, &records_, &crashes_, &reads_}) pace->Stop();
   threads_.clear();
 }
 
 uint64_t Load::errors() {
-  uint64_t errors = errors_ + files_.given_up() + records_.given_up();
+  uint64_t errors = errors_ + files_.given_up() + records_.given_up() + reads_.given_up();
   for (size_t i = 0; i < cluster_.size(); ++i) errors += cluster_.data_node(i).report_errors() + cluster_.data_node(i).heartbeat_errors();
   return errors;
 }
@@ -61,10 +72,7 @@ bool Load::TryFile(Client& client, const std::string& path) {
     WriteFile(client, path);
   } catch (const Error&) {
     ++errors_;
-    try {
-      client.Delete(path);
-    } catch (const Error&) {  // It is gone, or the name node does not answer.
-    }
+    Discard(client, path);
     return false;
   }
   ++done_;
@@ -77,6 +85,7 @@ bool Load::TryFile(Client& client, const std::string& path) {
 }
 
 void Load::WriteFile(Client& client, const std::string& path) {
+  if (settings_.all_modes) return client.WriteFile(path, std::vector<std::string>(settings_.blocks, "data"), kModes[next_mode_++ % std::size(kModes)]);
   if (settings_.cached) return client.WriteFile(path, std::vector<std::string>(settings_.blocks, "data"), {WriteMode::kAsync, true});
   const auto writer = client.Create(path);
   for (size_t block = 0; block < settings_.blocks; ++block) {
@@ -98,11 +107,27 @@ void Load::Keep(Client& client, const std::string& path) {
   client.Delete(old);
 }
 
+// The newest file, which is the last to be deleted.
+void Load::ReadFiles() {
+  const auto client = cluster_.NewClient();
+  while (reads_.Next()) {
+    std::unique_lock lock(mutex_);
+    const std::string path = kept_.back();
+    lock.unlock();
+    try {
+      client->ReadFile(path);
+      ++done_;
+    } catch (const Error&) {
+      ++errors_;
+    }
+  }
+}
+
 void Load::AppendToLog(size_t writer) {
   const auto client = cluster_.NewClient();
   std::unique_ptr<StreamGroup> group;
   std::string name;
-  const auto log_records = static_cast<size_t>(kLogSeconds * settings_.records_per_s);
+  const auto log_records = std::max<size_t>(1, static_cast<size_t>(kLogSeconds * settings_.records_per_s));
   const std::string record(settings_.record_bytes, 'r');
   for (size_t i = 0; records_.Next(); ++i) {
     const uint64_t rolls = group ? group->rolls() : 0;
@@ -130,7 +155,9 @@ void Load::LeaveOpen() {
       const auto doomed = cluster_.NewClient();
       std::vector<std::unique_ptr<FileWriter>> writers;
       for (int file = 0; file < settings_.left_open; ++file) {
-        writers.push_back(doomed->Create("/left." + std::to_string(i % 100) + "." + std::to_string(file)));
+        const std::string path = "/left." + std::to_string(i % kLeftKept) + "." + std::to_string(file);
+        if (settings_.all_modes && i >= kLeftKept) Discard(*doomed, path);
+        writers.push_back(doomed->Create(path));
         writers.back()->Flush("data");
       }
       doomed->Crash();

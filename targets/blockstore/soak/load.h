@@ -30,6 +30,7 @@ class Load {
   bool TryFile(Client& client, const std::string& path);  // False: it failed, and is gone.
   void WriteFile(Client& client, const std::string& path);
   void Keep(Client& client, const std::string& path);
+  void ReadFiles();
   void AppendToLog(size_t writer);
   void LeaveOpen();
 
@@ -38,9 +39,11 @@ class Load {
   Pace files_;
   Pace records_;
   Pace crashes_;
+  Pace reads_;
   std::atomic<uint64_t> done_{0};
   std::atomic<uint64_t> errors_{0};
   std::atomic<uint64_t> next_file_{0};
+  std::atomic<uint64_t> next_mode_{0};
   std::mutex mutex_;
   std::deque<std::string> kept_;
   std::vector<std::jthread> threads_;

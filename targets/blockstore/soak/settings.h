@@ -12,17 +12,19 @@ struct Settings {
   Settings();
 
   size_t nodes = 3;
-  int files_per_s = 10;     // Written, each with so many blocks, one after the other.
+  double files_per_s = 10;  // Written, each with so many blocks, one after the other.
   size_t blocks = 4;
   Millis block_pause{5};
   int file_attempts = 1;    // What failed is deleted and written again.
   bool cached = false;      // A replica of each block is kept in memory.
+  bool all_modes = false;   // Files are written asynchronously, synchronously and cached, in turn, by Client::WriteFile.
+  double reads_per_s = 0;   // Of whole files.
   size_t files_kept = 40;   // Older ones are deleted.
   size_t log_writers = 0;   // Each appends to a group of streams.
   size_t streams = 16;
-  int records_per_s = 100;  // Of each log writer.
+  double records_per_s = 100;  // Of each log writer.
   size_t record_bytes = 6;
-  int crashes_per_s = 0;    // Writers that vanish ...
+  double crashes_per_s = 0;  // Writers that vanish ...
   int left_open = 3;        // ... and leave so many files open, with data in their last blocks.
   Options cluster;
 };

@@ -14,11 +14,19 @@ constexpr size_t kDeletedAtOnce = 4;
 constexpr Millis kKnown{1000};     // The SCM should know a closed container and its replicas after this.
 constexpr Millis kKept{8000};      // Containers are deleted when they are so old.
 constexpr Millis kPatience{1000};  // Who comes so much too late has missed his turn.
+constexpr Millis kNap{100};        // A thread sleeps no longer before it looks whether to stop.
+
+// An ordinary load.
+constexpr size_t kSpareNodes = 2;        // Beside the members of one pipeline.
+constexpr int kOrdinaryWriters = 48;     // Requests find a client while others wait for a time-out.
+constexpr int kOrdinaryReaders = 12;
+constexpr double kChoresPerSecond = 0.2;
 
 }  // namespace
 
 Load::Load(const Settings& settings)
-    : settings_(settings), cluster_(settings.options, settings.options.pipeline_size) {}
+    : settings_(settings),
+      cluster_(settings.options, settings.options.pipeline_size + (settings.ordinary > 0 ? kSpareNodes : 0)) {}
 
 Load::~Load() {
   stop_ = true;
@@ -30,27 +38,47 @@ Expected<void> Load::Start() {
   if (!WaitUntil([this] { return cluster_.IsReady(); }, Millis(10'000))) {
     return Fail(ErrorCode::kNotReady, "the pipelines did not open within 10 s");
   }
+  if (settings_.ordinary > 0) {
+    StartOrdinary(settings_.ordinary);
+    return {};
+  }
   for (int i = 0; i < kWriters; ++i) {
     Repeat(std::max(1, settings_.rate / kWriters), true, [this](Client& client) { return Store(client); });
   }
   Repeat(kLookUpsPerSecond, true, [this](Client& client) { return StoreAndLookUp(client); });
   Repeat(kPipelinesPerSecond, false, [this](Client&) { return cluster_.scm().pipelines().CloseOldest(1), true; });
   Repeat(kDamagesPerSecond, false, [this](Client&) { return Damage(); });
-  Repeat(kDeletionsPerSecond, false, [this](Client& client) { return DeleteOld(client); });
+  Repeat(kDeletionsPerSecond, false, [this](Client& client) { return DeleteOld(client, kDeletedAtOnce); });
   Repeat(1, false, [this](Client& client) { return client.ScanReplicas(ContainerId{newest_.load()}).has_value(); });
   return {};
 }
 
-void Load::Repeat(int per_second, bool is_user, Work work) {
-  threads_.emplace_back([this, per_second, is_user, work = std::move(work), client = cluster_.NewClient()] {
-    const TimePoint begin = Clock::now();
-    for (int64_t turn = 0; !stop_; ++turn) {
-      const TimePoint due = begin + Micros(turn * 1'000'000 / per_second);
-      std::this_thread::sleep_until(due);
-      const bool good = Clock::now() < due + kPatience && work(*client);
-      if (is_user) ++(good ? served_ : errors_);
-    }
+// One request in five closes its container, so deletions keep up with the rate, too.
+void Load::StartOrdinary(double rate) {
+  const size_t at_once = kDeletedAtOnce + static_cast<size_t>(rate / kDeletionsPerSecond);
+  Repeat(0.8 * rate, true, [this](Client& client) { return Store(client); }, kOrdinaryWriters);
+  Repeat(0.2 * rate, true, [this](Client& client) { return StoreAndLookUp(client); }, kOrdinaryReaders);
+  Repeat(kDeletionsPerSecond, false, [this, at_once](Client& client) { return DeleteOld(client, at_once); });
+  Repeat(kChoresPerSecond, false, [this](Client& client) {
+    cluster_.scm().pipelines().CloseOldest(1);
+    const bool damaged = Damage();
+    return client.ScanReplicas(ContainerId{newest_.load()}).has_value() && damaged;
   });
+}
+
+void Load::Repeat(double per_second, bool is_user, const Work& work, int threads) {
+  const TimePoint begin = Clock::now();
+  for (int first = 0; first < threads; ++first) {
+    threads_.emplace_back([=, this, client = cluster_.NewClient()] {
+      for (int64_t turn = first; !stop_; turn += threads) {
+        const TimePoint due = begin + Micros(static_cast<int64_t>(static_cast<double>(turn) * 1e6 / per_second));
+        while (!stop_ && Clock::now() < due) std::this_thread::sleep_until(std::min(due, Clock::now() + kNap));
+        if (stop_) return;
+        const bool good = Clock::now() < due + kPatience && work(*client);
+        if (is_user) ++(good ? served_ : errors_);
+      }
+    });
+  }
 }
 
 bool Load::Store(Client& client) {
@@ -67,10 +95,12 @@ bool Load::Store(Client& client) {
 bool Load::StoreAndLookUp(Client& client) {
   const auto id = client.Put("data");
   if (!id || !client.Close(*id)) return false;
+  std::unique_lock lock(closed_mutex_);
   closed_.emplace_back(Clock::now(), *id);
   if (Clock::now() < closed_.front().first + kKnown) return true;
   const ContainerId known = closed_.front().second;
   closed_.pop_front();
+  lock.unlock();
   const auto location = client.Locate(known);
   return location && location->members.size() + 1 >= settings_.options.pipeline_size && client.Get(known);
 }
@@ -90,11 +120,11 @@ bool Load::Damage() {
 }
 
 // A few at a time, so that there is no burst.
-bool Load::DeleteOld(Client& client) {
+bool Load::DeleteOld(Client& client, size_t at_once) {
   history_.emplace_back(Clock::now(), newest_);
   for (; Clock::now() > history_.front().first + kKept; history_.pop_front()) old_ = history_.front().second;
   std::vector<ContainerId> containers;
-  while (deleted_ < old_ && containers.size() < kDeletedAtOnce) containers.push_back(ContainerId{++deleted_});
+  while (deleted_ < old_ && containers.size() < at_once) containers.push_back(ContainerId{++deleted_});
   return client.Delete(containers).has_value();
 }
 

@@ -10,6 +10,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -33,13 +34,14 @@ class Load {
  private:
   using Work = std::function<bool(Client&)>;  // Returns whether it went well.
 
-  // A thread that does `work` so often, with a client of its own. Only what users do is counted.
-  void Repeat(int per_second, bool is_user, Work work);
+  // Threads that do `work` so often, in turn, each with a client of its own. Only what users do is counted.
+  void Repeat(double per_second, bool is_user, const Work& work, int threads = 1);
+  void StartOrdinary(double rate);
 
   bool Store(Client& client);
   bool StoreAndLookUp(Client& client);
   bool Damage();
-  bool DeleteOld(Client& client);
+  bool DeleteOld(Client& client, size_t at_once);
 
   const Settings settings_;
   MiniCluster cluster_;
@@ -48,8 +50,10 @@ class Load {
   std::atomic<uint64_t> errors_{0};
   std::atomic<uint64_t> newest_{0};  // Containers are numbered from 1.
 
-  // Each only for the thread that does this.
+  std::mutex closed_mutex_;
   std::deque<std::pair<TimePoint, ContainerId>> closed_;  // To look up.
+
+  // Each only for the thread that does this.
   size_t next_disk_ = 0;                                  // To damage.
   std::deque<std::pair<TimePoint, uint64_t>> history_;    // To delete: which container was the newest when.
   uint64_t old_ = 0;

@@ -36,6 +36,19 @@ const Flag* Find(const std::string& name) {
   return nullptr;
 }
 
+// Every feature in use. Time-outs, limits and costs are as they are shipped.
+Expected<Settings> Ordinary(const std::string& text) {
+  Settings settings;
+  char* end = nullptr;
+  settings.ordinary = std::strtod(text.c_str(), &end);
+  if (*end != '\0' || !(settings.ordinary >= 0.01 && settings.ordinary <= 1e6)) {
+    return Fail(ErrorCode::kMalformed, "--ordinary wants a rate from 0.01 to 1000000, not '" + text + "'");
+  }
+  settings.options = Options();
+  settings.options.scan_interval = Millis(1000);
+  return settings;
+}
+
 }  // namespace
 
 // A cluster on slow disks, with generous time-outs. All nodes take part in each pipeline.
@@ -62,7 +75,8 @@ Options Settings::Defaults() {
 std::string Help() {
   std::string text =
       "soak: keeps a cluster under steady load until it is ended, and tells once a second how its users fare.\n\n"
-      "  build/soak --rate 20 --join-timeout-ms 5000\n\n";
+      "  build/soak --rate 20 --join-timeout-ms 5000\n\n"
+      "  --ordinary RATE              every feature in use, with the shipped settings; it goes before other options\n";
   for (const Flag& flag : kFlags) {
     char line[160];
     std::snprintf(line, sizeof line, "  %-28s %s (%ld)\n", (std::string(flag.name) + " N").c_str(), flag.help,
@@ -76,6 +90,12 @@ Expected<Settings> Parse(int argc, char** argv) {
   Settings settings;
   for (int i = 1; i < argc; i += 2) {
     const std::string name = argv[i];
+    if (name == "--ordinary") {
+      const Expected<Settings> ordinary = Ordinary(i + 1 < argc ? argv[i + 1] : "");
+      if (!ordinary) return ordinary;
+      settings = *ordinary;
+      continue;
+    }
     const Flag* const flag = Find(name);
     if (flag == nullptr)
       return Fail(ErrorCode::kMalformed, "unknown option " + name + "; --help tells which there are");

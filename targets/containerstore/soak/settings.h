@@ -10,6 +10,7 @@ namespace containerstore::soak {
 
 struct Settings {
   int rate = 40;  // Objects that are stored in a second.
+  double ordinary = 0;  // Above 0: requests of all kinds in a second, in place of `rate`.
   Options options = Defaults();
 
   static Options Defaults();

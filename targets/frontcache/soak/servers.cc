@@ -50,13 +50,11 @@ Servers::Servers(const Settings& settings, std::vector<std::string> arguments)
   if (::pipe2(ends, O_CLOEXEC) != 0) throw SystemError(std::string("cannot make a pipe: ") + std::strerror(errno));
   lines_ = Fd(ends[0]);
   front_end_output_ = Fd(ends[1]);
-  const uint16_t database = StartDatabase();
-  const uint16_t cache = StartCache(0);
+  const uint16_t database = settings_.database_port != 0 ? settings_.database_port : StartDatabase();
+  const uint16_t cache = settings_.cache_port != 0 ? settings_.cache_port : StartCache(0);
   for (int i = 0; i < settings_.followers; ++i) StartCache(cache);
   WarmUp(cache, database);
-  for (int i = 0; i < settings_.front_ends; ++i) {
-    Start("frontcache_front_end", {"--cache-port", std::to_string(cache), "--database-port", std::to_string(database)});
-  }
+  for (int i = 0; i < settings_.front_ends; ++i) StartFrontEnd(i, cache, database);
 }
 
 Servers::~Servers() {
@@ -96,6 +94,20 @@ uint16_t Servers::StartCache(uint16_t followed) {
     return CacheClient(settings_.options, port).Get({"any"}, found) == Status::kOk;
   });
   return port;
+}
+
+// In an all-round load the first front-end works as shipped, the second coalesces fills and asks a follower, and the
+// third serves partial pages and opens a session for each request.
+void Servers::StartFrontEnd(int number, uint16_t cache, uint16_t database) {
+  std::vector<std::string> own;
+  if (settings_.all_round && number == 1) {
+    own = {"--coalesce", "1"};
+    if (settings_.follower_port != 0) cache = settings_.follower_port;
+  } else if (settings_.all_round && number == 2) {
+    own = {"--partial-pages", "1", "--keep-sessions", "0"};
+  }
+  own.insert(own.end(), {"--cache-port", std::to_string(cache), "--database-port", std::to_string(database)});
+  Start("frontcache_front_end", own);
 }
 
 // Users come when the cache has what they look at.

@@ -15,7 +15,8 @@ namespace frontcache::soak {
 
 class Servers {
  public:
-  // Starts all. The programs stand beside this one and get its arguments. Throws SystemError.
+  // Starts all, or only the front-ends if the settings have the ports of servers. The programs stand beside this one and
+  // get its arguments. Throws SystemError.
   Servers(const Settings& settings, std::vector<std::string> arguments);
   // Ends all.
   ~Servers();
@@ -30,6 +31,7 @@ class Servers {
   // Returns its port when it answers.
   uint16_t StartDatabase();
   uint16_t StartCache(uint16_t followed);
+  void StartFrontEnd(int number, uint16_t cache, uint16_t database);
   void WarmUp(uint16_t cache, uint16_t database);
 
   const Settings settings_;

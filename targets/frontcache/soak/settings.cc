@@ -40,6 +40,10 @@ constexpr Setting kSettings[] = {
      [](Settings& s, int value) { s.options.cost.grant = Micros(value); }},
     {"--read-us", "what it costs the database to read one row of an object", 0, 100'000,
      [](Settings& s, int value) { s.options.cost.row_read = Micros(value); }},
+    {"--shipped", "1: the time-outs and limits of src/options.h, and no costs; it goes before other options", 1, 1,
+     [](Settings& s, int) { s.options = Options(); }},
+    {"--follower-port", "", 1, kPortMax,
+     [](Settings& s, int value) { s.follower_port = static_cast<uint16_t>(value); }},
     {"--port", "", 1, kPortMax, [](Settings& s, int value) { s.port = static_cast<uint16_t>(value); }},
     {"--cache-port", "", 1, kPortMax, [](Settings& s, int value) { s.cache_port = static_cast<uint16_t>(value); }},
     {"--database-port", "", 1, kPortMax,
@@ -59,6 +63,21 @@ Load LoadOf(const std::string& name) {
   const auto load = std::ranges::find(kLoads, name, [](const Load& one) { return std::string(one.name); });
   if (load == std::end(kLoads)) throw UsageError("--load is mixed, pages or feeds");
   return *load;
+}
+
+// Every feature in use. Time-outs, limits and costs are as they are shipped.
+void MakeOrdinary(Settings& settings, const char* text) {
+  double rate = 0;
+  const char* end = text + std::strlen(text);
+  const auto [at, error] = std::from_chars(text, end, rate);
+  if (error != std::errc() || at != end || !(rate >= 0.01 && rate <= 1e6)) {
+    throw UsageError("--ordinary needs a rate from 0.01 to 1000000");
+  }
+  settings.rate = rate;
+  settings.all_round = true;
+  settings.options = Options();
+  settings.threads = 64;  // Requests find a thread while others wait for a time-out; all fit into max_sessions.
+  settings.patience.reset();
 }
 
 }  // namespace
@@ -88,6 +107,7 @@ Settings::Settings() : load(kLoads[0]) {
 
 std::string UsageOfFleet() {
   std::string text = "  --load            mixed, pages or feeds: what users ask for\n";
+  text += "  --ordinary        requests per second, with --shipped 1 and front-ends of all kinds\n";
   for (const Setting& setting : kSettings) {
     if (*setting.help == '\0') continue;
     text += std::string("  ") + setting.name + std::string(18 - std::strlen(setting.name), ' ') + setting.help + "\n";
@@ -102,6 +122,8 @@ Settings Parse(int argc, char** argv) {
     const char* value = i + 1 < argc ? argv[i + 1] : "";
     if (name == "--load") {
       settings.load = LoadOf(value);
+    } else if (name == "--ordinary") {
+      MakeOrdinary(settings, value);
     } else if (name == "--table") {
       settings.table = value;
     } else {

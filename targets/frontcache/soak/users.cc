@@ -9,8 +9,6 @@
 namespace frontcache::soak {
 namespace {
 
-constexpr size_t kThreads = 16;
-constexpr Millis kPatience{200};  // Who waits longer has not been served well.
 constexpr Millis kReportInterval{100};
 
 // All requests of a second, so that those of each kind are spread evenly.
@@ -34,11 +32,11 @@ Users::Users(const Settings& settings)
     : settings_(settings),
       kinds_(KindsOf(settings.load)),
       state_{{}, {}, RetryBudget(settings.options.retry_burst)},
-      pace_(static_cast<double>(settings.load.sum()) / settings.front_ends) {}
+      pace_(settings.rate.value_or(settings.load.sum()) / settings.front_ends) {}
 
 void Users::Run() {
   std::vector<std::jthread> threads;
-  for (size_t i = 0; i < kThreads; ++i) threads.emplace_back(&Users::Serve, this, i);
+  for (size_t i = 0; i < settings_.threads; ++i) threads.emplace_back(&Users::Serve, this, i);
   uint64_t served = 0;
   uint64_t failed = 0;
   for (;;) {
@@ -65,7 +63,8 @@ void Users::ServeWith(RequestThread& thread, std::minstd_rand& random) {
     const uint64_t number = pace_.Next();
     const TimePoint begin = Clock::now();
     const bool served = thread.Serve([&](RequestThread& serving) { Ask(serving, number, random()); });
-    ++(served && Clock::now() - begin < kPatience ? served_ : failed_);
+    const bool late = settings_.patience && Clock::now() - begin >= *settings_.patience;
+    ++(served && !late ? served_ : failed_);
   } while (settings_.keep_sessions);
 }
 

@@ -9,6 +9,8 @@ namespace logbroker {
 
 namespace {
 
+constexpr milliseconds kMoveInterval{5'000};
+
 struct Option {
   std::function<void(long)> set;
   std::function<long()> get;
@@ -69,6 +71,21 @@ std::map<std::string, Option> options_of(WorkloadOptions& o) {
   };
 }
 
+/// Every feature in use. Time-outs, limits and costs stay as they are shipped.
+WorkloadOptions ordinary(const std::string& rate) {
+  WorkloadOptions options;
+  std::size_t end = 0;
+  options.rate = std::stod(rate, &end);
+  if (end != rate.size() || !(options.rate > 0 && options.rate <= 1e7)) throw std::invalid_argument("--ordinary=" + rate);
+  options.all_round = true;
+  options.cluster.brokers = 3;
+  options.replication = 3;
+  options.partitions = 3;
+  options.consumers = 2;
+  options.metadata_clients = 1;
+  return options;
+}
+
 }  // namespace
 
 WorkloadOptions parse_options(const std::vector<std::string>& arguments) {
@@ -77,6 +94,10 @@ WorkloadOptions parse_options(const std::vector<std::string>& arguments) {
   for (const std::string& argument : arguments) {
     const std::size_t equals = argument.find('=');
     if (argument.rfind("--", 0) != 0 || equals == std::string::npos) throw std::invalid_argument(argument);
+    if (argument.starts_with("--ordinary=")) {
+      parsed = ordinary(argument.substr(equals + 1));
+      continue;
+    }
     const auto option = options.find(argument.substr(2, equals - 2));
     if (option == options.end()) throw std::invalid_argument(argument);
     option->second.set(std::stol(argument.substr(equals + 1)));
@@ -87,6 +108,7 @@ WorkloadOptions parse_options(const std::vector<std::string>& arguments) {
 std::string describe_options() {
   WorkloadOptions defaults;
   std::ostringstream out;
+  out << "  --ordinary=RATE (every feature in use, with the shipped settings; it goes before other options)\n";
   for (const auto& [name, option] : options_of(defaults)) out << "  --" << name << '=' << option.get() << '\n';
   return out.str();
 }
@@ -105,13 +127,12 @@ Workload::Workload(WorkloadOptions options)
   for (int i = 0; i < options_.metadata_clients; ++i) {
     metadata_clients_.push_back(std::make_unique<Client>(cluster_->network(), topics, options_.client));
   }
-  for (int i = 0; i < options_.consumers; ++i) {
-    ConsumerConfig config = options_.consumer;
-    config.topic = "events";
-    config.member = "member-" + std::to_string(i);
-    auto work = std::make_shared<Device>();  // takes its time, like the application's own storage
-    auto handler = [work, cost = options_.handler_cost](const PartitionId&, const Record&) { work->access(cost); };
-    consumers_.push_back(std::make_unique<Consumer>(*client_, config, handler));
+  add_group(options_.consumer, kFirstGroup);
+  if (options_.all_round) {
+    ConsumerConfig second = options_.consumer;
+    second.group = "second-group";
+    second.delivery = Delivery::kAtMostOnce;
+    add_group(second, kSecondGroup);
   }
   for (const auto& consumer : consumers_) {
     while (consumer->stats().joins == 0) std::this_thread::sleep_for(milliseconds(5));
@@ -121,15 +142,59 @@ Workload::Workload(WorkloadOptions options)
     std::this_thread::sleep_for(options_.cluster.coordinator.join_window + milliseconds(200));
   }
 
-  producer_ = std::make_unique<Producer>(*client_, options_.producer);
+  producers_.push_back(std::make_unique<Producer>(*client_, options_.producer));
+  if (options_.all_round) {
+    ProducerConfig second = options_.producer;
+    second.acks = Acks::kAll;
+    second.batch_records = 10;
+    second.linger = milliseconds(10);
+    producers_.push_back(std::make_unique<Producer>(*client_, second));
+    mover_ = std::thread([this] { move_leaders(); });
+  }
   generator_ = std::thread([this] { generate(); });
 }
 
 Workload::~Workload() {
   stopping_ = true;
   generator_.join();
-  producer_.reset();
+  if (mover_.joinable()) mover_.join();
+  producers_.clear();
   consumers_.clear();
+}
+
+void Workload::add_group(ConsumerConfig config, Step step) {
+  config.topic = "events";
+  for (int i = 0; i < options_.consumers; ++i) {
+    config.member = "member-" + std::to_string(i);
+    auto work = std::make_shared<Device>();  // takes its time, like the application's own storage
+    auto handler = [this, work, step](const PartitionId&, const Record& record) {
+      work->access(options_.handler_cost);
+      if (options_.all_round) pass(std::stoll(record.key), step);
+    };
+    consumers_.push_back(std::make_unique<Consumer>(*client_, config, handler));
+  }
+}
+
+/// A record that was appended twice, or is delivered again, is no further success.
+void Workload::pass(std::int64_t record, Step step) {
+  const auto index = static_cast<std::size_t>(record);
+  std::lock_guard lock(steps_mutex_);
+  if (index >= steps_.size()) steps_.resize(index + 1);
+  if (steps_[index] == kAllSteps) return;
+  steps_[index] |= step;
+  if (steps_[index] == kAllSteps) ++completed_;
+}
+
+/// One partition after the other goes to the next broker.
+void Workload::move_leaders() {
+  TimePoint due = Clock::now() + kMoveInterval;
+  for (int move = 0; !stopping_; std::this_thread::sleep_for(milliseconds(50))) {
+    if (Clock::now() < due) continue;
+    const PartitionId partition{"events", move++ % options_.partitions};
+    const int next = (client_->leader(partition).value_or(0) + 1) % options_.cluster.brokers;
+    if (!cluster_->move_leader(partition, next).ok()) ++refused_;
+    due = Clock::now() + kMoveInterval;
+  }
 }
 
 void Workload::generate() {
@@ -137,10 +202,13 @@ void Workload::generate() {
   std::int64_t sent = 0;
   while (!stopping_) {
     const auto elapsed = std::chrono::duration_cast<microseconds>(Clock::now() - start).count();
-    for (const std::int64_t due = elapsed * options_.rate / 1'000'000; sent < due; ++sent) {
+    const auto due = static_cast<std::int64_t>(static_cast<double>(elapsed) * options_.rate / 1e6);
+    for (; sent < due; ++sent) {
       const PartitionId partition{"events", static_cast<int>(sent % options_.partitions)};
-      producer_->send(partition, {std::to_string(sent), "event"}, [this](Result<std::int64_t> result) {
+      Producer& producer = *producers_[static_cast<std::size_t>(sent) % producers_.size()];
+      producer.send(partition, {std::to_string(sent), "event"}, [this, sent](Result<std::int64_t> result) {
         ++(result.ok() ? acknowledged_ : refused_);
+        if (options_.all_round && result.ok()) pass(sent, kAcknowledged);
       });
     }
     std::this_thread::sleep_for(milliseconds(2));
@@ -148,6 +216,7 @@ void Workload::generate() {
 }
 
 std::int64_t Workload::succeeded() const {
+  if (options_.all_round) return completed_;
   if (consumers_.empty()) return acknowledged_;
   std::int64_t committed = 0;
   for (const auto& consumer : consumers_) committed += consumer->stats().committed;

@@ -8,7 +8,6 @@ namespace raftkv::soak {
 namespace {
 
 constexpr size_t kWriters = 60;
-constexpr size_t kReaders = 10;
 constexpr size_t kKeysRead = 4;
 constexpr size_t kValueBytes = 16;
 constexpr int64_t kPatienceMs = 200;
@@ -20,7 +19,7 @@ std::string KeyOf(size_t number) { return "key" + std::to_string(number); }
 Load::Load(const Cluster& cluster, const Settings& settings)
     : cluster_(cluster), settings_(settings), writes_(settings.writes_per_s), reads_(settings.reads_per_s) {
   for (size_t i = 0; i < kWriters; ++i) clients_.emplace_back(&Load::Write, this, i);
-  for (size_t i = 0; i < kReaders; ++i) clients_.emplace_back(&Load::Read, this, i);
+  for (size_t i = 0; i < settings.readers; ++i) clients_.emplace_back(&Load::Read, this, i);
 }
 
 Load::~Load() {
@@ -45,19 +44,23 @@ void Load::Read(size_t reader) {
   const auto nearest = static_cast<NodeId>(reader % std::min<size_t>(settings_.nodes, kSteadyNodes) + 1);
   std::vector<std::string> keys;
   for (size_t i = 0; i < kKeysRead; ++i) keys.push_back(KeyOf(reader + i));
+  const bool of_leader = settings_.leader_reads && reader % 2 == 1;
   while (reads_.Next()) {
     std::vector<Pair> pairs;
-    Count(*client, [&] { return client->GetNearby(nearest, keys, &pairs) == 0; });
+    Count(*client, [&] {
+      return (of_leader ? client->Get(keys, &pairs) : client->GetNearby(nearest, keys, &pairs)) == 0;
+    });
   }
 }
 
 void Load::Count(Client& client, const std::function<bool()>& send) {
   const uint64_t failures = client.failures();
   const int64_t begin_ms = rk_now_ms();
-  const bool well = send() && rk_now_ms() - begin_ms <= kPatienceMs;
+  const bool well = send() && (!settings_.strict || rk_now_ms() - begin_ms <= kPatienceMs);
   const uint64_t failed = client.failures() - failures;
-  if (well && failed == 0) {
+  if (well && (failed == 0 || !settings_.strict)) {
     ++done_;
+    errors_ += failed;
   } else {
     errors_ += std::max<uint64_t>(failed, 1);
   }

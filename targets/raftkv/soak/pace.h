@@ -14,8 +14,8 @@ class Pace {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // `per_s` is at least 1.
-  explicit Pace(int per_s) : interval_(std::chrono::nanoseconds(std::chrono::seconds(1)) / per_s) {}
+  // `per_s` is above 0.
+  explicit Pace(double per_s) : interval_(std::chrono::nanoseconds(static_cast<int64_t>(1e9 / per_s))) {}
 
   // Waits until the next request is due; false once stopped. Requests that found no client for kLateMax are missed.
   bool Next();

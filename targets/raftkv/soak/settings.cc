@@ -45,6 +45,29 @@ bool ToNumber(const char* text, int* value) {
   return error == std::errc() && at == end;
 }
 
+// 0 if the text is no rate.
+double ToRate(const char* text) {
+  double rate = 0;
+  const char* end = text + std::strlen(text);
+  const auto [at, error] = std::from_chars(text, end, rate);
+  return error == std::errc() && at == end && rate >= 0.01 && rate <= 1e6 ? rate : 0;
+}
+
+// Every feature in use. Time-outs, limits and costs are as they are shipped.
+void MakeOrdinary(Settings& settings, double rate) {
+  Options& options = settings.options = Options();
+  options.pre_vote = true;
+  options.verify_interval_ms = 5000;
+  options.verify_deposed = true;
+  options.lag_ttl_ms = options.rpc_timeout_ms;
+  options.read_bound_ms = options.rpc_timeout_ms;
+  settings.writes_per_s = rate / 3;
+  settings.reads_per_s = 2 * rate / 3;
+  settings.readers = 60;  // Reads find a client while others wait for a time-out.
+  settings.leader_reads = true;
+  settings.strict = false;
+}
+
 }  // namespace
 
 Settings::Settings() {
@@ -69,7 +92,8 @@ void Settings::SetSafeguards(bool on) {
 std::string Usage() {
   std::string text =
       "usage: soak [OPTION NUMBER]...\n"
-      "Keeps a cluster under steady load until it is ended, and prints each second what was done and what failed.\n";
+      "Keeps a cluster under steady load until it is ended, and prints each second what was done and what failed.\n"
+      "  --ordinary        requests per second, with every feature in use and the shipped settings; it goes first\n";
   for (const Setting& setting : kSettings) {
     text += std::string("  ") + setting.name + std::string(18 - std::strlen(setting.name), ' ') + setting.help + "\n";
   }
@@ -79,6 +103,12 @@ std::string Usage() {
 std::string Parse(int argc, char** argv, Settings* settings) {
   for (int i = 1; i < argc; i += 2) {
     const std::string name = argv[i];
+    if (name == "--ordinary") {
+      const double rate = ToRate(i + 1 < argc ? argv[i + 1] : "");
+      if (rate == 0) return name + " needs a rate from 0.01 to 1000000";
+      MakeOrdinary(*settings, rate);
+      continue;
+    }
     const auto setting = std::ranges::find(kSettings, name, [](const Setting& s) { return std::string(s.name); });
     if (setting == std::end(kSettings)) return "there is no option " + name;
     int value = 0;

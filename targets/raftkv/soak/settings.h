@@ -19,9 +19,12 @@ struct Settings {
   void SetSafeguards(bool on);
 
   size_t nodes = kSteadyNodes;
-  int writes_per_s = 10;
+  double writes_per_s = 10;
   size_t batch = 20;  // Pairs per write.
-  int reads_per_s = 20;
+  double reads_per_s = 20;
+  size_t readers = 10;
+  bool leader_reads = false;  // Every second reader asks the leader, not the nearest node.
+  bool strict = true;         // An answer counts only if it came soon, and at the first attempt.
   size_t keys = 400;
   Options options;
 };

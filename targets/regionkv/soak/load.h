@@ -25,11 +25,18 @@ class Load {
  private:
   void Write(size_t writer);
   void CreateTables();
+  // Of an all-round load.
+  void AskAll();
+  Status Ask(Client& client, uint64_t number);
+  void Maintain();
+  Status LoadFile(Client& client);
 
   const Settings settings_;
   MiniCluster cluster_;
   Pace batches_;
   Pace new_tables_;
+  Pace chores_;
+  std::atomic<uint64_t> next_request_{0};
   std::atomic<uint64_t> done_{0};
   std::atomic<uint64_t> errors_{0};
   std::vector<std::jthread> threads_;

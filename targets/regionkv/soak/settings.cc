@@ -42,6 +42,28 @@ bool ToNumber(const char* text, int* value) {
   return error == std::errc() && at == end;
 }
 
+// 0 if the text is no rate.
+double ToRate(const char* text) {
+  double rate = 0;
+  const char* end = text + std::strlen(text);
+  const auto [at, error] = std::from_chars(text, end, rate);
+  return error == std::errc() && at == end && rate >= 0.01 && rate <= 1e6 ? rate : 0;
+}
+
+// Every feature in use. Time-outs, limits and costs are as they are shipped.
+void MakeOrdinary(Settings& settings, double rate) {
+  settings.cluster = Options();
+  settings.cluster.peers = 1;
+  settings.cluster.balancer = BalancerKind::kFavoredNodes;
+  settings.cluster.balance_interval = Millis(1000);
+  settings.cluster.flush_check_interval = Millis(1000);
+  settings.cluster.flush_age = Millis(5000);
+  settings.servers = 3;  // As many as a region has favored nodes.
+  settings.all_round = true;
+  settings.batches_per_s = rate;
+  settings.new_table_s = 5;
+}
+
 }  // namespace
 
 Settings::Settings() {
@@ -54,7 +76,8 @@ Settings::Settings() {
 std::string Usage() {
   std::string text =
       "usage: soak [OPTION NUMBER]...\n"
-      "Keeps a cluster under steady load until it is ended, and prints each second what was done and what failed.\n";
+      "Keeps a cluster under steady load until it is ended, and prints each second what was done and what failed.\n"
+      "  --ordinary              requests per second, with every feature in use and the shipped settings; it goes first\n";
   for (const Setting& setting : kSettings)
     text += std::string("  ") + setting.name + std::string(24 - std::strlen(setting.name), ' ') + setting.help + "\n";
   return text + "example: soak --servers 3 --batches 100\n";
@@ -63,6 +86,12 @@ std::string Usage() {
 std::string Parse(int argc, char** argv, Settings* settings) {
   for (int i = 1; i < argc; i += 2) {
     const std::string name = argv[i];
+    if (name == "--ordinary") {
+      const double rate = ToRate(i + 1 < argc ? argv[i + 1] : "");
+      if (rate == 0) return name + " needs a rate from 0.01 to 1000000";
+      MakeOrdinary(*settings, rate);
+      continue;
+    }
     const auto setting = std::ranges::find(kSettings, name, [](const Setting& s) { return std::string(s.name); });
     if (setting == std::end(kSettings)) return "there is no option " + name;
     int value = 0;

@@ -13,7 +13,8 @@ struct Settings {
   size_t servers = 2;
   int tables = 1;
   uint32_t regions = 8;      // Of each table.
-  int batches_per_s = 40;
+  double batches_per_s = 40;
+  bool all_round = false;    // Puts, gets and scans take the place of some batches; files are loaded and compacted.
   size_t batch = 8;          // Rows of a batch.
   int new_table_s = 0;       // A small table is created each so many seconds; 0: none.
   Options cluster;

@@ -1,16 +1,23 @@
 #include "load.h"
 
+#include <algorithm>
 #include <string>
 
 namespace shardmeta {
 
 using std::chrono::milliseconds;
 
-Load::Load(Cluster& cluster, const LoadOptions& options) : cluster_(cluster), options_(options) {}
+Load::Load(Cluster& cluster, const LoadOptions& options) : cluster_(cluster), options_(options) {
+  constexpr NodeId kLeaderReaderId = 3000;
+  if (!options.leader_reader) return;
+  leader_reader_ =
+      std::make_unique<Client>(kLeaderReaderId, Cluster::kMetaId, *options.leader_reader, cluster.transport());
+}
 
 Load::~Load() {
   stopping_ = true;
   if (thread_.joinable()) thread_.join();
+  if (mover_.joinable()) mover_.join();
 }
 
 bool Load::fill() {
@@ -32,6 +39,7 @@ bool Load::fill() {
 
 void Load::start() {
   thread_ = std::thread([this] { run(); });
+  if (options_.move_interval) mover_ = std::thread([this] { move_regions(); });
 }
 
 void Load::run() {
@@ -47,18 +55,39 @@ void Load::run() {
 }
 
 void Load::send(std::uint64_t number) {
-  Client& client = cluster_.client(number % cluster_.client_count());
+  Client& client =
+      leader_reader_ && number % 3 == 0 ? *leader_reader_ : cluster_.client(number % cluster_.client_count());
   const std::string key = "key" + std::to_string(number * 7919 % options_.keys);
   const double percent = static_cast<double>(number * 37 % 100);
-  if (percent < options_.write_percent) {
-    client.put(key, "value" + std::to_string(number), [counters = counters_](ErrorCode code) {
-      ++(code == ErrorCode::kOk ? counters->ok : counters->errors);
-    });
+  const auto count = [counters = counters_, erases = options_.erase_percent > 0](ErrorCode code) {
+    ++(code == ErrorCode::kOk || (erases && code == ErrorCode::kNoSuchKey) ? counters->ok : counters->errors);
+  };
+  if (percent < options_.erase_percent) {
+    client.erase(key, count);
+  } else if (percent < options_.write_percent) {
+    client.put(key, "value" + std::to_string(number), count);
   } else {
-    client.get(key, [counters = counters_](const Result<std::string>& value) {
-      ++(value.ok() ? counters->ok : counters->errors);
-    });
+    client.get(key, [count](const Result<std::string>& value) { count(value.ok() ? ErrorCode::kOk : value.code()); });
   }
+}
+
+void Load::move_regions() {
+  TimePoint due = Clock::now() + *options_.move_interval;
+  for (std::size_t turn = 0; !stopping_; std::this_thread::sleep_for(milliseconds(50))) {
+    if (Clock::now() < due) continue;
+    const std::vector<Route> routes = cluster_.routes();
+    if (!routes.empty()) move_region(routes[turn++ % routes.size()]);
+    due = Clock::now() + *options_.move_interval;
+  }
+}
+
+/// From the store that has had it longest to the first that does not have it.
+void Load::move_region(const Route& route) {
+  NodeId to = 1;
+  while (std::ranges::count(route.voters, to) + std::ranges::count(route.learners, to) > 0) ++to;
+  cluster_.meta().move_region(route.region, route.voters.front(), to, [counters = counters_](ErrorCode code) {
+    if (code != ErrorCode::kOk) ++counters->errors;
+  });
 }
 
 }  // namespace shardmeta

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 #include <thread>
 
 #include "cluster.h"
@@ -12,6 +13,9 @@ struct LoadOptions {
   double rate = 200;          // operations per second
   double write_percent = 50;  // the others read
   std::size_t keys = 500;     // written once before the load begins
+  double erase_percent = 0;   // of all operations; they are among the writes
+  std::optional<ClientOptions> leader_reader;  // of a further client, which gets every third operation
+  std::optional<Duration> move_interval;       // between two moves of a region to another store
 };
 
 /// Sends operations at a fixed rate and does not wait for their answers.
@@ -34,12 +38,16 @@ class Load {
  private:
   void run();
   void send(std::uint64_t number);
+  void move_regions();
+  void move_region(const Route& route);
 
   Cluster& cluster_;
   const LoadOptions options_;
   const std::shared_ptr<Counters> counters_ = std::make_shared<Counters>();
+  std::unique_ptr<Client> leader_reader_;
   std::atomic<bool> stopping_{false};
   std::thread thread_;
+  std::thread mover_;
 };
 
 }  // namespace shardmeta

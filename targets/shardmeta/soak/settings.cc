@@ -15,8 +15,24 @@ Duration ms(double value) {
   return std::chrono::duration_cast<Duration>(std::chrono::duration<double, std::milli>(value));
 }
 
+/// Every feature in use. Time-outs, limits and costs stay as they are shipped.
+void make_ordinary(Settings& settings, double rate) {
+  settings = {};
+  settings.cluster.learners = 1;
+  settings.cluster.stores = settings.cluster.replicas + settings.cluster.learners + 1;  // one for a region to move to
+  settings.cluster.client.speculative_delay = settings.cluster.client.write_retry_delay;
+  settings.cluster.client.route_lease = std::chrono::seconds(5);
+  settings.load.rate = rate;
+  settings.load.leader_reader = settings.cluster.client;
+  settings.load.leader_reader->leader_reads = true;
+  settings.load.keys = 499;  // a prime, so that each key meets each kind of operation
+  settings.load.erase_percent = 5;
+  settings.load.move_interval = std::chrono::seconds(5);
+}
+
 // clang-format off
 const std::map<std::string, Setter> kOptions = {
+    {"--ordinary", make_ordinary},  // takes the rate, and goes before other options
     {"--stores", [](Settings& s, double v) { s.cluster.stores = static_cast<std::size_t>(v); }},
     {"--regions", [](Settings& s, double v) { s.cluster.regions = static_cast<RegionId>(v); }},
     {"--replicas", [](Settings& s, double v) { s.cluster.replicas = static_cast<std::size_t>(v); }},
@@ -59,6 +75,10 @@ ErrorCode parse(const std::vector<std::string>& arguments, Settings& settings) {
       return ErrorCode::kInvalidArgument;
     }
     option->second(settings, std::atof(arguments[i + 1].c_str()));
+  }
+  if (!(settings.load.rate > 0)) {
+    std::fprintf(stderr, "the rate must be a number above 0\n");
+    return ErrorCode::kInvalidArgument;
   }
   return ErrorCode::kOk;
 }

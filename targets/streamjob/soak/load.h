@@ -30,7 +30,7 @@ class Load {
   enum class Kind : uint8_t { kCount, kSum, kEnrich };  // What a job does with its records.
 
   struct Job {
-    Job(Kind of, const Options& options);
+    Job(Kind of, size_t heads, const Options& options);
     const Kind kind;
     MiniCluster cluster;
     std::mutex mutex;  // Guards what follows.
@@ -39,12 +39,14 @@ class Load {
   };
 
   // A thread that calls `work` so often, with 0, 1, 2, ...
-  void Repeat(int per_second, std::function<void(uint64_t)> work);
+  void Repeat(double per_second, std::function<void(uint64_t)> work);
   // The same with the jobs of a kind, one after the other.
-  void RepeatWith(Kind kind, int per_second, std::function<void(MiniCluster&)> work);
+  void RepeatWith(Kind kind, double per_second, std::function<void(MiniCluster&)> work);
   void Write(uint64_t turn);
   void Read(uint64_t turn);
 
+  const size_t heads_;           // Of each job.
+  const Clock::duration fresh_;  // A result that stays the same for so long is old.
   std::deque<Job> jobs_;
   std::atomic<bool> stop_{false};
   std::atomic<uint64_t> served_{0};

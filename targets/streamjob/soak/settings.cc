@@ -29,7 +29,7 @@ const std::vector<Flag>& Flags() {
       {"--jobs", 1, "jobs; each does one of three things with its records",
        [](Settings& s, int value) { s.jobs = value; }, [](const Settings& s) { return s.jobs; }},
       {"--rate", 1, "records a second for each job", [](Settings& s, int value) { s.rate = value; },
-       [](const Settings& s) { return s.rate; }},
+       [](const Settings& s) { return static_cast<int>(s.rate); }},
       Duration<Micros>(
           "--function-us", [](Options& o) -> Micros& { return o.cost.map; },
           "the user's function takes so long for a record"),
@@ -55,13 +55,26 @@ const std::vector<Flag>& Flags() {
 std::string Help() {
   std::string text =
       "soak: keeps a cluster under steady load until it is ended, and tells once a second how users fare.\n\n"
-      "  build/soak --function-us 2000 --checkpoint-timeout-ms 5000\n\n";
+      "  build/soak --function-us 2000 --checkpoint-timeout-ms 5000\n\n"
+      "  --ordinary RATE             every feature in use, with the shipped settings; it goes before other options\n";
   for (const Flag& flag : Flags()) {
     std::string line = "  " + std::string(flag.name) + " N";
     line.resize(30, ' ');
     text += line + flag.help + " (" + std::to_string(flag.get(Settings())) + ")\n";
   }
   return text;
+}
+
+// Every feature in use. Time-outs, limits and costs are as they are shipped. False if the text is no rate.
+bool MakeOrdinary(Settings& settings, const char* text) {
+  const auto [end, error] = std::from_chars(text, text + std::strlen(text), settings.rate);
+  settings.ordinary = true;
+  settings.jobs = 3;  // One of each kind.
+  settings.options = Options();
+  settings.options.checkpoint_interval = Millis(1000);
+  settings.options.segments_kept = 2;
+  settings.options.results_kept = 100;
+  return error == std::errc() && *end == '\0' && settings.rate >= 0.01 && settings.rate <= 1e6;
 }
 
 }  // namespace
@@ -90,6 +103,11 @@ Parsed Parse(int argc, char** argv, Settings& settings, std::string& message) {
     if (name == "--help") {
       message = Help();
       return Parsed::kHelp;
+    }
+    if (name == "--ordinary") {
+      if (MakeOrdinary(settings, i + 1 < argc ? argv[++i] : "")) continue;
+      message = name + " wants a rate from 0.01 to 1000000";
+      return Parsed::kWrong;
     }
     const Flag* flag = nullptr;
     for (const Flag& known : Flags()) {

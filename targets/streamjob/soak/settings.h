@@ -9,7 +9,8 @@ namespace streamjob::soak {
 
 struct Settings {
   int jobs = 14;
-  int rate = 50;  // Records a second that each job has to process.
+  double rate = 50;       // Records a second that each job has to process.
+  bool ordinary = false;  // Jobs have two heads, and readers come as often as the rate says.
   Options options = Defaults();
 
   static Options Defaults();
