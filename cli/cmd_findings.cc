@@ -324,6 +324,11 @@ class ScoreCommand final : public Command {
     return campaign::AnalyzeSome(**campaign, **campaign, config, options_);
   }
 
+  static model::Result<score::Search> SearchOf(const config::Config& config, const std::regex& soaks) {
+    const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
+    return campaign ? score::ReadSearch(**campaign, soaks) : std::unexpected(campaign.error());
+  }
+
   int Score(const Globals& globals, const config::Config& config, const campaign::Analysis& analysis,
             bool replayed) const {
     const auto rule = policy_ == "naive" ? score::Rule::kAlone : score::Rule::kWhole;
@@ -353,7 +358,9 @@ class ScoreCommand final : public Command {
       cluster.confirmation.reset();
       if (kept != findings.confirmations.end()) cluster.confirmation = kept - findings.confirmations.begin();
     }
-    auto scored = score::ScoreAgainst(truth_, config.root, analysis.catalogue, findings, rule, ask);
+    const auto search = analysis.trials > 0 ? SearchOf(config, *chosen) : score::Search();
+    if (!search) return Report(search.error());
+    auto scored = score::ScoreAgainst(truth_, config.root, analysis.catalogue, findings, rule, ask, *search);
     if (!scored) return Report(scored.error());
     scored->soaked = analysis.trials > 0;
     const score::Effort effort{analysis.experiments, analysis.runs, replayed ? 0 : analysis.wall_s};

@@ -1,5 +1,7 @@
 #include "score/outages.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <functional>
 #include <iterator>
@@ -72,7 +74,28 @@ void AddEntries(const Lines& named, const Site* first, std::span<const Entry> tr
   scored.decoy_alone = !scored.real && (decoy || (first_of_decoy && !first_of_real));
 }
 
+void AddLoops(const model::Catalogue& catalogue, const model::Confirmation& outage, std::span<const Entry> truth,
+              ScoredOutage& scored) {
+  std::optional<model::Fault> loop = outage.setup.condition.slowed;
+  if (loop) scored.slowed = report::Describe(catalogue, *loop);
+  if (!loop && !outage.work.empty()) loop = outage.work.front().fault;
+  if (!loop) return;
+  for (const Entry& entry : truth)
+    if (std::ranges::count(scored.entries, entry.id) > 0 && IsLoopOf(entry, catalogue.Find(loop->site)))
+      scored.loops_named.push_back(entry.id);
+}
+
 }  // namespace
+
+bool IsLoopOf(const Entry& entry, const Site* site) {
+  return site != nullptr && IsLoop(site) && std::ranges::any_of(entry.hops, [&](const Hop& hop) {
+           return hop.kind == model::Kind::kDelay && hop.places.contains({site->file, site->line});
+         });
+}
+
+std::string FormatCost(double cost_ns) {
+  return cost_ns < 1e6 ? fmt::format("{:.3g} µs", cost_ns / 1e3) : fmt::format("{:.4g} ms", cost_ns / 1e6);
+}
 
 std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const model::Findings& findings,
                                        std::span<const Entry> truth) {
@@ -80,15 +103,21 @@ std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const 
   std::vector<ScoredOutage> outages;
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
-    ScoredOutage scored{.trigger = report::NameOf(outage.setup) + ": " + report::NameOf(outage.trigger, name),
+    model::Trigger trigger = outage.trigger;
+    trigger.length_ns *= outage.setup.condition.clock_factor;
+    ScoredOutage scored{.trigger = report::NameOf(AsConfigured(outage.setup)) + ": " + report::NameOf(trigger, name),
                         .explanation = outage.explanation,
-                        .knock_outs = outage.knock_outs};
+                        .knock_outs = outage.knock_outs,
+                        .conditional = outage.IsConditional(),
+                        .condition = outage.setup.condition,
+                        .vulnerability = outage.vulnerability};
     const Site* first = nullptr;
     if (!outage.prevented_by.empty()) {
       first = catalogue.Find(outage.prevented_by.front().fault.site);
       scored.first_line = name(outage.prevented_by.front().fault);
     }
     AddEntries(NamedLines(catalogue, findings, i), first, truth, scored);
+    AddLoops(catalogue, outage, truth, scored);
     outages.push_back(std::move(scored));
   }
   return outages;
@@ -97,7 +126,7 @@ std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const 
 std::vector<int> ExplanationTrials(std::span<const ScoredOutage> outages) {
   std::vector<int> trials;
   for (const ScoredOutage& outage : outages)
-    if (outage.explanation != model::Explanation::kOpen) trials.push_back(outage.knock_outs);
+    if (!outage.conditional && outage.explanation != model::Explanation::kOpen) trials.push_back(outage.knock_outs);
   std::ranges::sort(trials);
   return trials;
 }

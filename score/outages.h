@@ -1,4 +1,4 @@
-// score/outages.h — which known cycles a confirmed outage counts for.
+// score/outages.h — which known cycles a confirmed or conditional outage counts for.
 //
 //   the lines that its finding names + the entries of truth.yml => ScoredOutage
 //
@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -30,13 +31,25 @@ struct ScoredOutage {
   bool decoy_alone = false;               // It is not real, and it counts for a decoy or leads with a line of one.
   model::Explanation explanation = model::Explanation::kOpen;
   int knock_outs = 0;
+  // Of `entries`: it names their loop as its slowed loop or, when it has no cost, as its leading work.
+  std::vector<std::string> loops_named = {};
+  bool conditional = false;  // It is scored apart from the confirmed ones.
+  model::Condition condition = {};
+  std::string slowed = {};  // The loop of `condition`, in words.
+  std::optional<model::Vulnerability> vulnerability = {};
 };
+
+// Whether the site is one of the entry's own loops; its `work` is none. `site` may be null.
+bool IsLoopOf(const Entry& entry, const model::Site* site);
+
+// "4 µs", "1.6 ms".
+std::string FormatCost(double cost_ns);
 
 // One for each of Findings::confirmations, in their order.
 std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const model::Findings& findings,
                                        std::span<const Entry> truth);
 
-// The knock-out trials of each explanation that is finished, sorted.
+// The knock-out trials of each finished explanation of an outage that is not conditional, sorted.
 std::vector<int> ExplanationTrials(std::span<const ScoredOutage> outages);
 
 }  // namespace csnake::score

@@ -230,29 +230,71 @@ Result<std::string> WhyApart(const Matcher& matcher, const model::Catalogue& cat
   return "";
 }
 
+// The findings that precision is about: those that are reported, but for conditional ones, which have figures of their
+// own. A stitched finding stays among them, once, when it becomes conditional.
+std::vector<size_t> CountedClusters(const model::Findings& findings) {
+  std::vector<size_t> counted;
+  std::set<std::string> ids;
+  for (size_t c = 0; c < findings.ReportedClusters(); ++c) {
+    const model::Cluster& cluster = findings.clusters[c];
+    const model::Cycle& first = findings.cycles[cluster.cycles.front()];
+    const bool conditional = cluster.confirmation ? findings.confirmations[*cluster.confirmation].IsConditional()
+                                                  : first.verdict == model::Verdict::kConditional;
+    const bool is_first = ids.insert(cluster.id).second;
+    if (!conditional || (is_first && !first.edges.empty())) counted.push_back(c);
+  }
+  return counted;
+}
+
+void AddOutages(std::span<const ScoredOutage> outages, ScoredEntry& scored) {
+  for (size_t i = 0; i < outages.size(); ++i) {
+    if (std::ranges::count(outages[i].entries, scored.id) == 0) continue;
+    (outages[i].conditional ? scored.conditional_by : scored.confirmed_by).push_back(i);
+    scored.loop_named = scored.loop_named || std::ranges::count(outages[i].loops_named, scored.id) > 0;
+  }
+}
+
+void AddSearch(const model::Catalogue& catalogue, const model::Findings& findings, const Search& search,
+               std::span<const Entry> truth, Score& score) {
+  for (const model::Cluster& cluster : findings.clusters)
+    if (const model::Cycle& first = findings.cycles[cluster.cycles.front()];
+        first.verdict == model::Verdict::kPlausible && model::IsReported(first) && !cluster.confirmation &&
+        cluster.survived.empty() && cluster.unreached.empty())
+      score.untested.push_back(cluster.id);
+  if (search.trials.empty()) return;
+  for (size_t i = 0; i < truth.size(); ++i)
+    if (truth[i].role == Role::kPlanted && !score.entries[i].HasOutage())
+      score.entries[i].miss = WhyMissed(catalogue, findings, search, truth[i]);
+  for (size_t i = 0; i < score.outages.size(); ++i) {
+    const auto times = score.outages[i].real ? TimeTo(findings.confirmations[i], search) : std::nullopt;
+    if (times && (!score.first_true || times->confirmed_s < score.first_true->confirmed_s)) score.first_true = times;
+  }
+}
+
 }  // namespace
 
 Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& root, const model::Catalogue& catalogue,
-                           const model::Findings& findings, Rule rule, const Questions& ask) {
+                           const model::Findings& findings, Rule rule, const Questions& ask, const Search& search) {
   const auto truth = ReadTruth(truth_file, root);
   if (!truth) return std::unexpected(truth.error());
   const Matcher matcher(catalogue, findings);
   Score score;
   score.cycles = findings.cycles.size();
-  score.clusters = findings.ReportedClusters();
+  const size_t reported = findings.ReportedClusters();
+  const std::vector<size_t> counted = CountedClusters(findings);
+  score.clusters = counted.size();
   score.outages = ScoreOutages(catalogue, findings, *truth);
   std::vector<bool> is_true(findings.clusters.size());
-  std::vector<std::vector<const Entry*>> decoys(score.clusters);
+  std::vector<std::vector<const Entry*>> decoys(reported);
   for (const Entry& entry : *truth) {
     ScoredEntry scored{.id = entry.id, .role = entry.role};
-    for (size_t i = 0; i < score.outages.size(); ++i)
-      if (std::ranges::count(score.outages[i].entries, entry.id) > 0) scored.confirmed_by.push_back(i);
+    AddOutages(score.outages, scored);
     auto holders = rule == Rule::kWhole && ask.cycles_among ? HoldersOf(matcher, catalogue, findings, entry, ask)
                                                             : HoldersAmongListed(matcher, findings, entry, rule);
     if (!holders) return std::unexpected(holders.error());
     for (const auto& [cluster, name] : *holders) {
       if (entry.role != Role::kDecoy) is_true[cluster] = true;
-      if (cluster >= score.clusters) continue;
+      if (cluster >= reported) continue;
       scored.found_by.push_back(name);
       if (entry.role == Role::kDecoy) decoys[cluster].push_back(&entry);
     }
@@ -268,12 +310,12 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
     }
     score.entries.push_back(std::move(scored));
   }
-  for (size_t c = score.clusters; c < findings.clusters.size(); ++c) {
+  for (size_t c = reported; c < findings.clusters.size(); ++c) {
     const bool doubtful = model::IsDoubtful(findings.cycles[findings.clusters[c].cycles.front()]);
     ++(doubtful ? score.doubtful : score.damped);
     if (doubtful && is_true[c]) ++score.doubtful_true;
   }
-  for (size_t c = 0; c < score.clusters; ++c) {
+  for (const size_t c : counted) {
     const model::Cluster& cluster = findings.clusters[c];
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
     score.well_told += std::ranges::any_of(*truth, [&](const Entry& entry) { return matcher.Tells(first, entry); });
@@ -285,6 +327,7 @@ Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& roo
          held.empty() ? "no real cycle is in it" : fmt::format("holds the decoy {}", fmt::join(held, ", ")),
          std::ranges::any_of(decoys[c], &Entry::limited)});
   }
+  AddSearch(catalogue, findings, search, *truth, score);
   return score;
 }
 

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -19,6 +20,7 @@
 #include "model/site.h"
 #include "model/status.h"
 #include "score/outages.h"
+#include "score/search.h"
 #include "score/truth.h"
 
 namespace csnake::score {
@@ -30,6 +32,11 @@ struct ScoredEntry {
   std::vector<size_t> confirmed_by = {};   // Outages that count for it: indices into Findings::confirmations.
   // For those not found: per hop `cause -> effect`, whether an edge for it exists, or why not, as text to read.
   std::vector<std::string> hops = {};
+  std::vector<size_t> conditional_by = {};  // As `confirmed_by`, of the conditional outages, which that leaves out.
+  bool loop_named = false;                  // One of these outages names its loop: ScoredOutage::loops_named.
+  std::optional<Miss> miss = {};            // Of a planted one without any outage, when there were soak trials.
+
+  bool HasOutage() const { return !confirmed_by.empty() || !conditional_by.empty(); }
 };
 
 struct FalseCluster {
@@ -42,15 +49,17 @@ struct FalseCluster {
 struct Score {
   std::vector<ScoredEntry> entries;
   size_t cycles = 0;
-  size_t clusters = 0;                       // That are reported.
-  size_t well_told = 0;                      // Of these: their story names a loop and an error of one real cycle.
-  size_t doubtful = 0;                       // Set apart: they rest on a doubtful link.
-  size_t doubtful_true = 0;                  // Of these: hold a planted or an unplanted cycle.
-  size_t damped = 0;                         // Set apart for another reason.
+  size_t clusters = 0;       // That are reported. A conditional one counts only if it is stitched, and once.
+  size_t well_told = 0;      // Of these: their story names a loop and an error of one real cycle.
+  size_t doubtful = 0;       // Set apart: they rest on a doubtful link.
+  size_t doubtful_true = 0;  // Of these: hold a planted or an unplanted cycle.
+  size_t damped = 0;         // Set apart for another reason.
   std::vector<FalseCluster> false_clusters;  // Hold no cycle that finds a planted or an unplanted one.
 
-  bool soaked = false;  // There were soak trials.
-  std::vector<ScoredOutage> outages;
+  bool soaked = false;                     // There were soak trials.
+  std::vector<ScoredOutage> outages;       // Confirmed and conditional ones.
+  std::optional<Times> first_true = {};    // Of the true outage that was confirmed first.
+  std::vector<std::string> untested = {};  // Ids of plausible findings that no soak has put to the test.
 
   size_t Count(Role role) const;      // Entries.
   size_t Confirmed(Role role) const;  // Of these, by soak trials.
@@ -83,7 +92,7 @@ struct Questions {
 // Errors: kNotFound, kInvalidArgument name file and entry: an unknown tag, kind or key; those of `why`.
 model::Result<Score> ScoreAgainst(const std::string& truth_file, const std::string& root,
                                   const model::Catalogue& catalogue, const model::Findings& findings,
-                                  Rule rule = Rule::kWhole, const Questions& ask = {});
+                                  Rule rule = Rule::kWhole, const Questions& ask = {}, const Search& search = {});
 
 // What it took: injection runs, and the campaign's time in seconds (0: not known).
 struct Effort {

@@ -16,12 +16,17 @@ namespace {
 
 using model::Fault;
 using model::Kind;
+using model::Outcome;
+using model::TrialRole;
 using Ids = std::vector<std::string>;
 
 // The site's number is its line.
 constexpr Fault kApply{{1}, Kind::kDelay, 0}, kCopy{{2}, Kind::kDelay, 0}, kInner{{3}, Kind::kDelay, 0},
     kIdle{{4}, Kind::kDelay, 0}, kTimeout{{5}, Kind::kDetector, 1}, kFailed{{6}, Kind::kThrow, 0},
     kFenced{{7}, Kind::kThrow, 0}, kRefused{{8}, Kind::kThrow, 0}, kBudget{{9}, Kind::kDetector, 1};
+
+constexpr int64_t kSecond = 1'000'000'000;
+constexpr model::Condition kSlowApply{.slowed = kApply, .cost_ns = 1'600'000};
 
 constexpr const char* kTruth = R"(version: 1
 cycles:
@@ -62,7 +67,7 @@ class OutageScoreTest : public testing::Test {
 
   model::Result<Score> ScoreWith(const std::string& truth) const {
     std::ofstream(root_ / "truth.yml") << truth;
-    return ScoreAgainst(root_ / "truth.yml", root_, catalogue_, findings_);
+    return ScoreAgainst(root_ / "truth.yml", root_, catalogue_, findings_, Rule::kWhole, {}, search_);
   }
   ScoredOutage Last() const { return ScoreWith(kTruth).value().outages.back(); }
   Ids CountsFor(const std::vector<Fault>& prevented_by, const std::vector<Fault>& work) {
@@ -70,12 +75,28 @@ class OutageScoreTest : public testing::Test {
     return Last().entries;
   }
 
+  // It begins at `at_s`, has a trigger of 8 s and is watched for 40 s.
+  model::Trial& AddTrial(const model::Condition& condition, TrialRole role, Outcome outcome, int64_t at_s = 0) {
+    model::Trial& trial = search_.trials.emplace_back();
+    trial.setup.condition = condition;
+    trial.trigger.length_ns = 8 * kSecond;
+    if (role != TrialRole::kControl) trial.trigger.fault = kApply;
+    trial.role = role;
+    trial.outcome = outcome;
+    trial.watched_ns = 40 * kSecond;
+    trial.made_ns = (1000 + at_s) * kSecond;
+    return trial;
+  }
+  Miss FirstMiss() const { return ScoreWith(kTruth).value().entries.at(0).miss.value_or(Miss{.words = "no miss"}); }
+
   model::Findings& findings() { return findings_; }
+  Search& search() { return search_; }
 
  private:
   std::filesystem::path root_ = std::filesystem::temp_directory_path() / ("csnake-score-" + std::to_string(::getpid()));
   model::Catalogue catalogue_;
   model::Findings findings_;
+  Search search_;
 };
 
 TEST_F(OutageScoreTest, WhatOnlyPersistsOrTriggersDoesNotCount) {
@@ -141,6 +162,77 @@ TEST_F(OutageScoreTest, FiguresAreToldInWordsAndAsJson) {
   EXPECT_EQ(json.at("outages_of_decoy_alone"), 1);
   EXPECT_EQ(json.at("knock_outs_median"), 6.5);
   EXPECT_EQ(json.at("outage_list").at(0).at("counts_for").get<Ids>(), Ids{"RESEND"});
+}
+
+TEST_F(OutageScoreTest, ConditionalOutagesAreScoredApart) {
+  model::Confirmation& outage = AddOutage({kTimeout}, {kApply});
+  outage.setup.condition = kSlowApply;
+  outage.vulnerability = {.today = 4'000, .capacity = 2'000'000, .stays_from = 340'000};
+  AddOutage({kTimeout}, {kCopy}).setup.condition = {.slowed = kIdle, .cost_ns = 1'000};
+  findings().cycles = {{.verdict = model::Verdict::kConditional}};
+  findings().clusters = {{.id = "c-1", .cycles = {0}, .confirmation = 0}};
+  Score score = ScoreWith(kTruth).value();
+  score.soaked = true;
+  const auto json = nlohmann::json::parse(ToJson(score, {}));
+  for (const char* key : {"confirmed", "outages", "true_outages", "clusters"}) EXPECT_EQ(json.at(key), 0) << key;
+  EXPECT_EQ(json.at("confirmed_or_conditional"), 2);
+  EXPECT_EQ(json.at("loops_named"), 1) << "the second outage has its cost in another loop";
+  EXPECT_EQ(json.at("conditional_list").at(0).at("share"), 0.17);
+  const std::string text = ToText(score, {});
+  EXPECT_TRUE(text.contains("the loop of its cycle, cost 1.6 ms, today 4 µs; from 17 % of capacity; true")) << text;
+}
+
+TEST_F(OutageScoreTest, WithoutACostTheLeadingWorkNamesTheLoop) {
+  AddOutage({kTimeout}, {kIdle, kApply});
+  EXPECT_EQ(Last().loops_named, Ids{});
+  AddOutage({kTimeout}, {kApply, kIdle});
+  EXPECT_EQ(Last().loops_named, Ids{"RESEND"});
+}
+
+TEST_F(OutageScoreTest, AMissTellsHowFarTheSearchCame) {
+  AddTrial({}, TrialRole::kSweep, Outcome::kRecovered);
+  EXPECT_EQ(FirstMiss().stage, Stage::kNoCost);
+  search().reached = {kApply.site};
+  EXPECT_EQ(FirstMiss().words, "no soak reaches throw L6");
+  search().reached.insert(kTimeout.site);
+  AddTrial({}, TrialRole::kCapacity, Outcome::kStayed).borne = {.cost_ns = 2'000'000};
+  EXPECT_EQ(FirstMiss().stage, Stage::kNoStall);
+  AddTrial(kSlowApply, TrialRole::kSweep, Outcome::kRecovered);
+  EXPECT_TRUE(FirstMiss().words.starts_with("it recovered at a cost of 1.6 ms after 8.0 s")) << FirstMiss().words;
+  EXPECT_TRUE(FirstMiss().words.ends_with("its error did not fire"));
+  search().trials.back().rose = {kTimeout};
+  EXPECT_TRUE(FirstMiss().words.ends_with("throw L6 fired"));
+  AddTrial(kSlowApply, TrialRole::kSweep, Outcome::kStayed);
+  EXPECT_EQ(FirstMiss().stage, Stage::kUnconfirmed);
+  AddTrial(kSlowApply, TrialRole::kConfirm, Outcome::kRecovered);
+  EXPECT_EQ(FirstMiss().stage, Stage::kRefuted);
+  AddTrial(kSlowApply, TrialRole::kControl, Outcome::kStayed);
+  EXPECT_EQ(FirstMiss().stage, Stage::kControlsFailed);
+  AddOutage({kBudget}, {kIdle}).setup.condition = kSlowApply;
+  EXPECT_EQ(FirstMiss().stage, Stage::kOtherLines);
+}
+
+TEST_F(OutageScoreTest, TheFirstTrueOutageIsTimedByTheTrialsThatItNeeded) {
+  AddTrial({}, TrialRole::kSweep, Outcome::kRecovered);
+  model::Confirmation& outage = AddOutage({kTimeout}, {kApply});
+  outage.trigger = AddTrial(kSlowApply, TrialRole::kConfirm, Outcome::kStayed, 100).trigger;
+  outage.setup.condition = kSlowApply;
+  outage.with = 1;
+  outage.without_of = 2;
+  AddTrial(kSlowApply, TrialRole::kControl, Outcome::kRecovered, 110);
+  AddTrial(kSlowApply, TrialRole::kKnockOut, Outcome::kRecovered, 200);
+  AddTrial(kSlowApply, TrialRole::kControl, Outcome::kRecovered, 900);
+  const Times times = ScoreWith(kTruth).value().first_true.value_or(Times{});
+  EXPECT_EQ(times.confirmed_s, 158);
+  EXPECT_EQ(times.explained_s, 248);
+}
+
+TEST_F(OutageScoreTest, APlausibleFindingIsUntestedUntilASoakSaysSomething) {
+  findings().cycles.resize(1);
+  findings().clusters = {{.id = "c-1", .cycles = {0}},
+                         {.id = "c-2", .cycles = {0}, .survived = {model::Survived()}},
+                         {.id = "c-3", .cycles = {0}, .unreached = {kCopy}}};
+  EXPECT_EQ(ScoreWith(kTruth).value().untested, Ids{"c-1"});
 }
 
 TEST_F(OutageScoreTest, ALimitWithoutATagIsRefused) {
