@@ -40,6 +40,10 @@ class SoakCommand final : public Command {
         ->check(CLI::Range(1, 100'000));
     app.add_flag("--until-confirmed", options_.session.until_confirmed,
                  "End when the first metastable failure is confirmed and its knock-outs are made");
+    app.add_flag("--until-found", options_.session.until_found,
+                 "The same, but a conditional one ends it too, once the level below which it heals is known");
+    app.add_flag("--as-configured", options_.session.sweep.as_configured,
+                 "Do not search for a vulnerable state: no other rate, no added cost, no faster clocks");
     AddShard(app, shard_);
     app.add_flag("--fresh", options_.fresh, "Discard the stored trials of all soaks");
     app.add_flag("--judge-again", judge_again_,

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "soak/tuning.h"
+#include "soak/vulnerable.h"
 
 namespace csnake::soak {
 
@@ -13,13 +14,15 @@ Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stor
   for (Subject& subject : subjects) {
     Entry& entry = entries_[subject.setup];
     entry.place = entries_.size();
-    for (const model::Trial* trial : TrialsOf(stored, subject.setup))
-      if (!trial->is_void) entry.trials.push_back(&trials_.emplace_back(*trial));
+    entry.family = Family(subject.setup);
+    for (const model::Trial& trial : stored)
+      if (!trial.is_void && AsConfigured(trial.setup) == subject.setup) entry.family.Add(&trials_.emplace_back(trial));
     entry.subject = std::move(subject);
   }
 }
 
-std::optional<Task> Agenda::Take(const model::SoakSetup* running) {
+std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_ns) {
+  if (alone_ && taken_.contains(*alone_)) return std::nullopt;
   Entry* best = nullptr;
   Task task;
   std::tuple<Stage, size_t, bool, size_t> least;
@@ -32,13 +35,16 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running) {
     // An outage is brought to its end before the next one. Sweeps take turns.
     const size_t turn = stage <= Stage::kKnockOut ? 0 : entry.sweeps / kTurn;
     const std::tuple place(std::max(stage, Stage::kKnockOut), turn,
-                           stage > Stage::kKnockOut && (running == nullptr || *running != setup), entry.place);
+                           stage > Stage::kKnockOut && (running == nullptr || AsConfigured(*running) != setup),
+                           entry.place);
     if (best != nullptr && place >= least) continue;
     best = &entry;
     least = place;
-    task = {is_survey ? model::TrialPlan{setup} : free->plan, is_survey};
+    task = {is_survey ? model::TrialPlan{setup} : free->plan, is_survey, !is_survey && free->alone};
   }
-  if (best == nullptr) return std::nullopt;
+  if (best == nullptr || (task.alone && !IsIdle())) return std::nullopt;
+  if (!task.is_survey) Shorten(*best, left_ns, task.plan);
+  alone_ = task.alone ? std::optional(task.plan) : std::nullopt;
   if (task.is_survey) {
     best->progress = Progress::kSurveying;
     ++surveys_;
@@ -49,20 +55,43 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running) {
   return task;
 }
 
+void Agenda::Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const {
+  if (plan.role != model::TrialRole::kSweep || plan.trigger.length_ns != kStallNs.front() ||
+      HasSwept(entry.subject.setup))
+    return;
+  for (const int64_t length_ns : kStallNs) {
+    model::TrialPlan shorter = plan;
+    shorter.trigger.length_ns = length_ns;
+    if (taken_.contains(shorter) || (length_ns + kQuietNs + kBaselineNs > left_ns && length_ns != kStallNs.back()))
+      continue;
+    plan = std::move(shorter);
+    return;
+  }
+}
+
+void Agenda::Plan(Entry& entry, const model::Catalogue& catalogue) const {
+  entry.missing = Missing(catalogue, entry.subject, entry.family.Under({}), options_);
+  if (std::ranges::count(entry.missing, Stage::kEachRole, &Wanted::stage) > 0) return;
+  std::set<model::TrialPlan> planned;
+  for (const Wanted& one : entry.missing) planned.insert(one.plan);
+  for (Wanted& one : MissingUnderConditions(catalogue, entry.subject, entry.family, options_))
+    if (!planned.contains(one.plan) || one.stage < Stage::kTheRest) entry.missing.push_back(std::move(one));
+  std::ranges::stable_sort(entry.missing, {}, &Wanted::stage);
+}
+
 void Agenda::Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue) {
   Entry& entry = entries_.at(setup);
   --surveys_;
   entry.progress = Progress::kSurveyed;
   entry.subject.survey = std::move(survey);
-  entry.missing = Missing(catalogue, entry.subject, entry.trials, options_);
+  Plan(entry, catalogue);
 }
 
 void Agenda::Made(model::Trial trial, const model::Catalogue& catalogue) {
-  Entry& entry = entries_.at(trial.setup);
+  Entry& entry = entries_.at(AsConfigured(trial.setup));
   taken_.erase(model::PlanOf(trial));
-  const auto later = std::ranges::upper_bound(entry.trials, trial.made_ns, {}, &model::Trial::made_ns);
-  entry.trials.insert(later, &trials_.emplace_back(std::move(trial)));
-  entry.missing = Missing(catalogue, entry.subject, entry.trials, options_);
+  entry.family.Add(&trials_.emplace_back(std::move(trial)));
+  Plan(entry, catalogue);
 }
 
 void Agenda::Dropped(const Task& task) {
@@ -81,9 +110,23 @@ bool Agenda::HasSwept(const model::SoakSetup& setup) const {
   });
 }
 
-size_t Agenda::Left() const {
-  size_t left = 0;
-  for (const auto& [setup, entry] : entries_) left += entry.missing.size();
+bool Agenda::Searches(const model::SoakSetup& setup) const {
+  return !entries_.at(setup).subject.conditions.empty() && !options_.as_configured && options_.untriggered == 0;
+}
+
+Agenda::Left Agenda::LeftIn(const model::SoakSetup& setup) const {
+  const std::vector<Wanted>& missing = entries_.at(setup).missing;
+  const auto conditional = static_cast<size_t>(std::ranges::count_if(missing, &Wanted::is_conditional));
+  const bool waits = Searches(setup) && std::ranges::count(missing, Stage::kEachRole, &Wanted::stage) > 0;
+  return {missing.size() - conditional, waits ? 1 : conditional};
+}
+
+Agenda::Left Agenda::LeftInAll() const {
+  Left left;
+  for (const auto& [setup, entry] : entries_) {
+    const Left more = LeftIn(setup);
+    left = {left.as_configured + more.as_configured, left.conditional + more.conditional};
+  }
   return left;
 }
 

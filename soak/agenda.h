@@ -2,7 +2,7 @@
 //
 //   Take() => a survey or a plan => somebody carries it out => Surveyed(), Made() or Dropped() => Take() ...
 //
-// Pure: it keeps what is known and what is under way, and asks stages.h. Threads: one at a time.
+// Pure: it keeps what is known and what is under way, and asks stages.h and vulnerable.h. Threads: one at a time.
 #pragma once
 
 #include <cstddef>
@@ -14,6 +14,7 @@
 #include <span>
 #include <vector>
 
+#include "soak/family.h"
 #include "soak/stages.h"
 
 namespace csnake::soak {
@@ -21,6 +22,7 @@ namespace csnake::soak {
 struct Task {
   model::TrialPlan plan;  // Of a survey: only its setup.
   bool is_survey = false;
+  bool alone = false;  // No other system may run beside it.
 };
 
 class Agenda {
@@ -29,16 +31,26 @@ class Agenda {
   Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options);
 
   // Prefers the setup of a system that runs already. Absent: there is nothing to do until a task ends.
-  std::optional<Task> Take(const model::SoakSetup* running);
+  // `left_ns`: of the budget. A soak whose first stall would not end in time gets a shorter one.
+  std::optional<Task> Take(const model::SoakSetup* running, int64_t left_ns = INT64_MAX);
   // `catalogue` is what is known by now: a soak may have started programs that csnake.yml does not name.
   void Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue);
   void Made(model::Trial trial, const model::Catalogue& catalogue);
   void Dropped(const Task& task);  // It has no result, and counts as left.
   void LeaveOut(const model::SoakSetup& setup);
 
-  const Trials& TrialsIn(const model::SoakSetup& setup) const { return entries_.at(setup).trials; }
-  size_t Left(const model::SoakSetup& setup) const { return entries_.at(setup).missing.size(); }
-  size_t Left() const;  // Trials that are planned, also those under way. More may follow from them.
+  // These take a setup under any condition.
+  const Family& FamilyOf(const model::SoakSetup& setup) const { return entries_.at(AsConfigured(setup)).family; }
+  const Trials& TrialsIn(const model::SoakSetup& setup) const { return FamilyOf(setup).Under(setup.condition); }
+
+  // Trials that are planned, also those under way. More may follow from them.
+  struct Left {
+    size_t as_configured = 0;
+    size_t conditional = 0;  // At least 1 while the search for a vulnerable state waits for the first stalls.
+  };
+  Left LeftIn(const model::SoakSetup& setup) const;
+  Left LeftInAll() const;
+  bool Searches(const model::SoakSetup& setup) const;  // For a vulnerable state.
   // Whether a trial that its sweep asks for has a result, from this call or an earlier one.
   bool HasSwept(const model::SoakSetup& setup) const;
   bool IsIdle() const { return taken_.empty() && surveys_ == 0; }
@@ -49,16 +61,20 @@ class Agenda {
     Subject subject;
     size_t place = 0;  // In csnake.yml.
     Progress progress = Progress::kNew;
-    Trials trials = {};
+    Family family = Family();
     std::vector<Wanted> missing = {};
     size_t sweeps = 0;  // Trials of its sweep that were taken.
   };
+
+  void Plan(Entry& entry, const model::Catalogue& catalogue) const;
+  void Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const;
 
   SweepOptions options_;
   std::deque<model::Trial> trials_;
   std::map<model::SoakSetup, Entry> entries_;
   std::set<model::TrialPlan> taken_;
-  int surveys_ = 0;  // Under way.
+  std::optional<model::TrialPlan> alone_;  // Of `taken_`: it has the machine for itself.
+  int surveys_ = 0;                        // Under way.
 };
 
 }  // namespace csnake::soak

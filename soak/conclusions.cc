@@ -6,8 +6,8 @@
 #include <tuple>
 
 #include "soak/calls.h"
+#include "soak/conditional.h"
 #include "soak/log_lines.h"
-#include "soak/outages.h"
 #include "soak/signs.h"
 
 namespace csnake::soak {
@@ -156,25 +156,43 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
   all.push_back(std::move(damage));
 }
 
+// Other loops whose cost has led to its failures, and that have no finding of their own.
+void AddCondition(const Conditioned& found, const std::vector<Conditioned>& all, model::Confirmation& outage) {
+  if (found.descent) outage.vulnerability = found.descent->vulnerability;
+  if (!found.condition.slowed) return;
+  for (const Conditioned& other : all)
+    if (other.outage.state == State::kUnconfirmed && other.condition.slowed &&
+        other.condition.slowed != found.condition.slowed && HaveSameFailures(other.outage, found.outage) &&
+        std::ranges::count(outage.other_conditions, other.condition.slowed, &model::Condition::slowed) == 0)
+      outage.other_conditions.push_back(other.condition);
+}
+
+void AddFamily(const model::Catalogue& catalogue, const Family& family, Conclusions& conclusions) {
+  const std::vector<Conditioned> all = OutagesUnderConditions(catalogue, family);
+  for (const Conditioned& one : all) {
+    const Outage& outage = one.outage;
+    if (outage.state == State::kConfirmed)
+      AddCondition(one, all, conclusions.confirmed.emplace_back(ConfirmationOf(catalogue, outage)));
+    else if (outage.state == State::kDamage)
+      AddDamage(outage, family.Under({}), conclusions.damage);
+    else if (outage.state == State::kRefuted)
+      ++conclusions.refuted;
+    else if (Trial& open = conclusions.unconfirmed.emplace_back(*outage.seen.front()); !outage.why.empty())
+      open.note = outage.why;
+  }
+}
+
 }  // namespace
 
 Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> trials) {
   std::set<model::SoakSetup> setups;
-  for (const Trial& trial : trials) setups.insert(trial.setup);
+  for (const Trial& trial : trials) setups.insert(AsConfigured(trial.setup));
   Conclusions conclusions;
-  for (const model::SoakSetup& setup : setups) {
-    const Trials some = TrialsOf(trials, setup);
-    for (const Outage& outage : OutagesOf(catalogue, some)) {
-      if (outage.state == State::kConfirmed)
-        conclusions.confirmed.push_back(ConfirmationOf(catalogue, outage));
-      else if (outage.state == State::kDamage)
-        AddDamage(outage, some, conclusions.damage);
-      else if (outage.state == State::kRefuted)
-        ++conclusions.refuted;
-      else if (Trial& open = conclusions.unconfirmed.emplace_back(*outage.seen.front()); !outage.why.empty())
-        open.note = outage.why;
-    }
-  }
+  for (const model::SoakSetup& setup : setups) AddFamily(catalogue, Family(setup, trials), conclusions);
+  // The lower the share of its capacity from which a system is vulnerable, the more the finding matters.
+  std::ranges::stable_sort(conclusions.confirmed, {}, [](const model::Confirmation& outage) {
+    return !outage.IsConditional() ? -1 : outage.vulnerability ? outage.vulnerability->Share() : 0;
+  });
   return conclusions;
 }
 

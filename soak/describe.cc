@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "soak/borne.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
 
@@ -136,6 +137,22 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
       trial.stopped.push_back(series.fault);
 }
 
+// A trial without a trigger is compared as a whole with the soak as configured.
+void AddBorne(const Measures& measures, model::Trial& trial) {
+  const TrialRecord& record = measures.record();
+  trial.borne = BorneOf(measures);
+  if (IsRamp(record.plan)) return;
+  const Span all{0, record.looks.size()};
+  trial.watched_ns = measures.Length(all);
+  for (const Series& series : record.series) {
+    const double count = Measures::Count(series, all), usual = measures.Usual(series);
+    if (IsWork(series.fault) && usual > 0 && count > kMoreWork * usual * measures.Seconds(all))
+      trial.extra.push_back({series.fault, count - usual * measures.Seconds(all), usual});
+    if (series.in_health == 0 && count > 1 && IsExplicit(series.fault, series.role))
+      trial.failures.push_back(series.fault);
+  }
+}
+
 }  // namespace
 
 model::Trial Describe(const Measures& measures, Outcome outcome) {
@@ -155,6 +172,14 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
   if (measures.health_gap_ns() > 0 && last.begin < last.end)
     trial.health = {measures.usual_health(), measures.Health(last),
                     outcome == Outcome::kRecovered || measures.IsHealthBack(last)};
+  if (record.plan.role == model::TrialRole::kCapacity) {
+    trial.course = CourseOf(measures, {});
+    AddBorne(measures, trial);
+    return trial;
+  }
+  if (record.plan.role == model::TrialRole::kSweep && outcome == Outcome::kRecovered &&
+      !record.plan.setup.condition.slowed)
+    trial.extra = ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
   const Some risen = outcome == Outcome::kNotMade ? Some() : Risen(measures);
   for (const Series* series : risen) trial.rose.push_back(series->fault);
   const Some persisting = outcome == Outcome::kRecovered ? Some() : Persisting(measures, risen, late);

@@ -3,11 +3,13 @@
 #include <span>
 #include <utility>
 
+#include "soak/family.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
 
 void Healthy::Add(const model::TrialRecord& record, Span span) {
+  if (record.plan.setup.condition.slowed) return;
   Totals more;
   for (const model::TrialLook& look : std::span(record.looks).subspan(span.begin, span.end - span.begin)) {
     more.length_ns += look.length_ns;
@@ -32,16 +34,22 @@ void Healthy::SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> 
 
 void Healthy::Fill(model::TrialRecord& record) const {
   const std::scoped_lock lock(mutex_);
-  const auto totals = totals_.find(record.plan.setup);
+  const model::TrialPlan& plan = record.plan;
+  const bool is_probe = plan.role == model::TrialRole::kCapacity && plan.trigger.IsNothing();
+  const model::SoakSetup ground = is_probe ? AsConfigured(plan.setup) : WithoutCost(plan.setup);
+  const auto totals = totals_.find(ground);
   if (totals == totals_.end()) return;
-  const auto ordinary = ordinary_.find(record.plan.setup);
+  const auto is_ordinary = [&](const model::SoakSetup& setup, const model::Fault& fault) {
+    const auto ordinary = ordinary_.find(setup);
+    return ordinary != ordinary_.end() && ordinary->second.contains(fault);
+  };
   const Totals& known = totals->second;
   record.healthy_ns = known.length_ns;
   if (known.health_values > 0) record.healthy_health = known.health / known.health_values;
   for (model::Series& series : record.series) {
     const auto count = known.counts.find(series.fault);
     series.in_health = count == known.counts.end() ? 0 : count->second;
-    series.ordinary = ordinary != ordinary_.end() && ordinary->second.contains(series.fault);
+    series.ordinary = is_ordinary(ground, series.fault) || is_ordinary(plan.setup, series.fault);
   }
 }
 

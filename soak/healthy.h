@@ -1,7 +1,8 @@
 // soak/healthy.h — what the healthy systems of each soak did, for the records of later ones.
 //
 // A fresh system rests for a few seconds before its trigger. That is too short to know what a healthy system has now
-// and then, so the time at rest of all systems of a soak is added up.
+// and then, so the time at rest of all systems of a soak is added up. A system with an added cost is compared with those
+// without, and adds nothing.
 // Threads: any, at once.
 #pragma once
 
@@ -22,6 +23,7 @@ class Healthy {
   // Controls show these (outages.h).
   void SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> faults);
   // Writes what is known of its soak into the record.
+  // A trial that asks whether another rate or faster clocks are borne is compared with the soak as configured.
   void Fill(model::TrialRecord& record) const;
 
  private:

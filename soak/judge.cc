@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "soak/borne.h"
 #include "soak/describe.h"
 #include "soak/measures.h"
 #include "soak/tuning.h"
@@ -60,7 +61,8 @@ bool ReportsHealth(const Measures& measures, Span span) {
 int64_t TriggerNs(const Measures& measures) {
   const TrialRecord& record = measures.record();
   const int64_t planned_ns = record.plan.trigger.length_ns;
-  return planned_ns > 0 ? planned_ns : measures.Length({record.trigger_begin, record.trigger_end});
+  return std::max(record.plan.setup.condition.recovery_ns,
+                  planned_ns > 0 ? planned_ns : measures.Length({record.trigger_begin, record.trigger_end}));
 }
 
 // The end of `watch` that must be as before. Some outages pause between their rounds, so it grows with the
@@ -112,9 +114,24 @@ std::optional<Verdict> Down(const Measures& measures) {
   return std::nullopt;
 }
 
+// Its result is what the system bore. The verdict tells only whether the system can serve another trial, which is not
+// worth a long watch.
+std::optional<Verdict> AfterCapacity(const Measures& measures) {
+  const Span watch = measures.watch();
+  const auto quiet = measures.Last(StepNs(measures), watch);
+  if (!quiet) return std::nullopt;
+  if (LacksProcess(measures, *quiet))
+    return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
+  if (!IsRamp(measures.record().plan) || (IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet)))
+    return Verdict{.outcome = Outcome::kRecovered};
+  if (measures.Length(watch) < kSweepWatchNs) return std::nullopt;
+  return Verdict{Outcome::kUndecided, "it was not watched to the end of its recovery from the highest cost"};
+}
+
 std::optional<Verdict> Watched(const Measures& measures) {
   const TrialRecord& record = measures.record();
   if (!record.ending.empty()) return Verdict{Outcome::kDown, record.ending};
+  if (record.plan.role == TrialRole::kCapacity) return AfterCapacity(measures);
   if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
   const int64_t watched_ns = measures.Length(measures.watch());
   const bool early = watched_ns < WatchNs(measures);
@@ -132,6 +149,14 @@ Verdict Void(std::string why) { return {.outcome = Outcome::kNotMade, .note = st
 
 bool WasHeld(std::span<const TrialLook> looks) {
   return std::ranges::any_of(looks, [](const TrialLook& look) { return look.held > 0; });
+}
+
+// Without a trigger, or with a knock-out, no recovery need come in which the loop runs.
+bool LacksCost(const TrialRecord& record) {
+  const model::TrialPlan& plan = record.plan;
+  const bool needs =
+      IsRamp(plan) || (plan.setup.condition.slowed && !plan.trigger.IsNothing() && plan.knocked_out.empty());
+  return needs && std::ranges::none_of(record.looks, [](const TrialLook& look) { return look.paid > 0; });
 }
 
 }  // namespace
@@ -152,6 +177,8 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
   if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
     return Verdict{Outcome::kNotMade,
                    "the knock-out changed nothing: its conditions did not arise, or an older csnake-cc built them"};
+  if (LacksCost(record))
+    return Verdict{Outcome::kNotMade, "the cost changed nothing: its loop did not run, or an older csnake-cc built it"};
   return verdict;
 }
 
@@ -163,7 +190,7 @@ model::Trial Judge(const TrialRecord& record) {
   trial.note = verdict.note;
   trial.settled = verdict.settled;
   trial.is_void = verdict.is_void;
-  if (verdict.outcome != Outcome::kRecovered) return trial;
+  if (verdict.outcome != Outcome::kRecovered || record.plan.role == TrialRole::kCapacity) return trial;
   // Goes back second by second for as long as the service was as before.
   const Span watch = measures.watch();
   size_t since = QuietSpan(measures, watch).value_or(watch).begin;

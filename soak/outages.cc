@@ -7,6 +7,8 @@
 #include <tuple>
 #include <utility>
 
+#include "soak/levels.h"
+
 namespace csnake::soak {
 namespace {
 
@@ -146,9 +148,9 @@ class Finder {
     outage.why = series.why;
   }
 
-  // Each second of a trigger costs a confirmation minutes, so the short lengths of a sweep are tried first.
+  // Each second of a trigger costs a confirmation minutes, so the shorter lengths that fire its time-outs come first.
   bool AskShorter(Outage& outage) const {
-    for (const int64_t length_ns : kStallNs | std::views::reverse) {
+    for (const int64_t length_ns : ShorterLengths(*outage.seen.back(), true) | std::views::reverse) {
       const Trigger shorter = WithLength(outage.trigger, length_ns);
       if (length_ns >= outage.trigger.length_ns) break;
       if (std::ranges::any_of(trials_, [&](const Trial* one) { return one->trigger == shorter; })) continue;

@@ -6,6 +6,8 @@
 #include <span>
 #include <vector>
 
+#include "soak/borne.h"
+#include "soak/family.h"
 #include "soak/judge.h"
 #include "soak/log_lines.h"
 #include "soak/tuning.h"
@@ -43,9 +45,13 @@ class Recording {
     const model::TrialPlan& plan = record_.plan;
     const std::vector<store::LiveSlot> before = system_.soak().Slots();
     // How long an event without a length takes is not known beforehand.
-    const int64_t hold_end_ns =
-        now_ns() + (plan.trigger.length_ns > 0 ? plan.trigger.length_ns + FullWatchNs(plan.trigger.length_ns)
-                                               : kEventNs + FullWatchNs(kStallNs[1]));
+    const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
+    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : kEventNs) +
+                                FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
+    if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
+      record_.not_made = "the system does not bear this cost without a trigger";
+      return std::move(record_);
+    }
     auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
     if (good) good = Trigger();
     record_.trigger_end = record_.looks.size();
@@ -80,6 +86,7 @@ class Recording {
     for (; times > 0 && record_.ending.empty(); --times) {
       auto sample = system_.Look();
       if (!sample) return std::unexpected(sample.error());
+      sample->look.cost_ns = rising_ns_;
       const size_t known = record_.series.size();
       system_.Append(*sample, record_);
       if (record_.series.size() > known) healthy_.Fill(record_);
@@ -102,8 +109,21 @@ class Recording {
 
   Result<void> Trigger() {
     const model::Trigger& trigger = record_.plan.trigger;
+    if (trigger.fault && IsRamp(record_.plan)) return RaiseCost(trigger.fault->site);
     if (trigger.fault) return MakeFault(trigger, *trigger.fault);
     return trigger.event.empty() ? LookUntil(now_ns() + trigger.length_ns) : MakeEvent(trigger);
+  }
+
+  Result<void> RaiseCost(model::SiteId loop) {
+    Result<void> good;
+    for (auto cost_ns = NextCostNs(Measures(record_)); good && Goes() && cost_ns;
+         cost_ns = NextCostNs(Measures(record_))) {
+      system_.soak().SetCost(loop, rising_ns_ = *cost_ns);
+      good = LookUntil(now_ns() + StepNs(Measures(record_)));
+    }
+    if (rising_ns_ == 0) record_.not_made = "the load of this soak does not reach the loop";
+    system_.soak().SetCost(loop, rising_ns_ = 0);
+    return good;
   }
 
   Result<void> MakeFault(const model::Trigger& trigger, const model::Fault& fault) {
@@ -182,6 +202,7 @@ class Recording {
   const Healthy& healthy_;
   TrialRecord record_;
   std::vector<Sample> samples_;  // Of the looks that this trial added.
+  int64_t rising_ns_ = 0;        // The present step of a rising cost.
 };
 
 // The newest 12 s, or as many looks as hold enough values of a health that is reported seldom.
@@ -222,11 +243,44 @@ Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup) {
   return survey;
 }
 
-Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
-  const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect;
-  if (!started_ || started_->setup != plan.setup || (started_->used && !any_system))
-    if (auto good = StartSystem(plan.setup, nullptr); !good) return std::unexpected(good.error());
+Result<void> Recorder::Prepare(const model::TrialPlan& plan) {
+  const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect || IsRamp(plan);
+  const model::SoakSetup ground = WithoutCost(plan.setup);
+  // A system that sees the same healthy seconds as others shows what its cost changes.
+  if (!started_ || WithoutCost(started_->setup) != ground ||
+      (!any_system && (started_->used || started_->setup != ground)))
+    if (auto good = StartSystem(ground, nullptr); !good) return good;
   unfinished_ = "a trial of " + NameOf(plan.setup);
+  if (started_->setup == plan.setup) return {};
+  auto good = ChangeCost(*started_, plan.setup.condition);
+  if (!good) started_.reset();
+  return good;
+}
+
+void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialRecord& record, std::span<Sample> samples) {
+  const model::TrialPlan& plan = record.plan;
+  const Verdict verdict = Decide(record).value_or(Verdict{});
+  const bool untouched = !record.not_made.empty() && !verdict.is_void && !plan.setup.condition.slowed;
+  if (!plan.knocked_out.empty() || verdict.settled || (verdict.outcome != model::Outcome::kRecovered && !untouched))
+    return;
+  // The last quarter is part of the quiet time that the judge asked for. Without a trigger all of it is at rest.
+  const size_t looks = IsRamp(plan) ? record.looks.size() - record.trigger_end : samples.size();
+  const size_t rest = untouched || plan.trigger.IsNothing() ? looks : looks / 4;
+  const Span last{record.looks.size() - rest, record.looks.size()};
+  const Measures measures(record);
+  if (kHealthBack * measures.Health(last) <= measures.usual_health()) {  // Otherwise it is still catching up.
+    healthy_.Add(record, last);
+    for (Sample& sample : samples.last(rest)) started->at_rest.push_back(std::move(sample));
+    KeepNewest(started->at_rest);
+  }
+  started_ = std::move(started);
+}
+
+Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
+  if (const auto good = Prepare(plan); !good) {
+    if (good.error().code != Code::kUnavailable || plan.setup.condition.IsNone()) return std::unexpected(good.error());
+    return TrialRecord{.plan = plan, .fresh = true, .not_made = good.error().message};
+  }
   std::unique_ptr<Started> started = std::move(started_);
   TrialRecord begun = BeginRecord(*started, plan, healthy_);
   begun.processors = world_.processors;
@@ -234,21 +288,7 @@ Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
   Recording recording(*started, std::move(begun), healthy_);
   auto record = recording.Run();
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);
-  if (!record) return record;
-  const Verdict verdict = Decide(*record).value_or(Verdict{});
-  const bool untouched = !record->not_made.empty() && !verdict.is_void;
-  if (!plan.knocked_out.empty() || verdict.settled || (verdict.outcome != model::Outcome::kRecovered && !untouched))
-    return record;
-  // The last quarter is part of the quiet time that the judge asked for. Without a trigger all of it is at rest.
-  const size_t looks = recording.samples().size(), rest = untouched || plan.trigger.IsNothing() ? looks : looks / 4;
-  const Span last{record->looks.size() - rest, record->looks.size()};
-  const Measures measures(*record);
-  if (kHealthBack * measures.Health(last) <= measures.usual_health()) {  // Otherwise it is still catching up.
-    healthy_.Add(*record, last);
-    for (Sample& sample : std::span(recording.samples()).last(rest)) started->at_rest.push_back(std::move(sample));
-    KeepNewest(started->at_rest);
-  }
-  started_ = std::move(started);
+  if (record) KeepIfRecovered(std::move(started), *record, recording.samples());
   return record;
 }
 

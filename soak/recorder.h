@@ -1,12 +1,13 @@
 // soak/recorder.h — carries out one plan after the other, and records what happens.
 //
-//   model::TrialPlan => a system (start.h) => knock-out => trigger => release => watch => model::TrialRecord
+//   model::TrialPlan => a system (start.h) => cost => knock-out => trigger => release => watch => model::TrialRecord
 //
 // A system that recovered serves the next trial of a sweep. Any other is ended. Threads: one at a time.
 #pragma once
 
 #include <atomic>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -25,6 +26,7 @@ class Recorder {
 
   // Starts a system, and keeps it for the next trial. Errors: kNotFound  there is no such soak; those of Start().
   model::Result<Survey> TakeSurvey(const model::SoakSetup& setup);
+  // A system that does not start or run under the plan's condition gives a trial that is not made.
   // Errors: as TakeSurvey(); those of the soak's events.
   model::Result<model::TrialRecord> Record(const model::TrialPlan& plan);
 
@@ -36,6 +38,8 @@ class Recorder {
 
  private:
   model::Result<void> StartSystem(const model::SoakSetup& setup, Survey* survey);
+  model::Result<void> Prepare(const model::TrialPlan& plan);
+  void KeepIfRecovered(std::unique_ptr<Started> started, const model::TrialRecord& record, std::span<Sample> samples);
 
   const config::Config& config_;
   const World& world_;

@@ -1,5 +1,7 @@
 #include "soak/session.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 #include <condition_variable>
@@ -13,8 +15,8 @@
 #include "runner/names.h"
 #include "runner/process.h"
 #include "soak/agenda.h"
+#include "soak/conditional.h"
 #include "soak/judge.h"
-#include "soak/outages.h"
 #include "soak/recorder.h"
 #include "soak/sweep_log.h"
 
@@ -35,7 +37,10 @@ const config::Soak& SoakOf(const config::Config& config, const SoakSetup& setup)
 std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<SoakSetup>& setups) {
   std::vector<Subject> subjects;
   subjects.reserve(setups.size());
-  for (const SoakSetup& setup : setups) subjects.push_back({setup, SoakOf(config, setup).events});
+  for (const SoakSetup& setup : setups) {
+    const config::Soak& soak = SoakOf(config, setup);
+    subjects.push_back({setup, soak.events, {}, soak.conditions, soak.rate > 0, !soak.servers.empty()});
+  }
   return subjects;
 }
 
@@ -88,7 +93,8 @@ class Session {
     if (!report) return report;
     report->notes.insert(report->notes.begin(), notes_.begin(), notes_.end());
     report->made = made_;
-    report->left = std::max(report->left, agenda_.Left());
+    report->left = std::max(report->left, agenda_.LeftInAll().as_configured);
+    report->left_conditional = std::max(report->left_conditional, agenda_.LeftInAll().conditional);
     report->elapsed_ns = ElapsedNs();
     report->interrupted = Stopped();
     return report;
@@ -109,14 +115,14 @@ class Session {
   bool OutOfTime(int64_t more_ns = 0) const {
     return options_.budget_ns > 0 && ElapsedNs() >= options_.budget_ns + more_ns;
   }
+  int64_t LeftNs() const { return options_.budget_ns > 0 ? options_.budget_ns - ElapsedNs() : INT64_MAX; }
   bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
 
   void Work(const World& world) {
     Recorder recorder(config_, world, healthy_, halt_);
     Lock lock(mutex_);
     while (MayStart()) {
-      jobs_.Add(recorder.TakeUsage());
-      const auto task = working_ < jobs_.Allowed() ? agenda_.Take(recorder.running()) : std::nullopt;
+      const auto task = working_ < jobs_.Allowed() ? agenda_.Take(recorder.running(), LeftNs()) : std::nullopt;
       if (!task) {
         ended_ = agenda_.IsIdle();
         // A system that nobody looks at would go on with a gap in its counts, and take processors.
@@ -131,6 +137,7 @@ class Session {
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
       const auto good = task->is_survey ? Survey(task->plan.setup, recorder, lock) : Try(*task, recorder, lock);
       if (!good) Drop(*task, good.error(), recorder);
+      if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(usage);
       --working_;
       changed_.notify_all();
     }
@@ -153,8 +160,10 @@ class Session {
     // Controls count only for what is older (confirm.h), and a cached campaign may come from a clock that is ahead.
     const int64_t now_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
     const int64_t made_ns = newest_ns_ = std::max(now_ns, newest_ns_ + 1);
+    SayIfLong(task.plan);
     lock.unlock();
     auto record = recorder.Record(task.plan);
+    if (task.alone) recorder.EndSystem();
     if (record) record->made_ns = made_ns;
     model::Trial trial = record ? Judge(*record) : model::Trial();
     lock.lock();
@@ -170,9 +179,30 @@ class Session {
       return good;
     }
     ++made_;
+    log_.Reached(*record);
+    if (trial.role == model::TrialRole::kCapacity && trial.outcome == model::Outcome::kNotMade && !trial.is_void &&
+        trial.setup.condition.clock_factor > 1 && trial.trigger.IsNothing())
+      Note(task.plan.setup, "its clocks cannot run faster: " + trial.note.substr(0, trial.note.find('\n')));
     agenda_.Made(std::move(trial), *sites_.Now());
     Learn(task.plan.setup);
     return {};
+  }
+
+  void Note(const SoakSetup& setup, const std::string& note) {
+    log_.Note(AsConfigured(setup), note);
+    notes_.push_back(setup.name + ": " + note);
+  }
+
+  void SayIfLong(const model::TrialPlan& plan) {
+    const int64_t length_ns = std::max(plan.trigger.length_ns, plan.setup.condition.recovery_ns);
+    if (length_ns <= kPatientNs || plan.role != model::TrialRole::kSweep) return;
+    constexpr int64_t kMinute = 60 * kSecond;
+    const std::string told = fmt::format(
+        "{}: a time-out or limit needs {} s of real time; such a trial takes up to {} min, and each that confirms it "
+        "{} min",
+        plan.setup.name, length_ns / kSecond, (1 + kSweepWatchTriggers) * length_ns / kMinute + 1,
+        (length_ns + FullWatchNs(length_ns)) / kMinute + 1);
+    if (warned_.insert(told).second) sink_.OnMessage(Severity::kNote, told);
   }
 
   // Puts a void trial back, unless it has been void too often.
@@ -189,18 +219,23 @@ class Session {
 
   // Outages are announced when their knock-outs are made.
   void Learn(const SoakSetup& setup) {
-    const Trials& trials = agenda_.TrialsIn(setup);
-    healthy_.SetOrdinary(setup, OrdinaryFailures(trials));
-    const auto whole = std::ranges::count_if(OutagesOf(*sites_.Now(), trials), [](const Outage& outage) {
-      return outage.state == State::kConfirmed && outage.search.missing.empty();
-    });
+    healthy_.SetOrdinary(setup, OrdinaryFailures(agenda_.TrialsIn(setup)));
+    int whole = 0;
+    for (const Conditioned& one : OutagesUnderConditions(*sites_.Now(), agenda_.FamilyOf(setup))) {
+      if (one.outage.state != State::kConfirmed || !one.outage.search.missing.empty()) continue;
+      const bool as_configured = one.condition.IsNone();
+      whole += one.condition == setup.condition ? 1 : 0;
+      ended_ = ended_ || (options_.until_confirmed && as_configured) ||
+               (options_.until_found && (as_configured || !one.descent || one.descent->missing.empty()));
+    }
     if (whole > std::exchange(announced_[setup], whole))
-      sink_.OnMessage(Severity::kNote, "an outage of soak " + setup.name + " is confirmed; `csnake cycles` lists it");
-    ended_ = ended_ || (options_.until_confirmed && whole > 0);
+      sink_.OnMessage(Severity::kNote, "an outage of soak " + setup.name + " is confirmed" +
+                                           (setup.condition.IsNone() ? "" : " under a condition") +
+                                           "; `csnake cycles` lists it");
   }
 
   void Drop(const Task& task, const model::Error& error, const Recorder& recorder) {
-    const SoakSetup& setup = task.plan.setup;
+    const SoakSetup setup = AsConfigured(task.plan.setup);
     agenda_.Dropped(task);
     if (error.code == Code::kInterrupted) cut_off_.push_back(recorder.unfinished());
     if (error.code == Code::kInterrupted || failed_ || !unusable_.insert(setup).second) return;
@@ -220,9 +255,10 @@ class Session {
   }
 
   void ShowProgress() {
+    const Agenda::Left left = agenda_.LeftInAll();
     runner::Progress progress{.phase = runner::Phase::kSoak,
                               .done = made_,
-                              .total = made_ + agenda_.Left(),
+                              .total = made_ + left.as_configured + left.conditional,
                               .running = static_cast<size_t>(working_),
                               .latest = latest_};
     progress.elapsed_ns = ElapsedNs();
@@ -254,7 +290,7 @@ class Session {
   SweepLog log_;
   Jobs jobs_;
   std::map<model::TrialPlan, int> voids_;
-  std::map<SoakSetup, ptrdiff_t> announced_;
+  std::map<SoakSetup, int> announced_;
   std::set<SoakSetup> unusable_;
   std::set<std::string> warned_;
   std::vector<std::string> notes_;

@@ -25,6 +25,8 @@ struct SessionOptions {
   int64_t budget_ns = 0;
   int jobs = 0;                  // Systems that run at once; 0: what the processors can take, up to run.jobs.
   bool until_confirmed = false;  // Ends when one outage is confirmed and its knock-outs are made.
+  // The same of a confirmed or a conditional outage, once the level below which it heals is known too.
+  bool until_found = false;
 };
 
 // A soak that cannot be used is left out with a note.

@@ -1,9 +1,11 @@
 #include "soak/stages.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
+#include "soak/levels.h"
 #include "soak/outages.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
@@ -64,6 +66,19 @@ std::vector<const Reached*> LoopsOf(const Subject& subject, const Trials& trials
   return loops;
 }
 
+// The first stall shows the time-outs that wait for it. A longer stall is not always worse: it may end in a clean restart
+// where a short one tips the system over.
+std::vector<int64_t> OtherLengths(const Trigger& trigger, const Trials& trials) {
+  const auto first = std::ranges::find_if(
+      trials, [&](const Trial* trial) { return trial->role == TrialRole::kSweep && trial->trigger == trigger; });
+  if (first == trials.end() || trigger.length_ns == 0) return {};
+  std::vector<model::Margin> near = NotFired(**first);
+  std::erase_if(near, [](const model::Margin& margin) { return Outlasting(margin.fires_after_ns) > kPatientNs; });
+  std::vector<int64_t> lengths = LengthsFor(near);
+  std::ranges::copy(ShorterLengths(**first, false), std::back_inserter(lengths));
+  return lengths;
+}
+
 // Every trigger of the sweep, made or not.
 std::vector<Wanted> Sweep(const Subject& subject, const Trials& trials, const SweepOptions& options) {
   std::vector<Wanted> sweep;
@@ -72,15 +87,14 @@ std::vector<Wanted> Sweep(const Subject& subject, const Trials& trials, const Sw
   };
   const std::vector<const Reached*> loops = LoopsOf(subject, trials, options);
   const std::vector<const Reached*> each_role = OneForEachRole(loops, options);
-  // A longer stall is not always worse: it may end in a clean restart where a short one tips the system over.
-  for (const int64_t length_ns : kStallNs) {
-    const Stage stage = length_ns == kStallNs.front() ? Stage::kEachRole : Stage::kShorter;
-    for (const config::SoakEvent& event : subject.events)
-      if (IsChosen({.event = event.name}, subject.setup, options) &&
-          (stage == Stage::kEachRole || !event.pause.empty()))
-        add(stage, {.event = event.name}, event.pause.empty() ? 0 : length_ns);
-    for (const Reached* loop : each_role) add(stage, loop->trigger, length_ns);
-  }
+  std::vector<Trigger> first;
+  for (const config::SoakEvent& event : subject.events)
+    if (IsChosen({.event = event.name}, subject.setup, options))
+      first.push_back({.event = event.name, .length_ns = event.pause.empty() ? 0 : kStallNs.front()});
+  for (const Reached* loop : each_role) first.push_back(WithLength(loop->trigger, kStallNs.front()));
+  for (const Trigger& trigger : first) add(Stage::kEachRole, trigger, trigger.length_ns);
+  for (const Trigger& trigger : first)
+    for (const int64_t length_ns : OtherLengths(trigger, trials)) add(Stage::kShorter, trigger, length_ns);
   for (const Reached& error : subject.survey.reached)
     if (error.roles.empty() && IsChosen(error.trigger, subject.setup, options))
       add(error.trigger.IsFromOutside() ? Stage::kTheRest : Stage::kForcedError, error.trigger, kStallNs.back());

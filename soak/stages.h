@@ -28,6 +28,7 @@ struct SweepOptions {
   model::Shard shard = {};                           // Of these, and of the events.
   // So many trials without a trigger in each setup, and nothing else: counts false alarms.
   int untriggered = 0;
+  bool as_configured = false;  // No trial is made under a condition.
 };
 
 bool IsChosen(const model::Trigger& trigger, const model::SoakSetup& setup, const SweepOptions& options);
@@ -36,18 +37,27 @@ bool IsChosen(const model::Trigger& trigger, const model::SoakSetup& setup, cons
 enum class Stage : uint8_t {
   kConfirm,
   kKnockOut,
-  kEachRole,  // Events, the loops of findings and one loop for each role of a thread, at the greatest length.
-  kShorter,   // The same at the other lengths.
+  kEachRole,  // Events, the loops of findings and one loop for each role of a thread, at the first length.
+  kShorter,   // The same at the lengths of the time-outs that this showed.
   kFurther,   // These two stages in a soak that has an outage.
   kDamage,    // One fresh system and one control for what looks like damage.
   kBisect,
-  kTheRest,      // Failing library calls, then all other loops.
+  kHeals,     // The level below which a confirmed outage heals. Here begin the trials under conditions (vulnerable.h).
+  kClocks,    // Stalls that outlast long time-outs, with faster clocks.
+  kCost,      // One trigger with a cost, for each loop.
+  kRepeat,    // The confirmation of a further loop or rate that leads to known failures.
+  kLoad,      // The capacity and triggers near it; all trials that need the machine alone.
+  kMoreCost,  // Further triggers, and loops for which others stand; all of these stages in a soak that has an outage.
+  kTheRest,   // As configured: failing library calls, then all other loops.
+  kLongWait,  // Stalls that outlast long time-outs in real time.
   kForcedError,  // These confirm nothing.
 };
 
 struct Wanted {
   Stage stage = Stage::kConfirm;
   model::TrialPlan plan;
+  bool is_conditional = false;  // It belongs to the search for a vulnerable state.
+  bool alone = false;           // No other system may run beside it.
 };
 
 // What the stages need to know of a soak, besides its trials.
@@ -55,9 +65,12 @@ struct Subject {
   model::SoakSetup setup;
   std::span<const config::SoakEvent> events = {};
   Survey survey = {};
+  std::span<const std::string> conditions = {};  // As config::Soak.
+  bool has_rate = false;
+  bool has_servers = false;
 };
 
-// Sorted by stage. A trial that is made may call for more.
+// Of the soak as configured, sorted by stage. A trial that is made may call for more.
 std::vector<Wanted> Missing(const model::Catalogue& catalogue, const Subject& subject, const Trials& trials,
                             const SweepOptions& options);
 

@@ -146,6 +146,8 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
   if (auto good = AwaitLoad(started); !good) return good;
   started.system->soak().TakeLogs();
   if (auto good = survey != nullptr ? TakeSurvey(started, healthy, *survey) : Rest(started, 1); !good) return good;
+  if (const std::string& slow = started.system->state().keeps_real_time; !slow.empty())
+    return Fail(Code::kUnavailable, slow);
   started.system->FixSeats();
   const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
   if (const Measures measures(record); started.soak->ReportsHealth() && measures.usual_health() <= 0)
@@ -171,6 +173,7 @@ model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, co
   model::TrialRecord record{.plan = std::move(plan), .fresh = !started.used};
   for (const Sample& sample : started.at_rest) started.system->Append(sample, record);
   record.trigger_begin = record.trigger_end = record.looks.size();
+  record.rate_today = started.soak->rate;
   record.before_ns = started.system->state().at_ns - started.begun_ns;
   healthy.Fill(record);
   return record;
@@ -190,6 +193,17 @@ Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>&
     if (as_before) healthy.Add(record, {0, record.looks.size()});
     if (as_before || attempt == kAttempts) return {};
   }
+}
+
+Result<void> ChangeCost(Started& started, const model::Condition& condition) {
+  started.setup.condition = condition;
+  started.system->soak().SetCost(condition.slowed ? condition.slowed->site : model::SiteId{},
+                                 (condition.cost_ns + condition.clock_factor - 1) / condition.clock_factor);
+  // The next value of health still tells of the time before.
+  for (const int64_t end_ns = started.system->state().at_ns + kSecond; started.system->state().at_ns < end_ns;)
+    if (auto good = Look(started); !good) return std::unexpected(good.error());
+  started.at_rest.clear();
+  return Rest(started, 1);
 }
 
 }  // namespace csnake::soak

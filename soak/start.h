@@ -17,7 +17,7 @@ namespace csnake::soak {
 
 // A system that is ready for a trigger.
 struct Started {
-  model::SoakSetup setup;
+  model::SoakSetup setup;  // With the cost that it has now.
   const config::Soak* soak = nullptr;
   std::unique_ptr<System> system = {};
   std::deque<Sample> at_rest = {};  // The newest looks in which nothing disturbed it.
@@ -38,5 +38,8 @@ model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, co
 //         kInterrupted  as asked by `stop`.
 model::Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>& stop, Started& started,
                           Survey* survey);
+
+// Gives a running system the cost of `condition`, or none, and watches it at rest anew. Errors: as Start().
+model::Result<void> ChangeCost(Started& started, const model::Condition& condition);
 
 }  // namespace csnake::soak

@@ -17,7 +17,9 @@ using model::Trial;
 
 Result<std::vector<Trial>> ReadTrials(const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign) {
   auto trials = campaign.ReadTrials();
-  if (trials) std::erase_if(*trials, [&](const Trial& trial) { return std::ranges::count(setups, trial.setup) == 0; });
+  if (trials)
+    std::erase_if(*trials,
+                  [&](const Trial& trial) { return std::ranges::count(setups, AsConfigured(trial.setup)) == 0; });
   return trials;
 }
 

@@ -17,7 +17,8 @@ struct Report {
   std::vector<std::string> notes = {};    // About soaks: one does not start, its load is closed-loop, and so on.
   // These are of the call that made trials.
   size_t made = 0;
-  size_t left = 0;  // Planned trials that the budget left, or that were void.
+  size_t left = 0;              // Planned trials that the budget left, or that were void.
+  size_t left_conditional = 0;  // The same of the search for a vulnerable state, which `left` does not count.
   int64_t elapsed_ns = 0;
   bool interrupted = false;
 };

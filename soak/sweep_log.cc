@@ -29,6 +29,8 @@ model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups
     entry.chosen = chosen && !options.whole.contains(setup);
     if (owed) entry.changed = entry.sweep.owed = true;
     if (tried.contains(setup) || !entry.sweep.left) continue;
+    entry.sweep.left_conditional.reset();
+    entry.sweep.reached.clear();
     entry.sweep.left.reset();  // It may speak of trials that were forgotten since.
     entry.changed = true;
   }
@@ -48,6 +50,13 @@ void SweepLog::Note(const model::SoakSetup& setup, const std::string& note) {
   if (std::ranges::find(notes, note) == notes.end()) notes.push_back(note);
 }
 
+void SweepLog::Reached(const model::TrialRecord& record) {
+  std::vector<model::SiteId>& reached = entries_.at(AsConfigured(record.plan.setup)).sweep.reached;
+  for (const model::Series& series : record.series) reached.push_back(series.fault.site);
+  std::ranges::sort(reached);
+  reached.erase(std::ranges::unique(reached).begin(), reached.end());
+}
+
 void SweepLog::Failed(const model::SoakSetup& setup, const std::string& why) {
   Entry& entry = entries_.at(setup);
   entry.changed = true;
@@ -57,11 +66,12 @@ void SweepLog::Failed(const model::SoakSetup& setup, const std::string& why) {
 model::Result<void> SweepLog::End(const Agenda& agenda, store::Campaign& campaign) {
   for (auto& [setup, entry] : entries_) {
     if (!entry.started || !triggers_) continue;
-    const size_t left = agenda.Left(setup);
+    const auto [left, conditional] = agenda.LeftIn(setup);
     store::Sweep& sweep = entry.sweep;
     sweep.owed = sweep.owed && left > 0 && !agenda.HasSwept(setup);
     sweep.left_chosen = entry.chosen ? left : 0;
     if (!entry.chosen) sweep.left = left;
+    if (!entry.chosen && agenda.Searches(setup)) sweep.left_conditional = conditional;
   }
   return Write(campaign);
 }

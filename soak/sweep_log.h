@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "model/soak.h"
+#include "model/trial_record.h"
 #include "soak/agenda.h"
 #include "store/sweeps.h"
 
@@ -23,6 +23,7 @@ class SweepLog {
 
   void Started(const model::SoakSetup& setup, std::vector<std::string> notes);
   void Note(const model::SoakSetup& setup, const std::string& note);
+  void Reached(const model::TrialRecord& record);
   void Failed(const model::SoakSetup& setup, const std::string& why);
   // A soak that the sweep did not get to keeps what was stored about it. Errors: those of the store.
   model::Result<void> End(const Agenda& agenda, store::Campaign& campaign);

@@ -67,6 +67,7 @@ Sample System::Since(const runner::SoakState& next) {
                          .cpu_ns = next.cpu_ns - state_.cpu_ns,
                          .longest_wait_ns = next.pressure.longest_ns - state_.pressure.longest_ns,
                          .machine_busy_ns = next.pressure.busy_ns - state_.pressure.busy_ns}};
+  sample.look.paid = Gain(soak_->Paid(), paid_);
   for (size_t i = 0; i < faults_.size(); ++i) {
     sample.counts.push_back(Gain(totals[i], counts_[i]));
     const auto time = IsWork(faults_[i]) ? next.times.find(faults_[i].site) : next.times.end();

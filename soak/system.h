@@ -75,6 +75,7 @@ class System {
   std::shared_ptr<const model::Catalogue> catalogue_;
   runner::SoakState state_;
   uint64_t held_ = 0;
+  uint64_t paid_ = 0;
   std::vector<model::Fault> faults_;
   std::vector<model::Role> roles_;
   std::vector<uint64_t> counts_, time_us_;  // Totals at the last look.

@@ -52,8 +52,13 @@ inline constexpr int64_t kFullWatchTriggers = 12;
 inline constexpr int64_t kPatience = 4;  // After so many such watches a trial is undecided.
 
 // --- which trials are made ---
-// The lengths of a stall, in the order of a sweep. Most time-outs lie below the first.
+// The first stall of each role has the first length, and shows its time-outs. The others stand in where it shows none.
 inline constexpr std::array<int64_t, 3> kStallNs = {6 * kSecond, 2 * kSecond, 600 * kMillisecond};
+inline constexpr double kOutlasts = 1.5;  // A stall lasts so many times the time-out, so that a backlog is behind it.
+inline constexpr double kWideGap = 6;     // Between two lengths that are so many times apart, a third is tried.
+inline constexpr int64_t kPatientNs =
+    12 * kSecond;  // A longer stall gets faster clocks: its confirmation takes too long.
+inline constexpr int64_t kLongestStallNs = 600 * kSecond;
 inline constexpr double kSameRole = 0.75;   // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;          // A soak has so many trials of its sweep before another has its turn.
 inline constexpr int kFresh = 3;            // Fresh systems for a confirmation, its controls and each knock-out.
@@ -68,6 +73,30 @@ inline constexpr int kKnockOutsMax = 30;  // Trials for one explanation.
 inline constexpr double kTippingRatio = 1.5;  // Between the longest survived and the shortest that was not.
 inline constexpr int kTippingTrials = 18;     // At most.
 inline constexpr int64_t kShortestNs = 20 * kMillisecond;
+
+// --- the vulnerable state ---
+inline constexpr double kStrain = 0.8;            // A trigger comes at this share of what the system bears.
+inline constexpr double kKeepsUp = 0.9;           // Of the rate that is asked for.
+inline constexpr double kTellingIterations = 20;  // Fewer do not tell a loop's rate.
+inline constexpr double kRateStep = 4;            // Until the soak does not carry its rate,
+inline constexpr double kMostRate = 5000;         // or has so many times its own.
+inline constexpr double kCapacityRatio = 1.2;    // Between the highest rate that is carried and the lowest that is not.
+inline constexpr size_t kLoadTriggers = 6;       // At most, since such trials may need the machine alone.
+inline constexpr double kAloneProcessors = 0.5;  // A system that takes more is near the machine's limit when it tips.
+inline constexpr double kFirstCost = 0.25;       // Of the time from one iteration to the next.
+inline constexpr double kCostStep = 1.6;
+inline constexpr size_t kCostSteps = 14;
+inline constexpr int64_t kMostCostNs = 2 * kSecond;  // A step could not tell more from a stall.
+inline constexpr double kSaturated = 0.7;    // Of its rate: a loop that has lost so much at once has no time left.
+inline constexpr double kNear = 0.25;        // Of its distance at rest: a time-out or limit is about to fire.
+inline constexpr double kMostlyWaits = 0.5;  // Seconds a second in a loop of a system at rest.
+inline constexpr double kBulk = 10;          // Iterations in one recovery. Fewer do not grow with the data.
+inline constexpr size_t kRecoveryLoops = 8;  // Of these, the largest go before the loops of a healthy system.
+inline constexpr size_t kLengthsEach = 3;    // Lengths of the trigger for one cost.
+inline constexpr int kHalvesAtOnce = 3;      // Levels of a descent that are tried side by side,
+inline constexpr double kDeepest = 64;       // down to this fraction of the confirmed one.
+// Noise of the scheduler grows with the factor, and so does periodic work.
+inline constexpr std::array<int, 3> kClockFactors = {3, 10, 30};
 
 // --- logs ---
 inline constexpr double kRepeatedLine = 3;    // A line repeats when a system writes it so often in a watch.

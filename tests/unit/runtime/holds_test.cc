@@ -65,6 +65,23 @@ TEST(Holds, AnErrorIsNotTakenInAnyProcessUntilItsRelease) {
   EXPECT_EQ(trace.Count(kThrow), 2U);
 }
 
+TEST(Costs, OneLoopPaysInEveryProcessUntilTheCostEnds) {
+  const Trace trace = Record([] {
+    RunPage page = Start();
+    page.SetCost(model::SiteId{kLoop}, 20'000);
+    const auto begin = std::chrono::steady_clock::now();
+    Work(1'000, [](int) { Nested(); });
+    Want(std::chrono::steady_clock::now() - begin >= milliseconds(19), "did not sleep its debt off");
+    const pid_t child = fork();
+    if (child == 0) Work(10), _exit(0);
+    Want(waitpid(child, nullptr, 0) == child && page.Paid() == 1'010, "not each iteration of this loop alone paid");
+    page.SetCost(model::SiteId{kLoop}, 0);
+    Work(10);
+    Want(page.Paid() == 1'010, "paid after the end");
+  });
+  EXPECT_EQ(trace.errors, "");
+}
+
 TEST(Holds, AnswersKeptInCellsDoNotHideAKnockOut) {
   const Trace trace = Record([] {
     RunPage page = Start();

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "soak/judge.h"
+#include "soak/vulnerable.h"
 
 namespace csnake::soak {
 
@@ -18,8 +19,9 @@ constexpr double kStepS = 0.01;
 
 class SimulatedSoak final : public runner::Soak {
  public:
-  explicit SimulatedSoak(Simulation& world)
+  SimulatedSoak(Simulation& world, const model::Condition& condition)
       : world_(world), options_(world.options_), begun_ns_(world.now_ns_), at_ns_(world.now_ns_) {
+    if (condition.rate > 0) options_.requests = std::min(options_.tool_most, static_cast<double>(condition.rate));
     for (const model::SiteId site : {kServeLoop, kAskLoop, kStrayError, kJobLoop, kTickLoop, kRefused, kUnreached})
       Count(site, 0);
     if (world.started_ == options_.bad_start)
@@ -67,7 +69,9 @@ class SimulatedSoak final : public runner::Soak {
   }
   uint64_t Held() const override { return held_; }
   void Release() override { holds_.clear(); }
-  void SetCost(model::SiteId loop, int64_t each_ns) override { costly_ = loop, cost_ns_ = each_ns; }
+  void SetCost(model::SiteId loop, int64_t each_ns) override {
+    if (options_.can_be_held) costly_ = loop, cost_ns_ = each_ns;
+  }
   uint64_t Paid() const override { return paid_; }
   // The server has one thread, and the clients another. The time-out is handled in function 1, which calls 2 to ask.
   std::vector<store::LiveSlot> Slots() const override {
@@ -138,6 +142,23 @@ class SimulatedSoak final : public runner::Soak {
     if (phase < kStepS && !Fires(kSyncTimeout)) options_.storm_period_s = 0;
   }
 
+  // Iterations of one step of a loop that could turn so often a second without a cost.
+  double Turns(model::SiteId loop, double per_second) {
+    paid_ += loop == costly_ && cost_ns_ > 0 ? 1 : 0;
+    return kStepS / (1 / per_second + (loop == costly_ ? static_cast<double>(cost_ns_) / 1e9 : 0));
+  }
+
+  void Copy(bool slowed) {
+    ++counts_[{.process = 1, .site = kSyncTimeout}];
+    silent_s_ = slowed || keys_left_ > 0 ? silent_s_ + kStepS : 0;
+    if (silent_s_ >= 3 && Fires(kSyncTimeout)) keys_left_ = options_.copy_keys, silent_s_ = 0;
+    if (slowed) silent_s_ = keys_left_ > 0 ? 0 : silent_s_;
+    if (slowed || keys_left_ <= 0) return;
+    const double left = std::max(0.0, keys_left_ - Turns(kSyncLoop, 1e5));
+    counts_[{.process = 1, .site = kSyncLoop}] += static_cast<uint64_t>(std::ceil(keys_left_) - std::ceil(left));
+    keys_left_ = left;
+  }
+
   void Step() {
     at_ns_ += kStepNs;
     const bool slowed = IsSlowed();
@@ -145,13 +166,15 @@ class SimulatedSoak final : public runner::Soak {
     if (options_.freezes && slept_ns_ > 0) return;
     dead_ = (options_.dies || options_.restarts) && slept_ns_ > 0;
     Housekeeping(slowed);
+    if (options_.copy_keys > 0) Copy(slowed);
+    Turns(kAskLoop, 1), Turns(kTickLoop, 1);  // These bear any cost.
     for (due_ += options_.requests * (1 + options_.drift * Age()) * kStepS; due_ >= 1; due_ -= 1) {
       if (lease_lost_ && ++asked_ % 2 == 0 && Fires(kRefused, 0))
         Count(kAskLoop, 5);
       else
         Ask(1);
     }
-    Serve(slowed || (slept_ns_ > 0 && (options_.breaks || options_.dies)) ? 0 : options_.served * kStepS);
+    Serve(slowed || (slept_ns_ > 0 && (options_.breaks || options_.dies)) ? 0 : Turns(kServeLoop, options_.served));
     GiveUp();
     if (at_ns_ - health_ns_ < 1'000'000'000) return;
     if (health_ns_ > 0) health_ = good_;
@@ -206,7 +229,7 @@ class SimulatedSoak final : public runner::Soak {
   uint64_t paid_ = 0;
   std::deque<std::shared_ptr<Request>> waiting_;  // By those who asked, in order of when they give up.
   std::deque<std::shared_ptr<Request>> queue_;
-  double capacity_ = 0, good_ = 0, due_ = 0;
+  double capacity_ = 0, good_ = 0, due_ = 0, silent_s_ = 0, keys_left_ = 0;
   int64_t slept_ns_ = 0, asked_ = 0;
   bool paused_ = false, dead_ = false, lease_lost_ = false;
 };
@@ -214,14 +237,16 @@ class SimulatedSoak final : public runner::Soak {
 Simulation::Simulation(SimulatedOptions options, uint64_t seed) : options_(options), random_(seed) {
   config_.soaks.push_back(
       {.name = Setup().name, .run = {}, .warmup_ns = 0, .health = options.health ? "{number}" : ""});
+  config_.soaks.back().rate = options.requests;
   config_.soaks.back().events.emplace_back().name = "pause";
   config_.soaks.back().events.back().pause = "server";
-  world_ = {.start = [this](const config::Soak&, const model::SoakSetup&) -> Result<std::unique_ptr<runner::Soak>> {
-              ++started_;
-              return std::make_unique<SimulatedSoak>(*this);
-            },
-            .sites = [](const auto&) { return std::make_shared<const model::Catalogue>(SimulatedCatalogue()); },
-            .rest_until = [this](int64_t until_ns) { now_ns_ = std::max(now_ns_, until_ns); }};
+  world_ = {
+      .start = [this](const config::Soak&, const model::SoakSetup& setup) -> Result<std::unique_ptr<runner::Soak>> {
+        ++started_;
+        return std::make_unique<SimulatedSoak>(*this, setup.condition);
+      },
+      .sites = [](const auto&) { return std::make_shared<const model::Catalogue>(SimulatedCatalogue()); },
+      .rest_until = [this](int64_t until_ns) { now_ns_ = std::max(now_ns_, until_ns); }};
 }
 
 model::Trigger Simulation::Stall(double seconds, model::SiteId loop) {
@@ -242,6 +267,22 @@ std::vector<model::Trial> Simulation::Sweep(const SweepOptions& options, Stage l
     healthy_.SetOrdinary(Setup(), OrdinaryFailures(known));
     const std::vector<Wanted> missing = Missing(catalogue, subject, known, options);
     if (missing.empty() || missing.front().stage > last) return trials;
+    if (trials.size() > 200) throw std::runtime_error("the stages ask for trials without end");
+    model::TrialRecord record = recorder_.Record(missing.front().plan).value();
+    record.made_ns = std::ssize(trials) + 1;
+    trials.push_back(Judge(record));
+  }
+}
+
+std::vector<model::Trial> Simulation::Search(const std::vector<std::string>& conditions,
+                                             std::vector<model::Trial> trials) {
+  const Subject subject{Setup(), config_.soaks.front().events, recorder_.TakeSurvey(Setup()).value(), conditions, true};
+  for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
+    const Family family(Setup(), trials);
+    std::vector<Wanted> missing = Missing(catalogue, subject, family.Under({}), {});
+    if (missing.empty() || missing.front().stage > Stage::kBisect)
+      missing = MissingUnderConditions(catalogue, subject, family, {});
+    if (missing.empty() || missing.front().stage > Stage::kLoad) return trials;
     if (trials.size() > 200) throw std::runtime_error("the stages ask for trials without end");
     model::TrialRecord record = recorder_.Record(missing.front().plan).value();
     record.made_ns = std::ssize(trials) + 1;

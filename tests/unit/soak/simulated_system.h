@@ -40,7 +40,10 @@ struct SimulatedOptions {
   double starved = 0;         // Share of the time in which it waits for processors that others take.
   bool health = true;         // It reports its health.
   bool counts_waste = false;  // Its health counts what was given up, too, and its time-out is a plain error.
-  bool can_be_held = true;    // False: it ignores knock-outs.
+  bool can_be_held = true;    // False: it ignores knock-outs and costs.
+  double tool_most = 1e9;     // Requests a second that the load can make.
+  // After 3 s without the server, a replica copies so many keys. It begins again when that takes 3 s.
+  double copy_keys = 0;
 };
 
 // Sites of the simulated program.
@@ -61,6 +64,8 @@ class Simulation {
                             std::vector<model::Fault> knocked_out = {});
   // Makes the trials that an agenda asks for, up to and with `last`. Returns them in order.
   std::vector<model::Trial> Sweep(const SweepOptions& options, Stage last, std::vector<model::Trial> stored = {});
+  // Makes all trials as configured and under these conditions, up to and with Stage::kLoad.
+  std::vector<model::Trial> Search(const std::vector<std::string>& conditions, std::vector<model::Trial> stored = {});
 
   Recorder& recorder() { return recorder_; }
   int started() const { return started_; }

@@ -140,7 +140,7 @@ TEST(Agenda, HandsEachPlanOutOnceAndLetsSoaksTakeTurns) {
       plans.insert(task->plan);
   }
   EXPECT_EQ(order, "soooosttttot");
-  EXPECT_EQ(plans.size(), agenda.Left());
+  EXPECT_EQ(plans.size(), agenda.LeftInAll().as_configured);
   EXPECT_FALSE(agenda.IsIdle());
 }
 

@@ -32,6 +32,9 @@ class RandomTrials {
     model::Trial trial;
     trial.setup.name = Text();
     for (size_t i = Below(3); i > 0; --i) trial.setup.settings[Text()] = Text();
+    if (Coin())
+      trial.setup.condition = {static_cast<int64_t>(Below(1000)), MaybeFault(), static_cast<int64_t>(Below(1000)),
+                               static_cast<int>(1 + Below(30)), Number()};
     trial.trigger = {MaybeFault(), Text(), Text(), static_cast<int>(Number()), Number()};
     trial.repeat = static_cast<int>(Number());
     trial.fresh = Coin();
@@ -45,7 +48,10 @@ class RandomTrials {
     for (size_t i = Below(4); i > 0; --i) trial.course.rates.push_back(Line());
     for (size_t i = Below(4); i > 0; --i) trial.log.push_back({.text = Text(), .per_second = Rate()});
     trial.note = Text();
-    trial.role = static_cast<model::TrialRole>(1 + Below(5));
+    trial.role = static_cast<model::TrialRole>(1 + Below(6));
+    for (size_t i = Below(3); i > 0; --i) trial.margins.push_back({Fault(), Rate(), Rate(), Number(), Number()});
+    for (size_t i = Below(3); i > 0; --i) trial.extra.push_back({Fault(), Rate(), Rate(), Number()});
+    if (Coin()) trial.borne = {Rate(), Number(), Number(), static_cast<model::Bound>(Below(4)), Rate(), Rate()};
     for (size_t i = Below(3); i > 0; --i) trial.knocked_out.push_back(Fault());
     for (size_t i = Below(3); i > 0; --i) trial.failures.push_back(Fault());
     for (size_t i = Below(3); i > 0; --i)

@@ -1,0 +1,72 @@
+#include "soak/conditional.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace csnake::soak {
+namespace {
+
+using model::Condition;
+using model::Trial;
+
+// The other levels have only the single trials of a descent.
+bool IsSearched(const Condition& condition, const Trials& trials) {
+  return (!condition.slowed && condition.rate == 0) ||
+         std::ranges::count(trials, model::TrialRole::kSweep, &Trial::role) > 0;
+}
+
+bool IsLive(const Outage& outage) { return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed; }
+
+// Whether all that `less` changes is changed by `more` as well, and as far.
+bool NeedsNoMore(const Condition& less, const Condition& more) {
+  return less.clock_factor <= more.clock_factor && less.rate <= more.rate &&
+         (!less.slowed || (less.slowed == more.slowed && less.cost_ns <= more.cost_ns));
+}
+
+// The line to repair tells two outages apart once both have one.
+bool AreOne(const Outage& a, const Outage& b) {
+  const auto &mine = a.search.prevented_by, &theirs = b.search.prevented_by;
+  return !mine.empty() && !theirs.empty() ? mine.front().fault == theirs.front().fault : HaveSameFailures(a, b);
+}
+
+// What was begun is finished first. A loop that has more to do in the outage is a part of its cycle; any other only
+// brings the system near its capacity.
+auto PlaceOf(const Conditioned& one) {
+  const Trial& seen = *one.outage.seen.front();
+  const auto& slowed = one.condition.slowed;
+  return std::tuple(!one.condition.IsNone(), one.outage.state != State::kConfirmed, one.outage.series.with.empty(),
+                    !HasExtraWork(seen), slowed && std::ranges::count(seen.persists, *slowed) == 0, seen.made_ns);
+}
+
+}  // namespace
+
+bool HaveSameFailures(const Outage& a, const Outage& b) {
+  return SameOutage(a.seen.front()->failures, b.seen.front()->failures);
+}
+
+std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogue, const Family& family,
+                                                std::span<const model::Fault> first) {
+  std::vector<Conditioned> all, kept;
+  for (const auto& [condition, trials] : family.under())
+    if (IsSearched(condition, trials))
+      for (Outage& outage : OutagesOf(catalogue, trials, first))
+        if (condition.IsNone() || outage.state != State::kDamage) all.push_back({condition, std::move(outage)});
+  std::ranges::stable_sort(all, {}, PlaceOf);
+  for (Conditioned one : all) {
+    if (std::ranges::any_of(all, [&](const Conditioned& other) {
+          return other.outage.state == State::kConfirmed && other.condition != one.condition &&
+                 !one.condition.IsNone() && NeedsNoMore(other.condition, one.condition) &&
+                 AreOne(other.outage, one.outage);
+        }))
+      continue;
+    one.repeats = std::ranges::any_of(kept, [&](const Conditioned& other) {
+      return other.condition != one.condition && IsLive(other.outage) && AreOne(other.outage, one.outage);
+    });
+    if (one.outage.state == State::kConfirmed) one.descent = Descend(family, one.condition, one.outage.trigger);
+    kept.push_back(std::move(one));
+  }
+  return kept;
+}
+
+}  // namespace csnake::soak

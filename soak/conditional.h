@@ -1,0 +1,34 @@
+// soak/conditional.h — the outages of one soak under all its conditions, each once.
+//
+//   trials under each condition => outages.h => without those that need less => descent.h
+//
+// Pure.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "model/site.h"
+#include "soak/descent.h"
+#include "soak/family.h"
+#include "soak/outages.h"
+
+namespace csnake::soak {
+
+struct Conditioned {
+  model::Condition condition;
+  Outage outage;
+  // An outage before it has the same failures, so this one can only add a loop or a rate that leads to them.
+  bool repeats = false;
+  std::optional<Descent> descent = {};  // Of a confirmed one.
+};
+
+// Those of the soak as configured come first. Under a condition, damage is no outage: the condition may be its cause.
+// `first`: as for KnockOuts().
+std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogue, const Family& family,
+                                                std::span<const model::Fault> first = {});
+
+bool HaveSameFailures(const Outage& a, const Outage& b);
+
+}  // namespace csnake::soak

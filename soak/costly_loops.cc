@@ -1,0 +1,154 @@
+#include "soak/costly_loops.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "soak/levels.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Margin;
+using model::Trial;
+
+// The trial that gave a loop more work.
+struct Raised {
+  const Trial* trial = nullptr;
+  model::ExtraWork work;
+
+  double Seconds() const { return work.usual > 0 ? work.iterations / work.usual : 0; }  // Of its usual work.
+};
+
+// Sweeps without a cost or another rate, after which the system came back.
+Trials GroundOf(const Family& family) {
+  Trials ground;
+  for (const auto& [condition, trials] : family.under())
+    if (!condition.slowed && condition.rate == 0)
+      std::ranges::copy_if(trials, std::back_inserter(ground), [](const Trial* trial) {
+        return trial->role == model::TrialRole::kSweep && trial->outcome == model::Outcome::kRecovered &&
+               trial->trigger.IsFromOutside();
+      });
+  return ground;
+}
+
+// Of a loop that runs only in a recovery the first trial with many iterations counts, so that its plans stay the same.
+std::map<Fault, Raised> RaisedIn(const Trials& ground) {
+  std::map<Fault, Raised> raised;
+  for (const Trial* trial : ground)
+    for (const model::ExtraWork& work : trial->extra) {
+      const Raised now{trial, work};
+      Raised& best = raised.try_emplace(work.fault, now).first->second;
+      if (best.work.usual == 0 ? best.work.iterations < std::min(kBulk, work.iterations) && work.usual == 0
+                               : now.Seconds() > best.Seconds())
+        best = now;
+    }
+  return raised;
+}
+
+class Chooser {
+ public:
+  Chooser(const Subject& subject, const Family& family, const SweepOptions& options)
+      : subject_(subject), options_(options), ground_(GroundOf(family)), raised_(RaisedIn(ground_)) {
+    for (const Reached& reached : subject.survey.reached) reached_.try_emplace(reached.trigger, &reached);
+    for (const Trial* trial : family.Under({})) {
+      if (trial->role != model::TrialRole::kSweep || trial->trigger.length_ns < kStallNs.front()) continue;
+      std::ranges::copy(trial->margins, std::back_inserter(all_margins_));
+      if (const auto loop = reached_.find(WithLength(trial->trigger, 0)); loop != reached_.end())
+        for (const size_t role : loop->second->roles)
+          std::ranges::copy(trial->margins, std::back_inserter(margins_[role]));
+    }
+  }
+
+  std::vector<CostlyLoop> Run() const {
+    std::vector<CostlyLoop> loops;
+    std::set<Fault> seen;
+    for (const Reached& reached : subject_.survey.reached)
+      if (!reached.roles.empty() && reached.trigger.fault && seen.insert(*reached.trigger.fault).second)
+        loops.push_back(InHealth(reached, *reached.trigger.fault));
+    for (const auto& [fault, raised] : raised_)
+      if (!seen.contains(fault) && raised.work.usual == 0 && (raised.work.iterations >= kBulk || IsStitched(fault)))
+        loops.push_back(InRecovery(raised));
+    std::erase_if(loops,
+                  [&](const CostlyLoop& loop) { return !IsChosen({.fault = loop.fault}, subject_.setup, options_); });
+    std::ranges::stable_sort(loops, {}, [&](const CostlyLoop& loop) { return PlaceOf(loop); });
+    std::set<double> counts;  // Loops that turn equally often in one recovery lie inside each other.
+    for (CostlyLoop& loop : loops)
+      if (loop.iterations > 0 && !IsStitched(loop.fault))
+        loop.promising = counts.insert(loop.iterations).second && counts.size() <= kRecoveryLoops;
+    return loops;
+  }
+
+ private:
+  bool IsStitched(const Fault& fault) const { return std::ranges::count(options_.first, fault) > 0; }
+
+  std::tuple<ptrdiff_t, double, double> PlaceOf(const CostlyLoop& loop) const {
+    const auto raised = raised_.find(loop.fault);
+    return {std::ranges::find(options_.first, loop.fault) - options_.first.begin(), -loop.iterations,
+            raised == raised_.end() ? 0 : -raised->second.work.iterations};
+  }
+
+  static model::Trigger OnOwnClocks(const Trial& trial) {
+    return WithLength(trial.trigger, trial.trigger.length_ns * trial.setup.condition.clock_factor);
+  }
+
+  CostlyLoop InHealth(const Reached& reached, const Fault& fault) const {
+    CostlyLoop loop{fault};
+    std::vector<Margin> margins;
+    for (const size_t role : reached.roles)
+      if (const auto some = margins_.find(role); some != margins_.end())
+        std::ranges::copy(some->second, std::back_inserter(margins));
+    for (const int64_t length_ns : StrainedLengths(margins))
+      loop.tries.push_back({WithLength(reached.trigger, length_ns), length_ns});
+    // Its extra work may come from the failure of another thread or process.
+    if (const auto raised = raised_.find(fault); raised != raised_.end() && raised->second.Seconds() >= 1) {
+      const model::Trigger trigger = OnOwnClocks(*raised->second.trial);
+      if (!SameTrigger(trigger, reached.trigger))
+        loop.tries.insert(loop.tries.begin() + 1, {trigger, trigger.length_ns});
+    }
+    return loop;
+  }
+
+  // The trigger has only to begin the recovery. Any time-out of the soak may be the one that waits for its end.
+  CostlyLoop InRecovery(const Raised& raised) const {
+    CostlyLoop loop{.fault = raised.work.fault, .iterations = raised.work.iterations};
+    const model::Trigger trigger = OnOwnClocks(*raised.trial);
+    for (const int64_t length_ns : StrainedLengths(all_margins_)) loop.tries.push_back({trigger, length_ns});
+    return loop;
+  }
+
+  const Subject& subject_;
+  const SweepOptions& options_;
+  Trials ground_;
+  std::map<Fault, Raised> raised_;
+  std::map<model::Trigger, const Reached*> reached_;
+  std::map<size_t, std::vector<Margin>> margins_;  // By the role of the thread that was stalled.
+  std::vector<Margin> all_margins_;
+};
+
+}  // namespace
+
+std::vector<int64_t> StrainedLengths(std::span<const Margin> margins) {
+  std::vector<Margin> brief, slow;
+  for (const Margin& margin : margins)
+    (Outlasting(margin.fires_after_ns) <= kPatientNs ? brief : slow).push_back(margin);
+  std::vector<int64_t> lengths = LengthsFor(brief), longer = LengthsFor(slow);
+  // A stall that barely outlasts a short time-out leaves little backlog, and a longer one costs no more time.
+  std::erase_if(lengths, [&](int64_t length_ns) { return length_ns < kStallNs[1]; });
+  if (lengths.empty() && !LengthsFor(brief).empty()) lengths.push_back(kStallNs[1]);
+  lengths.insert(lengths.empty() ? lengths.end() : lengths.begin() + 1, longer.rbegin(), longer.rend());
+  if (lengths.empty()) lengths.push_back(kStallNs.front());
+  lengths.resize(std::min(lengths.size(), kLengthsEach));
+  return lengths;
+}
+
+std::vector<CostlyLoop> CostlyLoops(const Subject& subject, const Family& family, const SweepOptions& options) {
+  return Chooser(subject, family, options).Run();
+}
+
+}  // namespace csnake::soak

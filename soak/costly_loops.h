@@ -1,0 +1,36 @@
+// soak/costly_loops.h — which loops get an added cost, in which order, and with which triggers?
+//
+//   the survey + the sweep without a cost => loops, the most promising first => vulnerable.h
+//
+// A loop can sustain an outage only if a failure gives it more work. The trigger has to outlast the time-outs that wait
+// for the loop's thread. Pure.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "soak/family.h"
+#include "soak/stages.h"
+
+namespace csnake::soak {
+
+struct CostlyLoop {
+  model::Fault fault;
+  // Their lengths are on the system's own clocks, and 0 for an event that has none. The first is the most promising.
+  struct Try {
+    model::Trigger trigger;
+    int64_t outlasts_ns = 0;  // A stall of this length fires the time-out that is aimed at.
+  };
+  std::vector<Try> tries = {};
+  double iterations = 0;  // Of a loop that runs only in a recovery: in one of them. Otherwise 0.
+  bool promising = true;  // False: another loop probably stands for it.
+};
+
+// The loops of stitched cycles, then those that run only in a recovery, then those to which a trigger gave more work,
+// then the rest, the busiest first.
+std::vector<CostlyLoop> CostlyLoops(const Subject& subject, const Family& family, const SweepOptions& options);
+
+// Lengths for a system under strain, the most promising first: the longest that needs no faster clocks, then the others.
+std::vector<int64_t> StrainedLengths(std::span<const model::Margin> margins);
+
+}  // namespace csnake::soak

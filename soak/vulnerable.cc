@@ -1,0 +1,230 @@
+#include "soak/vulnerable.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "soak/capacity.h"
+#include "soak/conditional.h"
+#include "soak/costly_loops.h"
+#include "soak/levels.h"
+#include "soak/signs.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Condition;
+using model::Trial;
+using model::TrialPlan;
+using model::TrialRole;
+using model::Trigger;
+
+// A length on the system's own clocks, in real time.
+int64_t RealNs(int64_t length_ns, int factor) {
+  return length_ns == 0 ? 0 : std::max(kStallNs.back(), length_ns / factor / kMillisecond * kMillisecond);
+}
+
+class Planner {
+ public:
+  Planner(const model::Catalogue& catalogue, const Subject& subject, const Family& family, const SweepOptions& options)
+      : catalogue_(catalogue),
+        subject_(subject),
+        family_(family),
+        options_(options),
+        outages_(OutagesUnderConditions(catalogue, family, options.first)),
+        clocks_(May("clocks") ? ClocksOf(family) : Clocks()) {
+    for (const auto& [condition, trials] : family.under())
+      for (const Trial* trial : trials) known_.insert(model::PlanOf(*trial));
+  }
+
+  std::vector<Wanted> Run() {
+    for (const Conditioned& one : outages_) Follow(one);
+    // Most conditions would only lead to the outage that the soak has as it is.
+    if (std::ranges::any_of(outages_, [](const Conditioned& one) {
+          return one.condition.IsNone() && one.outage.state == State::kConfirmed;
+        }))
+      earliest_ = Stage::kMoreCost;
+    for (const Trial* trial : family_.Under({})) OutlastLongTimeOuts(*trial);
+    if (May("cost"))
+      for (const CostlyLoop& loop : CostlyLoops(subject_, family_, options_)) AddCost(loop);
+    if (VariesRate()) AddLoad();
+    std::ranges::stable_sort(wanted_, {}, &Wanted::stage);
+    return std::move(wanted_);
+  }
+
+ private:
+  bool May(std::string_view change) const { return std::ranges::count(subject_.conditions, change) > 0; }
+  // The search for the capacity is one piece of work, which goes to one shard.
+  bool VariesRate() const {
+    return May("rate") && subject_.has_rate && IsChosen({.event = "{rate}"}, subject_.setup, options_);
+  }
+
+  void Want(Stage stage, const TrialPlan& plan) {
+    if (!known_.insert(plan).second) return;
+    const Condition& condition = plan.setup.condition;
+    const bool alone = ProcessorsAt(family_, condition.rate) > kAloneProcessors;
+    if (alone) stage = std::max(stage, Stage::kLoad);
+    if (std::max(plan.trigger.length_ns, condition.recovery_ns) > kPatientNs) stage = std::max(stage, Stage::kLongWait);
+    wanted_.push_back({.stage = std::max(stage, earliest_), .plan = plan, .is_conditional = true, .alone = alone});
+  }
+
+  void Follow(const Conditioned& one) {
+    const Outage& outage = one.outage;
+    const Condition& condition = one.condition;
+    if (!(condition.slowed ? May("cost") && IsChosen({.fault = condition.slowed}, subject_.setup, options_)
+                           : IsChosen(outage.trigger, subject_.setup, options_)))
+      return;
+    const bool waits = one.repeats || !HasExtraWork(*outage.seen.front());
+    for (const TrialPlan& plan : condition.IsNone() ? std::vector<TrialPlan>() : outage.missing)
+      if (plan.role == TrialRole::kBisect)
+        Want(Stage::kMoreCost, plan);
+      else if (plan.role == TrialRole::kKnockOut)
+        Want(Stage::kKnockOut, plan);
+      else
+        Want(waits && outage.series.with.empty() ? Stage::kRepeat : Stage::kConfirm, plan);
+    if (outage.state != State::kConfirmed) return;
+    if (!condition.slowed && VariesRate())
+      if (const auto probe = CapacityOf(family_).missing) Want(Stage::kHeals, *probe);
+    for (const TrialPlan& plan : one.descent ? one.descent->missing : std::vector<TrialPlan>())
+      Want(Stage::kHeals, plan);
+    if (condition.clock_factor > 1) RepeatInRealTime(condition, outage.trigger);
+  }
+
+  void RepeatInRealTime(Condition condition, const Trigger& trigger) {
+    const int factor = std::exchange(condition.clock_factor, 1);
+    condition.recovery_ns *= factor;
+    Want(Stage::kLongWait, {family_.With(condition), WithLength(trigger, trigger.length_ns * factor)});
+  }
+
+  // The speed of the clocks for a wait of this length. Absent: trials have to show that first.
+  std::optional<int> FactorFor(int64_t length_ns, Stage stage) {
+    if (length_ns <= kPatientNs) return 1;
+    if (!clocks_.missing) return clocks_.factor;
+    Want(stage, *clocks_.missing);
+    return std::nullopt;
+  }
+
+  // A load that keeps real time fills no buffer sooner for faster clocks.
+  void OutlastLongTimeOuts(const Trial& stall) {
+    if (stall.role != TrialRole::kSweep || stall.trigger.length_ns != kStallNs.front() ||
+        stall.outcome != model::Outcome::kRecovered || subject_.conditions.empty() ||
+        !IsChosen(stall.trigger, subject_.setup, options_))
+      return;
+    std::vector<model::Margin> in_time, by_load;
+    for (const model::Margin& margin : NotFired(stall)) {
+      const model::Site* site = catalogue_.Find(margin.fault.site);
+      if (Outlasting(margin.fires_after_ns) > kPatientNs)
+        (!subject_.has_servers || (site != nullptr && ChecksTime(site->role)) ? in_time : by_load).push_back(margin);
+    }
+    for (const int64_t length_ns : LengthsFor(by_load))
+      Want(Stage::kLongWait, {subject_.setup, WithLength(stall.trigger, length_ns)});
+    for (const int64_t length_ns : LengthsFor(in_time))
+      if (const auto factor = FactorFor(length_ns, Stage::kClocks))
+        Want(Stage::kClocks,
+             {family_.With({.clock_factor = *factor}), WithLength(stall.trigger, RealNs(length_ns, *factor))});
+  }
+
+  // Whether systems under this condition are unhealthy without a trigger.
+  bool IsTooMuch(const Condition& condition) const {
+    const Trials& trials = family_.Under(condition);
+    return FailsByItself(trials) ||
+           std::ranges::any_of(trials,
+                               [](const Trial* trial) {
+                                 return trial->role == TrialRole::kSweep && trial->outcome == model::Outcome::kNotMade;
+                               }) ||
+           std::ranges::any_of(outages_, [&](const Conditioned& one) {
+             return one.condition == condition && one.outage.state == State::kUnclear;
+           });
+  }
+
+  // Takes the level back for as long as the system does not bear it.
+  void WantBorne(Stage stage, Condition condition, const Trigger& trigger) {
+    int64_t& level = condition.slowed ? condition.cost_ns : condition.rate;
+    for (int attempt = 1; attempt < kAttempts && IsTooMuch(condition); ++attempt)
+      level = RoundLevel(static_cast<double>(level) / kCostStep);
+    if (IsTooMuch(condition) || (!condition.slowed && level <= CapacityOf(family_).today)) return;
+    // Another survey may name another process of the same loop. One outage under a condition is enough.
+    if (std::ranges::none_of(family_.Under(condition),
+                             [&](const Trial* trial) {
+                               const Trigger& made = trial->trigger;
+                               return made.fault == trigger.fault && made.event == trigger.event &&
+                                      made.length_ns == trigger.length_ns;
+                             }) &&
+        std::ranges::none_of(outages_, [&](const Conditioned& one) {
+          return one.condition == condition && one.outage.state != State::kRefuted;
+        }))
+      Want(stage, {family_.With(condition), trigger});
+  }
+
+  // Absent: it is not known yet, or the loop cannot be slowed.
+  std::optional<model::Borne> BorneBy(const model::Fault& loop, int factor, Stage stage) {
+    const TrialPlan plan{family_.With({.clock_factor = factor}), {.fault = loop}, TrialRole::kCapacity};
+    const auto ramp =
+        std::ranges::find_if(family_.capacity(), [&](const Trial* trial) { return model::PlanOf(*trial) == plan; });
+    if (ramp == family_.capacity().end()) Want(stage, plan);
+    return ramp == family_.capacity().end() || (*ramp)->outcome == model::Outcome::kNotMade ? std::nullopt
+                                                                                            : (*ramp)->borne;
+  }
+
+  void AddCost(const CostlyLoop& loop) {
+    const bool stitched = std::ranges::count(options_.first, loop.fault) > 0;
+    for (const CostlyLoop::Try& one : loop.tries) {
+      const bool early = stitched || (loop.promising && (loop.iterations > 0 || &one == &loop.tries.front()));
+      const Stage stage = early ? Stage::kCost : Stage::kMoreCost;
+      const auto factor = FactorFor(std::max(one.outlasts_ns, one.trigger.length_ns), stage);
+      if (!factor) continue;
+      Condition condition{.slowed = loop.fault, .clock_factor = *factor};
+      const Trigger trigger = WithLength(one.trigger, RealNs(one.trigger.length_ns, *factor));
+      if (loop.iterations > 0) {
+        condition.cost_ns = RoundLevel(static_cast<double>(one.outlasts_ns) / loop.iterations);
+        condition.recovery_ns = RealNs(one.outlasts_ns, *factor);
+        WantBorne(stage, condition, trigger);
+      } else if (const auto borne = BorneBy(loop.fault, *factor, stage)) {
+        condition.cost_ns = RoundLevel(kStrain * static_cast<double>(borne->cost_ns));
+        WantBorne(borne->bound == model::Bound::kNone && !stitched ? Stage::kMoreCost : stage, condition, trigger);
+      }
+    }
+  }
+
+  // The triggers that brought a failure or more work as configured, at the length for their own time-outs.
+  void AddLoad() {
+    const Capacity capacity = CapacityOf(family_);
+    if (capacity.missing) return Want(Stage::kLoad, *capacity.missing);
+    const Condition loaded{.rate = RoundLevel(kStrain * static_cast<double>(capacity.rate))};
+    Trials stalls = family_.Under({});
+    std::erase_if(stalls, [](const Trial* trial) {
+      return trial->role != TrialRole::kSweep || trial->outcome != model::Outcome::kRecovered ||
+             !trial->trigger.IsFromOutside() || trial->rose.empty() || trial->trigger.length_ns % kStallNs.front() != 0;
+    });
+    stalls.resize(std::min(stalls.size(), kLoadTriggers));
+    for (const Trial* stall : stalls) {
+      const int64_t length_ns = std::min(kPatientNs, StrainedLengths(stall->margins).front());
+      WantBorne(Stage::kLoad, loaded, WithLength(stall->trigger, stall->trigger.length_ns > 0 ? length_ns : 0));
+    }
+  }
+
+  const model::Catalogue& catalogue_;
+  const Subject& subject_;
+  const Family& family_;
+  const SweepOptions& options_;
+  std::vector<Conditioned> outages_;
+  Clocks clocks_;
+  Stage earliest_ = Stage::kConfirm;
+  std::set<TrialPlan> known_;
+  std::vector<Wanted> wanted_;
+};
+
+}  // namespace
+
+std::vector<Wanted> MissingUnderConditions(const model::Catalogue& catalogue, const Subject& subject,
+                                           const Family& family, const SweepOptions& options) {
+  if (subject.conditions.empty() || options.as_configured || options.untriggered > 0 || FailsByItself(family.Under({})))
+    return {};
+  return Planner(catalogue, subject, family, options).Run();
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,181 @@
+// The search for a vulnerable state, in a simulated system that is safe as it is configured.
+#include "soak/vulnerable.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "simulated_system.h"
+#include "soak/agenda.h"
+#include "soak/capacity.h"
+#include "soak/conclusions.h"
+#include "soak/levels.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Confirmation;
+using model::Fault;
+using model::Kind;
+using model::Trial;
+using model::TrialRole;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+constexpr Fault kServe{kServeLoop, Kind::kDelay};
+// With four attempts it is vulnerable from a quarter of its capacity. It runs at a fiftieth.
+constexpr SimulatedOptions kIdle{.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4};
+
+std::vector<Confirmation> Found(const std::vector<Trial>& trials) {
+  return Conclude(SimulatedCatalogue(), trials).confirmed;
+}
+
+TEST(VulnerableState, ACostInTheServersLoopShowsTheStormAndTheShareOfCapacityAtWhichItHeals) {
+  const auto found = Found(Simulation(kIdle).Search({"cost"}));
+  ASSERT_EQ(found.size(), 1U);
+  const Confirmation& outage = found.front();
+  EXPECT_TRUE(outage.IsConditional());
+  EXPECT_EQ(outage.setup.condition.slowed, kServe);
+  EXPECT_EQ(std::tuple(outage.with, outage.without, outage.without_of), std::tuple(3, 0, 3));
+  EXPECT_EQ(outage.prevented_by.at(0).fault.site, kTimeout);
+  const model::Vulnerability state = outage.vulnerability.value_or(model::Vulnerability());
+  EXPECT_NEAR(state.capacity, 10e6, 1e6) << "100 requests a second";
+  EXPECT_NEAR(state.today, 0.2e6, 0.02e6);
+  EXPECT_LT(state.heals_below / state.capacity, 0.3);
+  EXPECT_GT(state.Share(), 0.22);
+  EXPECT_LE(state.stays_from, kTippingRatio * state.heals_below);
+  EXPECT_FALSE(state.rough);
+  EXPECT_EQ(std::pair(state.points.front().level, state.points.front().stayed), std::pair(state.today, 0));
+}
+
+TEST(VulnerableState, WithoutRetriesNoCostAndNoRateGivesAFinding) {
+  SimulatedOptions repaired = kIdle;
+  repaired.attempts = 1;
+  const auto trials = Simulation(repaired).Search({"cost", "rate"});
+  const Conclusions found = Conclude(SimulatedCatalogue(), trials);
+  EXPECT_EQ(found.confirmed.size() + found.unconfirmed.size() + found.damage.size(), 0U);
+  EXPECT_TRUE(std::ranges::any_of(trials, [](const Trial& trial) { return trial.setup.condition.slowed == kServe; }));
+}
+
+TEST(VulnerableState, AboveTheConfiguredRateAnOutageIsConditionalAndHasBothRates) {
+  const auto found = Found(Simulation({.requests = 50, .served = 900, .attempts = 4}).Search({"rate"}));
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_TRUE(found.front().IsConditional());
+  const model::Vulnerability state = found.front().vulnerability.value_or(model::Vulnerability());
+  EXPECT_EQ(std::pair(state.today, state.bound), std::pair(50.0, model::Bound::kSystem));
+  EXPECT_NEAR(state.capacity, 850, 130);
+  EXPECT_NEAR(static_cast<double>(found.front().setup.condition.rate), kStrain * state.capacity, 10);
+  EXPECT_NEAR(state.heals_below, 190, 60) << "a quarter of 900";
+}
+
+TEST(VulnerableState, AtTheConfiguredRateItIsConfirmedOnceAndStillHasTheRateBelowWhichItHeals) {
+  const auto found = Found(Simulation({.requests = 500, .served = 900, .attempts = 4}).Search({"rate"}));
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_FALSE(found.front().IsConditional());
+  EXPECT_NEAR(found.front().vulnerability.value_or(model::Vulnerability()).heals_below, 190, 60);
+}
+
+TEST(VulnerableState, ALoadToolThatGivesUpFirstIsNotTakenForTheSystemsCapacity) {
+  const auto trials = Simulation({.requests = 50, .served = 5000, .tool_most = 300}).Search({"rate"});
+  const Capacity capacity = CapacityOf(Family(Simulation::Setup(), trials));
+  EXPECT_EQ(capacity.bound, model::Bound::kLoadTool);
+  EXPECT_NEAR(static_cast<double>(capacity.rate), 300, 50);
+}
+
+TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {
+  const auto found = Found(Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({"cost"}));
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().setup.condition.slowed, (Fault{kSyncLoop, Kind::kDelay}));
+  EXPECT_EQ(found.front().prevented_by.at(0).fault.site, kSyncTimeout);
+  const model::Vulnerability state = found.front().vulnerability.value_or(model::Vulnerability());
+  EXPECT_EQ(state.capacity, 0);
+  EXPECT_LT(state.heals_below, 3e6) << "1,000 keys within 3 s";
+  EXPECT_GT(state.stays_from, 2.8e6);
+}
+
+TEST(VulnerableState, AnOlderBuildThatIgnoresTheCostGivesNoRecoveryUnderIt) {
+  SimulatedOptions old = kIdle;
+  old.can_be_held = false;
+  for (const Trial& trial : Simulation(old).Search({"cost"})) {
+    EXPECT_TRUE(trial.setup.condition.IsNone());
+    EXPECT_EQ(trial.outcome == model::Outcome::kNotMade, trial.role == TrialRole::kCapacity) << trial.note;
+  }
+}
+
+TEST(VulnerableState, AnInterruptedSearchGoesOnWithoutRepeatingATrial) {
+  const auto whole = Simulation(kIdle).Search({"cost"});
+  for (const size_t made : {size_t{3}, whole.size() / 2, whole.size() - 2}) {
+    const auto trials =
+        Simulation(kIdle, made).Search({"cost"}, {whole.begin(), whole.begin() + static_cast<ptrdiff_t>(made)});
+    std::set<model::TrialPlan> plans;
+    for (const Trial& trial : trials) EXPECT_TRUE(plans.insert(model::PlanOf(trial)).second) << made;
+    EXPECT_EQ(Found(trials).size(), 1U) << made;
+  }
+}
+
+// Trials that are written down: a stall of 6 s brought a time-out of 60 s nearer.
+class LongTimeOut : public testing::Test {
+ protected:
+  LongTimeOut() {
+    Trial stall{.setup = Simulation::Setup(), .trigger = Simulation::Stall(6), .outcome = model::Outcome::kRecovered};
+    stall.rose = {{kSlowReport, Kind::kDetector, 1}};
+    stall.margins = {{.fault = {kTimeout, Kind::kDetector, 1}, .fires_after_ns = 60 * kSecond}};
+    trials_.push_back(stall);
+  }
+
+  // Makes the trials without a trigger; from the factor `fails_from` on they show what the stall showed.
+  Wanted NextStall(int fails_from) {
+    for (;;) {
+      const Subject subject{.setup = Simulation::Setup(), .conditions = conditions_};
+      Wanted next = MissingUnderConditions(SimulatedCatalogue(), subject, Family(subject.setup, trials_), {}).at(0);
+      if (next.plan.role != TrialRole::kCapacity) return next;
+      Trial probe{
+          .setup = next.plan.setup, .trigger = {}, .outcome = model::Outcome::kRecovered, .role = next.plan.role};
+      probe.borne = {.load = 100};
+      if (probe.setup.condition.clock_factor >= fails_from) probe.failures = trials_.front().rose;
+      trials_.push_back(probe);
+    }
+  }
+
+ private:
+  std::vector<std::string> conditions_ = {"clocks"};
+  std::vector<Trial> trials_;
+};
+
+TEST_F(LongTimeOut, GetsTheFastestClocksAtWhichTheSoakStaysHealthy) {
+  const Wanted stall = NextStall(30);
+  EXPECT_EQ(stall.plan.setup.condition.clock_factor, 10);
+  EXPECT_EQ(stall.plan.trigger.length_ns, 96 * kSecond / 10);
+}
+
+TEST_F(LongTimeOut, IsWaitedForLastWhereClocksCannotRunFaster) {
+  const Wanted stall = NextStall(3);
+  EXPECT_TRUE(stall.plan.setup.condition.IsNone());
+  EXPECT_EQ(std::pair(stall.plan.trigger.length_ns, stall.stage), std::pair(96 * kSecond, Stage::kLongWait));
+}
+
+TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
+  Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
+  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
+  stall.margins = {{.fault = {}, .fires_after_ns = 5 * kSecond}};
+  EXPECT_THAT(ShorterLengths(stall, false), IsEmpty());
+  stall.margins.push_back({.fault = {}, .fires_after_ns = 1800 * kMillisecond});
+  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(3 * kSecond));
+  EXPECT_THAT(LengthsFor(stall.margins), ElementsAre(8 * kSecond, 3 * kSecond));
+}
+
+TEST(Agenda, AShortBudgetGetsAShorterStallRatherThanNone) {
+  const std::vector<config::SoakEvent> events = {
+      {.name = "pause", .run = {}, .pause = "server", .kill = {}, .restart = {}}};
+  for (const auto& [left_s, length_ns] : {std::pair(60, kStallNs[0]), {8, kStallNs[1]}, {2, kStallNs[2]}}) {
+    Agenda agenda({{Simulation::Setup(), events}}, {}, {});
+    ASSERT_TRUE(agenda.Take(nullptr));
+    agenda.Surveyed(Simulation::Setup(), {}, {});
+    EXPECT_EQ(agenda.Take(nullptr, left_s * kSecond).value_or(Task()).plan.trigger.length_ns, length_ns);
+  }
+}
+
+}  // namespace
+}  // namespace csnake::soak
