@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "campaign/put_to_test.h"
 #include "campaign/soak_story.h"
 #include "fca/calibration.h"
 #include "fca/edges.h"
@@ -120,8 +121,11 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   analysis->trials = trials->size();
-  AddSoaks(analysis->catalogue, soak::Conclude(analysis->catalogue, *trials), *trials, analysis->findings);
+  const auto sweeps = store::ReadSweeps(campaign);
+  if (!sweeps) return std::unexpected(sweeps.error());
+  AddSoaks(analysis->catalogue, soak::Conclude(analysis->catalogue, *trials), *trials, analysis->findings, *sweeps);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
+  AddUnreached(*sweeps, analysis->findings);
   return analysis;
 }
 

@@ -16,19 +16,23 @@ using model::Code;
 using model::Fail;
 using model::Result;
 
-// Of what may feed itself, the best finding first: its slow loops, which trigger most, then the errors.
+// Of what may feed itself, the best finding first: the loop of each, which triggers most, then their further loops, then the errors.
 std::vector<model::Fault> FaultsOfFindings(const model::Findings& findings) {
-  std::vector<model::Fault> loops, errors;
+  std::vector<model::Fault> loops, further, errors;
   const auto add = [](const std::vector<model::Fault>& some, std::vector<model::Fault>& all) {
     for (const model::Fault& fault : some)
       if (std::ranges::find(all, fault) == all.end()) all.push_back(fault);
   };
   for (const model::Cluster& cluster : findings.clusters) {
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-    if (first.verdict != model::Verdict::kPlausible && first.verdict != model::Verdict::kConfirmed) continue;
-    add(cluster.loops, loops);
+    if (first.verdict == model::Verdict::kDamped || first.verdict == model::Verdict::kExpected) continue;
+    std::vector<model::Fault> own = model::FaultsOf(findings, first);
+    std::erase_if(own, [&](const model::Fault& fault) { return std::ranges::count(cluster.loops, fault) == 0; });
+    add(own, loops);
+    add(cluster.loops, further);
     add(model::FaultsOf(findings, first), errors);
   }
+  add(further, loops);
   add(errors, loops);
   return loops;
 }
@@ -82,6 +86,8 @@ void AimAt(const model::Findings& findings, size_t finding, soak::SweepOptions& 
     for (const model::Fault& fault : faults) sweep.only->insert(fault.site);
   if (!cluster.confirmation) return;
   const model::Trigger& trigger = findings.confirmations[*cluster.confirmation].trigger;
+  if (const auto& slowed = findings.confirmations[*cluster.confirmation].setup.condition.slowed)
+    sweep.only->insert(slowed->site);
   if (trigger.fault)
     sweep.only->insert(trigger.fault->site);
   else

@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "campaign/earlier_outages.h"
+#include "campaign/put_to_test.h"
 #include "campaign/tuning.h"
 #include "model/ids.h"
 #include "stitcher/clarity.h"
@@ -31,6 +32,8 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
                              const model::Confirmation& outage) {
   if (outage.prevented_by.empty()) return std::nullopt;
   const Fault& lead = outage.prevented_by.front().fault;
+  std::vector<Fault> persists = outage.persists;  // A slowed loop is saturated, so it need not show more work.
+  if (outage.setup.condition.slowed) persists.insert(persists.begin(), *outage.setup.condition.slowed);
   std::optional<Place> best;
   std::pair<ptrdiff_t, stitcher::Clarity> least;
   for (size_t c = 0; c < findings.clusters.size(); ++c) {
@@ -43,10 +46,10 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];
       if (!PassesThrough(findings, cycle, lead)) continue;
       const auto work =
-          std::ranges::find_first_of(outage.persists, MeasuredFaults(findings, cycle),
+          std::ranges::find_first_of(persists, MeasuredFaults(findings, cycle),
                                      [](const Fault& a, const Fault& b) { return a == b && !model::IsError(a.kind); });
-      if (work == outage.persists.end()) continue;
-      const std::pair cost(work - outage.persists.begin(), stitcher::ClarityOf(catalogue, findings.edges, cycle));
+      if (work == persists.end()) continue;
+      const std::pair cost(work - persists.begin(), stitcher::ClarityOf(catalogue, findings.edges, cycle));
       if (best && cost >= least) continue;
       best = Place{c, i};
       least = cost;
@@ -67,23 +70,6 @@ std::string FingerprintOf(const model::Confirmation& outage) {
   uint64_t hash = model::kHashSeed;
   for (const model::SiteId site : sites) hash = model::HashMix(hash, site.value);
   return model::ToHex(hash);
-}
-
-// Whether soaks had what the finding needs and came back each time: its delays were triggers, its
-// errors occurred, all recovered.
-bool Recovers(const model::Findings& findings, const model::Cycle& cycle, const std::vector<model::Trial>& trials) {
-  const auto faults = MeasuredFaults(findings, cycle);
-  bool seen = false;
-  for (const model::Trial& trial : trials) {
-    if (!trial.knocked_out.empty()) continue;
-    if (!trial.trigger.fault || std::ranges::find(faults, *trial.trigger.fault) == faults.end()) continue;
-    const bool all = std::ranges::all_of(faults, [&](const Fault& fault) {
-      return fault == *trial.trigger.fault || std::ranges::find(trial.rose, fault) != trial.rose.end();
-    });
-    if (trial.outcome != model::Outcome::kRecovered && trial.outcome != model::Outcome::kNotMade) return false;
-    seen |= all && trial.outcome == model::Outcome::kRecovered;
-  }
-  return seen;
 }
 
 // The tests have shown which of the extra work comes back as the error. An earlier outage has only its timeline, whose
@@ -118,11 +104,12 @@ int RankOf(const model::Findings& findings, const model::Cluster& cluster) {
 }  // namespace
 
 void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, const std::vector<model::Trial>& trials,
-              model::Findings& findings) {
+              model::Findings& findings, std::span<const store::Sweep> sweeps) {
   findings.confirmations = std::move(conclusions.confirmed);
   findings.damage = std::move(conclusions.damage);
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
+    const Verdict verdict = outage.IsConditional() ? Verdict::kConditional : Verdict::kConfirmed;
     if (const auto place = (outage.earlier ? EarlierCycleOf : CycleOf)(catalogue, findings, outage)) {
       LeadWith(MeasuredFaults(findings, findings.cycles[findings.clusters[place->cluster].cycles[place->cycle]]),
                findings.confirmations[i]);
@@ -132,26 +119,31 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
         if (place->cycle == 0 && findings.confirmations[*told.confirmation].setup == outage.setup) continue;
         findings.clusters.push_back(
             {.id = told.id, .cycles = {told.cycles[place->cycle]}, .confirmation = i, .loops = told.loops});
-        findings.cycles[findings.clusters.back().cycles[0]].verdict = Verdict::kConfirmed;
+        // A cycle has one verdict, and confirmed outages come first.
+        size_t& cycle = findings.clusters.back().cycles[0];
+        if (verdict == Verdict::kConditional && findings.cycles[cycle].verdict == Verdict::kConfirmed) {
+          findings.cycles.push_back(findings.cycles[cycle]);
+          cycle = findings.cycles.size() - 1;
+        }
+        findings.cycles[cycle].verdict = verdict;
         continue;
       }
       model::Cluster& cluster = findings.clusters[place->cluster];
       std::swap(cluster.cycles[0], cluster.cycles[place->cycle]);
       cluster.confirmation = i;
-      findings.cycles[cluster.cycles[0]].verdict = Verdict::kConfirmed;
+      findings.cycles[cluster.cycles[0]].verdict = verdict;
       continue;
     }
     const std::string fingerprint = FingerprintOf(outage);
     findings.clusters.push_back(
         {.id = "c-" + fingerprint.substr(0, 12), .cycles = {findings.cycles.size()}, .confirmation = i});
-    findings.cycles.push_back({.fingerprint = fingerprint, .verdict = Verdict::kConfirmed});
+    findings.cycles.push_back({.fingerprint = fingerprint, .verdict = verdict});
   }
-  for (const model::Cluster& cluster : findings.clusters)
-    if (model::Cycle& first = findings.cycles[cluster.cycles.front()];
-        first.verdict == Verdict::kPlausible && Recovers(findings, first, trials))
-      first.verdict = Verdict::kRecovers;
-  std::ranges::stable_sort(findings.clusters, {},
-                           [&](const model::Cluster& cluster) { return RankOf(findings, cluster); });
+  AddRecoveries(trials, sweeps, findings);
+  std::ranges::stable_sort(findings.clusters, {}, [&](const model::Cluster& cluster) {
+    const bool conditional = cluster.confirmation && findings.confirmations[*cluster.confirmation].IsConditional();
+    return std::pair(RankOf(findings, cluster), conditional ? *cluster.confirmation : 0);
+  });
 }
 
 std::set<model::SiteId> SuspectsOf(const model::Findings& findings) {

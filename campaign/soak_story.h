@@ -7,17 +7,19 @@
 #pragma once
 
 #include <set>
+#include <span>
 #include <vector>
 
 #include "model/cycle.h"
 #include "model/soak.h"
 #include "soak/conclusions.h"
+#include "store/sweeps.h"
 
 namespace csnake::campaign {
 
 // Call it once, on findings as the stitcher returned them.
 void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, const std::vector<model::Trial>& trials,
-              model::Findings& findings);
+              model::Findings& findings, std::span<const store::Sweep> sweeps = {});
 
 // The errors and loops that stand out in outages which no cycle explains: experiments with them may find that cycle.
 std::set<model::SiteId> SuspectsOf(const model::Findings& findings);

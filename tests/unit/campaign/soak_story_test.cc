@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "campaign/put_to_test.h"
+
 namespace csnake::campaign {
 namespace {
 
@@ -209,6 +211,39 @@ TEST(SoakStoryTest, ATrialWithoutItsErrorsSaysNothingAboutAFinding) {
   model::Findings findings = TwoFindings();
   AddSoaks({}, {}, {TrialOf(kApply, Outcome::kRecovered, {})}, findings);
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
+}
+
+TEST(SoakStoryTest, WhereCostsAreAddedOnlyATrialWithOneLetsAFindingRecover) {
+  const std::vector<store::Sweep> sweeps = {{.setup = kSetup, .left_conditional = 5}};
+  const auto verdict = [&](const std::vector<model::Trial>& trials) {
+    model::Findings findings = TwoFindings();
+    campaign::AddSoaks({}, {}, trials, findings, sweeps);
+    return std::pair(VerdictOf(findings, "slow"), findings.clusters.back().survived.size());
+  };
+  model::Trial plain = TrialOf(kApply, Outcome::kRecovered, {kTimeout}), costly = plain;
+  costly.setup.condition = {.slowed = kApply, .cost_ns = 1000};
+  model::Trial stayed = costly;
+  stayed.outcome = Outcome::kStayed;
+  EXPECT_EQ(verdict({plain}), std::pair(Verdict::kPlausible, size_t{0}));
+  EXPECT_EQ(verdict({plain, costly}), std::pair(Verdict::kRecovers, size_t{1}));
+  EXPECT_EQ(verdict({plain, costly, stayed}), std::pair(Verdict::kPlausible, size_t{0}));
+}
+
+TEST(SoakStoryTest, AFindingNamesTheFaultsThatNoSoakReaches) {
+  model::Findings findings = TwoFindings();
+  AddUnreached(std::vector<store::Sweep>{{.setup = kSetup, .reached = {kApply.site}}}, findings);
+  EXPECT_EQ(findings.clusters.at(1).unreached, std::vector{kTimeout});
+}
+
+TEST(SoakStoryTest, AnOutageUnderACostIsConditionalBesideTheSameCycleConfirmedInAnotherSoak) {
+  model::Findings findings = TwoFindings();
+  model::Confirmation costly = Explained(kTimeout, {kTimeout});
+  costly.setup = {"ordinary", {}, {.slowed = kApply, .cost_ns = 1000}};
+  AddSoaks({}, {Explained(kTimeout, {kTimeout, kApply}), costly}, {}, findings);
+  ASSERT_EQ(findings.clusters.size(), 3U);
+  EXPECT_EQ(findings.clusters[1].id, "slow");
+  EXPECT_EQ(findings.cycles[findings.clusters[0].cycles[0]].verdict, Verdict::kConfirmed);
+  EXPECT_EQ(findings.cycles[findings.clusters[1].cycles[0]].verdict, Verdict::kConditional);
 }
 
 TEST(SoakStory, OneStoryInOneSoakIsListedOnce) {

@@ -1,0 +1,121 @@
+#include "campaign/put_to_test.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "campaign/earlier_outages.h"
+
+namespace csnake::campaign {
+namespace {
+
+using model::Fault;
+using model::Outcome;
+using model::Survived;
+using model::Trial;
+using model::TrialRole;
+
+bool Counts(const Trial& trial) {
+  return trial.role != TrialRole::kCapacity && trial.knocked_out.empty() && !trial.trigger.IsNothing() &&
+         trial.outcome != Outcome::kNotMade;
+}
+
+bool HadErrors(const Trial& trial, const std::vector<Fault>& faults) {
+  return std::ranges::all_of(faults, [&](const Fault& fault) {
+    return !model::IsError(fault.kind) || fault == trial.trigger.fault || std::ranges::count(trial.rose, fault) > 0;
+  });
+}
+
+// A sweep is watched briefly, so a fresh system with the whole watch has the last word.
+bool CameBack(const Trial& trial, std::span<const Trial> trials) {
+  return trial.outcome == Outcome::kRecovered ||
+         (trial.role == TrialRole::kSweep && std::ranges::any_of(trials, [&](const Trial& other) {
+            return other.role == TrialRole::kConfirm && other.outcome == Outcome::kRecovered &&
+                   other.setup == trial.setup && other.trigger.fault == trial.trigger.fault &&
+                   other.trigger.event == trial.trigger.event;
+          }));
+}
+
+std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const store::Sweep> sweeps) {
+  std::vector<Fault> unreached;
+  if (std::ranges::all_of(sweeps, [](const store::Sweep& sweep) { return sweep.reached.empty(); })) return unreached;
+  std::ranges::copy_if(faults, std::back_inserter(unreached), [&](const Fault& fault) {
+    return std::ranges::none_of(
+        sweeps, [&](const store::Sweep& sweep) { return std::ranges::binary_search(sweep.reached, fault.site); });
+  });
+  return unreached;
+}
+
+// The hardest trial of each soak among those that `is_meant`. Empty when one of them did not come back.
+template <typename Test>
+std::vector<Survived> Hardest(std::span<const Trial> trials, const std::vector<Fault>& faults, const Test& is_meant) {
+  std::map<model::SoakSetup, Survived> hardest;
+  const auto hardness = [](const Survived& one) {
+    return std::tuple(one.errors_occurred, one.setup.condition.cost_ns,
+                      one.trigger.length_ns * one.setup.condition.clock_factor);
+  };
+  for (const Trial& trial : trials) {
+    if (!Counts(trial) || !is_meant(trial)) continue;
+    if (!CameBack(trial, trials)) return {};
+    const Survived one{trial.setup, trial.trigger, HadErrors(trial, faults)};
+    Survived& best = hardest.try_emplace(AsConfigured(trial.setup), one).first->second;
+    if (hardness(one) > hardness(best)) best = one;
+  }
+  std::vector<Survived> survived;
+  survived.reserve(hardest.size());
+  for (auto& [setup, one] : hardest) survived.push_back(std::move(one));
+  return survived;
+}
+
+std::vector<Survived> WithCost(std::span<const Trial> trials, const std::vector<Fault>& faults) {
+  std::vector<Survived> all;
+  for (const Fault& loop : faults) {
+    if (model::IsError(loop.kind)) continue;
+    const auto some = Hardest(trials, faults, [&](const Trial& trial) { return trial.setup.condition.slowed == loop; });
+    if (some.empty()) return {};
+    all.insert(all.end(), some.begin(), some.end());
+  }
+  return all;
+}
+
+// Its faults were triggers, and all its other faults rose.
+std::vector<Survived> WithoutCost(std::span<const Trial> trials, const std::vector<Fault>& faults) {
+  const auto is_its = [&](const Trial& trial) {
+    return trial.setup.condition.IsNone() && trial.trigger.fault &&
+           std::ranges::count(faults, *trial.trigger.fault) > 0;
+  };
+  const bool met = std::ranges::any_of(trials, [&](const Trial& trial) {
+    return Counts(trial) && is_its(trial) && std::ranges::all_of(faults, [&](const Fault& fault) {
+             return fault == trial.trigger.fault || std::ranges::count(trial.rose, fault) > 0;
+           });
+  });
+  return met ? Hardest(trials, faults, is_its) : std::vector<Survived>();
+}
+
+}  // namespace
+
+void AddRecoveries(std::span<const Trial> trials, std::span<const store::Sweep> sweeps, model::Findings& findings) {
+  const bool adds_costs =
+      std::ranges::any_of(sweeps, [](const store::Sweep& sweep) { return sweep.left_conditional.value_or(0) > 0; }) ||
+      std::ranges::any_of(trials, [](const Trial& trial) { return trial.setup.condition.slowed.has_value(); });
+  for (model::Cluster& cluster : findings.clusters) {
+    model::Cycle& first = findings.cycles[cluster.cycles.front()];
+    const std::vector<Fault> faults = MeasuredFaults(findings, first);
+    if (first.verdict != model::Verdict::kPlausible || !Unreached(faults, sweeps).empty()) continue;
+    const bool has_loop = !std::ranges::all_of(faults, model::IsError, &Fault::kind);
+    cluster.survived = adds_costs && has_loop ? WithCost(trials, faults) : WithoutCost(trials, faults);
+    if (!cluster.survived.empty()) first.verdict = model::Verdict::kRecovers;
+  }
+}
+
+void AddUnreached(std::span<const store::Sweep> sweeps, model::Findings& findings) {
+  for (model::Cluster& cluster : findings.clusters)
+    if (const model::Cycle& first = findings.cycles[cluster.cycles.front()];
+        first.verdict == model::Verdict::kPlausible)
+      cluster.unreached = Unreached(MeasuredFaults(findings, first), sweeps);
+}
+
+}  // namespace csnake::campaign

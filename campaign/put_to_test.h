@@ -1,0 +1,24 @@
+// campaign/put_to_test.h — what became of the stitched findings that have no outage.
+//
+//   findings + trials + sweeps => "recovers", with what was tried; or the code that no soak reaches
+//
+// Pure.
+#pragma once
+
+#include <span>
+
+#include "model/cycle.h"
+#include "model/soak.h"
+#include "store/sweeps.h"
+
+namespace csnake::campaign {
+
+// A plausible finding recovers when each of its loops has had a cost and a trigger, and the system came back each time.
+// Where no sweep adds costs, trials without one decide if they had all of its errors.
+void AddRecoveries(std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps,
+                   model::Findings& findings);
+
+// Call it on the findings as they are shown, after they are joined.
+void AddUnreached(std::span<const store::Sweep> sweeps, model::Findings& findings);
+
+}  // namespace csnake::campaign
