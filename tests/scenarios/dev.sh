@@ -2,7 +2,7 @@
 # ./dev with stand-ins for apt, CMake and csnake that only note their calls: what the demo installs, builds and says.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/blockstore,build/release/{bin,lib}}}
+mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/logbroker,build/release/{bin,lib}}}
 cd "$work/tree"
 cp "$here/../../dev" "$here/../../CMakePresets.json" .
 touch -d yesterday CMakePresets.json explorer/api/openapi.yaml
@@ -30,7 +30,7 @@ stand_in lint/run </dev/null
 stand_in build/release/bin/csnake <<'END'
 case $3 in
   run) echo "a page of statistics"; exit "${RUN_EXIT:-0}";;
-  cycles) [[ -n ${NO_FINDING:-} ]] || printf '%s  confirmed  a story\n' c-0123456789ab c-ba9876543210;;
+  cycles) [[ -n ${NO_FINDING:-} ]] || printf '%s  conditional  a story\n' c-0123456789ab c-ba9876543210;;
   show) echo "finding $4";;
 esac
 END
@@ -40,8 +40,8 @@ called 'apt-get .* install .*clang-19 .*libgtest-dev'
 not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^npm|^csnake .* score'
 called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
 called 'cmake --build build/release .*--target csnake csnake-cc'
-called 'cmake --build targets/blockstore/build .*--target blockstore_test soak$'
-called '^csnake .* soak .*--until-confirmed'
+called 'cmake --build targets/logbroker/build .*--target logbroker_test soak$'
+called '^csnake .* soak --soak ordinary --until-found'
 not_called '^csnake .* --(fault|file|function|tests)'  # The demo is not told where the failure is.
 [[ $(grep -c '^finding ' said) == 1 && $(<said) != *statistics* ]] || die "not one finding alone: $(<said)"
 [[ $(tail -n 2 said) == *"repro c-0123456789ab"*$'\n'*" init "* ]] || die "not the next two commands: $(<said)"
