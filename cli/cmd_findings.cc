@@ -13,11 +13,13 @@
 #include "cli/known.h"
 #include "model/cycle.h"
 #include "report/account.h"
+#include "report/condition.h"
 #include "report/fold.h"
 #include "report/json.h"
 #include "report/log_text.h"
 #include "report/outage.h"
 #include "report/story.h"
+#include "report/tested.h"
 #include "report/verdict.h"
 #include "score/score.h"
 #include "stitcher/ask.h"
@@ -49,36 +51,55 @@ std::string Summary(const campaign::Analysis& analysis) {
 }
 
 // One line, and what soak trials showed.
-std::string Line(const campaign::Analysis& analysis, const model::Cluster& cluster, bool verbose) {
+std::string Line(const campaign::Analysis& analysis, const model::Cluster& cluster, size_t indent, bool verbose) {
   const model::Cycle& first = analysis.findings.cycles[cluster.cycles.front()];
+  const std::string head = fmt::format("{}  {}  ", cluster.id, StatusOf(first));
   const std::string ways =
       verbose && cluster.cycles.size() > 1 ? fmt::format("  (+{} other cycles)", cluster.cycles.size() - 1) : "";
   if (cluster.confirmation) {
     const model::Confirmation& outage = analysis.findings.confirmations[*cluster.confirmation];
     const report::Account account = report::AccountOf(analysis.catalogue, outage);
-    return fmt::format("{}  {:<9}  {}{}\n{:<27}In {}: {}\n", cluster.id, StatusOf(first), account.title, ways, "",
+    const std::string under = account.condition.empty() ? "" : account.condition + "\n" + std::string(indent, ' ');
+    return fmt::format("{:<{}}{}{}{}\n{:<{}}In {}: {}\n", head, indent, under, account.title, ways, "", indent,
                        report::OneLine(report::NameOf(outage.setup)), account.Paragraph());
   }
-  std::string text = fmt::format("{}  {:<9}  {}{}\n", cluster.id, StatusOf(first),
-                                 report::Arrows(analysis.catalogue, analysis.findings, first), ways);
+  std::string text =
+      fmt::format("{:<{}}{}{}\n", head, indent, report::Arrows(analysis.catalogue, analysis.findings, first), ways);
   const auto ran_once = [&](size_t index) {
     const model::Edge& edge = analysis.findings.edges[index];
     return !model::IsStructural(edge.type) && edge.injected_runs == 1;
   };
   if (first.verdict == model::Verdict::kPlausible && std::ranges::any_of(first.edges, ran_once))
-    text += fmt::format("{:<27}an edge rests on a single run so far; `csnake run` repeats it\n", "");
+    text += fmt::format("{:<{}}an edge rests on a single run so far; `csnake run` repeats it\n", "", indent);
+  if (!report::AwaitsTest(analysis.findings, cluster))
+    for (const std::string& test : report::TestsOf(analysis.catalogue, analysis.findings, cluster))
+      text += fmt::format("{:<{}}{}\n", "", indent, test);
   return text;
 }
 
 std::string Listing(const campaign::Analysis& analysis, bool verbose) {
+  const size_t indent = CountByStatus(analysis.findings).at("conditional") > 0 ? 29 : 27;  // The id and the verdict.
   std::string text;
   for (const model::Cluster& cluster : analysis.findings.clusters) {
-    text += Line(analysis, cluster, verbose);
+    text += Line(analysis, cluster, indent, verbose);
     if (cluster.confirmation) continue;
     if (const std::string others = report::OtherLoops(analysis.catalogue, analysis.findings, cluster); !others.empty())
-      text += fmt::format("{:<27}also when one of these is slow: {}\n", "", others);
+      text += fmt::format("{:<{}}also when one of these is slow: {}\n", "", indent, others);
   }
   return text;
+}
+
+std::string Legend(const model::Findings& findings) {
+  const auto waiting = static_cast<size_t>(std::ranges::count_if(findings.clusters, [&](const model::Cluster& cluster) {
+    return model::IsReported(findings.cycles[cluster.cycles.front()]) && report::AwaitsTest(findings, cluster);
+  }));
+  return fmt::format(
+      "\nConfirmed: soak trials reproduced this metastable failure. {}Plausible: tests showed each edge of a cycle "
+      "that "
+      "leads back to its first fault. {}More: csnake show ID\n",
+      CountByStatus(findings).at("conditional") > 0 ? "Conditional: they did so under the condition that it names. "
+                                                    : "",
+      waiting > 0 ? fmt::format("No soak trial has put {} of these to the test. ", waiting) : "");
 }
 
 std::string EdgeList(const campaign::Analysis& analysis) {
@@ -185,7 +206,7 @@ class CyclesCommand final : public Command {
   void AddFlags(CLI::App& app) override {
     AddAnalysisFlags(app, options_);
     app.add_option("--status", statuses_, "Only findings with this verdict; repeatable")
-        ->check(CLI::IsMember({"confirmed", "plausible", "doubtful", "damped", "recovers"}));
+        ->check(CLI::IsMember(std::vector<std::string>(kStatuses.begin(), kStatuses.end())));
     app.add_option("--new-since", baseline_, "Only findings that are not in this baseline file")
         ->check(CLI::ExistingFile);
   }
@@ -198,11 +219,7 @@ class CyclesCommand final : public Command {
       else if (analysis.findings.clusters.empty())
         Print((analysis.findings.cycles.empty() ? "No cycle found. " : "No finding matches. In all: ") + summary);
       else
-        PrintFolded(
-            Listing(analysis, globals.verbosity > 0) +
-            "\nConfirmed: soak trials reproduced this metastable failure. Plausible: tests showed each edge of a "
-            "cycle that leads back to its first fault. More: csnake show ID\n" +
-            summary);
+        PrintFolded(Listing(analysis, globals.verbosity > 0) + Legend(analysis.findings) + summary);
       return kPass;
     });
   }
@@ -261,7 +278,7 @@ class ShowCommand final : public Command {
  private:
   std::string Text(const config::Config& config, const campaign::Analysis& analysis, const model::Cycle& cycle) const {
     const model::Confirmation* outage = report::ConfirmationOf(analysis.findings, cycle);
-    std::string text = outage ? Outage(config, analysis, cycle, *outage) : "";
+    std::string text = outage ? Outage(config, analysis, cycle, *outage) + Namesakes(config, analysis, *outage) : "";
     if (outage && !evidence_) return text + fmt::format("  More: csnake show {} --evidence\n", fingerprint_);
     if (cycle.edges.empty()) return text;
     text += (outage ? "\n" : "") + report::Show(analysis.catalogue, analysis.findings, cycle, config.root, lines_);
@@ -270,13 +287,33 @@ class ShowCommand final : public Command {
 
   std::string Outage(const config::Config& config, const campaign::Analysis& analysis, const model::Cycle& cycle,
                      const model::Confirmation& outage) const {
-    report::Telling telling{.heading = report::HeadingOf(analysis.findings, cycle) + ", confirmed: ",
-                            .whole = evidence_};
+    report::Telling telling{
+        .heading = fmt::format("{}, {}: ", report::HeadingOf(analysis.findings, cycle), report::VerdictNameOf(outage)),
+        .whole = evidence_};
     if (!outage.prevented_by.empty() && lines_ > 0)
       if (const model::Site* site = analysis.catalogue.Find(outage.prevented_by.front().fault.site))
         telling.source = report::SourceLines(config.root, *site, lines_);
     if (!cycle.edges.empty()) telling.from_tests = report::Arrows(analysis.catalogue, analysis.findings, cycle);
     return report::Tell(analysis.catalogue, outage, TerminalWidth(), telling);
+  }
+
+  // Outages in other soaks or under other conditions share the id of their line to repair, so no id leads to them.
+  std::string Namesakes(const config::Config& config, const campaign::Analysis& analysis,
+                        const model::Confirmation& shown) const {
+    const model::Findings& findings = analysis.findings;
+    const auto index = static_cast<size_t>(&shown - findings.confirmations.data());
+    const std::string& id =
+        std::ranges::find(findings.clusters, std::optional(index), &model::Cluster::confirmation)->id;
+    std::string text;
+    for (const model::Cluster& cluster : findings.clusters) {
+      if (cluster.id != id || !cluster.confirmation || cluster.confirmation == index) continue;
+      const model::Confirmation& other = findings.confirmations[*cluster.confirmation];
+      text += evidence_ ? "\n" + Outage(config, analysis, findings.cycles[cluster.cycles.front()], other)
+                        : fmt::format("  Also {} in {}: {}\n", report::VerdictNameOf(other),
+                                      report::OneLine(report::NameOf(other.setup)),
+                                      report::AccountOf(analysis.catalogue, other).headline);
+    }
+    return text;
   }
 
   campaign::AnalysisOptions options_;

@@ -98,9 +98,12 @@ class RunCommand final : public Command {
     if (outlook.possible > 0) text += Describe(outlook) + "\n";
     if (!runs.unfired.empty()) text += fmt::format("in {} experiments the fault was never made\n", runs.unfired.size());
     const size_t clusters = analysis.findings.clusters.size(), reported = analysis.findings.ReportedClusters();
-    const std::string found = clusters == 0 ? "no cycle found"
-                                            : fmt::format("{} finding{}, {} set apart; see csnake cycles", reported,
-                                                          reported == 1 ? "" : "s", clusters - reported);
+    const size_t conditional = CountByStatus(analysis.findings).at("conditional");
+    const std::string found =
+        clusters == 0
+            ? "no cycle found"
+            : fmt::format("{} finding{}{}, {} set apart; see csnake cycles", reported, reported == 1 ? "" : "s",
+                          conditional > 0 ? fmt::format(" ({} conditional)", conditional) : "", clusters - reported);
     if (report.interrupted) return text + "interrupted: " + found + "; csnake run goes on where it was\n";
     return text + (report.tests.complete ? "done: " + found + "\n"
                                          : "the budget is spent: " + found + "; csnake run goes on where it was\n");

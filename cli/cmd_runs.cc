@@ -6,6 +6,7 @@
 #include <regex>
 
 #include "cli/command.h"
+#include "report/condition.h"
 #include "report/json_parts.h"
 #include "report/story.h"
 #include "report/trials.h"
@@ -99,7 +100,9 @@ class RunsCommand final : public Command {
     auto trials = campaign.ReadTrials();
     if (!trials) return std::unexpected(trials.error());
     std::erase_if(*trials, [&](const model::Trial& trial) {
-      return !std::regex_search(trial.setup.name, pattern_) || (failed_ && trial.outcome == model::Outcome::kRecovered);
+      const bool well = trial.role == model::TrialRole::kCapacity ? trial.outcome != model::Outcome::kNotMade
+                                                                  : trial.outcome == model::Outcome::kRecovered;
+      return !std::regex_search(trial.setup.name, pattern_) || (failed_ && well);
     });
     if (globals.json()) {
       for (const model::Trial& trial : *trials) Print(ToJson(*catalogue, trial));
@@ -137,13 +140,14 @@ class RunsCommand final : public Command {
   }
 
   static std::string ToJson(const model::Catalogue& catalogue, const model::Trial& trial) {
-    nlohmann::ordered_json json = {{"soak", trial.setup.name},
-                                   {"settings", trial.setup.settings},
-                                   {"outcome", model::ToName(trial.outcome)},
-                                   {"trigger_ms", trial.trigger.length_ns / 1'000'000},
-                                   {"recovery_ms", trial.recovery_ns / 1'000'000},
-                                   {"fresh", trial.fresh},
-                                   {"repeat", trial.repeat}};
+    nlohmann::ordered_json json = {
+        {"soak", trial.setup.name},
+        {"settings", trial.setup.settings},
+        {"outcome", model::ToName(trial.outcome)},
+        {"trigger_ms", report::OnSystemClocks(trial.setup, trial.trigger.length_ns) / 1'000'000},
+        {"recovery_ms", report::OnSystemClocks(trial.setup, trial.recovery_ns) / 1'000'000},
+        {"fresh", trial.fresh},
+        {"repeat", trial.repeat}};
     if (trial.trigger.fault)
       json["fault"] = {{"site", model::ToHex(trial.trigger.fault->site.value)},
                        {"story", report::Describe(catalogue, *trial.trigger.fault)}};

@@ -101,8 +101,9 @@ class StatusCommand final : public Command {
                    {"trials", analysis.trials},
                    {"findings", status.findings}});
     std::string findings;
-    for (const auto& [verdict, count] : status.findings)
-      findings += fmt::format("{}{} {}", findings.empty() ? "" : ", ", count, verdict);
+    for (const char* verdict : kStatuses)
+      if (const auto count = status.findings.find(verdict); count != status.findings.end())
+        findings += fmt::format("{}{} {}", findings.empty() ? "" : ", ", count->second, verdict);
     return fmt::format("{:<12} {} take part, {} are left out\n", "tests", status.tests, status.left_out) +
            fmt::format("{:<12} {} made, of {} possible; {} runs with a fault, {} in all\n", "experiments",
                        analysis.experiments, status.possible, analysis.runs,

@@ -4,99 +4,154 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
+#include <vector>
 
+#include "report/condition.h"
 #include "report/json_parts.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
+#include "report/verdict.h"
 
 namespace csnake::cli {
 namespace {
 
 constexpr size_t kListed = 10;
 
-std::string Slowest(std::vector<model::Trial> trials, const report::NameOfFault& name) {
+bool IsCapacity(const model::Trial& trial) { return trial.role == model::TrialRole::kCapacity; }
+bool IsAsConfigured(const model::Trial& trial) { return trial.setup.condition.IsNone(); }
+
+// "300 ms of delay in kv::Log::Apply (src/apply.cc:120) (soak writers)".
+std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup& setup, const model::Trigger& trigger) {
+  const auto name = [&](const model::Fault& fault) { return report::Describe(catalogue, fault); };
+  return fmt::format("{} ({})", report::NameOf(report::OnSystemClocks(setup, trigger), name),
+                     report::NameOf(catalogue, setup));
+}
+
+std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial> trials) {
   std::erase_if(trials, [](const model::Trial& trial) {
     return trial.outcome != model::Outcome::kRecovered || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
-           !trial.knocked_out.empty();
+           !trial.knocked_out.empty() || IsCapacity(trial);
   });
-  std::ranges::sort(trials, std::greater(), &model::Trial::recovery_ns);
+  const auto recovery_ns = [](const model::Trial& trial) {
+    return report::OnSystemClocks(trial.setup, trial.recovery_ns);
+  };
+  std::ranges::sort(trials, std::greater(), recovery_ns);
   std::string text = trials.empty() ? "" : "slowest recoveries:\n";
   for (const model::Trial& trial : std::span(trials).first(std::min(kListed, trials.size())))
-    text += fmt::format("  {:>6}  after {} ({})\n", report::FormatSpan(trial.recovery_ns),
-                        report::NameOf(trial.trigger, name), report::NameOf(trial.setup));
+    text += fmt::format("  {:>6}  after {}\n", report::FormatSpan(recovery_ns(trial)),
+                        TriggerIn(catalogue, trial.setup, trial.trigger));
   return text;
 }
 
-std::string Damage(std::span<const model::Damage> all, const report::NameOfFault& name) {
+std::string Damage(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
   std::string text = all.empty() ? "" : "does not come back (damage, not a metastable failure):\n";
   for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
-    text += fmt::format("  after {} ({}), {} of {}: {}\n", report::NameOf(damage.trigger, name),
-                        report::NameOf(damage.setup), damage.with, damage.with_of, damage.why);
+    text += fmt::format("  after {}, {} of {}: {}\n", TriggerIn(catalogue, damage.setup, damage.trigger), damage.with,
+                        damage.with_of, damage.why);
     if (!damage.prevented_by.empty())
-      text += "    does not happen without: " + name(damage.prevented_by.front().fault) + "\n";
+      text += "    does not happen without: " + report::Describe(catalogue, damage.prevented_by.front().fault) + "\n";
     if (!damage.persists.empty() && model::IsError(damage.persists.front().kind))
-      text += "    keeps occurring: " + name(damage.persists.front()) + "\n";
+      text += "    keeps occurring: " + report::Describe(catalogue, damage.persists.front()) + "\n";
   }
   return all.size() > kListed ? text + fmt::format("  and {} more\n", all.size() - kListed) : text;
 }
 
-std::string VerdictOf(const soak::Report& report) {
-  const soak::Conclusions& found = report.conclusions;
-  if (!found.confirmed.empty())
-    return fmt::format("{} outage{} confirmed.", found.confirmed.size(), found.confirmed.size() == 1 ? "" : "s");
-  if (!found.unconfirmed.empty())
-    return "No outage is confirmed yet, but the system stayed down: `csnake soak` goes on with it.";
-  const auto not_made = std::ranges::count(report.trials, model::Outcome::kNotMade, &model::Trial::outcome);
-  const auto made = std::ssize(report.trials) - not_made;
-  const auto recovered = std::ranges::count(report.trials, model::Outcome::kRecovered, &model::Trial::outcome);
-  if (made == 0) return "No trial was made.";
-  const size_t missing = static_cast<size_t>(not_made) + report.left;
+// Confirmed ones first, then conditional ones from the lowest share of the capacity on.
+std::vector<const model::Confirmation*> Ranked(const soak::Conclusions& found) {
+  std::vector<const model::Confirmation*> outages;
+  for (const model::Confirmation& outage : found.confirmed) outages.push_back(&outage);
+  std::ranges::stable_sort(outages, {}, [](const model::Confirmation* outage) {
+    const bool conditional = outage->IsConditional();
+    return std::pair(conditional, conditional && outage->vulnerability ? outage->vulnerability->Share() : 0.0);
+  });
+  return outages;
+}
+
+std::string VerdictWithoutOutage(const soak::Report& report) {
+  size_t made = 0, recovered = 0, missing = report.left + report.left_conditional;
+  for (const model::Trial& trial : report.trials) {
+    if (IsCapacity(trial)) continue;
+    ++(trial.outcome == model::Outcome::kNotMade ? missing : made);
+    recovered += trial.outcome == model::Outcome::kRecovered ? 1 : 0;
+  }
+  if (made == 0)
+    return std::ranges::any_of(report.trials, IsCapacity) ? "No trial with a trigger was made." : "No trial was made.";
   if (made == recovered && missing == 0) return "The system came back each time.";
   return fmt::format(
       "No outage is confirmed; the system came back in {} of {} trials{}.{}", recovered, made,
       missing == 0 ? "" : fmt::format(", and {} more {} not made", missing, missing == 1 ? "was" : "were"),
-      found.damage.empty() ? "" : " Some triggers damage it for good.");
+      report.conclusions.damage.empty() ? "" : " Some triggers damage it for good.");
+}
+
+std::string VerdictOf(const soak::Report& report) {
+  const soak::Conclusions& found = report.conclusions;
+  const auto conditional =
+      static_cast<size_t>(std::ranges::count_if(found.confirmed, &model::Confirmation::IsConditional));
+  const size_t confirmed = found.confirmed.size() - conditional;
+  const bool open = std::ranges::any_of(found.unconfirmed, IsAsConfigured);
+  if (confirmed > 0)
+    return fmt::format("{} confirmed{}.", report::Counted(confirmed, "outage"),
+                       conditional > 0 ? fmt::format(", and {} conditional", conditional) : "");
+  if (conditional > 0)
+    return fmt::format("{} found: the system stays down under a condition.{}",
+                       report::Counted(conditional, "conditional outage"),
+                       open ? " It also stayed down as configured: `csnake soak` goes on with that." : "");
+  if (found.unconfirmed.empty()) return VerdictWithoutOutage(report);
+  return fmt::format("No outage is confirmed yet, but the system stayed down{}: `csnake soak` goes on with it.",
+                     open ? "" : " under a condition");
 }
 
 }  // namespace
 
 std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, size_t width) {
-  const auto name = [&](const model::Fault& fault) { return report::Describe(catalogue, fault); };
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
-  for (const model::Confirmation& outage : report.conclusions.confirmed)
-    text += "\nconfirmed: " + report::Tell(catalogue, outage, width) + "\n";
+  for (const model::Confirmation* outage : Ranked(report.conclusions))
+    text += fmt::format("\n{}: {}\n", report::VerdictNameOf(*outage), report::Tell(catalogue, *outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
-    text += fmt::format("stayed down, not confirmed yet: after {} ({}): {}\n", report::NameOf(outage.trigger, name),
-                        report::NameOf(outage.setup), outage.note.substr(0, outage.note.find('\n')));
-  text += Damage(report.conclusions.damage, name) + Slowest(report.trials, name);
+    text +=
+        fmt::format("stayed down, not {} yet: after {}: {}\n", IsAsConfigured(outage) ? "confirmed" : "repeated",
+                    TriggerIn(catalogue, outage.setup, outage.trigger), outage.note.substr(0, outage.note.find('\n')));
+  text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   const double minutes = static_cast<double>(report.elapsed_ns) / 60e9;
   text += fmt::format(
-      "{} trials made now in {:.1f} minutes, {:.0f} a minute; {} stayed once and were refuted; {} left\n", report.made,
-      minutes, static_cast<double>(report.made) / std::max(minutes, 1.0 / 60), report.conclusions.refuted, report.left);
+      "{} trials made now in {:.1f} minutes, {:.0f} a minute; {} stayed once and were refuted; {} left{}\n",
+      report.made, minutes, static_cast<double>(report.made) / std::max(minutes, 1.0 / 60), report.conclusions.refuted,
+      report.left,
+      report.left_conditional > 0 ? fmt::format(", and {} under a condition", report.left_conditional) : "");
   return text + VerdictOf(report) + "\n";
 }
 
 std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& report) {
   using Json = nlohmann::ordered_json;
-  Json confirmed = Json::array();
-  for (const model::Confirmation& outage : report.conclusions.confirmed)
-    confirmed.push_back(report::SoakJson(catalogue, outage));
+  Json confirmed = Json::array(), conditional = Json::array();
+  for (const model::Confirmation* outage : Ranked(report.conclusions))
+    (outage->IsConditional() ? conditional : confirmed).push_back(report::SoakJson(catalogue, *outage));
   Json damage = Json::array();
-  for (const model::Damage& one : report.conclusions.damage)
+  for (const model::Damage& one : report.conclusions.damage) {
     damage.push_back({{"name", one.setup.name},
                       {"settings", one.setup.settings},
-                      {"trigger", report::TriggerJson(one.trigger)},
+                      {"trigger", report::TriggerJson(report::OnSystemClocks(one.setup, one.trigger))},
                       {"why", one.why}});
+    damage.back().update(report::ConditionFields(catalogue, one.setup.condition));
+  }
+  const auto unconfirmed = std::ranges::count_if(report.conclusions.unconfirmed, IsAsConfigured);
   const Json json = {{"verdict", VerdictOf(report)},
                      {"interrupted", report.interrupted},
-                     {"trials", {{"made", report.made}, {"stored", report.trials.size()}, {"left", report.left}}},
+                     {"trials",
+                      {{"made", report.made},
+                       {"stored", report.trials.size()},
+                       {"left", report.left},
+                       {"left_conditional", report.left_conditional}}},
                      {"refuted", report.conclusions.refuted},
-                     {"unconfirmed", report.conclusions.unconfirmed.size()},
+                     {"unconfirmed", unconfirmed},
+                     {"unconfirmed_conditional", std::ssize(report.conclusions.unconfirmed) - unconfirmed},
                      {"notes", report.notes},
                      {"damage", std::move(damage)},
-                     {"confirmed", std::move(confirmed)}};
+                     {"confirmed", std::move(confirmed)},
+                     {"conditional", std::move(conditional)}};
   return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

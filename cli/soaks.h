@@ -11,7 +11,7 @@ namespace csnake::cli {
 // What the trials showed, the verdict in the last line. `width`: of the terminal.
 std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, size_t width);
 
-// Its figures, and each confirmed outage as `soak` of `csnake cycles --json`.
+// Its figures, and each confirmed or conditional outage as `soak` of `csnake cycles --json`.
 std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& report);
 
 }  // namespace csnake::cli

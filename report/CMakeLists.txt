@@ -1,9 +1,10 @@
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(pugixml REQUIRED)
-csnake_library(report SOURCES account.cc drawing.cc formats.cc graph.cc html.cc fold.cc json.cc json_parts.cc junit.cc markdown.cc outage.cc sarif.cc story.cc
-                              log_text.cc subject.cc timeline.cc trace.cc trials.cc verdict.cc verdict_json.cc
-                              internal/article.cc internal/characters.cc internal/draw_course.cc internal/draw_steps.cc internal/markup.cc
+csnake_library(report SOURCES account.cc condition.cc drawing.cc formats.cc graph.cc html.cc fold.cc json.cc json_parts.cc junit.cc markdown.cc outage.cc sarif.cc story.cc
+                              levels.cc log_text.cc subject.cc tested.cc timeline.cc trace.cc trials.cc verdict.cc verdict_json.cc
+                              internal/article.cc internal/characters.cc internal/draw_course.cc internal/draw_levels.cc internal/draw_steps.cc internal/markup.cc
                               internal/markdown_text.cc internal/outage_phrase.cc internal/page_style.cc internal/phrase.cc
+                              internal/vulnerability_phrase.cc
                PUBLIC csnake::model PRIVATE nlohmann_json::nlohmann_json fmt::fmt pugixml::pugixml)
 target_compile_definitions(csnake_report PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")

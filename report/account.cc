@@ -7,8 +7,10 @@
 #include <cstddef>
 #include <string_view>
 
+#include "report/condition.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
+#include "report/internal/vulnerability_phrase.h"
 #include "report/outage.h"
 #include "report/timeline.h"
 #include "report/verdict.h"
@@ -49,9 +51,12 @@ std::vector<model::Rate> RatesOfCourse(const Confirmation& outage, bool errors) 
   return rates;
 }
 
+std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bool with_length) {
+  return TriggerPhrase(catalogue, OnSystemClocks(outage.setup, outage.trigger), with_length);
+}
+
 std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool lasting) {
-  if (outage.prevented_by.empty())
-    return "The system does not recover from " + TriggerPhrase(catalogue, outage.trigger, !lasting);
+  if (outage.prevented_by.empty()) return "The system does not recover from " + TriggerOf(catalogue, outage, !lasting);
   const model::Prevention& line = outage.prevented_by.front();
   const Condition condition = ConditionOf(catalogue, line.fault);
   const std::string name = lasting ? fmt::format("{} in {}", condition.noun, condition.function) : condition.Name();
@@ -59,8 +64,17 @@ std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool l
                      condition.source, lasting ? "" : " in " + condition.function);
 }
 
+std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
+  if (!outage.IsConditional()) return Title(catalogue, outage, false);
+  if (outage.prevented_by.empty())
+    return PremiseOf(catalogue, outage) + ", the system does not recover from " + TriggerOf(catalogue, outage, true);
+  const model::Prevention& line = outage.prevented_by.front();
+  return fmt::format("{}, the {} {}", PremiseOf(catalogue, outage), ConditionOf(catalogue, line.fault).Name(),
+                     line.keeps_firing ? "keeps an outage going" : "starts an outage");
+}
+
 std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
-  const std::string after = "After " + TriggerPhrase(catalogue, outage.trigger, true);
+  const std::string after = "After " + TriggerOf(catalogue, outage, true);
   if (outage.health)
     return outage.health->back ? fmt::format("{}, failures keep occurring, though health is back at {} ({} before).",
                                              after, FormatRate(outage.health->after), FormatRate(outage.health->before))
@@ -137,7 +151,8 @@ std::string Persisting(const Catalogue& catalogue, const Account& account) {
 
 std::string TippingPoint(const Confirmation& outage) {
   if (outage.trigger.length_ns == 0) return "";
-  const std::string survived = FormatSpan(outage.recovered_ns), stayed = FormatSpan(outage.trigger.length_ns);
+  const std::string survived = FormatSpan(OnSystemClocks(outage.setup, outage.recovered_ns));
+  const std::string stayed = FormatSpan(OnSystemClocks(outage.setup, outage.trigger.length_ns));
   if (outage.rough)
     return outage.recovered_ns > 0 ? fmt::format("The tipping point lies between {} and {}.", survived, stayed)
                                    : "The tipping point is not known yet.";
@@ -157,33 +172,44 @@ void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& a
   for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, false) : outage.work)
     account.work.push_back({rate.fault, WorkPhrase(catalogue, rate)});
   for (const model::Trigger& trigger : outage.others)
-    account.other_triggers.push_back(TriggerPhrase(catalogue, trigger, true) + TriggerPlace(catalogue, trigger));
+    account.other_triggers.push_back(TriggerPhrase(catalogue, OnSystemClocks(outage.setup, trigger), true) +
+                                     TriggerPlace(catalogue, trigger));
+  for (const model::Condition& other : outage.other_conditions)
+    account.other_conditions.push_back(PhraseOf(catalogue, other));
 }
 
 }  // namespace
 
-std::string Account::Paragraph() const { return symptom + " " + cause + (round.empty() ? "" : " " + round); }
+std::string Account::Paragraph() const {
+  return symptom + " " + cause + (round.empty() ? "" : " " + round) + (healing.empty() ? "" : " " + healing);
+}
+
+std::string Account::Whole() const { return (condition.empty() ? "" : condition + " ") + title + ". " + Paragraph(); }
 
 Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
   Account account{
       .title = Title(catalogue, outage, false),
       .lasting_title = Title(catalogue, outage, true),
+      .headline = Headline(catalogue, outage),
       .symptom = Symptom(catalogue, outage),
       .cause = Cause(catalogue, outage),
       .systems = fmt::format("In {}: {} of {} fresh systems stayed down with the trigger{}, and {} of {} without it.",
-                             Words(NameOf(outage.setup)), outage.with, outage.with_of,
+                             PhraseOf(catalogue, outage.setup), outage.with, outage.with_of,
                              TriggerPlace(catalogue, outage.trigger), outage.without, outage.without_of),
       .tipping_point = TippingPoint(outage)};
+  (outage.IsConditional() ? account.condition : account.healing) = VulnerabilityOf(catalogue, outage);
   AddLists(catalogue, outage, account);
   account.round = outage.prevented_by.empty() ? Persisting(catalogue, account) : Round(catalogue, outage);
   return account;
 }
 
 std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {
-  return Capital(fmt::format("{} does not come back after {}{}, in {} of {}{}{}", Words(NameOf(damage.setup)),
-                             TriggerPhrase(catalogue, damage.trigger, true), TriggerPlace(catalogue, damage.trigger),
-                             damage.with, Counted(static_cast<size_t>(damage.with_of), "trial"),
-                             damage.why.empty() ? "" : ": ", Words(damage.why)));
+  return Capital(fmt::format("{}{} does not come back after {}{}, in {} of {}{}{}", PhraseOf(catalogue, damage.setup),
+                             damage.setup.condition.IsNone() ? "" : ",",
+                             TriggerPhrase(catalogue, OnSystemClocks(damage.setup, damage.trigger), true),
+                             TriggerPlace(catalogue, damage.trigger), damage.with,
+                             Counted(static_cast<size_t>(damage.with_of), "trial"), damage.why.empty() ? "" : ": ",
+                             Words(damage.why)));
 }
 
 std::vector<model::Fault> LeadingFaults(const Confirmation& outage) {
@@ -195,7 +221,7 @@ std::vector<model::Fault> LeadingFaults(const Confirmation& outage) {
 
 model::Course LeadingCourse(const Confirmation& outage, size_t most) {
   const std::vector<model::Fault> leading = LeadingFaults(outage);
-  model::Course course = outage.course;
+  model::Course course = OnSystemClocks(outage.setup, outage.course);
   size_t kept = 0;
   std::erase_if(course.rates, [&](const model::RateLine& rate) {
     return rate.fault && (std::ranges::count(leading, *rate.fault) == 0 || ++kept > most);

@@ -4,6 +4,7 @@
 
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
+#include "report/levels.h"
 
 namespace csnake::report {
 namespace {
@@ -26,8 +27,44 @@ std::string Colours(const Theme& theme) {
       ".cs-paper{{fill:{0};stroke:{2}}}.cs-card{{fill:{1};stroke:{2}}}.cs-axis{{stroke:{2}}}.cs-calm{{fill:{5}}}"
       ".cs-name,.cs-text,.cs-how,.cs-head{{fill:{3}}}.cs-place,.cs-note,.cs-tick,.cs-dim{{fill:{4}}}"
       ".cs-arrow{{stroke:{4}}}"
-      ".cs-accent,.cs-area,.cs-band,.cs-mark{{fill:{6}}}.cs-rail{{stroke:{6}}}",
+      ".cs-accent,.cs-area,.cs-band,.cs-mark{{fill:{6}}}.cs-rail,.cs-dotted{{stroke:{6}}}"
+      ".cs-ring{{fill:{0};stroke:{3}}}",
       theme.paper, theme.card, theme.line, theme.ink, theme.dim, theme.calm, theme.accent);
+}
+
+constexpr double kTop = 24;
+
+Node BeginDrawing(Node parent, const std::string& title, const std::string& description) {
+  Node svg = Add(parent, "svg", {{"xmlns", "http://www.w3.org/2000/svg"}, {"class", "cs-drawing"}, {"role", "img"}});
+  Add(svg, "title", {}, title);
+  Add(svg, "desc", {}, description);
+  Add(svg, "rect", {{"class", "cs-paper"}, {"x", .5}, {"y", .5}, {"width", kDrawingWidth - 1}, {"rx", 10}});
+  return svg;
+}
+
+Node EndDrawing(Node svg, double y) {
+  y += 14;
+  svg.child("rect").append_attribute("height").set_value(y - 1);
+  svg.append_attribute("viewBox").set_value(fmt::format("0 0 {} {}", kDrawingWidth, y).c_str());
+  svg.append_attribute("width").set_value(kDrawingWidth);
+  svg.append_attribute("height").set_value(y);
+  return svg;
+}
+
+double DrawStory(Node svg, const Subject& subject, const Finding& finding) {
+  double y = kTop;
+  if (!finding.cycle->edges.empty())
+    y = DrawSteps(svg, y, subject, *finding.cycle);
+  else if (finding.outage)
+    y = DrawOutage(svg, y, subject, *finding.outage);
+  return finding.outage ? DrawCourse(svg, y + 20, subject, *finding.outage) : y;
+}
+
+// An image has no page around it, so it brings its own style.
+std::string ToImage(const pugi::xml_document& document) {
+  Node svg = document.first_child();
+  AddText(svg.insert_child_after("style", svg.child("desc")), DrawingStyle());
+  return ToText(document) + "\n";
 }
 
 }  // namespace
@@ -42,7 +79,8 @@ std::string DrawingStyle() {
       ".cs-note{font-size:12px}"
       ".cs-how{font-size:13px;font-weight:600}.cs-head{font-size:14px;font-weight:600}.cs-tick{font-size:11px}"
       ".cs-mark{font-size:12px;font-weight:600}.cs-arrow,.cs-rail{fill:none;stroke-width:1.5}.cs-rail{stroke-width:2.5}"
-      ".cs-band{fill-opacity:.16}";
+      ".cs-band{fill-opacity:.16}.cs-ring{stroke-width:1.5}.cs-dashed{stroke-dasharray:6 4}"
+      ".cs-dotted{fill:none;stroke-dasharray:1.5 3}";
   return fmt::format("{}{}@media (prefers-color-scheme:dark){{{}}}", kForms, Colours(kLight), Colours(kDark));
 }
 
@@ -52,31 +90,30 @@ void DrawText(Node svg, double x, double y, const char* style, std::string_view 
 }
 
 Node DrawFinding(Node parent, const Subject& subject, const Finding& finding) {
-  Node svg = Add(parent, "svg", {{"xmlns", "http://www.w3.org/2000/svg"}, {"class", "cs-drawing"}, {"role", "img"}});
-  Add(svg, "title", {}, ToPlain(finding.title));
-  Add(svg, "desc", {}, ToPlain(finding.sentence));
-  Node paper =
-      Add(svg, "rect", {{"class", "cs-paper"}, {"x", .5}, {"y", .5}, {"width", kDrawingWidth - 1}, {"rx", 10}});
-  double y = 24;
-  if (!finding.cycle->edges.empty())
-    y = DrawSteps(svg, y, subject, *finding.cycle);
-  else if (finding.outage)
-    y = DrawOutage(svg, y, subject, *finding.outage);
-  if (finding.outage) y = DrawCourse(svg, y + 20, subject, *finding.outage);
-  y += 14;
-  paper.append_attribute("height").set_value(y - 1);
-  svg.append_attribute("viewBox").set_value(fmt::format("0 0 {} {}", kDrawingWidth, y).c_str());
-  svg.append_attribute("width").set_value(kDrawingWidth);
-  svg.append_attribute("height").set_value(y);
-  return svg;
+  Node svg = BeginDrawing(parent, ToPlain(finding.title), ToPlain(finding.sentence));
+  return EndDrawing(svg, DrawStory(svg, subject, finding));
+}
+
+Node DrawLevelsAlone(Node parent, const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  Node svg = BeginDrawing(parent, TitleOfLevels(catalogue, outage), DescribeLevels(*PicturedOf(outage)));
+  return EndDrawing(svg, DrawLevels(svg, kTop, catalogue, outage));
 }
 
 std::string ToSvg(const Subject& subject, const Finding& finding) {
+  const model::Vulnerability* levels = finding.outage ? PicturedOf(*finding.outage) : nullptr;
   pugi::xml_document document;
-  Node svg = DrawFinding(document, subject, finding);
-  Node style = svg.insert_child_after("style", svg.child("desc"));
-  AddText(style, DrawingStyle());
-  return ToText(document) + "\n";
+  Node svg = BeginDrawing(document, ToPlain(finding.title),
+                          ToPlain(finding.sentence) + (levels ? " " + DescribeLevels(*levels) : ""));
+  const double y = DrawStory(svg, subject, finding);
+  EndDrawing(svg, levels ? DrawLevels(svg, y + 20, subject.catalogue, *finding.outage) : y);
+  return ToImage(document);
+}
+
+std::string ToLevelsSvg(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  if (PicturedOf(outage) == nullptr) return "";
+  pugi::xml_document document;
+  DrawLevelsAlone(document, catalogue, outage);
+  return ToImage(document);
 }
 
 }  // namespace csnake::report

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/ids.h"
+#include "report/condition.h"
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/json.h"
@@ -109,13 +110,14 @@ std::string ToCodeQuality(const Subject& subject) {
   for (const Finding& finding : FindingsOf(subject)) {
     if (finding.judged && finding.judged->status == Status::kSuppressed) continue;
     const Place place = PlaceOf(subject, finding);
-    issues.push_back({{"description", ToPlain(finding.title + ". " + finding.sentence)},
-                      {"check_name", finding.confirmed() ? "csnake-confirmed" : "csnake-plausible"},
-                      {"fingerprint", finding.cluster->id},
-                      {"severity", finding.fails()       ? "critical"
-                                   : finding.confirmed() ? "major"
-                                                         : "minor"},
-                      {"location", {{"path", FromTop(subject, place.file)}, {"lines", {{"begin", place.line}}}}}});
+    issues.push_back(
+        {{"description", ToPlain(finding.Message())},
+         {"check_name", finding.outage ? fmt::format("csnake-{}", VerdictNameOf(*finding.outage)) : "csnake-plausible"},
+         {"fingerprint", finding.cluster->id},
+         {"severity", finding.fails()  ? "critical"
+                      : finding.outage ? "major"
+                                       : "minor"},
+         {"location", {{"path", FromTop(subject, place.file)}, {"lines", {{"begin", place.line}}}}}});
   }
   if (!subject.verdict) return Dump(issues);
   for (const std::string& gap : subject.verdict->gaps)
@@ -134,7 +136,7 @@ std::string ToAnnotations(const Subject& subject) {
     text += fmt::format(
         "::{} file={},line={},title={}::{}\n", finding.fails() ? "error" : "warning",
         Escape(FromTop(subject, place.file), true), place.line, Escape(ToPlain(finding.title), true),
-        Escape(ToPlain(finding.sentence) + "\nSee it happen: csnake repro " + finding.cycle->fingerprint, false));
+        Escape(ToPlain(finding.Text()) + "\nSee it happen: csnake repro " + finding.cycle->fingerprint, false));
   }
   if (!subject.verdict) return text;
   for (const std::string& gap : subject.verdict->gaps)

@@ -26,12 +26,16 @@ void AddHead(Node html, const std::string& title) {
 
 std::string Summary(const Subject& subject, const std::vector<Finding>& findings) {
   const auto confirmed = static_cast<size_t>(std::ranges::count_if(findings, &Finding::confirmed));
-  const size_t plausible = findings.size() - confirmed;
+  const auto conditional = static_cast<size_t>(std::ranges::count_if(findings, &Finding::conditional));
+  const size_t plausible = findings.size() - confirmed - conditional;
   std::string text;
   if (confirmed > 0)
     text = fmt::format(
         "{} confirmed: after a short trigger the system does not recover. ",
         confirmed == 1 ? "One metastable failure was" : fmt::format("{} metastable failures were", confirmed));
+  if (conditional > 0)
+    text += fmt::format("{} conditional: the system stays down with a higher rate, a slower loop or a slower machine. ",
+                        conditional == 1 ? "One finding is" : fmt::format("{} findings are", conditional));
   if (plausible > 0)
     text += fmt::format("{} may sustain {}: each edge was seen in a test, the whole cycle in none.",
                         plausible == 1 ? "One cycle" : fmt::format("{} cycles", plausible),
@@ -44,7 +48,7 @@ void AddList(Node main, const std::vector<Finding>& findings) {
   for (const Finding& finding : findings) {
     Node item = Add(list, "li");
     AddBadges(item, finding);
-    AddPhrase(Add(item, "a", {{"href", "#" + finding.cluster->id}}), finding.title);
+    AddPhrase(Add(item, "a", {{"href", "#" + finding.anchor}}), finding.title);
   }
 }
 
@@ -71,8 +75,7 @@ void AddSections(Node main, const Verdict& verdict) {
 void AddFooter(Node main, const Subject& subject, size_t left_out) {
   Node footer = Add(main, "footer");
   if (left_out > 0)
-    Add(footer, "p", {},
-        fmt::format("{} more plausible findings are not on this page; csnake cycles lists them.", left_out));
+    Add(footer, "p", {}, fmt::format("{} more findings are not on this page; csnake cycles lists them.", left_out));
   if (!subject.findings.complete) Add(footer, "p", {}, "The search reached its bound: there may be more findings.");
   const size_t others = subject.findings.clusters.size() - subject.findings.ReportedClusters();
   if (others > 0 && subject.only.empty())

@@ -106,6 +106,8 @@ std::string ToJson(const model::Catalogue& catalogue, const model::Findings& fin
                         {"cycles", std::move(cycles)}});
     if (cluster.confirmation)
       clusters.back()["soak"] = SoakJson(catalogue, findings.confirmations[*cluster.confirmation]);
+    else
+      clusters.back().update(TestFields(catalogue, findings, cluster));
   }
   const Json json = {
       {"schema", 1}, {"campaign", campaign}, {"complete", findings.complete}, {"clusters", std::move(clusters)}};

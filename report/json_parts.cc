@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "model/work.h"
+#include "report/condition.h"
 #include "report/internal/characters.h"
+#include "report/tested.h"
 #include "report/trials.h"
 
 namespace csnake::report {
@@ -55,6 +57,58 @@ Json PreventionsJson(const model::Catalogue& catalogue, const std::vector<model:
     json.push_back(std::move(one));
   }
   return json;
+}
+
+Json ConditionJson(const model::Catalogue& catalogue, const model::Condition& condition) {
+  Json json = condition.slowed ? FaultJson(catalogue, *condition.slowed) : Json::object();
+  if (condition.slowed) json["cost_ns"] = condition.cost_ns;
+  if (condition.rate > 0) json["rate"] = condition.rate;
+  if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
+  return json;
+}
+
+Json VulnerabilityJson(const model::Vulnerability& found) {
+  Json points = Json::array();
+  for (const model::TriedPoint& point : found.points)
+    points.push_back({{"level", point.level},
+                      {"ms", Milliseconds(point.length_ns)},
+                      {"recovered", point.recovered},
+                      {"stayed", point.stayed}});
+  return {{"knob", found.knob == model::Vulnerability::Knob::kCost ? "cost" : "rate"},
+          {"today", found.today},
+          {"capacity", found.capacity},
+          {"bound", model::ToName(found.bound)},
+          {"stays_from", found.stays_from},
+          {"heals_below", found.heals_below},
+          {"share", found.Share()},
+          {"rough", found.rough},
+          {"points", std::move(points)}};
+}
+
+// A confirmed outage may rest on trials below the configured rate, and that is no condition of it.
+Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  const model::Condition& condition = outage.setup.condition;
+  const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{});
+  Json json = outage.IsConditional() ? ConditionFields(catalogue, condition) : Json::object();
+  if (condition.slowed) json["condition"]["cost_today_ns"] = std::llround(found.today);
+  for (const model::Condition& other : outage.other_conditions)
+    json["other_conditions"].push_back(ConditionJson(catalogue, other));
+  if (!outage.vulnerability) return json;
+  if (found.knob == model::Vulnerability::Knob::kRate) {
+    if (outage.IsConditional() && condition.rate > 0) json["condition"]["rate_today"] = std::llround(found.today);
+    if (found.capacity > 0) json["capacity"] = found.capacity;
+    json["heals_below"] = found.heals_below;
+  }
+  json["vulnerability"] = VulnerabilityJson(found);
+  return json;
+}
+
+Json BorneJson(const model::Borne& borne) {
+  return {{"load", borne.load},
+          {"cost_ns", borne.cost_ns},
+          {"cost_today_ns", borne.today_ns},
+          {"bound", model::ToName(borne.bound)},
+          {"processors", borne.processors}};
 }
 
 }  // namespace
@@ -106,19 +160,41 @@ Json TimelineJson(const model::Course& course) {
           {"rates", std::move(rates)}};
 }
 
+Json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition) {
+  Json json = Json::object();
+  if (!condition.IsNone()) json["condition"] = ConditionJson(catalogue, condition);
+  if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
+  return json;
+}
+
+Json TestFields(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
+  Json survived = Json::array(), unreached = Json::array();
+  for (const model::Survived& trial : cluster.survived) {
+    survived.push_back({{"name", trial.setup.name},
+                        {"settings", trial.setup.settings},
+                        {"trigger", TriggerJson(OnSystemClocks(trial.setup, trial.trigger))},
+                        {"errors_occurred", trial.errors_occurred}});
+    survived.back().update(ConditionFields(catalogue, trial.setup.condition));
+  }
+  for (const model::Fault& fault : cluster.unreached) unreached.push_back(FaultJson(catalogue, fault));
+  return {
+      {"tested", IsTested(findings, cluster)}, {"survived", std::move(survived)}, {"unreached", std::move(unreached)}};
+}
+
 Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   Json persists = Json::array(), others = Json::array(), log = Json::array();
   for (const model::Fault& fault : outage.persists) persists.push_back(model::ToHex(fault.site.value));
-  for (const model::Trigger& trigger : outage.others) others.push_back(TriggerJson(trigger));
+  for (const model::Trigger& trigger : outage.others)
+    others.push_back(TriggerJson(OnSystemClocks(outage.setup, trigger)));
   for (const model::LogLine& line : outage.log)
     log.push_back({{"text", CleanText(line.text)},
                    {"before", std::round(line.usual * 10) / 10},
                    {"after", std::round(line.per_second * 10) / 10}});
   Json json = {{"name", outage.setup.name},
                {"settings", outage.setup.settings},
-               {"trigger", TriggerJson(outage.trigger)},
-               {"recovered_ms", Milliseconds(outage.recovered_ns)},
-               {"stayed_ms", Milliseconds(outage.trigger.length_ns)},
+               {"trigger", TriggerJson(OnSystemClocks(outage.setup, outage.trigger))},
+               {"recovered_ms", Milliseconds(OnSystemClocks(outage.setup, outage.recovered_ns))},
+               {"stayed_ms", Milliseconds(OnSystemClocks(outage.setup, outage.trigger.length_ns))},
                {"rough", outage.rough},
                {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
                {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
@@ -132,6 +208,7 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
                {"failures", RatesJson(catalogue, outage.failures)},
                {"work", RatesJson(catalogue, outage.work)},
                {"path", FunctionsJson(catalogue, outage.path)}};
+  json.update(VulnerabilityFields(catalogue, outage));
   return WithHealth(outage.health, std::move(json));
 }
 
@@ -149,6 +226,8 @@ Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& tri
                {"failures", faults(trial.failures)},
                {"note", trial.note},
                {"output", trial.output}};
+  json.update(ConditionFields(catalogue, trial.setup.condition));
+  if (trial.borne) json["borne"] = BorneJson(*trial.borne);
   return WithHealth(trial.health, std::move(json));
 }
 

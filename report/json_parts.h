@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "model/cycle.h"
 #include "model/site.h"
 #include "model/soak.h"
 
@@ -18,10 +19,15 @@ nlohmann::ordered_json FaultJson(const model::Catalogue& catalogue, const model:
 // `ms`; `site` and `kind`, or `event`; `process` where several reach it.
 nlohmann::ordered_json TriggerJson(const model::Trigger& trigger);
 nlohmann::ordered_json TimelineJson(const model::Course& course);
-// What soak trials confirmed.
+// `condition` and `clock_factor`, each only where the setup has one.
+nlohmann::ordered_json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition);
+// `tested`, `survived` and `unreached`, of a finding without an outage.
+nlohmann::ordered_json TestFields(const model::Catalogue& catalogue, const model::Findings& findings,
+                                  const model::Cluster& cluster);
+// What soak trials confirmed, as configured or under a condition.
 nlohmann::ordered_json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage);
 // What a reader needs to check the verdict of a trial: `id`, `role`, `knocked_out`, `health`, `settled`, `void`,
-// `failures`, `note` and `output`.
+// `failures`, `note`, `output`, its condition, and what it has `borne`.
 nlohmann::ordered_json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& trial);
 
 }  // namespace csnake::report

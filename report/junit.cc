@@ -1,5 +1,5 @@
 // JUnit XML. Most readers know no more than passed, failed and skipped: a finding that fails the build is a failure,
-// one that someone suppressed or that no run confirmed is skipped, and a known one passes. What had to be checked and
+// one that someone suppressed or that no run confirmed as configured is skipped, and a known one passes. What had to be checked and
 // was not is an error.
 #include <fmt/format.h>
 
@@ -20,7 +20,7 @@ struct Counts {
 };
 
 std::string Details(const Subject& subject, const Finding& finding) {
-  std::string text = ToPlain(finding.sentence) + "\n";
+  std::string text = ToPlain(finding.Text()) + "\n";
   if (finding.outage) text += ToPlain(finding.account.systems + " " + finding.account.tipping_point) + "\n";
   if (finding.outage && !finding.cycle->edges.empty()) text += "Evidence from the tests:\n";
   for (const size_t index : finding.cycle->edges) {
@@ -47,9 +47,13 @@ void AddCase(Node suite, const Subject& subject, const Finding& finding, Counts&
   } else if (finding.judged && finding.judged->status == Status::kSuppressed) {
     ++counts.skipped;
     Add(test, "skipped", {{"message", "suppressed: " + finding.judged->reason}});
+  } else if (finding.conditional()) {
+    ++counts.skipped;
+    Add(test, "skipped", {{"message", "conditional: " + ToPlain(finding.account.condition)}},
+        Details(subject, finding));
   } else if (!finding.confirmed()) {
     ++counts.skipped;
-    Add(test, "skipped", {{"message", "plausible: no run has shown the whole cycle. " + ToPlain(finding.sentence)}});
+    Add(test, "skipped", {{"message", "plausible: no run has shown the whole cycle. " + ToPlain(finding.Text())}});
   } else {
     Add(test, "system-out", {}, Details(subject, finding));
   }

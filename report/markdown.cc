@@ -71,6 +71,9 @@ std::string OutageList(const model::Confirmation& outage, const Account& account
     text += fmt::format("  - {} ({}/s)\n", ToMarkdown(Code(line.text, kLogColumns)), FormatRate(line.per_second));
   text += "- " + ToMarkdown(account.systems) + "\n";
   if (!account.tipping_point.empty()) text += "- " + ToMarkdown(account.tipping_point) + "\n";
+  if (!account.other_conditions.empty())
+    text += "- The same failures stayed, in trials that were not repeated, with:\n";
+  for (const std::string& other : account.other_conditions) text += "  - " + ToMarkdown(other) + "\n";
   return text + FaultList("The outage also needs", account.also_necessary);
 }
 
@@ -83,7 +86,7 @@ std::string StatusText(const Judged& judged) {
 }
 
 std::string Body(const Subject& subject, const Finding& finding) {
-  std::string text = ToMarkdown(finding.sentence) + "\n\n";
+  std::string text = ToMarkdown(finding.Text()) + "\n\n";
   if (finding.outage) text += OutageList(*finding.outage, finding.account) + "\n";
   if (finding.outage && !finding.cycle->edges.empty()) text += "Evidence from the tests:\n\n";
   if (!finding.cycle->edges.empty())
@@ -94,7 +97,10 @@ std::string Body(const Subject& subject, const Finding& finding) {
 }
 
 std::string Heading(const Finding& finding) {
-  return fmt::format("{}{}", finding.confirmed() ? "" : "Plausible: ", ToMarkdown(finding.title));
+  return (finding.confirmed()     ? ""
+          : finding.conditional() ? "Conditional: "
+                                  : "Plausible: ") +
+         ToMarkdown(finding.title);
 }
 
 std::string List(std::string_view title, const std::vector<std::string>& lines) {
@@ -117,10 +123,12 @@ std::string VerdictText(const Verdict& verdict) {
 std::string ToSummary(const Subject& subject) {
   const auto findings = FindingsOf(subject);
   const auto confirmed = std::ranges::count_if(findings, &Finding::confirmed);
+  const auto conditional = std::ranges::count_if(findings, &Finding::conditional);
   std::string text =
-      fmt::format("## CSnake: {}{} confirmed, {} plausible\n\n",
+      fmt::format("## CSnake: {}{} confirmed, {}{} plausible\n\n",
                   subject.verdict && subject.verdict->ending == Ending::kInconclusive ? "inconclusive; " : "",
-                  confirmed, static_cast<int64_t>(findings.size()) - confirmed);
+                  confirmed, conditional > 0 ? fmt::format("{} conditional, ", conditional) : "",
+                  std::ssize(findings) - confirmed - conditional);
   if (subject.verdict) text += VerdictText(*subject.verdict);
   if (findings.empty() && subject.checked()) text += "No metastable failure was found.\n";
   for (size_t i = 0; i < findings.size(); ++i) {
@@ -145,9 +153,11 @@ std::string ToIssue(const Subject& subject) {
   const std::string trust =
       finding.confirmed() ? "CSnake reproduced this metastable failure: nothing is injected after the trigger, and the "
                             "system stays down."
-                          : "CSnake saw each of these edges in a test of its own. No run has shown the whole cycle: it "
-                            "may be limited by "
-                            "something that the tests do not reach.";
+      : finding.conditional()
+          ? "CSnake reproduced this metastable failure under the condition above, and not as the soak is configured."
+          : "CSnake saw each of these edges in a test of its own. No run has shown the whole cycle: it "
+            "may be limited by "
+            "something that the tests do not reach.";
   return fmt::format("# {}\n\n{}\n{}\nFinding `{}`.\n", Heading(finding), Body(subject, finding), trust,
                      finding.cluster->id);
 }

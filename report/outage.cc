@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "report/account.h"
+#include "report/condition.h"
 #include "report/internal/outage_phrase.h"
+#include "report/levels.h"
 #include "report/log_text.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -46,7 +48,8 @@ std::string Timeline(const model::Catalogue& catalogue, const model::Confirmatio
     if (!model::IsError(rate.fault->kind)) return OneLine(DescribeEffect(catalogue, *rate.fault));
     return "the " + ConditionOf(catalogue, *rate.fault).Name();
   };
-  return DrawTimeline(whole ? outage.course : LeadingCourse(outage, kListed), name, width);
+  return DrawTimeline(whole ? OnSystemClocks(outage.setup, outage.course) : LeadingCourse(outage, kListed), name,
+                      width);
 }
 
 }  // namespace
@@ -77,14 +80,17 @@ std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& o
   const Account account = AccountOf(catalogue, outage);
   const size_t most = telling.whole ? SIZE_MAX : kListed;
   const bool has_line = !outage.prevented_by.empty();
-  std::string text = fmt::format("{}{}\n{}\n  {} {}\n", telling.heading, account.title, telling.source, account.symptom,
-                                 account.cause);
+  std::string text = telling.heading + (account.condition.empty() ? "" : account.condition + "\n\n  ");
+  text += fmt::format("{}\n{}\n  {} {}\n", account.title, telling.source, account.symptom, account.cause);
   if (has_line) text += "  " + account.round + "\n";
   if (!has_line || telling.whole)
     text += List("These keep occurring:", account.failures, most) + List("The extra work:", account.work, most);
   text += Log(outage, telling.whole);
   text += fmt::format("\n  {}{}{}\n", account.systems, account.tipping_point.empty() ? "" : " ", account.tipping_point);
   text += Timeline(catalogue, outage, width, telling.whole);
+  if (!account.healing.empty()) text += "\n  " + account.healing + "\n";
+  if (const std::string picture = DrawLevels(catalogue, outage, width); !picture.empty()) text += "\n" + picture;
+  text += List("The same failures stayed, in trials that were not repeated, with:", account.other_conditions, most);
   text += List("The outage also needs:", account.also_necessary, most);
   if (telling.whole) text += List("It also begins with:", account.other_triggers, most);
   if (!telling.from_tests.empty()) text += "  Evidence from the tests: " + telling.from_tests + "\n";

@@ -13,7 +13,7 @@ namespace csnake::report {
 // "error return in kv::Call (src/call.cc:40)".
 using NameOfFault = std::function<std::string(const model::Fault&)>;
 
-// "soak writers, replicas 3".
+// "soak writers, replicas 3". It stands in baselines, so it leaves the condition out; condition.h names that too.
 std::string NameOf(const model::SoakSetup& setup);
 // "300 ms of delay in kv::Log::Apply (src/apply.cc:120)"; "event restart"; "nothing".
 std::string NameOf(const model::Trigger& trigger, const NameOfFault& name);
@@ -24,7 +24,7 @@ struct Telling {
   std::string from_tests = {};  // The stitched cycle through it, in one line.
   bool whole = false;           // Every list and every rate of the timeline is shown.
 };
-// The outage for a terminal of `width` characters. Its first line names the line to repair.
+// The outage for a terminal of `width` characters. It begins with its condition, or else with the line to repair.
 std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width,
                  const Telling& telling = {});
 

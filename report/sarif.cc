@@ -2,8 +2,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <nlohmann/json.hpp>
 
+#include "report/condition.h"
 #include "report/formats.h"
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
@@ -15,8 +18,9 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-constexpr const char* kConfirmed = "CSN1001";
-constexpr const char* kPlausible = "CSN1002";
+// In the order of the driver's rules.
+enum RuleIndex : uint8_t { kConfirmed, kPlausible, kConditional };
+constexpr std::array<const char*, 3> kRuleIds = {"CSN1001", "CSN1002", "CSN1003"};
 
 // Of a plain message, where `[text](target)` would be a link, and `{0}` a placeholder.
 Json Message(std::string text) {
@@ -104,6 +108,8 @@ class Flow {
 // From the trigger through the line to repair to the extra work.
 Flow OutageFlow(const Subject& subject, const model::Confirmation& outage) {
   Flow flow(subject);
+  if (const model::Condition& condition = outage.setup.condition; condition.slowed)
+    flow.Add(*condition.slowed, "The system runs with " + NameOf(subject.catalogue, condition) + ".");
   if (outage.trigger.fault)
     flow.Add(*outage.trigger.fault, HappeningOf(subject.catalogue, *outage.trigger.fault) + ", for a moment.");
   const std::vector<model::Fault> faults = LeadingFaults(outage);
@@ -175,11 +181,12 @@ Json Result(const Subject& subject, const Finding& finding) {
     if (const model::Site* one = subject.catalogue.Find(fault.site);
         one && one->file == place.file && one->line == place.line)
       site = one;
+  const RuleIndex rule = finding.confirmed() ? kConfirmed : finding.conditional() ? kConditional : kPlausible;
   Json result = {
-      {"ruleId", finding.confirmed() ? kConfirmed : kPlausible},
-      {"ruleIndex", finding.confirmed() ? 0 : 1},
+      {"ruleId", kRuleIds[rule]},
+      {"ruleIndex", static_cast<int>(rule)},
       {"level", LevelOf(finding)},
-      {"message", Message(ToPlain(finding.title + ". " + finding.sentence))},
+      {"message", Message(ToPlain(finding.Message()))},
       {"locations", Json::array({Json{{"physicalLocation", PhysicalLocation(subject, place, site)}}})},
       {"partialFingerprints",
        {{"primaryLocationLineHash", finding.cluster->id + ":1"}, {"csnakeStory/v1", finding.cluster->id}}},
@@ -190,8 +197,8 @@ Json Result(const Subject& subject, const Finding& finding) {
   return result;
 }
 
-Json Rule(const char* id, const char* name, const char* level, const char* summary, const char* help) {
-  return {{"id", id},
+Json Rule(RuleIndex index, const char* name, const char* level, const char* summary, const char* help) {
+  return {{"id", kRuleIds[index]},
           {"name", name},
           {"shortDescription", {{"text", summary}}},
           {"fullDescription", {{"text", summary}}},
@@ -213,7 +220,11 @@ std::string ToSarif(const Subject& subject) {
        Rule(kPlausible, "PlausibleCascade", "warning",
             "Each edge of this cycle was seen in a test, and together they may form a sustaining loop.",
             "No run has shown the whole cycle. If nothing limits it, such as a bounded number of retries, it can "
-            "outlive its trigger.")});
+            "outlive its trigger."),
+       Rule(kConditional, "ConditionalCascade", "warning",
+            "A metastable failure under a condition: a higher rate, a slower loop or a slower machine.",
+            "The message names the condition and its distance from today. Repair the sustaining loop, or keep the "
+            "system below the level at which it heals. The property 'repeat' is the command that reproduces it.")});
   Json driver = {{"name", "CSnake"},
                  {"version", CSNAKE_VERSION},
                  {"semanticVersion", CSNAKE_VERSION},

@@ -13,6 +13,7 @@
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/outage.h"
+#include "report/tested.h"
 #include "report/timeline.h"
 
 namespace csnake::report {
@@ -206,8 +207,7 @@ std::string MarkedStory(const model::Catalogue& catalogue, const model::Findings
 
 std::string StoryOf(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
   if (!cluster.confirmation) return Story(catalogue, findings, findings.cycles[cluster.cycles.front()]);
-  const Account account = AccountOf(catalogue, findings.confirmations[*cluster.confirmation]);
-  return ToPlain(account.title + ". " + account.Paragraph());
+  return ToPlain(AccountOf(catalogue, findings.confirmations[*cluster.confirmation]).Whole());
 }
 
 std::string OtherLoops(const model::Catalogue& catalogue, const model::Findings& findings,
@@ -276,6 +276,9 @@ std::string Show(const model::Catalogue& catalogue, const model::Findings& findi
   text += cycle.verdict == model::Verdict::kPlausible
               ? fmt::format("\n  stitched from {} of your tests; not confirmed by a run\n", workloads.size())
               : "\n";
+  for (const model::Cluster& cluster : findings.clusters)
+    if (&findings.cycles[cluster.cycles.front()] == &cycle)
+      for (const std::string& sentence : TestsOf(catalogue, findings, cluster)) text += "  " + sentence + "\n";
   return text;
 }
 

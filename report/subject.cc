@@ -8,6 +8,7 @@
 #include <iterator>
 
 #include "report/internal/phrase.h"
+#include "report/tested.h"
 
 namespace csnake::report {
 namespace {
@@ -30,11 +31,12 @@ Finding FindingOf(const Subject& subject, const model::Cluster& cluster) {
     finding.judged = &found->second;
   if (finding.outage) {
     finding.account = AccountOf(subject.catalogue, *finding.outage);
-    finding.title = finding.account.title;
-    finding.sentence = finding.account.Paragraph();
+    finding.title = finding.account.headline;
+    finding.sentence = finding.conditional() ? finding.account.Whole() : finding.account.Paragraph();
   } else if (!finding.cycle->edges.empty()) {
     finding.title = TitleOfCycle(subject.catalogue, subject.findings, *finding.cycle);
     finding.sentence = SentenceOf(subject.catalogue, subject.findings, *finding.cycle);
+    finding.tests = TestsOf(subject.catalogue, subject.findings, cluster);
   }
   return finding;
 }
@@ -62,6 +64,14 @@ std::string FromTop(const Subject& subject, const std::string& file) {
   return (std::filesystem::path(subject.folder) / file).lexically_normal().string();
 }
 
+std::string Finding::Text() const {
+  std::string text = sentence;
+  for (const std::string& test : tests) text += " " + test;
+  return text;
+}
+
+std::string Finding::Message() const { return conditional() ? Text() : title + ". " + Text(); }
+
 std::vector<Finding> FindingsOf(const Subject& subject) {
   std::vector<Finding> findings;
   const size_t reported = subject.findings.ReportedClusters();
@@ -69,6 +79,11 @@ std::vector<Finding> FindingsOf(const Subject& subject) {
     const model::Cluster& cluster = subject.findings.clusters[i];
     if (subject.only.empty() ? i < reported : cluster.id == subject.only)
       findings.push_back(FindingOf(subject, cluster));
+  }
+  std::map<std::string, int> seen;
+  for (Finding& finding : findings) {
+    const int number = ++seen[finding.cluster->id];
+    finding.anchor = number == 1 ? finding.cluster->id : fmt::format("{}-{}", finding.cluster->id, number);
   }
   return findings;
 }
@@ -87,6 +102,7 @@ std::vector<model::Fault> FaultsShown(const Subject& subject) {
     std::ranges::copy(model::FaultsOf(subject.findings, *finding.cycle), std::back_inserter(faults));
     if (!finding.outage) continue;
     if (finding.outage->trigger.fault) faults.push_back(*finding.outage->trigger.fault);
+    if (const auto& slowed = finding.outage->setup.condition.slowed) faults.push_back(*slowed);
     std::ranges::copy(finding.outage->persists, std::back_inserter(faults));
     for (const model::Prevention& line : finding.outage->prevented_by) faults.push_back(line.fault);
     for (const model::Rate& rate : finding.outage->failures) faults.push_back(rate.fault);

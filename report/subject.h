@@ -2,7 +2,7 @@
 //
 //   catalogue + findings + what the gate says + source => FindingsOf() => formats.h, drawing.h
 //
-// Reports show the findings that matter: confirmed and plausible ones. How many others there are they say.
+// Reports show the findings that matter: confirmed, conditional and plausible ones. How many others there are they say.
 #pragma once
 
 #include <map>
@@ -43,14 +43,19 @@ std::string FromTop(const Subject& subject, const std::string& file);
 struct Finding {
   const model::Cluster* cluster = nullptr;
   const model::Cycle* cycle = nullptr;          // The best one. Without edges when no cycle explains the outage.
-  const model::Confirmation* outage = nullptr;  // Null: no soak trial confirmed it.
+  const model::Confirmation* outage = nullptr;  // Null: no soak trial showed it.
   const Judged* judged = nullptr;               // Null: no gate has looked.
   // Phrases: `backquotes` mark code.
-  std::string title = {};     // Account::title, or "`EditLog::FlushLoop` may keep itself slow".
-  std::string sentence = {};  // What happened in a soak trial, or what may happen.
-  Account account = {};       // Of `outage`.
+  std::string title = {};               // Account::headline, or "`EditLog::FlushLoop` may keep itself slow".
+  std::string sentence = {};            // What happened in a soak trial, or what may happen.
+  Account account = {};                 // Of `outage`.
+  std::vector<std::string> tests = {};  // Without an outage: what soak trials tried (tested.h).
+  std::string anchor = {};              // Its id, with a number behind it where an earlier finding has the same.
 
-  bool confirmed() const { return outage != nullptr; }
+  bool conditional() const { return outage != nullptr && outage->IsConditional(); }
+  bool confirmed() const { return outage != nullptr && !conditional(); }
+  std::string Text() const;     // The sentence, and the tests behind it.
+  std::string Message() const;  // The same for a format that has no place for a title.
   // For programs that know only good and bad: it fails the build or, when no gate has looked, it is confirmed.
   bool fails() const { return judged ? judged->fails : confirmed(); }
 };

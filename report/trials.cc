@@ -7,7 +7,9 @@
 #include <cstdint>
 
 #include "model/ids.h"
+#include "report/condition.h"
 #include "report/internal/characters.h"
+#include "report/internal/vulnerability_phrase.h"
 #include "report/log_text.h"
 #include "report/outage.h"
 #include "report/story.h"
@@ -35,18 +37,29 @@ std::string Faults(const model::Catalogue& catalogue, std::string_view name, con
   return shown == faults.size() ? text : text + Detail(name, fmt::format("{} more", faults.size() - shown));
 }
 
-std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial) {
+bool IsCapacity(const model::Trial& trial) { return trial.role == model::TrialRole::kCapacity; }
+
+std::string WhatWasDone(const model::Catalogue& catalogue, const model::Trial& trial) {
+  if (IsCapacity(trial))
+    return trial.trigger.fault ? "a rising cost in " + DescribeEffect(catalogue, *trial.trigger.fault) : "no trigger";
   const auto name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
-  const std::string what =
-      fmt::format("{}{}: {}", trial.fresh ? "fresh " : "", NameOf(trial.setup), NameOf(trial.trigger, name));
-  return fmt::format("{:<18} {:>6}  {}  {:<9}  {}\n", model::ToName(trial.outcome),
-                     trial.outcome == model::Outcome::kRecovered ? FormatSpan(trial.recovery_ns) : "", IdOf(trial),
+  return NameOf(OnSystemClocks(trial.setup, trial.trigger), name);
+}
+
+std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial) {
+  const bool measured = IsCapacity(trial) && trial.outcome != model::Outcome::kNotMade;
+  const bool recovered = !measured && trial.outcome == model::Outcome::kRecovered;
+  const std::string what = fmt::format("{}{}: {}", trial.fresh ? "fresh " : "", NameOf(catalogue, trial.setup),
+                                       WhatWasDone(catalogue, trial));
+  return fmt::format("{:<18} {:>6}  {}  {:<9}  {}\n", measured ? "measured" : model::ToName(trial.outcome),
+                     recovered ? FormatSpan(OnSystemClocks(trial.setup, trial.recovery_ns)) : "", IdOf(trial),
                      model::ToName(trial.role), OneLine(what));
 }
 
 std::string Findings(const model::Catalogue& catalogue, const model::Trial& trial, bool whole) {
   std::string text;
   if (trial.is_void) text += Detail("void", "it says nothing about the system, and is made again");
+  if (IsCapacity(trial)) return text + (trial.borne ? Detail("bore", WordsOf(*trial.borne)) : "");
   if (trial.health)
     text +=
         Detail("health", fmt::format("{} before, {} after{}", FormatRate(trial.health->before),
@@ -80,7 +93,21 @@ std::string IdOf(const model::Trial& trial) {
                               trigger.instance, trigger.length_ns, model::ToName(trial.role), trial.repeat));
   hash = HashOf(hash, trigger.fault.value_or(model::Fault{}));
   for (const model::Fault& fault : trial.knocked_out) hash = HashOf(hash, fault);
+  if (const model::Condition& condition = trial.setup.condition; !condition.IsNone())
+    hash = HashOf(model::Hash(fmt::format("{} {} {} {}", condition.rate, condition.cost_ns, condition.clock_factor,
+                                          condition.recovery_ns),
+                              hash),
+                  condition.slowed.value_or(model::Fault{}));
   return model::ToHex(hash).substr(0, kIdDigits);
+}
+
+std::string WordsOf(const model::Borne& borne) {
+  std::string text = "a load of " + FormatRate(borne.load);
+  if (borne.cost_ns > 0) text += " with an added cost of " + FormatCost(static_cast<double>(borne.cost_ns));
+  if (borne.today_ns > 0) text += " (today " + FormatCost(static_cast<double>(borne.today_ns)) + ")";
+  text += fmt::format(", on {:.2f} processors", borne.processors);
+  const bool gave_up = borne.bound == model::Bound::kLoadTool || borne.bound == model::Bound::kMachine;
+  return gave_up || borne.cost_ns > 0 ? text + "; " + BoundPhrase(borne.bound) : text;
 }
 
 std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials, bool whole) {

@@ -13,7 +13,10 @@ namespace csnake::report {
 // Eight hexadecimal digits, made of the trial's plan, so that further trials do not change them.
 std::string IdOf(const model::Trial& trial);
 
-// A line for each trial with its outcome, role and trigger. Below it stand what was knocked out, the health, what
+// What a trial with the role kCapacity has shown: "a load of 500 with 1.6 ms more in each iteration (today 4 µs), ...".
+std::string WordsOf(const model::Borne& borne);
+
+// A line for each trial with its outcome, role, condition and trigger. Below it stand what was knocked out, the health, what
 // persisted, the note and the last line of the output. `whole`: no list, note or output is cut short.
 std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials, bool whole = false);
 

@@ -1,14 +1,19 @@
 // The list of findings, and one of them with its evidence.
 #include <algorithm>
+#include <map>
 #include <set>
 #include <span>
 
 #include "explorer/api/answers.h"
 #include "model/cycle.h"
 #include "report/account.h"
+#include "report/condition.h"
+#include "report/drawing.h"
 #include "report/json.h"
 #include "report/json_parts.h"
+#include "report/levels.h"
 #include "report/story.h"
+#include "report/tested.h"
 
 namespace csnake::explorer {
 namespace {
@@ -37,7 +42,8 @@ Value SoakRow(const model::Catalogue& catalogue, const model::Confirmation& outa
        FaultValues(catalogue, std::span(outage.persists).first(std::min(kPersisting, outage.persists.size())))}};
   if (outage.trigger.fault) row["fault"] = report::FaultJson(catalogue, *outage.trigger.fault);
   if (!outage.prevented_by.empty()) row["repair"] = report::FaultJson(catalogue, outage.prevented_by.front().fault);
-  row["title"] = report::AccountOf(catalogue, outage).title;
+  row["title"] = report::AccountOf(catalogue, outage).headline;
+  if (outage.vulnerability) row["share"] = outage.vulnerability->Share();
   return row;
 }
 
@@ -49,12 +55,38 @@ Value AccountValue(const report::Account& account) {
     return json;
   };
   return {{"title", account.title},
+          {"headline", account.headline},
+          {"condition", account.condition},
+          {"healing", account.healing},
+          {"other_conditions", account.other_conditions},
           {"symptom", account.symptom},
           {"cause", account.cause},
           {"round", account.round},
           {"also_necessary", list(account.also_necessary)},
           {"failures", list(account.failures)},
           {"work", list(account.work)}};
+}
+
+// `account`, and `picture` where levels were tried.
+Value OutageValue(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  Value json = {{"account", AccountValue(report::AccountOf(catalogue, outage))}};
+  if (const model::Vulnerability* levels = report::PicturedOf(outage))
+    json["picture"] = {{"svg", report::ToLevelsSvg(catalogue, outage)},
+                       {"text", report::TitleOfLevels(catalogue, outage) + ". " + report::DescribeLevels(*levels)}};
+  return json;
+}
+
+// The outages of the clusters behind `first` that have its id: in other soaks, or under other conditions.
+Value OtherOutages(const Snapshot& snapshot, const model::Cluster& first) {
+  Value json = Value::array();
+  for (const model::Cluster& cluster : snapshot.findings.clusters) {
+    if (&cluster == &first || cluster.id != first.id || !cluster.confirmation) continue;
+    const model::Confirmation& outage = snapshot.findings.confirmations[*cluster.confirmation];
+    json.push_back(OutageValue(snapshot.catalogue, outage));
+    json.back()["verdict"] = report::VerdictNameOf(outage);
+    json.back()["soak"] = report::SoakJson(snapshot.catalogue, outage);
+  }
+  return json;
 }
 
 Value Row(const Snapshot& snapshot, const Marks& marks, size_t rank) {
@@ -76,6 +108,8 @@ Value Row(const Snapshot& snapshot, const Marks& marks, size_t rank) {
     const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
     row["soak"] = SoakRow(snapshot.catalogue, outage);
     for (const model::LogLine& line : outage.log) row["log"].push_back(line.text);
+  } else {
+    row["test"] = report::IsTested(findings, cluster) ? "survived" : cluster.unreached.empty() ? "open" : "unreached";
   }
   if (model::IsDoubtful(best)) row["doubtful"] = true;
   AddMarks(row, marks, cluster.id);
@@ -122,7 +156,11 @@ Marks MarksOf(const Snapshot& snapshot, const Decisions& decisions, const Histor
 
 Value FindingsAnswer(const Snapshot& snapshot, const Marks& marks) {
   Value rows = Value::array();
-  for (size_t rank = 0; rank < snapshot.findings.clusters.size(); ++rank) rows.push_back(Row(snapshot, marks, rank));
+  std::map<std::string, int> seen;
+  for (size_t rank = 0; rank < snapshot.findings.clusters.size(); ++rank) {
+    rows.push_back(Row(snapshot, marks, rank));
+    if (const int before = seen[snapshot.findings.clusters[rank].id]++; before > 0) rows.back()["outage"] = before;
+  }
   Value gone = Value::array();
   for (const Gone& one : snapshot.gone) gone.push_back({{"id", one.id}, {"status", one.status}, {"story", one.story}});
   return {{"findings", std::move(rows)}, {"gone", std::move(gone)}};
@@ -135,8 +173,9 @@ std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks,
   if (cluster == findings.clusters.end()) return std::nullopt;
   Value json = ClusterValue(snapshot, *cluster);
   if (cluster->confirmation)
-    json["account"] =
-        AccountValue(report::AccountOf(snapshot.catalogue, findings.confirmations[*cluster->confirmation]));
+    json.update(OutageValue(snapshot.catalogue, findings.confirmations[*cluster->confirmation]));
+  json["tests"] = report::TestsOf(snapshot.catalogue, findings, *cluster);
+  json["other_outages"] = OtherOutages(snapshot, *cluster);
   json["situations"] = SituationsOf(snapshot, findings.cycles[cluster->cycles.front()]);
   json["refused"] = RefusedValue(snapshot.catalogue,
                                  conclusions.refused(snapshot.catalogue, findings, snapshot.unstable_terms, *cluster));

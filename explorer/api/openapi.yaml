@@ -81,7 +81,7 @@ components:
     SiteId: {type: string, pattern: "^[0-9a-f]{16}$"}
     RunId: {type: string, pattern: "^[A-Za-z0-9_.-]{1,200}$", description: Made by the server; means nothing to the page.}
     Kind: {type: string, enum: [throw, error_return, library_error, negation, detector, delay]}
-    Verdict: {type: string, enum: [confirmed, plausible, damped, recovers, expected]}
+    Verdict: {type: string, enum: [confirmed, conditional, plausible, damped, recovers, expected]}
     Share: {type: string, pattern: "^[0-9]+/[0-9]+$", description: "k of n, as \"5/5\""}
     Problem:
       type: object
@@ -174,7 +174,7 @@ components:
         triage: {$ref: "#/components/schemas/Triage"}
         soak:
           type: object
-          description: Of a confirmed one
+          description: Of a confirmed or conditional one
           required: [name, title, trigger, recovered_ms, stayed_ms]
           properties:
             name: {type: string}
@@ -184,8 +184,11 @@ components:
             repair: {$ref: "#/components/schemas/Fault"}  # The line to repair.
             recovered_ms: {type: number}
             stayed_ms: {type: number}
+            share: {type: number, description: "Of its capacity, from which the system is vulnerable; 0: at any load"}
             persists: {type: array, items: {$ref: "#/components/schemas/Fault"}, description: "What keeps occurring, strongest first; three are enough."}
         log: {type: array, items: {type: string}, description: Log lines that repeat while the system is down; for searching}
+        outage: {type: integer, description: "Earlier rows have its id. It is this entry of their `other_outages`, counted from 1."}
+        test: {type: string, enum: [survived, unreached, open], description: "Without `soak`: the system recovered in its trials, no soak reaches it, or it has not been put to the test."}
     Status: {type: string, enum: [new, known, fixed, not-checked], description: Against the baseline file. Absent without one.}
     Triage:
       type: object
@@ -237,6 +240,19 @@ components:
         cycles: {type: array, minItems: 1, description: "The best first, at most 20.", items: {$ref: "#/components/schemas/Cycle"}}
         soak: {$ref: "#/components/schemas/Soak"}
         account: {$ref: "#/components/schemas/Account"}
+        picture: {$ref: "#/components/schemas/Picture"}
+        other_outages:
+          type: array
+          description: Outages with the same id, in other soaks or under other conditions
+          items:
+            type: object
+            required: [verdict, soak, account]
+            properties:
+              verdict: {$ref: "#/components/schemas/Verdict"}
+              soak: {$ref: "#/components/schemas/Soak"}
+              account: {$ref: "#/components/schemas/Account"}
+              picture: {$ref: "#/components/schemas/Picture"}
+        tests: {type: array, description: "Without `soak`: what soak trials tried, or why none did", items: {$ref: "#/components/schemas/Phrase"}}
         status: {$ref: "#/components/schemas/Status"}
         triage: {$ref: "#/components/schemas/Triage"}
         history: {type: array, description: "Earlier decisions, newest first; from version control.", items: {$ref: "#/components/schemas/PastTriage"}}
@@ -246,12 +262,31 @@ components:
           additionalProperties: {$ref: "#/components/schemas/SiteWithSource"}
         situations: {type: array, description: "Of cycles[0], one for each fault: where it was seen as an effect, and where it was injected.", items: {$ref: "#/components/schemas/Meeting"}}
         refused: {type: array, description: "Links between faults of this finding that were refused, and why.", items: {$ref: "#/components/schemas/Refusal"}}
+    Picture:
+      type: object
+      description: The rate or the cost against the length of the trigger, as the HTML report draws it.
+      required: [svg, text]
+      properties: {svg: {type: string, description: A whole image}, text: {type: string, description: What it shows}}
+    Condition:
+      type: object
+      description: How a system differs from its soak as configured (docs/formats.md#findings).
+      properties:
+        site: {$ref: "#/components/schemas/SiteId"}
+        cost_ns: {type: integer, description: Added to each iteration at `site`}
+        cost_today_ns: {type: integer}
+        rate: {type: integer}
+        rate_today: {type: integer}
+        clock_factor: {type: integer}
     Account:
       type: object
-      description: A confirmed outage in the sentences of `csnake show`.
+      description: An outage in the sentences of `csnake show`.
       required: [title, symptom, cause, round, also_necessary, failures, work]
       properties:
         title: {$ref: "#/components/schemas/Phrase"}
+        headline: {$ref: "#/components/schemas/Phrase"}  # The title, or a shorter one behind the condition.
+        condition: {$ref: "#/components/schemas/Phrase"}  # Empty unless it is conditional.
+        healing: {$ref: "#/components/schemas/Phrase"}  # Of a confirmed one: below which rate the system heals.
+        other_conditions: {type: array, items: {$ref: "#/components/schemas/Phrase"}}
         symptom: {$ref: "#/components/schemas/Phrase"}
         cause: {$ref: "#/components/schemas/Phrase"}
         round: {$ref: "#/components/schemas/Phrase"}
@@ -341,6 +376,8 @@ components:
         failures: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         work: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         path: {type: array, description: Recorded calls that follow the line to repair, items: {$ref: "#/components/schemas/Function"}}
+        condition: {$ref: "#/components/schemas/Condition"}
+        clock_factor: {type: integer, description: "The system's clocks ran so many times faster. They show all durations but that of `timeline`."}
     Prevention:
       allOf:
         - $ref: "#/components/schemas/Fault"
@@ -509,7 +546,11 @@ components:
         recovery_ms: {type: number}
         watched_ms: {type: number}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
-        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect]}
+        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity], description: "The outcome of `capacity` says nothing about an outage, and its trigger is the loop with a rising cost."}
+        condition: {$ref: "#/components/schemas/Condition"}
+        clock_factor: {type: integer}
+        under: {$ref: "#/components/schemas/Phrase"}  # The condition in words.
+        bore: {type: string, description: "Of the role `capacity`: what the system bore"}
         knocked_out: {type: array, items: {$ref: "#/components/schemas/Fault"}}
         health: {$ref: "#/components/schemas/HealthChange"}
         failures: {type: array, items: {$ref: "#/components/schemas/Fault"}}

@@ -5,6 +5,7 @@
 #include "explorer/api/answers.h"
 #include "model/cycle.h"
 #include "report/account.h"
+#include "report/condition.h"
 #include "report/json_parts.h"
 #include "store/losses.h"
 
@@ -48,7 +49,7 @@ Value DamageOf(const Snapshot& snapshot) {
   for (const model::Damage& damage : snapshot.findings.damage)
     json.push_back({{"soak", damage.setup.name},
                     {"settings", damage.setup.settings},
-                    {"trigger", report::TriggerJson(damage.trigger)},
+                    {"trigger", report::TriggerJson(report::OnSystemClocks(damage.setup, damage.trigger))},
                     {"words", report::WordsOf(snapshot.catalogue, damage)}});
   return json;
 }

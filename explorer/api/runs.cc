@@ -4,7 +4,9 @@
 #include <limits>
 
 #include "explorer/api/answers.h"
+#include "report/condition.h"
 #include "report/json_parts.h"
+#include "report/trials.h"
 #include "store/losses.h"
 
 namespace csnake::explorer {
@@ -97,14 +99,17 @@ Value TrialValue(const model::Catalogue& catalogue, const model::Trial& trial, b
   for (const model::Fault& fault : trial.persists) persists.push_back(model::ToHex(fault.site.value));
   Value json = {{"soak", trial.setup.name},
                 {"settings", trial.setup.settings},
-                {"trigger", report::TriggerJson(trial.trigger)},
+                {"trigger", report::TriggerJson(report::OnSystemClocks(trial.setup, trial.trigger))},
                 {"persists", std::move(persists)},
                 {"repeat", trial.repeat},
                 {"fresh", trial.fresh},
                 {"outcome", model::ToName(trial.outcome)},
-                {"watched_ms", Milliseconds(trial.watched_ns)}};
+                {"watched_ms", Milliseconds(report::OnSystemClocks(trial.setup, trial.watched_ns))}};
   json.update(Value(report::TrialDetailsJson(catalogue, trial)));
-  if (trial.outcome == model::Outcome::kRecovered) json["recovery_ms"] = Milliseconds(trial.recovery_ns);
+  if (trial.outcome == model::Outcome::kRecovered)
+    json["recovery_ms"] = Milliseconds(report::OnSystemClocks(trial.setup, trial.recovery_ns));
+  if (!trial.setup.condition.IsNone()) json["under"] = report::PhraseOf(catalogue, trial.setup.condition);
+  if (trial.borne) json["bore"] = report::WordsOf(*trial.borne);
   if (with_course) json["timeline"] = report::TimelineJson(trial.course);
   return json;
 }

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "report/condition.h"
 #include "report/internal/draw.h"
 #include "report/internal/page.h"
 #include "report/internal/phrase.h"
+#include "report/levels.h"
 #include "report/story.h"
 #include "report/timeline.h"
 
@@ -58,9 +60,11 @@ void AddFact(Node facts, const char* name, std::string_view value) {
 void AddTippingPoint(Node parent, const model::Confirmation& outage) {
   if (outage.trigger.length_ns == 0) return;
   Node facts = Add(parent, "dl", {{"class", "facts"}});
-  AddFact(facts, "Shortest trigger that is not survived", FormatSpan(outage.trigger.length_ns));
-  AddFact(facts, "Longest trigger that is survived",
-          outage.recovered_ns > 0 ? FormatSpan(outage.recovered_ns) : "none that was tried");
+  AddFact(facts, "Shortest trigger that is not survived",
+          FormatSpan(OnSystemClocks(outage.setup, outage.trigger.length_ns)));
+  AddFact(
+      facts, "Longest trigger that is survived",
+      outage.recovered_ns > 0 ? FormatSpan(OnSystemClocks(outage.setup, outage.recovered_ns)) : "none that was tried");
 }
 
 void AddFaults(Node parent, const char* title, const std::vector<FaultInWords>& faults) {
@@ -86,6 +90,28 @@ void AddLog(Node parent, const model::Confirmation& outage) {
   }
 }
 
+// The levels that were tried, and the source of the loop that has the cost.
+void AddVulnerability(Node parent, const Subject& subject, const Finding& finding) {
+  const model::Confirmation& outage = *finding.outage;
+  if (PicturedOf(outage) != nullptr) DrawLevelsAlone(parent, subject.catalogue, outage);
+  if (const auto& slowed = outage.setup.condition.slowed) {
+    Step step = StepOf(subject.catalogue, *slowed);
+    step.does = "has the added cost";
+    AddSource(Add(parent, "section", {{"class", "hop"}}), subject, *slowed, step);
+  }
+  if (finding.account.other_conditions.empty()) return;
+  Add(parent, "p", {}, "The same failures stayed, in trials that were not repeated, with:");
+  Node list = Add(parent, "ul", {{"style", "overflow-wrap:anywhere"}});
+  for (const std::string& other : finding.account.other_conditions) AddPhrase(Add(list, "li"), other);
+}
+
+void AddCondition(Node parent, const Subject& subject, const Finding& finding) {
+  AddPhrase(Add(parent, "p"), finding.account.condition);
+  AddVulnerability(parent, subject, finding);
+  AddPhrase(Add(parent, "h3"), finding.account.title);
+  AddPhrase(Add(parent, "p"), finding.account.Paragraph());
+}
+
 // The source of the line to repair and of the extra work, the log of one round, then the evidence.
 void AddOutage(Node parent, const Subject& subject, const Finding& finding) {
   const model::Confirmation& outage = *finding.outage;
@@ -102,6 +128,7 @@ void AddOutage(Node parent, const Subject& subject, const Finding& finding) {
   AddPhrase(Add(parent, "p"), finding.account.systems);
   AddTippingPoint(parent, outage);
   DrawFinding(parent, subject, finding);
+  if (finding.confirmed()) AddVulnerability(parent, subject, finding);
   AddFaults(parent, "The outage also needs", finding.account.also_necessary);
 }
 
@@ -124,18 +151,23 @@ void AddDecision(Node parent, const Judged& judged) {
 void AddBadges(Node parent, const Finding& finding) {
   Node badges = Add(parent, "div", {{"class", "badges"}});
   const std::string_view verdict = model::ToName(finding.cycle->verdict);
-  Add(badges, "span", {{"class", finding.confirmed() ? "badge confirmed" : "badge"}}, verdict);
+  Add(badges, "span", {{"class", finding.outage ? fmt::format("badge {}", VerdictNameOf(*finding.outage)) : "badge"}},
+      verdict);
   if (finding.judged) Add(badges, "span", {{"class", "badge"}}, ToName(finding.judged->status));
   Add(badges, "code", {}, finding.cluster->id);
 }
 
 void AddArticle(Node main, const Subject& subject, const Finding& finding) {
-  Node article = Add(main, "article", {{"id", finding.cluster->id}});
+  Node article = Add(main, "article", {{"id", finding.anchor}});
   AddBadges(article, finding);
   AddPhrase(Add(article, "h2"), finding.title);
-  AddPhrase(Add(article, "p"), finding.sentence);
+  if (finding.conditional())
+    AddCondition(article, subject, finding);
+  else
+    AddPhrase(Add(article, "p"), finding.sentence);
+  for (const std::string& test : finding.tests) AddPhrase(Add(article, "p"), test);
   if (finding.judged) AddDecision(article, *finding.judged);
-  if (!finding.confirmed())
+  if (!finding.outage)
     Add(article, "p", {{"class", "dim"}},
         "Each edge was seen in a test of its own. No run has shown the whole cycle: something that the tests do not "
         "reach may limit it.");

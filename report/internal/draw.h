@@ -20,8 +20,11 @@ void DrawText(Node svg, double x, double y, const char* style, std::string_view 
 double DrawSteps(Node svg, double y, const Subject& subject, const model::Cycle& cycle);
 double DrawOutage(Node svg, double y, const Subject& subject, const model::Confirmation& outage);
 double DrawCourse(Node svg, double y, const Subject& subject, const model::Confirmation& outage);
+double DrawLevels(Node svg, double y, const model::Catalogue& catalogue, const model::Confirmation& outage);
 
-// An `svg` element in `parent` with all that there is to draw of a finding.
+// An `svg` element in `parent` with the steps of a finding, and the course of its outage.
 Node DrawFinding(Node parent, const Subject& subject, const Finding& finding);
+// An `svg` element in `parent` with the levels that were tried; the outage must have some (levels.h).
+Node DrawLevelsAlone(Node parent, const model::Catalogue& catalogue, const model::Confirmation& outage);
 
 }  // namespace csnake::report

@@ -6,10 +6,10 @@
 #include <span>
 #include <vector>
 
+#include "report/condition.h"
 #include "report/internal/characters.h"
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
-#include "report/outage.h"
 #include "report/timeline.h"
 
 namespace csnake::report {
@@ -21,6 +21,7 @@ constexpr double kChart = 30;
 constexpr double kRow = 62;  // A line of text, a chart, and space.
 constexpr size_t kColumnsMost = 240;
 constexpr size_t kRatesMost = 5;
+constexpr size_t kHeadMost = 76;
 constexpr double kTextWidth = 7.6, kNoteWidth = 7.0;
 
 double Mean(std::span<const double> values) {
@@ -97,7 +98,8 @@ double DrawCourse(Node svg, double y, const Subject& subject, const model::Confi
   if (rates.empty()) return y;
   const size_t windows = rates.front()->per_second.size();
   const Span trigger = TriggerOf(course, windows);
-  DrawText(svg, kLeft, y + 14, "cs-head", ToPlain(NameOf(outage.setup)) + ": a trial");
+  DrawText(svg, kLeft, y + 14, "cs-head",
+           Shorten(ToPlain(Words(NameOf(subject.catalogue, outage.setup))), kHeadMost) + ": a trial");
   y += 28;
   const double height = kRow * static_cast<double>(rates.size()) - 14;
   const double name = std::min(trigger.begin, kLeft + kWidth - 250);

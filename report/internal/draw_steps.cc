@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "report/condition.h"
 #include "report/internal/characters.h"
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
@@ -106,7 +107,7 @@ double DrawSteps(Node svg, double y, const Subject& subject, const model::Cycle&
 
 double DrawOutage(Node svg, double y, const Subject& subject, const model::Confirmation& outage) {
   constexpr size_t kShown = 4;
-  const model::Trigger& trigger = outage.trigger;
+  const model::Trigger trigger = OnSystemClocks(outage.setup, outage.trigger);
   const Step step = trigger.fault ? StepOf(subject.catalogue, *trigger.fault)
                                   : Step{.who = "event " + trigger.event, .does = "happens", .place = ""};
   DrawCard(svg, y, step, fmt::format("{} for {}, then no more", step.does, FormatSpan(trigger.length_ns)));

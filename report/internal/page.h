@@ -13,7 +13,7 @@ std::string PageStyle();
 // A finding from its sentence to the command that repeats it.
 void AddArticle(Node main, const Subject& subject, const Finding& finding);
 
-// "confirmed" or "plausible", what the gate says, and the id.
+// The verdict, what the gate says, and the id.
 void AddBadges(Node parent, const Finding& finding);
 
 }  // namespace csnake::report

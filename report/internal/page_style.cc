@@ -26,6 +26,7 @@ p code,li code,dd code{background:var(--soft);border-radius:4px;padding:.12em .3
 .badges{display:flex;flex-wrap:wrap;gap:8px;align-items:center;font-size:13px;color:var(--dim)}
 .badge{border:1px solid var(--line);border-radius:99px;padding:1px 11px;font-weight:600}
 .badge.confirmed{color:var(--accent);border-color:currentColor}
+.badge.conditional{color:var(--accent);border:1px dashed}
 .list{list-style:none;margin:36px 0 0;padding:0;border:1px solid var(--line);border-radius:10px}
 .list li{padding:16px 20px;border-bottom:1px solid var(--line)}
 .list li:last-child{border-bottom:0}

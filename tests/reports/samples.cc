@@ -143,6 +143,35 @@ void Explain(Sample& sample, const model::Fault& line, const model::Fault& also,
                 {.text = "copying block #", .per_second = 96, .usual = 2}};
 }
 
+constexpr int64_t kSecond = 1'000'000'000;
+
+model::Confirmation& MakeConditional(Sample& sample, const model::Condition& condition) {
+  model::Cycle& cycle = sample.findings.cycles[sample.findings.clusters.back().cycles.front()];
+  cycle.verdict = model::Verdict::kConditional;
+  cycle.reason = model::Reason::kStayedUnderCondition;
+  model::Confirmation& outage = sample.findings.confirmations.back();
+  outage.setup.condition = condition;
+  outage.trigger.length_ns = 8 * kSecond / condition.clock_factor;
+  outage.recovered_ns = 4 * kSecond / condition.clock_factor;
+  return outage;
+}
+
+model::Vulnerability CostLevels() {
+  return {.knob = model::Vulnerability::Knob::kCost,
+          .today = 4e3,
+          .capacity = 2e6,
+          .stays_from = 340e3,
+          .heals_below = 290e3,
+          .points = {{.level = 4e3, .length_ns = 8 * kSecond, .recovered = 1},
+                     {.level = 80e3, .length_ns = 8 * kSecond, .recovered = 1},
+                     {.level = 290e3, .length_ns = 8 * kSecond, .recovered = 1},
+                     {.level = 340e3, .length_ns = 8 * kSecond, .stayed = 1},
+                     {.level = 1.6e6, .length_ns = kSecond, .recovered = 1},
+                     {.level = 1.6e6, .length_ns = 4 * kSecond, .recovered = 2},
+                     {.level = 1.6e6, .length_ns = 6 * kSecond, .recovered = 1, .stayed = 1},
+                     {.level = 1.6e6, .length_ns = 8 * kSecond, .stayed = 3}}};
+}
+
 std::vector<model::Fault> AddSteps(Sample& sample, int steps) {
   std::vector<model::Fault> faults;
   for (int i = 0; i < steps; ++i)
@@ -192,6 +221,47 @@ Sample WithoutCause(model::Explanation explanation) {
   return sample;
 }
 
+Sample UnderCost() {
+  Sample sample = Cascade(false);
+  const model::Confirmation plain = sample.findings.confirmations.back();
+  model::Confirmation& outage = MakeConditional(sample, {.slowed = plain.work.front().fault, .cost_ns = 1'596'000});
+  outage.vulnerability = CostLevels();
+  outage.other_conditions = {{.slowed = plain.trigger.fault, .cost_ns = 3'000'000}};
+  return sample;
+}
+
+Sample UnderRate() {
+  Sample sample = Cascade(true);
+  MakeConditional(sample, {.rate = 4000}).vulnerability =
+      model::Vulnerability{.today = 1000,
+                           .capacity = 5000,
+                           .bound = model::Bound::kLoadTool,
+                           .stays_from = 2500,
+                           .heals_below = 2000,
+                           .points = {{.level = 1000, .length_ns = 8 * kSecond, .recovered = 1},
+                                      {.level = 2000, .length_ns = 8 * kSecond, .recovered = 1},
+                                      {.level = 2500, .length_ns = 8 * kSecond, .stayed = 1},
+                                      {.level = 4000, .length_ns = 4 * kSecond, .recovered = 1},
+                                      {.level = 4000, .length_ns = 8 * kSecond, .stayed = 3}}};
+  return sample;
+}
+
+Sample UnderFasterClocks() {
+  Sample sample = Cascade(false);
+  MakeConditional(sample, {.clock_factor = 8});
+  return sample;
+}
+
+Sample PutToTheTest() {
+  Sample sample;
+  const auto faults = AddSteps(sample, 3);
+  for (const int steps : {2, 3, 1}) AddFinding(sample, {faults.begin(), faults.begin() + steps});
+  sample.findings.clusters[0].survived = {{.setup = {"writers", {}, {.slowed = faults[0], .cost_ns = 2'000'000}},
+                                           .trigger = {.fault = faults[0], .length_ns = 8 * kSecond}}};
+  sample.findings.clusters[1].unreached = {faults[2]};
+  return sample;
+}
+
 Sample Judgements() {
   Sample sample = OutageOf(2);
   for (const int steps : {3, 1, 5}) AddFinding(sample, AddSteps(sample, steps));
@@ -229,6 +299,7 @@ Sample Hostile() {
   Explain(sample, faults[1], faults[2], faults[0]);
   sample.findings.confirmations.front().log = {{.text = "</code><script>\n::error::x `", .per_second = 1}};
   sample.findings.confirmations.front().setup = {"<soak>\n\n# x", {{"`a`", "]]>"}}};
+  MakeConditional(sample, {.slowed = faults[0], .cost_ns = 1'596'000, .clock_factor = 2}).vulnerability = CostLevels();
   sample.judged[sample.findings.clusters.front().id] = {
       .status = Status::kSuppressed, .reason = "</p><script>\n\n```\n\xff", .owner = "@all"};
   return sample;
@@ -251,6 +322,9 @@ std::vector<std::pair<std::string, Sample>> AllSamples() {
   for (const int steps : {0, 4}) samples.emplace_back("outage" + std::to_string(steps), OutageOf(steps));
   samples.emplace_back("cascade", Cascade(true));
   samples.emplace_back("cascade-alone", Cascade(false));
+  samples.emplace_back("cost", UnderCost());
+  samples.emplace_back("rate", UnderRate());
+  samples.emplace_back("tested", PutToTheTest());
   samples.emplace_back("open", WithoutCause(model::Explanation::kOpen));
   samples.emplace_back("unexplained", WithoutCause(model::Explanation::kUnexplained));
   return samples;

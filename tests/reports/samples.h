@@ -37,7 +37,15 @@ Sample OutageOf(int steps);
 Sample Cascade(bool with_cycle);
 // The same outage, whose knock-outs are still to be made or did not prevent it.
 Sample WithoutCause(model::Explanation explanation);
-// All of the above, with a verdict of the gate on each, and two findings that are gone.
+// The same outage, but only with 1.6 ms in a loop that takes 4 µs today.
+Sample UnderCost();
+// The same at a rate of 4,000 instead of 1,000, where the load tool gave up at 5,000.
+Sample UnderRate();
+// The same on clocks that ran 8 times faster.
+Sample UnderFasterClocks();
+// Three plausible findings: the system survived the first, no soak reaches the second, and the third is untested.
+Sample PutToTheTest();
+// An outage and three cycles, with a verdict of the gate on each, and two findings that are gone.
 Sample Judgements();
 // Names, source and decisions that try to end a string, a tag, a cell, a command.
 Sample Hostile();

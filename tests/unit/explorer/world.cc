@@ -61,6 +61,21 @@ model::Course MakeCourse() {
                     {.fault = kLate, .per_second = {0, 0, 8, 9, 9}}}};
 }
 
+// The same line to repair under a cost, so with the same id.
+void AddConditional(model::Findings& findings) {
+  model::Confirmation outage = findings.confirmations.front();
+  outage.setup.condition = {.slowed = kSlow, .cost_ns = 1'596'000};
+  outage.vulnerability = model::Vulnerability{.knob = model::Vulnerability::Knob::kCost,
+                                              .today = 4e3,
+                                              .capacity = 2e6,
+                                              .stays_from = 1.6e6,
+                                              .points = {{.level = 4e3, .length_ns = 300'000'000, .recovered = 1},
+                                                         {.level = 1.6e6, .length_ns = 300'000'000, .stayed = 3}}};
+  findings.confirmations.push_back(outage);
+  findings.cycles.push_back({.fingerprint = "0123456789abcdef", .verdict = model::Verdict::kConditional});
+  findings.clusters.push_back({.id = kFinding, .cycles = {1}, .confirmation = 1});
+}
+
 model::Findings MakeFindings() {
   model::Findings findings;
   findings.edges = {MakeEdge(kSlow, kLate, model::EdgeType::kErrorByDelay, "Suite.Slow"),
@@ -87,6 +102,7 @@ model::Findings MakeFindings() {
                              .failures = {{.fault = kLate, .per_second = 9}},
                              .work = {{.fault = kSlow, .per_second = 50, .usual = 10, .callers = {kDeliver}}},
                              .path = {kDeliver, kDrain}}};
+  AddConditional(findings);
   findings.damage = {{.setup = {"writers", {}}, .trigger = {.event = "kill"}, .why = kMarkup, .with = 1, .with_of = 1}};
   return findings;
 }
@@ -143,6 +159,11 @@ void World::WriteCampaign() const {
   ASSERT_TRUE((*campaign)->WriteTrial(trial));
   trial.outcome = model::Outcome::kRecovered, trial.recovery_ns = 2'000'000'000, trial.trigger = {.event = "restart"};
   ASSERT_TRUE((*campaign)->WriteTrial(trial));
+  ASSERT_TRUE((*campaign)->WriteTrial({.setup = {"writers", {{"replicas", "3"}}, {.rate = 4000}},
+                                       .trigger = {},
+                                       .outcome = model::Outcome::kRecovered,
+                                       .role = model::TrialRole::kCapacity,
+                                       .borne = model::Borne{.load = 3900, .bound = model::Bound::kMachine}}));
 }
 
 void World::AddRun(int repeat) const {

@@ -1,0 +1,89 @@
+#include "report/condition.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <vector>
+
+#include "model/cycle.h"
+#include "report/internal/phrase.h"
+#include "report/outage.h"
+#include "report/timeline.h"
+
+namespace csnake::report {
+namespace {
+
+// Two digits below 10, whole numbers from there on, and no ".0".
+std::string Figure(double value) {
+  std::string text = FormatRate(value);
+  if (text.ends_with(".0")) text.resize(text.size() - 2);
+  return text;
+}
+
+std::string Parts(const model::Catalogue& catalogue, const model::Condition& condition, bool with_place) {
+  std::vector<std::string> parts;
+  if (condition.rate > 0) parts.push_back("a rate of " + Figure(static_cast<double>(condition.rate)));
+  if (condition.slowed) {
+    const Step step = StepOf(catalogue, *condition.slowed);
+    parts.push_back(fmt::format("{}{} {} slower", Code(step.who),
+                                with_place && !step.place.empty() ? " (" + Words(step.place) + ")" : "",
+                                FormatCost(static_cast<double>(condition.cost_ns))));
+  }
+  if (condition.clock_factor > 1) parts.push_back(fmt::format("clocks {} times faster", condition.clock_factor));
+  return fmt::format("{}", fmt::join(parts, " and "));
+}
+
+std::string With(const std::string& condition) { return condition.empty() ? "" : ", with " + condition; }
+
+}  // namespace
+
+std::string FormatCost(double cost_ns) {
+  constexpr double kNextUnit = 999.5;  // It would be rounded to 1,000.
+  for (const char* unit : {"ns", "µs", "ms"}) {
+    if (cost_ns < kNextUnit) return Figure(cost_ns) + " " + unit;
+    cost_ns /= 1000;
+  }
+  return Figure(cost_ns) + " s";
+}
+
+std::string FormatShare(double share) { return Figure(100 * share) + " %"; }
+
+std::string FormatLevel(const model::Vulnerability& vulnerability, double level) {
+  return vulnerability.knob == model::Vulnerability::Knob::kCost ? FormatCost(level) : Figure(level);
+}
+
+std::string NameOf(const model::Catalogue& catalogue, const model::Condition& condition) {
+  return ToPlain(Parts(catalogue, condition, false));
+}
+
+std::string NameOf(const model::Catalogue& catalogue, const model::SoakSetup& setup) {
+  return NameOf(setup) + With(NameOf(catalogue, setup.condition));
+}
+
+std::string PhraseOf(const model::Catalogue& catalogue, const model::Condition& condition) {
+  return Parts(catalogue, condition, true);
+}
+
+std::string PhraseOf(const model::Catalogue& catalogue, const model::SoakSetup& setup) {
+  return Words(NameOf(setup)) + With(PhraseOf(catalogue, setup.condition));
+}
+
+std::string_view VerdictNameOf(const model::Confirmation& outage) {
+  return model::ToName(outage.IsConditional() ? model::Verdict::kConditional : model::Verdict::kConfirmed);
+}
+
+int64_t OnSystemClocks(const model::SoakSetup& setup, int64_t duration_ns) {
+  return duration_ns * setup.condition.clock_factor;
+}
+
+model::Trigger OnSystemClocks(const model::SoakSetup& setup, model::Trigger trigger) {
+  trigger.length_ns = OnSystemClocks(setup, trigger.length_ns);
+  return trigger;
+}
+
+model::Course OnSystemClocks(const model::SoakSetup& setup, model::Course course) {
+  course.window_ns = OnSystemClocks(setup, course.window_ns);
+  return course;
+}
+
+}  // namespace csnake::report

@@ -1,0 +1,64 @@
+#include "report/tested.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cstddef>
+
+#include "report/condition.h"
+#include "report/internal/outage_phrase.h"
+#include "report/internal/phrase.h"
+
+namespace csnake::report {
+namespace {
+
+constexpr size_t kNamed = 4;  // Places in one sentence.
+
+model::Verdict VerdictOf(const model::Findings& findings, const model::Cluster& cluster) {
+  return findings.cycles[cluster.cycles.front()].verdict;
+}
+
+std::string Survival(const model::Catalogue& catalogue, const model::Survived& trial) {
+  return fmt::format(
+      "In {}, the system recovered from {}, {}.", PhraseOf(catalogue, trial.setup),
+      TriggerPhrase(catalogue, OnSystemClocks(trial.setup, trial.trigger), true),
+      trial.errors_occurred ? "though all errors of the cycle occurred" : "but not all errors of the cycle occurred");
+}
+
+std::string Unreached(const model::Catalogue& catalogue, const std::vector<model::Fault>& faults) {
+  std::vector<std::string> places;
+  for (const model::Fault& fault : faults) {
+    const Step step = StepOf(catalogue, fault);
+    places.push_back((step.place.empty() ? "" : Words(step.place) + " in ") + Code(step.who));
+  }
+  if (places.size() > kNamed) {
+    places[kNamed] = fmt::format("and {} more", places.size() - kNamed);
+    places.resize(kNamed + 1);
+  }
+  return fmt::format("No soak reaches {}; a soak that runs this code can put the cycle to the test.",
+                     fmt::join(places, ", "));
+}
+
+}  // namespace
+
+bool IsTested(const model::Findings& findings, const model::Cluster& cluster) {
+  return !cluster.survived.empty() || VerdictOf(findings, cluster) == model::Verdict::kRecovers;
+}
+
+bool AwaitsTest(const model::Findings& findings, const model::Cluster& cluster) {
+  return VerdictOf(findings, cluster) == model::Verdict::kPlausible && cluster.survived.empty() &&
+         cluster.unreached.empty();
+}
+
+std::vector<std::string> TestsOf(const model::Catalogue& catalogue, const model::Findings& findings,
+                                 const model::Cluster& cluster) {
+  if (cluster.confirmation) return {};
+  if (AwaitsTest(findings, cluster)) return {"It has not been put to the test in a soak trial."};
+  std::vector<std::string> sentences;
+  sentences.reserve(cluster.survived.size() + 1);
+  for (const model::Survived& trial : cluster.survived) sentences.push_back(Survival(catalogue, trial));
+  if (!cluster.unreached.empty()) sentences.push_back(Unreached(catalogue, cluster.unreached));
+  return sentences;
+}
+
+}  // namespace csnake::report

@@ -1,0 +1,229 @@
+// What a conditional finding, its picture, and a finding that was put to the test say.
+#include <gtest/gtest.h>
+
+#include <cmath>
+#include <cstdint>
+#include <nlohmann/json.hpp>
+#include <random>
+#include <set>
+#include <sstream>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/soaks.h"
+#include "report/account.h"
+#include "report/condition.h"
+#include "report/drawing.h"
+#include "report/formats.h"
+#include "report/internal/characters.h"
+#include "report/json_parts.h"
+#include "report/levels.h"
+#include "report/outage.h"
+#include "report/story.h"
+#include "report/trials.h"
+#include "tests/reports/samples.h"
+
+namespace csnake::report {
+namespace {
+
+using nlohmann::json;
+
+testing::AssertionResult Has(std::string_view text, std::string_view part) {
+  return testing::AssertionResult(text.contains(part)) << "looked for \"" << part << "\" in:\n" << text;
+}
+
+model::Confirmation& OutageIn(Sample& sample) { return sample.findings.confirmations.front(); }
+std::string WordsIn(Sample sample) { return AccountOf(sample.catalogue, OutageIn(sample)).condition; }
+json SoakIn(const Sample& sample) { return json::parse(ToFindingsJson(sample.subject()))["clusters"][0]["soak"]; }
+
+template <typename Change>
+Sample Changed(Sample sample, Change change) {
+  model::Vulnerability found = OutageIn(sample).vulnerability.value_or(model::Vulnerability{});
+  change(found);
+  OutageIn(sample).vulnerability = found;
+  return sample;
+}
+
+TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
+  Sample sample = UnderCost();
+  const std::string words = WordsIn(sample);
+  EXPECT_EQ(words,
+            "As configured, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
+            "iteration (today 4 µs), the system still carries the load, but never recovers from a stall of 8.0 s in "
+            "`NameNode::ApplyReport`. It heals itself only below 17 % of its capacity: without a trigger it bears 2 "
+            "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
+  const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
+  EXPECT_TRUE(told.starts_with(words + "\n\n  The time-out at src/name_node_monitor.cc:13")) << told;
+  EXPECT_TRUE(Has(told, "not repeated, with:\n    `NameNode::ApplyReport` (src/name_node.cc:168) 3 ms slower"));
+}
+
+TEST(ConditionalTest, NothingIsSaidOfTodayThatNoTrialShowed) {
+  const auto untried = [](model::Vulnerability& found) { found.points.erase(found.points.begin()); };
+  EXPECT_TRUE(WordsIn(Changed(UnderCost(), untried)).starts_with("If "));
+  EXPECT_TRUE(WordsIn(Changed(UnderCost(), [](auto& found) { found.points[0].stayed = 1; })).starts_with("If "));
+  const std::string words = WordsIn(Changed(UnderCost(), [&](model::Vulnerability& found) {
+    untried(found);
+    found.heals_below = 0;
+    found.rough = true;
+  }));
+  EXPECT_FALSE(Has(words, "heals"));
+  EXPECT_TRUE(Has(words, "at 17 % of its capacity, and perhaps below"));
+  EXPECT_TRUE(Has(words, "was cut short"));
+}
+
+TEST(ConditionalTest, ALoopOfTheRecoveryHasNoCapacityAndMayNotBeTimed) {
+  const std::string words = WordsIn(Changed(UnderCost(), [](auto& found) { found.today = found.capacity = 0; }));
+  EXPECT_TRUE(Has(words, "takes 1.6 ms more an iteration (today's cost was not measured)"));
+  EXPECT_TRUE(Has(words, "vulnerable at any load, and a stress test cannot see it"));
+  EXPECT_FALSE(Has(words, "capacity"));
+}
+
+TEST(ConditionalTest, ARateIsAConditionOnlyAboveTheConfiguredOne) {
+  EXPECT_TRUE(Has(WordsIn(UnderRate()), "At a rate of 4,000 (today 1,000), the system still carries the load"));
+  EXPECT_TRUE(Has(WordsIn(UnderRate()), "the load tool gave up before the system did"));
+  EXPECT_EQ(SoakIn(UnderRate())["condition"], (json{{"rate", 4000}, {"rate_today", 1000}}));
+  const Sample confirmed = Changed(UnderRate(), [](auto& found) { found.today = 4000; });
+  EXPECT_EQ(WordsIn(confirmed), "");
+  EXPECT_TRUE(Has(FindingsOf(confirmed.subject()).at(0).sentence, "heals itself only below 50 % of its capacity"));
+  const json soak = SoakIn(confirmed);
+  EXPECT_FALSE(soak.contains("condition"));
+  EXPECT_EQ(soak["capacity"], 5000);
+  EXPECT_EQ(soak["heals_below"], 2000);
+}
+
+TEST(ConditionalTest, TheJsonOfACostHasNoFigureInTheUnitOfARate) {
+  const json soak = SoakIn(UnderCost());
+  EXPECT_EQ(soak["condition"]["function"], "blockstore::NameNode::Replicate");
+  EXPECT_EQ(soak["condition"]["cost_ns"], 1'596'000);
+  EXPECT_EQ(soak["condition"]["cost_today_ns"], 4000);
+  EXPECT_EQ(soak["vulnerability"]["share"], 0.17);
+  for (const char* field : {"capacity", "heals_below", "clock_factor"}) EXPECT_FALSE(soak.contains(field)) << field;
+}
+
+TEST(ConditionalTest, FasterClocksGiveTheDurationsThatTheSystemSaw) {
+  const Sample sample = UnderFasterClocks();
+  EXPECT_TRUE(Has(WordsIn(sample), "never recovers from a stall of 8.0 s"));
+  EXPECT_TRUE(Has(WordsIn(sample), "a machine 8 times slower, so the finding is conditional until it is repeated"));
+  const json soak = SoakIn(sample);
+  EXPECT_EQ(soak["clock_factor"], 8);
+  EXPECT_EQ(soak["trigger"]["ms"], 8000);
+  EXPECT_EQ(soak["stayed_ms"], 8000);
+  EXPECT_EQ(soak["recovered_ms"], 4000);
+  for (const Format& format : Formats()) EXPECT_FALSE(Has(format.render(sample.subject()), "1.0 s")) << format.name;
+}
+
+TEST(ConditionalTest, NoFormatCallsItConfirmedOrFailsWithoutAGate) {
+  const Sample sample = UnderCost();
+  const Subject subject = sample.subject();
+  for (const Format& format : Formats()) EXPECT_TRUE(Has(format.render(subject), "(today 4 µs)")) << format.name;
+  const json run = json::parse(ToSarif(subject))["runs"][0];
+  const json& result = run["results"][0];
+  EXPECT_EQ(run["tool"]["driver"]["rules"][result["ruleIndex"].get<size_t>()]["name"], "ConditionalCascade");
+  EXPECT_EQ(result["level"], "warning");
+  EXPECT_EQ(json::parse(ToCodeQuality(subject))[0]["check_name"], "csnake-conditional");
+  EXPECT_TRUE(Has(ToJunit(subject), R"(failures="0" errors="0" skipped="1")"));
+  EXPECT_TRUE(ToSummary(subject).starts_with("## CSnake: 0 confirmed, 1 conditional, 0 plausible"));
+  EXPECT_TRUE(Has(ToHtml(subject), "One finding is conditional"));
+  EXPECT_TRUE(Has(ToHtml(subject), "<desc>At 1.6 ms the system recovered from 6.0 s and stayed down after 6.0 s."));
+}
+
+TEST(LevelsTest, TheTerminalShowsWhatRecoveredTheCapacityAndToday) {
+  Sample sample = UnderCost();
+  EXPECT_EQ(DrawLevels(sample.catalogue, OutageIn(sample), 70),
+            "  Cost of NameNode::Replicate against the length of the trigger\n"
+            "     2 ms |- - - - - - - - - - - - - - - - - - - - -   capacity\n"
+            "   1.6 ms |   o                      o      *    X\n"
+            "   340 µs |                                      X\n"
+            "   290 µs |                                      o\n"
+            "    80 µs |                                      o\n"
+            "     4 µs |- - - - - - - - - - - - - - - - - - - o -   today\n"
+            "          +---+----------------------+-----------+---\n"
+            "            1.0 s                  4.0 s       8.0 s\n"
+            "  o recovered   X stayed down   * both\n");
+}
+
+TEST(LevelsTest, AnyPointsFitTheWidthAndHaveAPlaceInTheImage) {
+  constexpr unsigned kSeed = 7;
+  std::mt19937 random(kSeed);  // NOLINT(cert-msc32-c,cert-msc51-cpp): a failure must repeat.
+  const auto any = [&] { return random() % 6 == 0 ? 0 : std::round(std::pow(1.3, random() % 100)); };
+  for (int round = 0; round < 50; ++round) {
+    Sample sample = Changed(UnderCost(), [&](model::Vulnerability& found) {
+      found = {.knob = found.knob, .today = any(), .capacity = any(), .stays_from = any()};
+      found.points.resize(1 + (random() % 9));
+      for (model::TriedPoint& point : found.points) point = {any(), std::llround(any()), 1, round % 2};
+    });
+    const size_t width = 40 + (random() % 80);
+    std::istringstream lines(DrawLevels(sample.catalogue, OutageIn(sample), width));
+    for (std::string line; std::getline(lines, line);) EXPECT_LE(Columns(line), width) << line << ", seed " << kSeed;
+    const std::string image = ToLevelsSvg(sample.catalogue, OutageIn(sample));
+    EXPECT_FALSE(image.contains("nan") || image.contains("inf") || image.contains("=\"-")) << image;
+  }
+}
+
+TEST(TestedTest, AStitchedFindingSaysWhatWasTried) {
+  const Sample sample = PutToTheTest();
+  const Subject subject = sample.subject();
+  const std::vector<std::string> said = {"2 ms slower, the system recovered from a stall of 8.0 s",
+                                         "No soak reaches src/replication", "has not been put to the test"};
+  for (size_t i = 0; i < said.size(); ++i) {
+    EXPECT_TRUE(Has(Show(sample.catalogue, sample.findings, sample.findings.cycles[i], "", 0), said[i]));
+    for (const auto render : {ToHtml, ToSarif, ToJunit, ToCodeQuality, ToSummary, ToAnnotations})
+      EXPECT_TRUE(Has(render(subject), said[i]));
+  }
+  const json clusters = json::parse(ToFindingsJson(subject))["clusters"];
+  EXPECT_EQ(clusters[0]["survived"][0]["condition"]["cost_ns"], 2'000'000);
+  EXPECT_EQ(clusters[0]["survived"][0]["errors_occurred"], false);
+  EXPECT_EQ(clusters[1]["unreached"][0]["line"], 31);
+  EXPECT_EQ(clusters[2]["tested"], false);
+}
+
+TEST(TrialsTest, IdsDifferByConditionAndACapacityTrialSaysWhatItBore) {
+  Sample sample = UnderCost();
+  const model::Condition cost = OutageIn(sample).setup.condition;
+  std::set<std::string> ids;
+  for (const model::Condition& condition :
+       {model::Condition{}, {.rate = 2}, {.clock_factor = 2}, cost, {.slowed = cost.slowed, .cost_ns = 2}})
+    EXPECT_TRUE(ids.insert(IdOf({.setup = {"writers", {}, condition}, .trigger = {}})).second);
+  const model::Trial trial{.setup = {"writers", {}, {.clock_factor = 2}},
+                           .trigger = {.fault = cost.slowed},
+                           .outcome = model::Outcome::kStayed,
+                           .role = model::TrialRole::kCapacity,
+                           .borne = model::Borne{.load = 500, .cost_ns = 2'000'000, .today_ns = 4000}};
+  const std::string text = TrialList(sample.catalogue, {trial});
+  EXPECT_TRUE(text.starts_with("measured")) << text;
+  EXPECT_TRUE(Has(text, "with clocks 2 times faster: a rising cost in the loop in blockstore::NameNode::Replicate"));
+  EXPECT_TRUE(Has(text, "bore: a load of 500 with an added cost of 2 ms (today 4 µs)"));
+  EXPECT_EQ(TrialDetailsJson(sample.catalogue, trial)["borne"]["cost_ns"], 2'000'000);
+}
+
+TEST(SoakVerdictTest, OnlyOutagesAsConfiguredAreConfirmed) {
+  Sample sample = UnderCost();
+  const model::Trial open{.setup = OutageIn(sample).setup, .trigger = {}, .outcome = model::Outcome::kStayed};
+  soak::Report report{.conclusions = {.confirmed = {OutageIn(sample)}, .unconfirmed = {open}}};
+  const json answer = json::parse(cli::SoakJson(sample.catalogue, report));
+  EXPECT_EQ(answer["confirmed"].size(), 0U);
+  EXPECT_EQ(answer["conditional"].size(), 1U);
+  EXPECT_EQ(answer["unconfirmed"], 0);
+  EXPECT_EQ(answer["unconfirmed_conditional"], 1);
+  EXPECT_FALSE(Has(cli::SoakText(sample.catalogue, report, 100), "confirmed"));
+  report.conclusions.confirmed.push_back(Cascade(false).findings.confirmations.front());
+  const std::string text = cli::SoakText(sample.catalogue, report, 100);
+  EXPECT_LT(text.find("\nconfirmed: The"), text.find("\nconditional: As configured"));
+  EXPECT_TRUE(text.ends_with("\n1 outage confirmed, and 1 conditional.\n")) << text;
+}
+
+TEST(SoakVerdictTest, CapacityTrialsAreNeitherRecoveriesNorOutages) {
+  soak::Report report;
+  const auto verdict = [&] { return json::parse(cli::SoakJson({}, report))["verdict"].get<std::string>(); };
+  for (const model::Outcome outcome : {model::Outcome::kRecovered, model::Outcome::kStayed})
+    report.trials.push_back({.setup = {}, .trigger = {}, .outcome = outcome, .role = model::TrialRole::kCapacity});
+  EXPECT_EQ(verdict(), "No trial with a trigger was made.");
+  report.trials.push_back({.setup = {}, .trigger = {.event = "restart"}, .outcome = model::Outcome::kRecovered});
+  EXPECT_EQ(verdict(), "The system came back each time.");
+  report.left_conditional = 4;
+  EXPECT_TRUE(Has(verdict(), "came back in 1 of 1 trials, and 4 more were not made"));
+}
+
+}  // namespace
+}  // namespace csnake::report
