@@ -66,7 +66,9 @@ Value FindingsThrough(const model::Findings& findings, model::SiteId site) {
                                [&](const model::Prevention& line) { return line.fault.site == site; });
   };
   for (const model::Cluster& cluster : findings.clusters)
-    if (std::ranges::any_of(cluster.cycles, passes) || needs(cluster)) json.push_back(cluster.id);
+    if ((std::ranges::any_of(cluster.cycles, passes) || needs(cluster)) &&
+        std::ranges::count(json, Value(cluster.id)) == 0)
+      json.push_back(cluster.id);
   return json;
 }
 
@@ -92,9 +94,11 @@ Value MapAnswer(const Snapshot& snapshot) {
     type.push_back(model::ToName(std::get<2>(edge)));
     workloads.push_back(tests.size());
   }
-  for (const model::Cluster& cluster : findings.clusters)
+  for (const model::Cluster& cluster : findings.clusters) {
+    if (paths.contains(cluster.id)) continue;  // The same outage in another soak, or under another condition.
     for (const model::Fault& fault : model::FaultsOf(findings, findings.cycles[cluster.cycles.front()]))
       paths[cluster.id].push_back(numbers.at(fault));
+  }
   return {{"faults", std::move(faults)}, {"from", std::move(from)},           {"to", std::move(to)},
           {"type", std::move(type)},     {"workloads", std::move(workloads)}, {"findings", std::move(paths)}};
 }

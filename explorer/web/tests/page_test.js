@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
-const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'The line to repair', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
+const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'The line to repair', 'findings/c-000000000002': 'No soak reaches', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
   'trials/0000000a': 'Knocked out', 'sites/0000000000000001': 'Reached by', health: 'left out or lost', compare: 'another campaign' };
 
 for (const colorScheme of ['light', 'dark'])

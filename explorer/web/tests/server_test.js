@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { open, pagePath } from './browser.js';
 import { ask, breaches } from './contract.js';
-import { browser } from './pages.js';
+import { browser, see, visit } from './pages.js';
 
 const program = process.env.CSNAKE_WORLD ?? '';
 const skip = existsSync(program) ? false : 'CSNAKE_WORLD names no program; ctest sets it';
@@ -30,6 +30,19 @@ async function decide(page, reason) {
 }
 
 test('its answers keep the contract', { skip }, () => withServer(async (url) => assert.deepEqual(breaches(await ask(url)), [])));
+
+test('a conditional outage with the id of a confirmed one has its condition and its picture', { skip }, () => withServer(async (url) => {
+  const { page, wrong, context } = await open(browser, url);
+  await page.getByRole('link', { name: 'takes 1.6 ms an iteration (today 4 µs)' }).click();
+  await see(page, 'As configured, the system recovered');
+  const picture = page.getByAltText('At 1.6 ms the system stayed down after 300 ms');
+  assert.equal(await picture.evaluate(async (image) => { await image.decode(); return image.naturalWidth; }), 760);
+  assert.match(await page.locator('article').innerText(), /Conditional.*The added cost.*The line to repair.*under other conditions/s);
+  await visit(page, 'runs?of=soaks');
+  await see(page, 'No trigger, with a rate of 4,000: it bore a load of 3,900');
+  assert.deepEqual(wrong, []);
+  await context.close();
+}));
 
 test('two people decide about one finding, and no decision is lost without a word', { skip }, () => withServer(async (url, triage) => {
   const people = await Promise.all(['Ada', 'Ben'].map(async (name) => ({ name, ...await open(browser, url) })));

@@ -38,7 +38,7 @@ class ApiTest : public testing::Test {
 TEST_F(ApiTest, OverviewCountsWhatWasDone) {
   const json overview = Get("/api/overview");
   EXPECT_EQ(overview["project"], "relay");
-  EXPECT_EQ(overview["verdicts"], (json{{"confirmed", 1}}));
+  EXPECT_EQ(overview["verdicts"], (json{{"confirmed", 1}, {"conditional", 1}}));
   EXPECT_EQ(overview["done"]["runs"], 2);
   EXPECT_EQ(overview["done"]["sites"], 4) << "without the one that got no hook";
   EXPECT_EQ(overview["done"]["sites_reached"], 2);
@@ -109,7 +109,7 @@ TEST_F(ApiTest, RunTellsWhatWasUnusual) {
 
 TEST_F(ApiTest, TrialsHaveTheirCourse) {
   const json trials = Get("/api/trials")["trials"];
-  ASSERT_EQ(trials.size(), 2);
+  ASSERT_EQ(trials.size(), 3);
   EXPECT_EQ(trials[0]["timeline"]["trigger"], (json{2, 3}));
 }
 
@@ -128,6 +128,15 @@ TEST_F(ApiTest, AConfirmedFindingBeginsWithTheLineToRepair) {
   const json row = Get("/api/findings")["findings"][0]["soak"];
   EXPECT_EQ(row["title"], finding["account"]["title"]);
   EXPECT_EQ(row["repair"]["line"], 4);
+}
+
+TEST_F(ApiTest, AConditionalOutageIsReachedThroughTheIdThatItShares) {
+  const json row = Get("/api/findings")["findings"][1];
+  EXPECT_EQ(row["outage"], 1);
+  EXPECT_TRUE(row["soak"]["title"].get<std::string>().starts_with("If `relay::Drain` takes 1.6 ms"));
+  const json other = Get(std::string("/api/findings/") + kFinding)["other_outages"][0];
+  EXPECT_EQ(other["verdict"], "conditional");
+  EXPECT_TRUE(other["picture"]["svg"].get<std::string>().starts_with("<svg"));
 }
 
 TEST_F(ApiTest, TheOverviewListsDamage) {

@@ -5,16 +5,18 @@
   import { capital, phraseOf, placeOf, plain, riseOf, triggerPhrase } from '../words/phrases';
   import { rate, span } from '../words/units';
 
-  let { timeline, trigger, faultOf }: { timeline: Timeline; trigger: Soak['trigger']; faultOf: (site: string) => Fault | undefined } = $props();
+  interface Props { timeline: Timeline; trigger: Soak['trigger']; clockFactor?: number; faultOf: (site: string) => Fault | undefined }
+  let { timeline, trigger, clockFactor = 1, faultOf }: Props = $props();
 
   const mostPoints = 240;
   const windows = $derived(Math.max(1, ...timeline.rates.map((one) => one.per_second.length)));
   const begin = $derived(timeline.trigger[0] ?? 0);
   const end = $derived(timeline.trigger[1] ?? 0);
-  const seconds = $derived((windows * timeline.window_ms) / 1000);
+  const windowMs = $derived(timeline.window_ms * clockFactor);  // On the system's clocks, as the trigger is.
+  const seconds = $derived((windows * windowMs) / 1000);
   const ticks = $derived.by(() => {
     const step = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600].find((one) => seconds / one <= 9) ?? 7200;
-    const from = (begin * timeline.window_ms) / 1000, all: { at: number; text: string }[] = [];
+    const from = (begin * windowMs) / 1000, all: { at: number; text: string }[] = [];
     for (let at = Math.ceil(-from / step); at * step <= seconds - from; ++at)
       all.push({ at: ((at * step + from) / seconds) * 100, text: at === 0 ? '0' : `${at < 0 ? '−' : ''}${span(Math.abs(at * step) * 1000)}` });
     return all.filter((tick) => tick.at < 97);

@@ -5,7 +5,7 @@
   let { rows }: { rows: { finding: FindingRow; note?: string }[] } = $props();
 </script>
 
-<div class="card">{#each rows as row (row.finding.id)}<div class="finding"><Row {...row} /></div>{/each}</div>
+<div class="card">{#each rows as row (row.finding)}<div class="finding"><Row {...row} /></div>{/each}</div>
 
 <style>
   .finding { height: 54px; }

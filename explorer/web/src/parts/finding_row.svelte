@@ -5,8 +5,8 @@
   import VerdictMark from '../marks/verdict_mark.svelte';
   import { live } from '../state/live.svelte';
   import { href } from '../state/route.svelte';
-  import { headlineOfRow, nameOf, plain, standingOf, statuses, triggerPhrase } from '../words/phrases';
-  import { plural, span } from '../words/units';
+  import { headlineOfRow, nameOf, plain, queryOfRow, standingOf, statuses, triggerPhrase } from '../words/phrases';
+  import { percent, plural, span } from '../words/units';
 
   interface Props { finding: FindingRow; current?: boolean; note?: string; picked?: boolean; pick?: () => void }
   let { finding, current = false, note, picked = false, pick }: Props = $props();
@@ -16,12 +16,12 @@
 <div class="row" class:current class:picked>
   {#if pick}<input type="checkbox" checked={picked} onchange={pick} aria-label="Choose" />{/if}
   <VerdictMark verdict={standingOf(finding)} />
-  <a href={href(`findings/${finding.id}`)} aria-current={current ? 'true' : undefined}>
+  <a href={href(`findings/${finding.id}`, queryOfRow(finding))} aria-current={current ? 'true' : undefined}>
     <span class="title cut"><Phrase phrase={headlineOfRow(finding)} /></span>
     <span class="path cut">{finding.soak ? `soak ${finding.soak.name}: ${plain(triggerPhrase(finding.soak.trigger, finding.soak.fault))}` : `${path.join(' → ')} → again`}</span>
   </a>
   <span class="state">{note !== undefined ? note : live.now?.running && live.now.finding === finding.id ? 'Tried now' : finding.triage && finding.triage.state !== 'open' ? finding.triage.state.replace('-', ' ') : finding.status ? statuses[finding.status] : ''}</span>
-  <span class="tipping">{#if finding.soak && finding.soak.recovered_ms > 0}{span(finding.soak.recovered_ms)} is survived{:else if !finding.soak}{plural(finding.workloads.length, 'test')}{/if}</span>
+  <span class="tipping">{#if finding.verdict === 'conditional' && finding.soak?.share}{percent(finding.soak.share)} of capacity{:else if finding.soak && finding.soak.recovered_ms > 0}{span(finding.soak.recovered_ms)} is survived{:else if !finding.soak}{plural(finding.workloads.length, 'test')}{/if}</span>
 </div>
 
 <style>

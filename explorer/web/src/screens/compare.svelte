@@ -35,9 +35,9 @@
   }
 
   function besideOther(ours: FindingRow[], theirs: FindingRow[], name: string): Group[] {
-    const there = new Map(theirs.map((row) => [row.id, row])), ids = new Set(ours.map((row) => row.id));
+    const there = new Map([...theirs].reverse().map((row) => [row.id, row])), ids = new Set(ours.map((row) => row.id));
     // What the other one says, where it says something else.
-    const note = (row: FindingRow) => { const before = there.get(row.id); return before && standingOf(before) !== standingOf(row) ? `There: ${verdicts[standingOf(before)].toLowerCase()}` : ''; };
+    const note = (row: FindingRow) => { const before = there.get(row.id); return before && !row.outage && standingOf(before) !== standingOf(row) ? `There: ${verdicts[standingOf(before)].toLowerCase()}` : ''; };
     return [
       { title: 'Only in this campaign', rows: ours.filter((row) => !there.has(row.id)).map((finding) => ({ finding })) },
       { title: `Only in ${name}`, rows: [], gone: theirs.filter((row) => !ids.has(row.id)) },
@@ -77,7 +77,7 @@
       <section>
         <header><h2>{group.title} <span class="muted">{group.rows.length + (group.gone?.length ?? 0)}</span></h2>{#if group.text && group.gone?.length}<span class="muted">{group.text}</span>{/if}</header>
         {#if group.rows.length > 0}<FindingCard rows={group.rows} />{/if}
-        {#if group.gone?.length}<ul class="card">{#each group.gone as one (one.id)}<li>{one.story} <code class="muted">{one.id}</code></li>{/each}</ul>{/if}
+        {#if group.gone?.length}<ul class="card">{#each group.gone as one, i (i)}<li>{one.story} <code class="muted">{one.id}</code></li>{/each}</ul>{/if}
       </section>
     {/each}
   {/if}

@@ -10,23 +10,31 @@
   import { hopsOf, stationsOf } from '../finding/ring';
   import SoakTimeline from '../finding/soak_timeline.svelte';
   import TippingPoint from '../finding/tipping_point.svelte';
+  import Vulnerability from '../finding/vulnerability.svelte';
   import Phrase from '../marks/phrase.svelte';
   import VerdictMark from '../marks/verdict_mark.svelte';
   import Command from '../parts/command.svelte';
   import FaultList from '../parts/fault_list.svelte';
+  import FindingCard from '../parts/finding_card.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
   import { live } from '../state/live.svelte';
   import { href, route } from '../state/route.svelte';
   import { copy } from '../state/toast.svelte';
-  import { capital, headline, phraseOf, inOrder, marked, plain, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
+  import { capital, headline, phraseOf, inOrder, marked, plain, queryOfRow, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
   import { plural, share } from '../words/units';
 
   let { id }: { id: string } = $props();
   const answer = answerOf(() => api.finding(id));
   const list = answerOf(api.findings);
   const overview = answerOf(api.overview);
-  const finding = $derived(answer.value?.id === id ? answer.value : undefined);
+  // Outages in other soaks or under other conditions may have the same id; the address says which is shown.
+  const outage = $derived(Number(route.query.get('outage') ?? 0));
+  const finding = $derived.by(() => {
+    const first = answer.value?.id === id ? answer.value : undefined, other = first?.other_outages?.[outage - 1];
+    return first && other ? { ...first, picture: undefined, ...other } : first;
+  });
+  const kept = $derived({ outage: route.query.get('outage') ?? undefined });
 
   const cycle = $derived(finding?.cycles[Number(route.query.get('way') ?? 0)] ?? finding?.cycles[0]);
   const hops = $derived(cycle ? hopsOf(cycle) : []);
@@ -34,20 +42,20 @@
   const siteFor = (site: string): Site | undefined => finding?.sites[site];
   const siteOf = (fault: Fault): Site => ({ ...finding?.sites[fault.site], ...fault });
   const soak = $derived(finding?.soak);
-  const title = $derived(finding && cycle ? headline(cycle.faults, finding.verdict, finding.account?.title) : []);
+  const title = $derived(finding && cycle ? headline(cycle.faults, finding.verdict, finding.account?.headline ?? finding.account?.title) : []);
   // Beside a line to repair, only the health and the main work are drawn: the other rates may be bystanders.
   const drawn = $derived(soak?.timeline.rates.filter(({ site }) => !soak.prevented_by?.length || [null, soak.prevented_by[0]?.site, soak.work?.[0]?.site].includes(site)) ?? []);
   const settings = $derived(Object.entries(soak?.settings ?? {}).map(([name, value]) => `${name} ${value}`).join(', '));
 
   const hop = $derived(route.query.get('hop'));
   const all = $derived(inOrder(list.value?.findings ?? []));
-  const place = $derived(all.findIndex((row) => row.id === id));
-  const around = (step: number) => all[place + step]?.id;
-  const move = (step: number) => { const to = around(step); if (to && place >= 0) route.go(href(`findings/${to}`)); };
+  const place = $derived(all.findIndex((row) => row.id === id && (row.outage ?? 0) === outage));
+  const namesakes = $derived(all.filter((row, i) => row.id === id && i !== place));
+  const move = (step: number) => { const to = all[place + step]; if (to && place >= 0) route.go(href(`findings/${to.id}`, queryOfRow(to))); };
   const step = (by: number) => {
     const at = hops.findIndex((one) => String(one.index) === hop) + by;
     const next = hops[Math.max(0, Math.min(hops.length - 1, at))];
-    if (next) route.adjust({ hop: String(next.index), way: route.query.get('way') ?? undefined });
+    if (next) route.adjust({ ...kept, hop: String(next.index), way: route.query.get('way') ?? undefined });
   };
   $effect(() => { if (hop !== null && finding) document.getElementById(`hop-${hop}`)?.scrollIntoView({ block: 'start' }); });
   $effect(() => { document.title = finding ? `${plain(title)} – CSnake` : 'CSnake'; });
@@ -82,7 +90,16 @@
           {#if live.now?.running && live.now.finding === id}<span class="status">Tried right now</span>{/if}
         </p>
         <h1><Phrase phrase={title} /></h1>
-        {#if soak && finding.account}<Outage account={finding.account} {soak} {siteFor} />{:else}{@render loop()}{/if}
+        {#if soak && finding.account}
+          {#if soak.condition}
+            <Vulnerability account={finding.account} picture={finding.picture} slowed={siteFor(soak.condition.site ?? '')} />
+            <h2 class="repair"><Phrase phrase={marked(finding.account.title)} /></h2>
+          {/if}
+          <Outage account={finding.account} {soak} {siteFor} />
+        {:else}
+          {@render loop()}
+          {#each finding.tests ?? [] as test, i (i)}<p class="why"><Phrase phrase={marked(test)} /></p>{/each}
+        {/if}
       </div>
       <aside>
         <section id="decision">
@@ -101,7 +118,7 @@
       {#if soak.log?.length}<LogLines lines={soak.log} />{/if}
       <section>
         <header><h2>Reproduced in soak trials</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}</span></header>
-        <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} faultOf={siteFor} />
+        <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor} />
         <div class="proof">
           <TippingPoint {soak} />
           <FaultList faults={soak.persists.filter((site) => !drawn.some((one) => one.site === site)).map(siteFor)} skip={0} />
@@ -110,7 +127,11 @@
               <ul>{#each soak.other_triggers as other, i (i)}<li><Phrase phrase={capital(triggerPhrase(other, other.site ? siteFor(other.site) : undefined))} /></li>{/each}</ul></details>
           {/if}
         </div>
+        {#if finding.account && !soak.condition}<Vulnerability account={finding.account} picture={finding.picture} slowed={undefined} />{/if}
       </section>
+    {/if}
+    {#if namesakes.length > 0}
+      <section><h2>The same in other soaks, or under other conditions</h2><FindingCard rows={namesakes.map((other) => ({ finding: other }))} /></section>
     {/if}
 
     {#if hops.length > 0}
@@ -140,7 +161,7 @@
         <div>
           <h2>Other cycles of this finding</h2>
           {#each finding.cycles.slice(0, 5) as other, i (other.fingerprint)}
-            {#if other !== cycle}<p><a href={href(`findings/${id}`, { way: String(i) })}>{other.faults.map((fault) => shortName(fault.function ?? fault.site)).join(' → ')}</a></p>{/if}
+            {#if other !== cycle}<p><a href={href(`findings/${id}`, { ...kept, way: String(i) })}>{other.faults.map((fault) => shortName(fault.function ?? fault.site)).join(' → ')}</a></p>{/if}
           {/each}
           {#if finding.cycles_total > 5}<p class="muted">and {plural(finding.cycles_total - 5, 'longer or weaker one')}</p>
           {:else if finding.cycles_total === 1}<p class="muted">This is the only one.</p>{/if}
@@ -160,6 +181,7 @@
   h1 { overflow-wrap: anywhere; }
   aside { display: flex; flex-direction: column; gap: 20px; padding-left: 24px; border-left: 1px solid var(--line); }
   h2 { margin-bottom: 8px; }
+  .repair { margin-top: 24px; overflow-wrap: anywhere; }
   article > section { margin-top: 32px; }
   header { display: flex; align-items: baseline; gap: 12px; }
   .proof { display: grid; grid-template-columns: minmax(0, 520px) minmax(0, 1fr); gap: 8px 32px; align-items: center; margin-top: 14px; }

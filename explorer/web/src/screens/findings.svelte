@@ -13,7 +13,7 @@
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
   import { filterOf, isOfLog } from '../words/filter';
-  import { decisions, headlineOfRow, inOrder, nouns, plain, standingOf, statuses, verdictMeanings, verdicts, type Standing } from '../words/phrases';
+  import { decisions, headlineOfRow, inOrder, nouns, plain, queryOfRow, standingOf, statuses, tests, verdictMeanings, verdicts, type Standing } from '../words/phrases';
   import { plural } from '../words/units';
 
   const answer = answerOf(api.findings);
@@ -29,6 +29,7 @@
   // What a finding has of each facet.
   const traits: Record<string, { title: string; of: (row: FindingRow) => string[]; word: (value: string) => string }> = {
     verdict: { title: 'Verdict', of: (row) => [standingOf(row)], word: (value) => verdicts[value as Standing] },
+    soak: { title: 'In soak trials', of: (row) => (row.test ? [row.test] : []), word: (value) => tests[value as keyof typeof tests] },
     status: { title: 'Against the baseline file', of: (row) => (row.status ? [row.status] : []), word: (value) => statuses[value as keyof typeof statuses] },
     decision: { title: 'Decision', of: (row) => [row.triage?.state ?? 'open'], word: (value) => decisions[value as keyof typeof decisions] ?? value },
     kind: { title: 'Kind of fault', of: (row) => faultsOf(row).map((fault) => fault.kind), word: (value) => nouns[value as keyof typeof nouns] },
@@ -70,7 +71,7 @@
   const choose = (name: string, value: string) =>
     query((parameters) => (parameters.has(name, value) ? parameters.delete(name, value) : parameters.append(name, value)));
   const pick = (id: string) => { const next = new Set(picked); if (!next.delete(id)) next.add(id); picked = next; };
-  const open = () => { if (current) { lastOpened = current.id; route.go(href(`findings/${current.id}`)); } };
+  const open = () => { if (current) { lastOpened = current.id; route.go(href(`findings/${current.id}`, queryOfRow(current))); } };
   function decideAll() {
     if (picked.size === 0 && current) picked = new Set([current.id]);
     if (picked.size === 0) return;
@@ -83,7 +84,7 @@
     { keys: ['k', 'ArrowUp'], text: 'Previous', run: () => { cursor = Math.max(0, cursor - 1); } },
     { keys: ['Enter', 'o'], text: 'Open', run: open },
     { keys: ['x'], text: 'Choose', run: () => current && pick(current.id) },
-    { keys: ['a'], text: 'Choose all that are shown', run: () => { picked = picked.size === shown.length ? new Set() : new Set(shown.map((row) => row.id)); } },
+    { keys: ['a'], text: 'Choose all that are shown', run: () => { picked = shown.every((row) => picked.has(row.id)) ? new Set() : new Set(shown.map((row) => row.id)); } },
     { keys: ['t'], text: 'Decide', run: decideAll },
     { keys: ['/'], text: 'Search', run: () => search?.focus() },
     { keys: ['Escape'], text: 'Choose none', run: () => { picked = new Set(); } },

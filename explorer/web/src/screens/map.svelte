@@ -70,7 +70,7 @@
       <input type="search" bind:this={search} value={route.query.get('q') ?? ''} oninput={(event) => set({ q: event.currentTarget.value })} placeholder="Find, or hide: apply -metrics" aria-label="Find or hide faults" />
       <label>Loop <select value={finding} onchange={(event) => set({ finding: event.currentTarget.value })}>
         <option value="">none</option>
-        {#each (list.value?.findings ?? []).filter((row) => map.findings?.[row.id]).slice(0, 300) as row (row.id)}<option value={row.id}>{row.rank}. {plain(headlineOfRow(row))}</option>{/each}
+        {#each (list.value?.findings ?? []).filter((row) => !row.outage && map.findings?.[row.id]).slice(0, 300) as row (row.id)}<option value={row.id}>{row.rank}. {plain(headlineOfRow(row))}</option>{/each}
       </select></label>
       {#if fault}
         <section class="fault">

@@ -17,15 +17,21 @@
   const most = 6;
   const groups = $derived.by(() => {
     const of = (standing: Standing) => (list.value?.findings ?? []).filter((row) => standingOf(row) === standing);
-    const [sure, likely] = [of('confirmed').slice(0, most), of('plausible')];
-    return [{ standing: 'confirmed' as const, rows: sure }, { standing: 'plausible' as const, rows: likely.slice(0, Math.max(2, most - sure.length)) }].filter((group) => group.rows.length > 0);
+    let room = most;
+    return (['confirmed', 'conditional', 'plausible'] as const).map((standing) => {
+      const rows = of(standing).slice(0, Math.max(2, room));
+      room -= rows.length;
+      return { standing, rows };
+    }).filter((group) => group.rows.length > 0);
   });
   const first = $derived(groups[0]?.rows[0]);
   const confirmed = $derived(overview?.verdicts.confirmed ?? 0);
+  const conditional = $derived(overview?.verdicts.conditional ?? 0);
   const plausible = $derived(overview?.verdicts.plausible ?? 0);
   const damage = $derived(overview?.damage ?? []);
   const verdict = $derived(
     confirmed > 0 ? `${plural(confirmed, 'short trigger')} ${confirmed === 1 ? 'keeps' : 'keep'} ${overview?.project} down long after ${confirmed === 1 ? 'it is' : 'they are'} over`
+    : conditional > 0 ? `${overview?.project} stays down after a short trigger, under ${conditional === 1 ? 'one condition' : `each of ${count(conditional)} conditions`}`
     : damage.length > 0 ? `${overview?.project} does not come back after ${plural(damage.length, 'trigger')}; no metastable failure is confirmed`
     : plausible > 0 ? `${plural(plausible, 'cycle')} may keep ${overview?.project} down; none is confirmed yet`
     : `No metastable failure was found in ${overview?.project}`);

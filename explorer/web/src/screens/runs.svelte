@@ -8,7 +8,7 @@
   import { href, route } from '../state/route.svelte';
   import { filterOf } from '../words/filter';
   import { placeOf, plain } from '../words/phrases';
-  import { doseText, faultPhrase, healthText, outcomeOf, settingsText, triggerOf } from '../words/runs';
+  import { conditionOf, doseText, faultPhrase, healthText, outcomeOf, settingsText, triggerOf } from '../words/runs';
   import { count, plural, span } from '../words/units';
 
   const runs = answerOf(api.runs);
@@ -23,9 +23,10 @@
   const sortedRuns = $derived([...(runs.value?.runs ?? [])].sort((a, b) => Number(unusual(b.ending)) - Number(unusual(a.ending))));
   const shownRuns = $derived(sortedRuns.filter((run) => filter(runTexts.get(run) ?? '')));
   const knockedOut = (trial: Trial) => (trial.knocked_out ?? []).map(placeOf).join(', ');
-  const interesting = ['stayed', 'does not come back', 'undecided', 'recovered', 'not made'];
-  const sortedTrials = $derived([...(trials.value?.trials ?? [])].sort((a, b) => interesting.indexOf(a.outcome) - interesting.indexOf(b.outcome) || (b.recovery_ms ?? 0) - (a.recovery_ms ?? 0)));
-  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.outcome} ${outcomeOf(trial)} ${trial.role} ${trial.id} ${knockedOut(trial)} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
+  const interesting = ['stayed', 'does not come back', 'undecided', 'recovered', 'measured', 'not made'];
+  const endOf = (trial: Trial) => (outcomeOf(trial) === 'measured' ? 'measured' : trial.outcome);
+  const sortedTrials = $derived([...(trials.value?.trials ?? [])].sort((a, b) => interesting.indexOf(endOf(a)) - interesting.indexOf(endOf(b)) || (b.recovery_ms ?? 0) - (a.recovery_ms ?? 0)));
+  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.under ?? ''} ${endOf(trial)} ${outcomeOf(trial)} ${trial.role} ${trial.id} ${knockedOut(trial)} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
   const length = $derived(soaking ? shownTrials.length : shownRuns.length);
   const runLink = (run: Run) => href(`runs/${run.id}`);
   const trialLink = (trial: Trial) => href(`trials/${trial.id}`);
@@ -34,7 +35,7 @@
     if (soaking && trial) route.go(trialLink(trial));
     else if (!soaking && run) route.go(runLink(run));
   };
-  const unusual = (ending: string) => ending !== 'passed' && ending !== 'recovered';
+  const unusual = (ending: string) => ending !== 'passed' && ending !== 'recovered' && ending !== 'measured';
 
   useKeys('Runs', [
     { keys: ['j', 'ArrowDown'], text: 'Next', run: () => { cursor = Math.min(length - 1, cursor + 1); } },
@@ -61,12 +62,12 @@
     <VirtualList items={shownTrials} heightOf={() => 32} label="Soak trials" {cursor}>
       {#snippet row(trial: Trial, i: number)}
         <a class="row trial" class:current={i === cursor} href={trialLink(trial)}>
-          <span class:accent={trial.outcome === 'stayed'} class:muted={!unusual(trial.outcome)}>{outcomeOf(trial)}</span>
+          <span class:accent={endOf(trial) === 'stayed'} class:muted={!unusual(endOf(trial))}>{outcomeOf(trial)}</span>
           <span class="muted">{trial.role}</span>
-          <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} />{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
+          <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /><span class="muted"><Phrase phrase={conditionOf(trial)} />{trial.bore ? `: it bore ${trial.bore}` : ''}</span>{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
           <span class="cut muted">{trial.soak} {settingsText(trial.settings)}</span>
-          <span class="number" class:accent={trial.health?.back === false}>{healthText(trial)}</span>
-          <span class="number">{trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
+          <span class="number" class:accent={trial.health?.back === false && trial.role !== 'capacity'}>{healthText(trial)}</span>
+          <span class="number">{trial.role === 'capacity' ? '' : trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
         </a>
       {/snippet}
     </VirtualList>

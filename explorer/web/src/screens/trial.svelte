@@ -8,7 +8,7 @@
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
   import { capital, phraseOf, placeOf } from '../words/phrases';
-  import { settingsText, triggerOf } from '../words/runs';
+  import { conditionOf, outcomeOf, settingsText, triggerOf } from '../words/runs';
   import { rate, span } from '../words/units';
 
   let { id }: { id: string } = $props();
@@ -17,10 +17,12 @@
   const faultOf = (site: string) => answer.value?.sites[site];
   const ends: Record<string, string> = {
     recovered: 'and the system recovered', stayed: 'and the system does not recover', 'does not come back': 'and the system does not come back', undecided: 'and it was not decided', 'not made': 'and the trial was not made',
+    void: 'and the trial is void', settled: 'and the system settled in another state', measured: 'to measure what the system bears',
   };
   const roles: Record<string, string> = {
     sweep: 'it looks for an outage', confirm: 'it repeats the trigger of an outage', control: 'it watches a system without a trigger',
-    'knock-out': 'it repeats the trigger while suspects cannot occur', bisect: 'it tries another length of the trigger',
+    'knock-out': 'it repeats the trigger while suspects cannot occur', bisect: 'it tries another length of the trigger, or another level of the condition',
+    capacity: 'it measures what the system bears without a trigger',
   };
   useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs', { of: 'soaks' })) }]);
 </script>
@@ -29,21 +31,22 @@
 {:else if trial && answer.value}
   <article class="page">
     <p class="muted"><a href={href('runs', { of: 'soaks' })}>Soak trials</a></p>
-    <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {trial.void ? 'and the trial is void' : trial.settled ? 'and the system settled in another state' : ends[trial.outcome]}</h1>
-    <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}; {trial.fresh ? 'started for this trial' : 'already running'}.
-      {#if trial.outcome === 'recovered'}The service was as before after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}Watched for {span(trial.watched_ms)} after the trigger.{/if}</p>
+    <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {ends[outcomeOf(trial)]}</h1>
+    <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}<Phrase phrase={conditionOf(trial)} />; {trial.fresh ? 'started for this trial' : 'already running'}.
+      {#if trial.role === 'capacity'}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}The service was as before after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}Watched for {span(trial.watched_ms)} after the trigger.{/if}</p>
     <dl>
       <dt>Role</dt><dd>{trial.role}: {roles[trial.role]}</dd>
+      {#if trial.bore}<dt>It bore</dt><dd>{trial.bore}</dd>{/if}
       {#if trial.knocked_out?.length}
         <dt>Knocked out</dt>
         <dd>{#each trial.knocked_out as fault, i (i)}<p><a href={href(`sites/${fault.site}`)}><Phrase phrase={capital(phraseOf(fault))} /></a> <span class="muted">{placeOf(fault)}</span> <code>{fault.text}</code></p>{/each}</dd>
       {/if}
-      {#if trial.health}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it is not back'}</dd>{/if}
+      {#if trial.health && trial.role !== 'capacity'}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it is not back'}</dd>{/if}
       {#if trial.settled}<dt>Settled</dt><dd>The service is as before, but other rates stay changed. That is no outage.</dd>{/if}
       {#if trial.void}<dt>Void</dt><dd>It says nothing about the system, and is made again.</dd>{/if}
       {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}
     </dl>
-    {#if trial.timeline}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} {faultOf} /></section>{/if}
+    {#if trial.timeline && trial.role !== 'capacity'}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} clockFactor={trial.clock_factor} {faultOf} /></section>{/if}
     <FaultList faults={(trial.persists ?? []).map(faultOf)} skip={0} />
     {#if trial.output}<section><h2>End of its output</h2><!-- svelte-ignore a11y_no_noninteractive_tabindex --><pre class="card" tabindex="0">{trial.output}</pre></section>{/if}
   </article>

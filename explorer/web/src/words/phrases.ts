@@ -18,20 +18,22 @@ const during: Record<Kind, string> = {
 export type Standing = Verdict | 'doubtful';
 export const standingOf = (finding: { verdict: Verdict; doubtful?: boolean }): Standing => (finding.doubtful && finding.verdict === 'plausible' ? 'doubtful' : finding.verdict);
 // As lists have them: what was made to happen first.
-const standings: Standing[] = ['confirmed', 'plausible', 'doubtful', 'recovers', 'damped', 'expected'];
+const standings: Standing[] = ['confirmed', 'conditional', 'plausible', 'doubtful', 'recovers', 'damped', 'expected'];
 export const inOrder = <T extends { verdict: Verdict; doubtful?: boolean }>(findings: T[]): T[] =>
   standings.flatMap((standing) => findings.filter((one) => standingOf(one) === standing));
 export const verdicts: Record<Standing, string> = {
-  confirmed: 'Confirmed', plausible: 'Plausible', doubtful: 'Doubtful', damped: 'Dies out', recovers: 'Recovers', expected: 'Expected',
+  confirmed: 'Confirmed', conditional: 'Conditional', plausible: 'Plausible', doubtful: 'Doubtful', damped: 'Dies out', recovers: 'Recovers', expected: 'Expected',
 };
 export const verdictMeanings: Record<Standing, string> = {
   confirmed: 'a metastable failure: soak trials reproduced it, and the system did not recover',
+  conditional: 'soak trials reproduced it with a higher rate, a slower loop or a slower machine',
   plausible: 'tests showed each edge of its cycle; no soak trial has reproduced it yet',
   doubtful: 'two of its edges were seen, but never one after the other; a soak trial decides',
   damped: 'each round is weaker than the one before',
   recovers: 'soak trials met its conditions, and the system recovered',
   expected: 'marked as expected',
 };
+export const tests: Record<NonNullable<FindingRow['test']>, string> = { survived: 'The system recovered', unreached: 'No soak reaches it', open: 'Not put to the test' };
 export const statuses: Record<Status, string> = { new: 'New', known: 'Known', fixed: 'Repaired', 'not-checked': 'Not checked' };
 export const decisions: Record<Triage['state'], string> = { open: 'Open', accepted: 'Accepted', expected: 'Expected', 'false-positive': 'Not real' };
 export const effects: Record<EdgeType, string> = {
@@ -109,6 +111,9 @@ export function capital(phrase: Phrase): Phrase {
 export function headlineOfRow(row: FindingRow): Phrase {
   return headline(row.faults, row.verdict, row.soak?.title);
 }
+
+// Rows with one id are outages in different soaks or under different conditions.
+export const queryOfRow = (row: FindingRow) => ({ outage: row.outage?.toString() });
 
 // The server's sentences mark code with `backquotes`.
 export const marked = (text: string): Phrase => text.split('`').map((part, i) => (i % 2 === 0 ? part : { code: part }));

@@ -1,6 +1,6 @@
 // runs.ts — runs and soak trials in words.
 import type { Fault, Run, Trial } from '../api/answers';
-import { capital, phraseOf, triggerPhrase, type Phrase } from './phrases';
+import { capital, marked, nameOf as functionOf, phraseOf, placeOf, triggerPhrase, type Phrase } from './phrases';
 import { rate, span } from './units';
 
 export const faultPhrase = (run: Run, sites: Record<string, Fault>): Phrase => {
@@ -15,13 +15,19 @@ export function doseText(run: Run): string {
   return hits > 1 ? `${hits} times, from hit ${from}` : from > 1 ? `at hit ${from}` : 'once';
 }
 
-export const triggerOf = (trial: Trial, sites: Record<string, Fault>): Phrase =>
-  trial.trigger.event || trial.trigger.site ? capital(triggerPhrase(trial.trigger, sites[trial.trigger.site ?? ''])) : ['Nothing, to compare with'];
+export function triggerOf(trial: Trial, sites: Record<string, Fault>): Phrase {
+  const fault = sites[trial.trigger.site ?? ''];
+  if (trial.role === 'capacity') return fault ? ['A rising cost in ', { code: functionOf(fault), title: placeOf(fault) }] : ['No trigger'];
+  return trial.trigger.event || trial.trigger.site ? capital(triggerPhrase(trial.trigger, fault)) : ['Nothing, to compare with'];
+}
+
+export const conditionOf = (trial: Trial): Phrase => (trial.under ? marked(`, with ${trial.under}`) : []);
 
 export const settingsText = (settings: Record<string, string>): string => Object.entries(settings).map(([name, value]) => `${name} ${value}`).join(', ');
 
-// "void" and "settled" say more than the outcomes that they belong to.
-export const outcomeOf = (trial: Trial): string => (trial.void ? 'void' : trial.settled ? 'settled' : trial.outcome);
+// "void" and "settled" say more than the outcomes that they belong to. A search for the capacity has no outage and no recovery.
+export const outcomeOf = (trial: Trial): string =>
+  (trial.void ? 'void' : trial.role === 'capacity' && trial.outcome !== 'not made' ? 'measured' : trial.settled ? 'settled' : trial.outcome);
 
 export const healthText = ({ health }: Trial): string => (health ? `${rate(health.before)} → ${rate(health.after)}` : '');
 

@@ -26,6 +26,9 @@ export const count = (value: number): string => value.toLocaleString('en');
 // 0, 0.4, 48, 6,006: how often something happens, a second or a run.
 export const rate = (times: number): string => (times < 0.05 ? '0' : round(times));
 
+// 0.17 => "17 %".
+export const percent = (part: number): string => `${round(100 * part)} %`;
+
 // "1 test", "5 tests".
 export const plural = (number: number, one: string, many = `${one}s`): string => `${count(number)} ${number === 1 ? one : many}`;
 
