@@ -5,7 +5,7 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                        adapters/ctest.cc adapters/ctest_wrap.cc adapters/doctest.cc adapters/frameworks.cc adapters/gtest.cc batch.cc execute.cc origin.cc pressure.cc process.cc process_tree.cc
                        profile.cc programs.cc project.cc recording.cc repro.cc revision.cc run_directories.cc run_page.cc screen.cc session.cc session_profile.cc
                        shell.cc soak.cc soak_events.cc soak_health.cc soak_logs.cc
-                       ports.cc soak_commands.cc soak_load.cc soak_network.cc soak_server.cc soak_servers.cc starts.cc
+                       ports.cc soak_clocks.cc soak_commands.cc soak_load.cc soak_network.cc soak_server.cc soak_servers.cc starts.cc
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_tool_readers.cc numbers.cc terminal.cc)
@@ -18,4 +18,4 @@ if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_options(csnake-supervisor PRIVATE -static)
 endif()
 install(TARGETS csnake-supervisor RUNTIME)
-add_dependencies(csnake_runner csnake-supervisor)
+add_dependencies(csnake_runner csnake-supervisor csnake_clocks)

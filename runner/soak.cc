@@ -7,6 +7,7 @@
 
 #include "runner/process.h"
 #include "runner/process_tree.h"
+#include "runner/soak_clocks.h"
 #include "runner/soak_commands.h"
 #include "runner/soak_events.h"
 #include "runner/soak_health.h"
@@ -65,7 +66,9 @@ class RunningSoak : public Soak {
         servers_(parts_.commands, tree_),
         events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), tree_, starts_),
         load_(parts_.command, parts_.commands, tree_),
-        health_(soak, parts_.command.output, parts_.health) {}
+        health_(soak, parts_.command.output, parts_.health, parts_.commands.load_clock_factor()),
+        clocks_(parts_.commands.clocks().factor(), config.root, tree_,
+                [this](pid_t pid) { return parts_.commands.load_clock_factor() == 1 && load_.Owns(pid); }) {}
   ~RunningSoak() override { servers_.ContinueAll(); }  // The load may need them to end.
 
   Result<void> Start(const std::atomic<int>& stop) {
@@ -99,6 +102,7 @@ class RunningSoak : public Soak {
       servers_.EndFrozenOnes();
       load_.EndIfFrozen();
     }
+    clocks_.Look(state, state.at_ns < unpaused_ns_);
     servers_.Look(state);
     events_.Look(state);
     if (const auto looked = load_.Look(state); !looked) return std::unexpected(looked.error());
@@ -171,6 +175,7 @@ class RunningSoak : public Soak {
   SoakEvents events_;
   SoakLoad load_;
   SoakHealth health_;
+  ClockWatch clocks_;
   SoakLogs logs_;
   PressureMeter meter_;
   Pressure pressure_;
@@ -183,9 +188,11 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   auto directory = std::make_unique<OwnDirectory>(path);
   std::map<std::string, std::string> settings = setup.settings;
   if (setup.condition.rate > 0) settings["rate"] = std::to_string(setup.condition.rate);
-  auto commands = SoakCommands::Make(config, soak, settings, path);
+  auto clocks = FastClocks::Make(setup.condition.clock_factor, path);
+  if (!clocks) return std::unexpected(clocks.error());
+  auto commands = SoakCommands::Make(config, soak, settings, *std::move(clocks), path);
   if (!commands) return std::unexpected(commands.error());
-  Command command = commands->OfSystem(soak.run, nullptr, "output");
+  Command command = commands->OfLoad("output");
   UnbufferLoad(soak, command);
   Command asking = commands->OfHelper(soak.health_run, nullptr, "health", kHealthTimeout);
   auto page = RunPage::Make(path + "/spool", false);

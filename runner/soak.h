@@ -53,7 +53,7 @@ struct SoakState {
   int load_restarts = 0;            // How often the load has ended and was started again.
   // With a clock factor above 1, in any soak: the first process that should have faster clocks and has not, and why,
   // as "bin/server keeps real time, because it is linked statically". Nothing that such a system does can be judged.
-  // It may come up to a second after the process began, and it stays.
+  // For a process with hooks it comes with the first look, for others and for io_uring within seconds. It stays.
   std::string keeps_real_time = {};
 };
 
@@ -101,10 +101,12 @@ inline const std::atomic<int> kNeverStop = 0;
 
 // Starts the servers, runs `setup`, and returns when the command of `run` has begun. `{name}` is replaced by the
 // setting of that name; the rate of the setup's condition goes before a setting "rate", and that before `soak.rate`.
-// The caller sets the condition's cost.
-// Errors: kInvalidArgument  a `{name}` that is no setting;
+// The caller sets the condition's cost. Its clock factor holds for the servers, their `setup` and the commands of events,
+// and for `run` where there are no servers. All times of this header stay real.
+// Errors: kInvalidArgument  a `{name}` that is no setting; a clock factor that is not from 1 to 1,000;
 //         kUnavailable      the program cannot be started (names it and what to do); a server or a command of
-//                           `setup` failed (names it, with its command and its output);
+//                           `setup` failed (names it, with its command and its output); the library for faster
+//                           clocks is missing;
 //         kInterrupted      `stop` rose above 0 while it waited.
 model::Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
                                                const model::SoakSetup& setup, RunDirectories& directories,

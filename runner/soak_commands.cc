@@ -23,9 +23,10 @@ using model::Fail;
 using model::Result;
 
 Result<SoakCommands> SoakCommands::Make(const config::Config& config, const config::Soak& soak,
-                                        const Settings& settings, const std::string& directory) {
+                                        const Settings& settings, FastClocks clocks, const std::string& directory) {
   SoakCommands made;
   made.soak_ = soak;
+  made.clocks_ = std::move(clocks);
   made.directory_ = directory;
   made.working_directory_ = AbsolutePath(config, soak.dir);
   made.setup_timeout_ns_ = config.timeout_max_ns;
@@ -74,7 +75,7 @@ std::string SoakCommands::Fill(const std::string& text, const config::Server* se
   return config::Fill(text, values);
 }
 
-Command SoakCommands::OfSystem(const Words& words, const config::Server* server, const std::string& output) const {
+Command SoakCommands::InRealTime(const Words& words, const config::Server* server, const std::string& output) const {
   Command command{words, TargetEnvironment(), working_directory_, directory_ + "/" + output, kNoTimeout};
   for (std::string& word : command.arguments) word = Fill(word, server);
   const auto set = [&](const std::string& name, const std::string& value) {
@@ -89,9 +90,19 @@ Command SoakCommands::OfSystem(const Words& words, const config::Server* server,
   return command;
 }
 
+Command SoakCommands::OfSystem(const Words& words, const config::Server* server, const std::string& output) const {
+  Command command = InRealTime(words, server, output);
+  clocks_.GiveTo(command);
+  return command;
+}
+
+Command SoakCommands::OfLoad(const std::string& output) const {
+  return load_clock_factor() > 1 ? OfSystem(soak_.run, nullptr, output) : InRealTime(soak_.run, nullptr, output);
+}
+
 Command SoakCommands::OfHelper(const Words& words, const config::Server* server, const std::string& output,
                                int64_t timeout_ns) const {
-  Command command = OfSystem(words, server, output);
+  Command command = InRealTime(words, server, output);
   SetVariable(command.environment, CSNAKE_ENV_SPOOL "=");
   command.timeout_ns = timeout_ns;
   command.grace_ns = 0;

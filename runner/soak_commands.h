@@ -12,6 +12,7 @@
 #include "model/status.h"
 #include "runner/ports.h"
 #include "runner/process.h"
+#include "runner/soak_clocks.h"
 #include "runner/soak_network.h"
 
 namespace csnake::runner {
@@ -24,12 +25,14 @@ class SoakCommands {
 
   // `directory` is that of the run. Errors: those of Check(), ReservedPort and MakeSoakNetwork().
   static model::Result<SoakCommands> Make(const config::Config& config, const config::Soak& soak,
-                                          const Settings& settings, const std::string& directory);
+                                          const Settings& settings, FastClocks clocks, const std::string& directory);
 
-  // In the next four, `server` is the one to which the command or text belongs, or null. `output` names a file.
-  // A part of the system: it is recorded, can be armed, and ends by SIGTERM.
+  // In the next commands and texts, `server` is the one to which the command or text belongs, or null. `output` names a file.
+  // A part of the system: it is recorded, can be armed, has the system's clocks, and ends by SIGTERM.
   Command OfSystem(const Words& words, const config::Server* server, const std::string& output) const;
-  // A command that prepares or asks the system: it neither counts nor makes a fault.
+  // The soak's `run`: as OfSystem(), but beside servers it keeps real time.
+  Command OfLoad(const std::string& output) const;
+  // A command that prepares or asks the system: it neither counts nor makes a fault, and keeps real time.
   Command OfHelper(const Words& words, const config::Server* server, const std::string& output,
                    int64_t timeout_ns) const;
   std::string Fill(const std::string& text, const config::Server* server) const;
@@ -42,10 +45,13 @@ class SoakCommands {
   std::string Explain(const std::string& what, const Command& command) const;
 
   const config::Soak& soak() const { return soak_; }
+  const FastClocks& clocks() const { return clocks_; }
+  int load_clock_factor() const { return soak_.servers.empty() ? clocks_.factor() : 1; }
   int64_t setup_timeout_ns() const { return setup_timeout_ns_; }
 
  private:
   SoakCommands() = default;
+  Command InRealTime(const Words& words, const config::Server* server, const std::string& output) const;
 
   config::Soak soak_;
   std::string directory_;
@@ -55,6 +61,7 @@ class SoakCommands {
   Settings values_;  // The settings, {rate}, and every {port:NAME} and {dir:NAME}.
   std::vector<ReservedPort> ports_;
   SoakNetwork network_;
+  FastClocks clocks_;
 };
 
 // Asks a program of a system to end, and waits a short time for that, so that the next one ends after it. One that

@@ -83,8 +83,12 @@ void UnbufferLoad(const config::Soak& soak, Command& load) {
   if (!soak.env.contains("PAGER")) SetVariable(load.environment, "PAGER=cat");
 }
 
-SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command command)
-    : soak_(soak), reader_(MakeHealthReader(soak)), output_(std::move(output)), command_(std::move(command)) {}
+SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command command, int clock_factor)
+    : soak_(soak),
+      reader_(MakeHealthReader(soak)),
+      real_rate_per_health_(soak.health_counter.empty() ? 1 : clock_factor),
+      output_(std::move(output)),
+      command_(std::move(command)) {}
 
 // Looks are a fifth of a second apart, too far to time a total that is printed each second; its file knows better.
 model::Result<void> SoakHealth::Take(std::string_view text, const std::string& file, int64_t now_ns) {
@@ -94,7 +98,7 @@ model::Result<void> SoakHealth::Take(std::string_view text, const std::string& f
   if (!rate)
     return model::Fail(rate.error().code,
                        "the health of the soak \"" + soak_.name + "\" cannot be read. " + rate.error().message);
-  if (const std::optional<double>& value = *rate) newest_ = Health{*value, now_ns};
+  if (const std::optional<double>& value = *rate) newest_ = Health{*value / real_rate_per_health_, now_ns};
   return {};
 }
 

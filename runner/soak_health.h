@@ -30,7 +30,8 @@ struct Health {
 class SoakHealth {
  public:
   // `output` is the file that the load prints into; `command` is asked instead when it has arguments.
-  SoakHealth(const config::Soak& soak, std::string output, Command command);
+  // `clock_factor` is that of the load: a total's rate is per second of the load's clock, like {rate} and a printed rate.
+  SoakHealth(const config::Soak& soak, std::string output, Command command, int clock_factor = 1);
 
   // Never waits for the command.
   // Errors: kUnavailable      the command cannot be started;
@@ -49,6 +50,7 @@ class SoakHealth {
 
   config::Soak soak_;
   std::unique_ptr<HealthReader> reader_;
+  int real_rate_per_health_;
   std::string output_;
   int64_t read_to_ = 0;
   int64_t looked_ns_ = 0;

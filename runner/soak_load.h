@@ -29,6 +29,7 @@ class SoakLoad {
   // Starts it again when that is due, and writes what `state` says about it. `state` has its health and servers.
   // Errors: kUnavailable  it has ended several times and has never worked; the message has its output.
   model::Result<void> Look(SoakState& state);
+  bool Owns(pid_t pid) const { return own_.Hold(pid).has_value(); }
   void EndIfFrozen() {
     if (process_) process_->EndIfFrozen();
   }

@@ -52,6 +52,8 @@ Result<bool> SetupSteps::Advance() {
   if (begun_ == all.size()) return true;
   command_ = commands_.OfHelper(all[begun_++], server_, server_ != nullptr ? "setup." + server_->name : "setup",
                                 commands_.setup_timeout_ns());
+  // It may write times into the folder, which the server compares with its own clock.
+  if (server_ != nullptr) commands_.clocks().GiveTo(command_);
   auto process = Process::Start(command_);
   if (!process) return std::unexpected(process.error());
   process_.emplace(*std::move(process));

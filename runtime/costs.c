@@ -3,7 +3,6 @@
  * A thread sleeps, as it would for a slower device, and so takes no processor from others. No sleep is as short as the
  * cost of a hot loop, so costs add up to a debt. What a sleep lasted too long is credited, which keeps the mean exact. */
 #include <stdint.h>
-#include <time.h>
 
 #include "internal.h"
 
@@ -20,9 +19,7 @@ static int64_t SleepOff(const csnake_page_cost* cost, uint64_t site, int64_t len
   int64_t now = begin;
   for (; now - begin < length_ns; now = csnake_clock()) {
     if (__atomic_load_n(&cost->site, __ATOMIC_ACQUIRE) != site) return length_ns;
-    const int64_t end = begin + length_ns < now + kLookNs ? begin + length_ns : now + kLookNs;
-    const struct timespec until = {end / kNsPerSecond, end % kNsPerSecond};
-    clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &until, NULL);
+    csnake_sleep_until(begin + length_ns < now + kLookNs ? begin + length_ns : now + kLookNs);
   }
   return now - begin;
 }

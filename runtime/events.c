@@ -17,6 +17,7 @@ static pthread_once_t started = PTHREAD_ONCE_INIT;
 static int assertions_continue;
 
 static void Start(void) {
+  csnake_find_clock();
   const char* directory = csnake_find_directory();
   const char* assertion = getenv(CSNAKE_ENV_ASSERT);
   assertions_continue = assertion && strcmp(assertion, "continue") == 0;
@@ -213,7 +214,7 @@ long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64
   ++slot[0];
   Tick(&own, site, slot, &owed_ns);
   errno = error;
-  return (long)((owed_ns + 999999) / 1000000);
+  return (long)((owed_ns * csnake_clock_factor() + 999999) / 1000000);
 }
 
 void csnake_call_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {

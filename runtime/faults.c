@@ -7,7 +7,6 @@
 #include <errno.h>
 #include <pthread.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "internal.h"
@@ -156,8 +155,7 @@ static void Sleep(csnake_page_fault* fault, uint64_t site, int64_t now, int64_t 
     const int64_t slice = end - now < kSliceNs ? end - now : kSliceNs;
     now += slice;
     CountSleep(fault, site, slice);
-    const struct timespec until = {now / 1000000000, now % 1000000000};
-    while (clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &until, NULL) == EINTR) {
+    while (csnake_sleep_until(now) == EINTR) {
     }
   }
 }

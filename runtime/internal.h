@@ -18,8 +18,16 @@ int csnake_write(int fd, const void* data, size_t size);
 /* Says on stderr what could not be done, on what, why (errno), and what follows. */
 void csnake_complain(const char* what, const char* name, const char* so);
 
-/* CLOCK_MONOTONIC in nanoseconds. */
+/* real_time.c. The runtime's times are real ones; what it hands to the program is on the program's clock. */
+
+/* Once a process, before the three below. */
+void csnake_find_clock(void);
+/* How many times faster the program's clocks run. */
+int csnake_clock_factor(void);
+/* The real CLOCK_MONOTONIC in nanoseconds. */
 int64_t csnake_clock(void);
+/* Returns 0 or errno. */
+int csnake_sleep_until(int64_t end_ns);
 
 /* page.c */
 

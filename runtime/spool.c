@@ -9,7 +9,6 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "internal.h"
@@ -53,12 +52,6 @@ static __thread Table* table;
 __thread csnake_memo* csnake_memos __attribute__((tls_model("initial-exec")));
 __thread int csnake_busy;
 static __thread csnake_spool_slot scratch_slot;
-
-int64_t csnake_clock(void) {
-  struct timespec now;
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return (int64_t)now.tv_sec * 1000000000 + now.tv_nsec;
-}
 
 int64_t csnake_now(void) {
   const int64_t now = csnake_clock() - csnake_spool()->start_ns;
@@ -134,6 +127,7 @@ static void CreateFile(void) {
   fresh->used_bytes = CSNAKE_SPOOL_HEADER_BYTES;
   fresh->fault_site = scratch_page.header.fault_site;
   fresh->order = csnake_follows() ? csnake_order() : 0;
+  fresh->clock_factor = (uint32_t)csnake_clock_factor();
   memcpy(fresh->program, csnake_program(), CSNAKE_PROGRAM_BYTES);
   fresh->start_ns = scratch_page.header.start_ns ? scratch_page.header.start_ns : csnake_clock();
   fresh->fault_known = scratch_page.header.fault_known;

@@ -1,0 +1,250 @@
+/* runtime/clocks/waits.c — the C library's functions that read a clock or wait for a time.
+ *
+ * The C library calls its own functions directly, so each needs a replacement, even if it only calls another one. */
+#include <aio.h>
+#include <errno.h>
+#include <mqueue.h>
+#include <poll.h>
+#include <pthread.h>
+#include <semaphore.h>
+#include <signal.h>
+#include <sys/epoll.h>
+#include <sys/select.h>
+#include <sys/sem.h>
+#include <sys/socket.h>
+#include <sys/times.h>
+#include <threads.h>
+#include <unistd.h>
+
+#include "clocks.h"
+#include "internal.h"
+
+/* --- clocks --- */
+
+int clock_gettime(clockid_t clock, struct timespec* now) {
+  if (clock == CSNAKE_CLOCK_REAL) return NEXT(clock_gettime)(CLOCK_MONOTONIC, now);
+  if (clock != CSNAKE_CLOCK_FACTOR && !IsFast(clock)) return NEXT(clock_gettime)(clock, now);
+  *now = IsFast(clock) ? FastNow(clock) : (struct timespec){Factor(), CSNAKE_CLOCK_FACTOR};
+  return 0;
+}
+
+static void SetToNow(struct timeval* now) {
+  const struct timespec exact = FastNow(CLOCK_REALTIME);
+  if (now) *now = (struct timeval){exact.tv_sec, exact.tv_nsec / kNsPerUs};
+}
+
+int gettimeofday(struct timeval* now, void* zone) {
+  if (zone && NEXT(gettimeofday)(now, zone) != 0) return -1;
+  SetToNow(now);
+  return 0;
+}
+
+time_t time(time_t* copy) {
+  const time_t now = FastNow(CLOCK_REALTIME).tv_sec;
+  if (copy) *copy = now;
+  return now;
+}
+
+int timespec_get(struct timespec* now, int base) {
+  if (base != TIME_UTC) return NEXT(timespec_get)(now, base);
+  *now = FastNow(CLOCK_REALTIME);
+  return base;
+}
+
+clock_t times(struct tms* used) {
+  const clock_t ticks = NEXT(times)(used);
+  return ticks == -1 ? ticks : ticks + LeadNs() / (kNsPerSecond / sysconf(_SC_CLK_TCK));
+}
+
+/* --- sleeps --- */
+
+static int Sleep(clockid_t clock, const struct timespec* length, struct timespec* rest) {
+  struct timespec real_rest = {0, 0};
+  const int error = NEXT(clock_nanosleep)(BaseOf(clock), 0, LENGTH(length), &real_rest);
+  if (error == EINTR && rest) *rest = FastRest(real_rest, *length);
+  return error;
+}
+
+int clock_nanosleep(clockid_t clock, int flags, const struct timespec* time, struct timespec* rest) {
+  if (!IsFast(clock))
+    return NEXT(clock_nanosleep)(clock == CSNAKE_CLOCK_REAL ? CLOCK_MONOTONIC : clock, flags, time, rest);
+  if (flags & TIMER_ABSTIME) return NEXT(clock_nanosleep)(BaseOf(clock), flags, DEADLINE(time), rest);
+  return Sleep(clock, time, rest);
+}
+
+int nanosleep(const struct timespec* length, struct timespec* rest) {
+  const int error = Sleep(CLOCK_MONOTONIC, length, rest);
+  if (error) errno = error;
+  return error ? -1 : 0;
+}
+
+int usleep(useconds_t us) {
+  return nanosleep(&(struct timespec){us / kUsPerSecond, (long)(us % kUsPerSecond) * kNsPerUs}, NULL);
+}
+
+unsigned sleep(unsigned seconds) {
+  struct timespec rest = {seconds, 0};
+  return nanosleep(&rest, &rest) == 0 ? 0 : (unsigned)rest.tv_sec;
+}
+
+int thrd_sleep(const struct timespec* length, struct timespec* rest) {
+  const int error = Sleep(CLOCK_MONOTONIC, length, rest);
+  if (error == EINTR) return -1;
+  return error ? -2 : 0;
+}
+
+/* --- waits for descriptors --- */
+
+/* One real millisecond is many for the program, so ppoll waits for the fraction. It cannot wait for the whole: unlike
+ * poll, it does not count the time in which the process is paused. */
+int poll(struct pollfd* files, nfds_t count, int ms) {
+  if (ms <= 0) return NEXT(poll)(files, count, ms);
+  const int64_t end_ns = RealNs(CLOCK_MONOTONIC) + (int64_t)ms * kNsPerMs / Factor() + 1;
+  const int ready = ms < Factor() ? 0 : NEXT(poll)(files, count, ms / Factor());
+  if (ready != 0) return ready;
+  const int64_t rest_ns = end_ns - RealNs(CLOCK_MONOTONIC);
+  return NEXT(ppoll)(files, count, &(struct timespec){0, rest_ns > 0 ? rest_ns : 0}, NULL);
+}
+
+int ppoll(struct pollfd* files, nfds_t count, const struct timespec* length, const sigset_t* mask) {
+  return NEXT(ppoll)(files, count, LENGTH(length), mask);
+}
+
+/* A program with _FORTIFY_SOURCE calls these two. */
+int __ppoll_chk(struct pollfd* files, nfds_t count, const struct timespec* length, const sigset_t* mask, size_t bytes) {
+  return NEXT(__ppoll_chk)(files, count, LENGTH(length), mask, bytes);
+}
+
+int __poll_chk(struct pollfd* files, nfds_t count, int ms, size_t bytes) {
+  return count <= bytes / sizeof *files ? poll(files, count, ms) : NEXT(__poll_chk)(files, count, ms, bytes);
+}
+
+int select(int count, fd_set* reads, fd_set* writes, fd_set* errors, struct timeval* length) {
+  if (!length || length->tv_sec < 0 || length->tv_sec > INT32_MAX || length->tv_usec < 0)
+    return NEXT(select)(count, reads, writes, errors, length);
+  /* Unlike other calls, select takes a million microseconds and more. */
+  const struct timeval whole = {length->tv_sec + length->tv_usec / kUsPerSecond, length->tv_usec % kUsPerSecond};
+  *length = *RealTimeval(&whole, length);
+  const int ready = NEXT(select)(count, reads, writes, errors, length);
+  ToFastTimeval(length);
+  if (timercmp(length, &whole, >)) *length = whole;
+  return ready;
+}
+
+int pselect(int count, fd_set* reads, fd_set* writes, fd_set* errors, const struct timespec* length,
+            const sigset_t* mask) {
+  return NEXT(pselect)(count, reads, writes, errors, LENGTH(length), mask);
+}
+
+int epoll_pwait2(int file, struct epoll_event* events, int most, const struct timespec* length, const sigset_t* mask) {
+  __typeof__(epoll_pwait2)* const wait = NEXT(epoll_pwait2);
+  if (wait) return wait(file, events, most, LENGTH(length), mask);
+  errno = ENOSYS;
+  return -1;
+}
+
+/* As for poll, a real millisecond is too coarse. */
+int epoll_pwait(int file, struct epoll_event* events, int most, int ms, const sigset_t* mask) {
+  static int is_refused; /* By Linux before 5.11, or by a container's filter. */
+  if (ms > 0 && !__atomic_load_n(&is_refused, __ATOMIC_RELAXED)) {
+    const struct timespec length = {ms / 1000, (long)(ms % 1000) * kNsPerMs};
+    const int ready = epoll_pwait2(file, events, most, &length, mask);
+    if (ready >= 0 || (errno != ENOSYS && errno != EPERM)) return ready;
+    __atomic_store_n(&is_refused, 1, __ATOMIC_RELAXED);
+  }
+  return NEXT(epoll_pwait)(file, events, most, ms > 0 ? (ms - 1) / Factor() + 1 : ms, mask);
+}
+
+int epoll_wait(int file, struct epoll_event* events, int most, int ms) {
+  return epoll_pwait(file, events, most, ms, NULL);
+}
+
+int recvmmsg(int file, struct mmsghdr* messages, unsigned most, int flags, struct timespec* length) {
+  struct timespec real;
+  if (RealLength(length, &real) != &real) return NEXT(recvmmsg)(file, messages, most, flags, length);
+  const int received = NEXT(recvmmsg)(file, messages, most, flags, &real);
+  *length = FastRest(real, *length);
+  return received;
+}
+
+/* --- waits for other threads and processes --- */
+
+/* The version is the one for today's pthread_cond_t, where the C library also has one for an older layout. */
+int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex, const struct timespec* end) {
+  return NEXT_OF(pthread_cond_timedwait, "GLIBC_2.3.2")(condition, mutex, DEADLINE(end));
+}
+
+int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t clock,
+                           const struct timespec* end) {
+  return NEXT(pthread_cond_clockwait)(condition, mutex, clock, DEADLINE(end));
+}
+
+int pthread_mutex_timedlock(pthread_mutex_t* mutex, const struct timespec* end) {
+  return NEXT(pthread_mutex_timedlock)(mutex, DEADLINE(end));
+}
+
+int pthread_mutex_clocklock(pthread_mutex_t* mutex, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_mutex_clocklock)(mutex, clock, DEADLINE(end));
+}
+
+int pthread_rwlock_timedrdlock(pthread_rwlock_t* lock, const struct timespec* end) {
+  return NEXT(pthread_rwlock_timedrdlock)(lock, DEADLINE(end));
+}
+
+int pthread_rwlock_timedwrlock(pthread_rwlock_t* lock, const struct timespec* end) {
+  return NEXT(pthread_rwlock_timedwrlock)(lock, DEADLINE(end));
+}
+
+int pthread_rwlock_clockrdlock(pthread_rwlock_t* lock, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_rwlock_clockrdlock)(lock, clock, DEADLINE(end));
+}
+
+int pthread_rwlock_clockwrlock(pthread_rwlock_t* lock, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_rwlock_clockwrlock)(lock, clock, DEADLINE(end));
+}
+
+int pthread_timedjoin_np(pthread_t thread, void** result, const struct timespec* end) {
+  return NEXT(pthread_timedjoin_np)(thread, result, DEADLINE(end));
+}
+
+int pthread_clockjoin_np(pthread_t thread, void** result, clockid_t clock, const struct timespec* end) {
+  return NEXT(pthread_clockjoin_np)(thread, result, clock, DEADLINE(end));
+}
+
+int sem_timedwait(sem_t* semaphore, const struct timespec* end) {
+  return NEXT(sem_timedwait)(semaphore, DEADLINE(end));
+}
+
+int sem_clockwait(sem_t* semaphore, clockid_t clock, const struct timespec* end) {
+  return NEXT(sem_clockwait)(semaphore, clock, DEADLINE(end));
+}
+
+int cnd_timedwait(cnd_t* condition, mtx_t* mutex, const struct timespec* end) {
+  return NEXT(cnd_timedwait)(condition, mutex, DEADLINE(end));
+}
+
+int mtx_timedlock(mtx_t* mutex, const struct timespec* end) { return NEXT(mtx_timedlock)(mutex, DEADLINE(end)); }
+
+int mq_timedsend(mqd_t queue, const char* message, size_t bytes, unsigned priority, const struct timespec* end) {
+  return NEXT(mq_timedsend)(queue, message, bytes, priority, DEADLINE(end));
+}
+
+ssize_t mq_timedreceive(mqd_t queue, char* message, size_t bytes, unsigned* priority, const struct timespec* end) {
+  return NEXT(mq_timedreceive)(queue, message, bytes, priority, DEADLINE(end));
+}
+
+int semtimedop(int set, struct sembuf* operations, size_t count, const struct timespec* length) {
+  return NEXT(semtimedop)(set, operations, count, LENGTH(length));
+}
+
+int sigtimedwait(const sigset_t* signals, siginfo_t* info, const struct timespec* length) {
+  return NEXT(sigtimedwait)(signals, info, LENGTH(length));
+}
+
+int aio_suspend(const struct aiocb* const requests[], int count, const struct timespec* length) {
+  return NEXT(aio_suspend)(requests, count, LENGTH(length));
+}
+
+int aio_suspend64(const struct aiocb64* const requests[], int count, const struct timespec* length) {
+  return NEXT(aio_suspend64)(requests, count, LENGTH(length));
+}
