@@ -99,7 +99,8 @@ std::string Legend(const model::Findings& findings) {
       "leads back to its first fault. {}More: csnake show ID\n",
       CountByStatus(findings).at("conditional") > 0 ? "Conditional: they did so under the condition that it names. "
                                                     : "",
-      waiting > 0 ? fmt::format("No soak trial has put {} of these to the test. ", waiting) : "");
+      waiting > 0 ? fmt::format("{} of these {} still to be put to the test. ", waiting, waiting == 1 ? "is" : "are")
+                  : "");
 }
 
 std::string EdgeList(const campaign::Analysis& analysis) {

@@ -58,17 +58,6 @@ std::string Damage(const model::Catalogue& catalogue, std::span<const model::Dam
   return all.size() > kListed ? text + fmt::format("  and {} more\n", all.size() - kListed) : text;
 }
 
-// Confirmed ones first, then conditional ones from the lowest share of the capacity on.
-std::vector<const model::Confirmation*> Ranked(const soak::Conclusions& found) {
-  std::vector<const model::Confirmation*> outages;
-  for (const model::Confirmation& outage : found.confirmed) outages.push_back(&outage);
-  std::ranges::stable_sort(outages, {}, [](const model::Confirmation* outage) {
-    const bool conditional = outage->IsConditional();
-    return std::pair(conditional, conditional && outage->vulnerability ? outage->vulnerability->Share() : 0.0);
-  });
-  return outages;
-}
-
 std::string VerdictWithoutOutage(const soak::Report& report) {
   size_t made = 0, recovered = 0, missing = report.left + report.left_conditional;
   for (const model::Trial& trial : report.trials) {
@@ -108,8 +97,8 @@ std::string VerdictOf(const soak::Report& report) {
 std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, size_t width) {
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
-  for (const model::Confirmation* outage : Ranked(report.conclusions))
-    text += fmt::format("\n{}: {}\n", report::VerdictNameOf(*outage), report::Tell(catalogue, *outage, width));
+  for (const model::Confirmation& outage : report.conclusions.confirmed)
+    text += fmt::format("\n{}: {}\n", report::VerdictNameOf(outage), report::Tell(catalogue, outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
     text +=
         fmt::format("stayed down, not {} yet: after {}: {}\n", IsAsConfigured(outage) ? "confirmed" : "repeated",
@@ -127,8 +116,8 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
 std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& report) {
   using Json = nlohmann::ordered_json;
   Json confirmed = Json::array(), conditional = Json::array();
-  for (const model::Confirmation* outage : Ranked(report.conclusions))
-    (outage->IsConditional() ? conditional : confirmed).push_back(report::SoakJson(catalogue, *outage));
+  for (const model::Confirmation& outage : report.conclusions.confirmed)
+    (outage.IsConditional() ? conditional : confirmed).push_back(report::SoakJson(catalogue, outage));
   Json damage = Json::array();
   for (const model::Damage& one : report.conclusions.damage) {
     damage.push_back({{"name", one.setup.name},

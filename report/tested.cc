@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstddef>
 
 #include "report/condition.h"
@@ -18,11 +19,12 @@ model::Verdict VerdictOf(const model::Findings& findings, const model::Cluster& 
   return findings.cycles[cluster.cycles.front()].verdict;
 }
 
-std::string Survival(const model::Catalogue& catalogue, const model::Survived& trial) {
-  return fmt::format(
-      "In {}, the system recovered from {}, {}.", PhraseOf(catalogue, trial.setup),
-      TriggerPhrase(catalogue, OnSystemClocks(trial.setup, trial.trigger), true),
-      trial.errors_occurred ? "though all errors of the cycle occurred" : "but not all errors of the cycle occurred");
+std::string Survival(const model::Catalogue& catalogue, const model::Survived& trial, bool has_errors) {
+  const char* errors = trial.errors_occurred ? ", though all errors of the cycle occurred"
+                                             : ", but not all errors of the cycle occurred";
+  return fmt::format("In {}, the system recovered from {}{}.", PhraseOf(catalogue, trial.setup),
+                     TriggerPhrase(catalogue, OnSystemClocks(trial.setup, trial.trigger), true),
+                     has_errors ? errors : "");
 }
 
 std::string Unreached(const model::Catalogue& catalogue, const std::vector<model::Fault>& faults) {
@@ -53,10 +55,13 @@ bool AwaitsTest(const model::Findings& findings, const model::Cluster& cluster) 
 std::vector<std::string> TestsOf(const model::Catalogue& catalogue, const model::Findings& findings,
                                  const model::Cluster& cluster) {
   if (cluster.confirmation) return {};
-  if (AwaitsTest(findings, cluster)) return {"It has not been put to the test in a soak trial."};
+  if (AwaitsTest(findings, cluster))
+    return {"It has not been put to the test, or its soak trials have not decided yet."};
+  const bool has_errors = std::ranges::any_of(model::FaultsOf(findings, findings.cycles[cluster.cycles.front()]),
+                                              model::IsError, &model::Fault::kind);
   std::vector<std::string> sentences;
   sentences.reserve(cluster.survived.size() + 1);
-  for (const model::Survived& trial : cluster.survived) sentences.push_back(Survival(catalogue, trial));
+  for (const model::Survived& trial : cluster.survived) sentences.push_back(Survival(catalogue, trial, has_errors));
   if (!cluster.unreached.empty()) sentences.push_back(Unreached(catalogue, cluster.unreached));
   return sentences;
 }

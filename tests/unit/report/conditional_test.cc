@@ -207,9 +207,10 @@ TEST(SoakVerdictTest, OnlyOutagesAsConfiguredAreConfirmed) {
   EXPECT_EQ(answer["unconfirmed"], 0);
   EXPECT_EQ(answer["unconfirmed_conditional"], 1);
   EXPECT_FALSE(Has(cli::SoakText(sample.catalogue, report, 100), "confirmed"));
-  report.conclusions.confirmed.push_back(Cascade(false).findings.confirmations.front());
+  report.conclusions.confirmed = {Cascade(false).findings.confirmations.front(), OutageIn(sample)};
   const std::string text = cli::SoakText(sample.catalogue, report, 100);
-  EXPECT_LT(text.find("\nconfirmed: The"), text.find("\nconditional: As configured"));
+  EXPECT_TRUE(Has(text, "\nconfirmed: The"));
+  EXPECT_TRUE(Has(text, "\nconditional: As configured"));
   EXPECT_TRUE(text.ends_with("\n1 outage confirmed, and 1 conditional.\n")) << text;
 }
 
