@@ -1,6 +1,7 @@
 #include "campaign/basis.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <set>
@@ -9,6 +10,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/possible.h"
+#include "model/configured.h"
 #include "model/shard.h"
 #include "runner/soak.h"
 #include "soak/conclusions.h"
@@ -92,10 +94,31 @@ void AddTrials(std::span<const Trial> trials, model::SoakBasis& soak) {
   if (soak::FollowsAnswers(trials, soak.setup)) soak.notes.emplace_back(soak::kFollowsAnswers);
 }
 
+// `trials` are all of the soak: an outage that it has as configured is none that needs a condition.
+void AddConditional(std::span<const Trial> trials, model::SoakBasis& soak) {
+  size_t voids = 0;
+  for (const Trial& trial : trials) {
+    if (IsAsConfigured(trial)) continue;
+    if (trial.is_void) ++voids;
+    const bool decided = trial.outcome != Outcome::kNotMade && trial.outcome != Outcome::kUndecided;
+    if (decided && trial.role != model::TrialRole::kCapacity && !trial.trigger.IsNothing() && trial.knocked_out.empty())
+      ++soak.conditional_trials;
+  }
+  if (voids > soak.conditional_left.value_or(0)) soak.conditional_left = voids;
+  // That nothing is left may speak of trials that were forgotten since.
+  if (soak.conditional_trials == 0 && soak.conditional_left == 0U) soak.conditional_left.reset();
+  if (std::ranges::all_of(trials, model::IsAsConfigured)) return;
+  soak.conditional_unconfirmed = soak::Conclude({}, trials).unconfirmed;
+  std::erase_if(soak.conditional_unconfirmed, [](const Trial& trial) {
+    return trial.setup.condition.IsNone() || trial.role == model::TrialRole::kCapacity;
+  });
+}
+
 // Each shard has a sweep of its own.
 void AddSweep(const store::Sweep& sweep, model::SoakBasis& soak) {
   if (sweep.left || sweep.left_chosen > 0)
     soak.left = soak.left.value_or(0) + std::max(sweep.left.value_or(0), sweep.left_chosen);
+  if (sweep.left_conditional) soak.conditional_left = soak.conditional_left.value_or(0) + *sweep.left_conditional;
   if (soak.failure.empty()) soak.failure = sweep.failure;
   soak.owed = soak.owed || sweep.owed;
   for (const std::string& note : sweep.notes)
@@ -126,15 +149,29 @@ std::vector<model::SoakSetup> SetupsOf(const config::Config& config) {
 std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setups, std::span<const Trial> trials,
                                           std::span<const store::Sweep> sweeps) {
   std::map<model::SoakSetup, std::vector<Trial>> trials_of;
-  for (const Trial& trial : trials) trials_of[trial.setup].push_back(trial);
+  for (const Trial& trial : trials) trials_of[AsConfigured(trial.setup)].push_back(trial);
   std::map<model::SoakSetup, std::vector<const store::Sweep*>> sweeps_of;
   for (const store::Sweep& sweep : sweeps) sweeps_of[sweep.setup].push_back(&sweep);
   std::vector<model::SoakBasis> soaks;
   for (const model::SoakSetup& setup : setups) {
     model::SoakBasis soak{.setup = setup};
     for (const store::Sweep* sweep : sweeps_of[setup]) AddSweep(*sweep, soak);
-    AddTrials(trials_of[setup], soak);
+    std::vector<Trial>& own = trials_of[setup];
+    AddConditional(own, soak);
+    std::erase_if(own, std::not_fn(model::IsAsConfigured));
+    AddTrials(own, soak);
     soaks.push_back(std::move(soak));
+  }
+  return soaks;
+}
+
+std::vector<model::SoakBasis> SoakBasesOf(const config::Config& config, std::span<const Trial> trials,
+                                          std::span<const store::Sweep> sweeps) {
+  std::vector<model::SoakBasis> soaks = SoakBasesOf(SetupsOf(config), trials, sweeps);
+  for (model::SoakBasis& soak : soaks) {
+    if (!std::ranges::find(config.soaks, soak.setup.name, &config::Soak::name)->conditions.empty()) continue;
+    soak.conditional_left = 0;
+    soak.conditional_unconfirmed.clear();
   }
   return soaks;
 }
@@ -147,9 +184,8 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
   if (!trials) return std::unexpected(trials.error());
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
-  const auto setups = SetupsOf(config);
-  basis.soaks = SoakBasesOf(setups, *trials, *sweeps);
-  if (!setups.empty()) basis.missing_shards = MissingShards(*sweeps);
+  basis.soaks = SoakBasesOf(config, *trials, *sweeps);
+  if (!basis.soaks.empty()) basis.missing_shards = MissingShards(*sweeps);
   return basis;
 }
 

@@ -5,6 +5,7 @@
 // Runs nothing. Cost: reads every run once, and makes the plan.
 #pragma once
 
+#include <algorithm>
 #include <span>
 #include <vector>
 
@@ -24,5 +25,13 @@ std::vector<model::SoakSetup> SetupsOf(const config::Config& config);
 // One for each of `setups`. Trials and sweeps of other setups do not count. Pure.
 std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setups,
                                           std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps);
+// The same of all soaks of csnake.yml. One without `conditions` has nothing left under them.
+std::vector<model::SoakBasis> SoakBasesOf(const config::Config& config, std::span<const model::Trial> trials,
+                                          std::span<const store::Sweep> sweeps);
+
+// Whether gate.fail_on asks for the trials under conditions.
+inline bool GatesConditions(const config::Config& config) {
+  return std::ranges::count(config.gate.fail_on, "new-conditional") > 0;
+}
 
 }  // namespace csnake::campaign

@@ -3,13 +3,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 
 #include "campaign/analysis.h"
 #include "campaign/basis.h"
+#include "campaign/renew_conditions.h"
 #include "impact/affected.h"
 #include "impact/build_difference.h"
 #include "impact/revision_changes.h"
 #include "impact/stale.h"
+#include "model/configured.h"
 #include "runner/origin.h"
 #include "runner/project.h"
 #include "runner/revision.h"
@@ -51,8 +54,9 @@ void AddFindings(const Affected& affected, const model::Findings& findings, bool
 // What soak trials are worth making again. The loads of soaks run code that no test enters, and only a soak's survey
 // tells which.
 Result<soak::SweepOptions> SweepFor(const Affected& affected, const store::Campaign& campaign) {
-  const auto trials = campaign.ReadTrials();
+  auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
+  std::erase_if(*trials, std::not_fn(model::IsAsConfigured));
   soak::SweepOptions sweep{.only = std::set<model::SiteId>()};
   if (affected.functions == 0) return sweep;
   soak::TriggerCover triggers = soak::CoverErrors(*trials);
@@ -64,7 +68,8 @@ Result<soak::SweepOptions> SweepFor(const Affected& affected, const store::Campa
 
 // Forgets trials that are made again, and those with other triggers that led to the same outages.
 Result<void> ForgetTrials(const soak::SweepOptions& sweep, const std::vector<model::Confirmation>& outages,
-                          store::Campaign& campaign) {
+                          const ConditionsChange& change, store::Campaign& campaign) {
+  if (auto good = ForgetConditional(sweep, change, campaign); !good) return good;
   const auto again = [&](const model::Trigger& trigger) {
     return trigger.fault ? sweep.only->contains(trigger.fault->site) : sweep.events.contains(trigger.event);
   };
@@ -224,7 +229,10 @@ class Renewer {
     if (!sweep->only->empty() || !sweep->events.empty())
       if (const auto log = soak::SweepLog::Begin(SetupsOf(config_), *sweep, campaign_); !log)
         return std::unexpected(log.error());
-    if (auto good = ForgetTrials(*sweep, findings.confirmations, campaign_); !good) return good;
+    const ConditionsChange change{.concerned = worthless.sites,
+                                  .now = &project.catalogue,
+                                  .all_outages = worthless.functions > 0 && GatesConditions(config_)};
+    if (auto good = ForgetTrials(*sweep, findings.confirmations, change, campaign_); !good) return good;
     const auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_, programs_);
     if (!emptied) return std::unexpected(emptied.error());
     for (const std::string& test : *emptied) renewal.known_tests.erase(test);
@@ -243,7 +251,7 @@ class Renewer {
     for (const config::Soak& soak : config_.soaks)
       for (model::SoakSetup& setup : runner::SetupsOf(soak)) sweep.whole.insert(std::move(setup));
     for (const model::Trial& trial : *trials)
-      if (trial.outcome != model::Outcome::kNotMade) sweep.whole.erase(trial.setup);
+      if (trial.outcome != model::Outcome::kNotMade && IsAsConfigured(trial)) sweep.whole.erase(trial.setup);
     return {};
   }
 
@@ -285,7 +293,7 @@ Result<bool> Widen(const config::Config& config, bool done, Renewal& renewal, st
   const size_t before = renewal.only->size();
   renewal.only->insert(sites.begin(), sites.end());
   std::erase_if(sites, [&](model::SiteId site) { return !renewal.sweep.only->insert(site).second; });
-  if (auto good = ForgetTrials({.only = sites}, now->findings.confirmations, campaign); !good)
+  if (auto good = ForgetTrials({.only = sites}, now->findings.confirmations, {}, campaign); !good)
     return std::unexpected(good.error());
   if (renewal.only->size() > before) return true;
   if (renewal.then_the_rest && done) renewal.only.reset();

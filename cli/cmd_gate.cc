@@ -117,11 +117,17 @@ class GateCommand final : public Command {
     auto assessment = Assess(config, *known, **campaign, !shard_.empty());
     if (!assessment) return std::unexpected(tried->failed.value_or(assessment.error()));
     if (assessment->other_build) return std::unexpected(*assessment->other_build);
+    const auto repeated = HasBudget(config) ? RepeatShorter(config, **campaign, progress, *assessment) : false;
+    if (!repeated) return std::unexpected(repeated.error());
+    if (*repeated) assessment = Assess(config, *known, **campaign, !shard_.empty());
+    if (!assessment) return assessment;
     // What the tests and the other soaks showed stands, and may fail the build.
     if (tried->failed) gate::AddGap(tried->failed->message, assessment->judgement);
     if (auto good = RetryFatal(config, **campaign, progress, *assessment); !good) return std::unexpected(good.error());
     return assessment;
   }
+
+  bool HasBudget(const config::Config& config) const { return !budget_.empty() || config.profile.budget; }
 
   // Flags go over the profile that --profile named.
   Result<campaign::CampaignReport> Try(const config::Config& config, store::Campaign& campaign,

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <filesystem>
 #include <string_view>
 
@@ -10,6 +11,7 @@
 #include "cli/known.h"
 #include "cli/progress.h"
 #include "gate/guard.h"
+#include "report/condition.h"
 #include "report/log_text.h"
 #include "runner/project.h"
 #include "soak/real_world.h"
@@ -46,6 +48,37 @@ std::string CtestLines(const config::Config& config, const std::string& id, cons
       fs::proximate(folder / "CMakeLists.txt", ignored).string());
 }
 
+// Empty without a condition. It is a comment, as the lines after it are copied into a CMakeLists.txt.
+std::string ConditionLine(const model::Catalogue& catalogue, const model::SoakSetup& setup) {
+  if (setup.condition.IsNone()) return "";
+  return "# The guard runs in " + report::OneLine(report::NameOf(catalogue, setup)) + "\n";
+}
+
+// What the guard does in the code and the soak as they are now. Errors: kUnavailable  it cannot check anything.
+Result<model::TrialPlan> PlanOf(const config::Config& config, const gate::Guard& guard,
+                                const model::Catalogue& catalogue) {
+  const auto soak = std::ranges::find(config.soaks, guard.setup.name, &config::Soak::name);
+  if (guard.setup.condition.rate > 0 && soak != config.soaks.end() && soak->rate <= 0)
+    return model::Fail(model::Code::kUnavailable,
+                       fmt::format("the guard {} cannot check anything: it needs the rate {}, and soak {} has no "
+                                   "{{rate}} any more; delete the guard, or write it anew from a finding",
+                                   guard.id, guard.setup.condition.rate, soak->name));
+  const auto setup = gate::SetupIn(guard, catalogue);
+  if (!setup) return std::unexpected(setup.error());
+  auto trigger = gate::TriggerIn(guard, catalogue);
+  if (!trigger) return std::unexpected(trigger.error());
+  std::error_code ignored;
+  if (std::string& program = trigger->program; !program.empty())
+    program = std::filesystem::weakly_canonical(std::filesystem::path(config.root) / program, ignored);
+  return model::TrialPlan{*setup, *trigger};
+}
+
+bool HasAllOrdinary(const gate::Guard& guard, const model::Catalogue& catalogue) {
+  const gate::Places code = gate::PlacesOf(catalogue);
+  return std::ranges::none_of(guard.ordinary,
+                              [&](const gate::Place& place) { return gate::Find(place, code).empty(); });
+}
+
 class GuardCommand final : public Command {
  public:
   const char* name() const override { return "guard"; }
@@ -56,8 +89,9 @@ class GuardCommand final : public Command {
     return "csnake guard c-3f2a && csnake guard --run csnake-guards/c-3f2a90b1c4d5.yml";
   }
   void AddFlags(CLI::App& app) override {
-    app.add_option("FP", finding_,
-                   "Write the guard of this confirmed finding: its id or fingerprint, or a prefix of it");
+    app.add_option(
+        "FP", finding_,
+        "Write the guard of this confirmed or conditional finding: its id or fingerprint, or a prefix of it");
     app.add_option("--run", file_,
                    "Run this guard: exit code 0 when the system recovers, 1 when the metastable failure is back")
         ->type_name("FILE");
@@ -95,13 +129,15 @@ class GuardCommand final : public Command {
     std::filesystem::create_directories(std::filesystem::path(config.root) / "csnake-guards", ignored);
     model::Confirmation confirmed = now->analysis.findings.confirmations[*outage];
     confirmed.trigger = soak::Surely(confirmed.trigger);
-    auto guard = gate::GuardOf(now->analysis.catalogue, confirmed, story.id, story.words);
+    const auto ordinary = ReadOrdinary(**campaign, confirmed.setup);
+    if (!ordinary) return std::unexpected(ordinary.error());
+    auto guard = gate::GuardOf(now->analysis.catalogue, confirmed, story.id, story.words, *ordinary);
     // A guard is run in other checkouts.
     if (std::string& program = guard.trigger.program; !program.empty())
       program = std::filesystem::proximate(program, config.root, ignored);
     if (auto good = WriteText(std::filesystem::path(config.root) / file, gate::ToText(guard)); !good)
       return std::unexpected(good.error());
-    return CtestLines(config, story.id, file);
+    return ConditionLine(now->analysis.catalogue, confirmed.setup) + CtestLines(config, story.id, file);
   }
 
   int Try(const Globals& globals, const config::Config& config) const {
@@ -118,26 +154,25 @@ class GuardCommand final : public Command {
     if (const auto good = runner::AddPrograms(config, project, progress); !good) return Report(good.error());
     const auto hooked = runner::CheckInstrumented(project);
     soak::Sites sites(config.root, std::move(project));
-    // The fault point may be in a program that only the soak's script names.
-    if (!hooked || !gate::TriggerIn(*guard, *sites.Now())) {
-      const auto started = soak::LearnPrograms(config, guard->setup, sites, Interrupted());
+    // A fault point may be in a program that only the soak's script names.
+    if (!hooked || !PlanOf(config, *guard, *sites.Now()) || !HasAllOrdinary(*guard, *sites.Now())) {
+      const auto started = soak::LearnPrograms(config, AsConfigured(guard->setup), sites, Interrupted());
       if (!started && started.error().code == model::Code::kInterrupted) return Report(started.error());
       if (!hooked && sites.Now()->sites.empty()) return Report(hooked.error());
     }
-    auto trigger = gate::TriggerIn(*guard, *sites.Now());
-    if (!trigger) {
-      Print("INCONCLUSIVE: " + report::OneLine(trigger.error().message) + "\n");
+    const auto catalogue = sites.Now();
+    const auto plan = PlanOf(config, *guard, *catalogue);
+    if (!plan) {
+      Print("INCONCLUSIVE: " + report::OneLine(plan.error().message) + "\n");
       return kInconclusive;
     }
-    std::error_code ignored;
-    if (std::string& program = trigger->program; !program.empty())
-      program = std::filesystem::weakly_canonical(std::filesystem::path(config.root) / program, ignored);
-    const auto make = soak::TrialMaker(config, sites, Interrupted());
-    return make ? Judge(*make, *trigger, *guard) : Report(make.error());
+    Print(ConditionLine(*catalogue, plan->setup));
+    const auto make = soak::TrialMaker(config, sites, Interrupted(), gate::OrdinaryIn(*guard, *catalogue));
+    return make ? Judge(*make, *plan, *guard) : Report(make.error());
   }
 
-  static int Judge(const soak::MakeTrial& make, const model::Trigger& trigger, const gate::Guard& guard) {
-    const auto answer = soak::Ask(guard.setup, trigger, kRule, [&](const model::TrialPlan& plan) {
+  static int Judge(const soak::MakeTrial& make, const model::TrialPlan& wanted, const gate::Guard& guard) {
+    const auto answer = soak::Ask(wanted.setup, wanted.trigger, kRule, [&](const model::TrialPlan& plan) {
       auto trial = make(plan);
       if (trial)
         Print(fmt::format("{}: {}{}\n", plan.trigger.IsNothing() ? "without the trigger" : "with the trigger",
@@ -150,7 +185,8 @@ class GuardCommand final : public Command {
       return kFindings;
     }
     if (answer->answer != soak::Answer::kRefuted) {
-      Print("INCONCLUSIVE: " + answer->why + "\n");
+      Print("INCONCLUSIVE: " + answer->why +
+            (guard.setup.condition.IsNone() ? "" : "; this machine may be too slow for the guard's condition") + "\n");
       return kInconclusive;
     }
     if (!gate::HadItsLoad(guard, answer->last)) return ReportLowLoad(guard, answer->last);

@@ -3,10 +3,13 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdlib>
+#include <utility>
 
 #include "campaign/analysis.h"
 #include "cli/command.h"
 #include "cli/interrupt.h"
+#include "cli/known.h"
+#include "report/condition.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -21,7 +24,8 @@ class ReproCommand final : public Command {
  public:
   const char* name() const override { return "repro"; }
   const char* help() const override {
-    return "Reproduce a finding: the soak trial of a confirmed one, or the exact commands of its experiments";
+    return "Reproduce a finding: the soak trial of a confirmed or conditional one, or the exact commands of its "
+           "experiments";
   }
   const char* example() const override { return "csnake repro a3f1/0 --times 5"; }
   void AddFlags(CLI::App& app) override {
@@ -53,7 +57,7 @@ class ReproCommand final : public Command {
     if (!cycle) return Report(cycle.error());
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
-        return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
+        return Again(*config, **campaign, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
     if ((*cycle)->edges.empty())
       return Report({model::Code::kNotFound,
                      "no test showed this outage, so it has no edges; without /EDGE its soak trial is repeated"});
@@ -69,13 +73,17 @@ class ReproCommand final : public Command {
   }
 
  private:
-  // A confirmed outage: the system is started, triggered and watched.
-  int Again(const config::Config& config, const campaign::Analysis& analysis, const model::Confirmation& outage) {
+  // A confirmed or conditional outage: the system is started under its condition, triggered and watched.
+  int Again(const config::Config& config, const store::Campaign& campaign, const campaign::Analysis& analysis,
+            const model::Confirmation& outage) {
     const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
-    Print(fmt::format("# {}: {}\n", report::NameOf(outage.setup), report::NameOf(outage.trigger, name)));
+    Print(fmt::format("# {}: {}\n", report::NameOf(analysis.catalogue, outage.setup),
+                      report::NameOf(report::OnSystemClocks(outage.setup, outage.trigger), name)));
+    auto ordinary = ReadOrdinary(campaign, outage.setup);
+    if (!ordinary) return Report(ordinary.error());
     CatchInterrupts();
     soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
-    const auto make = soak::TrialMaker(config, sites, Interrupted());
+    const auto make = soak::TrialMaker(config, sites, Interrupted(), *std::move(ordinary));
     if (!make) return Report(make.error());
     for (int i = 0; i < times_; ++i) {
       const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});
@@ -84,7 +92,7 @@ class ReproCommand final : public Command {
           "# trial {} of {}: {}{}\n{}", i + 1, times_, model::ToName(trial->outcome),
           trial->note.empty() ? "" : ", " + trial->note,
           report::DrawTimeline(
-              trial->course,
+              report::OnSystemClocks(outage.setup, trial->course),
               [&](const model::RateLine& rate) { return rate.fault ? name(*rate.fault) : std::string("health"); },
               TerminalWidth())));
       std::fflush(stdout);

@@ -4,11 +4,14 @@
 #include <cstdio>
 #include <ctime>
 #include <filesystem>
+#include <span>
 
 #include "cli/log.h"
 #include "cli/output.h"
 #include "input/limits.h"
 #include "input/text.h"
+#include "soak/capacity.h"
+#include "soak/trials.h"
 
 namespace csnake::cli {
 namespace {
@@ -26,6 +29,17 @@ Result<void> CheckTried(const store::Campaign& campaign, const gate::Tried& trie
     return Fail(Code::kRedTests, "no test can take part: " + workloads->front().name + ": " +
                                      workloads->front().excluded + "; `csnake profile` lists them all");
   return Fail(Code::kNothingToTest, "the stored campaign made no fault yet; `csnake run` does");
+}
+
+gate::RateCapacities RateCapacitiesOf(std::span<const model::Trial> trials) {
+  std::set<model::SoakSetup> setups;
+  for (const model::Trial& trial : trials)
+    if (trial.setup.condition.rate > 0) setups.insert(AsConfigured(trial.setup));
+  gate::RateCapacities rates;
+  for (const model::SoakSetup& setup : setups)
+    if (const soak::Capacity capacity = soak::CapacityOf(soak::Family(setup, trials)); !capacity.missing)
+      rates[setup] = capacity.rate;
+  return rates;
 }
 
 Result<std::string> ReadIfThere(const std::string& path, size_t bytes_max) {
@@ -70,15 +84,23 @@ Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& confi
   auto analysis = campaign::Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   now.analysis = *std::move(analysis);
-  auto tried = gate::ReadTried(campaign);
+  const auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  auto tried = gate::ReadTried(campaign, RateCapacitiesOf(*trials));
   if (!tried) return std::unexpected(tried.error());
   now.tried = *std::move(tried);
   if (auto good = CheckTried(campaign, now.tried); !good) return std::unexpected(good.error());
-  const auto trials = campaign.ReadTrials();
-  if (!trials) return std::unexpected(trials.error());
   now.slowest = gate::SlowestRecoveries(now.analysis.catalogue, *trials);
   now.stories = gate::StoriesOf(now.analysis.catalogue, now.analysis.findings);
   return now;
+}
+
+Result<std::set<model::Fault>> ReadOrdinary(const store::Campaign& campaign, const model::SoakSetup& setup) {
+  const auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  std::set<model::Fault> ordinary = soak::OrdinaryFailures(soak::TrialsOf(*trials, setup));
+  ordinary.merge(soak::OrdinaryFailures(soak::TrialsOf(*trials, AsConfigured(setup))));
+  return ordinary;
 }
 
 std::string BaselinePath(const config::Config& config) {

@@ -2,6 +2,7 @@
 // what its stored campaign says.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,10 @@ struct Now {
 // Errors: kRedTests       no test takes part, because all fail without a fault;
 //         kNothingToTest  nothing was tried; those of the analysis.
 model::Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& config);
+
+// The failures that the stored controls of a setup, or of its soak as configured, have in good health. A repeat has too
+// few controls to learn them. Errors: those of the store.
+model::Result<std::set<model::Fault>> ReadOrdinary(const store::Campaign& campaign, const model::SoakSetup& setup);
 
 // gate.baseline and gate.triage. A file that does not exist is empty, unless a flag or a variable names it and the
 // command only reads it. Errors: kCorrupt, kInvalidArgument with the place; kNotFound; kUnavailable.

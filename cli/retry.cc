@@ -1,7 +1,9 @@
 #include "cli/retry.h"
 
 #include <algorithm>
+#include <chrono>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "campaign/experiments.h"
@@ -20,10 +22,23 @@ using Outcome = Retry::Outcome;
 constexpr soak::Rule kOutageAgain{.stays = 1, .recoveries = 3, .controls = 1, .excused = 0};
 constexpr soak::Rule kDamageAgain{.stays = 1, .recoveries = 3, .controls = 1, .excused = 0, .lost_stays = true};
 
-Result<Retry> TriggerAgain(const config::Config& config, const Now& now, const model::SoakSetup& setup,
-                           const model::Trigger& trigger, const soak::Rule& rule, const std::string& id) {
-  soak::Sites sites(config.root, {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}});
-  const auto make = soak::TrialMaker(config, sites, Interrupted());
+soak::Sites SitesOf(const config::Config& config, const Now& now) {
+  return {config.root, {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}}};
+}
+
+Result<soak::MakeTrial> MakerFor(const config::Config& config, const store::Campaign& campaign,
+                                 const model::SoakSetup& setup, soak::Sites& sites) {
+  auto ordinary = ReadOrdinary(campaign, setup);
+  if (!ordinary) return std::unexpected(ordinary.error());
+  return soak::TrialMaker(config, sites, Interrupted(), *std::move(ordinary));
+}
+
+// The setup brings its condition along, also for the control.
+Result<Retry> TriggerAgain(const config::Config& config, const Now& now, const store::Campaign& campaign,
+                           const model::SoakSetup& setup, const model::Trigger& trigger, const soak::Rule& rule,
+                           const std::string& id) {
+  soak::Sites sites = SitesOf(config, now);
+  const auto make = MakerFor(config, campaign, setup, sites);
   if (!make) return std::unexpected(make.error());
   const auto asked = soak::Ask(setup, trigger, rule, *make);
   if (!asked) return std::unexpected(asked.error());
@@ -52,13 +67,14 @@ Result<Retry> TryAgain(const config::Config& config, const Now& now, const gate:
                        store::Campaign& campaign, runner::ProgressSink& sink) {
   const model::Findings& findings = now.analysis.findings;
   if (finding.damage) {
-    const model::Damage& damage = findings.damage[*finding.damage];
-    return TriggerAgain(config, now, damage.setup, damage.trigger, kDamageAgain, finding.story.id);
+    const model::Damage damage = gate::DamageOf(findings)[*finding.damage];
+    return TriggerAgain(config, now, campaign, damage.setup, damage.trigger, kDamageAgain, finding.story.id);
   }
   const model::Cluster& cluster = findings.clusters[finding.now.value_or(0)];
   if (!cluster.confirmation) return InjectAgain(config, now, cluster, finding.story, campaign, sink);
   const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
-  return TriggerAgain(config, now, outage.setup, soak::Surely(outage.trigger), kOutageAgain, finding.story.id);
+  return TriggerAgain(config, now, campaign, outage.setup, soak::Surely(outage.trigger), kOutageAgain,
+                      finding.story.id);
 }
 
 void Apply(const Retry& retry, gate::Finding& finding) {
@@ -68,7 +84,41 @@ void Apply(const Retry& retry, gate::Finding& finding) {
   if (!retry.note.empty()) finding.note = retry.note;
 }
 
+Result<void> MakeAndStore(const config::Config& config, const Now& now, const model::TrialPlan& plan,
+                          store::Campaign& campaign) {
+  soak::Sites sites = SitesOf(config, now);
+  const auto make = MakerFor(config, campaign, plan.setup, sites);
+  if (!make) return std::unexpected(make.error());
+  const int64_t made_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+  auto trial = (*make)(plan);
+  if (!trial) return std::unexpected(trial.error());
+  trial->made_ns = made_ns;
+  // Without a result it says nothing, and would make the sweep take its trigger for one that the load does not reach.
+  if (trial->outcome == model::Outcome::kNotMade || trial->outcome == model::Outcome::kUndecided) return {};
+  return campaign.WriteTrial(*trial);
+}
+
 }  // namespace
+
+Result<bool> RepeatShorter(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink,
+                           const Assessment& assessment) {
+  const Now& now = assessment.now;
+  bool made = false;
+  for (const gate::Finding& finding : assessment.judgement.findings) {
+    if (finding.status != gate::Status::kNotChecked || !gate::LacksShorterTrial(finding.story, now.tried)) continue;
+    const auto trials = campaign.ReadTrials();
+    if (!trials) return std::unexpected(trials.error());
+    auto plan = gate::ShorterTrial(finding.story, now.analysis.catalogue, *trials, now.tried.code);
+    if (!plan) continue;
+    plan->trigger = soak::Surely(plan->trigger);
+    sink.OnMessage(runner::Severity::kNote, finding.story.id + ": repeating its trigger to see whether it is fixed");
+    const auto good = MakeAndStore(config, now, *plan, campaign);
+    if (!good && good.error().code == model::Code::kInterrupted) return std::unexpected(good.error());
+    if (!good) sink.OnMessage(runner::Severity::kWarning, finding.story.id + ": " + good.error().message);
+    made = made || good.has_value();
+  }
+  return made;
+}
 
 Result<void> RetryFatal(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink,
                         Assessment& assessment) {

@@ -36,6 +36,17 @@ std::vector<Place> PlacesFrom(input::Fields& fields, const char* key) {
   return places;
 }
 
+Json ConditionJson(const Condition& condition) {
+  Json json = Json::object();
+  if (condition.rate > 0) json["rate"] = condition.rate;
+  if (condition.slowed) json.update({{"slowed", ToText(*condition.slowed)}, {"cost_ns", condition.cost_ns}});
+  if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
+  if (condition.level > 0) json["level"] = condition.level;
+  if (condition.share > 0) json["share"] = condition.share;
+  if (condition.rough) json["rough"] = true;
+  return json;
+}
+
 Json StoryJson(const Story& story) {
   Json json = {{"id", story.id}, {"verdict", VerdictName(story)}, {"story", story.words}};
   if (!story.prevented_by.empty()) json["prevented_by"] = PlacesJson(story.prevented_by);
@@ -43,6 +54,7 @@ Json StoryJson(const Story& story) {
   if (!story.keeps.empty())
     json["keeps"] = PlacesJson(std::span(story.keeps).first(std::min(kKeeps, story.keeps.size())));
   if (!story.tests.empty()) json["tests"] = story.tests;
+  if (story.condition) json["condition"] = ConditionJson(*story.condition);
   if (!story.margin) return json;
   Json& margin = json["margin"] = {{"soak", story.margin->soak}, {"trigger", story.margin->trigger}};
   if (!story.margin->process.empty()) margin["process"] = story.margin->process;
@@ -51,14 +63,15 @@ Json StoryJson(const Story& story) {
   return json;
 }
 
-// The baseline tells only confirmed findings from the others.
+// The baseline tells only confirmed and conditional findings from the others.
 model::Verdict VerdictFrom(input::Fields& fields) {
   using enum model::Verdict;
   const std::string name = fields.Text("verdict");
   if (name == kDamage) return kConfirmed;
+  if (name == model::ToName(kConditional)) return kConditional;
   for (const model::Verdict verdict : {kConfirmed, kPlausible, kDamped, kRecovers, kExpected})
     if (name == model::ToName(verdict)) return verdict == kConfirmed ? kConfirmed : kPlausible;
-  fields.Expected("verdict", "confirmed, plausible or damage");
+  fields.Expected("verdict", "confirmed, conditional, plausible or damage");
   return kPlausible;
 }
 
@@ -69,8 +82,25 @@ Result<Margin> MarginFrom(const input::Node& node, const std::string& name) {
                            fields.Whole("survived_ms", 0, kTimeMaxMs), fields.Whole("stayed_ms", 0, kTimeMaxMs)});
 }
 
+Result<Condition> ConditionFrom(const input::Node& node, const std::string& name) {
+  input::Fields fields(name, node, {"rate", "slowed", "cost_ns", "clock_factor", "level", "share", "rough"});
+  const Condition condition{
+      .rate = fields.Whole("rate", 1, kLevelMax),
+      .slowed = PlaceFromText(fields.Text("slowed")),
+      .cost_ns = fields.Whole("cost_ns", 0, kLevelMax),
+      .clock_factor = std::max(1, static_cast<int>(fields.Whole("clock_factor", 1, kClockFactorMax))),
+      .level = fields.Whole("level", 0, kLevelMax),
+      .share = fields.Number("share"),
+      .rough = fields.Flag("rough")};
+  if (fields.Has("slowed") && !condition.slowed) fields.Expected("slowed", "FUNCTION (FILE): TEXT");
+  if (!condition.slowed && condition.rate == 0 && condition.clock_factor == 1)
+    fields.Complain("a condition needs `rate`, `slowed`, or a `clock_factor` above 1");
+  return fields.End(condition);
+}
+
 Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(name, node, {"id", "verdict", "story", "prevented_by", "loops", "keeps", "tests", "margin"});
+  input::Fields fields(name, node,
+                       {"id", "verdict", "story", "prevented_by", "loops", "keeps", "tests", "condition", "margin"});
   fields.Require({"id", "verdict"});
   Story story{.id = fields.Word("id"),
               .verdict = VerdictFrom(fields),
@@ -81,6 +111,11 @@ Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
               .prevented_by = PlacesFrom(fields, "prevented_by"),
               .damage = fields.Text("verdict") == kDamage};
   if (story.damage) fields.Require({"margin"});
+  if (story.verdict == model::Verdict::kConditional)
+    fields.Require({"condition", "margin"});
+  else if (fields.Has("condition"))
+    fields.Complain(fields["condition"], "only a finding with the verdict `conditional` has a condition");
+  if (fields.Has("condition")) story.condition = fields.Take(ConditionFrom(fields["condition"], name));
   if (fields.Has("margin")) story.margin = fields.Take(MarginFrom(fields["margin"], name));
   return fields.End(std::move(story));
 }

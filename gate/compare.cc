@@ -77,7 +77,7 @@ struct Match {
   size_t before = 0, now = 0;
 };
 
-// The best evidence comes first.
+// The best evidence comes first. What needs a condition comes after all else: it must not change how the others pair.
 std::vector<Match> MatchesOf(std::span<const Story> before, std::span<const Story> now, const Tried& tried) {
   std::vector<Match> matches;
   Older older(before);
@@ -86,16 +86,27 @@ std::vector<Match> MatchesOf(std::span<const Story> before, std::span<const Stor
       if (const double likeness = Likeness(WithoutLeftOut(before[old], tried), now[i], tried.code); likeness > 0)
         matches.push_back({likeness, old, i});
   std::ranges::stable_sort(matches, std::greater(), &Match::likeness);
+  std::ranges::stable_partition(
+      matches, [&](const Match& match) { return !before[match.before].condition && !now[match.now].condition; });
   return matches;
 }
 
-// One finding may stand there once for each load, and the baseline holds only the first.
-void ShareWithinIds(std::span<const Story> now, std::vector<std::optional<size_t>>& older) {
+// One finding may stand there once for each load, and the baseline holds only the first. One of them that is known
+// under a condition does not make the others known, and an entry without a condition counts for more.
+void ShareWithinIds(std::span<const Story> before, std::span<const Story> now,
+                    std::vector<std::optional<size_t>>& older) {
   std::unordered_map<std::string_view, std::optional<size_t>> by_id;
+  for (size_t i = 0; i < now.size(); ++i)
+    if (const auto old = older[i]; old && !now[i].condition && !before[*old].condition) by_id.emplace(now[i].id, old);
+  for (size_t i = 0; i < now.size(); ++i) {
+    const auto shared = by_id.find(now[i].id);
+    const auto old = older[i];
+    if (shared != by_id.end() && (!old || (before[*old].condition && !now[i].condition))) older[i] = shared->second;
+  }
   for (size_t i = 0; i < now.size(); ++i)
     if (older[i]) by_id.emplace(now[i].id, older[i]);
   for (size_t i = 0; i < now.size(); ++i)
-    if (!older[i]) older[i] = by_id[now[i].id];
+    if (!older[i] && now[i].condition) older[i] = by_id[now[i].id];
 }
 
 // For each story of now, the older one that it is.
@@ -111,7 +122,7 @@ std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span
     }
     older[match.now] = match.before;
   }
-  ShareWithinIds(now, older);
+  ShareWithinIds(before, now, older);
   return older;
 }
 
@@ -140,8 +151,9 @@ std::vector<Compared> Compare(std::span<const Story> before, std::span<const Sto
   for (size_t i = 0; i < now.size(); ++i) {
     const auto old = older[i];
     if (old) (MayFeedItself(now[i]) ? known : died_out)[*old] = true;
+    const bool is_known = old && !LostItsCondition(before[*old], now[i]);
     if (MayFeedItself(now[i]) && (old || !now[i].doubtful))
-      compared.push_back({.status = old ? Status::kKnown : Status::kNew, .before = old, .now = i});
+      compared.push_back({.status = is_known ? Status::kKnown : Status::kNew, .before = old, .now = i});
   }
   for (size_t i = 0; i < before.size(); ++i) {
     if (known[i]) continue;

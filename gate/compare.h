@@ -16,7 +16,7 @@
 namespace csnake::gate {
 
 enum class Status {
-  kNew,         // Only now.
+  kNew,         // Only now; or it needed a condition before, and needs none now.
   kKnown,       // Before and now.
   kFixed,       // Only before, though it was looked for.
   kNotChecked,  // Only before, and what shows it was not tried now.
@@ -34,6 +34,11 @@ struct Compared {
 
 // Whether two builds tell the same story (likeness.h).
 bool IsSame(const Story& before, const Story& now, const Places& code);
+
+// Of two that are the same: the outage needed a condition, and happens in the soak as it is configured now.
+inline bool LostItsCondition(const Story& before, const Story& now) {
+  return before.condition && now.margin && !now.condition;
+}
 
 // The reported stories of `now` in their order, then those of `before` that are gone. A story that now
 // dies out or recovers is fixed. An older outage without a line to repair is at most one of the outages that have one.

@@ -42,10 +42,19 @@ std::string GapOf(const model::SoakBasis& soak, const Rules& rules) {
 // Whether the project lives with this outage, so that it would not fail the build if it were confirmed.
 bool IsKnown(const Story& outage, const Known& known, const Tried& tried, const Rules& rules) {
   return std::ranges::any_of(known.baseline.stories, [&](const Story& story) {
-    if (!IsSame(story, outage, tried.code)) return false;
+    if ((story.condition && !outage.condition) || !IsSame(story, outage, tried.code)) return false;
     const auto decision = std::ranges::find(known.decisions, story.id, &Decision::id);
     return decision == known.decisions.end() || !IsExpired(*decision, rules.today);
   });
+}
+
+// Empty when the soak has no gap.
+std::string ConditionalGapOf(const model::SoakBasis& soak, const Rules& rules) {
+  if (const size_t left = soak.conditional_left.value_or(0); left > 0)
+    return fmt::format("has {} under conditions left", Counted(left, "trial"));
+  if (soak.conditional_left) return "";
+  if (soak.conditional_trials > 0) return "has not been searched under conditions since its last change";
+  return rules.one_shard ? "" : "has no trial under a condition with a result";
 }
 
 }  // namespace
@@ -81,6 +90,29 @@ std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, co
           "goes on with it, `csnake soak --fresh` starts anew. The trigger was {}",
           down.soak, TriggerText(down)));
   }
+  return gaps;
+}
+
+std::vector<std::string> ConditionalGaps(std::span<const Finding> findings, const Known& known, const Tried& tried,
+                                         const Rules& rules) {
+  std::vector<std::string> gaps;
+  if (!rules.Has(kNewConditional)) return gaps;
+  for (const model::SoakBasis& soak : tried.basis ? std::span(tried.basis->soaks) : std::span<const model::SoakBasis>())
+    if (const std::string gap = ConditionalGapOf(soak, rules); !gap.empty())
+      gaps.push_back(fmt::format(
+          "{} {}, and gate.fail_on has new-conditional; `csnake soak` or a larger budget goes on, `conditions: []` "
+          "leaves the soak out",
+          report::NameOf(soak.setup), gap));
+  for (const Story& outage : tried.unconfirmed_conditional)
+    if (outage.margin && outage.condition && !IsKnown(outage, known, tried, rules))
+      gaps.push_back(
+          fmt::format("{} stayed down with {}, and fresh systems have neither confirmed nor refuted that; `csnake "
+                      "soak` or a larger "
+                      "budget goes on with it. The trigger was {}",
+                      outage.margin->soak, KindText(*outage.condition), TriggerText(*outage.margin)));
+  for (const Finding& one : findings)
+    if (one.status == Status::kNotChecked && one.story.condition && !rules.one_shard && (!one.decision || one.expired))
+      gaps.push_back(fmt::format("the conditional finding {} was not checked: {}", one.story.id, one.note));
   return gaps;
 }
 

@@ -20,4 +20,9 @@ std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules);
 std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, const Known& known, const Tried& tried,
                                          const Rules& rules);
 
+// The same of the trials under conditions, which count only where gate.fail_on has new-conditional. Then also what a
+// budget left is a gap, as is a known conditional finding that was not checked.
+std::vector<std::string> ConditionalGaps(std::span<const Finding> findings, const Known& known, const Tried& tried,
+                                         const Rules& rules);
+
 }  // namespace csnake::gate

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <map>
 
+#include "gate/condition.h"
 #include "input/fields.h"
 #include "input/read.h"
 #include "input/text.h"
@@ -23,7 +25,8 @@ constexpr int64_t kLengthMaxMs = 86'400'000;
 constexpr int64_t kProcessMax = 1'000'000;
 
 // These hold source text and names as the project has them, in whatever encoding.
-constexpr std::array<std::string_view, 6> kFreeText = {"story", "at", "soak", "settings", "event", "program"};
+constexpr std::array<std::string_view, 8> kFreeText = {"story", "at",      "soak",   "settings",
+                                                       "event", "program", "slowed", "ordinary"};
 
 std::map<std::string, std::string> ReadSettings(input::Fields& fields) {
   std::map<std::string, std::string> settings;
@@ -45,12 +48,36 @@ void ReadFault(input::Fields& fields, Guard& guard) {
   if (!guard.place) fields.Expected("at", "FUNCTION (FILE): TEXT");
 }
 
+void ReadCondition(input::Fields& fields, Guard& guard) {
+  model::Condition& condition = guard.setup.condition;
+  condition.rate = fields.Whole("rate", 1, kLevelMax);
+  condition.cost_ns = fields.Whole("cost_ns", 1, kLevelMax);
+  condition.clock_factor = std::max(1, static_cast<int>(fields.Whole("clock_factor", 1, kClockFactorMax)));
+  condition.recovery_ns = fields.Whole("recovery_ms", 0, kLengthMaxMs) * kMillisecond / condition.clock_factor;
+  if (!fields.Has("slowed") && !fields.Has("cost_ns") && !fields.Has("recovery_ms")) return;
+  fields.Require({"slowed", "cost_ns"});
+  if (fields.Has("rate")) fields.Complain(fields["rate"], "a guard has either a `rate` or a `slowed` loop; delete one");
+  condition.slowed = model::Fault{.site = {}, .kind = model::Kind::kDelay, .value = 0};
+  guard.slowed = PlaceFromText(fields.Text("slowed"));
+  if (fields.Has("slowed") && !guard.slowed) fields.Expected("slowed", "FUNCTION (FILE): TEXT");
+}
+
+void ReadOrdinary(input::Fields& fields, Guard& guard) {
+  for (const std::string& text : fields.Texts("ordinary")) {
+    if (const auto place = PlaceFromText(text))
+      guard.ordinary.push_back(*place);
+    else
+      fields.Complain(fields["ordinary"], "`" + input::Excerpt(text) + "` names no place: FUNCTION (FILE): TEXT");
+  }
+}
+
 Result<Guard> Read(const input::Node& root, const std::string& name) {
   if (root["version"] && root["version"].Scalar() != "1")
     return input::At(name, root["version"].Mark(), "this csnake reads version 1 only");
-  input::Fields fields(name, root,
-                       {"version", "finding", "story", "soak", "settings", "fault", "answer", "at", "event", "program",
-                        "process", "length_ms", "health"});
+  input::Fields fields(
+      name, root,
+      {"version", "finding", "story", "soak", "settings", "fault", "answer", "at", "event", "program", "process",
+       "length_ms", "health", "rate", "slowed", "cost_ns", "recovery_ms", "clock_factor", "ordinary"});
   fields.Require({"version", "finding", "story", "soak", "length_ms"});
   Guard guard{.id = fields.Word("finding"),
               .story = input::AsUtf8(fields.Text("story")),
@@ -58,8 +85,11 @@ Result<Guard> Read(const input::Node& root, const std::string& name) {
               .health = fields.Number("health")};
   guard.trigger.program = fields.Text("program");
   guard.trigger.instance = static_cast<int>(fields.Whole("process", 0, kProcessMax));
+  ReadCondition(fields, guard);
+  ReadOrdinary(fields, guard);
   // An event such as a restart has no length.
-  guard.trigger.length_ns = fields.Whole("length_ms", fields.Has("event") ? 0 : 1, kLengthMaxMs) * kMillisecond;
+  guard.trigger.length_ns = fields.Whole("length_ms", fields.Has("event") ? 0 : 1, kLengthMaxMs) * kMillisecond /
+                            guard.setup.condition.clock_factor;
   guard.trigger.event = fields.Word("event");
   if (!fields.Has("event"))
     ReadFault(fields, guard);
@@ -88,10 +118,24 @@ std::string WhyLeftOut(const Place& place, const model::Catalogue& catalogue) {
   return "";
 }
 
+// `key` is where the guard's file names the place.
+Result<model::SiteId> SiteOf(const Guard& guard, const Place& place, model::Kind kind, const std::string& key,
+                             const model::Catalogue& catalogue) {
+  const auto found = SuccessorsOf(place, kind, catalogue);
+  if (found.size() == 1) return found.begin()->second;
+  const std::string gone =
+      "the guard " + guard.id + " cannot check anything: the code has no fault point any more at " + ToText(place);
+  if (found.empty())
+    return Fail(Code::kUnavailable, gone + WhyLeftOut(place, catalogue) +
+                                        ": delete the guard, or write it anew from a finding (csnake guard FP)");
+  return Fail(Code::kUnavailable, gone + ", and several may have replaced it, such as " + ToText(found.begin()->first) +
+                                      ": write the right one into the guard's `" + key + "`");
+}
+
 }  // namespace
 
 Guard GuardOf(const model::Catalogue& catalogue, const model::Confirmation& outage, const std::string& id,
-              const std::string& story) {
+              const std::string& story, const std::set<model::Fault>& ordinary) {
   Guard guard{.id = id,
               .story = story,
               .setup = outage.setup,
@@ -102,6 +146,13 @@ Guard GuardOf(const model::Catalogue& catalogue, const model::Confirmation& outa
     guard.place = PlaceOf(catalogue, guard.trigger.fault->site);
     guard.trigger.fault->site = {};
   }
+  if (std::optional<model::Fault>& slowed = guard.setup.condition.slowed) {
+    guard.slowed = PlaceOf(catalogue, slowed->site);
+    slowed->site = {};
+  }
+  Places places;
+  for (const model::Fault& fault : ordinary) places.insert(PlaceOf(catalogue, fault.site));
+  guard.ordinary.assign(places.begin(), places.end());
   return guard;
 }
 
@@ -132,6 +183,12 @@ std::string ToText(const Guard& guard) {
   add("story", guard.story);
   add("soak", guard.setup.name);
   if (!guard.setup.settings.empty()) add("settings", guard.setup.settings);
+  const model::Condition& condition = guard.setup.condition;
+  if (condition.rate > 0) add("rate", condition.rate);
+  if (guard.slowed) add("slowed", ToText(*guard.slowed));
+  if (guard.slowed) add("cost_ns", condition.cost_ns);
+  if (condition.recovery_ns > 0) add("recovery_ms", condition.recovery_ns * condition.clock_factor / kMillisecond);
+  if (condition.clock_factor > 1) add("clock_factor", condition.clock_factor);
   if (guard.trigger.fault) {
     add("fault", std::string(model::ToName(guard.trigger.fault->kind)));
     if (model::HasOutcomes(guard.trigger.fault->kind)) add("answer", guard.trigger.fault->value != 0);
@@ -141,8 +198,11 @@ std::string ToText(const Guard& guard) {
   }
   if (!guard.trigger.program.empty()) add("program", guard.trigger.program);
   if (guard.trigger.instance != 0) add("process", guard.trigger.instance);
-  add("length_ms", guard.trigger.length_ns / kMillisecond);
+  add("length_ms", guard.trigger.length_ns * condition.clock_factor / kMillisecond);
   if (guard.health > 0) add("health", guard.health);
+  std::vector<std::string> ordinary;
+  std::ranges::transform(guard.ordinary, std::back_inserter(ordinary), [](const Place& one) { return ToText(one); });
+  if (!ordinary.empty()) add("ordinary", ordinary);
   out << YAML::EndMap;
   return std::string(out.c_str()) + "\n";
 }
@@ -155,18 +215,33 @@ Result<Guard> GuardFromText(std::string_view text, const std::string& name) {
 Result<model::Trigger> TriggerIn(const Guard& guard, const model::Catalogue& catalogue) {
   model::Trigger trigger = guard.trigger;
   if (!guard.place) return trigger;
-  const auto found = SuccessorsOf(*guard.place, trigger.fault->kind, catalogue);
-  if (found.size() == 1) {
-    trigger.fault->site = found.begin()->second;
-    return trigger;
+  const auto site = SiteOf(guard, *guard.place, trigger.fault->kind, "at", catalogue);
+  if (!site) return std::unexpected(site.error());
+  trigger.fault->site = *site;
+  return trigger;
+}
+
+Result<model::SoakSetup> SetupIn(const Guard& guard, const model::Catalogue& catalogue) {
+  model::SoakSetup setup = guard.setup;
+  if (!guard.slowed) return setup;
+  const auto site = SiteOf(guard, *guard.slowed, model::Kind::kDelay, "slowed", catalogue);
+  if (!site) return std::unexpected(site.error());
+  setup.condition.slowed = model::Fault{.site = *site, .kind = model::Kind::kDelay, .value = 0};
+  return setup;
+}
+
+std::set<model::Fault> OrdinaryIn(const Guard& guard, const model::Catalogue& catalogue) {
+  std::set<model::Fault> faults;
+  const Places code = PlacesOf(catalogue);
+  for (const auto& [id, site] : catalogue.sites) {
+    const Place now = PlaceOf(catalogue, id);
+    // As for a trigger, an error with another text is another error.
+    const auto is_it = [&](const Place& before) { return before.text == now.text && IsSame(before, now, code); };
+    if (!model::IsError(site.kind) || std::ranges::none_of(guard.ordinary, is_it)) continue;
+    faults.insert({id, site.kind, 0});
+    if (model::HasOutcomes(site.kind)) faults.insert({id, site.kind, 1});
   }
-  const std::string gone = "the guard " + guard.id +
-                           " cannot check anything: the code has no fault point any more at " + ToText(*guard.place);
-  if (found.empty())
-    return Fail(Code::kUnavailable, gone + WhyLeftOut(*guard.place, catalogue) +
-                                        ": delete the guard, or write it anew from a finding (csnake guard FP)");
-  return Fail(Code::kUnavailable, gone + ", and several may have replaced it, such as " + ToText(found.begin()->first) +
-                                      ": write the right one into the guard's `at`");
+  return faults;
 }
 
 }  // namespace csnake::gate

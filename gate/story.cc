@@ -54,7 +54,7 @@ Margin MarginOf(const model::Catalogue& catalogue, const model::SoakSetup& setup
   return {.soak = report::NameOf(setup),
           .trigger = NameOf(catalogue, trigger),
           .process = report::ProcessOf(trigger),
-          .stayed_ms = trigger.length_ns / kMillisecond};
+          .stayed_ms = trigger.length_ns * setup.condition.clock_factor / kMillisecond};
 }
 
 // "delay in kv::Log::Apply": without the place, which moves.
@@ -104,17 +104,26 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     story.tests = TestsOf(findings, first);
     if (!cluster.confirmation) continue;
     const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
+    // Clusters that share a cycle may have outages of both kinds.
+    story.verdict = outage.IsConditional() ? model::Verdict::kConditional : model::Verdict::kConfirmed;
+    if (outage.IsConditional()) story.condition = ConditionOf(catalogue, outage);
     story.keeps = KeepsOf(catalogue, outage.persists);
     story.margin = MarginOf(catalogue, outage.setup, outage.trigger);
-    story.margin->survived_ms = outage.recovered_ns / kMillisecond;
+    story.margin->survived_ms = outage.recovered_ns * outage.setup.condition.clock_factor / kMillisecond;
     story.prevented_by = LinesOf(catalogue, outage.prevented_by);
     if (outage.earlier) continue;
     story.open = outage.explanation == model::Explanation::kOpen;
     for (const model::Rate& rate : outage.work | std::views::take(kWork)) AddPlace(catalogue, rate.fault, story.work);
     story.former_ids = FormerIdsOf(findings, outage);
   }
-  for (const model::Damage& damage : findings.damage) stories.push_back(StoryOf(catalogue, damage));
+  for (const model::Damage& damage : DamageOf(findings)) stories.push_back(StoryOf(catalogue, damage));
   return stories;
+}
+
+std::vector<model::Damage> DamageOf(const model::Findings& findings) {
+  std::vector<model::Damage> damage = findings.damage;
+  std::erase_if(damage, [](const model::Damage& one) { return !one.setup.condition.IsNone(); });
+  return damage;
 }
 
 Story StoryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
@@ -134,7 +143,8 @@ Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial
 std::vector<Recovery> SlowestRecoveries(const model::Catalogue& catalogue, std::span<const model::Trial> trials) {
   std::map<std::string, std::vector<Recovery>> by_soak;
   for (const model::Trial& trial : trials)
-    if (trial.outcome == model::Outcome::kRecovered && !trial.trigger.IsNothing() && trial.knocked_out.empty())
+    if (trial.outcome == model::Outcome::kRecovered && !trial.trigger.IsNothing() && trial.knocked_out.empty() &&
+        IsAsConfigured(trial))
       by_soak[report::NameOf(trial.setup)].push_back(RecoveryOf(catalogue, trial));
   std::vector<Recovery> slowest;
   for (auto& [soak, recoveries] : by_soak) {

@@ -14,13 +14,14 @@
 #include <string_view>
 #include <vector>
 
+#include "gate/condition.h"
 #include "gate/place.h"
 #include "model/cycle.h"
 #include "model/soak.h"
 
 namespace csnake::gate {
 
-// How much it takes until the system stays down.
+// How much it takes until the system stays down, on its own clocks.
 struct Margin {
   std::string soak = {};     // "soak writers, replicas 3".
   std::string trigger = {};  // Text of its place, or "event restart".
@@ -42,9 +43,10 @@ struct Story {
   // Confirmed ones: errors that keep occurring while the system is down, strongest first; work if none.
   std::vector<Place> keeps = {};
   std::vector<std::string> tests = {};   // That showed its hops, sorted.
-  std::optional<Margin> margin = {};     // Of confirmed ones.
+  std::optional<Margin> margin = {};     // Of confirmed and conditional ones.
   std::vector<Place> prevented_by = {};  // The line to repair comes first. Empty: no knock-out has shown one.
   bool damage = false;                   // It is no metastable failure. Its verdict is kConfirmed, and it has a margin.
+  std::optional<Condition> condition = {};  // Of conditional ones, and of trials under a condition.
 
   // The baseline file does not hold the rest.
   bool open = false;                         // An outage that knock-outs may still show to be damage.
@@ -58,18 +60,22 @@ struct Story {
 inline constexpr size_t kKeeps = 12;
 
 inline constexpr std::string_view kDamage = "damage";
-// "confirmed", "plausible", "damage".
+// "confirmed", "conditional", "plausible", "damage".
 inline std::string_view VerdictName(const Story& story) {
   return story.damage ? kDamage : model::ToName(story.verdict);
 }
 
 // Of all findings, also of those that die out, in their order: the story at i is that of clusters[i]. Those of
-// Findings::damage follow, in its order.
+// DamageOf() follow, in its order.
 std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Findings& findings);
+
+// Of the soaks as they are configured. What breaks under a cost that CSnake has added is no damage of theirs.
+std::vector<model::Damage> DamageOf(const model::Findings& findings);
 
 // The others die out, or soak trials came back.
 inline bool MayFeedItself(const Story& story) {
-  return story.verdict == model::Verdict::kConfirmed || story.verdict == model::Verdict::kPlausible;
+  return story.verdict == model::Verdict::kConfirmed || story.verdict == model::Verdict::kConditional ||
+         story.verdict == model::Verdict::kPlausible;
 }
 
 // What a soak trial after which the system stayed down tells: no loops, and a margin without `survived_ms`. Whether it

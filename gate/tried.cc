@@ -10,32 +10,83 @@
 namespace csnake::gate {
 namespace {
 
+// Neighbouring lengths of a sweep differ by less than this factor.
+constexpr int64_t kLongerMax = 4;
+// A trigger under a condition lasts as long as a measured time-out asks for, and two measurements differ a little.
+constexpr double kAsLong = 0.9;
+
 bool IsGone(const Place& before, const Tried& tried) {
   return std::ranges::all_of(Find(before, tried.code), [&](const Place& now) { return tried.left_out.contains(now); });
 }
 
+// Whether a trial, as a Margin or a Recovery, had the trigger of `margin`, at any length.
+bool Repeats(const Margin& margin, const auto& trial, const Places& code) {
+  return trial.soak == margin.soak && trial.process == margin.process &&
+         IsSameTrigger(margin.trigger, trial.trigger, code);
+}
+
+// The trial after which the outage may have happened again; null when there is none.
+const Story* StayedAgain(const Story& before, const Margin& margin, const Tried& tried) {
+  for (const Story& one : before.condition ? tried.stayed_conditional : tried.stayed) {
+    if (before.condition && one.condition && !IsSameKind(*before.condition, *one.condition, tried.code)) continue;
+    if ((one.margin && Repeats(margin, *one.margin, tried.code)) || IsSame(before, one, tried.code)) return &one;
+  }
+  return nullptr;
+}
+
+// The lengths at which its trigger was survived in the soak as configured.
+std::set<int64_t> SurvivedMs(const Margin& margin, const Tried& tried) {
+  std::set<int64_t> lengths;
+  for (const Recovery& one : tried.survived)
+    if (Repeats(margin, one, tried.code)) lengths.insert(one.trigger_ms);
+  return lengths;
+}
+
+bool IsMuchLonger(int64_t length_ms, const Margin& margin) {
+  return margin.stayed_ms > 0 && length_ms > kLongerMax * margin.stayed_ms;
+}
+
 // Of an outage that soak trials confirmed.
-std::string WhyNotSurvived(const Story& before, const Tried& tried) {
-  const Margin& margin = *before.margin;
-  const auto repeats = [&](const auto& trial) {
-    return trial.soak == margin.soak && trial.process == margin.process &&
-           IsSameTrigger(margin.trigger, trial.trigger, tried.code);
-  };
-  const auto stayed = std::ranges::find_if(
-      tried.stayed, [&](const Story& one) { return repeats(*one.margin) || IsSame(before, one, tried.code); });
-  if (stayed != tried.stayed.end())
+std::string WhyNotSurvived(const Margin& margin, const Tried& tried) {
+  const std::set<int64_t> lengths = SurvivedMs(margin, tried);
+  if (const auto place = PlaceFromText(margin.trigger); lengths.empty() && place && IsGone(*place, tried))
+    return "its trigger cannot be repeated";
+  if (lengths.empty()) return fmt::format("its trigger was not repeated in {}", margin.soak);
+  const auto enough = lengths.lower_bound(margin.stayed_ms);
+  if (enough == lengths.end())
+    return fmt::format("its trigger was repeated in {} for {} only, and takes {}", margin.soak, Span(*lengths.rbegin()),
+                       Span(margin.stayed_ms));
+  if (!IsMuchLonger(*enough, margin)) return "";
+  return fmt::format(
+      "its trigger was repeated in {} for {}, but takes {}, and a longer one is not always worse; `csnake gate` with a "
+      "budget repeats it",
+      margin.soak, Span(*enough), Span(margin.stayed_ms));
+}
+
+std::string WhyNotSurvivedUnder(const Condition& condition, const Margin& margin, const Tried& tried) {
+  bool repeated = false;
+  for (const Story& one : tried.survived_conditional) {
+    if (!one.condition || !one.margin || !IsSameKind(condition, *one.condition, tried.code) ||
+        !Repeats(margin, *one.margin, tried.code))
+      continue;
+    repeated = true;
+    if (IsAsHard(condition, *one.condition) &&
+        static_cast<double>(one.margin->stayed_ms) >= kAsLong * static_cast<double>(margin.stayed_ms))
+      return "";
+  }
+  if (!repeated) return fmt::format("its trigger was not repeated in {} with {}", margin.soak, KindText(condition));
+  return fmt::format("its trigger was repeated in {} with {}, but not for {} at {}", margin.soak, KindText(condition),
+                     Span(margin.stayed_ms), LevelText(condition));
+}
+
+std::string WhyOutageNotChecked(const Story& before, const Margin& margin, const Tried& tried) {
+  if (CannotRecur(before, tried))
+    return "its condition or trigger cannot be repeated; `csnake baseline prune` removes it";
+  if (const Story* stayed = StayedAgain(before, margin, tried); stayed != nullptr && stayed->margin)
     return fmt::format("{} stayed down again after {} of {}; that is not confirmed as {}", margin.soak,
                        Span(stayed->margin->stayed_ms), stayed->margin->trigger,
                        before.damage ? kDamage : "a metastable failure");
-  int64_t longest_ms = -1;
-  for (const Recovery& one : tried.survived)
-    if (repeats(one)) longest_ms = std::max(longest_ms, one.trigger_ms);
-  if (const auto place = PlaceFromText(margin.trigger); longest_ms < 0 && place && IsGone(*place, tried))
-    return "its trigger cannot be repeated";
-  if (longest_ms < 0) return fmt::format("its trigger was not repeated in {}", margin.soak);
-  if (longest_ms >= margin.stayed_ms) return "";
-  return fmt::format("its trigger was repeated in {} for {} only, and takes {}", margin.soak, Span(longest_ms),
-                     Span(margin.stayed_ms));
+  return before.condition ? WhyNotSurvivedUnder(*before.condition, margin, tried) : WhyNotSurvived(margin, tried);
 }
 
 // In one of `tests` that there still are; in any test when they are all gone.
@@ -52,7 +103,7 @@ bool WasMade(const Place& before, const std::vector<std::string>& tests, const T
 
 }  // namespace
 
-model::Result<Tried> ReadTried(const store::Campaign& campaign) {
+model::Result<Tried> ReadTried(const store::Campaign& campaign, const RateCapacities& rates) {
   const auto catalogue = campaign.ReadCatalogue();
   if (!catalogue) return std::unexpected(catalogue.error());
   const auto workloads = campaign.ReadWorkloads();
@@ -68,21 +119,35 @@ model::Result<Tried> ReadTried(const store::Campaign& campaign) {
     });
     if (!good) return std::unexpected(good.error());
   }
-  for (const model::Trial& trial : *trials) AddTrial(*catalogue, trial, tried);
+  AddTrials(*catalogue, *trials, tried, rates);
   return tried;
 }
 
-void AddTrial(const model::Catalogue& catalogue, const model::Trial& trial, Tried& tried) {
-  if (!trial.knocked_out.empty()) return;
-  if (trial.outcome == model::Outcome::kRecovered) tried.survived.push_back(RecoveryOf(catalogue, trial));
-  if ((trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown) &&
-      trial.trigger.IsFromOutside())
-    tried.stayed.push_back(StoryOf(catalogue, trial));
+void AddTrials(const model::Catalogue& catalogue, std::span<const model::Trial> trials, Tried& tried,
+               const RateCapacities& rates) {
+  for (const model::Trial& trial : trials) {
+    if (!trial.knocked_out.empty() || trial.role == model::TrialRole::kCapacity) continue;
+    const bool survived = trial.outcome == model::Outcome::kRecovered;
+    const bool stayed = (trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown) &&
+                        trial.trigger.IsFromOutside();
+    if (IsAsConfigured(trial)) {
+      if (survived) tried.survived.push_back(RecoveryOf(catalogue, trial));
+      if (stayed) tried.stayed.push_back(StoryOf(catalogue, trial));
+    } else if (survived || stayed) {
+      Story story = StoryOf(catalogue, trial);
+      story.condition = ConditionOf(catalogue, trial, trials, rates);
+      (survived ? tried.survived_conditional : tried.stayed_conditional).push_back(std::move(story));
+    }
+  }
 }
 
 void AddBasis(const model::Catalogue& catalogue, model::Basis basis, Tried& tried) {
-  for (const model::SoakBasis& soak : basis.soaks)
+  for (const model::SoakBasis& soak : basis.soaks) {
     for (const model::Trial& trial : soak.unconfirmed) tried.unconfirmed.push_back(StoryOf(catalogue, trial));
+    for (const model::Trial& trial : soak.conditional_unconfirmed)
+      tried.unconfirmed_conditional.emplace_back(StoryOf(catalogue, trial)).condition =
+          ConditionOf(catalogue, trial, {}, {});
+  }
   tried.basis = std::move(basis);
 }
 
@@ -92,18 +157,45 @@ std::vector<Place> GonePlaces(const Story& before, const Tried& tried) {
     if (IsGone(place, tried) && std::ranges::count(gone, place) == 0) gone.push_back(place);
   };
   if (const auto trigger = before.margin ? PlaceFromText(before.margin->trigger) : std::nullopt) add(*trigger);
+  if (before.condition && before.condition->slowed) add(*before.condition->slowed);
   for (const auto* places : {&before.prevented_by, &before.loops, &before.keeps}) std::ranges::for_each(*places, add);
   return gone;
 }
 
 std::string WhyNotChecked(const Story& before, const Tried& tried) {
-  if (before.margin) return WhyNotSurvived(before, tried);
+  if (before.margin) return WhyOutageNotChecked(before, *before.margin, tried);
   if (std::ranges::any_of(before.loops, [&](const Place& place) { return IsGone(place, tried); }))
     return "its faults cannot be injected again; `csnake baseline prune` removes it";
   for (const Place& place : before.loops)
     if (!WasMade(place, before.tests, tried))
       return fmt::format("no fault was made in {} in the tests that showed it", place.function);
   return "";
+}
+
+bool LacksShorterTrial(const Story& before, const Tried& tried) {
+  if (!before.margin || before.condition || StayedAgain(before, *before.margin, tried) != nullptr) return false;
+  const std::set<int64_t> lengths = SurvivedMs(*before.margin, tried);
+  const auto enough = lengths.lower_bound(before.margin->stayed_ms);
+  return enough != lengths.end() && IsMuchLonger(*enough, *before.margin);
+}
+
+std::optional<model::TrialPlan> ShorterTrial(const Story& before, const model::Catalogue& catalogue,
+                                             std::span<const model::Trial> trials, const Places& code) {
+  for (const model::Trial& trial : trials) {
+    if (!before.margin || !IsAsConfigured(trial) || !Repeats(*before.margin, RecoveryOf(catalogue, trial), code))
+      continue;
+    model::TrialPlan plan{trial.setup, trial.trigger};
+    plan.trigger.length_ns = before.margin->stayed_ms * 1'000'000;
+    return plan;
+  }
+  return std::nullopt;
+}
+
+bool CannotRecur(const Story& before, const Tried& tried) {
+  if (!before.margin) return !GonePlaces(before, tried).empty();
+  if (!before.condition) return false;
+  const auto trigger = PlaceFromText(before.margin->trigger);
+  return (trigger && IsGone(*trigger, tried)) || (before.condition->slowed && IsGone(*before.condition->slowed, tried));
 }
 
 }  // namespace csnake::gate

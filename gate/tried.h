@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -22,7 +23,11 @@ struct Tried {
   std::vector<Recovery> survived = {};               // Triggers of soak trials after which the system came back.
   std::vector<Story> stayed = {};                    // StoryOf() those from outside after which it did not.
   std::vector<Story> unconfirmed = {};               // Of these: fresh systems have not decided on them.
-  std::optional<model::Basis> basis = {};            // Absent: AddBasis() was not called.
+  // All of the above is about the soaks as configured. These are trials under conditions, each with its condition.
+  std::vector<Story> survived_conditional = {};
+  std::vector<Story> stayed_conditional = {};
+  std::vector<Story> unconfirmed_conditional = {};
+  std::optional<model::Basis> basis = {};  // Absent: AddBasis() was not called.
 
   bool nothing() const { return made.empty() && survived.empty() && stayed.empty(); }
 };
@@ -33,10 +38,11 @@ inline Tried CodeOf(const model::Catalogue& catalogue) {
 }
 
 // Time: reads every run once. Errors: those of the store.
-model::Result<Tried> ReadTried(const store::Campaign& campaign);
+model::Result<Tried> ReadTried(const store::Campaign& campaign, const RateCapacities& rates = {});
 
-// A trial with a knock-out adds nothing: it is not one of the code as it is.
-void AddTrial(const model::Catalogue& catalogue, const model::Trial& trial, Tried& tried);
+// Of one campaign. A trial with a knock-out adds nothing: it is not one of the code as it is.
+void AddTrials(const model::Catalogue& catalogue, std::span<const model::Trial> trials, Tried& tried,
+               const RateCapacities& rates = {});
 
 // Adds what only campaign/ can tell.
 void AddBasis(const model::Catalogue& catalogue, model::Basis basis, Tried& tried);
@@ -46,7 +52,18 @@ std::vector<Place> GonePlaces(const Story& before, const Tried& tried);
 
 // Why a story of an older build that is not found now may still be there; empty: it would have been found, so it is
 // fixed. That takes faults in all of its loops, in the tests that showed it; or its trigger once more in its soak, and
-// no trial after which the same errors stayed. What is no fault point any more cannot be tried.
+// no trial after which the same errors stayed. A conditional one needs that trial under its kind of condition, at as
+// high a level. What is no fault point any more cannot be tried.
 std::string WhyNotChecked(const Story& before, const Tried& tried);
+
+// Whether only a much longer trigger than that of the outage was survived. That may end in a clean restart where a short
+// one tips the system over.
+bool LacksShorterTrial(const Story& before, const Tried& tried);
+// The trial of `trials` that repeats the outage's trigger, with the length that the outage takes.
+std::optional<model::TrialPlan> ShorterTrial(const Story& before, const model::Catalogue& catalogue,
+                                             std::span<const model::Trial> trials, const Places& code);
+
+// Whether no campaign can show it again: it is a cycle or a conditional outage, and a loop that it needs is gone.
+bool CannotRecur(const Story& before, const Tried& tried);
 
 }  // namespace csnake::gate

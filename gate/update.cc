@@ -10,20 +10,23 @@ namespace csnake::gate {
 namespace {
 
 // What a campaign did not get to stays as it was: the outage of a cycle, or the explanation of an outage.
-Story BroughtUpToDate(const Story& before, const Story& now) {
+Story BroughtUpToDate(const Story& before, const Story& now, const Tried& tried) {
+  if (now.condition && before.margin && !before.condition && !WhyNotChecked(before, tried).empty()) return before;
+  if (LostItsCondition(before, now)) return now;
   if (now.open && (before.damage || !before.prevented_by.empty()) && now.prevented_by.empty()) return before;
   Story story = now;
   if (!before.margin || now.margin) return story;
   story.verdict = before.verdict;
   story.keeps = before.keeps;
   story.margin = before.margin;
+  story.condition = before.condition;
   story.prevented_by = before.prevented_by;
   return story;
 }
 
 // Each story of now that is reported, as the baseline is to hold it.
 std::vector<std::pair<Compared, Story>> Updated(const Baseline& before, std::span<const Story> now,
-                                                std::span<const Compared> compared) {
+                                                std::span<const Compared> compared, const Tried& tried) {
   std::set<size_t> outages;  // Older ones that stayed down again. A cycle with such an id is only a cycle now.
   for (const Compared& one : compared)
     if (one.now && one.before && now[*one.now].margin) outages.insert(*one.before);
@@ -32,16 +35,15 @@ std::vector<std::pair<Compared, Story>> Updated(const Baseline& before, std::spa
     if (!one.now) continue;
     const Story& story = now[*one.now];
     const bool continues = one.before && (story.margin || !outages.contains(*one.before));
-    updated.emplace_back(one, continues ? BroughtUpToDate(before.stories[*one.before], story) : story);
+    updated.emplace_back(one, continues ? BroughtUpToDate(before.stories[*one.before], story, tried) : story);
   }
   return updated;
 }
 
-// It is fixed, or it is a cycle through a place that is no fault point any more, which no campaign can show again.
+// It is fixed, or no campaign can show it again.
 bool IsObsolete(const Compared& one, const Baseline& before, const Tried& tried) {
   if (one.status != Status::kNotChecked) return one.status == Status::kFixed;
-  const Story& story = before.stories[*one.before];
-  return !story.margin && !GonePlaces(story, tried).empty();
+  return CannotRecur(before.stories[*one.before], tried);
 }
 
 }  // namespace
@@ -62,8 +64,9 @@ Baseline Update(const Baseline& before, std::span<const Story> now, const Tried&
   Baseline after{.stories = {}, .recoveries = before.recoveries};
   std::map<std::string, Story> stories;
   const auto compared = Compare(before.stories, now, tried);
-  // One outage under several loads: the first is the best.
-  for (const auto& [one, story] : Updated(before, now, compared)) stories.try_emplace(story.id, story);
+  // One outage under several loads: the first is the best, unless it needs a condition and a later one does not.
+  for (const auto& [one, story] : Updated(before, now, compared, tried))
+    if (Story& kept = stories.try_emplace(story.id, story).first->second; LostItsCondition(kept, story)) kept = story;
   for (const Compared& one : compared)
     if (!one.now && !IsObsolete(one, before, tried))
       stories.try_emplace(before.stories[*one.before].id, before.stories[*one.before]);
@@ -83,7 +86,7 @@ Baseline Prune(const Baseline& before, std::span<const Story> now, const Tried& 
 std::vector<std::pair<std::string, std::string>> ChangedIds(const Baseline& before, std::span<const Story> now,
                                                             const Tried& tried) {
   std::vector<std::pair<std::string, std::string>> changed;
-  for (const auto& [one, story] : Updated(before, now, Compare(before.stories, now, tried))) {
+  for (const auto& [one, story] : Updated(before, now, Compare(before.stories, now, tried), tried)) {
     if (one.before && story.id != before.stories[*one.before].id)
       changed.emplace_back(before.stories[*one.before].id, story.id);
     for (const std::string& id : FormerIdsOutside(before, story)) changed.emplace_back(id, story.id);

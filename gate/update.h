@@ -12,10 +12,11 @@
 namespace csnake::gate {
 
 // As the stories are now: new ones are added, fixed ones removed. What was not checked stays as it is; so does an
-// outage that is only plausible now, because no soak trial was made.
+// outage that is only plausible now, because no soak trial was made, or only conditional, while its trigger was not
+// survived in the soak as configured.
 Baseline Update(const Baseline& before, std::span<const Story> now, const Tried& tried);
 
-// Only removes what is fixed, and cycles whose fault points are gone.
+// Only removes what is fixed, and cycles and conditional outages whose fault points are gone.
 Baseline Prune(const Baseline& before, std::span<const Story> now, const Tried& tried);
 
 // Adds a story, or replaces that with the same id.

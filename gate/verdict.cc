@@ -18,13 +18,39 @@ constexpr int64_t kClearlySlowerMs = 2'000;  // and short ones always.
 
 // What was survived before is not any more.
 std::string ShrunkMargin(const Story& before, const Story& now) {
-  if (!before.margin || !now.margin || before.margin->soak != now.margin->soak ||
+  if (!before.margin || !now.margin || before.condition || now.condition || before.margin->soak != now.margin->soak ||
       before.margin->trigger != now.margin->trigger)
     return "";
   if (kClearly * static_cast<double>(now.margin->stayed_ms) > static_cast<double>(before.margin->survived_ms))
     return "";
   return fmt::format("its margin shrank: {} of {} was survived before, now {} is not", Span(before.margin->survived_ms),
                      before.margin->trigger, Span(now.margin->stayed_ms));
+}
+
+// An id stands there once for each soak and slowed loop, and only shares of the same one compare.
+std::string ShrunkDistance(const Story& before, const std::string& id, std::span<const Story> stories,
+                           const Places& code) {
+  if (!before.condition || !before.margin) return "";
+  for (const Story& now : stories)
+    if (now.id == id && now.condition && now.margin && now.margin->soak == before.margin->soak &&
+        IsSameKind(*before.condition, *now.condition, code) && IsClearlyNearer(*before.condition, *now.condition))
+      return fmt::format("its distance shrank: with {} the system was vulnerable from {} before, and is from {} now",
+                         KindText(*now.condition), LevelText(*before.condition), LevelText(*now.condition));
+  return "";
+}
+
+// How a finding differs from its entry in the baseline.
+std::string ChangeOf(const Story& before, const Story& now, std::span<const Story> stories, const Tried& tried) {
+  if (!now.margin) return "";
+  if (!before.margin)
+    return fmt::format("it is {} now; the baseline file lists it only as plausible", model::ToName(now.verdict));
+  if (before.condition && !now.condition)
+    return "it needs no condition now; the baseline file lists it only with " + KindText(*before.condition);
+  if (before.condition) return ShrunkDistance(before, now.id, stories, tried.code);
+  if (!now.condition) return ShrunkMargin(before, now);
+  const std::string why = WhyNotChecked(before, tried);
+  return fmt::format("it {} better: the baseline file lists it as {}, and it is only conditional now{}",
+                     why.empty() ? "is" : "may be", VerdictName(before), why.empty() ? "" : ", but " + why);
 }
 
 // The time in which the system came back before from this trigger, or from a longer one that took longest.
@@ -64,7 +90,7 @@ std::vector<Margin> StayedDown(std::span<const Story> stories, const Tried& trie
       return other.soak == margin.soak && other.trigger == margin.trigger && other.process == margin.process;
     };
     const auto tells = [&](const Story& story) {
-      return story.margin && (same(*story.margin) || IsSame(story, trial, tried.code));
+      return story.margin && !story.condition && (same(*story.margin) || IsSame(story, trial, tried.code));
     };
     if (std::ranges::none_of(down, same) && std::ranges::none_of(stories, tells)) down.push_back(margin);
   }
@@ -75,6 +101,8 @@ using DecisionsById = std::map<std::string_view, const Decision*>;
 
 const Decision* DecisionAbout(const Compared& one, const Story& story, const Known& known,
                               const DecisionsById& decisions) {
+  // Who lives with an outage under a condition has not decided on the same outage without one.
+  if (one.before && LostItsCondition(known.baseline.stories[*one.before], story)) return nullptr;
   std::vector<std::string> ids;
   // A new outage under an id of the baseline has another line to repair than the one that was decided on.
   const bool taken =
@@ -95,8 +123,17 @@ std::string GoneNote(const Story& before, const Tried& tried) {
                      ToText(gone.front()));
 }
 
+// Whether the finding would fail the build as a plausible one, had no soak shown its outage.
+bool FailsAsCycle(const Finding& finding, const Known& known, const Tried& tried, const Rules& rules) {
+  const Story& story = finding.story;
+  if (!story.condition || story.loops.empty() || !rules.Has(kNewPlausible)) return false;
+  const Story cycle{.id = story.id, .loops = story.loops};
+  return finding.expired ||
+         std::ranges::none_of(known.baseline.stories, [&](const Story& old) { return IsSame(old, cycle, tried.code); });
+}
+
 Finding Judged(const Compared& one, const Known& known, const DecisionsById& decisions, std::span<const Story> stories,
-               const Rules& rules) {
+               const Tried& tried, const Rules& rules) {
   Finding finding{.story = one.now ? stories[*one.now] : known.baseline.stories[*one.before],
                   .status = one.status,
                   .now = one.now,
@@ -108,12 +145,14 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
   }
   if (!one.now) return finding;
   if (finding.story.damage) finding.damage = std::ranges::count(stories.first(*one.now), true, &Story::damage);
-  if (one.before) finding.note = ShrunkMargin(known.baseline.stories[*one.before], finding.story);
-  if (one.before && finding.story.margin && !known.baseline.stories[*one.before].margin)
-    finding.note = "it is confirmed now; the baseline file lists it only as plausible";
+  if (one.before) {
+    finding.note = ChangeOf(known.baseline.stories[*one.before], finding.story, stories, tried);
+    finding.lost_condition = LostItsCondition(known.baseline.stories[*one.before], finding.story);
+  }
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? one.status == Status::kNew : finding.expired;
-  finding.fatal = open && rules.Has("new-" + std::string(VerdictName(finding.story)));
+  finding.fatal = open && (rules.Has("new-" + std::string(VerdictName(finding.story))) ||
+                           FailsAsCycle(finding, known, tried, rules));
   return finding;
 }
 
@@ -124,6 +163,7 @@ std::vector<std::string> Unused(const Known& known, std::span<const Finding> fin
   for (const Finding& one : findings) {
     if (one.status == Status::kFixed) continue;
     ids.insert(one.story.id);
+    if (one.lost_condition) used.insert(one.story.id);
     if (one.decision) used.insert(one.decision->id);
   }
   for (const Decision& decision : known.decisions) {
@@ -176,8 +216,13 @@ Judgement Judge(const Known& known, std::span<const Story> stories, const Tried&
   DecisionsById decisions;
   for (const Decision& decision : known.decisions) decisions.emplace(decision.id, &decision);
   std::set<std::string> seen;  // One outage under several loads is told once.
-  for (const Compared& one : Compare(known.baseline.stories, stories, tried)) {
-    Finding finding = Judged(one, known, decisions, stories, rules);
+  std::vector<Compared> compared = Compare(known.baseline.stories, stories, tried);
+  // An outage that needs no condition speaks for its id.
+  std::ranges::stable_partition(compared, [&](const Compared& one) {
+    return one.now && stories[*one.now].margin && !stories[*one.now].condition && !stories[*one.now].damage;
+  });
+  for (const Compared& one : compared) {
+    Finding finding = Judged(one, known, decisions, stories, tried, rules);
     if (const auto gone = one.before ? GoneNote(known.baseline.stories[*one.before], tried) : ""; !gone.empty())
       finding.note += (finding.note.empty() ? "" : "; ") + gone;
     if (seen.insert(finding.story.id).second) judgement.findings.push_back(std::move(finding));
@@ -188,6 +233,7 @@ Judgement Judge(const Known& known, std::span<const Story> stories, const Tried&
   judgement.basis = tried.basis;
   if (tried.basis) judgement.gaps = GapsOf(*tried.basis, rules);
   std::ranges::move(UnconfirmedGaps(judgement.stayed_down, known, tried, rules), std::back_inserter(judgement.gaps));
+  std::ranges::move(ConditionalGaps(judgement.findings, known, tried, rules), std::back_inserter(judgement.gaps));
   judgement.notes = SlowerRecoveries(known.baseline.recoveries, tried.survived);
   std::ranges::move(Unused(known, judgement.findings), std::back_inserter(judgement.notes));
   return judgement;

@@ -32,10 +32,11 @@ struct Finding {
   Story story = {};  // As it is now; of what is gone, as the baseline has it.
   Status status = Status::kNew;
   std::optional<size_t> now = {};         // Index into the stories of now.
-  std::optional<size_t> damage = {};      // Index into Findings::damage. `now` is beyond the clusters then.
+  std::optional<size_t> damage = {};      // Index into DamageOf(). `now` is beyond the clusters then.
   std::optional<Decision> decision = {};  // From the triage, also one that expired.
   bool expired = false;
-  bool fatal = false;  // It fails the build, unless it does not happen again.
+  bool lost_condition = false;  // It is new because the baseline has it only under a condition.
+  bool fatal = false;           // It fails the build, unless it does not happen again.
   Again again = Again::kNotTried;
   std::string note = {};  // What came of that; how its margin shrank; why it was not checked.
 
@@ -59,7 +60,7 @@ struct Known {
 };
 
 inline constexpr std::string_view kNewConfirmed = "new-confirmed", kNewDamage = "new-damage",
-                                  kNewPlausible = "new-plausible";
+                                  kNewPlausible = "new-plausible", kNewConditional = "new-conditional";
 
 struct Rules {
   std::vector<std::string> fail_on = {std::string(kNewConfirmed)};  // "new-" and a VerdictName().

@@ -42,12 +42,20 @@ std::string DecisionText(const Finding& finding) {
   return fmt::format("{}{}{}: {}", ToName(decision.state), until, owner, decision.reason);
 }
 
+std::string ConditionText(const Condition& condition) {
+  const std::string clocks = fmt::format("clocks {} times faster", condition.clock_factor);
+  if (!condition.slowed && condition.rate == 0) return "only with " + clocks;
+  return fmt::format("only with {}, from {}{}{}", KindText(condition), LevelText(condition),
+                     condition.rough ? " or less" : "", condition.clock_factor > 1 ? ", with " + clocks : "");
+}
+
 std::string Lines(const Finding& finding) {
   std::string text = fmt::format("{:<11}  {:<9}  {}  {}\n", ToName(finding.status), VerdictName(finding.story),
                                  finding.story.id, OneLine(finding.story.words));
   const auto add = [&](std::string_view line) {
     if (!line.empty()) text += fmt::format("{:<13}{}\n", "", OneLine(line));
   };
+  if (finding.story.condition) add(ConditionText(*finding.story.condition));
   if (finding.decision) add(DecisionText(finding));
   add(finding.note);
   add(Explain(finding.again));
@@ -132,9 +140,10 @@ std::string Failure(const Finding& bad, const std::string& pictures) {
                        bad.expired ? "a decision expired, and the damage is still there" : "new damage",
                        OneLine(story.words), story.id);
   return fmt::format(
-      "FAILED: {}: {}{}. See it happen: csnake repro {}\n",
+      "FAILED: {}: {}{}{}. See it happen: csnake repro {}\n",
       bad.expired ? "a decision expired, and the metastable failure is still there" : "a new metastable failure",
-      OneLine(story.words), pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, story.id), story.id);
+      OneLine(story.words), story.condition ? "; " + OneLine(ConditionText(*story.condition)) : "",
+      pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, story.id), story.id);
 }
 
 // Damage is no finding.
@@ -211,6 +220,7 @@ std::string ToJson(const Judgement& judgement) {
     Json json = {
         {"id", one.story.id},       {"status", ToName(one.status)}, {"verdict", VerdictName(one.story)},
         {"story", one.story.words}, {"fatal", one.fatal},           {"happened_again", one.again == Again::kHappened}};
+    if (one.story.condition) json["condition"] = ConditionText(*one.story.condition);
     if (!one.note.empty()) json["note"] = one.note;
     if (one.decision)
       json["decision"] = {{"state", ToName(one.decision->state)},

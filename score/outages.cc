@@ -1,12 +1,11 @@
 #include "score/outages.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <functional>
 #include <iterator>
 #include <ranges>
 
+#include "report/condition.h"
 #include "report/outage.h"
 #include "report/story.h"
 
@@ -93,19 +92,14 @@ bool IsLoopOf(const Entry& entry, const Site* site) {
          });
 }
 
-std::string FormatCost(double cost_ns) {
-  return cost_ns < 1e6 ? fmt::format("{:.3g} µs", cost_ns / 1e3) : fmt::format("{:.4g} ms", cost_ns / 1e6);
-}
-
 std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const model::Findings& findings,
                                        std::span<const Entry> truth) {
   const auto name = [&](const model::Fault& fault) { return report::Describe(catalogue, fault); };
   std::vector<ScoredOutage> outages;
   for (size_t i = 0; i < findings.confirmations.size(); ++i) {
     const model::Confirmation& outage = findings.confirmations[i];
-    model::Trigger trigger = outage.trigger;
-    trigger.length_ns *= outage.setup.condition.clock_factor;
-    ScoredOutage scored{.trigger = report::NameOf(AsConfigured(outage.setup)) + ": " + report::NameOf(trigger, name),
+    const model::Trigger trigger = report::OnSystemClocks(outage.setup, outage.trigger);
+    ScoredOutage scored{.trigger = report::NameOf(outage.setup) + ": " + report::NameOf(trigger, name),
                         .explanation = outage.explanation,
                         .knock_outs = outage.knock_outs,
                         .conditional = outage.IsConditional(),

@@ -42,9 +42,6 @@ struct ScoredOutage {
 // Whether the site is one of the entry's own loops; its `work` is none. `site` may be null.
 bool IsLoopOf(const Entry& entry, const model::Site* site);
 
-// "4 µs", "1.6 ms".
-std::string FormatCost(double cost_ns);
-
 // One for each of Findings::confirmations, in their order.
 std::vector<ScoredOutage> ScoreOutages(const model::Catalogue& catalogue, const model::Findings& findings,
                                        std::span<const Entry> truth);

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "report/condition.h"
 #include "score/score.h"
 
 namespace csnake::score {
@@ -30,6 +31,7 @@ std::string Outcome(const ScoredEntry& entry) {
   return decoy ? "not reported" : entry.role == Role::kPlanted ? "MISSED" : "not found";
 }
 
+using report::FormatCost;
 using Json = nlohmann::ordered_json;
 
 enum class Which : uint8_t { kConfirmed, kConditional };

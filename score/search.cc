@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "report/condition.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "score/outages.h"
@@ -22,6 +23,7 @@ using model::Fault;
 using model::Outcome;
 using model::Trial;
 using model::TrialRole;
+using report::FormatCost;
 
 bool SameButLength(model::Trigger a, const model::Trigger& b) {
   a.length_ns = b.length_ns;
@@ -99,9 +101,7 @@ class Follower {
   std::string Where(const Trial& trial) const {
     const model::Condition& condition = trial.setup.condition;
     const auto name = [&](const Fault& fault) { return report::Describe(catalogue_, fault); };
-    model::Trigger trigger = trial.trigger;
-    trigger.length_ns *= condition.clock_factor;
-    std::string text = "after " + report::NameOf(trigger, name);
+    std::string text = "after " + report::NameOf(report::OnSystemClocks(trial.setup, trial.trigger), name);
     if (condition.clock_factor > 1) text = fmt::format("with clocks {} times faster {}", condition.clock_factor, text);
     if (condition.rate > 0) return fmt::format("at the rate {} {}", condition.rate, text);
     if (!condition.slowed) return text;

@@ -72,12 +72,14 @@ Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup&
   return survey ? Result<void>() : std::unexpected(survey.error());
 }
 
-Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop) {
+Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop,
+                             std::set<model::Fault> ordinary) {
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
-  return [&config, &sites, &stop, folders = std::shared_ptr(*std::move(directories)),
+  return [&config, &sites, &stop, ordinary = std::move(ordinary), folders = std::shared_ptr(*std::move(directories)),
           healthy = std::make_shared<Healthy>()](const model::TrialPlan& plan) -> Result<model::Trial> {
     const World world = RealWorld(config, sites, *folders, stop);
+    healthy->SetOrdinary(plan.setup, ordinary);
     for (int attempt = 1;; ++attempt) {
       const auto record = Recorder(config, world, *healthy, stop).Record(plan);
       if (!record) return std::unexpected(record.error());

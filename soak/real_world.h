@@ -48,7 +48,8 @@ model::Result<void> LearnPrograms(const config::Config& config, const model::Soa
                                   const std::atomic<int>& stop);
 
 // Makes trials in fresh systems, one at a time, and stores nothing. A void trial is made again. The arguments must
-// outlive the result. Errors: kUnavailable  there is no temporary folder.
-model::Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop);
+// outlive the result. `ordinary`: as OrdinaryFailures(). Errors: kUnavailable  there is no temporary folder.
+model::Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop,
+                                    std::set<model::Fault> ordinary = {});
 
 }  // namespace csnake::soak

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "campaign/merge.h"
+#include "campaign/renew_conditions.h"
 #include "campaign/reopen.h"
 #include "soak/sweep_log.h"
 #include "store/losses.h"
@@ -75,6 +76,48 @@ TEST(SoakBasis, AFreshSystemThatRecoversIsAnAnswerAndAControlThatFailsIsNone) {
   auto busy = OutageWith(kSeries);
   busy.back().outcome = Outcome::kDown;
   EXPECT_FALSE(BasisOf(busy).unconfirmed.empty());
+}
+
+constexpr model::Fault kLoop{{8}, model::Kind::kDelay, 0}, kOtherLoop{{9}, model::Kind::kDelay, 0};
+
+Trial WithCost(Trial trial, const model::Fault& loop = kLoop) {
+  trial.setup.condition = {.slowed = loop, .cost_ns = 1'000};
+  return trial;
+}
+
+Trial CapacityOf(const model::Fault& loop) {
+  Trial trial = TrialOf(Outcome::kStayed);
+  trial.trigger = {.fault = loop};
+  trial.role = model::TrialRole::kCapacity;
+  return trial;
+}
+
+TEST(SoakBasis, TrialsUnderConditionsAreCountedApart) {
+  std::vector<Trial> trials = {CapacityOf(kLoop), WithCost(TrialOf(Outcome::kStayed))};
+  trials.push_back(WithCost(TrialOf(Outcome::kNotMade), kOtherLoop));
+  trials.back().is_void = true;
+  for (const int repeat : {0, 1}) {
+    trials.push_back(WithCost(TrialOf(Outcome::kDown, ""), kOtherLoop));
+    trials.back().role = model::TrialRole::kControl;
+    trials.back().repeat = repeat;
+  }
+  const model::SoakBasis soak = BasisOf(trials);
+  EXPECT_EQ(soak.trials + soak.not_made + soak.unconfirmed.size(), 0U);
+  EXPECT_FALSE(soak.fails_by_itself);
+  EXPECT_EQ(soak.conditional_trials, 1U);
+  EXPECT_EQ(soak.conditional_left, 1U);
+  EXPECT_EQ(soak.conditional_unconfirmed.size(), 1U);
+}
+
+TEST(SoakBasis, NothingIsLeftOnlyAfterATrialOrWithoutConditions) {
+  config::Config config;
+  config.soaks.emplace_back().name = "writers";
+  const std::vector<store::Sweep> sweeps = {{.setup = Writers(), .left_conditional = 0}};
+  EXPECT_EQ(SoakBasesOf(config, std::vector{WithCost(TrialOf(Outcome::kRecovered))}, sweeps).at(0).conditional_left,
+            0U);
+  EXPECT_FALSE(SoakBasesOf(config, {}, sweeps).at(0).conditional_left);
+  config.soaks[0].conditions.clear();
+  EXPECT_EQ(SoakBasesOf(config, {}, {}).at(0).conditional_left, 0U);
 }
 
 class Silence final : public runner::ProgressSink {
@@ -173,6 +216,38 @@ TEST_F(StoredBasis, EarlierTrialsDoNotStandForThoseOfAChange) {
   Sweep(*campaign, change, 2);
   EXPECT_FALSE(Read(*campaign).soaks.at(0).owed);
   EXPECT_EQ(Read(*campaign).soaks.at(0).left, 1U) << "what the whole sweep left is still left";
+}
+
+TEST_F(StoredBasis, ASearchUnderACostIsForgottenAsAWhole) {
+  const auto campaign = Open("one");
+  const auto left_after = [&](const std::set<model::SiteId>& only, const ConditionsChange& change) {
+    for (const Trial& trial : {TrialOf(Outcome::kStayed), CapacityOf(kLoop), WithCost(TrialOf(Outcome::kStayed)),
+                               CapacityOf(kOtherLoop), WithCost(TrialOf(Outcome::kRecovered), kOtherLoop)})
+      EXPECT_TRUE(campaign->WriteTrial(trial));
+    EXPECT_TRUE(store::WriteSweeps(std::vector<store::Sweep>{{.setup = Writers(), .left_conditional = 0}}, *campaign));
+    EXPECT_TRUE(ForgetConditional({.only = only}, change, *campaign));
+    return campaign->ReadTrials().value().size();
+  };
+  EXPECT_EQ(left_after({}, {}), 5U);
+  EXPECT_EQ(Read(*campaign).soaks.at(0).conditional_left, 0U);
+  EXPECT_EQ(left_after({kLoop.site}, {}), 3U);
+  EXPECT_FALSE(Read(*campaign).soaks.at(0).conditional_left);
+  EXPECT_EQ(left_after({}, {.concerned = {{7}}}), 3U) << "the failure of its outage changed";
+  EXPECT_EQ(left_after({}, {.all_outages = true}), 3U);
+  const model::Catalogue without_loops;
+  EXPECT_EQ(left_after({}, {.now = &without_loops}), 1U);
+}
+
+TEST_F(StoredBasis, OnlyAGateThatAsksForConditionsSweepsForThem) {
+  const auto campaign = Open("one");
+  Sweep(*campaign, {}, 2);
+  EXPECT_TRUE(Reopen(*campaign).whole.empty());
+  config::Config config = Config();
+  config.gate.fail_on = {"new-conditional"};
+  SweepOptions sweep{.only = std::set<model::SiteId>()};
+  Silence sink;
+  ASSERT_TRUE(ReopenSoaks(config, sweep, *campaign, sink));
+  EXPECT_TRUE(sweep.whole.contains(Writers()));
 }
 
 TEST_F(StoredBasis, ShardsAddUpAndAMissingOneIsNamed) {

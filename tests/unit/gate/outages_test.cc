@@ -211,10 +211,10 @@ TEST(Damage, IsFixedOnlyWhenItsTriggerWasSurvivedWithoutAKnockOut) {
                      .outcome = model::Outcome::kRecovered,
                      .knocked_out = {kTimeout}};
   Tried tried = CodeOf(Code());
-  AddTrial(Code(), trial, tried);
+  AddTrials(Code(), {&trial, 1}, tried);
   EXPECT_EQ(Judge(known, {}, tried, {}).findings.at(0).status, Status::kNotChecked);
   trial.knocked_out.clear();
-  AddTrial(Code(), trial, tried);
+  AddTrials(Code(), {&trial, 1}, tried);
   EXPECT_EQ(Judge(known, {}, tried, {}).findings.at(0).status, Status::kFixed);
 }
 

@@ -1,0 +1,106 @@
+#include "gate/condition.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "report/condition.h"
+
+namespace csnake::gate {
+namespace {
+
+using model::Trial;
+
+constexpr double kClearly = 1.51;  // A level is known to within a factor of 1.5, and shares are rounded.
+constexpr double kAsHigh = 0.9;    // Two campaigns aim at the same share, and round their levels to two digits.
+
+// Three digits keep the baseline file readable. A share that is known stays above 0.
+double ShareOf(double level, double capacity) {
+  return capacity > 0 && level > 0 ? std::max(1.0, std::round(1000 * level / capacity)) / 1000 : 0;
+}
+
+Condition WithoutLevel(const model::Catalogue& catalogue, const model::Condition& from) {
+  Condition condition{.rate = from.rate, .cost_ns = from.cost_ns, .clock_factor = from.clock_factor};
+  if (from.slowed) condition.slowed = PlaceOf(catalogue, from.slowed->site);
+  return condition;
+}
+
+bool IsOfSoak(const Trial& trial, const model::SoakSetup& setup) {
+  return trial.setup.name == setup.name && trial.setup.settings == setup.settings;
+}
+
+// The most that was borne in the loop of the setup's condition, and what the loop takes today. Both may be 0.
+model::Borne CostCapacity(const model::SoakSetup& setup, std::span<const Trial> trials) {
+  model::Borne most;
+  for (const Trial& trial : trials) {
+    if (!IsOfSoak(trial, setup) || trial.outcome == model::Outcome::kNotMade) continue;
+    if (trial.borne && trial.trigger.fault == setup.condition.slowed && trial.borne->cost_ns > most.cost_ns &&
+        trial.setup.condition.clock_factor == setup.condition.clock_factor)
+      most = *trial.borne;
+    if (most.today_ns > 0 || !IsAsConfigured(trial)) continue;
+    for (const model::ExtraWork& work : trial.extra)
+      if (work.fault == setup.condition.slowed) most.today_ns = work.each_ns;
+  }
+  return most;
+}
+
+}  // namespace
+
+Condition ConditionOf(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  Condition condition = WithoutLevel(catalogue, outage.setup.condition);
+  if (!condition.slowed && condition.rate == 0) return condition;
+  const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{.rough = true});
+  condition.level = found.stays_from > 0 ? std::llround(found.stays_from) : condition.rate + condition.cost_ns;
+  condition.share = ShareOf(found.stays_from, found.capacity);
+  condition.rough = found.rough;
+  return condition;
+}
+
+Condition ConditionOf(const model::Catalogue& catalogue, const Trial& trial, std::span<const Trial> trials,
+                      const RateCapacities& rates) {
+  Condition condition = WithoutLevel(catalogue, trial.setup.condition);
+  double capacity = 0;
+  if (condition.slowed) {
+    const model::Borne most = CostCapacity(trial.setup, trials);
+    condition.level = condition.cost_ns + most.today_ns;
+    if (most.cost_ns > 0) capacity = static_cast<double>(most.cost_ns + most.today_ns);
+  } else if (condition.rate > 0) {
+    condition.level = condition.rate;
+    if (const auto found = rates.find(AsConfigured(trial.setup)); found != rates.end())
+      capacity = static_cast<double>(found->second);
+  }
+  condition.share = ShareOf(static_cast<double>(condition.level), capacity);
+  return condition;
+}
+
+bool IsSameKind(const Condition& before, const Condition& now, const Places& code) {
+  if (before.slowed || now.slowed) return before.slowed && now.slowed && IsSame(*before.slowed, *now.slowed, code);
+  return (before.rate > 0) == (now.rate > 0);
+}
+
+bool IsAsHard(const Condition& before, const Condition& now) {
+  if (before.share > 0) return now.share >= kAsHigh * before.share;
+  if (before.level > 0) return static_cast<double>(now.level) >= kAsHigh * static_cast<double>(before.level);
+  return now.clock_factor >= before.clock_factor;
+}
+
+bool IsClearlyNearer(const Condition& before, const Condition& now) {
+  if (before.rough || now.rough || (before.share > 0) != (now.share > 0)) return false;
+  if (before.share > 0) return kClearly * now.share < before.share;
+  return kClearly * static_cast<double>(now.level) < static_cast<double>(before.level);
+}
+
+std::string KindText(const Condition& condition) {
+  if (condition.slowed) return "a cost in " + condition.slowed->function;
+  return condition.rate > 0 ? "a higher rate" : "faster clocks";
+}
+
+std::string LevelText(const Condition& condition) {
+  if (condition.share > 0) return report::FormatShare(condition.share) + " of the capacity";
+  if (condition.slowed) return report::FormatCost(static_cast<double>(condition.level)) + " an iteration";
+  if (condition.rate > 0) return fmt::format("the rate {}", condition.level);
+  return fmt::format("clocks {} times faster", condition.clock_factor);
+}
+
+}  // namespace csnake::gate

@@ -1,0 +1,304 @@
+// Outages that need a cost, a higher rate or faster clocks: when they are new, when fixed, and what they cannot change.
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <random>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "gate/guard.h"
+#include "gate/update.h"
+#include "gate/verdict.h"
+
+namespace csnake::gate {
+namespace {
+
+using model::Confirmation;
+using model::Fault;
+using model::Kind;
+using model::Outcome;
+using model::Trial;
+using Stories = std::vector<Story>;
+using Texts = std::vector<std::string>;
+
+constexpr Fault kAppend{{1}, Kind::kDelay, 0}, kCopy{{2}, Kind::kDelay, 0}, kTimeout{{3}, Kind::kDetector, 1},
+    kLag{{4}, Kind::kDetector, 1};
+constexpr int64_t kMs = 1'000'000;
+constexpr model::Condition kSlowAppend{.slowed = kAppend, .cost_ns = 8 * kMs};
+
+// A function with another name has other sites.
+model::Catalogue Code(const std::vector<Fault>& faults = {kAppend, kCopy, kTimeout, kLag}, uint64_t renamed = 0) {
+  model::Catalogue catalogue;
+  for (const Fault& fault : faults) {
+    const uint64_t id = fault.site.value + renamed;
+    model::Site& site = catalogue.sites[{id}];
+    site.id = {id};
+    site.kind = fault.kind;
+    site.file = "src/kv.cc";
+    site.function = {id};
+    site.text = "text " + std::to_string(fault.site.value);
+    catalogue.functions[{id}] = {.id = {id}, .name = "F" + std::to_string(id), .file = site.file, .branches = {}};
+  }
+  return catalogue;
+}
+
+// Its capacity is 10 ms an iteration.
+Confirmation Outage(const model::Condition& condition, double share = 0.6, Fault line = kTimeout) {
+  Confirmation outage;
+  outage.setup = {"writers", {}, condition};
+  outage.trigger = {.fault = kAppend, .length_ns = 8'000 * kMs / condition.clock_factor};
+  outage.persists = {line};
+  outage.prevented_by = {{.fault = line, .keeps_firing = true}};
+  outage.explanation = model::Explanation::kCascade;
+  if (condition.slowed || condition.rate > 0)
+    outage.vulnerability = {.capacity = 10 * kMs, .stays_from = share * 10 * kMs};
+  return outage;
+}
+
+Stories StoriesWith(const std::vector<Confirmation>& outages) {
+  model::Findings findings;
+  findings.confirmations = outages;
+  findings.cycles.push_back({.verdict = model::Verdict::kConfirmed});
+  for (size_t i = 0; i < outages.size(); ++i) {
+    const uint64_t line = outages[i].prevented_by.empty() ? 0 : outages[i].prevented_by.front().fault.site.value;
+    findings.clusters.push_back({.id = "c-" + std::to_string(line), .cycles = {0}, .confirmation = i});
+  }
+  return StoriesOf(Code(), findings);
+}
+
+Stories Stitched(Stories stories) {
+  for (Story& story : stories) story.loops = {PlaceOf(Code(), kAppend.site)};
+  return stories;
+}
+
+Tried TriedWith(const std::vector<Trial>& trials = {}, const RateCapacities& rates = {}) {
+  Tried tried = CodeOf(Code());
+  AddTrials(Code(), trials, tried, rates);
+  return tried;
+}
+
+Known Committed(const Stories& stories, const Known& before = {}, const Tried& tried = TriedWith()) {
+  return {.baseline = BaselineFromText(ToText(Update(before.baseline, stories, tried)), "baseline").value()};
+}
+
+Judgement JudgeFor(const Texts& fail_on, const Known& known, const Stories& now, const Tried& tried = TriedWith()) {
+  Judgement judgement = Judge(known, now, tried, {.fail_on = fail_on, .today = "2027-02-01"});
+  for (Finding& finding : judgement.findings) finding.again = Again::kHappened;
+  return judgement;
+}
+
+Ending EndingFor(const std::string& rule, const Known& known, const Stories& now, const Tried& tried = TriedWith()) {
+  return Conclude(JudgeFor({rule}, known, now, tried));
+}
+
+Finding First(const Known& known, const Stories& now, const Tried& tried = TriedWith()) {
+  return JudgeFor({}, known, now, tried).findings.at(0);
+}
+
+Trial Stall(const model::Condition& condition, Outcome outcome = Outcome::kRecovered, int64_t length_ms = 8'000) {
+  return {.setup = {"writers", {}, condition},
+          .trigger = {.fault = kAppend, .length_ns = length_ms * kMs / condition.clock_factor},
+          .outcome = outcome,
+          .persists = {kTimeout}};
+}
+
+Trial Capacity(int64_t cost_ns) {
+  Trial trial = Stall({});
+  trial.role = model::TrialRole::kCapacity;
+  trial.borne = {.cost_ns = cost_ns};
+  return trial;
+}
+
+TEST(Conditional, FailsOnlyTheGatesThatAskForIt) {
+  const Stories now = StoriesWith({Outage(kSlowAppend)});
+  EXPECT_EQ(EndingFor("new-confirmed", {}, now), Ending::kPass);
+  EXPECT_EQ(EndingFor("new-plausible", {}, now), Ending::kPass);
+  EXPECT_EQ(EndingFor("new-conditional", {}, now), Ending::kFail);
+  EXPECT_EQ(EndingFor("new-conditional", Committed(now), now), Ending::kPass);
+  const std::string said = Sentence(JudgeFor({"new-conditional"}, {}, now), "");
+  EXPECT_TRUE(said.contains("only with a cost in F1, from 60 % of the capacity")) << said;
+}
+
+TEST(Conditional, AStitchedOneIsAsNewAsItsCycle) {
+  const Stories now = Stitched(StoriesWith({Outage(kSlowAppend)}));
+  EXPECT_EQ(EndingFor("new-plausible", {}, now), Ending::kFail);
+  const Known plausible = Committed({{.id = now[0].id, .loops = now[0].loops}});
+  EXPECT_EQ(EndingFor("new-plausible", plausible, now), Ending::kPass);
+  const Known other_line = Committed(Stitched(StoriesWith({Outage(kSlowAppend, 0.6, kLag)})));
+  EXPECT_EQ(EndingFor("new-plausible", other_line, now), Ending::kPass);
+  EXPECT_EQ(EndingFor("new-conditional", other_line, now), Ending::kFail);
+}
+
+TEST(Conditional, IsNewOnceItIsConfirmedWhateverWasDecided) {
+  Known known = Committed(StoriesWith({Outage(kSlowAppend)}));
+  known.decisions = {{.id = "c-3", .reason = "our disks are fast"}};
+  const Stories now = StoriesWith({Outage(kSlowAppend), Outage({})});
+  const Judgement judgement = JudgeFor({"new-confirmed"}, known, now);
+  EXPECT_EQ(Conclude(judgement), Ending::kFail);
+  ASSERT_EQ(judgement.findings.size(), 1U);
+  EXPECT_EQ(judgement.findings[0].status, Status::kNew);
+  EXPECT_EQ(judgement.notes, Texts{});
+  EXPECT_EQ(EndingFor("new-confirmed", Committed(now, known), now), Ending::kPass);
+}
+
+TEST(Conditional, AConfirmedOneIsBetterOnlyWhenItsTriggerWasSurvived) {
+  const Known known = Committed(StoriesWith({Outage({})}));
+  const Stories now = StoriesWith({Outage(kSlowAppend)});
+  EXPECT_EQ(EndingFor("new-conditional", known, now), Ending::kPass);
+  EXPECT_TRUE(First(known, now).note.starts_with("it may be better"));
+  EXPECT_EQ(Committed(now, known).baseline, known.baseline);
+  const Tried survived = TriedWith({Stall({})});
+  EXPECT_TRUE(First(known, now, survived).note.starts_with("it is better"));
+  EXPECT_EQ(Committed(now, known, survived).baseline, Committed(now).baseline);
+}
+
+TEST(Conditional, AClearlySmallerDistanceIsTold) {
+  Confirmation before = Outage(kSlowAppend, 0.6), now = Outage(kSlowAppend, 0.17);
+  const auto note = [&] { return First(Committed(StoriesWith({before})), StoriesWith({now})).note; };
+  EXPECT_TRUE(note().contains("from 60 % of the capacity before, and is from 17 %")) << note();
+  for (Confirmation* one : {&before, &now}) one->vulnerability = {.stays_from = one == &now ? 1e6 : 4e6};
+  EXPECT_TRUE(note().contains("from 4 ms an iteration before, and is from 1 ms")) << note();
+  before.vulnerability = {.stays_from = 4e6, .rough = true};
+  EXPECT_EQ(note(), "");
+  before = Outage(kSlowAppend, 0.6);
+  now = Outage(kSlowAppend, 0.4);
+  EXPECT_EQ(note(), "");
+  now = Outage({.slowed = kCopy, .cost_ns = kMs}, 0.1);
+  EXPECT_EQ(note(), "");
+}
+
+TEST(Conditional, IsFixedOnlyUnderItsKindOfConditionAtAsHighAShare) {
+  const Known known = Committed(StoriesWith({Outage(kSlowAppend, 0.6)}));
+  const auto status = [&](const std::vector<Trial>& trials) { return First(known, {}, TriedWith(trials)).status; };
+  const Trial borne = Capacity(10 * kMs);
+  EXPECT_EQ(status({borne, Stall(kSlowAppend)}), Status::kFixed);
+  EXPECT_EQ(status({Capacity(40 * kMs), Stall(kSlowAppend)}), Status::kNotChecked);
+  EXPECT_EQ(status({Stall(kSlowAppend)}), Status::kNotChecked);
+  EXPECT_EQ(status({borne, Stall({}), Stall({.slowed = kCopy, .cost_ns = 8 * kMs})}), Status::kNotChecked);
+  EXPECT_EQ(status({borne, Stall(kSlowAppend, Outcome::kRecovered, 2'000)}), Status::kNotChecked);
+  EXPECT_EQ(status({borne, Stall(kSlowAppend), Stall(kSlowAppend, Outcome::kStayed)}), Status::kNotChecked);
+  EXPECT_EQ(EndingFor("new-confirmed", known, {}), Ending::kPass);
+  EXPECT_EQ(EndingFor("new-conditional", known, {}), Ending::kInconclusive);
+}
+
+TEST(Conditional, RatesAndClocksAreKindsOfTheirOwn) {
+  const Known rate = Committed(StoriesWith({Outage({.rate = 900}, 0.6)}));
+  const model::SoakSetup writers{"writers", {}};
+  EXPECT_EQ(First(rate, {}, TriedWith({Stall({.rate = 400})}, {{writers, 500}})).status, Status::kFixed);
+  EXPECT_EQ(First(rate, {}, TriedWith({Stall({.rate = 900})}, {{writers, 5'000}})).status, Status::kNotChecked);
+  const Known clocks = Committed(StoriesWith({Outage({.clock_factor = 8})}));
+  EXPECT_EQ(clocks.baseline.stories.at(0).margin.value_or(Margin{}).stayed_ms, 8'000);
+  EXPECT_EQ(First(clocks, {}, TriedWith({Stall({.clock_factor = 8})})).status, Status::kFixed);
+  EXPECT_EQ(First(clocks, {}, TriedWith({Stall({.clock_factor = 2})})).status, Status::kNotChecked);
+}
+
+TEST(Conditional, IsPrunedWhenItsLoopIsGone) {
+  const Known known = Committed(StoriesWith({Outage({.slowed = kCopy, .cost_ns = kMs})}));
+  const Tried without = CodeOf(Code({kAppend, kTimeout}));
+  EXPECT_EQ(First(known, {}, without).status, Status::kNotChecked);
+  EXPECT_TRUE(Prune(known.baseline, {}, without).stories.empty());
+  EXPECT_EQ(Prune(known.baseline, {}, TriedWith()), known.baseline);
+}
+
+TEST(Conditional, TrialsSayNothingOfTheSoakAsConfigured) {
+  const std::vector<Trial> trials = {Capacity(kMs), Stall(kSlowAppend), Stall({.rate = 9}, Outcome::kStayed)};
+  EXPECT_TRUE(TriedWith(trials).nothing());
+  EXPECT_TRUE(SlowestRecoveries(Code(), trials).empty());
+  model::Findings findings;
+  findings.damage = {{.setup = trials[1].setup, .trigger = trials[1].trigger}};
+  EXPECT_TRUE(StoriesOf(Code(), findings).empty());
+}
+
+TEST(Conditional, WhatIsLeftOrOpenIsAGapOnlyForWhoAsks) {
+  const auto endings = [](model::SoakBasis soak) {
+    soak.trials = 1;
+    Tried tried = TriedWith();
+    AddBasis(Code(), {.soaks = {soak}}, tried);
+    EXPECT_EQ(EndingFor("new-confirmed", {}, {}, tried), Ending::kPass);
+    return EndingFor("new-conditional", {}, {}, tried);
+  };
+  EXPECT_EQ(endings({.conditional_trials = 3, .conditional_left = 0}), Ending::kPass);
+  EXPECT_EQ(endings({}), Ending::kInconclusive);
+  EXPECT_EQ(endings({.conditional_trials = 3}), Ending::kInconclusive);
+  EXPECT_EQ(endings({.conditional_trials = 3, .conditional_left = 1}), Ending::kInconclusive);
+  EXPECT_EQ(endings({.conditional_trials = 3,
+                     .conditional_left = 0,
+                     .conditional_unconfirmed = {Stall(kSlowAppend, Outcome::kStayed)}}),
+            Ending::kInconclusive);
+}
+
+std::vector<Confirmation> SomeOutages(const model::Condition& condition, std::mt19937& random) {
+  std::vector<Confirmation> outages;
+  for (auto left = random() % 3; left > 0; --left) {
+    Confirmation& outage = outages.emplace_back(Outage(condition, 0.6, random() % 2 == 0 ? kTimeout : kLag));
+    if (random() % 2 == 0) outage.persists = {kTimeout, kLag};
+    if (random() % 3 == 0) outage.prevented_by.clear();
+  }
+  return outages;
+}
+
+TEST(Conditional, NeverChangesTheEndingOfADefaultGate) {
+  for (unsigned seed = 0; seed < 400; ++seed) {
+    std::mt19937 random(seed);
+    const Stories before = StoriesWith(SomeOutages({}, random)), plain = StoriesWith(SomeOutages({}, random));
+    Stories more_before = before, more = plain;
+    for (Stories* stories : {&more_before, &more})
+      for (Story& story : StoriesWith(SomeOutages(kSlowAppend, random))) stories->push_back(std::move(story));
+    Tried tried = TriedWith();
+    if (random() % 2 == 0) tried.unconfirmed = {StoryOf(Code(), Stall({}, Outcome::kStayed))};
+    EXPECT_EQ(EndingFor("new-confirmed", Committed(more_before), more, tried),
+              EndingFor("new-confirmed", Committed(before), plain, tried))
+        << "seed " << seed;
+  }
+}
+
+TEST(Conditional, TheBaselineKeepsItAndRefusesHalfOfIt) {
+  const Stories now = StoriesWith({Outage({.slowed = kAppend, .cost_ns = kMs, .clock_factor = 4}, 0.17)});
+  EXPECT_EQ(Committed(now).baseline.stories.at(0).condition, now[0].condition);
+  const std::string margin = R"("margin": {"soak": "s", "trigger": "event e", "survived_ms": 0, "stayed_ms": 0})";
+  for (const std::string rest :
+       {R"("conditional")", R"("conditional", "condition": {})", R"("conditional", "condition": {"slowed": "here"})",
+        R"("confirmed", "condition": {"rate": 9})"})
+    EXPECT_FALSE(BaselineFromText(
+        R"({"schema": 1, "findings": [{"id": "c-1", )" + margin + R"(, "verdict": )" + rest + "}]}", "b"))
+        << rest;
+}
+
+TEST(Conditional, AGuardFindsItsSlowedLoopAgainOrSaysThatItIsGone) {
+  const Confirmation outage = Outage({.slowed = kCopy, .cost_ns = 1'600, .clock_factor = 4, .recovery_ns = 500 * kMs});
+  const Guard written = GuardOf(Code(), outage, "c-3", "s", {kLag});
+  EXPECT_TRUE(ToText(written).contains("length_ms: 8000")) << ToText(written);
+  const Guard guard = GuardFromText(ToText(written), "g.yml").value();
+  EXPECT_EQ(guard, written);
+  EXPECT_EQ(SetupIn(guard, Code()).value(), outage.setup);
+  const model::Catalogue renamed = Code({kAppend, kCopy, kLag}, 10);
+  EXPECT_EQ(SetupIn(guard, renamed).value().condition.slowed, (Fault{{12}, Kind::kDelay, 0}));
+  EXPECT_TRUE(OrdinaryIn(guard, renamed).contains({{14}, Kind::kDetector, 1}));
+  EXPECT_EQ(OrdinaryIn(guard, renamed).size(), 2U);
+  const auto gone = SetupIn(guard, Code({kAppend}));
+  ASSERT_FALSE(gone);
+  EXPECT_EQ(gone.error().code, model::Code::kUnavailable);
+}
+
+TEST(Conditional, AGuardWithHalfAConditionIsRefused) {
+  const std::string plain = ToText(GuardOf(Code(), Outage({}), "c-3", "s"));
+  EXPECT_EQ(GuardFromText(plain + "rate: 900\n", "g.yml").value().setup.condition.rate, 900);
+  for (const char* more : {"cost_ns: 5\n", "slowed: 'F (a.cc): x'\n", "slowed: x\ncost_ns: 5\n", "clock_factor: 0\n",
+                           "slowed: 'F (a.cc): x'\ncost_ns: 5\nrate: 9\n", "ordinary: [x]\n"})
+    EXPECT_FALSE(GuardFromText(plain + more, "g.yml")) << more;
+}
+
+TEST(Outages, AMuchLongerTriggerThatWasSurvivedIsNoRepair) {
+  const Known known = Committed(StoriesWith({Outage({})}));
+  std::vector<Trial> trials = {Stall({}, Outcome::kRecovered, 60'000)};
+  const Finding finding = First(known, {}, TriedWith(trials));
+  EXPECT_EQ(finding.status, Status::kNotChecked);
+  EXPECT_TRUE(LacksShorterTrial(finding.story, TriedWith(trials)));
+  trials.push_back(Stall({}));
+  EXPECT_EQ(ShorterTrial(finding.story, Code(), trials, PlacesOf(Code())), model::PlanOf(trials.back()));
+  EXPECT_EQ(First(known, {}, TriedWith(trials)).status, Status::kFixed);
+}
+
+}  // namespace
+}  // namespace csnake::gate
