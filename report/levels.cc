@@ -70,11 +70,9 @@ class Plot {
 
   // From the longest on, each length that has room is named.
   std::string Axis() const {
-    std::set<int64_t, std::greater<>> lengths;
-    for (const TriedPoint& point : found_->points) lengths.insert(point.length_ns);
     std::string line(columns_, '-'), labels(columns_ + kMargin, ' ');
     size_t free_until = labels.size() + 1;
-    for (const int64_t length_ns : lengths) {
+    for (const int64_t length_ns : TriedLengths(*found_)) {
       const std::string label = length_ns > 0 ? FormatSpan(length_ns) : "event";
       const size_t column = ColumnOf(length_ns), begin = column - std::min(column, label.size() / 2);
       if (begin + label.size() >= free_until) continue;
@@ -107,6 +105,12 @@ std::set<double, std::greater<>> TriedLevels(const Vulnerability& found) {
 
 const Vulnerability* PicturedOf(const model::Confirmation& outage) {
   return outage.vulnerability && !outage.vulnerability->points.empty() ? &*outage.vulnerability : nullptr;
+}
+
+std::set<int64_t, std::greater<>> TriedLengths(const Vulnerability& found) {
+  std::set<int64_t, std::greater<>> lengths;
+  for (const TriedPoint& point : found.points) lengths.insert(point.length_ns);
+  return lengths;
 }
 
 std::string TitleOfLevels(const model::Catalogue& catalogue, const model::Confirmation& outage) {

@@ -12,6 +12,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <set>
 #include <string>
 
 #include "model/site.h"
@@ -21,6 +24,8 @@ namespace csnake::report {
 
 // Null when no level was tried, so that there is no picture.
 const model::Vulnerability* PicturedOf(const model::Confirmation& outage);
+
+std::set<int64_t, std::greater<>> TriedLengths(const model::Vulnerability& found);
 
 // "Cost of Broker::Append against the length of the trigger".
 std::string TitleOfLevels(const model::Catalogue& catalogue, const model::Confirmation& outage);

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <vector>
@@ -44,7 +44,6 @@ class Frame {
   double Y(double level) const { return bottom() - kInset - ((kHeight - (2 * kInset)) * levels_.PlaceOf(level)); }
   double top() const { return top_; }
   double bottom() const { return top_ + kHeight; }
-  const LogAxis& lengths() const { return lengths_; }
   const LogAxis& levels() const { return levels_; }
 
  private:
@@ -71,10 +70,19 @@ void DrawAxes(Node svg, const Frame& frame, const model::Vulnerability& found) {
     DrawText(svg, kLeft - (2 * kMark), frame.Y(level) + kBaseline, "cs-tick",
              level > 0 ? FormatLevel(found, level) : "0", "end");
   }
-  for (const double length_ns : frame.lengths().Ticks()) {
-    DrawPath(svg, "cs-axis", fmt::format("M{:.1f} {}v{}", frame.X(length_ns), frame.bottom(), kMark));
-    DrawText(svg, frame.X(length_ns), frame.bottom() + kLineOfText + kBaseline, "cs-tick",
-             length_ns > 0 ? FormatSpan(std::llround(length_ns)) : "event", "middle");
+}
+
+// Few lengths are tried, so they are named in place of round ones: from the longest on, each that has room.
+void DrawLengths(Node svg, const Frame& frame, const model::Vulnerability& found) {
+  constexpr double kRoom = 48;
+  double named = kDrawingWidth;
+  for (const int64_t length_ns : TriedLengths(found)) {
+    const double x = frame.X(static_cast<double>(length_ns));
+    if (x > named - kRoom) continue;
+    named = x;
+    DrawPath(svg, "cs-axis", fmt::format("M{:.1f} {}v{}", x, frame.bottom(), kMark));
+    DrawText(svg, x, frame.bottom() + kLineOfText + kBaseline, "cs-tick",
+             length_ns > 0 ? FormatSpan(length_ns) : "event", "middle");
   }
   DrawText(svg, kRight + kInset, frame.bottom() + kLineOfText + kBaseline, "cs-note", "trigger");
 }
@@ -132,6 +140,7 @@ double DrawLevels(Node svg, double y, const model::Catalogue& catalogue, const m
   DrawText(svg, kEdge, y + kLineOfText, "cs-head", TitleOfLevels(catalogue, outage));
   const Frame frame(*found, y + (2 * kLineOfText));
   DrawAxes(svg, frame, *found);
+  DrawLengths(svg, frame, *found);
   DrawLines(svg, frame, *found);
   for (const model::TriedPoint& point : found->points)
     if (point.recovered > 0) DrawRing(svg, frame.X(static_cast<double>(point.length_ns)), frame.Y(point.level));
