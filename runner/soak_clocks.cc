@@ -39,10 +39,10 @@ Result<std::string> FindLibrary(const std::string& directory) {
   if (!fs::exists(library, error))
     return Fail(Code::kUnavailable,
                 "faster clocks need " + library.string() + ", which is missing: build or install CSnake again");
-  if (CanPreload(library)) return library;
+  if (CanPreload(library)) return library.string();
   const fs::path link = fs::path(directory) / CSNAKE_CLOCKS_LIBRARY;
   fs::create_symlink(library, link, error);
-  if (!error && CanPreload(link)) return link;
+  if (!error && CanPreload(link)) return link.string();
   return Fail(Code::kUnavailable, "faster clocks need " + library.string() +
                                       ", but LD_PRELOAD cannot hold a path with a blank, a colon or a dollar sign; "
                                       "set TMPDIR to a folder without them");
