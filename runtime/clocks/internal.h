@@ -29,6 +29,8 @@ void* Resolve(Next* next);
 #define NEXT(name) NEXT_OF(name, 0)
 
 int Factor(void);
+/* The C library's clock_gettime. */
+int ReadClock(clockid_t clock, struct timespec* now);
 int64_t RealNs(clockid_t clock);
 /* How far the program's clocks are ahead of the real ones. */
 int64_t LeadNs(void);
@@ -51,6 +53,9 @@ void ToFastLength(struct timespec* length);
 void ToFastTimeval(struct timeval* length);
 /* The same for what is left of `whole`. The kernel adds its slack to that, so it is cut to `whole`. */
 struct timespec FastRest(struct timespec real_rest, struct timespec whole);
+
+/* syscalls.c: clock_gettime as a system call. */
+int AskKernelForTime(clockid_t clock, struct timespec* now);
 
 /* timers.c: remembers whether a POSIX timer counts processor time. Returns 0 when there is no room for that. */
 int NoteTimer(timer_t timer, clockid_t clock);

@@ -19,6 +19,7 @@ static const unsigned long kUsualSlackNs = 50000;
 
 static int factor; /* 0 until the environment is read. */
 static int64_t epoch_ns;
+static int is_resolved;
 
 void* Resolve(Next* next) {
   void* function = __atomic_load_n(&next->function, __ATOMIC_RELAXED);
@@ -61,6 +62,7 @@ extern Next __stop_csnake_next[] __attribute__((visibility("hidden")));
 __attribute__((constructor)) static void Start(void) {
   const int error = errno;
   for (Next* next = __start_csnake_next; next < __stop_csnake_next; ++next) Resolve(next);
+  __atomic_store_n(&is_resolved, 1, __ATOMIC_RELEASE);
   /* The kernel lets each wait end so much later, which the program would see multiplied. */
   if (Factor() > 1) prctl(PR_SET_TIMERSLACK, kUsualSlackNs / (unsigned long)Factor());
   errno = error;
@@ -70,9 +72,15 @@ static int64_t ToNs(struct timespec time) { return time.tv_sec * kNsPerSecond + 
 
 static struct timespec FromNs(int64_t ns) { return (struct timespec){ns / kNsPerSecond, ns % kNsPerSecond}; }
 
+/* An allocator reads the clock before the constructor has run, even inside dlsym, which must not be entered twice. */
+int ReadClock(clockid_t clock, struct timespec* now) {
+  return __atomic_load_n(&is_resolved, __ATOMIC_ACQUIRE) ? NEXT(clock_gettime)(clock, now)
+                                                         : AskKernelForTime(clock, now);
+}
+
 int64_t RealNs(clockid_t clock) {
   struct timespec now = {0, 0};
-  NEXT(clock_gettime)(clock, &now);
+  ReadClock(clock, &now);
   return ToNs(now);
 }
 

@@ -21,8 +21,27 @@ typedef union Argument {
   const struct timespec* time;
 } Argument;
 
+/* Allocators make system calls, so this should not depend on dlsym, which allocates. */
 static long Call(long number, const Argument* a) {
+#ifdef __x86_64__
+  enum { kErrorMax = 4095 };
+  register long fourth __asm__("r10") = a[3].number;
+  register long fifth __asm__("r8") = a[4].number;
+  register long sixth __asm__("r9") = a[5].number;
+  __asm__ volatile("syscall"
+                   : "+a"(number)
+                   : "D"(a[0].number), "S"(a[1].number), "d"(a[2].number), "r"(fourth), "r"(fifth), "r"(sixth)
+                   : "rcx", "r11", "memory");
+  if (number >= 0 || number < -kErrorMax) return number;
+  errno = (int)-number;
+  return -1;
+#else
   return NEXT(syscall)(number, a[0].number, a[1].number, a[2].number, a[3].number, a[4].number, a[5].number);
+#endif
+}
+
+int AskKernelForTime(clockid_t clock, struct timespec* now) {
+  return (int)Call(SYS_clock_gettime, (Argument[kArguments]){{.number = clock}, {.pointer = now}});
 }
 
 static long WithLength(long number, Argument* a, int place) {

@@ -22,8 +22,8 @@
 /* --- clocks --- */
 
 int clock_gettime(clockid_t clock, struct timespec* now) {
-  if (clock == CSNAKE_CLOCK_REAL) return NEXT(clock_gettime)(CLOCK_MONOTONIC, now);
-  if (clock != CSNAKE_CLOCK_FACTOR && !IsFast(clock)) return NEXT(clock_gettime)(clock, now);
+  if (clock == CSNAKE_CLOCK_REAL) return ReadClock(CLOCK_MONOTONIC, now);
+  if (clock != CSNAKE_CLOCK_FACTOR && !IsFast(clock)) return ReadClock(clock, now);
   *now = IsFast(clock) ? FastNow(clock) : (struct timespec){Factor(), CSNAKE_CLOCK_FACTOR};
   return 0;
 }

@@ -4,6 +4,7 @@
 //   timed_waits rest    checks clocks, and what calls tell about the time that is left
 //   timed_waits hooks   runs hooks until it is ended, and prints what they do on its own clock
 //   timed_waits ring    holds an io_uring until it is ended
+#include <dlfcn.h>
 #include <linux/futex.h>
 #include <linux/io_uring.h>
 #include <poll.h>
@@ -233,7 +234,17 @@ void Want(bool condition, const char* what) {
   if (!condition) dprintf(STDOUT_FILENO, "wrong: %s\n", what);
 }
 
+// A sanitizer's allocator reads the clock before any constructor has run, and inside dlsym. A second dlsym would free
+// the pending error.
+bool keeps_loader_error = false;
+void ReadClockEarly() {
+  const bool is_missing = dlsym(RTLD_DEFAULT, "no such function") == nullptr;
+  keeps_loader_error = is_missing && Now(CLOCK_MONOTONIC).tv_sec > 0 && syscall(SYS_getpid) > 0 && dlerror() != nullptr;
+}
+[[gnu::used, gnu::section(".preinit_array")]] void (*early)() = ReadClockEarly;
+
 void CheckClocks() {
+  Want(keeps_loader_error, "an early call uses the dynamic loader");
   const auto read_all = [] {
     timeval wall{};
     timespec standard{};
