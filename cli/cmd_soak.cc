@@ -17,6 +17,17 @@
 namespace csnake::cli {
 namespace {
 
+model::Result<void> CheckEvent(const config::Config& config, const std::string& name) {
+  std::set<std::string> known;
+  for (const config::Soak& soak : config.soaks)
+    for (const config::SoakEvent& event : soak.events) known.insert(event.name);
+  if (known.contains(name)) return {};
+  return model::Fail(model::Code::kInvalidArgument,
+                     known.empty()
+                         ? std::string("--event: no soak of csnake.yml has an event")
+                         : fmt::format("no soak has the event `{}`; they have: {}", name, fmt::join(known, ", ")));
+}
+
 class SoakCommand final : public Command {
  public:
   const char* name() const override { return "soak"; }
@@ -31,6 +42,8 @@ class SoakCommand final : public Command {
         ->type_name("RE");
     app.add_option("--fault", faults_, "Only this fault point: its id from `csnake sites list`; repeatable")
         ->type_name("ID");
+    app.add_option("--event", events_, "Only this event of a soak, such as \"pause replica\"; repeatable")
+        ->type_name("NAME");
     app.add_option(
         "--jobs", jobs_,
         "Systems that run at once: a number, or auto: as many as the processors can take (default: auto, but "
@@ -121,7 +134,11 @@ class SoakCommand final : public Command {
                            "`" + text + "` is no site's id; `csnake sites list` shows them");
       only.insert({*id});
     }
-    if (!only.empty()) options_.session.sweep.only = std::move(only);
+    for (const std::string& name : events_) {
+      if (auto good = CheckEvent(config, name); !good) return good;
+      options_.session.sweep.events.insert(name);
+    }
+    if (!only.empty() || !events_.empty()) options_.session.sweep.only = std::move(only);
     if (!finding_.empty()) {
       const auto analysis = campaign::AnalyzeStored(config, {});
       if (!analysis) return std::unexpected(analysis.error());
@@ -134,7 +151,7 @@ class SoakCommand final : public Command {
 
   campaign::SoakOptions options_;
   std::string finding_, budget_, shard_, jobs_;
-  std::vector<std::string> faults_;
+  std::vector<std::string> faults_, events_;
   bool judge_again_ = false;
 };
 
