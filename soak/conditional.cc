@@ -30,16 +30,23 @@ bool AreOne(const Outage& a, const Outage& b) {
   return !mine.empty() && !theirs.empty() ? mine.front().fault == theirs.front().fault : HaveSameFailures(a, b);
 }
 
-// What was begun is finished first. A loop that has more to do in the outage is a part of its cycle; any other only
-// brings the system near its capacity.
+bool FeedsItself(const Condition& condition, const Trial& trial) {
+  return !condition.slowed || std::ranges::count(trial.persists, *condition.slowed) > 0;
+}
+
+// What was begun is finished first.
 auto PlaceOf(const Conditioned& one) {
   const Trial& seen = *one.outage.seen.front();
-  const auto& slowed = one.condition.slowed;
   return std::tuple(!one.condition.IsNone(), one.outage.state != State::kConfirmed, one.outage.series.with.empty(),
-                    !HasExtraWork(seen), slowed && std::ranges::count(seen.persists, *slowed) == 0, seen.made_ns);
+                    !IsPromising(one), !FeedsItself(one.condition, seen), seen.made_ns);
 }
 
 }  // namespace
+
+bool IsPromising(const Conditioned& one) {
+  const Trial& seen = *one.outage.seen.front();
+  return HasExtraWork(seen) && (FeedsItself(one.condition, seen) || (seen.health && !seen.health->back));
+}
 
 bool HaveSameFailures(const Outage& a, const Outage& b) {
   return SameOutage(a.seen.front()->failures, b.seen.front()->failures);

@@ -29,6 +29,10 @@ struct Conditioned {
 std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogue, const Family& family,
                                                 std::span<const model::Fault> first = {});
 
+// Whether health stayed down, or the slowed loop has more to do and so is a part of the cycle. Other failures mostly come
+// from the soak's own chores, which a cost makes worse.
+bool IsPromising(const Conditioned& one);
+
 bool HaveSameFailures(const Outage& a, const Outage& b);
 
 }  // namespace csnake::soak

@@ -27,6 +27,13 @@ bool FailsToo(const Trial& control, const std::vector<model::Fault>& failures) {
   return shown > 0 && shown >= kSameOutage * static_cast<double>(failures.size());
 }
 
+// A condition makes the soak's own chores fail, and they may come too seldom to fall into the end of each watch.
+bool ShowsAllOfIt(const Trial& control, const Trial& stayed, const std::vector<model::Fault>& failures) {
+  const auto rose = [&](const model::Fault& fault) { return std::ranges::count(control.rose, fault) > 0; };
+  return !control.setup.condition.IsNone() && (!stayed.health || stayed.health->back) && !failures.empty() &&
+         std::ranges::all_of(failures, rose);
+}
+
 // Returns how many more systems with the trigger are wanted now.
 int CountWith(const model::Trigger& trigger, const Trials& trials, const Rule& rule, Series& series) {
   const std::set<model::Fault> ordinary = OrdinaryFailures(trials);
@@ -74,7 +81,7 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
       continue;
     }
     series.controls.push_back(trial);
-    if (!FailsToo(*trial, failures)) continue;
+    if (!FailsToo(*trial, failures) && !ShowsAllOfIt(*trial, *series.stayed.front(), failures)) continue;
     ++series.failed_controls;
     series.why = "the system gets into trouble without the trigger, too (" + Told(*trial) +
                  "): is this machine too busy for its load?";

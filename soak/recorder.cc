@@ -93,6 +93,7 @@ class Recording {
       samples_.push_back(*std::move(sample));
       record_.missing = system_.MissingProgram();
       if (Spins()) record_.not_made = "the knock-out made the system spin, which says nothing about the outage";
+      if (const std::string& slow = system_.state().keeps_real_time; !slow.empty()) record_.not_made = slow;
       if (system_.state().running) continue;
       record_.ending = "the soak ended by itself (" + system_.state().ending + ")";
       record_.ended_well = system_.state().ended_well;

@@ -56,8 +56,8 @@ inline constexpr int64_t kPatience = 4;  // After so many such watches a trial i
 inline constexpr std::array<int64_t, 3> kStallNs = {6 * kSecond, 2 * kSecond, 600 * kMillisecond};
 inline constexpr double kOutlasts = 1.5;  // A stall lasts so many times the time-out, so that a backlog is behind it.
 inline constexpr double kWideGap = 6;     // Between two lengths that are so many times apart, a third is tried.
-inline constexpr int64_t kPatientNs =
-    12 * kSecond;  // A longer stall gets faster clocks: its confirmation takes too long.
+// A longer stall gets faster clocks, because its confirmation would take more than a quarter of an hour.
+inline constexpr int64_t kPatientNs = 16 * kSecond;
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
 inline constexpr double kSameRole = 0.75;   // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;          // A soak has so many trials of its sweep before another has its turn.
@@ -128,7 +128,7 @@ inline constexpr double kFilling = 0.5;       // A system that takes so many pro
 
 // --- several systems at once ---
 inline constexpr double kProcessorShare = 0.6;     // Of all cores, that running systems may ask for together.
-inline constexpr double kLeastProcessors = 0.16;   // A system counts for so many cores at least: it may tip over.
+inline constexpr double kLeastProcessors = 0.1;    // A system counts for so many cores at least: it may tip over.
 inline constexpr int64_t kUsageNs = 60 * kSecond;  // The systems' use of processors is averaged over this time.
 
 }  // namespace csnake::soak

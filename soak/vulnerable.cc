@@ -78,7 +78,7 @@ class Planner {
     if (!(condition.slowed ? May("cost") && IsChosen({.fault = condition.slowed}, subject_.setup, options_)
                            : IsChosen(outage.trigger, subject_.setup, options_)))
       return;
-    const bool waits = one.repeats || !HasExtraWork(*outage.seen.front());
+    const bool waits = one.repeats || !IsPromising(one);
     for (const TrialPlan& plan : condition.IsNone() ? std::vector<TrialPlan>() : outage.missing)
       if (plan.role == TrialRole::kBisect)
         Want(Stage::kMoreCost, plan);
