@@ -163,6 +163,7 @@ model::SiteId FunctionRewriter::AddDetectorSite(const Expr* condition, const Det
     return {};
   }
   site.basis = detector.basis;
+  if (detector.role.reaction != model::Reaction::kWaits) AddMargins(site.id, condition);  // Else it only paces.
   if (!detector.values.empty())
     unit_.across.open[site.id] = {detector.values,    detector.basis, detector.excluded,
                                   detector.otherwise, detector.role,  detector.otherwise_role};

@@ -48,6 +48,7 @@ void FunctionRewriter::Finish() {
     unit_.catalogue.Merge(std::move(part));
   }
   FinishWaits();
+  FinishMargins();
   if (!shows_ && sites_.empty()) return;
   FinishBranches(HasLabels(body_));
   FinishLoops();

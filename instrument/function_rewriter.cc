@@ -251,6 +251,7 @@ void FunctionRewriter::Visit(const Stmt* stmt) {
   if (const auto* suspended = AwaitedBy(stmt)) return Visit(suspended);
   if (const auto* expr = llvm::dyn_cast<clang::Expr>(stmt)) VisitReport(expr), VisitChoice(expr), VisitComparison(expr);
   if (const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt)) VisitCall(call);
+  if (const auto* expr = llvm::dyn_cast<clang::Expr>(stmt)) ReserveMargin(expr);
   if (const auto* made = llvm::dyn_cast<clang::CXXConstructExpr>(stmt)) VisitLibraryConstruct(made);
   if (const auto* thrown = llvm::dyn_cast<clang::CXXThrowExpr>(stmt)) VisitThrow(thrown);
   if (const auto* returned = llvm::dyn_cast<clang::ReturnStmt>(stmt)) VisitReturn(returned, returned->getRetValue());

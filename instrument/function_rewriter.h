@@ -127,6 +127,12 @@ class FunctionRewriter {
     std::vector<model::SiteId> sites;  // That it decides.
     bool for_callers;                  // It decides what the function returns.
   };
+  // A comparison, or a call of a predicate, whose distance from the other answer is measured.
+  struct MarginPoint {
+    std::optional<size_t> wrap;           // Around it; the next two are around the operands of a comparison.
+    std::map<model::SiteId, bool> sites;  // That it decides, each with MarginTerm::flipped.
+    std::optional<bool> for_callers;      // The same of what the function returns.
+  };
   struct LoopPoint {
     size_t wrap;
     size_t begin;
@@ -211,6 +217,15 @@ class FunctionRewriter {
   void AddLongWaits(model::SiteId site, const Grounds& grounds);
   LongWait& LongWaitAt(const TimedWait& wait);
   void FinishWaits();
+  // How near conditions come to their other outcome (margins.cc). `flipped`: the site's outcome is the opposite one.
+  void ReserveMargin(const clang::Expr* expr);
+  void AddMargins(model::SiteId site, const clang::Expr* condition, bool flipped = false);
+  void AddMarginsOfResult();
+  void FinishMargins();
+  // These two return the declarations that their hooks need.
+  std::string MeasureComparison(const clang::Expr* expr, const MarginPoint& point, size_t wrap);
+  std::string MeasureAnswer(const clang::Expr* call, const MarginPoint& point, size_t wrap);
+  void TimeWait(const clang::Expr* time, const LongWait& wait, const std::function<void()>& lengthen);
   void AddBranch(const clang::Stmt* owner, const clang::Expr* condition, size_t begin, size_t end, int line);
   void AddExpressionBranch(const clang::Expr* owner, const clang::Expr* condition);
   bool LeadsToThrow(const clang::Stmt* arm) const;
@@ -294,6 +309,7 @@ class FunctionRewriter {
   std::map<std::string, int> ordinals_;
   std::map<const clang::Expr*, LongWait> long_waits_;                     // By the time that the wait is given.
   std::map<const clang::CallExpr*, std::vector<model::SiteId>> awaited_;  // Calls that may wait, and what they decide.
+  std::map<const clang::Expr*, MarginPoint> margins_;
 };
 
 }  // namespace csnake::instrument

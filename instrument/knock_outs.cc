@@ -69,6 +69,7 @@ void FunctionRewriter::DescribeGuard(model::Site& site, const clang::Stmt* owner
   const bool search = llvm::isa<clang::WhileStmt, clang::ForStmt>(owner) && !bounded;
   // A search that went on behind its last element would read what is not there.
   DescribeCondition(site, search ? OfAResult() : grounds);
+  if (!search) AddMargins(site.id, condition, !site.guard_forced_to);
 }
 
 void FunctionRewriter::DescribePredicate(model::Site& site, const clang::CallExpr* call) {
@@ -79,6 +80,7 @@ void FunctionRewriter::DescribePredicate(model::Site& site, const clang::CallExp
   else
     grounds.result = false;
   DescribeCondition(site, grounds);
+  AddMargins(site.id, call);
   if (const auto open = unit_.across.open.find(site.id); open != unit_.across.open.end()) open->second.role = site.role;
 }
 
@@ -104,6 +106,7 @@ void FunctionRewriter::DescribeResult() {
   std::set<std::string> awaited = AwaitedIn(unit_, grounds);
   if (!grounds.waits.empty()) awaited.insert(model::kTimedWait);
   const bool answers = IsPredicate();
+  if (answers) AddMarginsOfResult();
   std::set<std::string> compared = answers ? ComparedIn(unit_, grounds) : std::set<std::string>();
   if (answers)
     compared.insert(grounds.compares == Checks::kTime    ? model::kClock
@@ -129,7 +132,7 @@ void FunctionRewriter::FinishWaits() {
     std::string extra = wait.for_callers ? "csnake_extra_for_callers()" : "0";
     for (const model::SiteId site : wait.sites) extra.insert(0, "csnake_extra(&" + SiteName(site) + ", ").append(")");
     const auto [before, after] = LongerText(wait.time, extra, cxx);
-    wrap(argument, before, after);
+    TimeWait(argument, wait, [&] { wrap(argument, before, after); });
   }
   for (const auto& [call, sites] : awaited_) {
     for (const model::SiteId id : sites) {
@@ -143,7 +146,7 @@ void FunctionRewriter::FinishWaits() {
         const std::string name = "csnake_w" + std::to_string(EndOf(call->getEndLoc())) + "_" + model::ToHex(id.value);
         std::string before = "__extension__ ({ csnake_await " + name;
         before += " __attribute__((cleanup(csnake_await_end))) = {" + site;
-        before += ", csnake_await_begin(" + site + ")}; ";
+        before += ", csnake_await_begin(" + site + "), csnake_waits}; ";
         wrap(call, before, "; })");
       }
     }

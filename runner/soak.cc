@@ -47,6 +47,7 @@ struct Parts {
   std::unique_ptr<OwnDirectory> directory;
   SoakCommands commands;
   RunPage page;
+  store::LiveMargins margins;
   Command command;  // Of the soak's `run`.
   Command health;
 };
@@ -85,6 +86,7 @@ class RunningSoak : public Soak {
     if (!counts) return std::unexpected(counts.error());
     state.counts = *std::move(counts);
     state.times = counts_.times();
+    state.margins = parts_.margins.Take();
     state.processes = counts_.processes();
     state.cpu_ns = tree_.CpuNs();
     if (state.at_ns - pressure_ns_ >= kPressureEvery) {
@@ -197,7 +199,10 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   Command asking = commands->OfHelper(soak.health_run, nullptr, "health", kHealthTimeout);
   auto page = RunPage::Make(path + "/spool", false);
   if (!page) return std::unexpected(page.error());
-  return Parts{std::move(directory), *std::move(commands), *std::move(page), std::move(command), std::move(asking)};
+  auto margins = store::LiveMargins::Make(path + "/spool");
+  if (!margins) return std::unexpected(margins.error());
+  return Parts{std::move(directory), *std::move(commands), *std::move(page),
+               *std::move(margins),  std::move(command),   std::move(asking)};
 }
 
 }  // namespace

@@ -22,6 +22,7 @@
 #include "runner/run_page.h"
 #include "runner/soak_logs.h"
 #include "store/live_counts.h"
+#include "store/live_margins.h"
 
 namespace csnake::runner {
 
@@ -30,6 +31,7 @@ struct SoakState {
   int64_t at_ns = 0;          // CLOCK_MONOTONIC.
   store::Counts counts = {};  // Since the processes began.
   store::LoopTimes times = {};
+  std::vector<store::LiveMargin> margins = {};  // Since the last Now().
   std::vector<store::LiveProcess> processes = {};
   std::optional<double> health = {};  // The newest value; absent: none is configured, or none came yet.
   int64_t health_at_ns = 0;           // When it was seen: one that grows old says that nothing is printed any more.

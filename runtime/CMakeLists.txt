@@ -3,7 +3,7 @@ find_package(Threads REQUIRED)
 # Static for programs; shared for libraries, so that a program without hooks can load them. That one has no soname: what
 # needs it names it by its path, and no run path of the target is touched. It stays when the library that brought it goes,
 # because threads and forks call into it until the process ends.
-set(sources contexts.c costs.c environment.c events.c faults.c holds.c files.c library.c modules.c page.c real_time.c spool.c starts.c)
+set(sources contexts.c costs.c environment.c events.c faults.c holds.c files.c library.c margins.c modules.c page.c real_time.c spool.c starts.c)
 add_library(csnake_rt STATIC ${sources})
 add_library(csnake_rt_shared SHARED ${sources})
 foreach(target csnake_rt csnake_rt_shared)

@@ -79,6 +79,9 @@ void csnake_faults_after_fork(void);
 /* events.c: in the child of fork the test's body goes on, but it is the parent that ends it. */
 void csnake_body_after_fork(void);
 
+/* margins.c: once a process, maps the table of margins if `directory` has one. */
+void csnake_margins_open(const char* directory);
+
 /* spool.c */
 
 enum { CSNAKE_PATH_BYTES = 2200 };

@@ -62,6 +62,7 @@ CSNAKE_INLINE void* csnake_longer_timeval(csnake_i64 extra_ns, const void* time)
 typedef struct csnake_await {
   csnake_site* site;
   unsigned bit;
+  unsigned waits; /* csnake_waits before the call. */
 } csnake_await;
 
 CSNAKE_INLINE unsigned csnake_await_begin(csnake_site* site) {
@@ -69,6 +70,7 @@ CSNAKE_INLINE unsigned csnake_await_begin(csnake_site* site) {
 }
 
 CSNAKE_INLINE void csnake_await_end(csnake_await* call) {
+  if (__builtin_expect(csnake_waits != call->waits, 0)) csnake_waited_in_call(call->site->id);
   if (__builtin_expect(call->bit != 0, 0))
     csnake_awaited &= ~call->bit;
   else if (__builtin_expect(!csnake_settled(call->site), 0))
@@ -82,6 +84,7 @@ struct csnake_awaiting {
   CSNAKE_OWN CSNAKE_UNSEEN __attribute__((always_inline)) explicit csnake_awaiting(csnake_site* site) {
     call.site = site;
     call.bit = csnake_await_begin(site);
+    call.waits = csnake_waits;
   }
   CSNAKE_OWN CSNAKE_UNSEEN __attribute__((always_inline)) ~csnake_awaiting() {
     if (call.site) csnake_await_end(&call);

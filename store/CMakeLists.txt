@@ -8,7 +8,7 @@ add_library(csnake_schema STATIC ${schema_sources} ${schema_headers})
 target_include_directories(csnake_schema SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(csnake_schema PUBLIC protobuf::libprotobuf-lite)
 
-csnake_library(store SOURCES activity.cc analysis_cache.cc binary_catalogue.cc campaign.cc convert.cc convert_record.cc convert_trial.cc internal/convert_plan.cc internal/earlier_trial.cc internal/convert_fault.cc elf_file.cc folder.cc inputs.cc live_counts.cc live_spool.cc loader_search.cc losses.cc replace_file.cc run_key.cc spool_checks.cc spool_merge.cc
+csnake_library(store SOURCES activity.cc analysis_cache.cc binary_catalogue.cc campaign.cc convert.cc convert_record.cc convert_trial.cc internal/convert_plan.cc internal/earlier_trial.cc internal/convert_fault.cc elf_file.cc folder.cc inputs.cc live_counts.cc live_margins.cc live_spool.cc loader_search.cc losses.cc replace_file.cc run_key.cc spool_checks.cc spool_merge.cc
                spool_reader.cc subset_reader.cc trial_key.cc write_lock.cc
                internal/checked.cc internal/checksum.cc internal/database.cc internal/digest.cc internal/engine.cc internal/files.cc internal/repeats.cc internal/seal.cc internal/unsealed.cc
                PUBLIC csnake::model PRIVATE csnake_schema RocksDB::rocksdb-shared xxhash)

@@ -80,6 +80,10 @@ void ReadComment(const std::string& comment, Expectation out, CaseFile& into) {
   else if (comment.starts_with("asks ")) out.claim = Claim::kAsks, out.text = Trim(rest("asks "));
   else if (comment.starts_with("role ")) out.claim = Claim::kRole, out.text = Trim(rest("role "));
   else if (comment.starts_with("left out ")) out.claim = Claim::kLeftOut, out.text = Trim(rest("left out "));
+  else if (comment.starts_with("margin=0 ") || comment.starts_with("margin=1 "))
+    out.claim = Claim::kMargin, out.value = comment.starts_with("margin=1"), out.text = Trim(rest("margin=0 "));
+  else if (comment == "no margin") out.claim = Claim::kNoMargin;
+  else if (comment.starts_with("waits ") && Number(Trim(rest("waits ")))) good = ReadCount(rest("waits "), Claim::kWaits, out);
   else if (comment.starts_with("when ")) out.claim = Claim::kWhen, out.text = Trim(rest("when "));
   else return;
   if (good) into.expectations.push_back(std::move(out));

@@ -27,6 +27,9 @@
 //   // from kv::Read         all that was recorded for the site on this line has this nearest instrumented caller
 //   // asks kv::IsStale     the negation on this line asks the same as all others with this claim, and only they; `asks nothing`
 //   // role time waits loop  a hooked site on this line has this role, as a catalogue writes it
+//   // margin=1 10 57       a site on this line has a comparison with this least and greatest distance from its outcome 1, which
+//                           for an error is its occurrence; `no margin`: no site on this line has any
+//   // waits 7              a timed wait of so many seconds decides a site on this line, and most of it was left
 //   // when (< i"n" 0)      the formula of a branch on this line
 #pragma once
 
@@ -37,7 +40,8 @@
 
 namespace csnake::golden {
 
-enum class Claim { kHooked, kExcluded, kIterations, kOccurs, kInside, kPaced, kInLoop, kFrom, kAsks, kWhen, kRole, kHeld, kNotHeld, kLeftOut };
+enum class Claim { kHooked, kExcluded, kIterations, kOccurs, kInside, kPaced, kInLoop, kFrom, kAsks, kWhen, kRole, kHeld, kNotHeld, kLeftOut,
+                   kMargin, kNoMargin, kWaits };
 
 struct Expectation {
   std::string file;  // Relative to the folder of cases.

@@ -7,7 +7,9 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <optional>
 #include <set>
+#include <sstream>
 
 #include "case_file.h"
 #include "model/knock_out.h"
@@ -15,6 +17,7 @@
 #include "programs.h"
 #include "runner/run_page.h"
 #include "store/binary_catalogue.h"
+#include "store/live_margins.h"
 #include "store/spool_reader.h"
 #include "table.h"
 
@@ -98,7 +101,10 @@ class Golden : public testing::TestWithParam<std::string> {
 
   Outcome RunHooked(const std::string& name, const std::string& fault, model::Run& run) {
     const std::string spools = scratch_.NewFolder(name);
+    std::optional<store::LiveMargins> table;  // The run without a fault measures margins, as a soak does.
+    if (fault.empty()) table = store::LiveMargins::Make(spools).value();
     const Outcome outcome = Execute(scratch_, {scratch_.Path("hooked")}, {{"CSNAKE_SPOOL", spools}, {"CSNAKE_FAULT", fault}});
+    if (table) margins_ = table->Take();
     const auto read = store::ReadSpools(spools, run);
     EXPECT_TRUE(read) << read.error().message;
     EXPECT_GE(run.processes, 1);
@@ -126,12 +132,14 @@ class Golden : public testing::TestWithParam<std::string> {
   void CheckFormulas();
   void CheckRoles();
   void CheckKnockOut(const Expectation& e);
+  void CheckMargin(const Expectation& e);
 
   CaseFile case_;
   Scratch scratch_;
   model::Catalogue catalogue_;
   Outcome plain_;
   model::Run unarmed_;
+  std::vector<store::LiveMargin> margins_;
   Row row_;
 };
 
@@ -279,6 +287,23 @@ void Golden::CheckKnockOut(const Expectation& e) {
   EXPECT_TRUE(as_said) << "printed:\n" << outcome.out << "and without the knock-out:\n" << plain_.out;
 }
 
+void Golden::CheckMargin(const Expectation& e) {
+  store::Distances wanted;
+  std::istringstream(e.text) >> wanted.least >> wanted.most;
+  const float wait_ns = 1e9F * static_cast<float>(e.value);
+  std::string found;
+  bool fits = false;
+  for (const store::LiveMargin& margin : margins_) {
+    const model::Site* site = catalogue_.Find(margin.site);
+    if (site == nullptr || Place(*site) != Place(e)) continue;
+    const store::Distances from = margin.From(e.value != 0).value_or(store::Distances{-1, -1});
+    found += " " + std::to_string(from.least) + " to " + std::to_string(from.most) + ";";
+    fits |= e.claim == Claim::kWaits ? margin.is_wait && from.most <= wait_ns && from.least > wait_ns / 2 && from.least <= from.most
+                                     : !margin.is_wait && from == wanted;
+  }
+  EXPECT_TRUE(e.claim == Claim::kNoMargin ? found.empty() : fits) << Place(e) << ": its distances are" << found;
+}
+
 void Golden::CheckPredicates() {
   std::map<std::string, std::set<model::FunctionId>> asked = {{"nothing", {model::FunctionId{}}}};
   for (const Expectation& e : case_.expectations) {
@@ -326,6 +351,8 @@ TEST_P(Golden, Case) {
   CheckFormulas();
   for (const Expectation& e : case_.expectations)
     if (e.claim == Claim::kHeld || e.claim == Claim::kNotHeld) CheckKnockOut(e);
+  for (const Expectation& e : case_.expectations)
+    if (e.claim == Claim::kMargin || e.claim == Claim::kNoMargin || e.claim == Claim::kWaits) CheckMargin(e);
 }
 
 std::vector<std::string> Cases() {
