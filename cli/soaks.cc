@@ -9,6 +9,7 @@
 
 #include "report/condition.h"
 #include "report/json_parts.h"
+#include "report/margins.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -104,6 +105,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
         fmt::format("stayed down, not {} yet: after {}: {}\n", IsAsConfigured(outage) ? "confirmed" : "repeated",
                     TriggerIn(catalogue, outage.setup, outage.trigger), outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
+  text += report::MarginsText(catalogue, report.margins);
   const double minutes = static_cast<double>(report.elapsed_ns) / 60e9;
   text += fmt::format(
       "{} trials made now in {:.1f} minutes, {:.0f} a minute; {} stayed once and were refuted; {} left{}\n",
@@ -138,6 +140,7 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
                      {"unconfirmed", unconfirmed},
                      {"unconfirmed_conditional", std::ssize(report.conclusions.unconfirmed) - unconfirmed},
                      {"notes", report.notes},
+                     {"margins", report::MarginsJson(catalogue, report.margins)},
                      {"damage", std::move(damage)},
                      {"confirmed", std::move(confirmed)},
                      {"conditional", std::move(conditional)}};

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "soak/borne.h"
+#include "soak/margins.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
 
@@ -185,6 +186,7 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
   const Some persisting = outcome == Outcome::kRecovered ? Some() : Persisting(measures, risen, late);
   AddPersisting(measures, persisting, late, trial);
   trial.course = CourseOf(measures, persisting.empty() ? risen : persisting);
+  if (outcome != Outcome::kNotMade) trial.margins = MarginsOf(measures);
   return trial;
 }
 

@@ -7,6 +7,7 @@
 #include "soak/confirm.h"
 #include "soak/judge.h"
 #include "soak/load_check.h"
+#include "soak/margin_summary.h"
 #include "soak/outages.h"
 
 namespace csnake::soak {
@@ -46,6 +47,10 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
                              "their health, and the next call makes them again");
     if (!OrdinaryFailures(some).empty()) report.notes.push_back(setup.name + ": " + std::string(kHasOrdinary));
   }
+  auto sweeps = store::ReadSweeps(campaign);
+  if (!sweeps) return std::unexpected(sweeps.error());
+  std::erase_if(*sweeps, [&](const store::Sweep& sweep) { return std::ranges::count(setups, sweep.setup) == 0; });
+  report.margins = SummariseMargins(catalogue, *trials, *sweeps);
   report.trials = *std::move(trials);
   return report;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "model/margin_summary.h"
 #include "soak/conclusions.h"
 #include "store/campaign.h"
 
@@ -15,6 +16,7 @@ struct Report {
   Conclusions conclusions = {};
   std::vector<model::Trial> trials = {};  // All that are stored, of the chosen soaks.
   std::vector<std::string> notes = {};    // About soaks: one does not start, its load is closed-loop, and so on.
+  model::MarginSummary margins = {};
   // These are of the call that made trials.
   size_t made = 0;
   size_t left = 0;              // Planned trials that the budget left, or that were void.

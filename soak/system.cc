@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "runner/process.h"
+#include "soak/margins.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
 
@@ -57,6 +58,39 @@ std::optional<model::Fault> System::FaultOf(const store::Monitor& monitor) const
   return index ? std::optional(faults_[*index]) : std::nullopt;
 }
 
+// Hooks measure more than is kept, because a unit does not know which of its numbers are times.
+std::map<size_t, store::Distances> System::DistancesIn(const std::vector<store::LiveMargin>& margins) {
+  std::map<size_t, store::Distances> distances;
+  for (const store::LiveMargin& margin : margins) {
+    const model::Site* site = catalogue_ ? catalogue_->Find(margin.site) : nullptr;
+    if (site == nullptr || !site->excluded.empty() || (margin.is_wait && site->role.checks != model::Checks::kWait))
+      continue;
+    for (const bool outcome : {false, true}) {
+      const bool has_outcomes = model::HasOutcomes(site->kind);
+      const model::Fault fault{site->id, site->kind, static_cast<uint8_t>(has_outcomes && outcome)};
+      const auto from = margin.From(outcome);
+      if (!from || !(has_outcomes || outcome) || !HasMargin(fault, site->role)) continue;
+      const auto [number, is_new] = margin_numbers_.try_emplace({margin.comparison, outcome}, margins_.size());
+      if (is_new) margins_.push_back({.fault = fault, .is_wait = margin.is_wait});
+      distances[number->second] = *from;
+    }
+  }
+  return distances;
+}
+
+void System::AppendMargins(const Sample& sample, model::TrialRecord& record) const {
+  const auto known = static_cast<ptrdiff_t>(record.margins.size());
+  record.margins.insert(record.margins.end(), margins_.begin() + known, margins_.end());
+  for (model::MarginSeries& series : record.margins) {
+    series.least.resize(record.looks.size(), -1);
+    series.most.resize(record.looks.size(), -1);
+  }
+  for (const auto& [number, distances] : sample.margins) {
+    record.margins[number].least.back() = distances.least;
+    record.margins[number].most.back() = distances.most;
+  }
+}
+
 Sample System::Since(const runner::SoakState& next) {
   std::vector<uint64_t> totals(faults_.size());
   for (const auto& [monitor, count] : next.counts)
@@ -84,6 +118,7 @@ Result<Sample> System::Look() {
   if (!next) return std::unexpected(next.error());
   if (auto good = LearnSites(next->counts); !good) return std::unexpected(good.error());
   Sample sample = Since(*next);
+  sample.margins = DistancesIn(next->margins);
   state_ = *std::move(next);
   if (fixed_) Reseat();
   sample.look.unready = !state_.starting_servers.empty();
@@ -101,6 +136,7 @@ void System::Append(const Sample& sample, model::TrialRecord& record) const {
     record.series[i].counts.push_back(known ? sample.counts[i] : 0);
     if (IsWork(faults_[i])) record.series[i].time_us.push_back(known ? sample.time_us[i] : 0);
   }
+  if (record.plan.role == model::TrialRole::kSweep) AppendMargins(sample, record);
 }
 
 void System::NoteProcesses() {

@@ -38,6 +38,7 @@ struct Sample {
   model::TrialLook look;
   std::vector<uint64_t> counts = {};
   std::vector<uint64_t> time_us = {};
+  std::map<size_t, store::Distances> margins = {};  // Of the comparisons that were made, by their number.
 };
 
 class System {
@@ -67,6 +68,8 @@ class System {
  private:
   model::Result<void> LearnSites(const store::Counts& counts);
   Sample Since(const runner::SoakState& next);
+  std::map<size_t, store::Distances> DistancesIn(const std::vector<store::LiveMargin>& margins);
+  void AppendMargins(const Sample& sample, model::TrialRecord& record) const;
   void Reseat();
 
   std::unique_ptr<runner::Soak> soak_;
@@ -81,8 +84,10 @@ class System {
   std::vector<uint64_t> counts_, time_us_;  // Totals at the last look.
   // Into `faults_`. Absent: the site is no fault point.
   std::map<std::pair<model::SiteId, uint8_t>, std::optional<size_t>> index_;
-  std::optional<std::vector<store::LiveProcess>> seats_;  // `order` and `alive` are those of the present holder.
-  std::set<uint32_t> seen_;                               // Processes that cannot take a seat: they are no successors.
+  std::vector<model::MarginSeries> margins_;                    // Measured so far, without their values.
+  std::map<std::pair<uint64_t, bool>, size_t> margin_numbers_;  // Into them, by comparison and outcome.
+  std::optional<std::vector<store::LiveProcess>> seats_;        // `order` and `alive` are those of the present holder.
+  std::set<uint32_t> seen_;  // Processes that cannot take a seat: they are no successors.
   bool fixed_ = false;
 };
 

@@ -69,6 +69,23 @@ inline constexpr size_t kAlone = 4;
 inline constexpr size_t kGroup = 8;
 inline constexpr int kKnockOutsMax = 30;  // Trials for one explanation.
 
+// --- margins (margins.h) ---
+inline constexpr double kFarOff = 1000;  // A distance of so many times the usual one stands for "never".
+// A trigger has brought a distance clearly nearer by so many times its range at rest, by this share of it, and by so
+// many steps of a whole number. The share bounds an extrapolation at 50 lengths of the trigger.
+inline constexpr double kClearlyNearer = 2;
+inline constexpr double kLeastApproach = 0.02;
+inline constexpr double kFewSteps = 3;
+inline constexpr double kComesBack = 0.25;  // Afterwards the distance regains this share of that approach,
+inline constexpr size_t kTellingLooks = 3;  // or it was asked in so many looks and is asked no more.
+// A steady approach has made between these shares of its way in half of the trigger.
+inline constexpr std::array<double, 2> kMadeInHalf = {0.25, 0.8};
+// A sudden one counts within so many looks of the trigger's end, and of a time-out between these shares of its length.
+inline constexpr size_t kLooksAtEnd = 5;
+inline constexpr std::array<double, 2> kShareOfTrigger = {0.5, 1.25};
+inline constexpr size_t kMarginsKept = 25;  // Of a trial, beside those that tell a trigger's length.
+inline constexpr size_t kUnmeasuredKept = 10;
+
 // --- the tipping point ---
 inline constexpr double kTippingRatio = 1.5;  // Between the longest survived and the shortest that was not.
 inline constexpr int kTippingTrials = 18;     // At most.

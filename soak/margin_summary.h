@@ -1,0 +1,20 @@
+// soak/margin_summary.h — the margins of all trials together: which limits are nearest, and what was never reached.
+//
+//   Trial::margins, Sweep::reached => SummariseMargins() => report/margins.h
+//
+// Pure.
+#pragma once
+
+#include <span>
+
+#include "model/margin_summary.h"
+#include "model/site.h"
+#include "store/sweeps.h"
+
+namespace csnake::soak {
+
+// Trials under a condition do not count, because their margins are those of a system that nobody runs.
+model::MarginSummary SummariseMargins(const model::Catalogue& catalogue, std::span<const model::Trial> trials,
+                                      std::span<const store::Sweep> sweeps);
+
+}  // namespace csnake::soak
