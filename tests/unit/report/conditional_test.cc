@@ -73,7 +73,10 @@ TEST(ConditionalTest, NothingIsSaidOfTodayThatNoTrialShowed) {
 }
 
 TEST(ConditionalTest, ALoopOfTheRecoveryHasNoCapacityAndMayNotBeTimed) {
-  const std::string words = WordsIn(Changed(UnderCost(), [](auto& found) { found.today = found.capacity = 0; }));
+  Sample sample = Changed(UnderCost(), [](auto& found) { found.today = found.capacity = 0; });
+  EXPECT_FALSE(Has(WordsIn(sample), "at any load")) << "its capacity is only unknown";
+  OutageIn(sample).setup.condition.recovery_ns = 1'000'000'000;
+  const std::string words = WordsIn(sample);
   EXPECT_TRUE(Has(words, "takes 1.6 ms more an iteration (today's cost was not measured)"));
   EXPECT_TRUE(Has(words, "vulnerable at any load, and a stress test cannot see it"));
   EXPECT_FALSE(Has(words, "capacity"));
