@@ -89,6 +89,16 @@ std::string WhyOutageNotChecked(const Story& before, const Margin& margin, const
   return before.condition ? WhyNotSurvivedUnder(*before.condition, margin, tried) : WhyNotSurvived(margin, tried);
 }
 
+// Near the capacity a backlog outlasts the brief watch of a sweep, so a fresh system with the whole watch decides.
+bool WasOnlyABacklog(const model::Trial& trial, std::span<const model::Trial> trials) {
+  return trial.role == model::TrialRole::kSweep && std::ranges::any_of(trials, [&](const model::Trial& fresh) {
+           model::Trigger as_long = fresh.trigger;
+           as_long.length_ns = std::min(as_long.length_ns, trial.trigger.length_ns);
+           return fresh.role == model::TrialRole::kConfirm && fresh.outcome == model::Outcome::kRecovered &&
+                  fresh.setup == trial.setup && as_long == trial.trigger;
+         });
+}
+
 // In one of `tests` that there still are; in any test when they are all gone.
 bool WasMade(const Place& before, const std::vector<std::string>& tests, const Tried& tried) {
   const auto takes_part = [&](const std::string& test) { return tried.tests.contains(test); };
@@ -133,7 +143,7 @@ void AddTrials(const model::Catalogue& catalogue, std::span<const model::Trial> 
     if (IsAsConfigured(trial)) {
       if (survived) tried.survived.push_back(RecoveryOf(catalogue, trial));
       if (stayed) tried.stayed.push_back(StoryOf(catalogue, trial));
-    } else if (survived || stayed) {
+    } else if (survived || (stayed && !WasOnlyABacklog(trial, trials))) {
       Story story = StoryOf(catalogue, trial);
       story.condition = ConditionOf(catalogue, trial, trials, rates);
       (survived ? tried.survived_conditional : tried.stayed_conditional).push_back(std::move(story));

@@ -72,3 +72,6 @@ foreach(scenario doctor init)
   set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 300 RUN_SERIAL ON
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
+add_test(NAME scenario.conditional_gate COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/conditional_gate.sh)
+set_tests_properties(scenario.conditional_gate PROPERTIES LABELS slow TIMEOUT 1800 RUN_SERIAL ON
+                     ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

@@ -178,6 +178,10 @@ TEST(Conditional, IsFixedOnlyUnderItsKindOfConditionAtAsHighAShare) {
   EXPECT_EQ(status({borne, Stall({}), Stall({.slowed = kCopy, .cost_ns = 8 * kMs})}), Status::kNotChecked);
   EXPECT_EQ(status({borne, Stall(kSlowAppend, Outcome::kRecovered, 2'000)}), Status::kNotChecked);
   EXPECT_EQ(status({borne, Stall(kSlowAppend), Stall(kSlowAppend, Outcome::kStayed)}), Status::kNotChecked);
+  Trial fresh = Stall(kSlowAppend);
+  fresh.role = model::TrialRole::kConfirm;
+  EXPECT_EQ(status({borne, Stall(kSlowAppend, Outcome::kStayed), fresh}), Status::kFixed) << "that was a backlog";
+  EXPECT_EQ(status({borne, Stall(kSlowAppend, Outcome::kStayed, 20'000), fresh}), Status::kNotChecked);
   EXPECT_EQ(EndingFor("new-confirmed", known, {}), Ending::kPass);
   EXPECT_EQ(EndingFor("new-conditional", known, {}), Ending::kInconclusive);
 }
