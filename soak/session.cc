@@ -180,17 +180,9 @@ class Session {
     }
     ++made_;
     log_.Reached(*record);
-    if (trial.role == model::TrialRole::kCapacity && trial.outcome == model::Outcome::kNotMade && !trial.is_void &&
-        trial.setup.condition.clock_factor > 1 && trial.trigger.IsNothing())
-      Note(task.plan.setup, "its clocks cannot run faster: " + trial.note.substr(0, trial.note.find('\n')));
     agenda_.Made(std::move(trial), *sites_.Now());
     Learn(task.plan.setup);
     return {};
-  }
-
-  void Note(const SoakSetup& setup, const std::string& note) {
-    log_.Note(AsConfigured(setup), note);
-    notes_.push_back(setup.name + ": " + note);
   }
 
   void SayIfLong(const model::TrialPlan& plan) {

@@ -9,6 +9,7 @@
 #include "soak/load_check.h"
 #include "soak/margin_summary.h"
 #include "soak/outages.h"
+#include "soak/search_notes.h"
 
 namespace csnake::soak {
 namespace {
@@ -46,6 +47,8 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
                              " trials are void, so an outage may have been missed; `csnake runs` shows "
                              "their health, and the next call makes them again");
     if (!OrdinaryFailures(some).empty()) report.notes.push_back(setup.name + ": " + std::string(kHasOrdinary));
+    for (const std::string& note : SearchNotes(Family(setup, *trials)))
+      report.notes.push_back(setup.name + ": " + note);
   }
   auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());

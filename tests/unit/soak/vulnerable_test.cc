@@ -12,6 +12,7 @@
 #include "soak/capacity.h"
 #include "soak/conclusions.h"
 #include "soak/levels.h"
+#include "soak/search_notes.h"
 
 namespace csnake::soak {
 namespace {
@@ -22,6 +23,7 @@ using model::Kind;
 using model::Trial;
 using model::TrialRole;
 using testing::ElementsAre;
+using testing::HasSubstr;
 using testing::IsEmpty;
 
 constexpr Fault kServe{kServeLoop, Kind::kDelay};
@@ -82,6 +84,7 @@ TEST(VulnerableState, ALoadToolThatGivesUpFirstIsNotTakenForTheSystemsCapacity) 
   const Capacity capacity = CapacityOf(Family(Simulation::Setup(), trials));
   EXPECT_EQ(capacity.bound, model::Bound::kLoadTool);
   EXPECT_NEAR(static_cast<double>(capacity.rate), 300, 50);
+  EXPECT_THAT(SearchNotes(Family(Simulation::Setup(), trials)), ElementsAre(HasSubstr("the load tool gave up first")));
 }
 
 TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {
@@ -98,7 +101,9 @@ TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {
 TEST(VulnerableState, AnOlderBuildThatIgnoresTheCostGivesNoRecoveryUnderIt) {
   SimulatedOptions old = kIdle;
   old.can_be_held = false;
-  for (const Trial& trial : Simulation(old).Search({"cost"})) {
+  const auto trials = Simulation(old).Search({"cost"});
+  EXPECT_THAT(SearchNotes(Family(Simulation::Setup(), trials)), ElementsAre(HasSubstr("an older csnake-cc")));
+  for (const Trial& trial : trials) {
     EXPECT_TRUE(trial.setup.condition.IsNone());
     EXPECT_EQ(trial.outcome == model::Outcome::kNotMade, trial.role == TrialRole::kCapacity) << trial.note;
   }
