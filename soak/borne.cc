@@ -142,7 +142,9 @@ model::Borne BorneOf(const Measures& measures) {
 
 bool Bears(const Measures& measures) {
   const Span before = measures.before();
-  return measures.Health(before) >= kHealthBack * measures.record().healthy_health.value_or(0) &&
+  const double usual = measures.record().healthy_health.value_or(0);
+  const double least = std::clamp(usual - measures.HealthNoise(before), kHealthBack * usual, kCarries * usual);
+  return measures.Health(before) >= least &&
          !(Fails(measures, before.Part(0, 2)) && Fails(measures, before.Part(1, 2)));
 }
 

@@ -51,9 +51,9 @@ Vulnerability OfCost(const Family& family, const Condition& condition) {
         loop != trial->extra.end() && cost.today == 0)
       cost.today = static_cast<double>(loop->each_ns);
   for (const Trial* ramp : family.capacity()) {
-    if (ramp->trigger.fault != condition.slowed || ramp->setup.condition.clock_factor != condition.clock_factor ||
-        !ramp->borne || condition.recovery_ns > 0)
-      continue;
+    if (ramp->trigger.fault != condition.slowed || !ramp->borne || condition.recovery_ns > 0) continue;
+    // An outage that was repeated in real time has only the capacity that faster clocks showed.
+    if (cost.capacity > 0 && ramp->setup.condition.clock_factor != condition.clock_factor) continue;
     cost.today = static_cast<double>(ramp->borne->today_ns);
     cost.capacity = cost.today + static_cast<double>(ramp->borne->cost_ns);
     cost.bound = ramp->borne->bound;

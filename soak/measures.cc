@@ -135,10 +135,15 @@ double Measures::Health(Span span) const {
   return std::accumulate(part.begin(), part.end(), 0.0) / static_cast<double>(part.size());
 }
 
+double Measures::HealthNoise(Span span) const {
+  if (health_.empty()) return 0;
+  const double values = std::max(1.0, static_cast<double>(Length(span)) / static_cast<double>(health_gap_ns_));
+  return kDeviations * health_deviation_ / std::sqrt(values);
+}
+
 bool Measures::IsHealthBack(Span span) const {
   if (health_.empty()) return true;
-  const double values = std::max(1.0, static_cast<double>(Length(span)) / static_cast<double>(health_gap_ns_));
-  const double noisy = usual_health_ - kDeviations * health_deviation_ / std::sqrt(values);
+  const double noisy = usual_health_ - HealthNoise(span);
   return Health(span) >= std::max(kHealthLost * usual_health_, std::min(kHealthBack * usual_health_, noisy));
 }
 

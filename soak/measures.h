@@ -59,7 +59,8 @@ class Measures {
   int64_t health_gap_ns() const { return health_gap_ns_; }  // The usual time between two values.
   double usual_health() const { return usual_health_; }
   double Health(Span span) const;
-  bool IsHealthBack(Span span) const;  // True when the soak reports no health.
+  double HealthNoise(Span span) const;  // By so much its mean in the span may differ by chance.
+  bool IsHealthBack(Span span) const;   // True when the soak reports no health.
 
   // Whether other processes kept the system from getting the processor time that it asked for.
   bool IsStarved(Span span) const;

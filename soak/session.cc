@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "config/processors.h"
+#include "model/configured.h"
 #include "runner/deadline.h"
 #include "runner/names.h"
 #include "runner/process.h"
@@ -168,7 +169,8 @@ class Session {
     model::Trial trial = record ? Judge(*record) : model::Trial();
     lock.lock();
     if (!record) return std::unexpected(record.error());
-    if (record->ended_well && record->fresh)
+    // A load with a fixed count ends sooner at a higher rate, which says nothing about the soak as configured.
+    if (record->ended_well && record->fresh && model::IsAsConfigured(trial))
       return model::Fail(Code::kUnavailable, NameOf(task.plan.setup) +
                                                  " ended by itself (exit 0) before one trial was over. Let its load "
                                                  "run without an end, or name its `servers`: then CSnake starts the "

@@ -94,6 +94,7 @@ inline constexpr int64_t kShortestNs = 20 * kMillisecond;
 // --- the vulnerable state ---
 inline constexpr double kStrain = 0.8;            // A trigger comes at this share of what the system bears.
 inline constexpr double kKeepsUp = 0.9;           // Of the rate that is asked for.
+inline constexpr double kCarries = 0.97;          // Of its health. A system that steadily has less builds up a queue.
 inline constexpr double kTellingIterations = 20;  // Fewer do not tell a loop's rate.
 inline constexpr double kRateStep = 4;            // Until the soak does not carry its rate,
 inline constexpr double kMostRate = 5000;         // or has so many times its own.
