@@ -4,6 +4,7 @@
 # shellcheck source=tests/scenarios/lib.sh
 . "$(dirname "$0")/lib.sh"
 cp -r "$here/history" "$work/shop" && cd "$work/shop"
+sed -i 's/, conditions: \[\]//' csnake.yml
 build() { csnake-c++ -std=c++20 -O1 src/shop.cc -o shop -pthread; }
 sed -i 's/if (auto request = Next())/while (auto request = Next())/; s/attempt < 1)/attempt < 2)/' src/shop.cc && build
 

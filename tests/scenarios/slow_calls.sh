@@ -101,7 +101,7 @@ expect 0 'may have to wait' csnake sites list --kind delay --why
 sync=$(csnake sites list --kind delay | awk '/fdatasync/ { print $1; exit }')
 [[ -n $sync ]] || die "no slow call in Sync: $(csnake sites list)"
 
-csnake soak -v --fault "$sync" --budget 20s >said
+csnake soak -v --fault "$sync" --budget 20s --as-configured >said
 grep -q "^recovered .* of slow fdatasync in Store::Sync" said || die "no trial with a slow disk, or it did not recover: $(<said)"
 
 csnake run -q --jobs 2 --budget all --kind delay >/dev/null

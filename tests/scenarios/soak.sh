@@ -89,6 +89,7 @@ serve=$(csnake sites list --kind delay | awk '/Serve/ { print $1; exit }')
 expect 3 "out of shelves" csnake soak --soak dies
 expect 3 "stands still" csnake soak --soak hangs
 expect 5 "no soak of csnake.yml matches" csnake soak --soak nosuch
+expect 2 "no soak of csnake.yml has an event" csnake soak --event nosuch
 csnake soak --soak "patient|dies" --untriggered 1 >said
 grep -q 'came back each time' said || die "$(<said)"
 grep -q "no trials here: soak dies ended by itself" said || die "one that dies is not told: $(<said)"
@@ -106,7 +107,7 @@ grep -q "3 of 3 fresh systems stayed down" said || die "not confirmed: $(<said)"
 grep -q "^confirmed: The .* at src/shop.cc:.* in .\(GiveUp\|Await\)" said || die "the retry is not named: $(<said)"
 expect 0 "and 0 of them have another outcome" csnake soak --judge-again
 if [[ ${1:-} == tipping ]]; then
-  expect 0 "survived" csnake soak --soak hasty --fault "$serve"
+  expect 0 "survived" csnake soak --as-configured --soak hasty --fault "$serve"
   expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(csnake cycles | cut -d ' ' -f 1 | head -n 1)"
 fi
 csnake cycles >cycles

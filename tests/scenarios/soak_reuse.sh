@@ -11,7 +11,7 @@ cat >csnake.yml <<'YAML'
 version: 1
 project: {name: shop, include: ["src/**"]}
 soaks:
-  - {name: customers, run: [sh, soak.sh], warmup: 1s, health: "ops/s: {number}"}
+  - {name: customers, run: [sh, soak.sh], warmup: 1s, health: "ops/s: {number}", conditions: []}
 programs: [shop]
 YAML
 printf '%s\n' '. ./limits.conf' 'export ATTEMPTS' 'exec ./shop' >soak.sh
