@@ -260,13 +260,16 @@ TEST(Conditional, NeverChangesTheEndingOfADefaultGate) {
 TEST(Conditional, TheBaselineKeepsItAndRefusesHalfOfIt) {
   const Stories now = StoriesWith({Outage({.slowed = kAppend, .cost_ns = kMs, .clock_factor = 4}, 0.17)});
   EXPECT_EQ(Committed(now).baseline.stories.at(0).condition, now[0].condition);
-  const std::string margin = R"("margin": {"soak": "s", "trigger": "event e", "survived_ms": 0, "stayed_ms": 0})";
-  for (const std::string rest :
+  const auto read = [](const std::string& verdict) {
+    const std::string margin = R"("margin": {"soak": "s", "trigger": "event e", "survived_ms": 0, "stayed_ms": 0})";
+    return BaselineFromText(
+        R"({"schema": 1, "findings": [{"id": "c-1", )" + margin + R"(, "verdict": )" + verdict + "}]}", "b");
+  };
+  EXPECT_TRUE(read(R"("conditional", "condition": {"rate": 9})"));
+  for (const char* half :
        {R"("conditional")", R"("conditional", "condition": {})", R"("conditional", "condition": {"slowed": "here"})",
         R"("confirmed", "condition": {"rate": 9})"})
-    EXPECT_FALSE(BaselineFromText(
-        R"({"schema": 1, "findings": [{"id": "c-1", )" + margin + R"(, "verdict": )" + rest + "}]}", "b"))
-        << rest;
+    EXPECT_FALSE(read(half)) << half;
 }
 
 TEST(Conditional, AGuardFindsItsSlowedLoopAgainOrSaysThatItIsGone) {
