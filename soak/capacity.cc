@@ -106,14 +106,17 @@ Clocks ClocksOf(const Family& family) {
   const Trial* base = ProbeOf(family, {});
   if (base == nullptr) return {.missing = Probe(family, {})};
   Clocks clocks;
+  double each = 0;  // The processors that each further multiple of its speed takes.
   for (const int factor : kClockFactors) {
     const Condition faster{.clock_factor = factor};
+    // A system that needs the machine alone for its faster clocks saves no time.
+    const double most = std::max(kAloneProcessors, kMoved * base->borne->processors);
+    if (base->borne->processors + each * (factor - 1) > most) break;
     const Trial* probe = ProbeOf(family, faster);
     if (probe == nullptr) return {Probe(family, faster), clocks.factor};
-    // A system that needs the machine alone for its faster clocks saves no time.
-    const bool heavy = probe->borne->processors > std::max(kAloneProcessors, kMoved * base->borne->processors);
-    if (heavy || Fails(family, *probe) || probe->borne->load < kHealthBack * base->borne->load ||
-        FailsByItself(family.Under(faster)))
+    each = (probe->borne->processors - base->borne->processors) / (factor - 1);
+    if (probe->borne->processors > most || Fails(family, *probe) ||
+        probe->borne->load < kHealthBack * base->borne->load || FailsByItself(family.Under(faster)))
       break;
     clocks.factor = factor;
   }

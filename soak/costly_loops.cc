@@ -37,16 +37,21 @@ Trials GroundOf(const Family& family) {
   return ground;
 }
 
-// Of a loop that runs only in a recovery the first trial with many iterations counts, so that its plans stay the same.
+// Several processes may have run one recovery each, so the smallest that has many iterations tells the size of one.
+bool TellsMore(const Raised& now, const Raised& best) {
+  if (best.work.usual > 0) return now.Seconds() > best.Seconds();
+  if (now.work.usual > 0) return false;
+  if (best.work.iterations < kBulk) return now.work.iterations > best.work.iterations;
+  return now.work.iterations >= kBulk && kMoved * now.work.iterations <= best.work.iterations &&
+         kLacks * now.work.iterations > best.work.iterations;
+}
+
 std::map<Fault, Raised> RaisedIn(const Trials& ground) {
   std::map<Fault, Raised> raised;
   for (const Trial* trial : ground)
     for (const model::ExtraWork& work : trial->extra) {
       const Raised now{trial, work};
-      Raised& best = raised.try_emplace(work.fault, now).first->second;
-      if (best.work.usual == 0 ? best.work.iterations < std::min(kBulk, work.iterations) && work.usual == 0
-                               : now.Seconds() > best.Seconds())
-        best = now;
+      if (Raised& best = raised.try_emplace(work.fault, now).first->second; TellsMore(now, best)) best = now;
     }
   return raised;
 }
@@ -60,17 +65,18 @@ class Chooser {
       if (trial->role != model::TrialRole::kSweep || trial->trigger.length_ns < kStallNs.front()) continue;
       std::ranges::copy(trial->margins, std::back_inserter(all_margins_));
       if (const auto loop = reached_.find(WithLength(trial->trigger, 0)); loop != reached_.end())
-        for (const size_t role : loop->second->roles)
-          std::ranges::copy(trial->margins, std::back_inserter(margins_[role]));
+        for (const size_t role : loop->second->roles) stalls_[role].push_back(trial);
     }
   }
 
   std::vector<CostlyLoop> Run() const {
     std::vector<CostlyLoop> loops;
     std::set<Fault> seen;
-    for (const Reached& reached : subject_.survey.reached)
-      if (!reached.roles.empty() && reached.trigger.fault && seen.insert(*reached.trigger.fault).second)
-        loops.push_back(InHealth(reached, *reached.trigger.fault));
+    for (const bool of_load : {false, true})
+      for (const Reached& reached : subject_.survey.reached)
+        if (reached.of_load == of_load && !reached.roles.empty() && reached.trigger.fault &&
+            seen.insert(*reached.trigger.fault).second)
+          loops.push_back(InHealth(reached, *reached.trigger.fault));
     for (const auto& [fault, raised] : raised_)
       if (!seen.contains(fault) && raised.work.usual == 0 && (raised.work.iterations >= kBulk || IsStitched(fault)))
         loops.push_back(InRecovery(raised));
@@ -87,9 +93,9 @@ class Chooser {
  private:
   bool IsStitched(const Fault& fault) const { return std::ranges::count(options_.first, fault) > 0; }
 
-  std::tuple<ptrdiff_t, double, double> PlaceOf(const CostlyLoop& loop) const {
+  std::tuple<ptrdiff_t, double, double, double> PlaceOf(const CostlyLoop& loop) const {
     const auto raised = raised_.find(loop.fault);
-    return {std::ranges::find(options_.first, loop.fault) - options_.first.begin(), -loop.iterations,
+    return {std::ranges::find(options_.first, loop.fault) - options_.first.begin(), -loop.iterations, -loop.own_work,
             raised == raised_.end() ? 0 : -raised->second.work.iterations};
   }
 
@@ -97,14 +103,34 @@ class Chooser {
     return WithLength(trial.trigger, trial.trigger.length_ns * trial.setup.condition.clock_factor);
   }
 
-  CostlyLoop InHealth(const Reached& reached, const Fault& fault) const {
-    CostlyLoop loop{fault};
-    std::vector<Margin> margins;
+  // Of the threads that run it, the shortest first.
+  Trials StallsOf(const Reached& reached) const {
+    Trials stalls;
     for (const size_t role : reached.roles)
-      if (const auto some = margins_.find(role); some != margins_.end())
-        std::ranges::copy(some->second, std::back_inserter(margins));
+      if (const auto some = stalls_.find(role); some != stalls_.end())
+        std::ranges::copy(some->second, std::back_inserter(stalls));
+    std::ranges::stable_sort(stalls, {}, [](const Trial* stall) { return stall->trigger.length_ns; });
+    return stalls;
+  }
+
+  CostlyLoop InHealth(const Reached& reached, const Fault& fault) const {
+    CostlyLoop loop{.fault = fault, .promising = !reached.of_load};
+    std::vector<int64_t> lengths;
+    std::vector<Margin> margins;
+    for (const Trial* stall : StallsOf(reached)) {
+      std::ranges::copy(stall->margins, std::back_inserter(margins));
+      const auto work = std::ranges::find(stall->extra, fault, &model::ExtraWork::fault);
+      if (work == stall->extra.end() || !lengths.empty()) continue;
+      // The shortest stall that gave it more work has fired a time-out that closes a cycle.
+      std::vector<Margin> fired = stall->margins;
+      std::erase_if(fired, [&](const Margin& margin) { return margin.fires_after_ns > stall->trigger.length_ns; });
+      if (LengthsFor(fired).empty()) continue;
+      lengths.push_back(std::min(kPatientNs, StrainedLengths(fired).front()));
+      loop.own_work = work->iterations;
+    }
     for (const int64_t length_ns : StrainedLengths(margins))
-      loop.tries.push_back({WithLength(reached.trigger, length_ns), length_ns});
+      if (std::ranges::count(lengths, length_ns) == 0 && lengths.size() < kLengthsEach) lengths.push_back(length_ns);
+    for (const int64_t length_ns : lengths) loop.tries.push_back({WithLength(reached.trigger, length_ns), length_ns});
     // Its extra work may come from the failure of another thread or process.
     if (const auto raised = raised_.find(fault); raised != raised_.end() && raised->second.Seconds() >= 1) {
       const model::Trigger trigger = OnOwnClocks(*raised->second.trial);
@@ -127,7 +153,7 @@ class Chooser {
   Trials ground_;
   std::map<Fault, Raised> raised_;
   std::map<model::Trigger, const Reached*> reached_;
-  std::map<size_t, std::vector<Margin>> margins_;  // By the role of the thread that was stalled.
+  std::map<size_t, Trials> stalls_;  // By the role of the thread that was stalled.
   std::vector<Margin> all_margins_;
 };
 

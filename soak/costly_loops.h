@@ -23,11 +23,12 @@ struct CostlyLoop {
   };
   std::vector<Try> tries = {};
   double iterations = 0;  // Of a loop that runs only in a recovery: in one of them. Otherwise 0.
-  bool promising = true;  // False: another loop probably stands for it.
+  double own_work = 0;    // The iterations that a stall of its own thread gave it in addition.
+  bool promising = true;  // False: another loop probably stands for it, or only the load runs it.
 };
 
-// The loops of stitched cycles, then those that run only in a recovery, then those to which a trigger gave more work,
-// then the rest, the busiest first.
+// The loops of stitched cycles, then those that run only in a recovery, then those to which a stall of their own
+// thread gave more work, then those to which any trigger did, then the rest, the busiest first.
 std::vector<CostlyLoop> CostlyLoops(const Subject& subject, const Family& family, const SweepOptions& options);
 
 // Lengths for a system under strain, the most promising first: the longest that needs no faster clocks, then the others.

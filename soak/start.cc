@@ -123,6 +123,9 @@ Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey
     return Unusable(started, "reached no loop of an instrumented program. Build what it starts with csnake-c++");
   survey = {.reached = LoopsReached(before, system.soak().Slots(), system.state().processes,
                                     [&](const store::Monitor& monitor) { return system.FaultOf(monitor); })};
+  for (const store::LiveProcess& process : system.state().processes)
+    if (std::ranges::count(system.state().of_load, process.pid) > 0)
+      for (Reached& loop : survey.reached) loop.of_load = loop.of_load || loop.process == process.order;
   const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
   const Measures measures(record);
   AddErrors(started, measures, *guards, survey);

@@ -63,7 +63,8 @@ std::vector<Reached> LoopsReached(std::span<const store::LiveSlot> before, std::
     if (role == roles.size()) roles.push_back(&loops);
     for (const auto& [fault, count] : loops) {
       auto& where = places[fault];
-      if (where.empty() || where.back().first != &*process) where.emplace_back(&*process, Reached{{.fault = fault}});
+      if (where.empty() || where.back().first != &*process)
+        where.emplace_back(&*process, Reached{.trigger = {.fault = fault}, .process = process->order});
       where.back().second.count += count;
       where.back().second.roles.insert(role);
     }

@@ -24,6 +24,8 @@ struct Reached {
   model::Trigger trigger;       // Without a length. It names a process only where several reach the fault.
   uint64_t count = 0;           // Of a loop: its iterations in that process, while the system was surveyed.
   std::set<size_t> roles = {};  // Of a loop: the roles of the threads that run it there.
+  uint32_t process = 0;         // Of a loop: by order of start.
+  bool of_load = false;         // That process is the load of a soak with `servers`.
 };
 
 struct Survey {

@@ -144,7 +144,7 @@ class Planner {
   // Takes the level back for as long as the system does not bear it.
   void WantBorne(Stage stage, Condition condition, const Trigger& trigger) {
     int64_t& level = condition.slowed ? condition.cost_ns : condition.rate;
-    for (int attempt = 1; attempt < kAttempts && IsTooMuch(condition); ++attempt)
+    for (int attempt = 1; attempt < kAttempts && condition.recovery_ns == 0 && IsTooMuch(condition); ++attempt)
       level = RoundLevel(static_cast<double>(level) / kCostStep);
     if (IsTooMuch(condition) || (!condition.slowed && level <= CapacityOf(family_).today)) return;
     // Another survey may name another process of the same loop. One outage under a condition is enough.
@@ -173,7 +173,7 @@ class Planner {
   void AddCost(const CostlyLoop& loop) {
     const bool stitched = std::ranges::count(options_.first, loop.fault) > 0;
     for (const CostlyLoop::Try& one : loop.tries) {
-      const bool early = stitched || (loop.promising && (loop.iterations > 0 || &one == &loop.tries.front()));
+      const bool early = stitched || (loop.promising && &one - loop.tries.data() <= (loop.iterations > 0 ? 1 : 0));
       const Stage stage = early ? Stage::kCost : Stage::kMoreCost;
       const auto factor = FactorFor(std::max(one.outlasts_ns, one.trigger.length_ns), stage);
       if (!factor) continue;
