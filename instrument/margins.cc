@@ -64,13 +64,15 @@ void FunctionRewriter::AddMarginsOfResult() {
 }
 
 void FunctionRewriter::FinishMargins() {
-  std::map<size_t, std::string> declarations;  // In an order that does not depend on addresses.
-  for (const auto& [expr, point] : margins_) {
-    if (!point.wrap || (point.sites.empty() && !point.for_callers)) continue;
-    declarations[*point.wrap] =
-        ComparisonIn(expr) ? MeasureComparison(expr, point, *point.wrap) : MeasureAnswer(expr, point, *point.wrap);
+  std::map<size_t, const Expr*> measured;  // In an order that does not depend on addresses.
+  for (const auto& [expr, point] : margins_)
+    if (point.wrap && (!point.sites.empty() || point.for_callers)) measured[*point.wrap] = expr;
+  for (const auto& [wrap, expr] : measured) {
+    const MarginPoint& point = margins_.at(expr);
+    const std::string declared =
+        ComparisonIn(expr) ? MeasureComparison(expr, point, wrap) : MeasureAnswer(expr, point, wrap);
+    unit_.edits.Before(body_wrap_).insert(0, declared);
   }
-  for (const auto& [wrap, text] : declarations) unit_.edits.Before(body_wrap_).insert(0, text);
 }
 
 std::string FunctionRewriter::MeasureComparison(const Expr* expr, const MarginPoint& point, size_t wrap) {
@@ -86,13 +88,14 @@ std::string FunctionRewriter::MeasureComparison(const Expr* expr, const MarginPo
   const auto arguments = [&](bool flipped) {
     return Hex(id) + (flipped ? ", !" : ", ") + value + ", (double)" + left + ", (double)" + right + "), ";
   };
-  std::string hooks;
+  unit_.constants += "static csnake_quota " + name + ";\n";
+  std::string hooks = "csnake_spend(&" + name + "), ";
   for (const auto& [site, flipped] : point.sites)
     hooks += "csnake_compared(" + Hex(site.value) + ", " + arguments(flipped);
   if (point.for_callers) hooks += "csnake_compared_for_callers(" + arguments(*point.for_callers);
   unit_.edits.Before(wrap) = "(" + value + " = ";
   // `!=` makes an int in C and a bool in C++, as the comparison does.
-  unit_.edits.After(wrap) = ", csnake_measures() ? (" + hooks + "(void)0) : (void)0, " + value + " != 0)";
+  unit_.edits.After(wrap) = ", csnake_wanted(&" + name + ") ? (" + hooks + "(void)0) : (void)0, " + value + " != 0)";
   return " int " + value + "; " + (type.empty() ? "double" : type) + " " + left + ", " + right + "; ";
 }
 

@@ -1,7 +1,7 @@
 /* runtime/margin_hooks.h — of hooks.h: how near a time-out or a limit comes to firing (margin_table.h).
  *
- *   now > deadline   (v = (l = (now)) > (r = (deadline)), csnake_measures() ? csnake_compared(site, id, v, l, r) : (void)0, v)
- *   IsDead(node)     (n = csnake_notes, v = IsDead(node), csnake_has_notes(n) ? csnake_take_notes(site, n, 0) : (void)0, v)
+ *   now > deadline   (v = (l = (now)) > (r = (deadline)), csnake_wanted(&q) ? csnake_compared(site, .., l, r) : .., v)
+ *   IsDead(node)     (n = csnake_notes, v = IsDead(node), csnake_has_notes(n) ? csnake_take_notes(site, n, 0) : .., v)
  *   poll(&p, 1, ms)  (csnake_timing(site), poll(&p, 1, csnake_allow_ms(ms)))
  *
  * A comparison in the site's own function names the site. One in a predicate cannot, so it leaves a note in its thread,
@@ -16,11 +16,22 @@ extern "C" {
 
 /* The table; null outside a soak. It is set before the program's own constructors run. */
 extern struct csnake_margin* csnake_margins;
+/* The number of csnake's present look at the table; 0 outside a soak. */
+extern const csnake_u64* csnake_look;
 /* How many comparisons and timed waits this thread has noted for its callers. */
 extern __thread unsigned csnake_notes __attribute__((tls_model("initial-exec")));
 extern __thread unsigned csnake_waits __attribute__((tls_model("initial-exec")));
 
 #define CSNAKE_QUIET __attribute__((nothrow))
+
+/* One for each comparison. In a loop over bytes, measuring would take longer than the work itself, so a comparison is
+ * measured only so often in each look. */
+typedef struct csnake_quota {
+  csnake_u64 spent_in;   /* The look in which it is used up. */
+  csnake_u64 counted_in; /* The look in which `count` began. */
+  unsigned count;
+} csnake_quota;
+CSNAKE_QUIET void csnake_spend(csnake_quota* quota);
 
 /* `outcome`: the one of the site, or the answer of the predicate, that the comparison speaks for. */
 CSNAKE_QUIET void csnake_compared(csnake_u64 site, csnake_u64 comparison, int outcome, double left, double right);
@@ -45,6 +56,9 @@ CSNAKE_QUIET void csnake_waited_in_call(csnake_u64 site);
 #endif
 
 CSNAKE_INLINE long csnake_measures(void) { return __builtin_expect(csnake_margins != 0, 0); }
+CSNAKE_INLINE long csnake_wanted(const csnake_quota* quota) {
+  return __builtin_expect(CSNAKE_LOAD(quota->spent_in) != CSNAKE_LOAD(*csnake_look), 0);
+}
 CSNAKE_INLINE long csnake_has_notes(unsigned since) { return __builtin_expect(csnake_notes != since, 0); }
 
 CSNAKE_INLINE int csnake_allow_ms(int ms) {

@@ -4,6 +4,7 @@
  *
  * csnake makes the file, filled with zeros, before it starts a soak. A process that finds none measures nothing.
  * The file is a hash table with one slot for each comparison or timed wait of a site. Slots are never given back.
+ * The first slot belongs to no site. Its `site` is the number of the present look, to which csnake adds 1 each time.
  * Everything is read and written by atomics: a process may be killed at any time, so nobody may hold a lock here. */
 #ifndef CSNAKE_RUNTIME_MARGIN_TABLE_H_
 #define CSNAKE_RUNTIME_MARGIN_TABLE_H_
@@ -13,6 +14,7 @@
 #define CSNAKE_MARGINS_FILE "margins" /* Beside the spools. Another layout needs another name. */
 #define CSNAKE_MARGIN_SLOTS 8192U     /* A power of two. */
 #define CSNAKE_MARGIN_WAIT 1U         /* The last bit of a key: the slot is that of a timed wait. */
+#define CSNAKE_MARGIN_QUOTA 8192U     /* A process measures each comparison at most so often in one look. */
 
 struct csnake_margin {
   uint64_t key;  /* Made of the site and the comparison. 0: the slot is free. */

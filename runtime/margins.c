@@ -17,7 +17,10 @@ static const double kNever = 4e18;
 static const double kNsPerSecond = 1e9;
 static const double kNsPerUs = 1e3;
 
+static const csnake_u64 kNoLook = 0;
+
 struct csnake_margin* csnake_margins;
+const csnake_u64* csnake_look = &kNoLook;
 __thread unsigned csnake_notes __attribute__((tls_model("initial-exec")));
 __thread unsigned csnake_waits __attribute__((tls_model("initial-exec")));
 
@@ -35,6 +38,14 @@ static __thread struct {
   float noted_length_ns;
 } timed;
 
+static void Follow(struct csnake_margin* table) {
+  uint64_t none = 0;
+  CSNAKE_STORE(table[0].key, UINT64_MAX);
+  __atomic_compare_exchange_n(&table[0].site, &none, 1, 0, __ATOMIC_RELAXED, __ATOMIC_RELAXED);
+  csnake_margins = table;
+  csnake_look = &table[0].site;
+}
+
 void csnake_margins_open(const char* directory) {
   const size_t bytes = CSNAKE_MARGIN_SLOTS * sizeof(struct csnake_margin);
   const int folder = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -50,7 +61,7 @@ void csnake_margins_open(const char* directory) {
   if (table == MAP_FAILED)
     csnake_complain("cannot map the table of margins in", directory, "this process measures no margins");
   else
-    csnake_margins = table;
+    Follow(table);
   close(fd);
 }
 
@@ -103,6 +114,15 @@ static inline int IsKnown(uint64_t key, int outcome, float distance) {
 }
 
 /* --- comparisons --- */
+
+/* Threads may overwrite each other's counts, which only lets a few more be measured. */
+void csnake_spend(csnake_quota* quota) {
+  const uint64_t look = CSNAKE_LOAD(*csnake_look);
+  const unsigned count = CSNAKE_LOAD(quota->counted_in) == look ? CSNAKE_LOAD(quota->count) + 1 : 1;
+  CSNAKE_STORE(quota->counted_in, look);
+  CSNAKE_STORE(quota->count, count);
+  if (count >= CSNAKE_MARGIN_QUOTA) CSNAKE_STORE(quota->spent_in, look);
+}
 
 /* False for infinities and NaN too, and it raises no floating-point exception. */
 static int IsFinite(double operand) { return __builtin_isless(__builtin_fabs(operand), kNever); }

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/configured.h"
 #include "soak/margins.h"
 #include "soak/signs.h"
 
@@ -69,7 +70,7 @@ model::MarginSummary SummariseMargins(const model::Catalogue& catalogue, std::sp
                                       std::span<const store::Sweep> sweeps) {
   std::map<model::Fault, Seen> by_fault;
   for (const model::Trial& trial : trials) {
-    if (trial.setup != AsConfigured(trial.setup)) continue;
+    if (!model::IsAsConfigured(trial)) continue;
     for (const model::Margin& margin : trial.margins)
       if (const model::Site* site = catalogue.Find(margin.fault.site); site != nullptr && IsTimeOutOrLimit(*site))
         by_fault[margin.fault].push_back({margin, trial.setup, trial.trigger});

@@ -69,6 +69,7 @@ std::vector<LiveMargin> LiveMargins::Take() {
                        .is_wait = (key & CSNAKE_MARGIN_WAIT) != 0,
                        .speaking_for = taken});
   }
+  std::atomic_ref(table_->site).fetch_add(1, std::memory_order_relaxed);
   return margins;
 }
 

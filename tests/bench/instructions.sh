@@ -15,6 +15,7 @@ table_bytes=$((8192 * 32)) # runtime/margin_table.h
   echo '#include <cstring>'
   printf 'namespace csnake::bench::hooked { uint64_t %s(); }\n' "${kernels[@]}"
   echo 'namespace blockstore { uint64_t Work(); }'
+  echo 'extern "C" uint64_t bench_step(uint64_t sum, uint64_t i) { return sum * 3 + i; }'
   echo 'int main(int, char** words) { for (int i = 0; i < 10; ++i) {'
   for kernel in "${kernels[@]}"; do echo "if (!strcmp(words[1], \"$kernel\")) csnake::bench::hooked::$kernel();"; done
   echo 'if (!strcmp(words[1], "Blockstore")) blockstore::Work(); } }'
