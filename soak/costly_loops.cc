@@ -85,8 +85,8 @@ class Chooser {
     std::ranges::stable_sort(loops, {}, [&](const CostlyLoop& loop) { return PlaceOf(loop); });
     std::set<double> counts;  // Loops that turn equally often in one recovery lie inside each other.
     for (CostlyLoop& loop : loops)
-      if (loop.iterations > 0 && !IsStitched(loop.fault))
-        loop.promising = counts.insert(loop.iterations).second && counts.size() <= kRecoveryLoops;
+      if (loop.iterations > 0 && (!counts.insert(loop.iterations).second || counts.size() > kRecoveryLoops))
+        for (CostlyLoop::Try& one : loop.tries) one.promising = false;
     return loops;
   }
 
@@ -114,7 +114,7 @@ class Chooser {
   }
 
   CostlyLoop InHealth(const Reached& reached, const Fault& fault) const {
-    CostlyLoop loop{.fault = fault, .promising = !reached.of_load};
+    CostlyLoop loop{.fault = fault};
     std::vector<int64_t> lengths;
     std::vector<Margin> margins;
     for (const Trial* stall : StallsOf(reached)) {
@@ -131,6 +131,7 @@ class Chooser {
     for (const int64_t length_ns : StrainedLengths(margins))
       if (std::ranges::count(lengths, length_ns) == 0 && lengths.size() < kLengthsEach) lengths.push_back(length_ns);
     for (const int64_t length_ns : lengths) loop.tries.push_back({WithLength(reached.trigger, length_ns), length_ns});
+    loop.tries.front().promising = !reached.of_load;
     // Its extra work may come from the failure of another thread or process.
     if (const auto raised = raised_.find(fault); raised != raised_.end() && raised->second.Seconds() >= 1) {
       const model::Trigger trigger = OnOwnClocks(*raised->second.trial);
@@ -144,7 +145,12 @@ class Chooser {
   CostlyLoop InRecovery(const Raised& raised) const {
     CostlyLoop loop{.fault = raised.work.fault, .iterations = raised.work.iterations};
     const model::Trigger trigger = OnOwnClocks(*raised.trial);
-    for (const int64_t length_ns : StrainedLengths(all_margins_)) loop.tries.push_back({trigger, length_ns});
+    const std::vector<int64_t> lengths = StrainedLengths(all_margins_);
+    for (const int64_t length_ns : lengths) loop.tries.push_back({trigger, length_ns, loop.tries.size() < 2});
+    // A recovery that gives a sign of life now and then has to be much slower before a time-out fires.
+    if (const int64_t longest_ns = kMuchSlower * lengths[std::min<size_t>(1, lengths.size() - 1)];
+        longest_ns <= kLongestStallNs)
+      loop.tries.push_back({trigger, longest_ns, true});
     return loop;
   }
 

@@ -20,11 +20,11 @@ struct CostlyLoop {
   struct Try {
     model::Trigger trigger;
     int64_t outlasts_ns = 0;  // A stall of this length fires the time-out that is aimed at.
+    bool promising = false;   // Another try probably does not stand for it.
   };
   std::vector<Try> tries = {};
   double iterations = 0;  // Of a loop that runs only in a recovery: in one of them. Otherwise 0.
   double own_work = 0;    // The iterations that a stall of its own thread gave it in addition.
-  bool promising = true;  // False: another loop probably stands for it, or only the load runs it.
 };
 
 // The loops of stitched cycles, then those that run only in a recovery, then those to which a stall of their own

@@ -173,8 +173,7 @@ class Planner {
   void AddCost(const CostlyLoop& loop) {
     const bool stitched = std::ranges::count(options_.first, loop.fault) > 0;
     for (const CostlyLoop::Try& one : loop.tries) {
-      const bool early = stitched || (loop.promising && &one - loop.tries.data() <= (loop.iterations > 0 ? 1 : 0));
-      const Stage stage = early ? Stage::kCost : Stage::kMoreCost;
+      const Stage stage = stitched || one.promising ? Stage::kCost : Stage::kMoreCost;
       const auto factor = FactorFor(std::max(one.outlasts_ns, one.trigger.length_ns), stage);
       if (!factor) continue;
       Condition condition{.slowed = loop.fault, .clock_factor = *factor};
