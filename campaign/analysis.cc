@@ -125,7 +125,7 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   if (!sweeps) return std::unexpected(sweeps.error());
   AddSoaks(analysis->catalogue, soak::Conclude(analysis->catalogue, *trials), *trials, analysis->findings, *sweeps);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
-  AddUnreached(*sweeps, analysis->findings);
+  AddUnreached(*trials, *sweeps, analysis->findings);
   return analysis;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "campaign/earlier_outages.h"
+#include "soak/trials.h"
 
 namespace csnake::campaign {
 namespace {
@@ -32,19 +33,26 @@ bool HadErrors(const Trial& trial, const std::vector<Fault>& faults) {
 // A sweep is watched briefly, so a fresh system with the whole watch has the last word.
 bool CameBack(const Trial& trial, std::span<const Trial> trials) {
   return trial.outcome == Outcome::kRecovered ||
-         (trial.role == TrialRole::kSweep && std::ranges::any_of(trials, [&](const Trial& other) {
+         (trial.role == TrialRole::kSweep && trial.outcome != Outcome::kDown &&
+          std::ranges::any_of(trials, [&](const Trial& other) {
             return other.role == TrialRole::kConfirm && other.outcome == Outcome::kRecovered &&
-                   other.setup == trial.setup && other.trigger.fault == trial.trigger.fault &&
-                   other.trigger.event == trial.trigger.event;
+                   other.setup == trial.setup && soak::SameTrigger(other.trigger, trial.trigger) &&
+                   other.trigger.length_ns >= trial.trigger.length_ns;
           }));
 }
 
-std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const store::Sweep> sweeps) {
+// A sweep knows only what its own trials reached, and not those of a release that kept no such list.
+std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const Trial> trials,
+                             std::span<const store::Sweep> sweeps) {
   std::vector<Fault> unreached;
   if (std::ranges::all_of(sweeps, [](const store::Sweep& sweep) { return sweep.reached.empty(); })) return unreached;
   std::ranges::copy_if(faults, std::back_inserter(unreached), [&](const Fault& fault) {
     return std::ranges::none_of(
-        sweeps, [&](const store::Sweep& sweep) { return std::ranges::binary_search(sweep.reached, fault.site); });
+               sweeps,
+               [&](const store::Sweep& sweep) { return std::ranges::binary_search(sweep.reached, fault.site); }) &&
+           std::ranges::none_of(trials, [&](const Trial& trial) {
+             return Counts(trial) && (trial.trigger.fault == fault || std::ranges::count(trial.rose, fault) > 0);
+           });
   });
   return unreached;
 }
@@ -81,12 +89,13 @@ std::vector<Survived> WithCost(std::span<const Trial> trials, const std::vector<
   return all;
 }
 
+bool IsTriggeredBy(const Trial& trial, const std::vector<Fault>& faults) {
+  return trial.setup.condition.IsNone() && trial.trigger.fault && std::ranges::count(faults, *trial.trigger.fault) > 0;
+}
+
 // Its faults were triggers, and all its other faults rose.
 std::vector<Survived> WithoutCost(std::span<const Trial> trials, const std::vector<Fault>& faults) {
-  const auto is_its = [&](const Trial& trial) {
-    return trial.setup.condition.IsNone() && trial.trigger.fault &&
-           std::ranges::count(faults, *trial.trigger.fault) > 0;
-  };
+  const auto is_its = [&](const Trial& trial) { return IsTriggeredBy(trial, faults); };
   const bool met = std::ranges::any_of(trials, [&](const Trial& trial) {
     return Counts(trial) && is_its(trial) && std::ranges::all_of(faults, [&](const Fault& fault) {
              return fault == trial.trigger.fault || std::ranges::count(trial.rose, fault) > 0;
@@ -98,24 +107,27 @@ std::vector<Survived> WithoutCost(std::span<const Trial> trials, const std::vect
 }  // namespace
 
 void AddRecoveries(std::span<const Trial> trials, std::span<const store::Sweep> sweeps, model::Findings& findings) {
-  const bool adds_costs =
-      std::ranges::any_of(sweeps, [](const store::Sweep& sweep) { return sweep.left_conditional.value_or(0) > 0; }) ||
-      std::ranges::any_of(trials, [](const Trial& trial) { return trial.setup.condition.slowed.has_value(); });
   for (model::Cluster& cluster : findings.clusters) {
     model::Cycle& first = findings.cycles[cluster.cycles.front()];
     const std::vector<Fault> faults = MeasuredFaults(findings, first);
-    if (first.verdict != model::Verdict::kPlausible || !Unreached(faults, sweeps).empty()) continue;
-    const bool has_loop = !std::ranges::all_of(faults, model::IsError, &Fault::kind);
-    cluster.survived = adds_costs && has_loop ? WithCost(trials, faults) : WithoutCost(trials, faults);
+    if (first.verdict != model::Verdict::kPlausible || !Unreached(faults, trials, sweeps).empty()) continue;
+    if (std::ranges::any_of(trials, [&](const Trial& trial) {
+          return Counts(trial) && IsTriggeredBy(trial, faults) && !CameBack(trial, trials);
+        }))
+      continue;
+    const bool had_cost = std::ranges::any_of(trials, [&](const Trial& trial) {
+      return Counts(trial) && std::ranges::count(faults, trial.setup.condition.slowed) > 0;
+    });
+    cluster.survived = had_cost ? WithCost(trials, faults) : WithoutCost(trials, faults);
     if (!cluster.survived.empty()) first.verdict = model::Verdict::kRecovers;
   }
 }
 
-void AddUnreached(std::span<const store::Sweep> sweeps, model::Findings& findings) {
+void AddUnreached(std::span<const Trial> trials, std::span<const store::Sweep> sweeps, model::Findings& findings) {
   for (model::Cluster& cluster : findings.clusters)
     if (const model::Cycle& first = findings.cycles[cluster.cycles.front()];
         first.verdict == model::Verdict::kPlausible)
-      cluster.unreached = Unreached(MeasuredFaults(findings, first), sweeps);
+      cluster.unreached = Unreached(MeasuredFaults(findings, first), trials, sweeps);
 }
 
 }  // namespace csnake::campaign

@@ -14,11 +14,12 @@
 namespace csnake::campaign {
 
 // A plausible finding recovers when each of its loops has had a cost and a trigger, and the system came back each time.
-// Where no sweep adds costs, trials without one decide if they had all of its errors.
+// Until one of its loops has had a cost, trials without one decide if they had all of its errors.
 void AddRecoveries(std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps,
                    model::Findings& findings);
 
 // Call it on the findings as they are shown, after they are joined.
-void AddUnreached(std::span<const store::Sweep> sweeps, model::Findings& findings);
+void AddUnreached(std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps,
+                  model::Findings& findings);
 
 }  // namespace csnake::campaign

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "soak/measures.h"
@@ -28,6 +29,8 @@ model::Borne BorneOf(const Measures& measures);
 
 // Whether a system with a steady cost is as healthy, before its trigger, as systems without one.
 bool Bears(const Measures& measures);
+// The note of a trial that was not made for that reason, or because its system did not start, begins with this.
+inline constexpr std::string_view kNotBorne = "the system does not bear this condition without a trigger";
 
 // The loops that turned significantly more often in `span` than in health, the most iterations first.
 std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span);

@@ -108,7 +108,8 @@ std::set<int64_t> NextValues(const Knob& knob, int64_t stays, int64_t heals) {
 
 std::optional<Descent> Descend(const Family& family, const Condition& condition, const model::Trigger& trigger) {
   const Capacity capacity = CapacityOf(family);
-  if (!condition.slowed && (capacity.rate == 0 || condition.clock_factor > 1)) return std::nullopt;
+  if (!condition.slowed && condition.rate == 0 && (capacity.rate == 0 || condition.clock_factor > 1))
+    return std::nullopt;
   Descent descent{condition.slowed ? OfCost(family, condition)
                                    : Vulnerability{.today = static_cast<double>(capacity.today),
                                                    .capacity = static_cast<double>(capacity.rate),

@@ -188,8 +188,14 @@ class Finder {
       return std::tuple(answer == Answer::kConfirmed, answer == Answer::kOpen, length_ns);
     };
     const int64_t length_ns = std::ranges::max(lengths, {}, merit);
-    if (at(length_ns) == Answer::kRefuted && length_ns > 0 && std::cmp_less(lengths.size(), kSeriesMax) &&
-        (length_ns < kStallNs[0] || !outage.series.stayed.empty()))
+    // Under strain a mere backlog outlasts the watch of a short sweep, which says nothing against a longer trigger.
+    const auto longer = std::ranges::find_if(outage.seen, [&](const Trial* one) {
+      return one->trigger.length_ns > length_ns && !one->setup.condition.IsNone();
+    });
+    if (at(length_ns) == Answer::kRefuted && longer != outage.seen.end())
+      at((*longer)->trigger.length_ns);
+    else if (outage.series.answer == Answer::kRefuted && length_ns > 0 && std::cmp_less(lengths.size(), kSeriesMax) &&
+             (length_ns < kStallNs[0] || !outage.series.stayed.empty()))
       at(2 * length_ns);
     outage.state = StateOf(outage.series.answer);
     outage.missing = outage.series.missing;

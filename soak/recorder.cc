@@ -49,7 +49,7 @@ class Recording {
     const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : kEventNs) +
                                 FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
-      record_.not_made = "the system does not bear this cost without a trigger";
+      record_.not_made = kNotBorne;
       return std::move(record_);
     }
     auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
@@ -247,15 +247,20 @@ Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup) {
 Result<void> Recorder::Prepare(const model::TrialPlan& plan) {
   const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect || IsRamp(plan);
   const model::SoakSetup ground = WithoutCost(plan.setup);
-  // A system that sees the same healthy seconds as others shows what its cost changes.
-  if (!started_ || WithoutCost(started_->setup) != ground ||
-      (!any_system && (started_->used || started_->setup != ground)))
-    if (auto good = StartSystem(ground, nullptr); !good) return good;
-  unfinished_ = "a trial of " + NameOf(plan.setup);
-  if (started_->setup == plan.setup) return {};
-  auto good = ChangeCost(*started_, plan.setup.condition);
-  if (!good) started_.reset();
-  return good;
+  // What an earlier cost has done to a system must not be blamed on the soak as configured.
+  const bool any_strain = IsRamp(plan) || plan.setup.condition.slowed;
+  if (started_ && (WithoutCost(started_->setup) != ground || (started_->used && !any_system) ||
+                   (started_->strained && !any_strain)))
+    started_.reset();
+  for (;;) {
+    const bool is_new = !started_;
+    if (auto good = is_new ? StartSystem(ground, nullptr) : Result<void>(); !good) return good;
+    unfinished_ = "a trial of " + NameOf(plan.setup);
+    auto good = started_->setup == plan.setup ? Result<void>() : ChangeCost(*started_, plan.setup.condition);
+    if (!good) started_.reset();
+    // A load that has run for a while may have come to its end.
+    if (good || is_new || good.error().code != Code::kUnavailable) return good;
+  }
 }
 
 void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialRecord& record, std::span<Sample> samples) {
@@ -280,12 +285,16 @@ void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialReco
 Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
   if (const auto good = Prepare(plan); !good) {
     if (good.error().code != Code::kUnavailable || plan.setup.condition.IsNone()) return std::unexpected(good.error());
-    return TrialRecord{.plan = plan, .fresh = true, .not_made = good.error().message};
+    const bool is_probe = plan.role == TrialRole::kCapacity;
+    return TrialRecord{.plan = plan,
+                       .fresh = true,
+                       .not_made = (is_probe ? "" : std::string(kNotBorne) + ": ") + good.error().message};
   }
   std::unique_ptr<Started> started = std::move(started_);
   TrialRecord begun = BeginRecord(*started, plan, healthy_);
   begun.processors = world_.processors;
   started->used = true;
+  started->strained = started->strained || IsRamp(plan) || plan.setup.condition.slowed;
   Recording recording(*started, std::move(begun), healthy_);
   auto record = recording.Run();
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);

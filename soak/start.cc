@@ -184,7 +184,7 @@ model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, co
 
 Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>& stop, Started& started,
                    Survey* survey) {
-  model::TrialRecord known{.plan = {started.setup}};
+  model::TrialRecord known{.plan = {AsConfigured(started.setup)}};
   healthy.Fill(known);
   for (int attempt = 1;; ++attempt) {
     auto good = StartOnce(world, healthy, stop, started, survey);

@@ -24,6 +24,7 @@ struct Started {
   int64_t begun_ns = 0;             // Its first look.
   bool loaded = false;              // Its load has begun.
   bool used = false;                // A trial has begun in it.
+  bool strained = false;            // It has had a cost.
 };
 
 std::string NameOf(const model::SoakSetup& setup);  // "soak writers replicas=3"

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "runner/process.h"
+#include "soak/borne.h"
 #include "soak/margins.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
@@ -136,7 +137,7 @@ void System::Append(const Sample& sample, model::TrialRecord& record) const {
     record.series[i].counts.push_back(known ? sample.counts[i] : 0);
     if (IsWork(faults_[i])) record.series[i].time_us.push_back(known ? sample.time_us[i] : 0);
   }
-  if (record.plan.role == model::TrialRole::kSweep) AppendMargins(sample, record);
+  if (record.plan.role == model::TrialRole::kSweep || IsRamp(record.plan)) AppendMargins(sample, record);
 }
 
 void System::NoteProcesses() {

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "soak/borne.h"
 #include "soak/capacity.h"
 #include "soak/conditional.h"
 #include "soak/costly_loops.h"
@@ -134,7 +135,7 @@ class Planner {
     return FailsByItself(trials) ||
            std::ranges::any_of(trials,
                                [](const Trial* trial) {
-                                 return trial->role == TrialRole::kSweep && trial->outcome == model::Outcome::kNotMade;
+                                 return trial->role == TrialRole::kSweep && trial->note.starts_with(kNotBorne);
                                }) ||
            std::ranges::any_of(outages_, [&](const Conditioned& one) {
              return one.condition == condition && one.outage.state == State::kUnclear;

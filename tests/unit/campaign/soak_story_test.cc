@@ -213,7 +213,7 @@ TEST(SoakStoryTest, ATrialWithoutItsErrorsSaysNothingAboutAFinding) {
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
 }
 
-TEST(SoakStoryTest, WhereCostsAreAddedOnlyATrialWithOneLetsAFindingRecover) {
+TEST(SoakStoryTest, AFindingRecoversOnlyIfEachTrialWithItsLoopCameBack) {
   const std::vector<store::Sweep> sweeps = {{.setup = kSetup, .left_conditional = 5}};
   const auto verdict = [&](const std::vector<model::Trial>& trials) {
     model::Findings findings = TwoFindings();
@@ -224,14 +224,20 @@ TEST(SoakStoryTest, WhereCostsAreAddedOnlyATrialWithOneLetsAFindingRecover) {
   costly.setup.condition = {.slowed = kApply, .cost_ns = 1000};
   model::Trial stayed = costly;
   stayed.outcome = Outcome::kStayed;
-  EXPECT_EQ(verdict({plain}), std::pair(Verdict::kPlausible, size_t{0}));
+  model::Trial down = plain, shorter = costly;
+  down.outcome = Outcome::kStayed;
+  shorter.role = model::TrialRole::kConfirm;
+  shorter.trigger.length_ns /= 2;
+  EXPECT_EQ(verdict({plain}), std::pair(Verdict::kRecovers, size_t{1}));
+  EXPECT_EQ(verdict({down, costly}), std::pair(Verdict::kPlausible, size_t{0}));
+  EXPECT_EQ(verdict({stayed, shorter}), std::pair(Verdict::kPlausible, size_t{0}));
   EXPECT_EQ(verdict({plain, costly}), std::pair(Verdict::kRecovers, size_t{1}));
   EXPECT_EQ(verdict({plain, costly, stayed}), std::pair(Verdict::kPlausible, size_t{0}));
 }
 
 TEST(SoakStoryTest, AFindingNamesTheFaultsThatNoSoakReaches) {
   model::Findings findings = TwoFindings();
-  AddUnreached(std::vector<store::Sweep>{{.setup = kSetup, .reached = {kApply.site}}}, findings);
+  AddUnreached({}, std::vector<store::Sweep>{{.setup = kSetup, .reached = {kApply.site}}}, findings);
   EXPECT_EQ(findings.clusters.at(1).unreached, std::vector{kTimeout});
 }
 
