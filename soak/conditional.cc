@@ -1,6 +1,7 @@
 #include "soak/conditional.h"
 
 #include <algorithm>
+#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -34,11 +35,19 @@ bool FeedsItself(const Condition& condition, const Trial& trial) {
   return !condition.slowed || std::ranges::count(trial.persists, *condition.slowed) > 0;
 }
 
+// How many times slower than today the loop is. The nearest is the most likely to come true.
+double FactorOf(const Family& family, const Condition& condition) {
+  for (const Trial* ramp : family.capacity())
+    if (condition.slowed && ramp->trigger.fault == condition.slowed && ramp->borne && ramp->borne->today_ns > 0)
+      return static_cast<double>(condition.cost_ns) / static_cast<double>(ramp->borne->today_ns);
+  return std::numeric_limits<double>::infinity();
+}
+
 // What was begun is finished first.
-auto PlaceOf(const Conditioned& one) {
+auto PlaceOf(const Family& family, const Conditioned& one) {
   const Trial& seen = *one.outage.seen.front();
   return std::tuple(!one.condition.IsNone(), one.outage.state != State::kConfirmed, one.outage.series.with.empty(),
-                    !IsPromising(one), !FeedsItself(one.condition, seen), seen.made_ns);
+                    !IsPromising(one), FactorOf(family, one.condition), seen.made_ns);
 }
 
 }  // namespace
@@ -59,7 +68,7 @@ std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogu
     if (IsSearched(condition, trials))
       for (Outage& outage : OutagesOf(catalogue, trials, first))
         if (condition.IsNone() || outage.state != State::kDamage) all.push_back({condition, std::move(outage)});
-  std::ranges::stable_sort(all, {}, PlaceOf);
+  std::ranges::stable_sort(all, {}, [&](const Conditioned& one) { return PlaceOf(family, one); });
   for (Conditioned one : all) {
     if (std::ranges::any_of(all, [&](const Conditioned& other) {
           return other.outage.state == State::kConfirmed && other.condition != one.condition &&

@@ -149,7 +149,9 @@ class Finder {
   }
 
   // Each second of a trigger costs a confirmation minutes, so the shorter lengths that fire its time-outs come first.
+  // Under a condition the length is that of a time-out already.
   bool AskShorter(Outage& outage) const {
+    if (!outage.seen.front()->setup.condition.IsNone()) return false;
     for (const int64_t length_ns : ShorterLengths(*outage.seen.back(), true) | std::views::reverse) {
       const Trigger shorter = WithLength(outage.trigger, length_ns);
       if (length_ns >= outage.trigger.length_ns) break;

@@ -42,14 +42,16 @@ enum class Stage : uint8_t {
   kFurther,   // These two stages in a soak that has an outage.
   kDamage,    // One fresh system and one control for what looks like damage.
   kBisect,
-  kHeals,     // The level below which a confirmed outage heals. Here begin the trials under conditions (vulnerable.h).
-  kClocks,    // Stalls that outlast long time-outs, with faster clocks.
-  kCost,      // One trigger with a cost, for each loop.
-  kRepeat,    // The confirmation of a further loop or rate that leads to known failures.
-  kLoad,      // The capacity and triggers near it; all trials that need the machine alone.
-  kMoreCost,  // Further triggers, and loops for which others stand; all of these stages in a soak that has an outage.
-  kTheRest,   // As configured: failing library calls, then all other loops.
-  kLongWait,  // Stalls that outlast long time-outs in real time.
+  kHeals,      // The level below which a confirmed outage heals. Here begin the trials under conditions (vulnerable.h).
+  kClocks,     // Stalls that outlast long time-outs, with faster clocks.
+  kFirstCost,  // One trigger with a cost, for the most promising loops.
+  kCandidate,  // The first fresh system for the best of these that stayed down, for each set of failures.
+  kCost,       // One trigger with a cost, for each other loop.
+  kRepeat,     // The confirmation of a further loop or rate that leads to known failures.
+  kLoad,       // The capacity and triggers near it; all trials that need the machine alone.
+  kMoreCost,   // Further triggers, and loops for which others stand; all of these stages in a soak that has an outage.
+  kTheRest,    // As configured: failing library calls, then all other loops.
+  kLongWait,   // Stalls that outlast long time-outs in real time.
   kForcedError,  // These confirm nothing.
 };
 

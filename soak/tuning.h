@@ -110,6 +110,7 @@ inline constexpr double kNear = 0.25;        // Of its distance at rest: a time-
 inline constexpr double kMostlyWaits = 0.5;  // Seconds a second in a loop of a system at rest.
 inline constexpr double kBulk = 10;          // Iterations in one recovery. Fewer do not grow with the data.
 inline constexpr size_t kRecoveryLoops = 8;  // Of these, the largest go before the loops of a healthy system.
+inline constexpr size_t kFirstLoops = 6;     // Of a healthy system: they are tried before any is confirmed.
 inline constexpr int64_t kMuchSlower = 4;    // Their last cost, as a multiple of that which just outlasts a time-out.
 inline constexpr size_t kLengthsEach = 3;    // Lengths of the trigger for one cost.
 inline constexpr int kHalvesAtOnce = 3;      // Levels of a descent that are tried side by side,

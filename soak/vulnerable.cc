@@ -43,16 +43,20 @@ class Planner {
   }
 
   std::vector<Wanted> Run() {
-    for (const Conditioned& one : outages_) Follow(one);
     // Most conditions would only lead to the outage that the soak has as it is.
     if (std::ranges::any_of(outages_, [](const Conditioned& one) {
           return one.condition.IsNone() && one.outage.state == State::kConfirmed;
         }))
       earliest_ = Stage::kMoreCost;
     for (const Trial* trial : family_.Under({})) OutlastLongTimeOuts(*trial);
-    if (May("cost"))
-      for (const CostlyLoop& loop : CostlyLoops(subject_, family_, options_)) AddCost(loop);
+    size_t fed = 0;
+    for (const CostlyLoop& loop : May("cost") ? CostlyLoops(subject_, family_, options_) : std::vector<CostlyLoop>())
+      AddCost(loop, loop.iterations > 0 || (loop.fed && ++fed <= kFirstLoops) ? Stage::kFirstCost : Stage::kCost);
     if (VariesRate()) AddLoad();
+    earliest_ = Stage::kConfirm;
+    // A confirmation takes as long as twenty loops, so the best of the first loops gets it.
+    const bool chooses = std::ranges::count(wanted_, Stage::kFirstCost, &Wanted::stage) > 0;
+    for (const Conditioned& one : outages_) Follow(one, chooses);
     std::ranges::stable_sort(wanted_, {}, &Wanted::stage);
     return std::move(wanted_);
   }
@@ -73,20 +77,21 @@ class Planner {
     wanted_.push_back({.stage = std::max(stage, earliest_), .plan = plan, .is_conditional = true, .alone = alone});
   }
 
-  void Follow(const Conditioned& one) {
+  void Follow(const Conditioned& one, bool chooses) {
     const Outage& outage = one.outage;
     const Condition& condition = one.condition;
     if (!(condition.slowed ? May("cost") && IsChosen({.fault = condition.slowed}, subject_.setup, options_)
                            : IsChosen(outage.trigger, subject_.setup, options_)))
       return;
-    const bool waits = one.repeats || !IsPromising(one);
+    const bool stitched = std::ranges::count(options_.first, condition.slowed) > 0;
+    const Stage first = one.repeats || !IsPromising(one) || (chooses && !stitched) ? Stage::kRepeat : Stage::kCandidate;
     for (const TrialPlan& plan : condition.IsNone() ? std::vector<TrialPlan>() : outage.missing)
       if (plan.role == TrialRole::kBisect)
         Want(Stage::kMoreCost, plan);
       else if (plan.role == TrialRole::kKnockOut)
         Want(Stage::kKnockOut, plan);
       else
-        Want(waits && outage.series.with.empty() ? Stage::kRepeat : Stage::kConfirm, plan);
+        Want(outage.series.with.empty() ? first : Stage::kConfirm, plan);
     if (outage.state != State::kConfirmed) return;
     if (!condition.slowed && VariesRate())
       if (const auto probe = CapacityOf(family_).missing) Want(Stage::kHeals, *probe);
@@ -171,10 +176,13 @@ class Planner {
                                                                                             : (*ramp)->borne;
   }
 
-  void AddCost(const CostlyLoop& loop) {
+  void AddCost(const CostlyLoop& loop, Stage early) {
     const bool stitched = std::ranges::count(options_.first, loop.fault) > 0;
     for (const CostlyLoop::Try& one : loop.tries) {
-      const Stage stage = stitched || one.promising ? Stage::kCost : Stage::kMoreCost;
+      const Stage stage = stitched && one.promising ? Stage::kFirstCost
+                          : stitched                ? Stage::kCost
+                          : one.promising           ? early
+                                                    : Stage::kMoreCost;
       const auto factor = FactorFor(std::max(one.outlasts_ns, one.trigger.length_ns), stage);
       if (!factor) continue;
       Condition condition{.slowed = loop.fault, .clock_factor = *factor};
