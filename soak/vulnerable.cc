@@ -39,7 +39,7 @@ class Planner {
         outages_(OutagesUnderConditions(catalogue, family, options.first)),
         clocks_(May("clocks") ? ClocksOf(family) : Clocks()) {
     for (const auto& [condition, trials] : family.under())
-      for (const Trial* trial : trials) known_.insert(model::PlanOf(*trial));
+      for (const Trial* trial : trials) made_.insert(model::PlanOf(*trial));
   }
 
   std::vector<Wanted> Run() {
@@ -58,6 +58,7 @@ class Planner {
     const bool chooses = std::ranges::count(wanted_, Stage::kFirstCost, &Wanted::stage) > 0;
     for (const Conditioned& one : outages_) Follow(one, chooses);
     std::ranges::stable_sort(wanted_, {}, &Wanted::stage);
+    std::erase_if(wanted_, [&](const Wanted& one) { return !made_.insert(one.plan).second; });  // The earliest stays.
     return std::move(wanted_);
   }
 
@@ -69,7 +70,7 @@ class Planner {
   }
 
   void Want(Stage stage, const TrialPlan& plan) {
-    if (!known_.insert(plan).second) return;
+    if (made_.contains(plan)) return;
     const Condition& condition = plan.setup.condition;
     const bool alone = ProcessorsAt(family_, condition.rate) > kAloneProcessors;
     if (alone) stage = std::max(stage, Stage::kLoad);
@@ -222,7 +223,7 @@ class Planner {
   std::vector<Conditioned> outages_;
   Clocks clocks_;
   Stage earliest_ = Stage::kConfirm;
-  std::set<TrialPlan> known_;
+  std::set<TrialPlan> made_;
   std::vector<Wanted> wanted_;
 };
 
