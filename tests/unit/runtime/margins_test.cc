@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "runtime/hooks.h"
+#include "runtime/margin_hooks.h"
 #include "runtime/margin_table.h"
 #include "scenario.h"
 #include "store/live_margins.h"
