@@ -1,7 +1,6 @@
 #include "soak/conditional.h"
 
 #include <algorithm>
-#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -35,19 +34,13 @@ bool FeedsItself(const Condition& condition, const Trial& trial) {
   return !condition.slowed || std::ranges::count(trial.persists, *condition.slowed) > 0;
 }
 
-// How many times slower than today the loop is. The nearest is the most likely to come true.
-double FactorOf(const Family& family, const Condition& condition) {
-  for (const Trial* ramp : family.capacity())
-    if (condition.slowed && ramp->trigger.fault == condition.slowed && ramp->borne && ramp->borne->today_ns > 0)
-      return static_cast<double>(condition.cost_ns) / static_cast<double>(ramp->borne->today_ns);
-  return std::numeric_limits<double>::infinity();
-}
-
-// What was begun is finished first.
-auto PlaceOf(const Family& family, const Conditioned& one) {
+// What was begun is finished first. Then comes what needs the shortest disturbance and the least cost: it is the most
+// likely to come true, and the quickest to confirm.
+auto PlaceOf(const Conditioned& one) {
   const Trial& seen = *one.outage.seen.front();
+  const int64_t length_ns = std::max(seen.trigger.length_ns, one.condition.recovery_ns);
   return std::tuple(!one.condition.IsNone(), one.outage.state != State::kConfirmed, one.outage.series.with.empty(),
-                    !IsPromising(one), FactorOf(family, one.condition), seen.made_ns);
+                    !IsPromising(one), length_ns * one.condition.clock_factor, one.condition.cost_ns, seen.made_ns);
 }
 
 }  // namespace
@@ -68,7 +61,7 @@ std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogu
     if (IsSearched(condition, trials))
       for (Outage& outage : OutagesOf(catalogue, trials, first))
         if (condition.IsNone() || outage.state != State::kDamage) all.push_back({condition, std::move(outage)});
-  std::ranges::stable_sort(all, {}, [&](const Conditioned& one) { return PlaceOf(family, one); });
+  std::ranges::stable_sort(all, {}, PlaceOf);
   for (Conditioned one : all) {
     if (std::ranges::any_of(all, [&](const Conditioned& other) {
           return other.outage.state == State::kConfirmed && other.condition != one.condition &&

@@ -93,10 +93,11 @@ class Chooser {
  private:
   bool IsStitched(const Fault& fault) const { return std::ranges::count(options_.first, fault) > 0; }
 
-  std::tuple<ptrdiff_t, double, double, double> PlaceOf(const CostlyLoop& loop) const {
+  std::tuple<ptrdiff_t, double, int64_t, double> PlaceOf(const CostlyLoop& loop) const {
     const auto raised = raised_.find(loop.fault);
     return {std::ranges::find(options_.first, loop.fault) - options_.first.begin(), -loop.iterations,
-            -loop.fed.value_or(-1), raised == raised_.end() ? 0 : -raised->second.work.iterations};
+            loop.fed ? loop.tries.front().outlasts_ns : INT64_MAX,
+            raised == raised_.end() ? 0 : -raised->second.work.iterations};
   }
 
   static model::Trigger OnOwnClocks(const Trial& trial) {
@@ -126,7 +127,7 @@ class Chooser {
       std::erase_if(fired, [&](const Margin& margin) { return margin.fires_after_ns > stall->trigger.length_ns; });
       if (LengthsFor(fired).empty()) continue;
       lengths.push_back(std::min(kPatientNs, StrainedLengths(fired).front()));
-      loop.fed = work->usual * static_cast<double>(work->each_ns) / kSecond;
+      loop.fed = true;
     }
     for (const int64_t length_ns : StrainedLengths(margins))
       if (std::ranges::count(lengths, length_ns) == 0 && lengths.size() < kLengthsEach) lengths.push_back(length_ns);

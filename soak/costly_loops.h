@@ -7,7 +7,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 #include "soak/family.h"
@@ -25,8 +24,7 @@ struct CostlyLoop {
   };
   std::vector<Try> tries = {};
   double iterations = 0;  // Of a loop that runs only in a recovery: in one of them. Otherwise 0.
-  // Of a loop to which a stall of its own thread gave more work: the share of a thread that it takes today.
-  std::optional<double> fed = {};
+  bool fed = false;       // A stall of its own thread gave it more work.
 };
 
 // The loops of stitched cycles, then those that run only in a recovery, then those to which a stall of their own

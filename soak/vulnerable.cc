@@ -154,6 +154,8 @@ class Planner {
     for (int attempt = 1; attempt < kAttempts && condition.recovery_ns == 0 && IsTooMuch(condition); ++attempt)
       level = RoundLevel(static_cast<double>(level) / kCostStep);
     if (IsTooMuch(condition) || (!condition.slowed && level <= CapacityOf(family_).today)) return;
+    // What has nearly stayed down is the best lead for the next trigger.
+    if (std::ranges::count(outages_, condition, &Conditioned::condition) > 0) stage = std::min(stage, Stage::kCost);
     // Another survey may name another process of the same loop. One outage under a condition is enough.
     if (std::ranges::none_of(family_.Under(condition),
                              [&](const Trial* trial) {
