@@ -132,6 +132,8 @@ class Chooser {
     for (const int64_t length_ns : StrainedLengths(margins))
       if (std::ranges::count(lengths, length_ns) == 0 && lengths.size() < kLengthsEach) lengths.push_back(length_ns);
     for (const int64_t length_ns : lengths) loop.tries.push_back({WithLength(reached.trigger, length_ns), length_ns});
+    for (CostlyLoop::Try& one : loop.tries)
+      one.promising = !reached.of_load && one.outlasts_ns >= lengths.front() && one.outlasts_ns <= kPatientNs;
     loop.tries.front().promising = !reached.of_load;
     // Its extra work may come from the failure of another thread or process.
     if (const auto raised = raised_.find(fault); raised != raised_.end() && raised->second.Seconds() >= 1) {
@@ -147,10 +149,9 @@ class Chooser {
     CostlyLoop loop{.fault = raised.work.fault, .iterations = raised.work.iterations};
     const model::Trigger trigger = OnOwnClocks(*raised.trial);
     const std::vector<int64_t> lengths = StrainedLengths(all_margins_);
-    for (const int64_t length_ns : lengths) loop.tries.push_back({trigger, length_ns, loop.tries.size() < 2});
+    for (const int64_t length_ns : lengths) loop.tries.push_back({trigger, length_ns, length_ns >= lengths.front()});
     // A recovery that gives a sign of life now and then has to be much slower before a time-out fires.
-    if (const int64_t longest_ns = kMuchSlower * lengths[std::min<size_t>(1, lengths.size() - 1)];
-        longest_ns <= kLongestStallNs)
+    if (const int64_t longest_ns = kMuchSlower * std::ranges::max(lengths); longest_ns <= kLongestStallNs)
       loop.tries.push_back({trigger, longest_ns, true});
     return loop;
   }
@@ -168,8 +169,7 @@ class Chooser {
 
 std::vector<int64_t> StrainedLengths(std::span<const Margin> margins) {
   std::vector<Margin> brief, slow;
-  for (const Margin& margin : margins)
-    (Outlasting(margin.fires_after_ns) <= kPatientNs ? brief : slow).push_back(margin);
+  for (const Margin& margin : margins) (margin.fires_after_ns <= kStallNs.front() ? brief : slow).push_back(margin);
   std::vector<int64_t> lengths = LengthsFor(brief), longer = LengthsFor(slow);
   // A stall that barely outlasts a short time-out leaves little backlog, and a longer one costs no more time.
   std::erase_if(lengths, [&](int64_t length_ns) { return length_ns < kStallNs[1]; });

@@ -31,7 +31,8 @@ struct CostlyLoop {
 // thread gave more work, then those to which any trigger did, then the rest, the busiest first.
 std::vector<CostlyLoop> CostlyLoops(const Subject& subject, const Family& family, const SweepOptions& options);
 
-// Lengths for a system under strain, the most promising first: the longest that needs no faster clocks, then the others.
+// Lengths for a system under strain, the most promising first: that for the longest time-out which the first
+// stall fires, since a trial costs thirteen times its length; then the longer ones, then the shorter.
 std::vector<int64_t> StrainedLengths(std::span<const model::Margin> margins);
 
 }  // namespace csnake::soak

@@ -47,7 +47,7 @@ enum class Stage : uint8_t {
   kFirstCost,  // One trigger with a cost, for the most promising loops.
   kCandidate,  // The first fresh system for the best of these that stayed down, for each set of failures.
   kCost,       // One trigger with a cost, for each other loop.
-  kRepeat,     // The confirmation of a further loop or rate that leads to known failures.
+  kRepeat,     // Longer stalls; the confirmation of a further loop or rate that leads to known failures.
   kLoad,       // The capacity and triggers near it; all trials that need the machine alone.
   kMoreCost,   // Further triggers, and loops for which others stand; all of these stages in a soak that has an outage.
   kTheRest,    // As configured: failing library calls, then all other loops.

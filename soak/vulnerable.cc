@@ -182,10 +182,9 @@ class Planner {
   void AddCost(const CostlyLoop& loop, Stage early) {
     const bool stitched = std::ranges::count(options_.first, loop.fault) > 0;
     for (const CostlyLoop::Try& one : loop.tries) {
-      const Stage stage = stitched && one.promising ? Stage::kFirstCost
-                          : stitched                ? Stage::kCost
-                          : one.promising           ? early
-                                                    : Stage::kMoreCost;
+      const bool is_first = loop.iterations > 0 || &one == &loop.tries.front();
+      Stage stage = !one.promising ? Stage::kMoreCost : is_first ? early : Stage::kRepeat;
+      if (stitched) stage = std::min(stage, is_first ? Stage::kFirstCost : Stage::kCost);
       const auto factor = FactorFor(std::max(one.outlasts_ns, one.trigger.length_ns), stage);
       if (!factor) continue;
       Condition condition{.slowed = loop.fault, .clock_factor = *factor};
