@@ -2,7 +2,7 @@
 # ./dev with stand-ins for apt, CMake and csnake that only note their calls: what the demo installs, builds and says.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/logbroker,build/release/{bin,lib}}}
+mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/frontcache,build/release/{bin,lib}}}
 cd "$work/tree"
 cp "$here/../../dev" "$here/../../CMakePresets.json" .
 touch -d yesterday CMakePresets.json explorer/api/openapi.yaml
@@ -40,7 +40,7 @@ called 'apt-get .* install .*clang-19 .*libgtest-dev'
 not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^npm|^csnake .* score'
 called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
 called 'cmake --build build/release .*--target csnake csnake-cc'
-called 'cmake --build targets/logbroker/build .*--target logbroker_test soak$'
+called 'cmake --build targets/frontcache/build .*--target frontcache_test soak frontcache_db frontcache_cache frontcache_front_end$'
 called '^csnake .* soak --soak ordinary --until-found'
 not_called '^csnake .* --(fault|file|function|tests)'  # The demo is not told where the failure is.
 [[ $(grep -c '^finding ' said) == 1 && $(<said) != *statistics* ]] || die "not one finding alone: $(<said)"
