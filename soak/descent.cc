@@ -119,10 +119,11 @@ std::optional<Descent> Descend(const Family& family, const Condition& condition,
   const double offset = condition.slowed ? found.today : 0;
   Tried tried = TriedWith(family, knob, trigger, offset);
   int64_t stays = knob.top(), heals = 0;
-  for (const auto& [value, point] : tried.at)
-    if (point.stayed > point.recovered && value > 0) stays = std::min(stays, value);
+  // A single trial may stay down by chance, so none counts below a level that has recovered.
   for (const auto& [value, point] : tried.at)
     if (point.stayed <= point.recovered && value < stays) heals = value, found.heals_below = point.level;
+  for (const auto& [value, point] : tried.at)
+    if (point.stayed > point.recovered && value > heals) stays = std::min(stays, value);
   for (const int64_t value : NextValues(knob, stays, heals))
     if (!tried.values.contains(value) && value < stays)
       descent.missing.push_back({family.With(knob.At(value)), trigger, TrialRole::kBisect});

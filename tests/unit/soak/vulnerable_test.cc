@@ -52,6 +52,17 @@ TEST(VulnerableState, ACostInTheServersLoopShowsTheStormAndTheShareOfCapacityAtW
   EXPECT_EQ(std::pair(state.points.front().level, state.points.front().stayed), std::pair(state.today, 0));
 }
 
+TEST(VulnerableState, OneTrialThatStaysDownBelowARecoveryDoesNotMoveTheShare) {
+  auto trials = Simulation(kIdle).Search({"cost"});
+  const auto share = [&] { return Found(trials).at(0).vulnerability.value_or(model::Vulnerability()).Share(); };
+  const double before = share();
+  Trial chance = *std::ranges::find(trials, TrialRole::kConfirm, &Trial::role);
+  chance.role = TrialRole::kBisect;
+  chance.setup.condition.cost_ns /= 100;
+  trials.push_back(chance);
+  EXPECT_EQ(share(), before);
+}
+
 TEST(VulnerableState, WithoutRetriesNoCostAndNoRateGivesAFinding) {
   SimulatedOptions repaired = kIdle;
   repaired.attempts = 1;
