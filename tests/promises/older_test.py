@@ -79,7 +79,7 @@ class OlderFlags(unittest.TestCase):
         status = json.loads(output(self.project, "status", "--json"))["findings"]
         self.assertEqual(counts.pop("reported"), counts["confirmed"] + counts["plausible"])
         self.assertEqual(status, {name: count for name, count in counts.items() if count})
-        self.assertEqual(set(counts), {"confirmed", "plausible", "doubtful", "damped", "recovers"})
+        self.assertEqual(set(counts), {"confirmed", "conditional", "plausible", "doubtful", "damped", "recovers"})
         for name, count in counts.items():
             listed = json.loads(output(self.project, "cycles", "--status", name, "--json"))["clusters"]
             self.assertEqual(len(listed), count, name)
