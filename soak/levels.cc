@@ -54,6 +54,9 @@ std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting) {
       lengths.push_back(OnLadder(std::sqrt(above * static_cast<double>(length_ns))));
     lengths.push_back(length_ns);
   }
+  // A limit on attempts fires only after several rounds of a time-out that may have no margin.
+  if (lasting && !lengths.empty() && lengths.back() <= kStallNs[1] && lengths.back() > kStallNs.back())
+    lengths.push_back(kStallNs.back());
   return lengths;
 }
 

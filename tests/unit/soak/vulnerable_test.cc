@@ -180,6 +180,9 @@ TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   stall.margins.push_back({.fault = {}, .fires_after_ns = 1800 * kMillisecond});
   EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(3 * kSecond));
   EXPECT_THAT(LengthsFor(stall.margins), ElementsAre(8 * kSecond, 3 * kSecond));
+  stall.failures = {kServe};
+  stall.margins.push_back({.fault = kServe, .fires_after_ns = kSecond});
+  EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(2 * kSecond, kStallNs[2]));
 }
 
 TEST(Agenda, AShortBudgetGetsAShorterStallRatherThanNone) {
