@@ -114,7 +114,7 @@ typedef struct csnake_spool_header {
   csnake_spool_state injection_state[CSNAKE_INJECTION_STATES];
   uint64_t fault_known; /* 1: a module of this process contains fault_site. */
   uint32_t order; /* Of its start among the processes that share the page, from 1; 0: it cannot follow the page. */
-  uint32_t clock_factor; /* How many times faster its clocks run (clocks/). Earlier runtimes leave it 0. */
+  uint32_t clock_factor;              /* How many times faster its clocks run (clocks/). Earlier runtimes leave it 0. */
   char program[CSNAKE_PROGRAM_BYTES]; /* End of its path, ends with 0. */
 } csnake_spool_header;
 
