@@ -23,6 +23,7 @@ inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_DEBUG", "compiler wrappers", "Any value: print the compiler's errors for instrumented text."},
     {"CSNAKE_KEEP", "compiler wrappers", "A folder that gets a copy of the instrumented text of each file."},
     {"CSNAKE_ONE_PARSE", "compiler wrappers", "`0`: instrument and compile in two separate parses, which is slower."},
+    {"CSNAKE_JOURNAL", "compiler wrappers", "`csnake build` sets it to a file, to learn what the wrappers have done."},
     {"CSNAKE_SPOOL", "instrumented programs", "The folder to record into. Without it nothing is recorded."},
     {"CSNAKE_FAULT", "instrumented programs",
      "The fault to inject: `site:value:first_hit:hits:delay_ns:total_ns`. `csnake repro` prints it."},

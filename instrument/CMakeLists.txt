@@ -26,6 +26,7 @@ csnake_library(instrument
   PRECOMPILED clang ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS}
   PUBLIC csnake::model
   PRIVATE csnake::config clang-cpp LLVM)
+target_sources(csnake_instrument PRIVATE inclusions.cc journal.cc precompiled_origin.cc short_command.cc unity.cc)
 target_compile_definitions(csnake_instrument PRIVATE CSNAKE_LINKED_CLANG="${LLVM_TOOLS_BINARY_DIR}/clang")
 target_include_directories(csnake_instrument SYSTEM PRIVATE ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS})
 

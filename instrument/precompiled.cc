@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "instrument/inclusions.h"
+
 namespace csnake::instrument {
 namespace {
 
@@ -14,10 +16,26 @@ bool Exists(const std::string& path) {
   return fs::exists(path, error);
 }
 
-// The name of the header is that of the precompiled one without its last ending.
-std::string HeaderOf(const std::string& precompiled) { return fs::path(precompiled).replace_extension().string(); }
+// The usual name of the header is that of the precompiled one without its last ending. It is kept where it is right,
+// since the dependency file spells it so.
+std::string HeaderOf(const std::string& precompiled, const OriginFinder& origin_of) {
+  const std::string usual = fs::path(precompiled).replace_extension().string();
+  const std::string origin = origin_of ? origin_of(precompiled) : "";
+  std::error_code ignored;
+  return origin.empty() || fs::equivalent(origin, usual, ignored) ? usual : origin;
+}
 
-bool HasPrecompiled(const std::string& header) { return Exists(header + ".pch") || Exists(header + ".gch"); }
+// What the compiler takes for `-include header`; empty when that is the text. GCC searches the folders for it.
+std::string PrecompiledFor(const std::string& header, std::vector<fs::path> folders) {
+  folders.insert(folders.begin(), fs::path());
+  for (const fs::path& folder : folders) {
+    const std::string path = (folder / header).string();
+    for (const char* ending : {".pch", ".gch"})
+      if (Exists(path + ending)) return path + ending;
+    if (Exists(path)) break;
+  }
+  return "";
+}
 
 // The text with empty lines for the pragmas; empty when there is none.
 std::string WithoutSystemPragma(const std::string& header) {
@@ -51,11 +69,16 @@ std::vector<std::string> Overlay(const std::vector<std::string>& headers, const 
 
 }  // namespace
 
-std::vector<std::string> WithHeaderText(const std::vector<std::string>& arguments, const fs::path& scratch) {
+std::vector<std::string> WithHeaderText(const std::vector<std::string>& arguments, const fs::path& scratch,
+                                        const OriginFinder& origin_of) {
   std::vector<std::string> out;
   std::vector<std::string> headers;  // In order; behind -Xclang the compiler does not look for a precompiled one.
   const auto include = [&headers](const std::string& header) {
-    if (std::ranges::find(headers, header) == headers.end()) headers.push_back(header);
+    std::error_code ignored;
+    const auto same = [&](const std::string& other) {
+      return other == header || fs::equivalent(other, header, ignored);
+    };
+    if (std::ranges::none_of(headers, same)) headers.push_back(header);
   };
   bool precompiled = false;
   for (size_t i = 0; i < arguments.size(); ++i) {
@@ -69,8 +92,10 @@ std::vector<std::string> WithHeaderText(const std::vector<std::string>& argument
       out.push_back(arguments[i]);
       continue;
     }
-    precompiled |= option == "-include-pch" || HasPrecompiled(value);
-    include(option == "-include-pch" ? HeaderOf(value) : value);
+    const std::string made = option == "-include-pch" ? value : PrecompiledFor(value, IncludeFolders(arguments));
+    precompiled |= !made.empty();
+    const std::string header = made.empty() ? value : HeaderOf(made, origin_of);
+    include(option == "-include" && !Exists(header) ? value : header);  // The text may be in a later folder.
     i += frontend ? 3 : 1;
   }
   if (!precompiled) return arguments;

@@ -8,9 +8,11 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
+#include <cstring>
 #include <fstream>
 
 #include "config/paths.h"
+#include "instrument/short_command.h"
 
 namespace csnake::instrument {
 
@@ -22,8 +24,9 @@ std::string Environment(const char* name) {
 }
 
 int Spawn(std::vector<std::string> command, const std::string& errors) {
+  ShortCommand shortened(std::move(command));
   std::vector<char*> words;
-  for (std::string& word : command) words.push_back(word.data());
+  for (std::string& word : shortened.words()) words.push_back(word.data());
   words.push_back(nullptr);
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
@@ -32,6 +35,10 @@ int Spawn(std::vector<std::string> command, const std::string& errors) {
   pid_t pid = 0;
   const int failed = posix_spawnp(&pid, words[0], &actions, nullptr, words.data(), environ);
   posix_spawn_file_actions_destroy(&actions);
+  if (failed != 0 && failed != ENOENT) {
+    std::fprintf(stderr, "csnake: cannot start %s: %s\n", words[0], std::strerror(failed));
+    return 127;
+  }
   if (failed != 0) {
     std::fprintf(
         stderr,

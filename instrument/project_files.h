@@ -23,6 +23,7 @@ class ProjectFiles {
   // Hash of the settings that decide what is hooked, and how.
   uint64_t Digest() const;
   // Relative to project.root, or nullopt when outside. Without a csnake.yml everything is inside, by its absolute path.
+  // A link of which csnake.yml says nothing, as in a sandbox, stands for the file that it leads to.
   std::optional<std::string> Relative(const std::string& file) const;
   // Whether its code gets fault points: it matches project.include and not project.exclude.
   bool Included(const std::string& file) const;

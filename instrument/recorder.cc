@@ -12,8 +12,10 @@
 #include <set>
 
 #include "instrument/hooks_text.h"
+#include "instrument/inclusions.h"
 #include "instrument/options.h"
 #include "instrument/process.h"
+#include "instrument/unity.h"
 #include "model/build_record.h"
 #include "model/ids.h"
 #include "model/records.h"
@@ -77,6 +79,13 @@ std::vector<std::string> FilesRead(const std::string& source, std::string_view t
   return files;
 }
 
+// The links of a sandbox are gone after the compilation.
+std::string LastingPath(const fs::path& file) {
+  std::error_code ignored;
+  const bool link = file.is_relative() && fs::is_symlink(file, ignored);
+  return (link ? fs::canonical(file, ignored) : fs::absolute(file).lexically_normal()).string();
+}
+
 class LinkReader {
  public:
   LinkReader(const std::vector<std::string>& words, const std::string& root) {
@@ -96,6 +105,7 @@ class LinkReader {
   }
 
   const BuildRecord& record() const { return record_; }
+  const std::vector<std::string>& shared() const { return shared_; }
 
  private:
   // `option` is joined with its value.
@@ -110,7 +120,15 @@ class LinkReader {
         libraries_.emplace_back(part.substr(2));
       else if (part.ends_with(".a") || part.ends_with(".o"))
         AddFile(std::string(part));
+      else if (part.starts_with('@'))
+        AddLinkerWords(ExpandResponseFiles({std::string(part)}), root);
     }
+  }
+
+  // Of a response file that only the linker reads: -Wl,@file.
+  void AddLinkerWords(const std::vector<std::string>& words, const std::string& root) {
+    for (const std::string& word : words)
+      if (!word.starts_with('@')) AddOption("-Wl," + word, root);
   }
 
   // A shared library is no part of the program; it is checked where the loader finds it.
@@ -124,7 +142,8 @@ class LinkReader {
     std::error_code ignored;
     for (const std::string& folder : folders) {
       const fs::path archive = fs::path(folder) / (name.starts_with(':') ? name.substr(1) : "lib" + name + ".a");
-      if (!static_ && fs::exists(fs::path(folder) / ("lib" + name + ".so"), ignored)) return;
+      const fs::path shared = fs::path(folder) / ("lib" + name + ".so");
+      if (!static_ && fs::exists(shared, ignored)) return shared_.push_back(shared.string());
       if (fs::exists(archive, ignored)) return AddFile(archive.string());
     }
   }
@@ -136,7 +155,7 @@ class LinkReader {
     if (!file) return;
     const std::string name = fs::path(path).filename().string();
     const llvm::file_magic magic = llvm::identify_magic((*file)->getBuffer());
-    if (magic == llvm::file_magic::elf_shared_object) return;
+    if (magic == llvm::file_magic::elf_shared_object) return shared_.push_back(path);
     if (magic != llvm::file_magic::archive || !AddMembers(name, **file)) AddCode(name, (*file)->getBuffer());
   }
 
@@ -162,7 +181,7 @@ class LinkReader {
   }
 
   BuildRecord record_;
-  std::vector<std::string> folders_, libraries_;
+  std::vector<std::string> folders_, libraries_, shared_;
   std::set<fs::path> seen_;
   bool static_ = false;  // Some libraries are linked statically though they have a shared form.
 };
@@ -175,13 +194,16 @@ void RecordUnit(const CommandLine& command, const ProjectFiles& project, const s
   for (const std::string& word : CheckArguments(command))
     if (!IsForMessages(word)) unit.options = HashWord(word, project.root(), unit.options);
   BuildRecord record;
+  const bool own_unit = project.Included(source);
+  const bool has_own = project.Included(DecidingFile(source, command.arguments, project));
   for (const std::string& file : FilesRead(source, text)) {
     std::error_code ignored;
     if (!fs::is_regular_file(file, ignored)) continue;
     const std::optional<std::string> own = project.Relative(file);
     if (own) unit.headers = HashWord(*own, project.root(), unit.headers);
-    record.files[own.value_or(fs::absolute(file).lexically_normal().string())] = {
-        .content = ContentHash(ReadFile(file)), .product = project.Included(source)};
+    // A unity build may put tests into one unit with the code that they test.
+    const bool product = own_unit || (has_own && (project.Included(file) || !IsSourceName(file)));
+    record.files[own ? *own : LastingPath(file)] = {.content = ContentHash(ReadFile(file)), .product = product};
   }
   record.units[project.Relative(source).value_or(source)] = unit;
   Append(record, object);
@@ -191,5 +213,7 @@ void RecordLink(const std::vector<std::string>& words, const std::string& root, 
   const LinkReader reader(words, root);
   if (!reader.record().units.empty()) Append(reader.record(), output);
 }
+
+std::vector<std::string> SharedInputs(const std::vector<std::string>& words) { return LinkReader(words, "").shared(); }
 
 }  // namespace csnake::instrument

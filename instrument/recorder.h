@@ -22,4 +22,7 @@ void RecordUnit(const CommandLine& command, const ProjectFiles& project, const s
 // `words`: the arguments of a link that succeeded, response files expanded. `root`: project.root; may be empty.
 void RecordLink(const std::vector<std::string>& words, const std::string& root, const std::string& output);
 
+// The shared libraries that a link with these words names.
+std::vector<std::string> SharedInputs(const std::vector<std::string>& words);
+
 }  // namespace csnake::instrument

@@ -19,7 +19,7 @@ std::vector<std::string> Words(std::string_view text) {
   char quote = 0;
   for (size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
-    if (c == '\\' && quote != '\'' && i + 1 < text.size()) {
+    if (c == '\\' && i + 1 < text.size()) {
       word += text[++i];
       inside = true;
     } else if (quote != 0 && c == quote) {

@@ -10,8 +10,10 @@
 #include "instrument/line_repair.h"
 #include "instrument/one_parse.h"
 #include "instrument/precompiled.h"
+#include "instrument/precompiled_origin.h"
 #include "instrument/process.h"
 #include "instrument/recorder.h"
+#include "instrument/unity.h"
 
 namespace csnake::instrument {
 namespace {
@@ -62,12 +64,13 @@ SourceCompilation::SourceCompilation(const CommandLine& command, const ProjectFi
       scratch_(std::move(scratch)),
       source_(source),
       path_(command.arguments[source.index]),
+      deciding_(DecidingFile(path_, command.arguments, project)),
       name_(project.Relative(path_).value_or(path_)),
       object_(std::move(object)) {}
 
 int SourceCompilation::Run() {
-  if (!project_.Relative(path_) || project_.Excluded(path_) || scratch_.empty()) return Plain();
-  if (!project_.Included(path_) && !IsCxx(source_.language)) return Plain();  // Test frameworks are C++.
+  if (!project_.Relative(deciding_) || project_.Excluded(deciding_) || scratch_.empty()) return Plain();
+  if (!project_.Included(deciding_) && !IsCxx(source_.language)) return Plain();  // Test frameworks are C++.
   const std::optional<std::string> preprocessed = Preprocess();
   if (!preprocessed) {
     const int code = Plain();
@@ -120,7 +123,8 @@ std::optional<std::string> SourceCompilation::Preprocess() {
   }
   const fs::path text = scratch_ / "preprocessed";
   const fs::path errors = scratch_ / "errors";
-  std::vector<std::string> command = OneSource(WithHeaderText(PreprocessArguments(command_, source_), scratch_));
+  std::vector<std::string> command =
+      OneSource(WithHeaderText(PreprocessArguments(command_, source_), scratch_, OriginOf));
   command.insert(command.begin(), clang_);
   command.insert(command.end(), {"-E", "-o", text.string()});
   if (Spawn(std::move(command), errors.string()) != 0) return std::nullopt;
@@ -146,7 +150,7 @@ UnitRequest SourceCompilation::RequestFor(const std::string& text, const Library
 }
 
 bool SourceCompilation::CompileHooked(const std::string& text) {
-  if (!project_.Included(path_)) {
+  if (!project_.Included(deciding_)) {
     const std::string hooked = WithTestBodies(text, false);
     if (hooked == text || CompileText(hooked, "hooked")) return hooked != text;
     reason_ = "its test bodies do not compile with hooks";

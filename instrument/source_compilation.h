@@ -65,8 +65,9 @@ class SourceCompilation {
   std::string clang_;
   std::filesystem::path scratch_;
   Source source_;
-  std::string path_;  // Of the source, as in the command.
-  std::string name_;  // In the catalogue.
+  std::string path_;      // Of the source, as in the command.
+  std::string deciding_;  // The file whose place in the project counts for the unit (unity.h).
+  std::string name_;      // In the catalogue.
   std::string object_;
   bool has_messages_ = false;  // Some step had something to say, so the compiler may have, too.
   std::string messages_;       // Of the last compilation of text.
