@@ -9,7 +9,7 @@
 
 #include "internal.h"
 
-enum { kAncestorsMax = 16, kEnvironmentMax = 1 << 20 };
+enum { kEnvironmentMax = 1 << 20 };
 
 /* Copies the variable from a list of texts that end with 0. Returns its length, or -1 when it is not there. */
 static int Search(int fd, const char* name, char* value, int room) {
@@ -17,7 +17,7 @@ static int Search(int fd, const char* name, char* value, int room) {
   const int name_length = (int)strlen(name);
   int at = 0; /* Characters of `name`, then '=' and the value, that were found; -1: this is another variable. */
   ssize_t size;
-  for (int total = 0; total < kEnvironmentMax && (size = read(fd, block, sizeof block)) > 0; total += (int)size)
+  for (int total = 0; total < kEnvironmentMax && (size = csnake_read(fd, block, sizeof block)) > 0; total += (int)size)
     for (ssize_t i = 0; i < size; ++i) {
       const char c = block[i];
       const int place = at - name_length - 1;
@@ -35,32 +35,24 @@ static int Search(int fd, const char* name, char* value, int room) {
   return -1;
 }
 
+/* Not getppid: the process may have been started under a filter that kills for it. */
 static long ParentOf(long pid) {
-  char name[64], text[512];
-  snprintf(name, sizeof name, "/proc/%ld/stat", pid);
-  const int fd = open(name, O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return 0;
-  const ssize_t size = read(fd, text, sizeof text - 1);
-  close(fd);
-  if (size <= 0) return 0;
-  text[size] = 0;
-  const char* after = strrchr(text, ')'); /* The program's name may hold anything. */
-  long parent = 0;
-  return after && sscanf(after, ") %*c %ld", &parent) == 1 ? parent : 0;
+  csnake_process process;
+  return csnake_look_at(pid, &process) ? process.parent : 0;
 }
 
 const char* csnake_find_directory(void) {
   static char found[CSNAKE_PATH_BYTES];
   const char* own = getenv(CSNAKE_ENV_SPOOL);
   if (own) return *own ? own : NULL;
-  long pid = getppid();
-  for (int i = 0; i < kAncestorsMax && pid > 1; ++i, pid = ParentOf(pid)) {
+  long pid = ParentOf(0);
+  for (int i = 0; i < CSNAKE_ANCESTORS_MAX && pid > 1; ++i, pid = ParentOf(pid)) {
     char name[64];
     snprintf(name, sizeof name, "/proc/%ld/environ", pid);
-    const int fd = open(name, O_RDONLY | O_CLOEXEC);
+    const int fd = csnake_open(name, O_RDONLY, 0);
     if (fd < 0) continue; /* Another user's, perhaps; its parent may be ours. */
     const int length = Search(fd, CSNAKE_ENV_SPOOL, found, sizeof found);
-    close(fd);
+    csnake_close(fd);
     if (length >= 0) return length ? found : NULL;
   }
   return NULL;

@@ -1,6 +1,5 @@
 /* runtime/events.c — what happens at a hook: occurrences, loops, negations, and whether a fault is made there. */
 #include <errno.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,14 +12,22 @@ __thread csnake_u64 csnake_uncounted[2] __attribute__((tls_model("initial-exec")
 static __thread csnake_frame* forced_below;
 static __thread csnake_u64 forced_site;
 
-static pthread_once_t started = PTHREAD_ONCE_INIT;
 static int assertions_continue;
 
+/* A program that is neither recorded nor armed only reads files here, as its loader has done. */
 static void Start(void) {
-  csnake_find_clock();
+#ifdef CSNAKE_FOR_PROGRAMS
+  (void)*(const volatile char*)&csnake_has_entries;
+#endif
   const char* directory = csnake_find_directory();
   const char* assertion = getenv(CSNAKE_ENV_ASSERT);
   assertions_continue = assertion && strcmp(assertion, "continue") == 0;
+  if (directory || getenv(CSNAKE_ENV_FAULT)) {
+    if (!csnake_find_sandbox(directory)) directory = NULL;
+    csnake_find_clock();
+  } else {
+    csnake_use_coarse_clock(1);
+  }
   const int error = csnake_page_open(directory);
   csnake_spool_open(directory);
   if (csnake_follows()) csnake_margins_open(directory);
@@ -28,15 +35,29 @@ static void Start(void) {
   if (error && csnake_recording()) csnake_complain("cannot share", directory, "this process records, but no fault of its run is made in it");
 }
 
+/* Not pthread_once, which makes a system call. */
+static void StartOnce(void) {
+  static int started, lock;
+  if (__atomic_load_n(&started, __ATOMIC_ACQUIRE)) return;
+  const int error = errno;
+  csnake_lock(&lock);
+  if (!started) Start();
+  __atomic_store_n(&started, 1, __ATOMIC_RELEASE);
+  csnake_unlock(&lock);
+  errno = error;
+}
+
 void csnake_register(csnake_site* begin, csnake_site* end) {
-  pthread_once(&started, Start);
+  StartOnce();
   if (begin == end || __atomic_fetch_or(&begin->marks, CSNAKE_ANNOUNCED, __ATOMIC_RELAXED) & CSNAKE_ANNOUNCED) return;
   csnake_spool_header* spool = csnake_spool();
   for (csnake_site* s = begin; s < end; ++s) {
     if (spool->fault_site && s->id == spool->fault_site) spool->fault_known = 1;
     if (!csnake_recording()) CSNAKE_STORE(s->outcomes, 3);
   }
+  const int error = errno;
   csnake_note_module(begin);
+  errno = error;
 }
 
 /* --- the test's body --- */
@@ -53,7 +74,7 @@ static void CountBody(int by) {
 }
 
 void csnake_body_begin(void) {
-  pthread_once(&started, Start);
+  StartOnce();
   if (__atomic_fetch_add(&body_depth, 1, __ATOMIC_ACQ_REL) != 0) return;
   csnake_spool_header* spool = csnake_spool();
   if (!spool->body_begin_ns) spool->body_begin_ns = csnake_now();

@@ -5,7 +5,6 @@
  * leaves the site unsettled. */
 #define _GNU_SOURCE
 #include <errno.h>
-#include <pthread.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -15,18 +14,18 @@ static const int64_t kSliceNs = 10000000; /* Sleepers look at the page this ofte
 
 /* Of this process: what is granted to its threads, and the spool's record of the injection. A thread that holds it is
  * busy, so that no signal handler waits for it. */
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static int lock;
 
-void csnake_faults_after_fork(void) { pthread_mutex_init(&lock, NULL); }
+void csnake_faults_after_fork(void) { lock = 0; }
 
 static void Lock(void) {
   csnake_busy = 1;
   __atomic_signal_fence(__ATOMIC_ACQ_REL);
-  pthread_mutex_lock(&lock);
+  csnake_lock(&lock);
 }
 
 static void Unlock(void) {
-  pthread_mutex_unlock(&lock);
+  csnake_unlock(&lock);
   __atomic_signal_fence(__ATOMIC_ACQ_REL);
   csnake_busy = 0;
 }
@@ -59,6 +58,13 @@ unsigned csnake_ask(csnake_site* site) {
   return open;
 }
 
+static uint32_t Pid(void) {
+  const int error = errno;
+  const long pid = csnake_pid();
+  errno = error;
+  return (uint32_t)pid;
+}
+
 /* The first process that reaches a fault has it for good, also when it ends. */
 static int Claim(csnake_page_fault* fault) {
   const uint32_t own = csnake_order();
@@ -66,7 +72,7 @@ static int Claim(csnake_page_fault* fault) {
   if (CSNAKE_LOAD(fault->owner) == own) return 1;
   if (!__atomic_compare_exchange_n(&fault->owner, &owner, own, 0, __ATOMIC_ACQ_REL, __ATOMIC_RELAXED))
     return owner == own;
-  CSNAKE_STORE(fault->owner_pid, (uint32_t)getpid());
+  CSNAKE_STORE(fault->owner_pid, csnake_spool()->pid ? csnake_spool()->pid : Pid());
   memcpy(fault->program, csnake_program(), CSNAKE_PROGRAM_BYTES);
   return 1;
 }

@@ -3,20 +3,26 @@
 #define CSNAKE_RUNTIME_INTERNAL_H_
 
 #include <stddef.h>
+#include <time.h>
 
 #include "hooks.h"
 #include "spool.h"
+#include "system.h"
 
 #define CSNAKE_STORE(field, value) __atomic_store_n(&(field), (value), __ATOMIC_RELAXED)
 
 /* environment.c: the folder to record in; NULL when there is none. */
 const char* csnake_find_directory(void);
 
-/* files.c: posix_fallocate, and write of all or nothing. Return 0 or errno. */
-int csnake_allocate(int fd, uint64_t offset, uint64_t bytes);
-int csnake_write(int fd, const void* data, size_t size);
-/* Says on stderr what could not be done, on what, why (errno), and what follows. */
+enum { CSNAKE_ANCESTORS_MAX = 16 }; /* So far up a process looks for what it has inherited. */
+
+/* sandbox.c: counts this process as one that was not allowed to record. */
+void csnake_count_unrecorded(const char* directory);
+
+/* files.c: says on stderr what could not be done, on what, why (errno), and what follows. A process that has
+ * restricted itself says nothing: it is meant to, and its test may compare what it prints. */
 void csnake_complain(const char* what, const char* name, const char* so);
+int csnake_is_restriction(int error);
 
 /* real_time.c. The runtime's times are real ones; what it hands to the program is on the program's clock. */
 
@@ -26,8 +32,12 @@ void csnake_find_clock(void);
 int csnake_clock_factor(void);
 /* The real CLOCK_MONOTONIC in nanoseconds. */
 int64_t csnake_clock(void);
-/* Returns 0 or errno. */
+/* Returns 0 or errno. A process that may not sleep spins. */
 int csnake_sleep_until(int64_t end_ns);
+/* Whether the precise clock may make the system call that it needs on some machines. */
+int csnake_may_ask_time(void);
+/* Adds 1 or -1 to the reasons for reading the coarse clock, which needs no system call and no time stamp counter. */
+void csnake_use_coarse_clock(int by);
 
 /* page.c */
 
@@ -88,6 +98,9 @@ enum { CSNAKE_PATH_BYTES = 2200 };
 
 /* Opens the spool in `directory`, unless that is NULL; once a process. */
 void csnake_spool_open(const char* directory);
+
+/* Maps room for later chunks and tables, because the process is about to forbid itself calls. */
+void csnake_spool_reserve(void);
 
 /* The folder of spools; NULL when nothing is recorded. */
 const char* csnake_spool_directory(void);

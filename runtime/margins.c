@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/time.h>
@@ -48,21 +49,20 @@ static void Follow(struct csnake_margin* table) {
 
 void csnake_margins_open(const char* directory) {
   const size_t bytes = CSNAKE_MARGIN_SLOTS * sizeof(struct csnake_margin);
-  const int folder = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (folder < 0) return;
-  const int fd = openat(folder, CSNAKE_MARGINS_FILE, O_RDWR | O_CLOEXEC);
-  close(folder);
+  char name[CSNAKE_PATH_BYTES];
+  snprintf(name, sizeof name, "%s/" CSNAKE_MARGINS_FILE, directory);
+  const int fd = csnake_open(name, O_RDWR, 0);
   if (fd < 0) return;
   struct stat file;
-  void* table = MAP_FAILED;
+  void* table = NULL;
   errno = EPROTO;
-  if (fstat(fd, &file) == 0 && (size_t)file.st_size == bytes)
-    table = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-  if (table == MAP_FAILED)
+  if (csnake_stat(fd, &file) == 0 && (size_t)file.st_size == bytes)
+    table = csnake_map(NULL, bytes, MAP_SHARED, fd, 0);
+  if (!table)
     csnake_complain("cannot map the table of margins in", directory, "this process measures no margins");
   else
     Follow(table);
-  close(fd);
+  csnake_close(fd);
 }
 
 /* --- the table --- */

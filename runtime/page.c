@@ -11,8 +11,12 @@
 
 #include "internal.h"
 
-/* Memory of this process until the shared file is mapped over it: so hooks need no pointer. */
-unsigned int csnake_turn[1024] __attribute__((aligned(CSNAKE_PAGE_BYTES)));
+enum { kLargestPage = 65536 }; /* Of the 64-bit machines that Linux runs on. */
+
+/* Memory of this process until the shared file is mapped over it: so hooks need no pointer. A mapping covers a whole
+ * page of the machine, so nothing else may lie in that. */
+static unsigned int room[kLargestPage / sizeof(unsigned int)] __attribute__((aligned(kLargestPage), used));
+extern unsigned int csnake_turn[1024] __attribute__((alias("room")));
 _Static_assert(sizeof csnake_turn == CSNAKE_PAGE_BYTES && sizeof(csnake_page) <= CSNAKE_PAGE_BYTES, "one page");
 
 static uint32_t order;
@@ -27,7 +31,7 @@ const char* csnake_program(void) { return program; }
 
 static void FindProgram(void) {
   char path[4096];
-  const ssize_t length = readlink("/proc/self/exe", path, sizeof path);
+  const ssize_t length = csnake_read_link("/proc/self/exe", path, sizeof path);
   if (length <= 0) return;
   const size_t kept = (size_t)length < sizeof program ? (size_t)length : sizeof program - 1;
   memcpy(program, path + (size_t)length - kept, kept);
@@ -63,14 +67,14 @@ static void ReadEnvironment(csnake_page* page, int recorded) {
 /* Makes the file whole or not at all: others may start at the same moment, and this process may be killed. */
 static void MakeFile(const char* directory, const char* name, const csnake_page* page) {
   char own[CSNAKE_PATH_BYTES];
-  snprintf(own, sizeof own, "%s/" CSNAKE_PAGE_FILE "-%ld", directory, (long)getpid());
-  const int fd = open(own, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
+  snprintf(own, sizeof own, "%s/" CSNAKE_PAGE_FILE "-%ld", directory, csnake_pid());
+  const int fd = csnake_open(own, O_RDWR | O_CREAT | O_TRUNC | O_APPEND, 0644);
   if (fd < 0) return;
-  int error = csnake_allocate(fd, 0, CSNAKE_PAGE_BYTES);
-  if (!error) error = csnake_write(fd, page, sizeof *page);
-  close(fd);
-  if (!error && link(own, name) != 0 && errno != EEXIST) error = errno;
-  unlink(own);
+  int error = csnake_write(fd, page, sizeof *page);
+  if (!error) error = csnake_allocate(fd, 0, CSNAKE_PAGE_BYTES);
+  csnake_close(fd);
+  if (!error && csnake_link(own, name) != 0 && errno != EEXIST) error = errno;
+  csnake_unlink(own);
   errno = error;
 }
 
@@ -78,23 +82,27 @@ static void MakeFile(const char* directory, const char* name, const csnake_page*
 static int Share(const char* directory, const csnake_page* page) {
   char name[CSNAKE_PATH_BYTES];
   if (snprintf(name, sizeof name, "%s/" CSNAKE_PAGE_FILE, directory) >= (int)sizeof name) return ENAMETOOLONG;
-  int fd = open(name, O_RDWR | O_CLOEXEC);
+  int fd = csnake_open(name, O_RDWR, 0);
   if (fd < 0 && errno == ENOENT) {
     MakeFile(directory, name, page);
     const int error = errno;
-    fd = open(name, O_RDWR | O_CLOEXEC);
+    fd = csnake_open(name, O_RDWR, 0);
     if (fd < 0 && error) errno = error;
   }
   if (fd < 0) return errno;
   struct stat file;
-  uint64_t magic = 0;
+  csnake_page found;
   int error = 0;
-  if (fstat(fd, &file) != 0 || file.st_size < (off_t)CSNAKE_PAGE_BYTES ||
-      pread(fd, &magic, sizeof magic, offsetof(csnake_page, magic)) != (ssize_t)sizeof magic || magic != CSNAKE_PAGE_MAGIC)
-    error = EPROTO;
-  else if (mmap(csnake_turn, CSNAKE_PAGE_BYTES, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED, fd, 0) == MAP_FAILED)
+  if (csnake_stat(fd, &file) != 0)
     error = errno;
-  close(fd);
+  else if (file.st_size < (off_t)CSNAKE_PAGE_BYTES || csnake_read(fd, &found, sizeof found) != sizeof found ||
+           found.magic != CSNAKE_PAGE_MAGIC)
+    error = EPROTO;
+  else if (csnake_whole_pages(CSNAKE_PAGE_BYTES) > sizeof room)
+    error = ENOTSUP;
+  else if (!csnake_map(csnake_turn, CSNAKE_PAGE_BYTES, MAP_SHARED | MAP_FIXED, fd, 0))
+    error = errno;
+  csnake_close(fd);
   return error;
 }
 
@@ -110,7 +118,7 @@ int csnake_page_open(const char* directory) {
   csnake_page page;
   memset(&page, 0, sizeof page);
   ReadEnvironment(&page, directory != NULL);
-  FindProgram();
+  if (directory) FindProgram();
   const int error = directory ? Share(directory, &page) : 0;
   shared = directory && !error;
   if (!shared && page.turn) memcpy(csnake_turn, &page, sizeof page);

@@ -4,7 +4,7 @@
  *   target process (runtime/) => <CSNAKE_SPOOL>/<pid>-<n>.spool => store/spool_reader.h
  *
  * Layout: one csnake_spool_header in the first 4,096 bytes, then chunks up to `used_bytes`, each starting at a
- * multiple of 4,096 with a csnake_spool_chunk, then its slots, then its states. Numbers are little endian and in host
+ * multiple of 4,096 and of the page size with a csnake_spool_chunk, then its slots, then its states. Numbers are little endian and in host
  * layout. A chunk belongs to one thread at a time; when that thread ends another may go on filling it. Readers check
  * every magic, size and index: a spool may end anywhere. See docs/formats.md#spool.
  */
@@ -28,12 +28,17 @@
 /* Where this folder exists beside the spools, each process notes how it was started in a file that is named by its id.
  * Each text ends with 0: its program, its working directory, its variables, an empty text, its arguments. */
 #define CSNAKE_STARTS_FOLDER "starts"
+/* "filters-<pid>-<n>" beside the spools has the n seccomp filters of a process, for the programs that it starts. */
+#define CSNAKE_FILTERS_FILE "filters"
+/* Where this FIFO exists beside the spools, a process that may not write takes one byte out of it, and so is counted. */
+#define CSNAKE_UNRECORDED_FILE "unrecorded"
 
 /* Environment read when the process starts. CSNAKE_FAULT and CSNAKE_BODY are for a page that is not there yet. */
 #define CSNAKE_ENV_SPOOL "CSNAKE_SPOOL" /* Directory for spools. Unset or empty: nothing is recorded. */
 #define CSNAKE_ENV_FAULT "CSNAKE_FAULT" /* "site:value:first_hit:hits:delay_ns:total_ns", site in hex, rest decimal. */
 #define CSNAKE_ENV_BODY "CSNAKE_BODY"   /* "hook": armed between body hooks; "process" (default): from the start. */
-#define CSNAKE_ENV_ASSERT "CSNAKE_ASSERT" /* "continue": a fatal test assertion does not end the test's body. */
+#define CSNAKE_ENV_ASSERT "CSNAKE_ASSERT"   /* "continue": a fatal test assertion does not end the test's body. */
+#define CSNAKE_ENV_SANDBOX "CSNAKE_SANDBOX" /* "trust": seccomp filters from before the start allow all our calls. */
 
 /* A set of sites in two words: the bit of `site` in word 0 or 1. Ids are hashes, so their bits are as good as any. */
 #define CSNAKE_SITE_BIT(site, word) (1ull << (((site) >> (6 * (word))) & 63))
@@ -116,6 +121,9 @@ typedef struct csnake_spool_header {
   uint32_t order; /* Of its start among the processes that share the page, from 1; 0: it cannot follow the page. */
   uint32_t clock_factor;              /* How many times faster its clocks run (clocks/). Earlier runtimes leave it 0. */
   char program[CSNAKE_PROGRAM_BYTES]; /* End of its path, ends with 0. */
+  /* Losses because the process has restricted itself. Earlier runtimes leave them 0. */
+  uint64_t lost_restricted; /* Events whose slot it was not allowed to allocate. */
+  uint64_t lost_children;   /* Forks of it, and forks of those, that could not make a spool. */
 } csnake_spool_header;
 
 #ifdef __cplusplus

@@ -27,7 +27,16 @@ constexpr std::array kLosses = {
          "not loaded."},
     Loss{kNotFollowed, Severity::kWarning,
          "Processes with fault points did not follow their run, so nothing was injected in them, and perhaps nothing "
-         "recorded: they run as another user or in a container, and cannot reach the folder in CSNAKE_SPOOL."},
+         "recorded: they run as another user, in a container or in a sandbox, and cannot reach the folder in "
+         "CSNAKE_SPOOL."},
+    Loss{kRestricted, Severity::kWarning,
+         "Events were not recorded because their process had given up the right to extend its spool: for all data, "
+         "switch its sandbox off in the tests."},
+    Loss{
+        kNotRecorded, Severity::kWarning,
+        "Processes recorded nothing, because a seccomp filter, another root directory or a limit kept them from making "
+        "a spool: for all data, switch the sandbox off in the tests, or set CSNAKE_SANDBOX=trust for a harmless "
+        "filter."},
     Loss{kOldWrappers, Severity::kNote,
          "An older csnake-cc built a program of the run, so each of its processes makes the fault, not only the first: "
          "rebuild it from scratch."},

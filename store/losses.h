@@ -29,6 +29,8 @@ inline constexpr std::string_view kSpoolDamaged = "spool_damaged";
 inline constexpr std::string_view kSpoolMissing = "spool_missing";
 inline constexpr std::string_view kFaultUnknown = "fault_unknown";
 inline constexpr std::string_view kNotFollowed = "not_followed";
+inline constexpr std::string_view kRestricted = "restricted";
+inline constexpr std::string_view kNotRecorded = "not_recorded";
 inline constexpr std::string_view kOldWrappers = "old_wrappers";
 
 std::span<const Loss> Losses();

@@ -92,6 +92,8 @@ class SpoolReader {
   void ReadHeader() {
     const auto header = ReadAs<csnake_spool_header>(bytes_, 0);
     Lose(kSpoolFull, header.lost_slots);
+    Lose(kRestricted, header.lost_restricted);
+    Lose(kNotRecorded, header.lost_children);
     Lose(kStatesPoolFull, header.lost_states);
     Lose(kFramesTooDeep, header.lost_frames);
     if (header.order == 0) Lose(IsFromOldWrappers(header) ? kOldWrappers : kNotFollowed, 1);

@@ -1,9 +1,9 @@
 /* runtime/clocks/clocks.h — how csnake and the runtime talk to libcsnake_clocks.so, which makes time run faster.
  *
- *   csnake ── LD_PRELOAD, CSNAKE_CLOCKS ──▶ the library ◀── two private clocks ── the runtime of the same process
+ *   csnake ── LD_PRELOAD, CSNAKE_CLOCKS ──▶ the library ◀── private clocks ── the runtime of the same process
  *
- * The runtime asks through clock_gettime and clock_nanosleep, because that works however the program was linked. Without
- * the library the kernel refuses both numbers. */
+ * The runtime asks through clock_gettime, because that works however the program was linked. Without
+ * the library the kernel refuses their numbers. */
 #ifndef CSNAKE_RUNTIME_CLOCKS_CLOCKS_H_
 #define CSNAKE_RUNTIME_CLOCKS_CLOCKS_H_
 
@@ -14,5 +14,6 @@
 
 #define CSNAKE_CLOCK_REAL 0x435301   /* CLOCK_MONOTONIC as the kernel has it. */
 #define CSNAKE_CLOCK_FACTOR 0x435302 /* Its seconds are the factor, and its nanoseconds are this number. */
+#define CSNAKE_CLOCK_COARSE 0x435303 /* CLOCK_MONOTONIC_COARSE as the kernel has it. */
 
 #endif

@@ -23,6 +23,7 @@
 
 int clock_gettime(clockid_t clock, struct timespec* now) {
   if (clock == CSNAKE_CLOCK_REAL) return ReadClock(CLOCK_MONOTONIC, now);
+  if (clock == CSNAKE_CLOCK_COARSE) return ReadClock(CLOCK_MONOTONIC_COARSE, now);
   if (clock != CSNAKE_CLOCK_FACTOR && !IsFast(clock)) return ReadClock(clock, now);
   *now = IsFast(clock) ? FastNow(clock) : (struct timespec){Factor(), CSNAKE_CLOCK_FACTOR};
   return 0;
