@@ -15,6 +15,15 @@
 #include "store/spool_checks.h"
 
 namespace csnake::store {
+namespace {
+
+// A pidfd. Where there is none (Linux before 5.3, a seccomp filter), the open file of its state holds a process too.
+int Hold(uint32_t pid) {
+  const int file = static_cast<int>(syscall(SYS_pidfd_open, pid, 0));
+  return file >= 0 ? file : open(("/proc/" + std::to_string(pid) + "/status").c_str(), O_RDONLY | O_CLOEXEC);
+}
+
+}  // namespace
 
 std::unique_ptr<LiveSpool> LiveSpool::Open(const std::string& path) {
   const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
@@ -27,7 +36,7 @@ std::unique_ptr<LiveSpool> LiveSpool::Open(const std::string& path) {
 }
 
 LiveSpool::LiveSpool(int file, const csnake_spool_header& header)
-    : file_(file), process_(static_cast<int>(syscall(SYS_pidfd_open, header.pid, 0))), header_(header) {}
+    : file_(file), process_(Hold(header.pid)), header_(header) {}
 
 LiveSpool::~LiveSpool() {
   if (memory_ != nullptr) munmap(const_cast<char*>(memory_), size_);
@@ -37,7 +46,12 @@ LiveSpool::~LiveSpool() {
 
 bool LiveSpool::ProcessRuns() const {
   pollfd entry{process_, POLLIN, 0};
-  return process_ >= 0 && poll(&entry, 1, 0) == 0;
+  if (process_ < 0) return false;
+  if (poll(&entry, 1, 0) == 0) return true;
+  // Either the pidfd says that it has ended, and has nothing to read, or this is the file of its state.
+  std::string status(size_t{1} << 14, '\0');
+  if (pread(process_, status.data(), status.size(), 0) <= 0) return false;
+  return !status.contains("\nState:\tZ") || !status.contains("\nThreads:\t1\n");
 }
 
 // One machine word that another process may be writing.
