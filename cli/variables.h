@@ -30,10 +30,15 @@ inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_BODY", "instrumented programs",
      "`hook`: the fault is armed only inside a test's body. `process` (default): from the start."},
     {"CSNAKE_ASSERT", "instrumented programs", "`continue`: a fatal assertion does not end the test's body."},
+    {"CSNAKE_SANDBOX", "instrumented programs",
+     "`trust`: seccomp filters from before the program's start allow the system calls of the runtime."},
+    {"CSNAKE_BOUNDED", "csnake",
+     "CSnake sets it in runs of the profile, where each step of a CTest entry keeps its `TIMEOUT`."},
     {"CSNAKE_OUTPUT", "csnake", "CSnake sets it to mark the processes of a run, so that it can end those that escape."},
     {"CSNAKE_CLOCKS", "csnake", "CSnake sets it, with `LD_PRELOAD`, for processes whose clocks are to run faster."},
     {"GITHUB_ACTIONS", "csnake gate", "When it is set, `--annotate auto` marks findings at their source lines."},
-    {"TMPDIR", "all", "The folder for temporary files, if it is writable; else `/tmp` or `/var/tmp`."},
+    {"TMPDIR", "all",
+     "The folder for temporary files, if it is writable; else `/tmp` or `/var/tmp`, and for runs `/dev/shm` first."},
 });
 
 }  // namespace csnake::cli

@@ -11,8 +11,8 @@ namespace {
 
 constexpr std::array<std::string_view, 7> kAdapters = {"gtest", "catch2",  "doctest", "boost",
                                                        "ctest", "command", "list"};
-constexpr std::array<std::string_view, 9> kKeys = {"adapter", "name", "binary", "dir",  "run",
-                                                   "list",    "env",  "cpus",   "match"};
+constexpr std::array<std::string_view, 10> kKeys = {"adapter", "name", "binary", "dir",   "run",
+                                                    "list",    "env",  "cpus",   "match", "config"};
 
 bool NamesTest(const std::vector<std::string>& run) {
   return std::ranges::any_of(run, [](const std::string& argument) {
@@ -31,6 +31,7 @@ void Check(Entry& entry, const Test& test) {
   if (!lists && entry.Has("list")) return entry.Complain("list", adapter + " has none, only adapter list");
   if (!lists && !command && entry.Has("run"))
     return entry.Complain("run", adapter + " has none, only adapters command and list");
+  if (!ctest && entry.Has("config")) return entry.Complain("config", adapter + " has none, only adapter ctest");
   if (command && (test.name.empty() || test.run.empty()))
     return entry.Complain(adapter + " needs name and run, such as run: [\"scripts/failover.sh\"]");
   if (lists && (test.list.empty() || test.run.empty()))
@@ -59,6 +60,8 @@ model::Result<Test> ReadTest(const Config& config, const input::Node& node) {
   entry.Texts("run", test.run);
   entry.Texts("list", test.list);
   entry.Variables("env", test.env);
+  // CTest tells its tests the configuration in this variable, and the adapter reads it there.
+  if (entry.Has("config")) entry.Text("config", test.env["CMAKE_CONFIG_TYPE"]);
   entry.Pattern("match", test.match);
   entry.Cpus(test.cpus);
   Check(entry, test);

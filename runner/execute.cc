@@ -7,6 +7,8 @@
 #include "runner/process.h"
 #include "runner/recording.h"
 #include "runner/run_page.h"
+#include "runner/test_rules.h"
+#include "runner/unrecorded.h"
 #include "runtime/spool.h"
 #include "store/losses.h"
 #include "store/spool_reader.h"
@@ -15,6 +17,7 @@ namespace csnake::runner {
 namespace {
 
 constexpr size_t kOutputTail = 16 << 10;
+constexpr size_t kOutputMax = size_t{64} << 20;  // More than a supervisor leaves.
 
 std::string FaultVariable(const model::Fault& fault, const model::Dose& dose) {
   std::string text = model::ToHex(fault.site.value) + ":" + std::to_string(fault.value);
@@ -41,10 +44,10 @@ model::Result<RunPage> MakePage(const RunRequest& request, const std::string& sp
   return page;
 }
 
-// A program of older wrappers never maps the page, and takes part all the same.
-uint64_t NotFollowing(const Exit& exit, const model::Run& run) {
+// A program of older wrappers never maps the page, and takes part all the same. `unrecorded` are counted already.
+uint64_t NotFollowing(const Exit& exit, const model::Run& run, uint64_t unrecorded) {
   const auto old = run.losses.find(std::string(store::kOldWrappers));
-  const auto lost = static_cast<uint64_t>(exit.lost);
+  const auto lost = static_cast<uint64_t>(exit.lost) - std::min(static_cast<uint64_t>(exit.lost), unrecorded);
   return old == run.losses.end() ? lost : lost - std::min(lost, old->second);
 }
 
@@ -52,13 +55,53 @@ Command CommandFor(const RunRequest& request, const std::string& root, const std
   const store::Workload& workload = request.target->workload;
   Command command{request.target->arguments, TargetEnvironment(),
                   workload.directory.empty() ? root : workload.directory, directory + "/output", request.timeout_ns};
-  for (const std::string& entry : workload.environment) SetVariable(command.environment, entry);
+  for (const std::string& entry : workload.environment)
+    if (!IsRule(entry)) SetVariable(command.environment, entry);
+  if (!request.fault && request.repeat < model::kFirstControl && RulesOf(workload).has_steps)
+    SetVariable(command.environment, std::string(kBoundedVariable) + "=1");
   // With CSNAKE_FAULT, a process that cannot reach the page would make the fault a second time.
   for (const auto& [name, value] : RuntimeVariables(request, directory + "/spool"))
     if (name != CSNAKE_ENV_FAULT || request.old_wrappers) SetVariable(command.environment, name + "=" + value);
-  for (const char* name : {"TMPDIR", "TEST_TMPDIR"})
-    SetVariable(command.environment, name + ("=" + directory + "/tmp"));
   return command;
+}
+
+// Gives the run a new temporary folder: inside the one that the test names, if that exists, else in `directory`.
+// Returns what must live as long as the run.
+model::Result<std::vector<std::unique_ptr<RunDirectories>>> SetTemporary(const store::Workload& workload,
+                                                                         const std::string& directory,
+                                                                         Command& command) {
+  std::vector<std::unique_ptr<RunDirectories>> held;
+  std::string folder = directory;
+  for (const std::string variable : {"TMPDIR=", "TEST_TMPDIR="}) {
+    const auto named =
+        std::ranges::find_if(workload.environment, [&](const std::string& one) { return one.starts_with(variable); });
+    const std::string value = named == workload.environment.end() ? "" : named->substr(variable.size());
+    const auto base = std::filesystem::path(command.directory) / value;
+    if (std::error_code ignored; !value.empty() && std::filesystem::is_directory(base, ignored)) {
+      auto inside = RunDirectories::Make(base.string());
+      if (!inside) return std::unexpected(inside.error());
+      const auto made = held.emplace_back(*std::move(inside))->Add();
+      if (!made) return std::unexpected(made.error());
+      folder = *made;
+    }
+    SetVariable(command.environment, variable + folder + "/tmp");
+  }
+  return held;
+}
+
+// Turns the end of the process into the verdict of the test's own runner, and keeps the output of a failure.
+void ApplyRules(const store::Workload& workload, const Command& command, Exit& exit, RunOutcome& outcome) {
+  Judgement judgement{.ending = exit.ending};
+  if (exit.misbehaviour.empty())
+    judgement = Judge(workload, exit.ending, exit.status, [&] { return TailOf(command.output, kOutputMax); });
+  exit.ending = judgement.ending;
+  outcome.left_out = judgement.left_out;
+  if (exit.ending == model::Ending::kPassed) {
+    exit.status = 0;
+    return;
+  }
+  outcome.output = TailOf(command.output, kOutputTail);
+  if (!judgement.cause.empty()) outcome.output += "\ncsnake: " + judgement.cause + "\n";
 }
 
 // Whatever the test says of itself, nothing is known of its run.
@@ -72,12 +115,14 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
                                       const std::atomic<int>& stop) {
   const auto directory = directories.Add();
   if (!directory) return std::unexpected(directory.error());
-  const Command command = CommandFor(request, root, *directory);
+  Command command = CommandFor(request, root, *directory);
+  const auto temporary = SetTemporary(request.target->workload, *directory, command);
   const auto page = MakePage(request, *directory + "/spool");
-  if (!page) {
+  if (!temporary || !page) {
     RunDirectories::Remove(*directory);
-    return std::unexpected(page.error());
+    return std::unexpected(page ? temporary.error() : page.error());
   }
+  const Unrecorded unrecorded(*directory + "/spool");
   RunOutcome outcome{.run = Begin(request)};
   auto exit = Execute(command, stop);
   std::error_code ignored;
@@ -85,7 +130,7 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
   if (exit && !has_spools) *exit = WithoutSpools(*exit);
   const auto read = exit && has_spools ? store::ReadSpools(*directory + "/spool", outcome.run) : model::Result<void>();
   outcome.modules = store::ReadModuleNames(*directory + "/spool");
-  if (exit && exit->ending != model::Ending::kPassed) outcome.output = TailOf(command.output, kOutputTail);
+  if (exit) ApplyRules(request.target->workload, command, *exit, outcome);
   RunDirectories::Remove(*directory);
   if (!exit) return std::unexpected(exit.error());
   if (!read) return std::unexpected(read.error());
@@ -93,11 +138,13 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
   outcome.run.status = exit->status;
   outcome.misbehaviour = exit->misbehaviour;
   if (!exit->misbehaviour.empty()) outcome.output += "\ncsnake: " + exit->misbehaviour + "\n";
+  const uint64_t restricted = unrecorded.Count();
+  if (restricted > 0) outcome.run.losses[std::string(store::kNotRecorded)] += restricted;
   if (request.records && outcome.run.processes == 0) ++outcome.run.losses[std::string(store::kSpoolMissing)];
   if (auto good = CheckRoom(outcome.run, directories.path(), RoomIn(directories.path())); !good)
     return std::unexpected(good.error());
   outcome.wall_ns = exit->wall_ns;
-  if (const uint64_t lost = NotFollowing(*exit, outcome.run); lost > 0) {
+  if (const uint64_t lost = NotFollowing(*exit, outcome.run, restricted); lost > 0) {
     outcome.lost_program = exit->lost_program;
     outcome.run.losses[std::string(store::kNotFollowed)] += lost;
   }
@@ -109,8 +156,13 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
 }  // namespace
 
 std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunRequest& request, std::string_view spool) {
+  // A process that has become another user cannot follow the link to the spools (run_directories.h).
+  std::error_code error;
+  const std::string real = std::filesystem::is_symlink(spool, error) ? std::filesystem::canonical(spool, error).string()
+                                                                     : std::string(spool);
   std::vector<std::pair<std::string, std::string>> variables = {
-      {CSNAKE_ENV_SPOOL, std::string(spool)}, {CSNAKE_ENV_BODY, request.body == Body::kHook ? "hook" : "process"}};
+      {CSNAKE_ENV_SPOOL, error ? std::string(spool) : real},
+      {CSNAKE_ENV_BODY, request.body == Body::kHook ? "hook" : "process"}};
   if (!request.fault) return variables;
   variables.emplace_back(CSNAKE_ENV_FAULT, FaultVariable(*request.fault, request.dose));
   variables.emplace_back(CSNAKE_ENV_ASSERT, "continue");

@@ -39,6 +39,7 @@ struct RunOutcome {
   // The first program with fault points that did not follow the run; empty when all did.
   std::string lost_program = {};
   std::string misbehaviour = {};  // As Exit::misbehaviour. Such a run has not passed.
+  std::string left_out = {};      // Why the test's own runner does not count it (test_rules.h); empty is the rule.
 };
 
 // The variables of runtime/spool.h that make the runtime do what `request` says, for a person who repeats it without

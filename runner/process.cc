@@ -56,7 +56,7 @@ class SharedReport {
   SharedReport& operator=(const SharedReport&) = delete;
   bool good() const { return memory_ != MAP_FAILED; }
   int file() const { return file_; }
-  void SetTerminal(const std::string& path) { path.copy(static_cast<Report*>(memory_)->terminal, kTerminalMax); }
+  void SetPrinted(const std::string& path) { path.copy(static_cast<Report*>(memory_)->printed, kPrintedMax); }
   const Report& operator*() const { return *static_cast<Report*>(memory_); }
 
  private:
@@ -242,11 +242,13 @@ int Process::supervisor() const { return state_->supervisor; }
 std::string Process::LostProgram() const { return (*state_->report).lost > 0 ? (*state_->report).lost_program : ""; }
 
 Result<Process> Process::Start(const Command& command) {
-  const int output =
-      open(command.output.c_str(), O_WRONLY | O_CREAT | (command.appends ? 0 : O_TRUNC) | O_CLOEXEC, 0600);
-  if (output < 0)
-    return Fail(Code::kUnavailable, "cannot make " + command.output + ": " + ErrorText(errno) + "; free space there");
-  close(output);
+  for (const std::string& path : {command.output, command.printed}) {
+    if (path.empty()) continue;
+    const int file = open(path.c_str(), O_WRONLY | O_CREAT | (command.appends ? 0 : O_TRUNC) | O_CLOEXEC, 0600);
+    if (file < 0)
+      return Fail(Code::kUnavailable, "cannot make " + path + ": " + ErrorText(errno) + "; free space there");
+    close(file);
+  }
   auto state = std::make_unique<State>();
   state->program = command.arguments.at(0);
   state->directory = command.directory;
@@ -254,7 +256,7 @@ Result<Process> Process::Start(const Command& command) {
   state->grace_ns = command.grace_ns;
   if (!state->report.good()) return Fail(Code::kUnavailable, "cannot map memory: " + ErrorText(errno));
   if (command.terminal) state->terminal = Terminal::Open(command.output);
-  if (state->terminal) state->report.SetTerminal(state->terminal->path());
+  state->report.SetPrinted(state->terminal ? state->terminal->path() : command.printed);
   const int error = StartSupervisor(command, state->report.file(), state->supervisor);
   if (error != 0) state->supervisor = -1;
   if (error == ENOENT || error == EACCES)

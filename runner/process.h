@@ -31,9 +31,10 @@ struct Command {
   bool leaves_running = false;  // What it leaves running is not killed at its end, but with its Process.
   // Above 0: however the run ends, its processes get SIGTERM first, and SIGKILL if they still run after this time.
   int64_t grace_ns = 0;
-  bool terminal = false;  // Its stdout reaches `output` through a terminal, where there is one (terminal.h).
-  int network = 0;        // The process that holds its network namespace (namespaces.h); 0: that of csnake.
-  bool appends = false;   // `output` keeps what an earlier program wrote there.
+  bool terminal = false;     // Its stdout reaches `output` through a terminal, where there is one (terminal.h).
+  int network = 0;           // The process that holds its network namespace (namespaces.h); 0: that of csnake.
+  bool appends = false;      // `output` keeps what an earlier program wrote there.
+  std::string printed = {};  // Not empty: a file that is made for stdout, so that `output` has stderr alone.
 };
 
 // The grace period of a soak's programs. It is enough to remove a pid file or to run a shell's trap on a busy machine,

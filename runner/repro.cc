@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "runner/profile.h"
+#include "runner/test_rules.h"
 #include "runtime/spool.h"
 
 namespace csnake::runner {
@@ -24,7 +25,9 @@ model::Result<Repro> ReproCommand(const config::Config& config, const store::Cam
   RunRequest request{.fault = experiment.fault, .dose = experiment.dose, .body = profile->body};
   auto environment = RuntimeVariables(request, spool);
   std::vector<std::string> unset;
-  for (const std::string& entry : workload->environment)
+  std::vector<std::string> variables = workload->environment;
+  std::erase_if(variables, IsRule);
+  for (const std::string& entry : variables)
     if (const size_t equals = entry.find('='); equals != std::string::npos)
       environment.emplace_back(entry.substr(0, equals), entry.substr(equals + 1));
     else

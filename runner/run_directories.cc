@@ -8,11 +8,14 @@
 
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <filesystem>
+#include <random>
 #include <string_view>
 #include <system_error>
 
 #include "config/paths.h"
+#include "runtime/spool.h"
 
 namespace csnake::runner {
 namespace {
@@ -27,11 +30,14 @@ constexpr std::string_view kMark = "csnake run directory; csnake deletes it when
 
 // Memory is quicker than a disk. But a test must be able to use its folder as it uses /tmp, and containers often have
 // little shared memory, from which no program may be started.
+// A TMPDIR that is set wins, because tests of storage may need a real disk.
 std::string ChooseBase() {
+  const std::string usable = config::TemporaryFolder();
+  if (const char* named = std::getenv("TMPDIR"); named != nullptr && !usable.empty() && usable == named) return usable;
   struct statvfs space{};
   const bool fit = statvfs("/dev/shm", &space) == 0 && uint64_t{space.f_bavail} * space.f_frsize >= kFreeMin &&
                    (space.f_flag & ST_NOEXEC) == 0 && access("/dev/shm", W_OK | X_OK) == 0;
-  return fit ? "/dev/shm" : config::TemporaryFolder();
+  return fit ? "/dev/shm" : usable;
 }
 
 bool HasMark(int lock) {
@@ -57,6 +63,33 @@ void RemoveStale(const std::string& base) {
       RunDirectories::Remove(it->path());
 }
 
+bool MakeFolder(const std::string& path, mode_t mode) {
+  return mkdir(path.c_str(), S_IRWXU) == 0 && (mode == S_IRWXU || chmod(path.c_str(), mode) == 0);
+}
+
+// For the runs of root, whose processes may become any user. The spools are open to all who know their folder's name.
+// That stands only in the environment of the run, and in a link which nobody else can read.
+bool MakeForAnyUser(const std::string& top, const std::string& directory) {
+  constexpr mode_t kPassage = S_IRWXU | S_IXGRP | S_IXOTH;
+  std::random_device random;
+  std::string secret;
+  for (int i = 0; i < 4; ++i) secret += std::to_string(random());
+  if (chmod(top.c_str(), kPassage) != 0 || !MakeFolder(directory, kPassage) ||
+      !MakeFolder(directory + "/tmp", ACCESSPERMS | S_ISVTX) || !MakeFolder(directory + "/" + secret, ACCESSPERMS) ||
+      !MakeFolder(directory + "/private", S_IRWXU) ||
+      symlink(("../" + secret).c_str(), (directory + "/private/spool").c_str()) != 0 ||
+      symlink("private/spool", (directory + "/spool").c_str()) != 0)
+    return false;
+  const std::string modules = directory + "/spool/" CSNAKE_MODULES_FILE;
+  const int file = open(modules.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
+  return file >= 0 && close(file) == 0 && chmod(modules.c_str(), DEFFILEMODE) == 0;
+}
+
+bool MakeForUs(const std::string& directory) {
+  return MakeFolder(directory, S_IRWXU) && MakeFolder(directory + "/spool", S_IRWXU) &&
+         MakeFolder(directory + "/tmp", S_IRWXU);
+}
+
 }  // namespace
 
 model::Result<std::unique_ptr<RunDirectories>> RunDirectories::Make(std::string base) {
@@ -65,6 +98,8 @@ model::Result<std::unique_ptr<RunDirectories>> RunDirectories::Make(std::string 
     return Fail(Code::kUnavailable,
                 "no folder for temporary files: neither TMPDIR nor /tmp nor /var/tmp can be written to; set TMPDIR to "
                 "one that can");
+  std::error_code ignored;
+  if (!base.starts_with('/')) base = fs::absolute(base, ignored).string();  // Tests run in other folders.
   RemoveStale(base);
   std::string path = base + "/csnake-XXXXXX";
   const auto failed = [&](int number) {
@@ -96,10 +131,12 @@ RunDirectories::~RunDirectories() {
 
 model::Result<std::string> RunDirectories::Add() {
   std::string directory = path_ + "/" + std::to_string(next_.fetch_add(1));
-  for (const std::string& made : {directory, directory + "/spool", directory + "/tmp"})
-    if (mkdir(made.c_str(), 0700) != 0)
-      return Fail(Code::kUnavailable,
-                  "cannot make " + made + ": " + std::generic_category().message(errno) + "; free space there");
+  bool made = geteuid() == 0 && MakeForAnyUser(path_, directory);
+  if (!made && geteuid() == 0) Remove(directory);  // Some file systems have no modes or no links.
+  if (!made) made = MakeForUs(directory);
+  if (!made)
+    return Fail(Code::kUnavailable,
+                "cannot make " + directory + ": " + std::generic_category().message(errno) + "; free space there");
   return directory;
 }
 

@@ -4,7 +4,9 @@
 //                                holder the directory is stale
 //   <base>/csnake-XXXXXX/<n>/    spool/ tmp/ output
 //
-// The base is /dev/shm when 1 GiB is free there and programs may be started from it, else config::TemporaryFolder().
+// The base is TMPDIR where that is set and usable. Else it is /dev/shm when 1 GiB is free there and programs may be
+// started from it, else config::TemporaryFolder(). For root, tmp/ is open to all users as /tmp is, and spool/ is a link
+// to a folder that is open to those who get its real path: a test may drop its privileges.
 #pragma once
 
 #include <atomic>

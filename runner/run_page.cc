@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -41,6 +42,7 @@ model::Result<RunPage> RunPage::Make(const std::string& directory, bool body_hoo
   const std::string path = directory + "/" CSNAKE_PAGE_FILE;
   const int file = open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
   if (file < 0) return Unavailable(path, errno);
+  fchmod(file, 0666);  // For processes that become another user; the folder keeps strangers out.
   const int full = posix_fallocate(file, 0, CSNAKE_PAGE_BYTES);
   void* const memory =
       full != 0 ? MAP_FAILED : mmap(nullptr, CSNAKE_PAGE_BYTES, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);

@@ -139,6 +139,8 @@ model::Result<void> Session::Store(const RunOutcome& outcome) {
                     outcome.lost_program + " has fault points, but does not follow " + outcome.run.workload +
                         ", which starts it: nothing is recorded or injected there. Does it run as another user, or "
                         "in a container? CSNAKE_SPOOL and its folder have to reach it");
+  if (outcome.run.processes == 0 && outcome.run.losses.contains(std::string(store::kNotRecorded)))
+    Warn(outcome.run.workload + ": " + std::string(store::FindLoss(store::kNotRecorded)->sentence));
   tracker_->Add();
   sink_.OnRun(outcome.run);
   return {};

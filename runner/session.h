@@ -165,6 +165,7 @@ class Session {
   std::set<std::string> folders_;                   // Working directories of tests that are known to have existed.
   std::set<std::string> told_;                      // Warnings, so that each round of the profile gives only new ones.
   std::map<std::string, std::string> misbehaving_;  // Why a test takes no part, by its name.
+  std::map<std::string, std::string> left_out_;     // The same of skipped ones, which each session asks anew.
   Summary summary_;
   std::map<Phase, Tracker> trackers_;
   Tracker* tracker_ = nullptr;  // Of the phase that runs.

@@ -9,6 +9,7 @@
 #include "runner/origin.h"
 #include "runner/recording.h"
 #include "runner/session.h"
+#include "runner/test_rules.h"
 
 namespace csnake::runner {
 namespace {
@@ -37,6 +38,12 @@ bool IsFolder(const std::string& path) {
 
 std::string FolderIsGone(const store::Workload& workload) {
   return "its working directory " + workload.directory + " is gone: did a test delete it?";
+}
+
+// A script with steps keeps their limits by itself.
+int64_t OwnTimeoutNs(const store::Workload& workload) {
+  const TestRules rules = RulesOf(workload);
+  return rules.timeout_ns > 0 && !rules.has_steps ? rules.timeout_ns : kNoTimeout;
 }
 
 // The project may have lain elsewhere when `before` was stored.
@@ -132,9 +139,13 @@ Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns)
   Series series{.request = {.target = &target, .body = profile->body, .timeout_ns = config_.timeout_max_ns},
                 .judged = profile->runs > 0,
                 .patience_ns = std::max(patience_ns, 2 * profile->duration_ns)};
+  if (const int64_t own_ns = OwnTimeoutNs(target.workload); own_ns < config_.timeout_max_ns)
+    series.request.timeout_ns = own_ns;
   stored_in_phase_ += static_cast<size_t>(profile->runs);
   if (profile->failed == 0) misbehaving_.erase(name);  // The run that showed it was forgotten.
-  if (profile->timed_out > 0 || misbehaving_.contains(name) || LostItsFolder(target.workload)) return series;
+  if (profile->timed_out > 0 || misbehaving_.contains(name) || left_out_.contains(name) ||
+      LostItsFolder(target.workload))
+    return series;
   const int repeats =
       options_.profile_repeats > 0 ? options_.profile_repeats : std::max(kProfileRepeatsMin, config_.repeat_min);
   for (int repeat = 0; repeat < repeats; ++repeat) {
@@ -153,6 +164,13 @@ void Session::WriteLog(const RunOutcome& outcome) {
 
 Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   const store::Workload& workload = series.request.target->workload;
+  if (!outcome.left_out.empty()) {
+    // The run is not stored: what makes a test skip itself often lies in the machine.
+    if (left_out_.try_emplace(workload.name, outcome.left_out).second && !profiles_.contains(workload.name) &&
+        !series.judged)
+      tracker_->Shrink(series.repeats.size());
+    return Verdict::kEndSeries;
+  }
   const bool first = profiles_.find(workload.name) == profiles_.end() && !series.judged;
   if (first && series.request.body == Body::kHook && outcome.run.ending == model::Ending::kPassed &&
       outcome.run.start_ns == 0) {
@@ -194,6 +212,8 @@ Result<void> Session::AddLoadedModules(Project& project) {
 std::string Session::ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const {
   if (LostItsFolder(workload)) return FolderIsGone(workload);
   if (const auto found = misbehaving_.find(workload.name); found != misbehaving_.end()) return found->second;
+  if (const auto found = left_out_.find(workload.name); found != left_out_.end()) return found->second;
+  if (profile.timed_out > 0 && OwnTimeoutNs(workload) < config_.timeout_max_ns) return TooSlow(RulesOf(workload));
   if (profile.runs == 0 && (cut_off_.contains(workload.name) || cut_before_.contains(workload.name)))
     return std::string(kCutOff);
   return ReasonToExclude(profile, project_.catalogue);

@@ -48,6 +48,7 @@ Starts::Starts(const std::string& spools) : folder_(spools + "/" CSNAKE_STARTS_F
 model::Result<void> Starts::AskForNotes() const {
   std::error_code error;
   fs::create_directory(folder_, error);
+  if (!error) fs::permissions(folder_, fs::perms::all, error);  // As the folder above, which keeps strangers out.
   if (error) return Fail(Code::kUnavailable, "cannot make " + folder_ + ": " + error.message());
   return {};
 }

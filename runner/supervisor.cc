@@ -58,7 +58,7 @@ void CloseAllFrom(unsigned first) {
   setrlimit(RLIMIT_CORE, &no_core);
   const int input = open("/dev/null", O_RDONLY);
   const int output = open(launch.output, O_WRONLY | O_APPEND);
-  const int printed = report.terminal[0] == '\0' ? output : open(report.terminal, O_WRONLY | O_NOCTTY);
+  const int printed = report.printed[0] == '\0' ? output : open(report.printed, O_WRONLY | O_APPEND | O_NOCTTY);
   if (input < 0 || output < 0 || printed < 0 || dup2(input, 0) < 0 || dup2(printed, 1) < 0 || dup2(output, 2) < 0) {
     report.start_error = errno;
     _exit(127);
@@ -110,6 +110,7 @@ class Watch {
  public:
   void Look(const Launch& launch, Report& report) {
     BoundOutput(launch.output);
+    BoundOutput(report.printed);
     followers_.Look();
     strncpy(report.lost_program, followers_.program().c_str(), sizeof report.lost_program - 1);
     report.lost = followers_.lost();

@@ -21,7 +21,7 @@ namespace csnake::runner {
 // to SIGKILL in ns, Command::network, then the target's command. Its environment is the target's. All signals are blocked.
 inline constexpr int kSupervisorArguments = 8;  // With its own name.
 inline constexpr int kReportFile = 3;           // Descriptor of the memory file with the report.
-inline constexpr unsigned kTerminalMax = 63;
+inline constexpr unsigned kPrintedMax = 4095;
 
 // csnake may read it at any time. Who reads a flag first and then what it speaks of sees that whole.
 struct Report {
@@ -41,7 +41,7 @@ struct Report {
   std::atomic<int> lost;   // Processes with fault points that did not follow the run (followers.h),
   char lost_program[256];  // and the program of the first.
 
-  char terminal[kTerminalMax + 1];  // From csnake: the path of a terminal for stdout, or empty.
+  char printed[kPrintedMax + 1];  // From csnake: the path of a terminal or a file for stdout, or empty.
 };
 
 }  // namespace csnake::runner

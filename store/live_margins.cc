@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -49,6 +50,7 @@ model::Result<LiveMargins> LiveMargins::Make(const std::string& directory) {
   const std::string path = directory + "/" CSNAKE_MARGINS_FILE;
   const int file = open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
   if (file < 0) return Unavailable(path, errno);
+  fchmod(file, 0666);  // For processes that become another user; the folder keeps strangers out.
   const int full = posix_fallocate(file, 0, kBytes);
   void* const memory = full != 0 ? MAP_FAILED : mmap(nullptr, kBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   const int error = full != 0 ? full : errno;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runner/adapters/listings.h"
 #include "runner/programs.h"
 #include "runner/shell.h"
 
@@ -30,10 +31,12 @@ Result<Listing> RunListing(const Entry& entry, const std::vector<std::string>& a
   if (!directory) return std::unexpected(directory.error());
   Command command{arguments, TargetEnvironment(), AbsolutePath(entry.config, entry.test.dir), *directory + "/output",
                   std::min(kListTimeoutNs, LeftNs(entry.limits.end_by))};
+  command.printed = *directory + "/printed";
   for (const auto& [name, value] : entry.test.env) SetVariable(command.environment, name + "=" + value);
   static const std::atomic<int> kNever = 0;
   const auto exit = Execute(command, entry.limits.stop != nullptr ? *entry.limits.stop : kNever, kStopStarting);
-  std::string output = TailOf(command.output, kListingMax);
+  std::string output = TailOf(command.printed, kListingMax);
+  std::string errors = TailOf(command.output, kListingMax);
   RunDirectories::Remove(*directory);
   if (!exit && exit.error().code == Code::kInterrupted)
     entry.cut_off = {Code::kInterrupted, "interrupted while `" + ShellWords(arguments) + "` listed the tests"};
@@ -42,24 +45,26 @@ Result<Listing> RunListing(const Entry& entry, const std::vector<std::string>& a
                                              "`, which lists the tests; it hangs, or it needs a longer --budget"};
   if (entry.cut_off) return std::unexpected(*entry.cut_off);
   if (!exit) return std::unexpected(exit.error());
-  return Listing{*exit, std::move(output)};
+  return Listing{*exit, std::move(output), std::move(errors)};
 }
 
 std::unexpected<model::Error> CannotList(const Entry& entry, const std::vector<std::string>& arguments,
                                          const Listing& listing) {
   const std::string command = ShellWords(arguments);
-  const std::string& output = listing.output;
+  const auto tail = [](const std::string& text) {
+    return text.substr(text.size() - std::min(text.size(), kErrorTail));
+  };
   return Fail(Code::kUnavailable,
               "cannot list the tests: `" + command + "` in " + AbsolutePath(entry.config, entry.test.dir) + " " +
                   std::string(ToName(listing.exit.ending)) + " (status " + std::to_string(listing.exit.status) +
-                  "): " + output.substr(output.size() - std::min(output.size(), kErrorTail)));
+                  "): " + tail(listing.output) + tail(listing.errors));
 }
 
-Result<std::string> RunGoodListing(const Entry& entry, const std::vector<std::string>& arguments) {
+Result<Listing> RunGoodListing(const Entry& entry, const std::vector<std::string>& arguments) {
   auto listing = RunListing(entry, arguments);
   if (!listing) return std::unexpected(listing.error());
   if (listing->exit.ending != model::Ending::kPassed) return CannotList(entry, arguments, *listing);
-  return std::move(listing->output);
+  return listing;
 }
 
 Target TargetFor(const Entry& entry, std::string name, std::string binary, std::vector<std::string> arguments) {
@@ -79,6 +84,17 @@ void AddTargets(const Entry& entry, std::vector<std::string> names,
   const auto again = std::ranges::unique(names);
   names.erase(again.begin(), again.end());
   for (const std::string& name : names) targets.push_back(TargetFor(entry, name, entry.test.binary, arguments(name)));
+}
+
+bool WildcardMeans(std::string_view pattern, std::string_view text) {
+  if (pattern.empty()) return text.empty();
+  if (pattern.front() != '*')
+    return !text.empty() && (pattern.front() == '?' || pattern.front() == text.front()) &&
+           WildcardMeans(pattern.substr(1), text.substr(1));
+  pattern.remove_prefix(std::min(pattern.find_first_not_of('*'), pattern.size()));
+  for (size_t skipped = 0; skipped <= text.size(); ++skipped)
+    if (WildcardMeans(pattern, text.substr(skipped))) return true;
+  return false;
 }
 
 std::string_view TakeLine(std::string_view& text) {

@@ -45,7 +45,8 @@ std::string ProgramOf(const Entry& entry);
 
 struct Listing {
   Exit exit;
-  std::string output;
+  std::string output;       // Its stdout,
+  std::string errors = {};  // and its stderr.
 };
 // Runs what lists the tests, where and as they run themselves.
 // Errors: kUnavailable  it cannot be started, or the budget ended; kInterrupted.
@@ -54,7 +55,7 @@ model::Result<Listing> RunListing(const Entry& entry, const std::vector<std::str
 std::unexpected<model::Error> CannotList(const Entry& entry, const std::vector<std::string>& arguments,
                                          const Listing& listing);
 // RunListing() that must end with 0.
-model::Result<std::string> RunGoodListing(const Entry& entry, const std::vector<std::string>& arguments);
+model::Result<Listing> RunGoodListing(const Entry& entry, const std::vector<std::string>& arguments);
 
 // A test of this name that runs as the entry says. `binary`: what it starts, relative to project.root.
 Target TargetFor(const Entry& entry, std::string name, std::string binary, std::vector<std::string> arguments);

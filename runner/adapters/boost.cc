@@ -12,7 +12,7 @@ model::Result<void> List(const Entry& entry, std::vector<Target>& targets) {
   const auto arguments = [&](const std::string& name) {
     return std::vector{program, "--run_test=" + name, std::string("--color_output=no")};
   };
-  AddTargets(entry, ParseBoostList(*output), arguments, targets);
+  AddTargets(entry, ParseBoostList(output->errors), arguments, targets);
   return {};
 }
 

@@ -11,27 +11,37 @@ namespace {
 using model::Result;
 
 // Version 2 ends with the number of tests.
-Result<std::string> Names(const Entry& entry, const std::string& program) {
-  const auto identity = RunGoodListing(entry, {program, "--libidentify"});
-  if (!identity) return std::unexpected(identity.error());
-  if (ParseCatch2Version(*identity) != 2)
-    return RunGoodListing(entry, {program, "--list-tests", "--verbosity", "quiet"});
-  const std::vector<std::string> arguments = {program, "--list-test-names-only"};
+Result<Listing> ListOfVersion2(const Entry& entry, const std::vector<std::string>& arguments) {
   auto listing = RunListing(entry, arguments);
   if (!listing) return std::unexpected(listing.error());
   const bool ended = listing->exit.ending == model::Ending::kPassed || listing->exit.ending == model::Ending::kFailed;
-  if (!ended || listing->output.find("Errors occurred during startup!") != std::string::npos)
+  if (!ended || (listing->output + listing->errors).contains("Errors occurred during startup!"))
     return CannotList(entry, arguments, *listing);
-  return std::move(listing->output);
+  return listing;
+}
+
+Result<std::vector<std::string>> Names(const Entry& entry, const std::string& program) {
+  const auto identity = RunGoodListing(entry, {program, "--libidentify"});
+  if (!identity) return std::unexpected(identity.error());
+  const bool old = ParseCatch2Version(identity->output) == 2;
+  const auto list = [&](const std::vector<std::string>& arguments) {
+    return old ? ListOfVersion2(entry, arguments) : RunGoodListing(entry, arguments);
+  };
+  const auto names =
+      old ? list({program, "--list-test-names-only"}) : list({program, "--list-tests", "--verbosity", "quiet"});
+  if (!names) return std::unexpected(names.error());
+  const auto described = list({program, "--list-tests"});
+  if (!described) return std::unexpected(described.error());
+  return WithoutCatch2Noise(ParseCatch2List(names->output), described->output);
 }
 
 Result<void> List(const Entry& entry, std::vector<Target>& targets) {
   const std::string program = ProgramOf(entry);
-  const auto output = Names(entry, program);
-  if (!output) return std::unexpected(output.error());
-  const std::vector<std::string> names = ParseCatch2List(*output);
+  const auto names = Names(entry, program);
+  if (!names) return std::unexpected(names.error());
   AddTargets(
-      entry, names, [&](const std::string& name) { return std::vector{program, Catch2Filter(name, names)}; }, targets);
+      entry, *names, [&](const std::string& name) { return std::vector{program, Catch2Filter(name, *names)}; },
+      targets);
   return {};
 }
 
@@ -73,6 +83,31 @@ std::vector<std::string> ParseCatch2List(std::string_view output) {
     if (line.starts_with("\"#") && line.ends_with('"')) line = line.substr(1, line.size() - 2);
     if (line.find_first_not_of(" \t") != std::string_view::npos) names.emplace_back(line);
   }
+  return names;
+}
+
+std::vector<std::string> WithoutCatch2Noise(std::vector<std::string> names, std::string_view described) {
+  // A long name is broken into lines, at blanks or with hyphens.
+  const auto unbroken = [](std::string_view text) {
+    std::string letters(text);
+    std::erase_if(letters, [](char c) { return c == ' ' || c == '\t' || c == '-'; });
+    return letters;
+  };
+  const size_t heading =
+      std::min(described.find("All available test cases:\n"), described.find("Matching test cases:\n"));
+  if (heading == std::string_view::npos) return names;
+  described.remove_prefix(heading);
+  TakeLine(described);
+  std::string all;
+  while (!described.empty())
+    if (const std::string_view line = TakeLine(described); line.starts_with("  ")) all += unbroken(line);
+  size_t at = 0;  // Both listings have one order, unless the program shuffles.
+  std::erase_if(names, [&](const std::string& name) {
+    const std::string letters = unbroken(name);
+    const size_t found = all.find(letters, at);
+    if (found != std::string::npos) at = found;
+    return found == std::string::npos && !all.contains(letters);
+  });
   return names;
 }
 

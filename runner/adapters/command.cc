@@ -32,11 +32,12 @@ Result<void> AddListed(const Entry& entry, std::vector<Target>& targets) {
   const config::Test& test = entry.test;
   auto output = RunGoodListing(entry, test.list);
   if (!output) return std::unexpected(output.error());
-  const std::vector<std::string> names = ParseNames(*output, test.match);
-  if (names.empty())
-    return CannotList(
-        entry, test.list,
-        {{}, *output + "\nno line " + (test.match.empty() ? "names a test" : "matches \"" + test.match + "\"")});
+  std::vector<std::string> names = ParseNames(output->output, test.match);
+  if (names.empty()) names = ParseNames(output->errors, test.match);  // Some runners list there.
+  if (names.empty()) {
+    output->errors += "\nno line " + (test.match.empty() ? "names a test" : "matches \"" + test.match + "\"");
+    return CannotList(entry, test.list, *output);
+  }
   const auto arguments = [&](const std::string& name) {
     std::vector<std::string> run;
     for (const std::string& argument : test.run) run.push_back(config::Fill(argument, {{"test", name}}));

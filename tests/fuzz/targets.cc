@@ -173,7 +173,12 @@ void Config(std::string_view bytes) {
 }
 
 void Listing(std::string_view bytes) {
-  (void)runner::ParseGtestList(bytes);
+  const std::vector<std::string> tests = runner::ParseGtestList(bytes);
+  for (const std::string& name : tests) (void)runner::GtestFilter(name, tests);
+  (void)runner::ParseGtestJson(bytes);
+  (void)runner::WithoutCatch2Noise(runner::ParseCatch2List(bytes), bytes);
+  constexpr size_t kExpressionMax = 64;
+  (void)runner::CtestFinds(bytes.substr(0, std::min(bytes.find('\n'), kExpressionMax)), std::string(bytes));
   (void)runner::ParseCatch2Version(bytes);
   for (const std::string& name : runner::ParseCatch2List(bytes)) (void)runner::Catch2Filter(name);
 }

@@ -75,3 +75,11 @@ endforeach()
 add_test(NAME scenario.conditional_gate COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/conditional_gate.sh)
 set_tests_properties(scenario.conditional_gate PROPERTIES LABELS slow TIMEOUT 1800 RUN_SERIAL ON
                      ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+# Test suites beside their own runners, and programs that restrict themselves.
+foreach(script restricted/restricted suites/ctest suites/frameworks suites/runners)
+  get_filename_component(scenario ${script} NAME)
+  add_test(NAME scenario.${scenario} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}_test.py)
+  set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 900
+                       ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()
+set_tests_properties(scenario.frameworks scenario.runners PROPERTIES LABELS slow)

@@ -165,8 +165,10 @@ TEST(Adapters, ReadsTheListingOfCtest) {
             (std::vector<std::string>{"/p/b/t", "--flag", "with space", "semi;colon", "quote\"d"}));
   EXPECT_EQ((*entries)[0].directory, "/p/b");
   EXPECT_TRUE((*entries)[0].environment.empty());
-  EXPECT_EQ((*entries)[1].environment, (std::vector<std::string>{"HOME", "LD_LIBRARY_PATH=/opt/lib:/usr/lib",
-                                                                 "LIST=a;b", "MODE=faster", "NEW=/x:y"}));
+  EXPECT_EQ((*entries)[1].environment,
+            (std::vector<std::string>{"HOME", "LD_LIBRARY_PATH=/opt/lib:/usr/lib", "LIST=a;b", "MODE=faster",
+                                      "NEW=/x:y", "PATH_LIKE=/a b:/c"}));
+  EXPECT_EQ((*entries)[1].rules.timeout_ns, 30'000'000'000);
   EXPECT_EQ((*entries)[1].cpus, 3);
   EXPECT_EQ((*entries)[2].cpus, 1024) << "RUN_SERIAL";
   EXPECT_EQ((*entries)[3].cpus, 1024) << "RESOURCE_LOCK";
@@ -459,15 +461,11 @@ TEST_F(WrappedEntries, EntriesThatATestFollowsRunBeforeItAndStayTests) {
   EXPECT_EQ(WrapCtestEntries({first, second}, {}).size(), 2U);
 }
 
-TEST_F(WrappedEntries, AnEntrySaysWhatPassedMeans) {
-  CtestEntry fails = Say("fails", "exit 5"), skips = Say("skips", "exit 77"), crashes = Say("crashes", "kill -9 $$");
-  fails.will_fail = true;
-  skips.skip_code = crashes.skip_code = 77;
-  EXPECT_EQ(Run({fails}, "fails"), 0);
-  EXPECT_EQ(Run({skips}, "skips"), 0);
-  EXPECT_NE(Run({crashes}, "crashes"), 0);
-  fails.command = {"/bin/true"};
-  EXPECT_EQ(WEXITSTATUS(Run({fails}, "fails")), 1);
+TEST_F(WrappedEntries, TheResultOfAnEntryThatATestFollowsDoesNotCount) {
+  CtestEntry fails = Say("fails", "exit 5"), test = Say("test");
+  test.after = {"fails"};
+  EXPECT_EQ(Run({fails, test}, "test"), 0);
+  EXPECT_EQ(Log(), "fails test ");
 }
 
 }  // namespace
