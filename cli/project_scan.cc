@@ -294,7 +294,7 @@ void ScanOthers(const fs::path& root, Scan& scan) {
     scan.system = "Go";
     scan.build = {"csnake build -- go build ./..."};
     scan.tests.push_back({.adapter = "list",
-                          .run = {"go", "test", "./...", "-count=1", "-run", "^{test}$"},
+                          .run = {"go", "test", "./...", "-count=1", "-v", "-run", "^{test}$"},
                           .match = "^Test\\w+",
                           .list = {"go", "test", "./...", "-list", "."}});
     return scan.notes.push_back(
@@ -307,9 +307,9 @@ void ScanOthers(const fs::path& root, Scan& scan) {
   if (!pytest) return;
   if (scan.system.empty()) scan.system = "Python";
   scan.tests.push_back({.adapter = "list",
-                        .run = {"python3", "-m", "pytest", "-q", "{test}"},
+                        .run = {"python3", "-m", "pytest", "--verbosity=-1", "{test}"},
                         .match = "^\\S+::.*\\S",
-                        .list = {"python3", "-m", "pytest", "--collect-only", "-q"}});
+                        .list = {"python3", "-m", "pytest", "--collect-only", "--verbosity=-1"}});
   scan.notes.push_back("Of pytest: list the instrumented programs that these tests start under `programs`.");
 }
 
