@@ -25,7 +25,7 @@ target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::input 
 target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc tests.cc)
 target_sources(csnake PRIVATE assess.cc log.cc reports.cc retry.cc)
 target_sources(csnake PRIVATE exit_codes.cc reference.cc)
-target_sources(csnake PRIVATE unhooked_limits.cc)
+target_sources(csnake PRIVATE own_compilers.cc unhooked_code.cc unhooked_limits.cc)
 install(TARGETS csnake RUNTIME)
 csnake_precompile(csnake program)
 target_sources(csnake PRIVATE doctor_soaks.cc program_scan.cc project_text.cc soak_draft.cc)

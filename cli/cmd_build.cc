@@ -3,11 +3,13 @@
 
 #include <CLI/CLI.hpp>
 #include <cerrno>
+#include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
 
 #include "cli/command.h"
+#include "cli/own_compilers.h"
 
 namespace csnake::cli {
 namespace {
@@ -37,8 +39,9 @@ class BuildCommand final : public Command {
       if (!std::filesystem::exists(bin / program))
         return Report({model::Code::kUnavailable,
                        (bin / program).string() + " is missing: build CSnake with LLVM 19 (./dev build)"});
-      setenv(variable, (bin / program).c_str(), 1);
     }
+    if (const auto good = PutWrappersInFront(*config, bin / "csnake-cc", bin / "csnake-c++"); !good)
+      std::fprintf(stderr, "csnake: note: %s\n", good.error().message.c_str());
     setenv("CSNAKE_CONFIG", config->file.c_str(), 1);
     if (chdir(globals.directory.c_str()) != 0)
       return Report({model::Code::kInvalidArgument, "cannot enter " + globals.directory});

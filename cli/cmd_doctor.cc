@@ -9,6 +9,7 @@
 #include "cli/catalogue.h"
 #include "cli/command.h"
 #include "cli/doctor_soaks.h"
+#include "cli/unhooked_code.h"
 #include "config/processors.h"
 #include "runner/adapters.h"
 #include "runner/programs.h"
@@ -182,6 +183,9 @@ class DoctorCommand final : public Command {
     if (config) CheckProject(*config, checks, startable);
     if (const auto limits = config ? FindUnhookedLimits(*config) : std::nullopt)
       checks.push_back({"unhooked limits", true, limits->text, kPass, limits->fields});
+    if (const auto code = config ? FindUnhookedCode(*config) : std::nullopt)
+      checks.push_back(
+          {.name = "unhooked code", .good = true, .detail = code->text, .fields = code->fields, .warns = true});
     if (auto clocks = config ? CheckClocks(*config) : std::nullopt) checks.push_back(*std::move(clocks));
     const auto answers = config ? tries_.Run(*config, startable, globals.verbosity < 0) : std::vector<SoakAnswer>();
     if (!answers) return Report(answers.error());

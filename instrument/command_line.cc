@@ -166,7 +166,15 @@ std::vector<std::string> Filter(const CommandLine& command, auto keep) {
   return out;
 }
 
-bool IsDiagnostic(std::string_view option) { return option.starts_with("-Werror") || option == "-pedantic-errors"; }
+bool IsDiagnostic(std::string_view option) {
+  return option.starts_with("-Werror") || option == "-pedantic-errors" || option.starts_with("-fdiagnostics-format=");
+}
+
+// With -E it is refused, writes a file, or leaves macros unexpanded.
+bool IsForCodeAlone(std::string_view option) {
+  return option == "-emit-llvm" || option.starts_with("-ftime-trace") || option == "-fpch-preprocess" ||
+         option == "-fdirectives-only";
+}
 
 // Words of the preprocessor that come one at a time: -Xclang -include -Xclang file.
 std::vector<std::string> WithoutFrontendIncludes(const std::vector<std::string>& words) {
@@ -238,7 +246,13 @@ std::vector<std::string> CheckArguments(const CommandLine& command) {
 
 std::vector<std::string> PreprocessArguments(const CommandLine& command, const Source& source) {
   std::vector<std::string> out = PlainArguments(command, source);
-  std::erase_if(out, [](const std::string& word) { return word == "-emit-llvm" || word.starts_with("-ftime-trace"); });
+  std::erase_if(out, [](const std::string& word) { return IsForCodeAlone(word); });
+  return out;
+}
+
+std::vector<std::string> DialectArguments(const CommandLine& command) {
+  std::vector<std::string> out = CompileArguments(command);
+  std::erase_if(out, [](const std::string& word) { return IsForCodeAlone(word); });
   return out;
 }
 

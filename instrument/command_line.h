@@ -2,7 +2,7 @@
 //
 //   words, response files expanded => Parse() => sources to hook, what is linked => one list of words for each step
 //
-// Knows the options of clang's driver that take a value; every other word that begins with '-' is an option by itself.
+// Knows the options of Clang and GCC that take a value; every other word that begins with '-' is an option by itself.
 // docs/building.md has the table "command line form => what happens".
 #pragma once
 
@@ -54,11 +54,13 @@ std::string Stem(const std::string& path);
 //                 target as a compilation has them
 //   compile text  what is left when the preprocessor is done
 //   parse text    the language alone
+//   dialect       what decides the predefined macros (dialect.h)
 std::vector<std::string> PlainArguments(const CommandLine& command, const Source& source);
 std::vector<std::string> CheckArguments(const CommandLine& command);
 std::vector<std::string> PreprocessArguments(const CommandLine& command, const Source& source);
 std::vector<std::string> CompileArguments(const CommandLine& command);
 std::vector<std::string> ParseArguments(const CommandLine& command);
+std::vector<std::string> DialectArguments(const CommandLine& command);
 
 // The link, with the objects that stand for command.sources.
 std::vector<std::string> LinkArguments(const CommandLine& command, const std::vector<std::string>& objects);

@@ -8,6 +8,7 @@
 
 #include "instrument/command_line.h"
 #include "instrument/compile_entry.h"
+#include "instrument/dialect.h"
 #include "instrument/process.h"
 #include "instrument/project_files.h"
 #include "instrument/recorder.h"
@@ -24,17 +25,6 @@ int Complain(const std::string& what) {
   return 2;
 }
 
-std::string ClangName(bool cxx) {
-  const std::string named = Environment(cxx ? "CSNAKE_CLANGXX" : "CSNAKE_CLANG");
-  return !named.empty() ? named : cxx ? "clang++-19" : "clang-19";
-}
-
-// Runs the compiler itself on these arguments.
-int Clang(bool cxx, std::vector<std::string> arguments) {
-  arguments.insert(arguments.begin(), ClangName(cxx));
-  return Spawn(std::move(arguments));
-}
-
 std::string ObjectFor(const CommandLine& command, const Source& source, const fs::path& scratch) {
   const std::string stem = Stem(command.arguments[source.index]);
   if (!command.compile_only) return (scratch / (std::to_string(source.index) + ".o")).string();
@@ -42,7 +32,7 @@ std::string ObjectFor(const CommandLine& command, const Source& source, const fs
   return !command.output.empty() ? command.output : stem + (bitcode ? ".bc" : ".o");
 }
 
-// CSNAKE_DROP: options that only GCC knows and that the build insists on, apart by spaces.
+// CSNAKE_DROP: options that the compiler does not know and that the build insists on, apart by spaces.
 std::vector<std::string> WithoutDropped(std::vector<std::string> arguments) {
   std::istringstream dropped(Environment("CSNAKE_DROP"));
   for (std::string option; dropped >> option;) std::erase(arguments, option);
@@ -52,8 +42,8 @@ std::vector<std::string> WithoutDropped(std::vector<std::string> arguments) {
 // What the compiler does itself. Under ccache, which looks at preprocessed text to know what an object
 // depends on, the text ends with the name of csnake.yml and a hash: it counts like an included file, so no
 // object is stale when it changes.
-int PassThrough(const CommandLine& command, bool cxx, const std::vector<std::string>& arguments) {
-  const int code = Clang(cxx, arguments);
+int PassThrough(const CommandLine& command, const TargetCompiler& compiler, const std::vector<std::string>& arguments) {
+  const int code = Spawn(compiler.With(arguments));
   const bool preprocesses = std::ranges::find(command.arguments, "-E") != command.arguments.end();
   if (code != 0 || !preprocesses || command.output.empty() || Environment("CCACHE_DISABLE").empty()) return code;
   const auto project = ProjectFiles::Find(command.input);
@@ -67,7 +57,10 @@ int PassThrough(const CommandLine& command, bool cxx, const std::vector<std::str
 
 // One runtime a process: a program has it in itself and shows it to its libraries; a library needs it as a library, for
 // programs that do not. Neither takes anything from it when nothing in it has hooks.
-int Link(const std::string& self, bool cxx, const CommandLine& command, std::vector<std::string> arguments) {
+int Link(const std::string& self, const TargetCompiler& compiler, const CommandLine& command,
+         std::vector<std::string> arguments) {
+  const auto dialect = AskDialect(compiler, {}, false, Scratch().path());
+  if (dialect && dialect->other_machine) return Spawn(compiler.With(arguments));
   const Product product = command.links;
   const fs::path lib = fs::path(self).parent_path().parent_path() / "lib";
   const fs::path folder = fs::is_directory(lib / "csnake") ? lib / "csnake" : lib;  // Installed, or as it was built.
@@ -78,7 +71,7 @@ int Link(const std::string& self, bool cxx, const CommandLine& command, std::vec
     arguments.insert(arguments.end(), {runtime.string(), "-Wl,--export-dynamic-symbol=csnake_*"});
   else
     arguments.insert(arguments.end(), {"-Wl,--push-state,--as-needed", runtime.string(), "-Wl,--pop-state"});
-  if (const int code = Clang(cxx, arguments); code != 0) return code;
+  if (const int code = Spawn(compiler.With(arguments)); code != 0) return code;
   const auto project = ProjectFiles::Find(command.input);
   RecordLink(ExpandResponseFiles(std::move(arguments)), project ? project->root() : "",
              command.output.empty() ? "a.out" : command.output);
@@ -87,18 +80,18 @@ int Link(const std::string& self, bool cxx, const CommandLine& command, std::vec
 
 }  // namespace
 
-int RunCompiler(const std::string& self, bool cxx, const std::vector<std::string>& given) {
+int RunCompiler(const std::string& self, const TargetCompiler& compiler, const std::vector<std::string>& given) {
   const std::vector<std::string> arguments = WithoutDropped(given);
-  const CommandLine command = Parse(WithoutDropped(ExpandResponseFiles(arguments)), cxx);
+  const CommandLine command = Parse(WithoutDropped(ExpandResponseFiles(arguments)), compiler.cxx);
   if (!command.left_alone.empty())
     std::fprintf(stderr, "csnake: note: compiled without fault points: %s\n", command.left_alone.c_str());
-  if (command.sources.empty() && command.links == Product::kNothing) return PassThrough(command, cxx, arguments);
+  if (command.sources.empty() && command.links == Product::kNothing) return PassThrough(command, compiler, arguments);
   const bool files_apart = std::ranges::find(arguments, "--") != arguments.end();  // Nothing can be added behind them.
-  if (command.sources.empty()) return Link(self, cxx, command, files_apart ? command.arguments : arguments);
+  if (command.sources.empty()) return Link(self, compiler, command, files_apart ? command.arguments : arguments);
 
   const auto project = ProjectFiles::Find(command.arguments[command.sources[0].index]);
   if (!project) return Complain(project.error().message);
-  if (!WriteCompileEntries(command, ClangName(cxx))) return Complain("cannot write the file that -MJ names");
+  if (!WriteCompileEntries(command, compiler.name())) return Complain("cannot write the file that -MJ names");
   const Scratch scratch;
   if (scratch.path().empty())
     std::fputs(
@@ -107,11 +100,12 @@ int RunCompiler(const std::string& self, bool cxx, const std::vector<std::string
   std::vector<std::string> objects;
   for (const Source& source : command.sources) {
     objects.push_back(ObjectFor(command, source, scratch.path()));
-    SourceCompilation compilation(command, *project, ClangName(cxx), scratch.path(), source, objects.back());
+    SourceCompilation compilation(command, *project, compiler, scratch.path(), source, objects.back());
     if (const int code = compilation.Run(); code != 0) return code;
   }
-  if (command.links == Product::kNothing) return command.compile_only ? 0 : Clang(cxx, LinkArguments(command, objects));
-  return Link(self, cxx, command, LinkArguments(command, objects));
+  if (command.links == Product::kNothing)
+    return command.compile_only ? 0 : Spawn(compiler.With(LinkArguments(command, objects)));
+  return Link(self, compiler, command, LinkArguments(command, objects));
 }
 
 }  // namespace csnake::instrument

@@ -2,9 +2,13 @@
 
 #include <charconv>
 #include <optional>
+#include <utility>
 
 namespace csnake::instrument {
 namespace {
+
+// In front of an error in a template, GCC says on lines of this form where the instance is required.
+constexpr const char* kContext = ":   ";
 
 struct Message {
   CompilerError::Place place;
@@ -24,7 +28,7 @@ std::optional<int> NumberBefore(std::string_view text, size_t& end) {
 
 // A file name may hold colons: read from the severity backwards.
 std::optional<Message> ParseMessage(std::string_view line) {
-  for (const std::string_view severity : {": fatal error: ", ": error: ", ": warning: ", ": note: "}) {
+  for (const std::string_view severity : {": fatal error: ", ": error: ", ": warning: ", ": note: ", kContext}) {
     size_t at = line.find(severity);
     if (at == std::string_view::npos) continue;
     Message message;
@@ -44,13 +48,18 @@ std::optional<Message> ParseMessage(std::string_view line) {
 std::vector<CompilerError> ParseErrors(std::string_view messages) {
   std::vector<CompilerError> errors;
   bool open = false;  // Notes belong to the last error.
+  std::vector<CompilerError::Place> context;
   while (!messages.empty()) {
     const std::string_view line = messages.substr(0, messages.find('\n'));
     messages.remove_prefix(std::min(line.size() + 1, messages.size()));
     const auto message = ParseMessage(line);
     if (!message) continue;
-    if (message->severity.ends_with("error")) {
+    if (message->severity.empty()) {
+      if (std::exchange(open, false)) context.clear();
+      context.push_back(message->place);
+    } else if (message->severity.ends_with("error")) {
       errors.push_back({std::string(message->text), {message->place}});
+      errors.back().places.insert(errors.back().places.end(), context.begin(), context.end());
       open = true;
     } else if (message->severity == "note" && open) {
       errors.back().places.push_back(message->place);

@@ -7,7 +7,7 @@
 
 namespace csnake::instrument {
 
-// One error with every place that its message and the notes behind it name, nearest first.
+// One error with every place that its message and the notes around it name, nearest first.
 struct CompilerError {
   struct Place {
     std::string file;  // As line markers have it.
@@ -17,7 +17,7 @@ struct CompilerError {
   std::vector<Place> places;
 };
 
-// Reads messages of the form `file:line:column: error: text`, as clang writes them without colours.
+// Reads messages of the form `file:line:column: error: text`, as Clang and GCC write them without colours.
 std::vector<CompilerError> ParseErrors(std::string_view messages);
 
 }  // namespace csnake::instrument

@@ -23,6 +23,16 @@ class Edits {
   size_t size() const { return wraps_.size(); }
   void Truncate(size_t size) { wraps_.resize(size); }
 
+  struct Insertion {
+    size_t offset;
+    bool opens;        // At one offset what closes comes first.
+    size_t other_end;  // Sort key: outer opens first, inner closes first.
+    size_t sequence;
+    const std::string* text;
+  };
+  // In the order of the text. They are valid until the edits change.
+  std::vector<Insertion> Sorted() const;
+
   std::string Apply(std::string_view text) const;
 
  private:

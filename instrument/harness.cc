@@ -113,7 +113,7 @@ bool HasTestBodies(std::string_view text) {
          std::ranges::any_of(kLevels, holds, &Level::fatal);
 }
 
-std::string HookTestBodies(std::string_view text) {
+Edits TestBodyEdits(std::string_view text) {
   Edits edits;
   for (const std::string_view ending : kEndings)
     Find(text, ending, [&](size_t at) { HookBlock(text, at + ending.size(), edits); });
@@ -121,7 +121,9 @@ std::string HookTestBodies(std::string_view text) {
     Find(text, beginning, [&](size_t at) { HookNumbered(text, at, edits); });
   Find(text, kGtestFatal, [&](size_t at) { SoftenGtest(at, edits); });
   for (const Level& level : kLevels) Find(text, level.fatal, [&](size_t at) { Soften(text, at, level, edits); });
-  return edits.Apply(text);
+  return edits;
 }
+
+std::string HookTestBodies(std::string_view text) { return TestBodyEdits(text).Apply(text); }
 
 }  // namespace csnake::instrument

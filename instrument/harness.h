@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "instrument/edits.h"
+
 namespace csnake::instrument {
 
 // Whether there is anything to hook.
@@ -14,5 +16,8 @@ bool HasTestBodies(std::string_view preprocessed);
 
 // Same lines, with hooks. The result needs the hook declarations in front (hooks_text.h).
 std::string HookTestBodies(std::string_view preprocessed);
+
+// The insertions that make that text.
+Edits TestBodyEdits(std::string_view preprocessed);
 
 }  // namespace csnake::instrument

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <charconv>
 
 namespace csnake::instrument {
 namespace {
@@ -40,6 +41,11 @@ size_t Surplus(std::string_view text, size_t at, size_t uncounted) {
   return marked || next - at <= uncounted ? 0 : uncounted;
 }
 
+// A quote behind a digit separates digits.
+bool IsQuote(std::string_view text, size_t at) {
+  return text[at] == '"' || (text[at] == '\'' && (at == 0 || !std::isxdigit(static_cast<unsigned char>(text[at - 1]))));
+}
+
 bool HasRaw(std::string_view text) {
   for (size_t at = text.find("R\""); at != std::string_view::npos; at = text.find("R\"", at + 1))
     if (IsRaw(text, at + 1)) return true;
@@ -58,8 +64,7 @@ std::string RepairLines(std::string_view text) {
       const size_t end = SkipRaw(text, at);
       uncounted += static_cast<size_t>(std::ranges::count(text.substr(at, end - at), '\n'));
       at = end;
-    } else if (text[at] == '"' ||
-               (text[at] == '\'' && (at == 0 || !std::isxdigit(static_cast<unsigned char>(text[at - 1]))))) {
+    } else if (IsQuote(text, at)) {
       at = SkipQuoted(text, at);
     } else if (text[at] == '\n' && uncounted > 0) {
       out.append(text, copied, at - copied);
@@ -71,6 +76,51 @@ std::string RepairLines(std::string_view text) {
     }
   }
   return out.append(text, copied);
+}
+
+size_t EndOfLine(std::string_view text, size_t at) {
+  const size_t end = std::min(text.find('\n', at), text.size());
+  if (!HasRaw(text.substr(at, end - at))) return end;
+  while (at < text.size() && text[at] != '\n') {
+    if (IsRaw(text, at))
+      at = SkipRaw(text, at);
+    else
+      at = IsQuote(text, at) ? std::min(SkipQuoted(text, at), text.find('\n', at)) : at + 1;
+  }
+  return at;
+}
+
+std::optional<LineMarker> ReadMarker(std::string_view line) {
+  if (!line.starts_with("# ")) return std::nullopt;
+  LineMarker marker;
+  const size_t open = line.find('"');
+  const size_t close = line.rfind('"');
+  const auto read = std::from_chars(line.data() + 2, line.data() + line.size(), marker.line);
+  if (read.ec != std::errc() || open == close) return std::nullopt;
+  marker.file = line.substr(open, close + 1 - open);
+  const std::string_view flags = line.substr(close);
+  marker.enters = flags.contains('1');
+  marker.returns = flags.contains('2');
+  marker.system = flags.contains('3');
+  marker.extern_c = flags.contains('4');
+  return marker;
+}
+
+// Clang writes a byte that is no printable ASCII as three octal digits.
+std::string LineMarker::Path() const {
+  std::string path;
+  for (size_t i = 1; i + 1 < file.size(); ++i) {
+    unsigned char octal = 0;
+    if (file[i] != '\\') {
+      path += file[i];
+    } else if (++i + 3 < file.size() && std::from_chars(&file[i], &file[i + 3], octal, 8).ptr == &file[i + 3]) {
+      path += static_cast<char>(octal);
+      i += 2;
+    } else {
+      path += file[i] == 'n' ? '\n' : file[i] == 't' ? '\t' : file[i];
+    }
+  }
+  return path;
 }
 
 }  // namespace csnake::instrument

@@ -5,6 +5,7 @@
 // debug information of such a file are off.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -12,5 +13,24 @@ namespace csnake::instrument {
 
 // The text without these empty lines. Text that has no raw string of several lines comes back as it is.
 std::string RepairLines(std::string_view preprocessed);
+
+// The offset of the newline that ends the line which begins at `at`, or the text's size. A raw string belongs to the
+// line on which it begins.
+size_t EndOfLine(std::string_view preprocessed, size_t at);
+
+// `# 12 "a.h" 1 3 4`: the next line is line 12 of a.h.
+struct LineMarker {
+  int line = 0;
+  std::string_view file;  // With its quotes and escapes.
+  bool enters = false;    // Flag 1.
+  bool returns = false;   // Flag 2.
+  bool system = false;    // Flag 3.
+  bool extern_c = false;  // Flag 4.
+
+  std::string Path() const;
+};
+
+// Returns nothing for any other line.
+std::optional<LineMarker> ReadMarker(std::string_view line);
 
 }  // namespace csnake::instrument

@@ -14,8 +14,9 @@ using clang::CompoundStmt;
 using clang::Stmt;
 
 constexpr size_t kNowhere = std::string::npos;
-constexpr std::array<std::string_view, 5> kLoopPragmas = {"#pragma clang loop", "#pragma unroll", "#pragma nounroll",
-                                                          "#pragma GCC unroll", "#pragma GCC nounroll"};
+constexpr std::array<std::string_view, 7> kLoopPragmas = {
+    "#pragma clang loop",   "#pragma unroll",    "#pragma nounroll",    "#pragma GCC unroll",
+    "#pragma GCC nounroll", "#pragma GCC ivdep", "#pragma GCC novector"};
 
 // Why a jump may come into the middle of the statement; empty when none does.
 std::string JumpInto(const Stmt* function_body, const Stmt* stmt) {
@@ -90,7 +91,7 @@ size_t FunctionRewriter::StatementBegin(const Stmt* stmt) const {
     const bool of_loop =
         std::ranges::any_of(kLoopPragmas, [words](std::string_view known) { return words.starts_with(known); });
     if (!words.empty() && !of_loop && (words[0] != '#' || words.starts_with("#pragma"))) break;
-    if (of_loop) pragma = above;
+    if (of_loop || (pragma != kNowhere && words.starts_with("# "))) pragma = above;  // Not behind a line marker.
     line = above;
   }
   const size_t line = text.rfind('\n', begin);

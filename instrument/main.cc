@@ -1,4 +1,5 @@
 // csnake-cc and csnake-c++ are this one program; the name it is called by decides.
+#include <cstdio>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -10,12 +11,12 @@
 int main(int argc, char** argv) {
   std::error_code error;
   const std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", error);
-  const std::string called = std::filesystem::path(argc > 0 ? argv[0] : "").filename().string();
-  const bool cxx = called.find("++") != std::string::npos;
   using namespace csnake::instrument;
-  const std::vector<std::string> arguments(argv + 1, argv + argc);
-  const int code = RunCompiler(self.string(), cxx, arguments);
-  const CommandLine command = Parse(ExpandResponseFiles(arguments), cxx);
+  std::vector<std::string> arguments(argv + (argc > 0 ? 1 : 0), argv + argc);
+  const auto compiler = ChooseCompiler(self.string(), argc > 0 ? argv[0] : "", arguments);
+  if (!compiler) std::fprintf(stderr, "csnake: %s\n", compiler.error().message.c_str());
+  const int code = compiler ? RunCompiler(self.string(), *compiler, arguments) : 127;
+  const CommandLine command = Parse(ExpandResponseFiles(arguments), compiler && compiler->cxx);
   if (code == 0) KeepOrigin(command);
   TellOutcome(command, code);
   return code;

@@ -10,7 +10,8 @@ bool AnyStarts(const auto& list, std::string_view word) {
   return std::ranges::any_of(list, [&](std::string_view start) { return word.starts_with(start); });
 }
 
-// Options.td of clang 19, kinds Separate, JoinedOrSeparate and JoinedAndSeparate, without those of macOS and Windows.
+// Options.td of clang 19, kinds Separate, JoinedOrSeparate and JoinedAndSeparate, without those of macOS and Windows;
+// and those of GCC.
 constexpr auto kWithValue = std::to_array<std::string_view>({"--analyzer-output",
                                                              "--assert",
                                                              "--config",
@@ -37,6 +38,7 @@ constexpr auto kWithValue = std::to_array<std::string_view>({"--analyzer-output"
                                                              "--resource",
                                                              "--rtlib",
                                                              "--serialize-diagnostics",
+                                                             "--specs",
                                                              "--std",
                                                              "--stdlib",
                                                              "--sysroot",
@@ -69,12 +71,15 @@ constexpr auto kWithValue = std::to_array<std::string_view>({"--analyzer-output"
                                                              "-Xpreprocessor",
                                                              "-Zlinker-input",
                                                              "-arch",
+                                                             "-aux-info",
                                                              "-b",
                                                              "-ccc-gcc-name",
                                                              "-ccc-install-dir",
                                                              "-cxx-isystem",
                                                              "-dependency-dot",
                                                              "-dependency-file",
+                                                             "-dumpbase",
+                                                             "-dumpbase-ext",
                                                              "-dumpdir",
                                                              "-e",
                                                              "-fdebug-compilation-dir",
@@ -86,6 +91,7 @@ constexpr auto kWithValue = std::to_array<std::string_view>({"--analyzer-output"
                                                              "-idirafter",
                                                              "-iframework",
                                                              "-imacros",
+                                                             "-imultiarch",
                                                              "-imultilib",
                                                              "-include",
                                                              "-include-pch",
@@ -117,6 +123,7 @@ constexpr auto kWithValue = std::to_array<std::string_view>({"--analyzer-output"
                                                              "-undefined",
                                                              "-vfsoverlay",
                                                              "-working-directory",
+                                                             "-wrapper",
                                                              "-x",
                                                              "-z"});
 
@@ -136,6 +143,9 @@ bool IsOtherAction(std::string_view option) {
                                                                   "-cc1as",
                                                                   "-dumpmachine",
                                                                   "-dumpversion",
+                                                                  "-dumpfullversion",
+                                                                  "-dumpspecs",
+                                                                  "--target-help",
                                                                   "-emit-ast",
                                                                   "-verify",
                                                                   "-rewrite-objc",
@@ -150,7 +160,7 @@ bool IsOtherAction(std::string_view option) {
                                                                   "-fdriver-only",
                                                                   "-emit-interface-stubs"});
   static constexpr auto kStarts =
-      std::to_array<std::string_view>({"-print", "--print", "--autocomplete", "-dump-", "-analyze"});
+      std::to_array<std::string_view>({"-print", "--print", "--autocomplete", "--help=", "-dump-", "-analyze"});
   return Any(kWords, option) || AnyStarts(kStarts, option);
 }
 
@@ -188,6 +198,8 @@ bool IsForPreprocessor(std::string_view option) {
                                                                    "-cxx-isystem",
                                                                    "-stdlib++-isystem",
                                                                    "-fpch-",
+                                                                   "-finput-charset",
+                                                                   "-fdirectives-only",
                                                                    "-Winvalid-pch",
                                                                    "--include",
                                                                    "--define-macro",
@@ -217,7 +229,7 @@ bool IsForWholeCommand(std::string_view option) {
 bool IsForModules(std::string_view option) {
   static constexpr auto kStarts =
       std::to_array<std::string_view>({"-fmodule-file=", "-fmodule-output", "-fprebuilt-module-path", "-fmodule-name"});
-  return option == "-fmodules" || option == "-fcxx-modules" || AnyStarts(kStarts, option);
+  return option == "-fmodules" || option == "-fmodules-ts" || option == "-fcxx-modules" || AnyStarts(kStarts, option);
 }
 
 bool IsFreestanding(std::string_view option) {

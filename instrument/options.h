@@ -1,5 +1,4 @@
-// instrument/options.h — the vocabulary of clang's driver that command_line.cc needs. Private
-// to it and response_file.cc.
+// instrument/options.h — the vocabulary of the drivers of Clang and GCC that command_line.cc needs.
 #pragma once
 
 #include <algorithm>

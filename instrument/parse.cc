@@ -2,6 +2,7 @@
 
 #include <clang/AST/ASTConsumer.h>
 #include <clang/AST/DeclTemplate.h>
+#include <clang/Basic/DiagnosticSema.h>
 #include <clang/Basic/FileManager.h>
 #include <clang/Frontend/CompilerInstance.h>
 #include <clang/Frontend/FrontendAction.h>
@@ -22,7 +23,30 @@ struct Order {
   const std::function<bool(const std::string&)>& included;
   const std::function<bool(const std::string&)>& named;
   const std::function<void(clang::ASTContext&)>& use;
+  bool tolerant = false;
   bool done = false;
+};
+
+// It counts no error, so the parse does not fail by them.
+class ErrorList : public clang::DiagnosticConsumer {
+ public:
+  explicit ErrorList(std::vector<CompilerError>* errors) : errors_(errors) {}
+
+  void HandleDiagnostic(clang::DiagnosticsEngine::Level level, const clang::Diagnostic& what) override {
+    // An attribute that takes more in GCC is dropped, and its declaration stays whole.
+    if (errors_ == nullptr || level < clang::DiagnosticsEngine::Error ||
+        what.getID() == clang::diag::err_attribute_wrong_number_arguments)
+      return;
+    llvm::SmallString<128> message;
+    what.FormatDiagnostic(message);
+    CompilerError& error = errors_->emplace_back(std::string(message));
+    if (!what.hasSourceManager()) return;
+    const clang::PresumedLoc place = what.getSourceManager().getPresumedLoc(what.getLocation());
+    if (place.isValid()) error.places.push_back({place.getFilename(), static_cast<int>(place.getLine())});
+  }
+
+ private:
+  std::vector<CompilerError>* errors_;
 };
 
 // Also those that instances of others ask for.
@@ -55,7 +79,8 @@ class Consumer : public clang::ASTConsumer {
   bool shouldSkipFunctionBody(clang::Decl* decl) override { return MaySkipBodyOf(compiler_, *scope_, decl); }
 
   void HandleTranslationUnit(clang::ASTContext&) override {
-    if (compiler_.getDiagnostics().hasUncompilableErrorOccurred()) return;
+    const clang::DiagnosticsEngine& diagnostics = compiler_.getDiagnostics();
+    if (order_.tolerant ? diagnostics.hasFatalErrorOccurred() : diagnostics.hasUncompilableErrorOccurred()) return;
     LookAtOwn(compiler_, *scope_, order_.use);
     order_.done = true;
   }
@@ -120,15 +145,15 @@ bool Survives(llvm::function_ref<void()> work) {
 
 bool ParseText(const std::string& text, const std::string& name, const std::vector<std::string>& arguments,
                const std::function<bool(const std::string&)>& included,
-               const std::function<bool(const std::string&)>& named,
-               const std::function<void(clang::ASTContext&)>& use) {
-  Order order{included, named, use};
+               const std::function<bool(const std::string&)>& named, const std::function<void(clang::ASTContext&)>& use,
+               std::vector<CompilerError>* errors) {
+  Order order{included, named, use, errors != nullptr};
   std::vector<std::string> command = {"csnake-c++", "-fsyntax-only"};
   command.insert(command.end(), arguments.begin(), arguments.end());
   command.push_back(name);
   auto manager =
       llvm::makeIntrusiveRefCnt<clang::FileManager>(clang::FileSystemOptions(), WithFile(name, {text, name}));
-  clang::IgnoringDiagConsumer quiet;
+  ErrorList quiet(errors);
   clang::tooling::ToolInvocation invocation(std::move(command), std::make_unique<Action>(order), manager.get());
   invocation.setDiagnosticConsumer(&quiet);
   bool good = false;

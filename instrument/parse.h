@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "instrument/diagnostics.h"
 #include "instrument/scope.h"
 
 namespace clang {
@@ -25,10 +26,11 @@ namespace csnake::instrument {
 // Calls `use` once with the AST, which does not outlive the call. Returns false when Clang finds errors in the text;
 // then `use` was not called. False too when Clang or `use` crashes: what `use` has made is to be dropped. `included`:
 // by line-marker file name, whether code is the target's own; `named`: the same of system headers.
+// With `errors`, the text is another compiler's: Clang goes on behind what it cannot read, and tells of it there.
 bool ParseText(const std::string& text, const std::string& name, const std::vector<std::string>& arguments,
                const std::function<bool(const std::string&)>& included,
-               const std::function<bool(const std::string&)>& named,
-               const std::function<void(clang::ASTContext&)>& use);
+               const std::function<bool(const std::string&)>& named, const std::function<void(clang::ASTContext&)>& use,
+               std::vector<CompilerError>* errors = nullptr);
 
 // The real files, and on top of them one whose content is in memory, which must outlive them.
 llvm::IntrusiveRefCntPtr<llvm::vfs::FileSystem> WithFile(const std::string& name, llvm::MemoryBufferRef content);

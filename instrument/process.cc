@@ -35,15 +35,8 @@ int Spawn(std::vector<std::string> command, const std::string& errors) {
   pid_t pid = 0;
   const int failed = posix_spawnp(&pid, words[0], &actions, nullptr, words.data(), environ);
   posix_spawn_file_actions_destroy(&actions);
-  if (failed != 0 && failed != ENOENT) {
-    std::fprintf(stderr, "csnake: cannot start %s: %s\n", words[0], std::strerror(failed));
-    return 127;
-  }
   if (failed != 0) {
-    std::fprintf(
-        stderr,
-        "csnake: cannot start %s: install clang-19, or name another Clang 19 in CSNAKE_CLANG and CSNAKE_CLANGXX\n",
-        words[0]);
+    std::fprintf(stderr, "csnake: cannot start %s: %s\n", words[0], std::strerror(failed));
     return 127;
   }
   int status = 0;

@@ -11,7 +11,7 @@ namespace csnake::instrument {
 std::string Environment(const char* name);
 
 // Runs a program, its stderr in the file `errors` when one is named. Returns its exit code, 128 + signal, or 127 when
-// it cannot be started (with a message that names the remedy).
+// it cannot be started (with a message that names the cause).
 int Spawn(std::vector<std::string> command, const std::string& errors = "");
 
 // Empty when it cannot be read.

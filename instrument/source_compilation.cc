@@ -4,16 +4,19 @@
 #include <fstream>
 
 #include "instrument/diagnostics.h"
+#include "instrument/gcc_text.h"
 #include "instrument/harness.h"
 #include "instrument/hooks_text.h"
 #include "instrument/library_table.h"
 #include "instrument/line_repair.h"
 #include "instrument/one_parse.h"
+#include "instrument/options.h"
 #include "instrument/precompiled.h"
 #include "instrument/precompiled_origin.h"
 #include "instrument/process.h"
 #include "instrument/recorder.h"
 #include "instrument/unity.h"
+#include "model/unhooked.h"
 
 namespace csnake::instrument {
 namespace {
@@ -34,9 +37,34 @@ void Keep(const fs::path& text, std::string name) {
                 ignored);
 }
 
-std::string WithTestBodies(const std::string& text, bool has_hooks) {
-  if (!HasTestBodies(text)) return text;
-  return has_hooks ? HookTestBodies(text) : InFront(std::string(kHooksCxx) + "\n", HookTestBodies(text));
+bool GetsBodyHooks(const std::string& text) { return HasTestBodies(text) && !TestBodyEdits(text).empty(); }
+
+// Of the functions with hooks, those in which the place lies.
+std::vector<size_t> FunctionsAt(const std::vector<FunctionPlace>& functions, const CompilerError::Place& place) {
+  std::vector<size_t> numbers;
+  for (size_t i = 0; i < functions.size(); ++i) {
+    const FunctionPlace& f = functions[i];
+    if (f.hooked && f.file == place.file && place.line >= f.first_line && place.line <= f.last_line)
+      numbers.push_back(i);
+  }
+  return numbers;
+}
+
+// GCC reads the header's text whenever it only preprocesses, and JoinLines() does the work of the overlay.
+std::vector<std::string> WithoutClangForms(std::vector<std::string> arguments) {
+  std::erase(arguments, "-Xclang");
+  if (const auto overlay = std::ranges::find(arguments, "-ivfsoverlay"); arguments.end() - overlay >= 2)
+    arguments.erase(overlay, overlay + 2);
+  return arguments;
+}
+
+// GCC translates its messages, and these are for us to read.
+int SpawnInEnglish(std::vector<std::string> command, const std::string& errors) {
+  const std::string language = Environment("LANGUAGE");
+  setenv("LANGUAGE", "en", 1);
+  const int code = Spawn(std::move(command), errors);
+  setenv("LANGUAGE", language.c_str(), 1);  // Empty is as good as unset.
+  return code;
 }
 
 // Options of GCC are the likeliest reason why a build that works elsewhere does not here.
@@ -50,17 +78,19 @@ void ExplainOptions(std::string_view messages) {
   if (!options.empty())
     std::fprintf(
         stderr,
-        "csnake: note: clang does not know what only GCC does; CSNAKE_DROP=\"%s\" in the environment leaves it out\n",
+        "csnake: note: clang does not know what only GCC does; CSNAKE_CC=gcc and CSNAKE_CXX=g++ in the environment "
+        "compile with GCC, and CSNAKE_DROP=\"%s\" leaves it out\n",
         options.c_str());
 }
 
 }  // namespace
 
-SourceCompilation::SourceCompilation(const CommandLine& command, const ProjectFiles& project, std::string clang,
-                                     fs::path scratch, const Source& source, std::string object)
+SourceCompilation::SourceCompilation(const CommandLine& command, const ProjectFiles& project,
+                                     const TargetCompiler& compiler, fs::path scratch, const Source& source,
+                                     std::string object)
     : command_(command),
       project_(project),
-      clang_(std::move(clang)),
+      compiler_(compiler),
       scratch_(std::move(scratch)),
       source_(source),
       path_(command.arguments[source.index]),
@@ -69,67 +99,114 @@ SourceCompilation::SourceCompilation(const CommandLine& command, const ProjectFi
       object_(std::move(object)) {}
 
 int SourceCompilation::Run() {
+  const auto dialect = AskDialect(compiler_, DialectArguments(command_), IsCxx(source_.language), scratch_);
+  dialect_ = dialect.value_or(Dialect{.family = Family::kUnknown});
   if (!project_.Relative(deciding_) || project_.Excluded(deciding_) || scratch_.empty()) return Plain();
   if (!project_.Included(deciding_) && !IsCxx(source_.language)) return Plain();  // Test frameworks are C++.
+  if (!dialect) return PlainWithReason(compiler_.name() + " does not answer -E -dM as GCC and Clang do");
+  if (dialect_.other_machine)
+    return PlainWithReason("it is for another kind of machine, for which there is no runtime");
   const std::optional<std::string> preprocessed = Preprocess();
   if (!preprocessed) {
-    const int code = Plain();
-    if (code != 0) ExplainOptions(ReadFile(scratch_ / "errors"));
-    return code != 0 ? code : Report("it cannot be preprocessed without its precompiled header");
+    const std::string messages = ReadFile(scratch_ / "errors");
+    const int code = PlainWithReason("it cannot be preprocessed without its precompiled header");
+    if (code != 0) ExplainOptions(messages);
+    return code;
   }
-  const int code = Compile(RepairLines(*preprocessed));
-  if (code == 0) RecordUnit(command_, project_, clang_, path_, *preprocessed, object_);
+  const int code = Compile(Repaired(*preprocessed));
+  if (code == 0) RecordUnit(command_, project_, compiler_.name() + dialect_.identity, path_, *preprocessed, object_);
   return code;
 }
 
 int SourceCompilation::Compile(const std::string& text) {
+  if (AsksForColumns(text)) columns_ = Columns(text, dialect_.family != Family::kGcc);
   if (CompileHooked(text)) {
     if (const int code = ShowDiagnostics(); code != 0) return code;
-    return left_out_.empty() ? 0
-                             : Report(std::to_string(left_out_.size()) + " of its functions do not compile with hooks");
+    if (!remark_.empty()) return Report("it has none " + remark_);
+    return left_out_.empty() ? 0 : Report(std::to_string(left_out_.size()) + " of its functions cannot have hooks");
   }
   return reason_.empty() ? Plain() : CompileWithReason(text);
 }
 
 int SourceCompilation::Plain() const {
-  std::vector<std::string> command = {clang_};
+  std::vector<std::string> command;
   if (command_.compile_only && command_.sources.size() == 1) {
     command.insert(command.end(), command_.arguments.begin(), command_.arguments.end());
   } else {
     for (std::string& word : OneSource(PlainArguments(command_, source_))) command.push_back(std::move(word));
     for (std::string& word : ObjectArguments()) command.push_back(std::move(word));
   }
-  return Spawn(std::move(command));
+  return Spawn(compiler_.With(command));
+}
+
+int SourceCompilation::PlainWithReason(const std::string& reason) {
+  if (const int code = Plain(); code != 0) return code;
+  // Once more, because the header with the record must not stand in the dependency file. If the compiler does not take
+  // it, the first object is put back.
+  const fs::path record = scratch_ / "reason.h";
+  const fs::path first = scratch_ / "first.o";
+  std::ofstream(record) << WithReason("", name_, reason);
+  std::vector<std::string> command = OneSource(CheckArguments(command_));
+  command.insert(command.end(), {"-w", "-include", record.string()});
+  for (std::string& word : ObjectArguments()) command.push_back(std::move(word));
+  std::error_code error;
+  if (fs::copy_file(object_, first, fs::copy_options::overwrite_existing, error) &&
+      Spawn(compiler_.With(command), "/dev/null") != 0 &&
+      !fs::copy_file(first, object_, fs::copy_options::overwrite_existing, error))
+    return Plain();
+  return Report(reason);
 }
 
 std::vector<std::string> SourceCompilation::OneSource(std::vector<std::string> arguments) const {
   static constexpr const char* kNames[] = {"c", "c++", "cpp-output", "c++-cpp-output"};
-  arguments.insert(arguments.end(), {"-Qunused-arguments", "-x", kNames[static_cast<size_t>(source_.language)], path_});
+  if (dialect_.IsClang()) arguments.emplace_back("-Qunused-arguments");
+  arguments.insert(arguments.end(), {"-x", kNames[static_cast<size_t>(source_.language)], path_});
   return arguments;
 }
 
 // Files beside the object (.dwo, .gcno) are named after the program when the command links it at once.
 std::vector<std::string> SourceCompilation::ObjectArguments() const {
   std::vector<std::string> arguments = {"-c", "-o", object_};
-  if (!command_.compile_only)
-    arguments.insert(arguments.end(), {"-dumpdir", (command_.output.empty() ? "a" : command_.output) + "-"});
+  const bool gcc = dialect_.family == Family::kGcc && dialect_.version >= 11;
+  if (command_.compile_only || !(gcc || (dialect_.IsClang() && dialect_.version >= 17))) return arguments;
+  arguments.insert(arguments.end(), {"-dumpdir", (command_.output.empty() ? "a" : command_.output) + "-"});
+  if (gcc) arguments.insert(arguments.end(), {"-dumpbase", Stem(path_)});
   return arguments;
 }
 
 std::optional<std::string> SourceCompilation::Preprocess() {
   if (IsPreprocessed(source_.language)) {
     const std::string text = ReadFile(path_);
-    return text.starts_with("# 1 \"") ? text : "# 1 \"" + path_ + "\"\n" + text;  // The file, not our copy of it.
+    return ReadMarker(text.substr(0, text.find('\n')))
+               ? text
+               : "# 1 \"" + path_ + "\"\n" + text;  // The file, not our copy of it.
   }
   const fs::path text = scratch_ / "preprocessed";
   const fs::path errors = scratch_ / "errors";
   std::vector<std::string> command =
       OneSource(WithHeaderText(PreprocessArguments(command_, source_), scratch_, OriginOf));
-  command.insert(command.begin(), clang_);
+  if (dialect_.family == Family::kGcc) command = WithoutClangForms(std::move(command));
   command.insert(command.end(), {"-E", "-o", text.string()});
-  if (Spawn(std::move(command), errors.string()) != 0) return std::nullopt;
+  if (Spawn(compiler_.With(command), errors.string()) != 0) return std::nullopt;
   has_messages_ = fs::file_size(errors) > 0;
   return ReadFile(text);
+}
+
+std::string SourceCompilation::Repaired(const std::string& preprocessed) const {
+  if (dialect_.family != Family::kGcc) return RepairLines(preprocessed);
+  const bool forced = Any(command_.arguments, "-include");
+  return JoinLines(preprocessed, [&](const std::string& file) { return forced && project_.Included(file); });
+}
+
+std::string SourceCompilation::Finished(const std::string& text, const Edits& edits, bool has_hooks,
+                                        bool with_bodies) const {
+  Edits bodies = with_bodies ? TestBodyEdits(text) : Edits();
+  if (!bodies.empty() && !has_hooks)
+    AddInFront(ForFamily(std::string(kHooksCxx) + "\n", dialect_.family), text, bodies);
+  Columns columns = columns_;
+  columns.Follow(edits);
+  columns.Follow(bodies);
+  return columns.Restore(bodies.Apply(text));
 }
 
 UnitRequest SourceCompilation::RequestFor(const std::string& text, const LibraryTable& library) const {
@@ -138,7 +215,8 @@ UnitRequest SourceCompilation::RequestFor(const std::string& text, const Library
   request.name = IsCxx(source_.language) ? "unit.ii" : "unit.i";
   request.file = name_;
   request.text = text;
-  request.arguments = ParseArguments(command_);
+  request.family = dialect_.family;
+  request.arguments = dialect_.family == Family::kOurClang ? ParseArguments(command_) : dialect_.reading;
   request.arguments.insert(request.arguments.end(), {"-x", IsCxx(source_.language) ? "c++-cpp-output" : "cpp-output"});
   request.included = [this](const std::string& file) { return project_.Included(file); };
   request.named = [this](const std::string& file) { return project_.Named(file); };
@@ -151,8 +229,8 @@ UnitRequest SourceCompilation::RequestFor(const std::string& text, const Library
 
 bool SourceCompilation::CompileHooked(const std::string& text) {
   if (!project_.Included(deciding_)) {
-    const std::string hooked = WithTestBodies(text, false);
-    if (hooked == text || CompileText(hooked, "hooked")) return hooked != text;
+    if (!GetsBodyHooks(text)) return false;
+    if (CompileText(Finished(text, {}, false, true), "hooked")) return true;
     reason_ = "its test bodies do not compile with hooks";
     return false;
   }
@@ -165,14 +243,16 @@ bool SourceCompilation::CompileHooked(const std::string& text) {
   if (CompileShared(request)) return true;
   for (int round = 0; round < kRoundsMax; ++round) {
     request.left_out = left_out_;
+    request.remark = remark_;
     auto unit = RewriteUnit(request);
     if (!unit) {
       reason_ = unit.error().message;
       return false;
     }
-    const std::string hooked = WithTestBodies(unit->text, unit->hooked);
-    if (hooked == text) return false;
-    if (CompileText(hooked, "hooked")) return true;
+    if (round == 0 && BlameUnread(*unit)) continue;
+    const bool with_bodies = GetsBodyHooks(text);
+    if (unit->text == text && !with_bodies) return false;
+    if (CompileText(Finished(unit->text, unit->edits, unit->hooked, with_bodies), "hooked")) return true;
     if (!BlameFunctions(unit->functions, messages_)) break;
   }
   const auto errors = ParseErrors(messages_);
@@ -186,17 +266,32 @@ bool SourceCompilation::BlameFunctions(const std::vector<FunctionPlace>& functio
   for (const CompilerError& error : errors) {
     bool blamed = false;
     for (size_t at = 0; at < error.places.size() && !blamed; ++at) {
-      const CompilerError::Place& place = error.places[at];
-      for (size_t i = 0; i < functions.size(); ++i) {
-        const FunctionPlace& f = functions[i];
-        if (!f.hooked || f.file != place.file || place.line < f.first_line || place.line > f.last_line) continue;
-        left_out_.emplace(i, "the function does not compile with hooks: " + error.message);
+      for (const size_t number : FunctionsAt(functions, error.places[at])) {
+        left_out_.emplace(number, std::string(model::kDoesNotCompile) + error.message);
         blamed = true;
       }
     }
     if (!blamed) return false;
   }
   return !errors.empty();
+}
+
+bool SourceCompilation::BlameUnread(const UnitResult& unit) {
+  const std::string cannot(model::kCannotBeRead);
+  for (const CompilerError& error : unit.unread) {
+    if (error.places.empty() || !project_.Included(error.places[0].file)) continue;
+    const CompilerError::Place& place = error.places[0];
+    const std::vector<size_t> numbers = FunctionsAt(unit.functions, place);
+    for (const size_t number : numbers) left_out_.emplace(number, cannot + error.message);
+    if (numbers.empty() && remark_.empty())
+      remark_ = "in the code at " + project_.Relative(place.file).value_or(place.file) + ":" +
+                std::to_string(place.line) + ", which Clang 19 cannot read: " + error.message;
+  }
+  for (size_t number = 0; number < unit.functions.size(); ++number)
+    if (!unit.functions[number].whole)
+      left_out_.emplace(number, cannot + "it uses a declaration with an error" +
+                                    (unit.unread.empty() ? "" : ", such as: " + unit.unread.back().message));
+  return !left_out_.empty() || !remark_.empty();
 }
 
 fs::path SourceCompilation::TextFile(const std::string& folder) const {
@@ -206,10 +301,8 @@ fs::path SourceCompilation::TextFile(const std::string& folder) const {
 
 std::vector<std::string> SourceCompilation::TextArguments(const fs::path& file) const {
   std::vector<std::string> arguments = CompileArguments(command_);
-  // -pedantic would find fault with every line marker.
-  arguments.insert(arguments.end(), {"-Qunused-arguments", "-fno-color-diagnostics", "-fdiagnostics-format=clang",
-                                     "-ferror-limit=0", "-Wno-gnu-line-marker", "-x",
-                                     IsCxx(source_.language) ? "c++-cpp-output" : "cpp-output", file.string()});
+  for (std::string& word : TextOptions(dialect_)) arguments.push_back(std::move(word));
+  arguments.insert(arguments.end(), {"-x", IsCxx(source_.language) ? "c++-cpp-output" : "cpp-output", file.string()});
   for (std::string& word : ObjectArguments()) arguments.push_back(std::move(word));
   return arguments;
 }
@@ -219,9 +312,7 @@ bool SourceCompilation::CompileText(const std::string& text, const std::string& 
   const fs::path errors = scratch_ / "errors";
   std::ofstream(file, std::ios::binary) << text;
   Keep(file, name_);
-  std::vector<std::string> command = TextArguments(file);
-  command.insert(command.begin(), clang_);
-  const bool good = Spawn(std::move(command), errors.string()) == 0;
+  const bool good = SpawnInEnglish(compiler_.With(TextArguments(file)), errors.string()) == 0;
   messages_ = ReadFile(errors);
   has_messages_ |= !messages_.empty();
   if (!good && !Environment("CSNAKE_DEBUG").empty()) std::fputs(messages_.c_str(), stderr);
@@ -229,10 +320,11 @@ bool SourceCompilation::CompileText(const std::string& text, const std::string& 
 }
 
 bool SourceCompilation::CompileShared(const UnitRequest& request) {
+  if (dialect_.family != Family::kOurClang || compiler_.words.size() > 1 || !columns_.empty()) return false;
   if (HasTestBodies(request.text) || Environment("CSNAKE_ONE_PARSE") == "0") return false;
   const fs::path file = TextFile("hooked");
-  const OneParseResult result =
-      CompileInOneParse(request, clang_, TextArguments(file), file.string(), !Environment("CSNAKE_KEEP").empty());
+  const OneParseResult result = CompileInOneParse(request, compiler_.name(), TextArguments(file), file.string(),
+                                                  !Environment("CSNAKE_KEEP").empty());
   if (!result.done) return false;
   has_messages_ |= result.has_messages;
   if (!result.text.empty()) {
@@ -244,18 +336,19 @@ bool SourceCompilation::CompileShared(const UnitRequest& request) {
 
 int SourceCompilation::CompileWithReason(const std::string& text) {
   const std::string plain = WithReason(text, name_, reason_);
-  std::string bodies = WithTestBodies(plain, false);
-  const bool done = (bodies != plain && CompileText(bodies, "bodies")) || CompileText(plain, "plain");
-  if (const int code = done ? ShowDiagnostics() : Plain(); code != 0) return code;
+  const bool done = (GetsBodyHooks(plain) && CompileText(Finished(plain, {}, false, true), "bodies")) ||
+                    CompileText(Finished(plain, {}, false, false), "plain");
+  left_out_.clear();
+  if (!done) return PlainWithReason(reason_);
+  if (const int code = ShowDiagnostics(); code != 0) return code;
   return Report(reason_);
 }
 
 int SourceCompilation::ShowDiagnostics() const {
   if (!has_messages_) return 0;
   std::vector<std::string> command = OneSource(CheckArguments(command_));
-  command.insert(command.begin(), clang_);
   command.push_back("-fsyntax-only");
-  const int code = Spawn(std::move(command));
+  const int code = Spawn(compiler_.With(command));
   std::error_code ignored;
   if (code != 0) fs::remove(object_, ignored);
   return code;

@@ -7,8 +7,10 @@
 #include <algorithm>
 
 #include "instrument/function_rewriter.h"
+#include "instrument/gcc_text.h"
 #include "instrument/handlers.h"
 #include "instrument/hooks_text.h"
+#include "instrument/line_repair.h"
 #include "instrument/parse.h"
 #include "instrument/predicates.h"
 
@@ -49,7 +51,11 @@ FunctionPlace PlaceOf(const UnitState& unit, const clang::FunctionDecl* function
   const auto& sources = unit.context.getSourceManager();
   const auto begin = sources.getPresumedLoc(sources.getExpansionLoc(function->getBeginLoc()));
   const auto end = sources.getPresumedLoc(sources.getExpansionLoc(function->getEndLoc()));
-  return {begin.getFilename(), static_cast<int>(begin.getLine()), static_cast<int>(end.getLine()), true};
+  const bool whole =
+      !function->isInvalidDecl() &&
+      (!unit.context.getDiagnostics().hasErrorOccurred() ||
+       ForEachStmt(function->getBody(), [](const clang::Stmt* stmt) { return !llvm::isa<clang::RecoveryExpr>(stmt); }));
+  return {begin.getFilename(), static_cast<int>(begin.getLine()), static_cast<int>(end.getLine()), true, whole};
 }
 
 // What a unit was like before a function, so that what is done to the function can be taken back.
@@ -151,7 +157,10 @@ std::string Quote(const std::string& text) {
   return out;
 }
 
-std::string Sites(const UnitState& unit, bool cxx) {
+// Units share a site as an inline variable, or else as a weak one. GCC would put all inline variables of a section into
+// one group, which the linker keeps or drops as a whole.
+std::string Sites(const UnitState& unit, Family family) {
+  const bool is_inline = unit.context.getLangOpts().CPlusPlus && family != Family::kGcc;
   std::string text;
   for (const auto& [id, site] : unit.catalogue.sites) {
     if (!site.excluded.empty()) continue;
@@ -160,8 +169,8 @@ std::string Sites(const UnitState& unit, bool cxx) {
         (model::HasOutcomes(site.kind) ? site.role.checks == model::Checks::kResult : site.guard < 0);
     const std::string name = "csnake_s_" + model::ToHex(id.value);
     text += std::string("__attribute__((section(\"csnake_sites\"), visibility(\"hidden\"), no_sanitize(\"address\")") +
-            (cxx ? ")) inline" : ", weak))") + " csnake_site " + name + " = {0x" + model::ToHex(id.value) + "ull, " +
-            std::to_string(static_cast<int>(site.kind)) + ", 0, 0, " + (keeps_branch ? "1" : "0") + ", 0};\n";
+            (is_inline ? ")) inline" : ", weak))") + " csnake_site " + name + " = {0x" + model::ToHex(id.value) +
+            "ull, " + std::to_string(static_cast<int>(site.kind)) + ", 0, 0, " + (keeps_branch ? "1" : "0") + ", 0};\n";
   }
   return text;
 }
@@ -248,8 +257,8 @@ UnitState Hook(const UnitRequest& request, clang::ASTContext& context, const Sco
   for (const auto& function : unit.functions) function->Finish();
   result.hooked = !unit.edits.empty();
   result.functions = std::move(unit.places);
-  if (result.hooked || !unit.catalogue.sites.empty() || !unit.across.empty())
-    unit.catalogue.units.emplace(request.file, "");
+  if (result.hooked || !unit.catalogue.sites.empty() || !unit.across.empty() || !request.remark.empty())
+    unit.catalogue.units.emplace(request.file, request.remark);
   return unit;
 }
 
@@ -268,10 +277,11 @@ UnitResult Rewrite(const UnitRequest& request, clang::ASTContext& context) {
   UnitResult result;
   UnitState unit = Hook(request, context, scope, result);
   const clang::LangOptions& language = context.getLangOpts();
-  result.text = !result.hooked ? request.text
-                               : InFront(HooksFor(language) + unit.constants + Sites(unit, language.CPlusPlus),
-                                         unit.edits.Apply(request.text));
-  result.text += Behind(unit, result.hooked);
+  if (result.hooked)
+    AddInFront(ForFamily(HooksFor(language), request.family) + unit.constants + Sites(unit, request.family),
+               request.text, unit.edits);
+  result.text = unit.edits.Apply(request.text) + Behind(unit, result.hooked);
+  result.edits = std::move(unit.edits);
   result.catalogue = std::move(unit.catalogue);
   return result;
 }
@@ -286,7 +296,7 @@ UnitResult RewriteRest(const UnitRequest& request, clang::ASTContext& context, s
   const Scope scope(context.getSourceManager(), request.included, request.named);
   UnitResult result;
   UnitState unit = Hook(request, context, scope, result);
-  if (result.hooked) result.text = std::string(kOurs) + unit.constants + Sites(unit, context.getLangOpts().CPlusPlus);
+  if (result.hooked) result.text = std::string(kOurs) + unit.constants + Sites(unit, request.family);
   result.text += unit.edits.Apply(text).substr(rest_at) + Behind(unit, result.hooked);
   result.catalogue = std::move(unit.catalogue);
   return result;
@@ -294,9 +304,18 @@ UnitResult RewriteRest(const UnitRequest& request, clang::ASTContext& context, s
 
 model::Result<UnitResult> RewriteUnit(const UnitRequest& request) {
   UnitResult result;
-  if (!ParseText(request.text, request.name, request.arguments, request.included, request.named,
-                 [&](clang::ASTContext& context) { result = Rewrite(request, context); }))
-    return model::Fail(model::Code::kInvalidArgument, request.name + ": Clang cannot parse the preprocessed unit");
+  std::vector<CompilerError> unread;
+  std::vector<std::string> arguments = request.arguments;
+  const bool gcc = request.family == Family::kGcc;
+  if (gcc) std::ranges::move(ForClangOptions(), std::back_inserter(arguments));
+  const std::string copy = gcc ? ForClang(request.text) : "";
+  if (!ParseText(
+          gcc ? copy : request.text, request.name, arguments, request.included, request.named,
+          [&](clang::ASTContext& context) { result = Rewrite(request, context); },
+          request.family == Family::kOurClang ? nullptr : &unread))
+    return model::Fail(model::Code::kInvalidArgument, request.name + ": Clang cannot parse the preprocessed unit" +
+                                                          (unread.empty() ? "" : ": " + unread.back().message));
+  result.unread = std::move(unread);
   return result;
 }
 
@@ -307,9 +326,25 @@ std::string WithReason(const std::string& text, const std::string& file, const s
 }
 
 std::string InFront(const std::string& prologue, const std::string& text) {
-  // `# 1 "a.cc"` names the unit; what follows enters it again.
-  const size_t end = text.starts_with("# 1 \"") ? text.find('\n') + 1 : 0;
-  return text.substr(0, end) + std::string(kOurs) + prologue + (end > 0 ? text.substr(0, end) : "") + text.substr(end);
+  Edits edits;
+  AddInFront(prologue, text, edits);
+  return edits.Apply(text);
+}
+
+void AddInFront(const std::string& prologue, std::string_view text, Edits& edits) {
+  // `# 1 "a.cc"` names the unit; what follows enters it again. With -g, GCC names the working directory next.
+  const auto line_at = [text](size_t at) { return text.substr(at, text.find('\n', at) + 1 - at); };
+  const std::string_view first = ReadMarker(line_at(0)) ? line_at(0) : "";
+  const std::string_view second = line_at(first.size());
+  const size_t end = first.size() + (ReadMarker(second) && second.ends_with("//\"\n") ? second.size() : 0);
+  edits.Wrap(end, text.size(), std::string(kOurs) + prologue + std::string(first));
+}
+
+std::string ForFamily(std::string hooks, Family family) {
+  constexpr std::string_view kUnseen = "__attribute__((nodebug))";
+  for (size_t at = 0; family == Family::kGcc && (at = hooks.find(kUnseen, at)) != std::string::npos;)
+    hooks.replace(at, kUnseen.size(), "__attribute__((__artificial__))");
+  return hooks;
 }
 
 }  // namespace csnake::instrument

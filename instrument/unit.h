@@ -13,6 +13,9 @@
 #include <string_view>
 #include <vector>
 
+#include "instrument/diagnostics.h"
+#include "instrument/dialect.h"
+#include "instrument/edits.h"
 #include "model/site.h"
 #include "model/status.h"
 
@@ -33,6 +36,7 @@ struct FunctionPlace {
   int first_line = 0;
   int last_line = 0;
   bool hooked = false;
+  bool whole = true;  // Clang has understood all of it.
 };
 
 struct UnitRequest {
@@ -48,6 +52,8 @@ struct UnitRequest {
   std::function<std::string(const std::string&)> catalogue_path;  // By line-marker file name: name in the catalogue.
   std::function<bool(const std::string&)> excludes;               // By qualified name: give a function no hooks?
   std::map<size_t, std::string> left_out;                         // Number of a function -> why it gets no hooks.
+  std::string remark;                 // For the catalogue: why code outside of functions gets no hooks.
+  Family family = Family::kOurClang;  // Of the compiler that has made the text, and will get it.
 };
 
 struct UnitResult {
@@ -55,6 +61,8 @@ struct UnitResult {
   model::Catalogue catalogue;
   std::vector<FunctionPlace> functions;  // By number.
   bool hooked = false;                   // Some function has hooks.
+  Edits edits;                           // They make `text` of the request's, up to what stands behind that.
+  std::vector<CompilerError> unread;     // What Clang could not read of another compiler's text.
 };
 
 // Errors: kInvalidArgument  Clang cannot parse the text (the compiler itself will say why).
@@ -71,8 +79,12 @@ std::string WithReason(const std::string& text, const std::string& file, const s
 // What follows belongs to no file of the target, and gets no warnings.
 inline constexpr std::string_view kOurs = "# 1 \"<csnake>\" 3\n";
 
-// Text in front of the first declaration, behind the line that names the unit for debug information.
+// Text in front of the first declaration, behind the lines that name the unit for debug information.
 std::string InFront(const std::string& prologue, const std::string& text);
+void AddInFront(const std::string& prologue, std::string_view text, Edits& edits);
+
+// The declarations of the hooks (hooks_text.h) as this family of compilers takes them.
+std::string ForFamily(std::string hooks, Family family);
 
 // Hooks every function defined in `decl` that belongs to the target. For function_rewriter.cc:
 // classes inside functions.

@@ -37,6 +37,7 @@ list(APPEND cases
     cases/adl_names.cc
     cases/alloca_and_arrays.c
     cases/asserts.cc
+    cases/atomics.c
     cases/block_local_names.cc
     cases/cancelled_frames.cc
     cases/class_conditions.cc
@@ -77,6 +78,7 @@ list(APPEND cases
     cases/return_addresses.c
     cases/returned_lambda.cc
     cases/signal_handlers.c
+    cases/source_columns.cc
     cases/spawn.c
     cases/static_initialisation.cc
     cases/terminate.cc
@@ -121,6 +123,23 @@ foreach(case IN LISTS cases)
   add_test(NAME golden.${name} COMMAND golden_test --gtest_brief=1 --gtest_filter=Golden.Case/${parameter})
   set_tests_properties(golden.${name} PROPERTIES LABELS golden TIMEOUT 300)
 endforeach()
+
+# The same cases with other compilers: a few of them always, and all with the label `slow`. A compiler that is missing
+# fails these tests. A current Clang is not in Debian, so it is tested where -DGOLDEN_CURRENT_CLANG names its bin folder.
+set(GOLDEN_CURRENT_CLANG "" CACHE PATH "The folder with clang and clang++ of a current release")
+function(golden_with name cc cxx filter labels)
+  add_test(NAME golden.with.${name} COMMAND golden_test --gtest_brief=1 --gtest_filter=${filter})
+  set_tests_properties(golden.with.${name} PROPERTIES LABELS ${labels} TIMEOUT 3600 ENVIRONMENT "GOLDEN_CC=${cc};GOLDEN_CXX=${cxx}")
+endfunction()
+golden_with(gcc /usr/bin/gcc /usr/bin/g++ "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc" golden)
+golden_with(clang-14 /usr/bin/clang-14 /usr/bin/clang++-14 "*/errors_c" golden)
+golden_with(gcc.all /usr/bin/gcc /usr/bin/g++ Golden.* slow)
+foreach(version 14 16)
+  golden_with(clang-${version}.all /usr/bin/clang-${version} /usr/bin/clang++-${version} Golden.* slow)
+endforeach()
+if(GOLDEN_CURRENT_CLANG)
+  golden_with(clang-current.all ${GOLDEN_CURRENT_CLANG}/clang ${GOLDEN_CURRENT_CLANG}/clang++ Golden.* slow)
+endif()
 
 add_test(NAME golden.ids COMMAND golden_test --gtest_brief=1 --gtest_filter=SiteIds.*:Identity.*:Variants.*)
 set_tests_properties(golden.ids PROPERTIES LABELS golden TIMEOUT 300)

@@ -1,9 +1,13 @@
 // Every case under cases/ (case_file.h says what they claim): does the instrumenter find and hook what it should, does
 // the program keep its meaning, and does each fault do what the case says?
+//
+// GOLDEN_CC and GOLDEN_CXX, two paths, put another compiler in the place of ours; the cases claim the same of it.
+// A case that this compiler does not take even without hooks is skipped.
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -31,6 +35,15 @@ constexpr int64_t kDelayNs = 1'000'000;
 constexpr int64_t kDelayTotalNs = 3'000'000;
 constexpr int64_t kThreadsMost = 4;  // In a loop of any case: what sleeps at once counts once.
 
+std::string Named(const char* variable, const char* usual) {
+  const char* named = std::getenv(variable);
+  return named != nullptr ? named : usual;
+}
+
+const std::string kCc = Named("GOLDEN_CC", GOLDEN_CLANG);
+const std::string kCxx = Named("GOLDEN_CXX", GOLDEN_CLANGXX);
+const bool kOtherCompiler = kCc != GOLDEN_CLANG;
+
 std::string Place(const Expectation& e) { return e.file + ":" + std::to_string(e.line); }
 std::string Place(const model::Site& s) { return s.file + ":" + std::to_string(s.line); }
 
@@ -55,9 +68,13 @@ class Golden : public testing::TestWithParam<std::string> {
   void Compile(const std::string& compiler, const std::string& source, std::vector<std::string> more, const Environment& environment) {
     std::vector<std::string> command = {compiler, "-O2", "-Wall", "-Wextra", "-Wshadow", "-Werror"};
     if (IsC(source) == IsC(GetParam())) command.insert(command.end(), case_.flags.begin(), case_.flags.end());
+    if (kOtherCompiler) std::ranges::replace(command, std::string("-std=c++23"), "-std=c++2b");  // Its older name.
+    if (kOtherCompiler) command.emplace_back("-w");  // The cases are free of the warnings of ours alone.
     command.push_back(kCases + "/" + source);
     command.insert(command.end(), more.begin(), more.end());
     const Outcome outcome = Execute(scratch_, command, environment);
+    if (kOtherCompiler && environment.empty() && outcome.status == 1)
+      GTEST_SKIP() << compiler << " does not take " << source << ":\n" << outcome.errors.substr(0, 600);
     ASSERT_EQ(outcome.status, 0) << source << " does not compile:\n" << outcome.errors;
     ASSERT_EQ(outcome.errors, "");
   }
@@ -68,6 +85,7 @@ class Golden : public testing::TestWithParam<std::string> {
     for (const std::string& source : case_.sources) {
       const std::string object = scratch_.Path(program + std::to_string(link.size()) + ".o");
       ASSERT_NO_FATAL_FAILURE(Compile(IsC(source) ? c : cxx, source, {"-c", "-o", object}, environment));
+      if (IsSkipped()) return;
       link.push_back(object);
     }
     link.insert(link.end(), case_.links.begin(), case_.links.end());
@@ -85,11 +103,12 @@ class Golden : public testing::TestWithParam<std::string> {
   }
 
   void BuildBoth() {
-    ASSERT_NO_FATAL_FAILURE(Build(GOLDEN_CLANG, GOLDEN_CLANGXX, "plain", {}));
+    ASSERT_NO_FATAL_FAILURE(Build(kCc, kCxx, "plain", {}));
+    if (IsSkipped()) return;
     const std::string wrappers = GOLDEN_WRAPPERS;
     ASSERT_NO_FATAL_FAILURE(Build(wrappers + "/csnake-cc", wrappers + "/csnake-c++", "hooked",
         {{"CSNAKE_STRICT", "1"}, {"CSNAKE_DEBUG", "1"}, {"CSNAKE_CONFIG", scratch_.Path("csnake.yml")},
-         {"CSNAKE_CLANG", GOLDEN_CLANG}, {"CSNAKE_CLANGXX", GOLDEN_CLANGXX}}));
+         {"CSNAKE_CC", kCc}, {"CSNAKE_CXX", kCxx}}));
     auto catalogue = store::ReadBinaryCatalogue(scratch_.Path("hooked"));
     ASSERT_TRUE(catalogue) << catalogue.error().message;
     catalogue_ = *std::move(catalogue);
@@ -334,6 +353,7 @@ void Golden::CheckFormulas() {
 
 TEST_P(Golden, Case) {
   ASSERT_NO_FATAL_FAILURE(BuildBoth());
+  if (IsSkipped()) return;
   plain_ = Execute(scratch_, {scratch_.Path("plain")});
   const Outcome unrecorded = Execute(scratch_, {scratch_.Path("hooked")});
   EXPECT_EQ(unrecorded.out, plain_.out);

@@ -34,6 +34,10 @@ endforeach()
 add_test(NAME scenario.unhooked_limits COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/unhooked_limits.sh)
 set_tests_properties(scenario.unhooked_limits PROPERTIES LABELS scenario TIMEOUT 120
                      ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+# GCC behind the wrappers.
+add_test(NAME scenario.compilers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compilers.sh)
+set_tests_properties(scenario.compilers PROPERTIES LABELS scenario TIMEOUT 120
+                     ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 # docs/reference.md against the program.
 add_test(NAME scenario.reference COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/reference.sh)
 set_tests_properties(scenario.reference PROPERTIES LABELS scenario TIMEOUT 120

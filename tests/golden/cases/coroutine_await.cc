@@ -23,7 +23,8 @@ struct Ready {
 };
 
 static Task Read() {
-  if (co_await Ready{5} < 0) co_return -1;  // [error_return] read -1
+  int sent = 5;  // GCC 12 miscompiles an await in a condition of a coroutine without variables.
+  if (co_await Ready{sent} < 0) co_return -1;  // [error_return] read -1
   switch (co_await Ready{1}) {
     case 1: co_return 1;
     default: co_return -2;  // [error_return]

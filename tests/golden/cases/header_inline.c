@@ -6,7 +6,8 @@
 int second(int n);
 
 int main(void) {
-  printf("%d %d\n", checked(1), second(2));
+  const int first = checked(1);
+  printf("%d %d\n", first, second(2));
   printf("natural %d %d\n", checked(-1) + 10, second(-2) + 10);
   return 0;
 }

@@ -1,4 +1,4 @@
-// flags -std=c++20 -Wno-deprecated-declarations -DBOOST_ASIO_DISABLE_BOOST_COROUTINE
+// flags -std=c++20 -Wno-deprecated-declarations -DBOOST_ASIO_DISABLE_BOOST_COROUTINE -include utility
 #include <boost/asio.hpp>
 #include <cstdio>
 

@@ -4,5 +4,6 @@ set(sources "")
 foreach(source command_line diagnostics edits harness inclusions line_repair options precompiled response_file written_text)
   list(APPEND sources ${PROJECT_SOURCE_DIR}/instrument/${source}.cc)
 endforeach()
+list(APPEND sources gcc_text_test.cc ${PROJECT_SOURCE_DIR}/instrument/gcc_text.cc)
 csnake_unit_test(instrument SOURCES command_line_test.cc diagnostics_test.cc edits_test.cc harness_test.cc line_repair_test.cc
                  precompiled_test.cc written_text_test.cc ${sources})

@@ -26,6 +26,20 @@ TEST(Diagnostics, AnErrorHasThePlacesOfItsNotes) {
   EXPECT_EQ(errors[1].places[0].file, "c:\\d.cc");
 }
 
+TEST(Diagnostics, GccNamesTheInstanceInFrontOfItsErrors) {
+  const auto errors = ParseErrors(
+      "b.h: In instantiation of 'int F(T) [with T = S]':\n"
+      "a.cc:20:3:   required from here\n"
+      "b.h:7:12: error: 'struct S' has no member named 'x'\n"
+      "a.cc:40:3:   required from here\n"
+      "b.h:7:12: error: 'struct T' has no member named 'x'\n");
+  ASSERT_EQ(errors.size(), 2U);
+  for (const auto& error : errors) ASSERT_EQ(error.places.size(), 2U);
+  EXPECT_EQ(errors[0].places[0].line, 7);
+  EXPECT_EQ(errors[0].places[1].line, 20);
+  EXPECT_EQ(errors[1].places[1].line, 40);
+}
+
 TEST(Diagnostics, WhatIsNoMessageIsNone) {
   for (const char* text : {"", "\n", "error: ", ": error: x", "a.cc: error: x", "a.cc:1: error: x",
                            "a.cc:x:1: error: y", "clang: error: z", "a.cc:1:2: warning: error: w", "a.cc:1:1: note: n"})
