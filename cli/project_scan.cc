@@ -116,7 +116,7 @@ std::string DirectFramework(const runner::Target& target, const std::string& pro
   static const std::map<std::string, std::string> kChoosing = {
       {"gtest", "--gtest_"}, {"catch2", ""}, {"doctest", "--test-case="}, {"boost", "--run_test="}};
   const std::string framework = runner::FrameworkOf(program);
-  if (framework.empty() || !target.workload.environment.empty()) return "";
+  if (framework.empty()) return "";
   const std::string& choosing = kChoosing.at(framework);
   const bool plain = std::all_of(target.arguments.begin() + 1, target.arguments.end(), [&](const std::string& word) {
     return choosing.empty() ? !word.starts_with('-') : word.starts_with(choosing);
@@ -136,9 +136,12 @@ void AddCtest(const fs::path& root, const fs::path& folder, const fs::path& buil
                                        : config::PathBelow(root.string(), path).value_or(path);
     return place == "." ? "" : place.ends_with('/') ? place.substr(0, place.size() - 1) : place;
   };
+  std::set<std::string> staying;  // With all their entries: else a test would be there twice, once without its rules.
+  for (const runner::Target& target : targets)
+    if (!target.workload.environment.empty()) staying.insert(target.workload.binary);
   for (const runner::Target& target : targets) {
     const std::string program = (root / target.workload.binary).string();
-    const std::string framework = DirectFramework(target, program);
+    const std::string framework = staying.contains(target.workload.binary) ? "" : DirectFramework(target, program);
     if (framework.empty())
       others.push_back(target.workload.name);
     else

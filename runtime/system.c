@@ -98,9 +98,11 @@ void csnake_system_after_fork(void) {
 
 enum { kFree, kTaken, kAwaited };
 
-void csnake_lock(int* lock) {
-  int state = kFree;
-  if (__atomic_compare_exchange_n(lock, &state, kTaken, 0, __ATOMIC_ACQUIRE, __ATOMIC_RELAXED)) return;
+/* Of ThreadSanitizer, when the target has it. It sees the runtime's memcpy and memcmp, but not its atomics. */
+void __tsan_acquire(void* address) __attribute__((weak));
+void __tsan_release(void* address) __attribute__((weak));
+
+static void AwaitLock(int* lock) {
   const int error = errno;
   /* The owner may have lost its right to wake anybody by the time that it is done. */
   static const struct timespec kLookAgain = {0, 2000000};
@@ -109,7 +111,14 @@ void csnake_lock(int* lock) {
   errno = error;
 }
 
+void csnake_lock(int* lock) {
+  int state = kFree;
+  if (!__atomic_compare_exchange_n(lock, &state, kTaken, 0, __ATOMIC_ACQUIRE, __ATOMIC_RELAXED)) AwaitLock(lock);
+  if (__tsan_acquire) __tsan_acquire(lock);
+}
+
 void csnake_unlock(int* lock) {
+  if (__tsan_release) __tsan_release(lock);
   if (__atomic_exchange_n(lock, kFree, __ATOMIC_RELEASE) != kAwaited) return;
   const int error = errno;
   CSNAKE_SYSTEM(SYS_futex, (long)lock, FUTEX_WAKE_PRIVATE, 1);

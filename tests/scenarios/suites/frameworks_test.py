@@ -59,6 +59,13 @@ class Frameworks(Project):
         (self.work / "CTestTestfile.cmake").write_text(f"add_test(all {self.work}/test)")
         self.configure({"adapter": "ctest", "dir": "."})
         self.assertEqual(self.profile("--fresh"), wanted)
+        # `csnake init` leaves a program with ctest when only one of its entries has a property.
+        (self.work / "CTestTestfile.cmake").write_text("".join(
+            f"add_test({name} {self.work}/test --gtest_filter={name})\n" for name in ("Plain.InBody", "NoDisk.InSetUp")
+        ) + "set_tests_properties(Plain.InBody PROPERTIES TIMEOUT 60)")
+        (self.work / "csnake.yml").unlink()
+        self.call("csnake", "init", "--from-ctest", ".")
+        self.assertNotIn("adapter: gtest", (self.work / "csnake.yml").read_text())
 
     def check_catch2(self, *flags: str) -> dict[str, str]:
         (self.work / "test.cc").write_text(CATCH2)

@@ -2,14 +2,18 @@
 #include <gtest/gtest.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
+#include <csignal>
 #include <cstddef>
+#include <cstdlib>
 #include <random>
 #include <vector>
 
 #include "scenario.h"
+#include "store/live_counts.h"
 
 extern "C" {
 #include "runtime/system.h"
@@ -115,6 +119,27 @@ TEST_F(Sandbox, AFilterThatTheKernelRefusesChangesNothing) {
       _exit(1);
     const std::array<long, CSNAKE_ARGUMENTS> none{};
     _exit(csnake_system(SYS_getpid, none.data()) == getpid() ? 0 : 2);
+  });
+  EXPECT_EQ(trace.status, 0);
+}
+
+TEST_F(Sandbox, WithoutPidfdsAProcessIsReadUntilItEnds) {
+  const Trace trace = Record([] {
+    Install(For(SYS_pidfd_open, SECCOMP_RET_ERRNO | ENOSYS, SECCOMP_RET_ALLOW));
+    const pid_t child = fork();
+    if (child == 0) {
+      Begin();
+      raise(SIGSTOP);
+      _exit(0);
+    }
+    siginfo_t info{};
+    store::LiveCounts counts(std::getenv("CSNAKE_SPOOL"));
+    const auto lives = [&] { return counts.Read() && counts.processes().at(0).alive; };
+    waitid(P_PID, static_cast<id_t>(child), &info, WSTOPPED);
+    const bool before = lives() && lives();
+    kill(child, SIGKILL);
+    waitid(P_PID, static_cast<id_t>(child), &info, WEXITED | WNOWAIT);
+    _exit(!before ? 1 : lives() ? 2 : 0);
   });
   EXPECT_EQ(trace.status, 0);
 }
