@@ -13,9 +13,17 @@
 
 enum { kLargestPage = 65536 }; /* Of the 64-bit machines that Linux runs on. */
 
+/* x86 has only small pages. There a larger alignment would split the program's data into two segments, and valgrind
+ * would read none of its symbols. */
+#if defined(__x86_64__) && !defined(CSNAKE_LARGE_PAGES)
+enum { kAlignment = 4096 };
+#else
+enum { kAlignment = kLargestPage };
+#endif
+
 /* Memory of this process until the shared file is mapped over it: so hooks need no pointer. A mapping covers a whole
  * page of the machine, so nothing else may lie in that. */
-static unsigned int room[kLargestPage / sizeof(unsigned int)] __attribute__((aligned(kLargestPage), used));
+static unsigned int room[kLargestPage / sizeof(unsigned int)] __attribute__((aligned(kAlignment), used));
 extern unsigned int csnake_turn[1024] __attribute__((alias("room")));
 _Static_assert(sizeof csnake_turn == CSNAKE_PAGE_BYTES && sizeof(csnake_page) <= CSNAKE_PAGE_BYTES, "one page");
 

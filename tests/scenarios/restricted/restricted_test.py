@@ -87,6 +87,10 @@ class Restricted(unittest.TestCase):
             self.assert_as_plain("./hooked", way, CSNAKE_CLOCKS="2:1",
                                  LD_PRELOAD=str(BIN.parent / "lib/libcsnake_clocks.so"))
 
+    def test_its_data_stay_in_one_segment(self) -> None:
+        """With two, valgrind reads none of its symbols."""
+        self.assertEqual(len(re.findall(r"LOAD .* RW ", self.call("llvm-readelf-19", "-lW", "hooked").stdout)), 1)
+
     def test_a_fault_is_made_inside_the_sandbox(self) -> None:
         for way in "strict", "filter":
             self.assertEqual(self.seen("./hooked", way, CSNAKE_SPOOL=self.spool(),
@@ -118,7 +122,9 @@ class Restricted(unittest.TestCase):
 
     def test_it_records_with_pages_of_64_kib(self) -> None:
         self.call("clang-19", "-shared", "-fPIC", HERE / "large_pages.c", "-o", "pages.so", check=True)
-        commands = [["./hooked", way] for way in ("free", "strict", "filter_fork_files")]
+        self.call("clang-19", "-DCSNAKE_LARGE_PAGES", "-fPIC", "-c", HERE.parents[2] / "runtime/page.c", check=True)
+        self.call(BIN / "csnake-cc", "-O1", "program.c", "page.o", "-o", "aligned", check=True)
+        commands = [["./aligned", way] for way in ("free", "strict", "filter_fork_files")]
         plans = []
         for variables in {}, {"LD_PRELOAD": str(self.work / "pages.so")}:
             runs = self.profile(commands, env=variables).values()
