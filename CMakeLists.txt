@@ -1,4 +1,13 @@
 cmake_minimum_required(VERSION 3.25)
+
+# A plain `cmake -S . -B build` gets the compiler and the optimisation that CSnake is tested with.
+if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
+  if(NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT DEFINED CMAKE_TOOLCHAIN_FILE)
+    set(CMAKE_C_COMPILER clang-19 CACHE STRING "The C compiler")
+    set(CMAKE_CXX_COMPILER clang++-19 CACHE STRING "The C++ compiler")
+  endif()
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Debug or RelWithDebInfo")
+endif()
 project(csnake VERSION 0.1.0 LANGUAGES C CXX)
 
 option(CSNAKE_INSTRUMENT "Build the compiler wrappers (needs LLVM and Clang 19)" ON)

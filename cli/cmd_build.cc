@@ -1,23 +1,58 @@
-// build: any build with CC and CXX set to the wrappers.
+// build: any build with the wrappers in front of its compilers, and a word when that has made no fault points.
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
-#include <cerrno>
-#include <cstdio>
+#include <csignal>
 #include <cstdlib>
-#include <cstring>
 #include <filesystem>
+#include <fstream>
 
+#include "cli/bazel_build.h"
+#include "cli/build_verdict.h"
 #include "cli/command.h"
+#include "cli/foreground.h"
+#include "cli/log.h"
 #include "cli/own_compilers.h"
+#include "cli/project_scan.h"
+#include "config/paths.h"
+#include "model/build_journal.h"
 
 namespace csnake::cli {
 namespace {
 
+namespace fs = std::filesystem;
+
+// A new, empty file; no path when there is no room for it.
+fs::path MakeJournal() {
+  const std::string folder = config::TemporaryFolder();
+  std::string name = fs::absolute(folder.empty() ? "." : folder) / "csnake-journal-XXXXXX";
+  const int file = mkstemp(name.data());
+  return file >= 0 && close(file) == 0 ? name : "";
+}
+
+// Runs `words`, whose wrappers write to `journal`, and ends as that does.
+int RunBuild(std::vector<std::string> words, const fs::path& journal, BuildFacts facts) {
+  const bool watched = std::ofstream(journal).good();
+  const auto end = RunInForeground(std::move(words));
+  const std::string steps = ReadText(journal);
+  std::error_code ignored;
+  fs::remove(journal, ignored);
+  if (!end) return Report(end.error());
+  if (end->signal != 0) {
+    if (end->signal == SIGINT || end->signal == SIGTERM || end->signal == SIGHUP) std::raise(end->signal);
+    return end->code;
+  }
+  facts.succeeded = end->code == 0;
+  PrintToLog(watched ? BuildVerdict(steps, facts)
+                     : "csnake: note: whether this build made fault points was not checked, since no temporary "
+                       "file can be written; `csnake doctor` tells\n");
+  return end->code;
+}
+
 class BuildCommand final : public Command {
  public:
   const char* name() const override { return "build"; }
-  const char* help() const override { return "Run a build with CC and CXX set to the CSnake compilers"; }
+  const char* help() const override { return "Run a build with the CSnake wrappers in front of its compilers"; }
   const char* example() const override {
     return "csnake build -- cmake -B build -S .   and then   csnake build -- cmake --build build";
   }
@@ -34,22 +69,24 @@ class BuildCommand final : public Command {
     const auto config = LoadConfig(globals);
     if (!config) return Report(config.error());
     std::error_code error;
-    const auto bin = std::filesystem::read_symlink("/proc/self/exe", error).parent_path();
-    for (const auto& [variable, program] : {std::pair("CC", "csnake-cc"), std::pair("CXX", "csnake-c++")}) {
-      if (!std::filesystem::exists(bin / program))
-        return Report({model::Code::kUnavailable,
-                       (bin / program).string() + " is missing: build CSnake with LLVM 19 (./dev build)"});
-    }
-    if (const auto good = PutWrappersInFront(*config, bin / "csnake-cc", bin / "csnake-c++"); !good)
-      std::fprintf(stderr, "csnake: note: %s\n", good.error().message.c_str());
-    setenv("CSNAKE_CONFIG", config->file.c_str(), 1);
+    const auto bin = fs::read_symlink("/proc/self/exe", error).parent_path();
+    const BuildFacts facts{
+        .command = words, .cc = bin / "csnake-cc", .cxx = bin / "csnake-c++", .include = config->include};
+    for (const std::string& wrapper : {facts.cc, facts.cxx})
+      if (!fs::exists(wrapper))
+        return Report({model::Code::kUnavailable, wrapper + " is missing: build CSnake with LLVM 19 (./dev build)"});
     if (chdir(globals.directory.c_str()) != 0)
       return Report({model::Code::kInvalidArgument, "cannot enter " + globals.directory});
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
-    execvp(arguments[0], arguments.data());
-    return Report({model::Code::kInvalidArgument, "cannot start " + words[0] + ": " + std::strerror(errno)});
+    if (IsBazelBuild(words)) {  // CC stays as it is: Bazel builds its own tools with that.
+      const auto bazel = PrepareBazel(words, *config, bin);
+      return bazel ? RunBuild(bazel->command, bazel->journal, facts) : Report(bazel.error());
+    }
+    const fs::path journal = MakeJournal();
+    if (const auto good = PutWrappersInFront(*config, facts.cc, facts.cxx); !good)
+      PrintToLog("csnake: note: " + good.error().message + "\n");
+    setenv("CSNAKE_CONFIG", config->file.c_str(), 1);
+    setenv(model::kJournalVariable, journal.c_str(), 1);
+    return RunBuild(words, journal, facts);
   }
 
  private:

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <cstdlib>
 #include <filesystem>
 
 #include "cli/command.h"
@@ -30,6 +31,11 @@ std::string SoakLine(const SoakDraft& soak) {
   return "The soak is a draft in comments: complete it, since only a soak confirms a finding";
 }
 
+std::string CompilerLine(const Scan& scan) {
+  if (scan.system == "Bazel" || std::getenv("CC") != nullptr || std::getenv("CXX") != nullptr) return "";
+  return "A build that names no compiler gets clang 19; to keep the system's, run `export CC=cc CXX=c++` first\n";
+}
+
 class InitCommand final : public Command {
  public:
   const char* name() const override { return "init"; }
@@ -55,13 +61,13 @@ class InitCommand final : public Command {
     std::string next;
     for (const std::string& command : scan->build) next += "  " + command + "\n";
     Print(fmt::format(
-        "{}, {}\n{}\nNext:\n{}  csnake doctor\nwritten: {}\n",
+        "{}, {}\n{}\n{}Next:\n{}  csnake doctor\nwritten: {}\n",
         scan->system.empty() ? "No build system that csnake knows" : scan->system,
         scan->tests.empty()
             ? "no tests found: name them in csnake.yml"
             : fmt::format("{} of tests",
                           scan->tests.size() == 1 ? "one entry" : fmt::format("{} entries", scan->tests.size())),
-        SoakLine(scan->soak), next, path));
+        SoakLine(scan->soak), CompilerLine(*scan), next, path));
     return kPass;
   }
 

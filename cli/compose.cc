@@ -39,6 +39,9 @@ std::string Entry(const config::Test& test) {
   add("dir", Word(test.dir), !test.dir.empty());
   add("list", List(test.list), !test.list.empty());
   add("run", List(test.run), !test.run.empty());
+  std::string variables;
+  for (const auto& [name, value] : test.env) variables += (variables.empty() ? "" : ", ") + name + ": " + Word(value);
+  add("env", "{" + variables + "}", !variables.empty());
   add("match", Word(test.match), !test.match.empty());
   return "  - {" + text + "}\n";
 }

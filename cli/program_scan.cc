@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "cli/bazel_scan.h"
 #include "cli/project_text.h"
 #include "config/paths.h"
 #include "runner/adapters.h"
@@ -66,7 +67,11 @@ std::vector<BuildTarget> TargetsIn(const fs::path& root, const fs::path& file, c
     return AutomakeTargets(ReadText(root / file));
   if (system == "Makefile" && (name == "Makefile" || name == "makefile" || name == "GNUmakefile"))
     return MakefileTargets(ReadText(root / file));
-  return {};
+  std::vector<BuildTarget> programs;
+  if (system == "Bazel" && IsBazelPackage(file))
+    for (BazelTarget& target : BazelTargets(ReadText(root / file)))
+      if (!target.test) programs.push_back(std::move(target.program));
+  return programs;
 }
 
 // A build of a program with other flags, such as "server-debug", is no program of its own.

@@ -11,6 +11,7 @@
 #include <regex>
 #include <set>
 
+#include "cli/bazel_scan.h"
 #include "cli/program_scan.h"
 #include "cli/project_text.h"
 #include "config/paths.h"
@@ -353,6 +354,8 @@ model::Result<Scan> ScanProject(const std::string& folder, const std::string& ct
     ScanMeson(root, scan);
   } else if (Exists(root / "configure.ac") || Exists(root / "configure.in")) {
     ScanAutotools(root, files, scan);
+  } else if (IsBazelWorkspace(root)) {
+    ScanBazel(root, files, scan);
   } else if (Exists(root / "Makefile") || Exists(root / "makefile") || Exists(root / "GNUmakefile")) {
     ScanMakefile(root, scan);
   }

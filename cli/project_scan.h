@@ -17,7 +17,7 @@ namespace csnake::cli {
 
 struct Scan {
   std::string name;
-  std::string system = {};                // "CMake", "Meson", "Autotools", "Makefile", "Go", "Python", or empty.
+  std::string system = {};  // "CMake", "Meson", "Autotools", "Bazel", "Makefile", "Go", "Python", or none.
   std::vector<std::string> include = {};  // Patterns of project.include.
   std::vector<std::string> exclude = {};  // Of project.exclude: code of others, as far as there is any.
   std::vector<config::Test> tests = {};

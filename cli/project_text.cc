@@ -177,6 +177,35 @@ std::set<std::string> WrappersIn(const std::vector<CmakeCall>& calls) {
   return wrappers;
 }
 
+// --- Bazel, whose words and strings are those of Meson ---
+
+// The tokens of `name = ...` among the arguments of a call.
+std::span<const Token> Argument(std::span<const Token> arguments, std::string_view name) {
+  size_t begin = 0;
+  for (size_t i = 0; i <= arguments.size(); ++i) {
+    if (i < arguments.size() && (arguments[i].Is("(") || arguments[i].Is("[")))
+      i = std::min(i + Inside(arguments, i).size() + 1, arguments.size() - 1);
+    if (i < arguments.size() && !arguments[i].Is(",")) continue;
+    const auto one = arguments.subspan(begin, i - begin);
+    if (one.size() > 2 && one[0].text == name && one[1].Is("=")) return one.subspan(2);
+    begin = i + 1;
+  }
+  return {};
+}
+
+std::vector<std::string> StringsOf(std::span<const Token> tokens) {
+  std::vector<std::string> strings;
+  for (const Token& token : tokens)
+    if (token.kind == Token::Kind::kString) strings.push_back(token.text);
+  return strings;
+}
+
+// Empty when it is computed.
+std::string NameIn(std::span<const Token> arguments) {
+  const auto name = Argument(arguments, "name");
+  return name.size() == 1 && name[0].kind == Token::Kind::kString ? name[0].text : "";
+}
+
 // --- make ---
 
 struct Makefile {
@@ -285,6 +314,33 @@ std::vector<BuildTarget> MesonTargets(std::string_view text) {
     }
   }
   return targets;
+}
+
+std::vector<BazelTarget> BazelTargets(std::string_view text) {
+  const std::vector<Token> tokens = TokensOf(text, Language::kMeson);
+  std::vector<BazelTarget> targets;
+  for (size_t i = 0; i < tokens.size(); ++i) {
+    const bool test = tokens[i].text.ends_with("cc_test");
+    if (!IsCall(tokens, i) || (!test && !tokens[i].text.ends_with("cc_binary"))) continue;
+    const auto arguments = Inside(tokens, i + 1);
+    i += arguments.size() + 1;
+    // `bazel build //...` leaves out what is manual.
+    if (NameIn(arguments).empty() || !Argument(arguments, "linkshared").empty() ||
+        std::ranges::count(StringsOf(Argument(arguments, "tags")), "manual") > 0)
+      continue;
+    targets.push_back({.program = {NameIn(arguments), StringsOf(Argument(arguments, "srcs"))},
+                       .test = test,
+                       .deps = StringsOf(Argument(arguments, "deps")),
+                       .args = StringsOf(Argument(arguments, "args"))});
+  }
+  return targets;
+}
+
+std::string BazelWorkspace(std::string_view text) {
+  const std::vector<Token> tokens = TokensOf(text, Language::kMeson);
+  for (size_t i = 0; i < tokens.size(); ++i)
+    if (IsCall(tokens, i) && tokens[i].text == "workspace") return NameIn(Inside(tokens, i + 1));
+  return "";
 }
 
 std::vector<BuildTarget> AutomakeTargets(std::string_view text) {

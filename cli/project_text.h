@@ -23,6 +23,17 @@ std::vector<BuildTarget> MesonTargets(std::string_view text);
 std::vector<BuildTarget> AutomakeTargets(std::string_view text);
 std::vector<BuildTarget> MakefileTargets(std::string_view text);
 
+// A cc_binary or cc_test of a BUILD file, or a call of a macro whose name ends so.
+struct BazelTarget {
+  BuildTarget program;
+  bool test = false;
+  std::vector<std::string> deps = {};
+  std::vector<std::string> args = {};
+};
+std::vector<BazelTarget> BazelTargets(std::string_view text);
+// The name that a WORKSPACE file gives its workspace; empty when there is none.
+std::string BazelWorkspace(std::string_view text);
+
 // The first argument of CMake's project(); empty when there is none.
 std::string CmakeProject(std::string_view text);
 // The folder below the build folder to which CMake is told to write all programs; empty when there is none.

@@ -2,6 +2,9 @@
 # Debian, and a tarball, which brings its libraries along and needs nothing but a clang 19. `./dev package` makes both.
 install(FILES ${PROJECT_SOURCE_DIR}/runtime/csnake.h DESTINATION include)
 install(FILES ${PROJECT_SOURCE_DIR}/config/schema.json DESTINATION share/csnake)
+# `csnake build` looks for Bazel's toolchain above its own folder, installed or not.
+configure_file(${PROJECT_SOURCE_DIR}/cmake/bazel/toolchain.bzl ${CMAKE_BINARY_DIR}/share/csnake/bazel/toolchain.bzl COPYONLY)
+install(FILES ${PROJECT_SOURCE_DIR}/cmake/bazel/toolchain.bzl DESTINATION share/csnake/bazel)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/csnake)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/csnake RENAME copyright)
 

@@ -14,4 +14,4 @@ csnake_library(store SOURCES activity.cc analysis_cache.cc binary_catalogue.cc c
                PUBLIC csnake::model PRIVATE csnake_schema RocksDB::rocksdb-shared xxhash)
 # Records for the verdict.
 target_sources(csnake_store PRIVATE retries.cc sweeps.cc)
-target_sources(csnake_store PRIVATE program_outline.cc)
+target_sources(csnake_store PRIVATE libtool.cc program_outline.cc)

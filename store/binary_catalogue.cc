@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "store/elf_file.h"
+#include "store/libtool.h"
 #include "store/loader_search.h"
 
 namespace csnake::store {
@@ -95,12 +96,13 @@ Result<model::Catalogue> ReadBinaryCatalogue(const std::string& path) {
 
 Result<std::vector<Module>> ReadModules(const std::string& path) {
   std::vector<Module> modules;
-  auto own = ReadModule(path);
+  const LibtoolProgram program = ProgramBehind(path).value_or(LibtoolProgram{path, {}});
+  auto own = ReadModule(program.path);
   if (own)
     modules.push_back(*std::move(own));
   else if (own.error().code != Code::kNothingToTest)
     return std::unexpected(own.error());
-  for (const std::string& library : LoadedLibraries(path)) {
+  for (const std::string& library : LoadedLibraries(program.path, program.library_folders)) {
     auto part = ReadModule(library);
     if (part)
       modules.push_back(*std::move(part));

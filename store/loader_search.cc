@@ -66,6 +66,8 @@ std::string Find(const std::string& name, const std::vector<std::string>& direct
 
 class Search {
  public:
+  explicit Search(std::vector<std::string> first) : first_(std::move(first)) {}
+
   // `inherited`: DT_RPATH directories of the files that led here.
   void Visit(const std::string& path, std::vector<std::string> inherited) {
     const auto file = MappedFile::Map(path);
@@ -79,6 +81,7 @@ class Search {
       inherited.insert(inherited.begin(), directories.begin(), directories.end());
       directories = inherited;
     }
+    directories.insert(directories.end(), first_.begin(), first_.end());
     const char* const environment = std::getenv("LD_LIBRARY_PATH");
     AddDirectories(environment ? environment : "", fs::path(), directories);
     AddDirectories(dynamic.runpath, origin, directories);
@@ -95,14 +98,17 @@ class Search {
   std::vector<std::string> found() && { return std::move(found_); }
 
  private:
+  std::vector<std::string> first_;
   std::set<std::string> seen_;
   std::vector<std::string> found_;
 };
 
 }  // namespace
 
-std::vector<std::string> LoadedLibraries(const std::string& path) {
-  Search search;
+std::vector<std::string> LoadedLibraries(const std::string& path) { return LoadedLibraries(path, {}); }
+
+std::vector<std::string> LoadedLibraries(const std::string& path, const std::vector<std::string>& first) {
+  Search search(first);
   search.Visit(path, {});
   return std::move(search).found();
 }

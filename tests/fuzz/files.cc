@@ -10,6 +10,7 @@
 #include "input/limits.h"
 #include "input/read.h"
 #include "input/text.h"
+#include "instrument/inclusions.h"
 #include "require.h"
 #include "targets.h"
 
@@ -68,11 +69,15 @@ void GateFiles(std::string_view bytes) {
 }
 
 void ProjectText(std::string_view bytes) {
-  for (const char* head : {"", "add_executable(a ${", "x = executable('a', ", "bin_PROGRAMS = $(A)\nA += $("}) {
+  for (const char* head : {"", "add_executable(a ${", "x = executable('a', ", "bin_PROGRAMS = $(A)\nA += $(",
+                           "cc_test(name = 'a', ", "#include <"}) {
     const std::string text = head + std::string(bytes);
     for (const auto& targets : {cli::CmakeTargets(text, "p"), cli::AutomakeTargets(text), cli::MakefileTargets(text)})
       Require(std::ranges::count(targets, "", &cli::BuildTarget::path) == 0, "a program has no name");
     (void)cli::MesonTargets(text);
+    (void)cli::BazelTargets(text);
+    (void)cli::BazelWorkspace(text);
+    (void)instrument::SkimInclusions(text);
     (void)cli::CmakeProgramFolder(text);
     store::Outline outline;
     cli::AddSource(text, outline);

@@ -12,6 +12,18 @@ foreach(scenario build_systems cachedb campaign catch2 ccache commands container
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
 set_tests_properties(scenario.one_parse PROPERTIES LABELS slow)
+# One project in each build system, which must all give the same fault points.
+foreach(case silence files cmake_unity meson autotools bazel)
+  add_test(NAME scenario.build_systems.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_systems/${case}.sh)
+  set_tests_properties(scenario.build_systems.${case} PROPERTIES LABELS slow TIMEOUT 900
+                       ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()
+foreach(case cmake_unity meson autotools)
+  add_test(NAME scenario.build_systems.${case}.gcc COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_systems/${case}.sh gcc)
+  set_tests_properties(scenario.build_systems.${case}.gcc PROPERTIES LABELS slow TIMEOUT 900
+                       ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endforeach()
+set_tests_properties(scenario.build_systems.silence scenario.build_systems.files PROPERTIES LABELS scenario)
 # The gate with a stored campaign against the gate without one: a few kinds of change, and all of them.
 add_test(NAME scenario.incremental COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py "blank in its name" "a comment")
 add_test(NAME scenario.incremental.all COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/incremental/run.py)

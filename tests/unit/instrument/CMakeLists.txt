@@ -6,4 +6,4 @@ foreach(source command_line diagnostics edits harness inclusions line_repair opt
 endforeach()
 list(APPEND sources gcc_text_test.cc ${PROJECT_SOURCE_DIR}/instrument/gcc_text.cc)
 csnake_unit_test(instrument SOURCES command_line_test.cc diagnostics_test.cc edits_test.cc harness_test.cc line_repair_test.cc
-                 precompiled_test.cc written_text_test.cc ${sources})
+                 inclusions_test.cc precompiled_test.cc written_text_test.cc ${sources})

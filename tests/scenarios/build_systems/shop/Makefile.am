@@ -1,0 +1,10 @@
+AM_CPPFLAGS = -I$(srcdir)/include
+noinst_LTLIBRARIES = libwire.la
+libwire_la_SOURCES = src/wire.c
+lib_LTLIBRARIES = libshop.la
+libshop_la_SOURCES = src/ledger.cc
+libshop_la_LIBADD = libwire.la
+bin_PROGRAMS = till
+till_SOURCES = src/till.cc
+till_LDADD = libshop.la
+TESTS = till

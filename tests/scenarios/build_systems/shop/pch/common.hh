@@ -1,0 +1,3 @@
+#include <cstddef>
+
+#include "shop/ledger.h"
