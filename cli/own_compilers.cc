@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "model/records.h"
+#include "runner/shell.h"
 #include "store/folder.h"
 
 namespace csnake::cli {
@@ -64,24 +65,31 @@ std::error_code MakeLinks(const fs::path& links, const fs::path& wrapper) {
   return error;
 }
 
-// The wrapper's own variable goes before the build's.
-void Wrap(const char* variable, const std::string& wrapper, const std::string& named_to_wrapper) {
+// The wrapper's own variable goes before the build's. A link is better than "csnake-cc gcc" where a shell can take its
+// path: CMake finds the archiver for link-time optimisation by the compiler's name.
+void Wrap(const char* variable, const std::string& wrapper, const std::string& named_to_wrapper,
+          const fs::path& links) {
   const std::string own = named_to_wrapper.empty() ? Variable(variable) : "";
   if (own.contains(fs::path(wrapper).filename().string())) return;
-  setenv(variable, (own.empty() ? wrapper : wrapper + " " + own).c_str(), 1);
+  const std::string program = own.substr(0, own.find(' ')), link = links / program;
+  std::error_code ignored;
+  const bool linked =
+      !program.contains('/') && runner::ShellWord(link) == link && fs::equivalent(link, wrapper, ignored);
+  const std::string wrapped = own.empty() ? wrapper : linked ? link + own.substr(program.size()) : wrapper + " " + own;
+  setenv(variable, wrapped.c_str(), 1);
 }
 
 }  // namespace
 
 model::Result<void> PutWrappersInFront(const config::Config& config, const std::string& cc, const std::string& cxx) {
-  Wrap("CC", cc, Variable("CSNAKE_CC") + Variable("CSNAKE_CLANG"));
-  Wrap("CXX", cxx, Variable("CSNAKE_CXX") + Variable("CSNAKE_CLANGXX"));
   const fs::path links = fs::absolute(config.root) / ".csnake" / "compilers";
   std::error_code error = std::make_error_code(std::errc::invalid_argument);  // No PATH can hold a colon.
   if (!links.string().contains(':')) {
     std::ignore = store::MakeFolder(config.root);  // Without it there are no links either, which is told below.
     error = MakeLinks(links, cc);
   }
+  Wrap("CC", cc, Variable("CSNAKE_CC") + Variable("CSNAKE_CLANG"), links);
+  Wrap("CXX", cxx, Variable("CSNAKE_CXX") + Variable("CSNAKE_CLANGXX"), links);
   if (error)
     return model::Fail(model::Code::kUnavailable, "only CC and CXX lead to the wrappers, because " + links.string() +
                                                       " cannot take links for the PATH: " + error.message());

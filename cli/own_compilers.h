@@ -1,6 +1,6 @@
 // cli/own_compilers.h — for `csnake build`: puts the wrappers in front of the compilers that a build names itself.
 //
-//   CC=gcc csnake build -- make   => CC="csnake-cc gcc"
+//   CC=gcc csnake build -- make   => CC names the link gcc; for a compiler without one, CC="csnake-cc /opt/gcc"
 //   CXX = c++ in a makefile       => the first c++ on the PATH is a link to the wrapper, which starts the next one
 #pragma once
 

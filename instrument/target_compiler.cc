@@ -125,6 +125,8 @@ std::string FindProgram(const std::string& name) {
 
 model::Result<TargetCompiler> ChooseCompiler(const std::string& self, const std::string& called,
                                              std::vector<std::string>& arguments) {
+  // A script such as mpicc starts a compiler of its own, which must not hook the text again.
+  for (const char* name : {"cc", "gcc", "clang-19"}) LookBehindWrapper(self, name);
   Chooser chooser(self, called);
   TargetCompiler& compiler = chooser.compiler();
   if (chooser.empty()) chooser.AddPrograms(arguments);

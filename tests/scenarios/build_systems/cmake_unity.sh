@@ -9,7 +9,10 @@ project: {include: ["src/**", "include/**"], exclude: ["out/**"]}
 tests: [{adapter: gtest, binary: out/ledger_test}]
 END
 for folder in "$work/far away" out; do
-  expect 0 "compiled nothing with them yet" csnake build -- cmake -G Ninja -S . -B "$folder" -DCMAKE_UNITY_BUILD=ON
+  at_link=OFF
+  [[ -z ${CC:-} || $folder == out ]] || at_link=ON # GCC needs its own archiver for that.
+  expect 0 "compiled nothing with them yet" csnake build -- cmake -G Ninja -S . -B "$folder" -DCMAKE_UNITY_BUILD=ON \
+    -DCMAKE_INTERPROCEDURAL_OPTIMIZATION=$at_link
   build cmake --build "$folder" --target till
   grep -q unity_0_cxx "$work/log" || die "this is no unity build"
   has_all_points "$folder/till"

@@ -35,7 +35,7 @@ keeps_gcc() {
 clean && build make CC=gcc && keeps_gcc
 clean && CC="gcc -std=gnu99" build make && keeps_gcc
 printf '#!/bin/sh\nexec gcc "$@"\n' >"$work/mpicc" && chmod +x "$work/mpicc"
-clean && CC=$work/mpicc build make && keeps_gcc
+clean && CSNAKE_STRICT=1 CC=$work/mpicc build make && keeps_gcc
 clean && build make CC="csnake-cc $(command -v gcc)" && keeps_gcc
 
 sed -i 's/src/source/' csnake.yml
