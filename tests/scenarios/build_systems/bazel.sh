@@ -5,15 +5,18 @@
 shop WORKSPACE BUILD.bazel
 export HOME=$work/home XDG_CACHE_HOME=$work/home/cache
 mkdir "$HOME"
-# Bazel would download two sets of rules. Debian's rules_cc is too new for Debian's Bazel, so ours names the built-in ones.
+# Nothing is downloaded. Debian's rules_cc is too new for Debian's Bazel, so ours names the built-in rules. Each cc_test
+# depends on tools for coverage, which do not run here.
 mkdir -p "$work/rules/cc" && touch "$work/rules"/{WORKSPACE,cc/BUILD}
 for rule in cc_binary cc_library cc_test cc_toolchain cc_toolchain_suite; do
   printf 'def %s(**attributes):\n    native.%s(**attributes)\n' $rule $rule
 done >"$work/rules/cc/defs.bzl"
+printf 'filegroup(name = "%s", srcs = ["WORKSPACE"], visibility = ["//visibility:public"])\n' \
+  coverage_report_generator lcov_merger >"$work/rules/BUILD"
 cat >.bazelrc <<END
 startup --output_user_root=$work/bazel --max_idle_secs=600 --host_jvm_args=-XX:TieredStopAtLevel=1
 build --jobs=2 --nosandbox_debug --experimental_repository_disable_download
-build --override_repository=rules_cc=$work/rules
+build --override_repository=rules_cc=$work/rules --override_repository=remote_coverage_tools=$work/rules
 build --override_repository=rules_java=/usr/share/bazel/rules/java
 END
 trap 'cd "$work/shop" && bazel shutdown; chmod -R u+w "$work"; rm -rf "$work"' EXIT
