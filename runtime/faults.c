@@ -79,7 +79,7 @@ static int Claim(csnake_page_fault* fault) {
 
 /* Whether the spool's record of the injection is about this fault. */
 static int IsNoted(uint64_t site) {
-  csnake_spool_header* spool = csnake_spool();
+  csnake_spool_header* spool = csnake_injection_spool();
   if (!spool->fault_site) {
     spool->fault_known = 1;
     spool->fault_site = site;
@@ -90,12 +90,12 @@ static int IsNoted(uint64_t site) {
 /* A hit of an armed site: its number from 1, or 0 when the fault's window has not begun or is another process's. */
 static uint64_t Hit(csnake_page_fault* fault, uint64_t site) {
   if (csnake_busy || (fault->begin_ns && csnake_clock() < fault->begin_ns) || !Claim(fault)) return 0;
-  if (IsNoted(site)) __atomic_fetch_add(&csnake_spool()->injection_hits, 1, __ATOMIC_RELAXED);
+  if (IsNoted(site)) __atomic_fetch_add(&csnake_injection_spool()->injection_hits, 1, __ATOMIC_RELAXED);
   return __atomic_add_fetch(&fault->reached, 1, __ATOMIC_RELAXED);
 }
 
 static void NoteInSpool(const csnake_frame* own, int64_t clock_ns) {
-  csnake_spool_header* spool = csnake_spool();
+  csnake_spool_header* spool = csnake_injection_spool();
   const int64_t now = clock_ns > spool->start_ns ? clock_ns - spool->start_ns : 1;
   csnake_spool_state state;
   csnake_capture(own, &state);
@@ -152,7 +152,7 @@ static int64_t GrantSleep(csnake_page_fault* fault, int64_t now) {
 
 static void CountSleep(csnake_page_fault* fault, uint64_t site, int64_t sleep_ns) {
   __atomic_fetch_add(&fault->slept_ns, sleep_ns, __ATOMIC_RELAXED);
-  if (IsNoted(site)) __atomic_fetch_add(&csnake_spool()->injection_slept_ns, sleep_ns, __ATOMIC_RELAXED);
+  if (IsNoted(site)) __atomic_fetch_add(&csnake_injection_spool()->injection_slept_ns, sleep_ns, __ATOMIC_RELAXED);
 }
 
 /* Ends early when the fault is disarmed. */

@@ -108,6 +108,10 @@ const char* csnake_spool_directory(void);
 /* The header of this process's spool; a private page when nothing is recorded, so that callers need not ask. */
 csnake_spool_header* csnake_spool(void);
 
+/* The header that tells of this process's faults. A fork without a spool has that of an ancestor: only one process makes
+ * a fault, so they do not meet there. */
+csnake_spool_header* csnake_injection_spool(void);
+
 /* Whether events are recorded at all. */
 int csnake_recording(void);
 

@@ -70,6 +70,8 @@ int64_t csnake_now(void) {
 
 csnake_spool_header* csnake_spool(void) { return header ? header : &scratch_page.header; }
 
+csnake_spool_header* csnake_injection_spool(void) { return forebear ? forebear : csnake_spool(); }
+
 int csnake_recording(void) { return recording; }
 
 const char* csnake_spool_directory(void) { return recording ? spool_directory : NULL; }

@@ -37,8 +37,8 @@ CATCH2 = COMMON + r"""
 #define CATCH_CONFIG_MAIN
 #include HEADER
 TEST_CASE("with, comma [and] more", "[tag]") { REQUIRE(Check(1) == 1); }
-TEST_CASE("a name that is so long that the listing has to break it into several lines, even_within_one_word_that_is_longer_\
-than_any_line_of_the_listing_could_ever_be") { REQUIRE(Check(1) == 1); }
+TEST_CASE("a name that is so long that the listing has to break it into several lines, even_within_one_word_that_is_\
+longer_than_any_line_of_the_listing_could_ever_be") { REQUIRE(Check(1) == 1); }
 TEST_CASE("should fail", "[!shouldfail]") { REQUIRE(Check(1) == 2); }
 TEST_CASE("hidden", "[.]") {}
 #ifdef SKIP

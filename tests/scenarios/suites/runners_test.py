@@ -21,7 +21,8 @@ class Runners(Project):
         taking_part = ["go:TestPut", "go:TestPutUntilFull", python + "test_put[short note]", python + "test_put[long]",
                        python + "test_put_until_full"]
         self.assertEqual(self.profile(), dict.fromkeys(taking_part, "") | {
-            "go:TestManyRequests": "skipped: go test says so", python + "test_many_requests": "skipped: pytest says so"})
+            "go:TestManyRequests": "skipped: go test says so",
+            python + "test_many_requests": "skipped: pytest says so"})
         self.call("csnake", "run", "--no-soak", "--kind", "error_return", "--function", "Put", "--tests", "Full|full")
         self.assertEqual({run["test"] for run in self.runs() if "fault" in run and run["outcome"] == "failed"},
                          {"go:TestPutUntilFull", python + "test_put_until_full"})

@@ -100,6 +100,22 @@ TEST_F(Sandbox, ASmallProgramLivesUnderAFilterThatWasNotSeen) {
   EXPECT_EQ(trace.run.injection.fired, 1U);
 }
 
+TEST_F(Sandbox, TheFaultOfAForkWithoutASpoolIsKnown) {
+  const Trace trace = Record(
+      [] {
+        Begin();
+        Install(For(SYS_openat, SECCOMP_RET_KILL_PROCESS, SECCOMP_RET_ALLOW));
+        int status = 0;
+        const pid_t child = fork();
+        if (child == 0) _exit(Check(1) ? 0 : 1);
+        _exit(waitpid(child, &status, 0) == child && status == 0 ? 0 : 1);
+      },
+      {{"CSNAKE_FAULT", Fault(kThrow, 0, 1, 1)}});
+  EXPECT_EQ(trace.status, 0);
+  EXPECT_EQ(trace.run.injection.fired, 1U);
+  EXPECT_EQ(trace.run.losses, (std::map<std::string, uint64_t>{{"not_recorded", 1}}));
+}
+
 TEST_F(Sandbox, AFilterThatLeavesAWayLosesNothing) {
   for (const uint32_t call : {uint32_t{SYS_ptrace}, uint32_t{SYS_fallocate}, uint32_t{SYS_rt_sigprocmask}}) {
     const Trace trace = RecordManySites([call] { Install(For(call, SECCOMP_RET_KILL_PROCESS, SECCOMP_RET_ALLOW)); });
