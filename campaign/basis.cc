@@ -10,6 +10,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/possible.h"
+#include "campaign/single_runs.h"
 #include "model/configured.h"
 #include "model/shard.h"
 #include "runner/soak.h"
@@ -72,9 +73,11 @@ Result<void> AddExperiments(const config::Config& config, const store::Campaign&
   if (std::ranges::count(config.gate.fail_on, "new-plausible") == 0) return {};
   const auto known = Learn(campaign, config);
   if (!known) return std::unexpected(known.error());
-  for (const model::Experiment& experiment : known->in_doubt)
+  std::set<model::Experiment> in_doubt(known->in_doubt.begin(), known->in_doubt.end());
+  for (const model::Experiment& experiment : SingleRuns(*known)) in_doubt.insert(experiment);
+  for (const model::Experiment& experiment : in_doubt)
     if (const auto runs = possible->runs.find(experiment);
-        runs != possible->runs.end() && runs->second < config.repeat_max)
+        runs != possible->runs.end() && (runs->second < config.repeat_max || runs->second == 1))
       ++basis.experiments_in_doubt;
   return {};
 }

@@ -1,12 +1,16 @@
 #include "campaign/test_strategy.h"
 
 #include <algorithm>
+#include <span>
 
+#include "campaign/single_runs.h"
 #include "campaign/tuning.h"
 
 namespace csnake::campaign {
 
 using model::Experiment;
+
+constexpr int kRepeated = 2;  // Runs with which an edge no longer rests on a single one.
 
 TestStrategy::TestStrategy(const ExperimentPlan& plan, const config::Config& config, uint64_t seed,
                            Explorer::Order order)
@@ -53,6 +57,9 @@ Step TestStrategy::Next(const Known& known, Means means) {
   const int64_t kept = budget / kSettling;
   if (auto wanted = Explore(known, means, means.left - kept); !wanted.empty())
     return Take(runner::Phase::kInjection, std::move(wanted), means.left);
+  Wanted repeats;
+  Repeat(known, means.left, repeats);
+  if (!repeats.empty()) return Take(runner::Phase::kRepeats, std::move(repeats), means.left);
   auto completion = Complete(known);
   int64_t cost = 0;
   for (const runner::Wanted& one : completion) cost += CostOf(one);
@@ -71,19 +78,34 @@ TestStrategy::Wanted TestStrategy::Explore(const Known& known, Means means, int6
   Wanted wanted;
   if (most <= 0 || explorer_.left() == 0) return wanted;
   Confirm(known, std::min(most, std::max(kLeastRound, means.spent / kConfirming) - confirming_), wanted);
-  for (const runner::Wanted& one : wanted) {
-    most -= CostOf(one);
-    confirming_ += CostOf(one);
-  }
+  for (const runner::Wanted& one : wanted) confirming_ += CostOf(one);
+  Repeat(known, most, wanted);
+  for (const runner::Wanted& one : wanted) most -= CostOf(one);
+  const size_t repeats = wanted.size();
   const auto explored = static_cast<int64_t>(possible_ - explorer_.left());
   const int64_t all = explored + std::min(most, static_cast<int64_t>(explorer_.left()));
   const int64_t round = std::min(most, std::max({kLeastRound, all / kFirstRounds, explored / kGrowth}));
   if (round > 0) std::ranges::move(explorer_.Next(known, static_cast<size_t>(round)), std::back_inserter(wanted));
   // Among the many statistical tests of a large system a single run proves nothing.
-  for (runner::Wanted& one : wanted)
+  for (runner::Wanted& one : std::span(wanted).subspan(repeats))
     if (one.always) one.runs = repeat_min_;
   settlings_ = 0;
   return wanted;
+}
+
+// Until then a finding is doubtful, so these runs have no share of the budget that limits them. `most` includes the
+// runs that are wanted already.
+void TestStrategy::Repeat(const Known& known, int64_t most, Wanted& wanted) const {
+  for (const runner::Wanted& one : wanted) most -= CostOf(one);
+  for (const Experiment& experiment : SingleRuns(known)) {
+    const runner::Wanted again{
+        .experiment = experiment, .runs = kRepeated, .always = true, .why = "a finding rests on its single run"};
+    const int64_t cost = CostOf(again);
+    if (cost == 0 || cost > most || std::ranges::find(wanted, experiment, &runner::Wanted::experiment) != wanted.end())
+      continue;
+    most -= cost;
+    wanted.push_back(again);
+  }
 }
 
 // Of each finding all that it rests on or nothing.

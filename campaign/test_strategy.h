@@ -2,6 +2,7 @@
 //
 //   Known (analysis.h) => Next() => run, analysed => Known => Next() => ...
 //
+//   repeat     a second run of each edge of a finding that has only one, whatever run.repeat says
 //   explore    one run of what promises most (explorer.h), and the repeats that confirm what was found newly
 //   complete   run.repeat.min runs of all that showed something, when the budget is good for all of them
 //   settle     twice as many runs each time, up to run.repeat.max, of what findings rest on or would rest on
@@ -49,6 +50,7 @@ class TestStrategy {
  private:
   using Wanted = std::vector<runner::Wanted>;
   Wanted Explore(const Known& known, Means means, int64_t most);
+  void Repeat(const Known& known, int64_t most, Wanted& wanted) const;
   void Confirm(const Known& known, int64_t most, Wanted& wanted);
   Wanted Complete(const Known& known) const;
   Wanted Settle(const Known& known);

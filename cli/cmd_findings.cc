@@ -65,12 +65,7 @@ std::string Line(const campaign::Analysis& analysis, const model::Cluster& clust
   }
   std::string text =
       fmt::format("{:<{}}{}{}\n", head, indent, report::Arrows(analysis.catalogue, analysis.findings, first), ways);
-  const auto ran_once = [&](size_t index) {
-    const model::Edge& edge = analysis.findings.edges[index];
-    return !model::IsStructural(edge.type) && edge.injected_runs == 1;
-  };
-  if (first.verdict == model::Verdict::kPlausible && std::ranges::any_of(first.edges, ran_once))
-    text += fmt::format("{:<{}}an edge rests on a single run so far; `csnake run` repeats it\n", "", indent);
+  if (model::IsDoubtful(first)) text += fmt::format("{:<{}}{}\n", "", indent, report::OneLine(first.doubt));
   if (!report::AwaitsTest(analysis.findings, cluster))
     for (const std::string& test : report::TestsOf(analysis.catalogue, analysis.findings, cluster))
       text += fmt::format("{:<{}}{}\n", "", indent, test);

@@ -13,6 +13,7 @@
 #include "cli/progress.h"
 #include "cli/sizes.h"
 #include "impact/stale.h"
+#include "stitcher/single_run.h"
 #include "store/folder.h"
 
 namespace csnake::cli {
@@ -46,11 +47,21 @@ model::Result<Status> Look(const config::Config& config, const store::Campaign& 
   return status;
 }
 
+bool AwaitsRepeat(const model::Findings& findings) {
+  return std::ranges::any_of(findings.clusters, [&](const model::Cluster& cluster) {
+    const model::Cycle& best = findings.cycles[cluster.cycles.front()];
+    return model::IsDoubtful(best) && stitcher::DoubtAbout(findings.edges, best) == stitcher::Doubt::kSingleRun;
+  });
+}
+
 // The command that helps most now, and why.
 std::string Next(const config::Config& config, const Status& status) {
   const campaign::Analysis& analysis = status.analysis;
   if (!status.stale.empty()) return "csnake run --fresh: " + status.stale;
-  if (analysis.experiments < status.possible) return "csnake run: continues where it was";
+  if (analysis.experiments < status.possible)
+    return AwaitsRepeat(analysis.findings)
+               ? "csnake run: repeats what rests on a single run, and continues where it was"
+               : "csnake run: continues where it was";
   if (config.soaks.empty() && status.findings.contains("plausible"))
     return "csnake help soak: a command that keeps the system under load lets csnake confirm its findings";
   if (!config.soaks.empty() && analysis.trials == 0) return "csnake soak: tries to confirm the findings";

@@ -265,12 +265,10 @@ std::string Show(const model::Catalogue& catalogue, const model::Findings& findi
   for (const std::string& need : cycle.needs) text += fmt::format("  needs {}\n", need);
   text += fmt::format("  gain around the cycle at the load of these tests: {:.2g} ({:.2g} to {:.2g})\n", cycle.gain.mid,
                       cycle.gain.low, cycle.gain.high);
-  if (!cycle.doubt.empty())
-    text +=
-        fmt::format("  doubtful: two of these edges were never seen on the same call path ({}); a soak trial decides\n",
-                    cycle.doubt);
+  if (!cycle.doubt.empty()) text += fmt::format("  doubtful: {}\n", cycle.doubt);
   if (!cycle.decided) text += "  the solver gave up on a link; it was kept\n";
-  text += fmt::format("  verdict: {}", model::ToName(cycle.verdict));
+  text += fmt::format("  verdict: {}{}", model::IsDoubtful(cycle) ? "doubtful, otherwise " : "",
+                      model::ToName(cycle.verdict));
   if (const model::Reason reason = model::ReasonOf(cycle); reason != model::Reason::kNone)
     text += fmt::format(": {}", Explain(reason));
   text += cycle.verdict == model::Verdict::kPlausible

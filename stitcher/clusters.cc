@@ -10,6 +10,7 @@
 #include "stitcher/clarity.h"
 #include "stitcher/internal/core.h"
 #include "stitcher/internal/leaders.h"
+#include "stitcher/single_run.h"
 
 namespace csnake::stitcher {
 namespace {
@@ -23,7 +24,7 @@ using model::Fault;
 struct Story {
   Core core;
   bool damped = false;
-  bool doubtful = false;
+  Doubt doubt = Doubt::kNone;
   Clarity clarity;
 };
 
@@ -40,13 +41,13 @@ std::vector<Cluster> FindClusters(const model::Catalogue& catalogue, const std::
   const Cores cores(catalogue, edges);
   std::vector<Story> stories;
   for (const Cycle& cycle : cycles)
-    stories.push_back({cores.Of(cycle.edges), cycle.verdict == model::Verdict::kDamped, !cycle.doubt.empty(),
+    stories.push_back({cores.Of(cycle.edges), cycle.verdict == model::Verdict::kDamped, DoubtAbout(edges, cycle),
                        ClarityOf(catalogue, edges, cycle)});
   std::vector<size_t> order(cycles.size());
   std::iota(order.begin(), order.end(), size_t{0});
   std::ranges::stable_sort(order, {}, [&](size_t cycle) {
     const Story& story = stories[cycle];
-    return std::tuple(story.damped, story.doubtful, story.core.size(), story.clarity.steps, cycles[cycle].edges.size());
+    return std::tuple(story.damped, story.doubt, story.core.size(), story.clarity.steps, cycles[cycle].edges.size());
   });
 
   Leaders leaders;
@@ -70,7 +71,7 @@ std::vector<Cluster> FindClusters(const model::Catalogue& catalogue, const std::
     std::ranges::sort(cluster.cycles);
     const auto first = std::ranges::min_element(cluster.cycles, {}, [&](size_t cycle) {
       const Story& story = stories[cycle];
-      return std::tuple(story.damped, story.doubtful, story.core != core, story.clarity);
+      return std::tuple(story.damped, story.doubt, story.core != core, story.clarity);
     });
     std::rotate(cluster.cycles.begin(), first, first + 1);
   }

@@ -8,6 +8,7 @@
 #include "stitcher/internal/edge_order.h"
 #include "stitcher/internal/search.h"
 #include "stitcher/internal/structure.h"
+#include "stitcher/single_run.h"
 
 namespace csnake::stitcher {
 namespace {
@@ -62,7 +63,8 @@ std::string DoubtOf(const std::vector<const Edge*>& chain, solver::Compatibility
     const Edge& next = *chain[(i + 1) % chain.size()];
     const solver::Verdict link = compatible.Link(*chain[i], next);
     if (link.doubtful)
-      return link.core.front() + " in " + chain[i]->workload + ", " + link.core.back() + " in " + next.workload;
+      return "two edges were never seen on the same call path (" + link.core.front() + " in " + chain[i]->workload +
+             ", " + link.core.back() + " in " + next.workload + "); a soak trial decides";
   }
   return "";
 }
@@ -83,7 +85,7 @@ Cycle ToCycle(const Candidate& candidate, const std::vector<Edge>& edges, solver
   cycle.verdict = model::VerdictOf(candidate.reason);
   cycle.reason = candidate.reason;
   cycle.needs = compatible.Chain(chain).needs;
-  if (candidate.doubtful) cycle.doubt = DoubtOf(chain, compatible);
+  cycle.doubt = candidate.doubtful ? DoubtOf(chain, compatible) : SingleRunDoubt(edges, cycle);
   return cycle;
 }
 

@@ -9,6 +9,7 @@
 #include "stitcher/clarity.h"
 #include "stitcher/cycles.h"
 #include "stitcher/fingerprint.h"
+#include "stitcher/single_run.h"
 
 namespace csnake::stitcher {
 namespace {
@@ -37,7 +38,7 @@ int TierOf(const Clarity& clarity) {
 struct Part {
   size_t cluster = 0;
   int tier = kLastTier;
-  std::vector<Way> ways = {};  // The sure ones that have an error, clearest first.
+  std::vector<Way> ways = {};  // The plausible ones that have an error and no more doubt than the best, clearest first.
   Errors names = {};           // That may name its finding: of its clearest ways.
 
   const Way& WayBy(const Fault& name) const {
@@ -45,11 +46,12 @@ struct Part {
   }
 };
 
-Part PartOf(const model::Catalogue& catalogue, const Findings& findings, size_t cluster) {
+Part PartOf(const model::Catalogue& catalogue, const Findings& findings, size_t cluster, Doubt doubt) {
   Part part{.cluster = cluster};
   for (const size_t index : findings.clusters[cluster].cycles) {
     const model::Cycle& cycle = findings.cycles[index];
-    if (Errors errors = ErrorsOn(findings.edges, cycle); IsSure(cycle) && !errors.empty())
+    if (cycle.verdict != model::Verdict::kPlausible || DoubtAbout(findings.edges, cycle) > doubt) continue;
+    if (Errors errors = ErrorsOn(findings.edges, cycle); !errors.empty())
       part.ways.push_back({index, ClarityOf(catalogue, findings.edges, cycle), std::move(errors)});
   }
   if (part.ways.empty()) return part;
@@ -125,10 +127,15 @@ bool Attach(const Part& part, std::vector<Group>& groups) {
 }
 
 std::vector<Group> GroupsOf(const model::Catalogue& catalogue, const Findings& findings) {
-  std::map<int, std::vector<Part>> tiers;
-  for (size_t i = 0; i < findings.clusters.size(); ++i)
-    if (IsSure(findings.cycles[findings.clusters[i].cycles.front()]))
-      if (Part part = PartOf(catalogue, findings, i); !part.names.empty()) tiers[part.tier].push_back(std::move(part));
+  // What rests on a single run comes last, so it never tells the story of a finding that has a sure one.
+  std::map<std::pair<Doubt, int>, std::vector<Part>> tiers;
+  for (size_t i = 0; i < findings.clusters.size(); ++i) {
+    const model::Cycle& best = findings.cycles[findings.clusters[i].cycles.front()];
+    const Doubt doubt = DoubtAbout(findings.edges, best);
+    if (best.verdict != model::Verdict::kPlausible || doubt == Doubt::kLink) continue;
+    if (Part part = PartOf(catalogue, findings, i, doubt); !part.names.empty())
+      tiers[{doubt, part.tier}].push_back(std::move(part));
+  }
   std::vector<Group> groups;
   for (auto& [tier, parts] : tiers) {
     std::erase_if(parts, [&](const Part& part) { return Attach(part, groups); });

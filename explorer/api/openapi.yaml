@@ -165,7 +165,7 @@ components:
         fingerprint: {type: string, description: Of its best cycle; what the commands take}
         verdict: {$ref: "#/components/schemas/Verdict"}
         explanation: {type: string, description: Why it has its verdict}
-        doubtful: {type: boolean, description: "Plausible, but one link joins different callers; a soak trial decides."}
+        doubtful: {type: boolean, description: "Plausible, but an edge rests on a single run, or one link joins different callers."}
         rank: {type: integer}
         story: {type: string}
         faults: {type: array, description: "Of its best cycle, in order. Empty: an outage that no cycle explains.", items: {$ref: "#/components/schemas/Fault"}}
@@ -232,7 +232,7 @@ components:
         verdict: {$ref: "#/components/schemas/Verdict"}
         reason: {type: string}
         explanation: {type: string}
-        doubtful: {type: boolean, description: That a link of its best cycle is}
+        doubtful: {type: boolean, description: That its best cycle is}
         rank: {type: integer}
         story: {type: string}
         gain: {$ref: "#/components/schemas/Gain"}
@@ -319,7 +319,7 @@ components:
         decided: {type: boolean}
         needs: {type: array, items: {type: string}, description: "Configuration that must hold, in source terms"}
         sentence: {type: string, description: "What happens around it, in words; `backquotes` mark what is code"}
-        doubt: {type: string, description: "Why one link is doubtful; empty: none is"}
+        doubt: {type: string, description: "Why it is doubtful; empty: it is not"}
         faults: {type: array, items: {$ref: "#/components/schemas/Fault"}}
         edges: {type: array, items: {$ref: "#/components/schemas/Edge"}}
     Edge:

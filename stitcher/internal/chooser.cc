@@ -8,17 +8,20 @@ namespace {
 
 constexpr int kAttemptsMax = 20'000;  // Prefixes looked at.
 
-// Doubtful links weigh more than any evidence, and effects that came rarely more than any significance.
+// Doubtful links weigh more than any evidence, and effects that came rarely or had one run more than any significance.
 struct Cost {
   int doubts = 0;
   int rare = 0;
+  int once = 0;
   double q = 0;
 
-  Cost operator+(const Cost& other) const { return {doubts + other.doubts, rare + other.rare, q + other.q}; }
+  Cost operator+(const Cost& other) const {
+    return {doubts + other.doubts, rare + other.rare, once + other.once, q + other.q};
+  }
   auto operator<=>(const Cost&) const = default;
 };
-Cost CostOf(const Lane& lane) { return {0, lane.rare ? 1 : 0, lane.q}; }
-constexpr Cost kNoWay{1'000, 0, 0};  // More doubts than a cycle has links.
+Cost CostOf(const Lane& lane) { return {0, lane.rare ? 1 : 0, lane.once ? 1 : 0, lane.q}; }
+constexpr Cost kNoWay{1'000, 0, 0, 0};  // More doubts than a cycle has links.
 
 // The first lanes of a combination, with a bound on the cost of its best completion.
 struct Prefix {
@@ -103,7 +106,7 @@ class Attempt {
 
   Cost LinkCost(const Lane& from, const Lane& to) const {
     const Link link = graph_.Between(from, to);
-    return link == Link::kNone ? kNoWay : Cost{link == Link::kDoubtful ? 1 : 0, 0, 0};
+    return link == Link::kNone ? kNoWay : Cost{link == Link::kDoubtful ? 1 : 0, 0, 0, 0};
   }
 
   Cost Cheapest(const Lane& from, const Arc& arc, const std::vector<Cost>& rest) const {

@@ -17,7 +17,7 @@ struct Selection {
   bool doubtful = false;
 };
 
-// Tries combinations in the order of their doubtful links, of effects that came rarely, of their sum of q, then of
+// Tries combinations in the order of their doubtful links, of effects that came rarely, of single runs, of their sum of q, then of
 // their lanes, until one passes the check of the whole chain. A bound on the attempts keeps a cycle, undecided,
 // with its best combination rather than drop it. nullopt: every combination is refused. `arcs` are indices; each
 // ends where the next begins, cyclic.

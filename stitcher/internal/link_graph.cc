@@ -7,6 +7,7 @@
 #include "stitcher/fingerprint.h"
 #include "stitcher/internal/components.h"
 #include "stitcher/internal/structure.h"
+#include "stitcher/single_run.h"
 #include "stitcher/verdict.h"
 
 namespace csnake::stitcher {
@@ -87,6 +88,7 @@ class Builder {
     lane.delay = model::IsOfDelay(edge);
     lane.persists = structural || edge.goes_on;
     lane.rare = IsRare(edge);
+    lane.once = RestsOnOneRun(edge);
     lane.q = structural ? 0 : edge.q;
     graph_.lanes.push_back(lane);
   }
@@ -116,8 +118,9 @@ class Builder {
   // that the first does not ask, persists if the first does, and is no worse.
   void KeepLanesOnCycles() {
     const auto ports = [](const Lane& lane) { return std::tuple(lane.from, lane.to, lane.out, lane.in); };
-    std::ranges::stable_sort(graph_.lanes, {},
-                             [&](const Lane& lane) { return std::tuple(ports(lane), lane.rare, lane.q, lane.edge); });
+    std::ranges::stable_sort(graph_.lanes, {}, [&](const Lane& lane) {
+      return std::tuple(ports(lane), lane.rare, lane.once, lane.q, lane.edge);
+    });
     std::vector<Lane> best;
     size_t begin = 0;  // Of those with the same ports.
     for (Lane& lane : graph_.lanes) {

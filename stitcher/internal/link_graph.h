@@ -25,6 +25,7 @@ struct Lane {
   bool delay = false;    // Measured, with a delay injected.
   bool persists = true;  // Structural, or the effect kept occurring.
   bool rare = false;     // IsRare() of verdict.h: any other lane is better evidence.
+  bool once = false;     // RestsOnOneRun() of single_run.h: a lane that was repeated is better evidence.
   double q = 0;          // 0 for structural lanes: they are observed, not tested.
 };
 

@@ -19,7 +19,7 @@ namespace {
 bool RankedBefore(const Candidate& a, const Candidate& b) {
   const auto key = [](const Candidate& c) {
     const int delays = c.delays == 1 ? -1 : c.delays;
-    return std::tuple(model::VerdictOf(c.reason), c.doubtful, delays, c.measured, c.edges.size(), c.q);
+    return std::tuple(model::VerdictOf(c.reason), c.doubtful, c.once, delays, c.measured, c.edges.size(), c.q);
   };
   return key(a) != key(b) ? key(a) < key(b) : a.faults < b.faults;
 }
@@ -168,6 +168,7 @@ class Search {
       const Lane& lane = graph_.lanes[index];
       candidate.edges.push_back(lane.edge);
       candidate.delays += lane.delay ? 1 : 0;
+      candidate.once |= lane.once;
       candidate.measured += lane.measured ? 1 : 0;
     }
     candidate.reason = Judge(edges_, candidate.edges);

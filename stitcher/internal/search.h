@@ -24,6 +24,7 @@ struct Candidate {
   double q = 0;      // Sum.
   bool decided = true;
   bool doubtful = false;
+  bool once = false;  // An edge rests on one run. That ranks it lower, but the search does not go on for it.
   model::Reason reason = model::Reason::kNone;
 
   // Worth to stand for its loops: it neither dies out nor rests on a doubtful link.

@@ -162,6 +162,40 @@ TEST(TestLoop, ASecondCallGoesOnAndTellsNothingTwice) {
   EXPECT_EQ(tests.means().spent, spent);
 }
 
+TEST(TestLoop, AFindingGetsItsSecondRunsAlsoWhenTheConfigurationAsksForOne) {
+  config::Config config = Simple();
+  config.repeat_min = config.repeat_max = 1;
+  SimulatedTests tests(kUnlimited);
+  TestStrategy strategy(tests.plan(), config, 1);
+  int told = 0;
+  const auto done =
+      RunLoop(strategy, tests, config, [&](const model::Findings& findings, const model::Cluster& cluster) {
+        ++told;
+        for (const size_t edge : findings.cycles[cluster.cycles.front()].edges)
+          EXPECT_EQ(findings.edges[edge].injected_runs, 2);
+      });
+  ASSERT_TRUE(done.has_value());
+  EXPECT_EQ(told, 1);
+  EXPECT_EQ(tests.means().spent, std::ssize(tests.plan().experiments) + 2) << "one more for each of its two edges";
+}
+
+TEST(TestLoop, TheNextCallFirstRepeatsWhatRestsOnASingleRun) {
+  const config::Config config = Simple();
+  SimulatedTests tests(kUnlimited);
+  TestStrategy strategy(tests.plan(), config, 1);
+  Step once;
+  for (const Experiment& experiment : tests.plan().experiments) {
+    once.wanted.push_back({.experiment = experiment, .runs = 1});
+    strategy.Has(experiment, 1);
+  }
+  ASSERT_TRUE(tests.Execute(once).has_value());
+  const auto before = Learn(tests.runs(), config);
+  ASSERT_EQ(before.value().findings.clusters.size(), 1U);
+  EXPECT_EQ(before->findings.ReportedClusters(), 0U);
+  ASSERT_TRUE(tests.Execute(strategy.Next(*before, {.spent = 0, .left = 2})).has_value());
+  EXPECT_EQ(Learn(tests.runs(), config).value().findings.ReportedClusters(), 1U);
+}
+
 TEST(TestLoop, SameSeedSameRuns) {
   const auto made = [](uint64_t seed) {
     SimulatedTests tests(100);

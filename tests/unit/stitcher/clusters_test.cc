@@ -115,7 +115,9 @@ TEST(Clusters, ADoubtfulCycleLeadsNoOthers) {
   graph.Add("error b", "delay a").cause_states = by("error b", "Stop");
   const auto doubtful = graph.Find();
   ASSERT_EQ(doubtful.cycles.size(), 1U);
-  EXPECT_EQ(doubtful.cycles[0].doubt, "called by Start in T, called by Stop in T");
+  EXPECT_EQ(doubtful.cycles[0].doubt,
+            "two edges were never seen on the same call path (called by Start in T, called by Stop in T); a soak trial "
+            "decides");
   EXPECT_EQ(doubtful.ReportedClusters(), 0U) << "until a soak trial confirms it";
   graph.Add("delay a", "error c");
   graph.Add("error c", "delay a");

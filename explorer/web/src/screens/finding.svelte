@@ -149,7 +149,7 @@
         <div>
           <h2>What must hold</h2>
           {#each cycle.needs as need (need)}<p><code>{need}</code></p>{:else}<p class="muted">No configuration in particular: the conditions of all edges can hold together.</p>{/each}
-          {#if cycle.doubt}<p class="muted">Two edges were never seen on the same call path: {cycle.doubt}. A soak trial decides.</p>{/if}
+          {#if cycle.doubt}<p class="muted">Doubtful: {cycle.doubt}.</p>{/if}
           {#if cycle.decided === false}<p class="muted">The solver gave up on a link; it was kept.</p>{/if}
         </div>
         <div>

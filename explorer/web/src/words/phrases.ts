@@ -28,7 +28,7 @@ export const verdictMeanings: Record<Standing, string> = {
   confirmed: 'a metastable failure: soak trials reproduced it, and the system did not recover',
   conditional: 'soak trials reproduced it with a higher rate, a slower loop or a slower machine',
   plausible: 'tests showed each edge of its cycle; no soak trial has reproduced it yet',
-  doubtful: 'two of its edges were seen, but never one after the other; a soak trial decides',
+  doubtful: 'an edge rests on a single run, or two edges were never seen one after the other',
   damped: 'each round is weaker than the one before',
   recovers: 'soak trials met its conditions, and the system recovered',
   expected: 'marked as expected',
