@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "cli/catalogue.h"
+#include "model/failure_switches.h"
 #include "report/json.h"
 
 namespace csnake::cli {
@@ -28,7 +29,7 @@ std::vector<const model::Site*> SortedIn(const model::Catalogue& catalogue) {
 
 bool IsUnhookedLimit(const model::Site& site) {
   const model::Checks checks = site.role.checks;
-  return !site.excluded.empty() &&
+  return !site.excluded.empty() && site.excluded != model::kOwnSwitch &&
          (checks == model::Checks::kTime || checks == model::Checks::kWait || checks == model::Checks::kLimit);
 }
 

@@ -7,6 +7,8 @@
 #include "instrument/function_rewriter.h"
 #include "instrument/loop_kinds.h"
 #include "instrument/status_types.h"
+#include "instrument/switch_facts.h"
+#include "instrument/switch_tests.h"
 #include "instrument/texts.h"
 #include "instrument/waits.h"
 #include "model/answers.h"
@@ -163,6 +165,7 @@ model::SiteId FunctionRewriter::AddDetectorSite(const Expr* condition, const Det
     return {};
   }
   site.basis = detector.basis;
+  NoteSwitches(site.id, SwitchesOfDetector(unit_.subjects, condition), unit_.across.flows);
   if (detector.role.reaction != model::Reaction::kWaits) AddMargins(site.id, condition);  // Else it only paces.
   if (!detector.values.empty())
     unit_.across.open[site.id] = {detector.values,    detector.basis, detector.excluded,

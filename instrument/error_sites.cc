@@ -5,6 +5,8 @@
 #include "instrument/function_rewriter.h"
 #include "instrument/local_names.h"
 #include "instrument/made_values.h"
+#include "instrument/switch_facts.h"
+#include "instrument/switch_tests.h"
 #include "instrument/throwing_calls.h"
 
 namespace csnake::instrument {
@@ -77,6 +79,8 @@ void FunctionRewriter::HookArms(const clang::ConditionalOperator* choice) {
     site.guard = point.number;
     site.guard_forced_to = wanted;
     DescribeGuard(site, choice);
+    const Guard guard{.way = Guard::Way::kBranch, .owner = choice, .wanted = wanted, .outer = {}};
+    NoteSwitches(site.id, SwitchesOfError(unit_.subjects, guard), unit_.across.flows);
   }
 }
 
@@ -211,7 +215,9 @@ void FunctionRewriter::AddErrorSite(model::Kind kind, const Stmt* stmt, clang::S
   const Guard guard = FindGuard(path_, body_, [this](const Stmt* owner) { return branches_.contains(owner); });
   path_.pop_back();
   site.excluded = HookError(site, stmt, guard);
-  if (site.excluded.empty() && guard.way == Guard::Way::kBranch) DescribeGuard(site, guard.owner);
+  if (!site.excluded.empty()) return;
+  if (guard.way == Guard::Way::kBranch) DescribeGuard(site, guard.owner);
+  NoteSwitches(site.id, SwitchesOfError(unit_.subjects, guard), unit_.across.flows);
 }
 
 std::string FunctionRewriter::HookError(model::Site& site, const Stmt* stmt, const Guard& guard) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 
 #include "instrument/status_types.h"
 #include "instrument/texts.h"
@@ -77,6 +78,16 @@ void CollectArms(const Expr* value, std::vector<const Expr*>& arms) {
   }
 }
 
+// Whether the function calls nothing, changes nothing, and returns each number from 0 to some greatest one.
+bool NumbersKinds(const clang::FunctionDecl* function, const std::vector<const Expr*>& returned) {
+  std::set<int64_t> numbers;
+  for (const Expr* value : returned) numbers.insert(ConstantOf(function->getASTContext(), value).value_or(-1));
+  return numbers.size() > 2 && *numbers.begin() == 0 && *numbers.rbegin() == std::ssize(numbers) - 1 &&
+         ForEachStmt(function->getBody(), [](const Stmt* stmt) {
+           return !llvm::isa<clang::CallExpr>(stmt) && (!WrittenBy(stmt) || LocalOf(WrittenBy(stmt)));
+         });
+}
+
 }  // namespace
 
 std::vector<const Expr*> ArmsOf(const Expr* value) {
@@ -135,6 +146,8 @@ Verdict ErrorValues::Returned(const Expr* value) const {
                                                        !type->isEnumeralType() && !IsNamed(type) &&
                                                        successes_.IsSuccess(function_, *number))
     return kCallersGoOn;
+  if (type->isIntegerType() && !type->isEnumeralType() && !IsNamed(type) && NumbersKinds(function_, returned_))
+    return "the function only sorts what it is given into numbered kinds";
   if (type->isIntegerType() && OnlyLooks(function_)) {
     const auto is = [&](int64_t number) {
       return std::ranges::any_of(returned_, [&](const Expr* e) { return ConstantOf(context_, e) == number; });

@@ -11,6 +11,8 @@
 #include "instrument/loop_kinds.h"
 #include "instrument/predicates.h"
 #include "instrument/status_types.h"
+#include "instrument/switch_facts.h"
+#include "instrument/switch_tests.h"
 #include "instrument/texts.h"
 #include "instrument/unit.h"
 
@@ -104,6 +106,8 @@ void FunctionRewriter::Visit() {
   if (!coroutine_) HookGotoLoops();  // A coroutine may go on in another thread.
   HookRepetition();
   DescribeResult();
+  for (const model::SiteId site : site_ids_)
+    NoteSwitchFunction(unit_.catalogue.sites.at(site), function_, unit_.across.flows);
   if (!sites_.empty()) unit_.calls.AddHooks(function_);
   SettleId();
 }
@@ -334,6 +338,7 @@ void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
       AddSite(model::Kind::kNegation, call->getExprLoc(), TextOf(unit_.context, call->getSourceRange()), *verdict);
   if (!verdict->empty()) return;
   site.asks = PredicateOf(call);
+  NoteSwitches(site.id, SwitchesNeeded(call, true), unit_.across.flows);
   if (open)
     unit_.across.open[site.id] = {
         {TitleOf(unit_, call->getDirectCallee())}, "", "it acts, or answers more than yes and no", ""};

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "instrument/words.h"
+
 namespace csnake::instrument {
 namespace {
 
@@ -19,21 +21,6 @@ std::string Folded(const clang::NamedDecl* decl) {
   for (const char c : decl->getName())
     if (c != '_') out += static_cast<char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
   return out;
-}
-
-// "kTimedOut", "TIMED_OUT" => timed, out.
-std::vector<std::string> WordsOf(llvm::StringRef name) {
-  if (name.size() > 1 && name[0] == 'k' && name[1] >= 'A' && name[1] <= 'Z') name = name.drop_front();
-  std::vector<std::string> words(1);
-  bool was_lower = false;
-  for (const char c : name) {
-    const bool upper = c >= 'A' && c <= 'Z';
-    if (c == '_' || (upper && was_lower)) words.emplace_back();
-    was_lower = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
-    if (c != '_') words.back() += static_cast<char>(upper ? c - 'A' + 'a' : c);
-  }
-  std::erase(words, "");
-  return words;
 }
 
 bool AnyOf(const std::string& word, std::initializer_list<const char*> known) {
@@ -208,10 +195,12 @@ bool NamesFailure(const clang::EnumConstantDecl* enumerator) {
 }
 
 bool OnlyLooks(const clang::FunctionDecl* function) {
-  const bool changes = std::ranges::any_of(function->parameters(), [](const clang::ParmVarDecl* parameter) {
-    const clang::QualType type = parameter->getType();
-    return (type->isReferenceType() || type->isPointerType()) && !type->getPointeeType().isConstQualified();
-  });
+  // What comes in place of `...` may be the caller's variables, as with scanf.
+  const bool changes =
+      function->isVariadic() || std::ranges::any_of(function->parameters(), [](const clang::ParmVarDecl* parameter) {
+        const clang::QualType type = parameter->getType();
+        return (type->isReferenceType() || type->isPointerType()) && !type->getPointeeType().isConstQualified();
+      });
   const auto* method = llvm::dyn_cast<clang::CXXMethodDecl>(function);
   if (method && !method->isStatic()) return method->isConst() && !changes;
   return function->getNumParams() > 0 && !changes;

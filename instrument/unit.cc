@@ -13,6 +13,7 @@
 #include "instrument/line_repair.h"
 #include "instrument/parse.h"
 #include "instrument/predicates.h"
+#include "instrument/switch_facts.h"
 
 namespace csnake::instrument {
 
@@ -248,6 +249,7 @@ UnitState Hook(const UnitRequest& request, clang::ASTContext& context, const Sco
   for (const clang::FunctionDecl* handler : unit.handlers.kept)
     if (!handler->isDefined() && scope.Contains(handler)) unit.across.handlers.insert(TitleOf(unit, handler));
   unit.across.flows = unit.subjects.flow().Flows();
+  unit.across.flows.merge(SwitchFacts(context, scope));
   unit.across.looks =
       LooksIn(context, scope, [&unit](const clang::FunctionDecl* function) { return TitleOf(unit, function); });
   unit.grounds = std::make_unique<GroundsFinder>(scope, unit.subjects);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/answers.h"
+#include "model/failure_switches.h"
 #include "model/records.h"
 
 namespace csnake::model {
@@ -138,6 +139,7 @@ std::set<std::string> Predicates(const std::map<std::string, Look>& looks) {
 }
 
 void Decide(const Across& across, Catalogue& catalogue) {
+  ReopenSwitched(catalogue);
   const Arcs arcs = ArcsOf(across.flows);
   const auto waits = Reach(arcs, {kTimedWait});
   const std::set<std::string> clocks = ValuesOfClocks(across);
@@ -156,6 +158,7 @@ void Decide(const Across& across, Catalogue& catalogue) {
     site.role = is ? open.role : open.otherwise_role;
   }
   DecideChecks(arcs, clocks, catalogue);
+  LeaveOutSwitched(across.flows, catalogue);
 }
 
 std::string Encode(const Across& across) {

@@ -106,8 +106,9 @@ list(APPEND cases
     cases/throw_in_try.cc cases/throw_initializer.cc cases/throw_local_class.cc cases/throw_macros.cc
     cases/throw_nested_exception.cc cases/throw_nested_ifs.cc cases/throw_promise.cc cases/throw_switch_case.cc
     cases/throw_switch_default.cc cases/throw_switch_guarded.cc cases/throw_template.cc)
-# What looks like a fault point and is none: successes, log levels, names of values.
+# What looks like a fault point and is none: successes, log levels, names of values, failure switches.
 list(APPEND cases
+    cases/failure_switches.c cases/failure_switches.cc cases/numbered_kinds.c
     cases/error_by_callers.cc cases/error_object.c cases/error_optional.cc cases/log_levels.c cases/switch_names.c)
 # Fault points as databases in C are written; some are decided by another unit.
 list(APPEND cases
@@ -146,7 +147,7 @@ set_tests_properties(golden.ids PROPERTIES LABELS golden TIMEOUT 300)
 
 # Further units of cases that have more than one; the wrapper compiles them, not this build.
 set_source_files_properties(cases/parts/clock.c cases/parts/commands.c cases/parts/questions.c cases/parts/second_unit.c cases/parts/second_unit.cc cases/parts/visit.c cases/parts/static_second.cc
-  cases/parts/plugin.cc cases/parts/problems.c cases/parts/registry.cc PROPERTIES HEADER_FILE_ONLY ON)
+  cases/parts/failure_switch_table.c cases/parts/plugin.cc cases/parts/problems.c cases/parts/registry.cc PROPERTIES HEADER_FILE_ONLY ON)
 
 include(CsnakeCheckRegisteredTests)
 csnake_check_registered_tests(${CMAKE_CURRENT_SOURCE_DIR})
