@@ -5,6 +5,7 @@
 #include "instrument/function_rewriter.h"
 #include "instrument/local_names.h"
 #include "instrument/made_values.h"
+#include "instrument/status_types.h"
 #include "instrument/switch_facts.h"
 #include "instrument/switch_tests.h"
 #include "instrument/throwing_calls.h"
@@ -24,6 +25,27 @@ bool IsStatementOf(const Stmt* above, const Stmt* stmt) {
   if (const auto* s = llvm::dyn_cast<clang::ForStmt>(above)) return stmt == s->getBody();
   if (const auto* s = llvm::dyn_cast<clang::CXXForRangeStmt>(above)) return stmt == s->getBody();
   return llvm::isa<CompoundStmt, clang::SwitchCase, clang::LabelStmt, clang::AttributedStmt, clang::SwitchStmt>(above);
+}
+
+// `if (!row) return NULL;` at the end of `path`, where `row` is a parameter.
+bool PassesNullOn(const clang::ASTContext& context, const std::vector<const Stmt*>& path, const Stmt* returned) {
+  size_t above = path.size();
+  if (const auto* block = above > 0 ? llvm::dyn_cast<CompoundStmt>(path.back()) : nullptr; block && block->size() == 1)
+    returned = path[--above];
+  const auto* branch = above > 0 ? llvm::dyn_cast<clang::IfStmt>(path[above - 1]) : nullptr;
+  if (!branch || !branch->getCond() || branch->getThen() != returned) return false;
+  const Expr* tested = nullptr;
+  if (const auto* negated = llvm::dyn_cast<clang::UnaryOperator>(Strip(branch->getCond()));
+      negated && negated->getOpcode() == clang::UO_LNot)
+    tested = negated->getSubExpr();
+  if (const auto* compared = llvm::dyn_cast<clang::BinaryOperator>(Strip(branch->getCond()));
+      compared && compared->getOpcode() == clang::BO_EQ && IsEmptyResult(context, compared->getRHS()))
+    tested = compared->getLHS();
+  const clang::VarDecl* variable = LocalOf(tested);
+  if (!llvm::isa_and_nonnull<clang::ParmVarDecl>(variable) || !variable->getType()->isPointerType()) return false;
+  const auto* function = llvm::dyn_cast<clang::FunctionDecl>(variable->getDeclContext());
+  return function &&
+         ForEachStmt(function->getBody(), [&](const Stmt* stmt) { return LocalOf(WrittenBy(stmt)) != variable; });
 }
 
 }  // namespace
@@ -57,6 +79,9 @@ void FunctionRewriter::VisitReturn(const Stmt* stmt, const Expr* value) {
   Verdict verdict = Errors().Returned(value);
   const Expr* assigned = verdict ? nullptr : AssignedBefore(value, stmt);
   if (assigned) verdict = Errors().Returned(assigned);
+  if (verdict == "" && function_->getReturnType()->isPointerType() && IsEmptyResult(unit_.context, value) &&
+      PassesNullOn(unit_.context, path_, stmt))
+    verdict = "passes on a null that the function was given";
   if (verdict) AddErrorSite(model::Kind::kErrorReturn, stmt, stmt->getSourceRange(), *verdict);
 }
 

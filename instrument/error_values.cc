@@ -88,6 +88,22 @@ bool NumbersKinds(const clang::FunctionDecl* function, const std::vector<const E
          });
 }
 
+// Whether the function only looks, searches nothing, and returns null or the address of a field.
+bool ShowsOptionalField(const clang::FunctionDecl* function, const std::vector<const Expr*>& returned) {
+  const auto is_field = [&](const Expr* value) {
+    const auto* address = llvm::dyn_cast<clang::UnaryOperator>(value);
+    const auto* member = address && address->getOpcode() == clang::UO_AddrOf
+                             ? llvm::dyn_cast<clang::MemberExpr>(Strip(address->getSubExpr()))
+                             : nullptr;
+    // `&found->second` is the result of a search.
+    return IsEmptyResult(function->getASTContext(), value) || (member && !IsInStd(member->getMemberDecl()));
+  };
+  return OnlyLooks(function) && std::ranges::all_of(returned, is_field) &&
+         ForEachStmt(function->getBody(), [](const Stmt* stmt) {
+           return !llvm::isa<clang::ForStmt, clang::WhileStmt, clang::CXXForRangeStmt>(stmt);
+         });
+}
+
 }  // namespace
 
 std::vector<const Expr*> ArmsOf(const Expr* value) {
@@ -142,6 +158,8 @@ Verdict ErrorValues::Returned(const Expr* value) const {
     return type->isPointerType() ? "the function returns nothing but null" : "the function returns nothing but errors";
   }
   if (OnlyNamesValues(function_)) return kNamesValue;
+  if (type->isPointerType() && ShowsOptionalField(function_, returned_))
+    return "null only says that an object lacks an optional field";
   if (const auto number = ConstantOf(context_, value); number && type->isSignedIntegerType() &&
                                                        !type->isEnumeralType() && !IsNamed(type) &&
                                                        successes_.IsSuccess(function_, *number))

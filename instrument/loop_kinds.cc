@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "instrument/status_types.h"
 #include "instrument/waits.h"
 
 namespace csnake::instrument {
@@ -102,6 +103,24 @@ const clang::Stmt* BodyOf(const clang::Stmt* loop) {
   return llvm::cast<clang::CXXForRangeStmt>(loop)->getBody();
 }
 
+// The first value of the counter: `for (int i = 0; ...`, or `for (i = 0; i < n; ++i)` of older C. Null when there is none.
+const Expr* StartOf(const clang::ForStmt* loop) {
+  if (const auto* declared = llvm::dyn_cast_or_null<clang::DeclStmt>(loop->getInit())) {
+    const auto* variable =
+        declared->isSingleDecl() ? llvm::dyn_cast<clang::VarDecl>(declared->getSingleDecl()) : nullptr;
+    return variable ? variable->getInit() : nullptr;
+  }
+  const auto [target, value] = AssignmentOf(loop->getInit());
+  const clang::VarDecl* counter = LocalOf(target);
+  if (!counter || !loop->getInc() || LocalOf(WrittenBy(loop->getInc())) != counter ||
+      LocalOf(llvm::cast<clang::BinaryOperator>(Strip(loop->getCond()))->getLHS()) != counter)
+    return nullptr;
+  const bool only_counts = ForEachStmt(loop->getBody(), [counter](const clang::Stmt* stmt) {
+    return !llvm::isa<clang::GotoStmt>(stmt) && LocalOf(WrittenBy(stmt)) != counter;
+  });
+  return only_counts ? value : nullptr;
+}
+
 bool HasConstantBound(clang::ASTContext& context, const clang::Stmt* loop) {
   if (const auto* range = llvm::dyn_cast<clang::CXXForRangeStmt>(loop)) {
     const Expr* over = range->getRangeInit() ? Strip(range->getRangeInit()) : nullptr;
@@ -111,15 +130,10 @@ bool HasConstantBound(clang::ASTContext& context, const clang::Stmt* loop) {
   const auto* counted = llvm::dyn_cast<clang::ForStmt>(loop);
   const auto* compare =
       counted && counted->getCond() ? llvm::dyn_cast<clang::BinaryOperator>(Strip(counted->getCond())) : nullptr;
-  const auto* declared = counted ? llvm::dyn_cast_or_null<clang::DeclStmt>(counted->getInit()) : nullptr;
-  if (!compare || !compare->isComparisonOp() || !declared || !declared->isSingleDecl()) return false;
-  const auto* variable = llvm::dyn_cast<clang::VarDecl>(declared->getSingleDecl());
-  if (!variable || !variable->getInit() || variable->getInit()->isValueDependent() ||
-      compare->getRHS()->isValueDependent())
-    return false;
+  const Expr* start = compare && compare->isComparisonOp() ? StartOf(counted) : nullptr;
+  if (!start || start->isValueDependent() || compare->getRHS()->isValueDependent()) return false;
   Expr::EvalResult from, to;
-  if (!variable->getInit()->EvaluateAsInt(from, context) || !compare->getRHS()->EvaluateAsInt(to, context))
-    return false;
+  if (!start->EvaluateAsInt(from, context) || !compare->getRHS()->EvaluateAsInt(to, context)) return false;
   // A loop that may stop early is a bounded retry, not a fixed amount of work.
   return ForEachStmt(BodyOf(loop), [](const clang::Stmt* stmt) {
     return !llvm::isa<clang::BreakStmt, clang::ReturnStmt, clang::ContinueStmt>(stmt);

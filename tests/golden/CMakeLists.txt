@@ -108,7 +108,7 @@ list(APPEND cases
     cases/throw_switch_default.cc cases/throw_switch_guarded.cc cases/throw_template.cc)
 # What looks like a fault point and is none: successes, log levels, names of values, failure switches.
 list(APPEND cases
-    cases/failure_switches.c cases/failure_switches.cc cases/numbered_kinds.c
+    cases/failure_switches.c cases/failure_switches.cc cases/loop_constant.c cases/null_answers.c cases/numbered_kinds.c
     cases/error_by_callers.cc cases/error_object.c cases/error_optional.cc cases/log_levels.c cases/switch_names.c)
 # Fault points as databases in C are written; some are decided by another unit.
 list(APPEND cases
