@@ -17,7 +17,7 @@
 
 namespace csnake::stitcher {
 
-// Every cycle is in exactly one cluster. Its leader is the one that is not damped, has no doubtful link, the
+// Every cycle is in exactly one cluster. Its leader is the one that is not damped, is least in doubt, has the
 // fewest functions, the fewest injected faults, then edges, then is best ranked. `Cluster::id` is made of the
 // leader's functions alone. The first of a cluster represents it: of those with the leader's functions the
 // clearest one (clarity.h).

@@ -49,8 +49,9 @@ struct CycleOptions {
 //
 // Findings::edges is `edges` sorted; indices refer to it. Same set of edges, same findings, whatever their order.
 // Cycle::edges starts at the injected delay with the smallest site, or at the smallest error when there is none.
-// Ranking: not damped; no doubtful link; exactly one delay first, then none, two, three; then fewer injected faults;
-// fewer edges; lower sum of q. At most one link of a cycle is doubtful. No cycle is an empty list, not an error.
+// Ranking: not damped; no doubtful link; no edge of a single run; exactly one delay first, then none, two, three; then
+// fewer injected faults; fewer edges; lower sum of q. At most one link of a cycle is doubtful. No cycle is an empty
+// list, not an error.
 // `complete` is false when a limit was reached: there may be further findings. Errors: kInvalidArgument  an option is
 // out of range (the message names it);
 //         kCorrupt          an edge names a site that is not in `catalogue`.

@@ -11,6 +11,7 @@
 //   2. slow loop -> alarm -> it has to wait for other work. It joins a finding that has this alarm;
 //   3. all else. It joins the finding that shares an error with the clearest of its ways that shares any.
 // What can join nothing becomes a finding, as in 1. So the long chains that chance shows add no finding of their own.
+// A loop whose ways all rest on a single run (single_run.h) comes after all others, in the same three steps.
 // What soak trials judged stands alone: they made one loop bring the system down, and not the others.
 #pragma once
 
