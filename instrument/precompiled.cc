@@ -16,13 +16,12 @@ bool Exists(const std::string& path) {
   return fs::exists(path, error);
 }
 
-// The usual name of the header is that of the precompiled one without its last ending. It is kept where it is right,
-// since the dependency file spells it so.
+// The usual name of the header is that of the precompiled one without its last ending. It goes first: CMake precompiles
+// an empty file, into which an option includes that header.
 std::string HeaderOf(const std::string& precompiled, const OriginFinder& origin_of) {
   const std::string usual = fs::path(precompiled).replace_extension().string();
-  const std::string origin = origin_of ? origin_of(precompiled) : "";
-  std::error_code ignored;
-  return origin.empty() || fs::equivalent(origin, usual, ignored) ? usual : origin;
+  const std::string origin = origin_of && !Exists(usual) ? origin_of(precompiled) : "";
+  return origin.empty() ? usual : origin;
 }
 
 // What the compiler takes for `-include header`; empty when that is the text. GCC searches the folders for it.

@@ -37,8 +37,7 @@ void KeepOrigin(const CommandLine& command) {
   const std::string& made = command.output;
   if (!made.ends_with(".gch") && !made.ends_with(".pch")) return;
   std::error_code ignored;
-  if (fs::equivalent(fs::path(made).replace_extension(), command.input, ignored) ||
-      fs::equivalent(OriginOf(made), command.input, ignored))
+  if (fs::exists(fs::path(made).replace_extension(), ignored) || fs::equivalent(OriginOf(made), command.input, ignored))
     return;
   std::ofstream(NoteBeside(made)) << fs::absolute(command.input, ignored).string();
 }

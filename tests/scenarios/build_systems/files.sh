@@ -32,6 +32,17 @@ quietly csnake-cc -x c-header pch/system.h -o out/other.pch
 compiles -include-pch out/other.pch src/wire.c
 hooked out/unit.o || die "a precompiled header far from its text has cost the fault points"
 
+# CMake precompiles an empty file, and the source has nothing but that for its declarations.
+touch out/empty.c && cp pch/system.h out/all.h && grep -v unistd src/wire.c >src/lean.c
+for form in "clang-19 pch" "gcc gch"; do
+  export CSNAKE_CC=${form% *}
+  quietly csnake-cc -include out/all.h -x c-header out/empty.c -o "out/all.h.${form#* }"
+  compiles -Werror -include out/all.h src/lean.c
+  hooked out/unit.o || die "$CSNAKE_CC: the precompiled header has cost the fault points"
+  rm out/all.h.*
+done
+unset CSNAKE_CC
+
 # A command line may have a quarter of the stack. The last option has all that needs an escape.
 for i in $(seq 1500); do printf -- '-Iout/%0200d\n' "$i"; done >out/long
 printf '%s\n' "'-DTEXT=\"a \\'b\\' \\\\\\\\\"'" >>out/long
