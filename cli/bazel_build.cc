@@ -96,9 +96,11 @@ Result<std::set<std::string>> SystemFolders(const fs::path& script) {
       {"/bin/sh", "-c", R"(export LC_ALL=C; for x in c c++; do "$0" -E -v -x $x /dev/null || exit; done 2>"$1" >&2)",
        script, said});
   if (!end) return std::unexpected(end.error());
-  if (end->code != 0) return Fail(Code::kUnavailable, "the compiler does not run: " + ReadText(said));
+  const std::string text = ReadText(said);
+  if (end->code != 0)
+    return Fail(Code::kUnavailable, "the compiler does not run: " + text.substr(0, text.find_last_not_of('\n') + 1));
   std::set<std::string> folders;
-  std::istringstream lines(ReadText(said));
+  std::istringstream lines(text);
   std::error_code ignored;
   for (std::string line; std::getline(lines, line);) {
     if (!line.starts_with(" /") || !fs::is_directory(line.substr(1), ignored)) continue;

@@ -332,6 +332,8 @@ std::vector<BazelTarget> BazelTargets(std::string_view text) {
                        .test = test,
                        .deps = StringsOf(Argument(arguments, "deps")),
                        .args = StringsOf(Argument(arguments, "args"))});
+    for (std::string& source : targets.back().program.sources)
+      if (source.starts_with(':')) source.erase(0, 1);
   }
   return targets;
 }

@@ -92,6 +92,19 @@ cp Makefile.am Makefile
 sed -i '/^soaks:/,/^$/d' csnake.yml
 expect 0 "tests: 2 tests" csnake doctor
 
+project bazel
+touch MODULE.bazel
+cat >src/BUILD <<'END'
+cc_binary(name = "keeper", srcs = glob(["keep*.c"]) + ["net.c"], deps = select({"a": [":b"], "c": []}))
+own_cc_binary(name = 'keeper-bench', srcs = [":bench.c", ":net.c"])
+cc_test(name = "fast", srcs = ["t.c"], args = ["--fast"])
+cc_test(name = "by_hand", srcs = ["t.c"], tags = ["manual"])
+[cc_test(name = part + "_test") for part in PARTS]
+END
+expect 0 "Bazel, one entry of tests" csnake init
+has_soak bazel-csnake-bin/src/keeper bazel-csnake-bin/src/keeper-bench
+has 'dir: bazel-csnake-bin/src/fast.runfiles/_main, run: ["./src/fast", "--fast"]'
+
 project make
 cat >Makefile <<'END'
 SERVER := keeper
