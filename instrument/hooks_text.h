@@ -10,4 +10,8 @@ extern const std::string_view kHooksC;
 extern const std::string_view kHooksCxx;  // C++11 and later.
 extern const std::string_view kHooksCxx98;
 
+extern const std::string_view kGccHooksC;
+extern const std::string_view kGccHooksCxx;
+extern const std::string_view kGccHooksCxx98;
+
 }  // namespace csnake::instrument

@@ -99,10 +99,12 @@ SourceCompilation::SourceCompilation(const CommandLine& command, const ProjectFi
       object_(std::move(object)) {}
 
 int SourceCompilation::Run() {
+  const bool left_alone = !project_.Relative(deciding_) || project_.Excluded(deciding_) || scratch_.empty() ||
+                          (!project_.Included(deciding_) && !IsCxx(source_.language));  // Test frameworks are C++.
+  if (left_alone && IsWholeCommand()) return Plain();
   const auto dialect = AskDialect(compiler_, DialectArguments(command_), IsCxx(source_.language), scratch_);
   dialect_ = dialect.value_or(Dialect{.family = Family::kUnknown});
-  if (!project_.Relative(deciding_) || project_.Excluded(deciding_) || scratch_.empty()) return Plain();
-  if (!project_.Included(deciding_) && !IsCxx(source_.language)) return Plain();  // Test frameworks are C++.
+  if (left_alone) return Plain();
   if (!dialect) return PlainWithReason(compiler_.name() + " does not answer -E -dM as GCC and Clang do");
   if (dialect_.other_machine)
     return PlainWithReason("it is for another kind of machine, for which there is no runtime");
@@ -130,7 +132,7 @@ int SourceCompilation::Compile(const std::string& text) {
 
 int SourceCompilation::Plain() const {
   std::vector<std::string> command;
-  if (command_.compile_only && command_.sources.size() == 1) {
+  if (IsWholeCommand()) {
     command.insert(command.end(), command_.arguments.begin(), command_.arguments.end());
   } else {
     for (std::string& word : OneSource(PlainArguments(command_, source_))) command.push_back(std::move(word));
@@ -202,7 +204,7 @@ std::string SourceCompilation::Finished(const std::string& text, const Edits& ed
                                         bool with_bodies) const {
   Edits bodies = with_bodies ? TestBodyEdits(text) : Edits();
   if (!bodies.empty() && !has_hooks)
-    AddInFront(ForFamily(std::string(kHooksCxx) + "\n", dialect_.family), text, bodies);
+    AddInFront(std::string(dialect_.family == Family::kGcc ? kGccHooksCxx : kHooksCxx) + "\n", text, bodies);
   Columns columns = columns_;
   columns.Follow(edits);
   columns.Follow(bodies);

@@ -35,6 +35,8 @@ class SourceCompilation {
  private:
   // From the preprocessed text to the object, with hooks if it can have them. Returns the exit code.
   int Compile(const std::string& text);
+  // Whether the command asks for nothing but this source's object.
+  bool IsWholeCommand() const { return command_.compile_only && command_.sources.size() == 1; }
   // The compiler on the source itself.
   int Plain() const;
   // The same, with the reason why it has no fault points in its catalogue, and a note.

@@ -280,8 +280,8 @@ UnitResult Rewrite(const UnitRequest& request, clang::ASTContext& context) {
   UnitState unit = Hook(request, context, scope, result);
   const clang::LangOptions& language = context.getLangOpts();
   if (result.hooked)
-    AddInFront(ForFamily(HooksFor(language), request.family) + unit.constants + Sites(unit, request.family),
-               request.text, unit.edits);
+    AddInFront(HooksFor(language, request.family) + unit.constants + Sites(unit, request.family), request.text,
+               unit.edits);
   result.text = unit.edits.Apply(request.text) + Behind(unit, result.hooked);
   result.edits = std::move(unit.edits);
   result.catalogue = std::move(unit.catalogue);
@@ -290,7 +290,9 @@ UnitResult Rewrite(const UnitRequest& request, clang::ASTContext& context) {
 
 }  // namespace
 
-std::string HooksFor(const clang::LangOptions& language) {
+std::string HooksFor(const clang::LangOptions& language, Family family) {
+  if (family == Family::kGcc)
+    return std::string(language.CPlusPlus11 ? kGccHooksCxx : language.CPlusPlus ? kGccHooksCxx98 : kGccHooksC) + "\n";
   return std::string(language.CPlusPlus11 ? kHooksCxx : language.CPlusPlus ? kHooksCxx98 : kHooksC) + "\n";
 }
 
@@ -340,13 +342,6 @@ void AddInFront(const std::string& prologue, std::string_view text, Edits& edits
   const std::string_view second = line_at(first.size());
   const size_t end = first.size() + (ReadMarker(second) && second.ends_with("//\"\n") ? second.size() : 0);
   edits.Wrap(end, text.size(), std::string(kOurs) + prologue + std::string(first));
-}
-
-std::string ForFamily(std::string hooks, Family family) {
-  constexpr std::string_view kUnseen = "__attribute__((nodebug))";
-  for (size_t at = 0; family == Family::kGcc && (at = hooks.find(kUnseen, at)) != std::string::npos;)
-    hooks.replace(at, kUnseen.size(), "__attribute__((__artificial__))");
-  return hooks;
 }
 
 }  // namespace csnake::instrument

@@ -70,7 +70,7 @@ model::Result<UnitResult> RewriteUnit(const UnitRequest& request);
 
 // For one_parse.h: the declarations of the hooks, and the unit's text from `rest_at` on, rewritten. `text` is what
 // `context` was parsed from; its hooks are declared in front, where nothing is rewritten.
-std::string HooksFor(const clang::LangOptions& language);
+std::string HooksFor(const clang::LangOptions& language, Family family = Family::kOurClang);
 UnitResult RewriteRest(const UnitRequest& request, clang::ASTContext& context, std::string_view text, size_t rest_at);
 
 // The text with a record in its catalogue that says why it has no fault points.
@@ -82,9 +82,6 @@ inline constexpr std::string_view kOurs = "# 1 \"<csnake>\" 3\n";
 // Text in front of the first declaration, behind the lines that name the unit for debug information.
 std::string InFront(const std::string& prologue, const std::string& text);
 void AddInFront(const std::string& prologue, std::string_view text, Edits& edits);
-
-// The declarations of the hooks (hooks_text.h) as this family of compilers takes them.
-std::string ForFamily(std::string hooks, Family family);
 
 // Hooks every function defined in `decl` that belongs to the target. For function_rewriter.cc:
 // classes inside functions.

@@ -122,12 +122,15 @@ int csnake_assertions_end_body(void);
 
 #define CSNAKE_LOAD(field) __atomic_load_n(&(field), __ATOMIC_RELAXED)
 #define CSNAKE_OWN __attribute__((no_instrument_function)) /* Profilers of the target are not told of it. */
-#ifdef __clang__
-#define CSNAKE_UNSEEN __attribute__((nodebug)) /* Debuggers step over them. */
-#else
-#define CSNAKE_UNSEEN
-#endif
 #define CSNAKE_INLINE static __inline__ __attribute__((always_inline, unused)) CSNAKE_OWN CSNAKE_UNSEEN
+#if defined(__clang__) && !defined(CSNAKE_FOR_GCC)
+#define CSNAKE_UNSEEN __attribute__((nodebug)) /* Debuggers step over them. */
+#define CSNAKE_CALLED CSNAKE_INLINE
+#else
+#define CSNAKE_UNSEEN __attribute__((__artificial__))
+/* With every hook inlined GCC compiles up to six times as long, so it inlines only the smallest and those of iterations. */
+#define CSNAKE_CALLED static __inline__ __attribute__((__noinline__, __noclone__, unused)) CSNAKE_OWN
+#endif
 
 /* Whether there is nothing to be done at a site but counting. An old value of the site's turn makes it ask once too often;
  * so it is read plainly, which lets the compiler compare it in place or keep it. */
@@ -161,7 +164,7 @@ CSNAKE_INLINE void csnake_show(csnake_path* path, csnake_frame* frame) {
 }
 
 /* Notes the outcome of branch `bit`. A value of 2 or 3 was forced (to 0 or 1): such an outcome is no evidence. */
-CSNAKE_INLINE CSNAKE_BOOL csnake_branch(csnake_path* path, csnake_frame* frame, csnake_u64 bit, int value) {
+CSNAKE_CALLED CSNAKE_BOOL csnake_branch(csnake_path* path, csnake_frame* frame, csnake_u64 bit, int value) {
   path->seen = __builtin_expect(value & 2, 0) ? path->seen & ~bit : path->seen | bit;
   path->taken = (path->taken & ~bit) | (value & 1 ? bit : 0);
   csnake_show(path, frame);
@@ -169,36 +172,36 @@ CSNAKE_INLINE CSNAKE_BOOL csnake_branch(csnake_path* path, csnake_frame* frame, 
 }
 
 /* The guard of a fault: returns `value`, 2 + wanted when the fault fires now, or 2 + !wanted when it is knocked out. */
-CSNAKE_INLINE int csnake_force(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
+CSNAKE_CALLED int csnake_force(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
   if (__builtin_expect(csnake_settled(site), 1)) return value;
   return csnake_force_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, wanted, value);
 }
 
 /* The same for a condition around the guard. A knock-out leaves it alone, because it leads to more than the fault. */
-CSNAKE_INLINE int csnake_force_around(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted,
+CSNAKE_CALLED int csnake_force_around(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted,
                                       int value) {
   return (value & 1) == wanted ? value : csnake_force(path, frame, site, wanted, value);
 }
 
 /* Whether a guard around this one was just forced for the same fault: then its condition must not be asked. */
-CSNAKE_INLINE int csnake_claimed(csnake_path* path, csnake_frame* frame, csnake_site* site) {
+CSNAKE_CALLED int csnake_claimed(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   (void)path;
   return __builtin_expect(CSNAKE_LOAD(site->marks) & CSNAKE_FORCED, 0) &&
          csnake_claimed_outlined(csnake_caller(frame), site);
 }
 
 /* An unguarded fault: 1 when it fires now. */
-CSNAKE_INLINE int csnake_inject(csnake_path* path, csnake_frame* frame, csnake_site* site) {
+CSNAKE_CALLED int csnake_inject(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   if (__builtin_expect(csnake_settled(site), 1)) return 0;
   return csnake_inject_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
 }
 
-CSNAKE_INLINE void csnake_occur(csnake_path* path, csnake_frame* frame, csnake_site* site) {
+CSNAKE_CALLED void csnake_occur(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   csnake_occur_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
 }
 
 /* The guard of a fault that it alone leads to: the outcome is the occurrence. */
-CSNAKE_INLINE int csnake_arm(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
+CSNAKE_CALLED int csnake_arm(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
   value = csnake_force(path, frame, site, wanted, value);
   if ((value & 1) == wanted) csnake_occur(path, frame, site);
   return value;
@@ -209,7 +212,7 @@ CSNAKE_INLINE int csnake_arm(csnake_path* path, csnake_frame* frame, csnake_site
 CSNAKE_INLINE csnake_path* csnake_here(csnake_path&& path) { return &path; }
 #endif
 
-CSNAKE_INLINE CSNAKE_BOOL csnake_negate(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
+CSNAKE_CALLED CSNAKE_BOOL csnake_negate(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
   if (!CSNAKE_LOAD(csnake_turn[0])) return value != 0;
   return csnake_negate_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, value) & 1;
 }
@@ -239,7 +242,7 @@ CSNAKE_INLINE CSNAKE_BOOL csnake_negate_again(csnake_path* path, csnake_frame* f
 }
 
 /* A detector's condition: both outcomes are counted; one that was inverted comes back as 2 + outcome. */
-CSNAKE_INLINE int csnake_detect(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
+CSNAKE_CALLED int csnake_detect(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
   const int outcome = csnake_negate(path, frame, site, value & 1);
   return outcome == (value & 1) ? value : 2 | outcome;
 }
@@ -252,7 +255,7 @@ CSNAKE_INLINE int csnake_detect_again(csnake_path* path, csnake_frame* frame, cs
 }
 
 /* Notes which outcomes a condition on stable terms ever had. */
-CSNAKE_INLINE int csnake_watch(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
+CSNAKE_CALLED int csnake_watch(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
   if (__builtin_expect(!(CSNAKE_LOAD(site->outcomes) & (1 << (value & 1))), 0))
     csnake_watch_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, value & 1);
   return value;
@@ -270,7 +273,7 @@ CSNAKE_INLINE int csnake_landed(csnake_path* path, csnake_frame* frame, csnake_l
 }
 
 /* Before a loop: its counters. `loop` is 0 when nothing inside it asks for the loops around. */
-CSNAKE_INLINE csnake_u64* csnake_enter(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_loop* loop) {
+CSNAKE_CALLED csnake_u64* csnake_enter(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_loop* loop) {
   if (__builtin_expect(!CSNAKE_LOAD(csnake_turn[0]), 0)) {
     if (loop) {
       loop->parent = csnake_top_loop;
@@ -294,13 +297,13 @@ CSNAKE_INLINE void csnake_iterate(csnake_path* path, csnake_frame* frame, csnake
 }
 
 /* Before a call that may be slow. */
-CSNAKE_INLINE void csnake_call(csnake_path* path, csnake_frame* frame, csnake_site* site) {
+CSNAKE_CALLED void csnake_call(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   if (CSNAKE_LOAD(csnake_turn[0]))
     csnake_call_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
 }
 
 /* At the start of an iteration that awaits its delay. */
-CSNAKE_INLINE long csnake_owed_ms(csnake_path* path, csnake_frame* frame, csnake_site* site) {
+CSNAKE_CALLED long csnake_owed_ms(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   if (!CSNAKE_LOAD(csnake_turn[0])) return 0;
   return csnake_owed_ms_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
 }

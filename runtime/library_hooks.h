@@ -26,13 +26,13 @@ unsigned csnake_unwinding(void);
 }
 #endif
 
-CSNAKE_INLINE void csnake_failed(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_i64 value,
+CSNAKE_CALLED void csnake_failed(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_i64 value,
                                  const char* usual) {
   csnake_failed_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, value, usual);
 }
 
 /* What the call returned. It failed if that equals `failed` ('='), is negative ('<'), not 0 ('!') or not positive ('n'). */
-CSNAKE_INLINE csnake_i64 csnake_returned(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_i64 value,
+CSNAKE_CALLED csnake_i64 csnake_returned(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_i64 value,
                                          char test, csnake_i64 failed, const char* usual) {
   if (__builtin_expect(test == '='   ? value == failed
                        : test == '<' ? value < 0
@@ -44,7 +44,7 @@ CSNAKE_INLINE csnake_i64 csnake_returned(csnake_path* path, csnake_frame* frame,
 }
 
 /* The same for a call that is made in any case: an injected failure only replaces what it returned. */
-CSNAKE_INLINE csnake_i64 csnake_answered(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_i64 value,
+CSNAKE_CALLED csnake_i64 csnake_answered(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_i64 value,
                                          char test, csnake_i64 failed, const char* usual, int error) {
   return csnake_inject(path, frame, site) ? csnake_fail(error, failed)
                                           : csnake_returned(path, frame, site, value, test, failed, usual);

@@ -27,7 +27,7 @@ typedef struct csnake_again {
   csnake_loop loop;
   csnake_u64** running; /* Null in inner calls. */
 } csnake_again;
-CSNAKE_INLINE void csnake_again_enter(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_again* again,
+CSNAKE_CALLED void csnake_again_enter(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_again* again,
                                       csnake_u64** running) {
   again->running = 0;
   if (!*running) {
@@ -36,7 +36,7 @@ CSNAKE_INLINE void csnake_again_enter(csnake_path* path, csnake_frame* frame, cs
   }
   csnake_iterate(path, frame, site, *running, ~(csnake_u64)0);
 }
-CSNAKE_INLINE void csnake_again_leave(csnake_again* again) {
+CSNAKE_CALLED void csnake_again_leave(csnake_again* again) {
   if (!again->running) return;
   *again->running = 0;
   csnake_loop_leave(&again->loop);

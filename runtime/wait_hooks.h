@@ -31,7 +31,7 @@ void* csnake_later_timeval(csnake_i64 extra_ns, const void* time);
 #endif
 
 /* `extra_ns` is what other sites have added: a wait that several sites hold gets longer once. */
-CSNAKE_INLINE csnake_i64 csnake_extra(csnake_site* site, csnake_i64 extra_ns) {
+CSNAKE_CALLED csnake_i64 csnake_extra(csnake_site* site, csnake_i64 extra_ns) {
   csnake_i64 own_ns;
   if (__builtin_expect(csnake_settled(site), 1)) return extra_ns;
   own_ns = csnake_extra_outlined(site);
@@ -65,11 +65,11 @@ typedef struct csnake_await {
   unsigned waits; /* csnake_waits before the call. */
 } csnake_await;
 
-CSNAKE_INLINE unsigned csnake_await_begin(csnake_site* site) {
+CSNAKE_CALLED unsigned csnake_await_begin(csnake_site* site) {
   return __builtin_expect(csnake_settled(site), 1) ? 0 : csnake_await_outlined(site);
 }
 
-CSNAKE_INLINE void csnake_await_end(csnake_await* call) {
+CSNAKE_CALLED void csnake_await_end(csnake_await* call) {
   if (__builtin_expect(csnake_waits != call->waits, 0)) csnake_waited_in_call(call->site->id);
   if (__builtin_expect(call->bit != 0, 0))
     csnake_awaited &= ~call->bit;

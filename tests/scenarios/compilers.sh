@@ -30,6 +30,7 @@ by_gcc() { # by_gcc COMMAND...: it makes a server of GCC's, with the fault point
 }
 
 by_gcc csnake-cc gcc -O1 -g3 -fconserve-stack -Wlogical-op -Werror --param max-unroll-times=2 server.c -o server
+by_gcc csnake-cc gcc --coverage server.c -o server
 by_gcc env CSNAKE_CC="gcc -fno-tree-pre" csnake-cc -flto -MD server.c -o server
 [[ $(<server.d) == "server: server.c"* ]] || die "the dependency file is $(<server.d)"
 printf 'server: server.c\n\t%s server.c -o server\n' "\$(CC)" >open.mk

@@ -40,6 +40,8 @@ static int loops(int n) {
 }
 
 int main(void) {
-  printf("checked %d %.1f looped %d\n", check(2), mix(2, 3), loops(3));
+  const int checked = check(2);
+  const double mixed = mix(2, 3);
+  printf("checked %d %.1f looped %d\n", checked, mixed, loops(3));
   return 0;
 }
