@@ -19,7 +19,8 @@ __attribute__((noinline, flatten, hot)) static int twice(void) {
   int sum = 0;
 #pragma clang loop unroll(disable)
   for (int i = 0; i < 2; ++i) sum += called(i); /* [!delay] constant bounds */
-  return seen[0] == seen[1] ? sum : -3; /* [error_return] */
+  /* Both calls return to the start of this function, from one place or, where the loop is unrolled, from two. */
+  return ((seen[0] - (uintptr_t)twice) | (seen[1] - (uintptr_t)twice)) >> 11 == 0 ? sum : -3; /* [error_return] */
 }
 
 __attribute__((cold, noinline, target("sse4.2"))) static int wide(int n) {
@@ -35,6 +36,7 @@ __attribute__((noinline, pure)) static int pure(const int *p) {
 int main(void) {
   const int one = 1;
   printf("same %d\n", twice() > 0 ? 1 : -1);
-  printf("inlined %d wide %d pure %d\n", inlined(1), __builtin_cpu_supports("sse2") ? wide(1) : 1, pure(&one));
+  const int first = inlined(1);
+  printf("inlined %d wide %d pure %d\n", first, __builtin_cpu_supports("sse2") ? wide(1) : 1, pure(&one));
   return 0;
 }

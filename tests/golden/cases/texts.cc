@@ -7,8 +7,8 @@ static const char kText[] = R"(if (x) throw 1; // not code
 for (;;) { } )";
 
 static int Check(int n) {
-  if (n /* [throw] a "quoted" ; } text */ \
-      < 0) throw std::domain_error(
+  if (n /* [throw] a "quoted" ; } text */ < 0) throw \
+      std::domain_error(
       "a \"quoted\" ; } " /* a comment; } */
       "text");
   const char* raw = R"x(

@@ -77,3 +77,6 @@ int main(void) {
   printf("checked %d\n", check(6));
   return 0;
 }
+
+// In GCC's code the clean-up handlers write over the frames that a thread's exit has left behind, which is counted.
+// loses frames_too_deep
