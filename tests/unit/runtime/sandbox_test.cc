@@ -149,10 +149,11 @@ TEST_F(Sandbox, WithoutPidfdsAProcessIsReadUntilItEnds) {
       _exit(0);
     }
     siginfo_t info{};
-    store::LiveCounts counts(std::getenv("CSNAKE_SPOOL"));
+    const char* const spools = std::getenv("CSNAKE_SPOOL");
+    store::LiveCounts counts(spools != nullptr ? spools : "");
     const auto lives = [&] { return counts.Read() && counts.processes().at(0).alive; };
     waitid(P_PID, static_cast<id_t>(child), &info, WSTOPPED);
-    const bool before = lives() && lives();
+    const bool before = counts.Read() && lives();  // It must outlive the first look.
     kill(child, SIGKILL);
     waitid(P_PID, static_cast<id_t>(child), &info, WEXITED | WNOWAIT);
     _exit(!before ? 1 : lives() ? 2 : 0);
