@@ -57,7 +57,7 @@ Result<fs::path> MakeRepository(const config::Config& config) {
   if (!named.starts_with('/') && home.empty())
     return Fail(Code::kUnavailable, "there is no folder for Bazel's toolchain: set HOME or XDG_CACHE_HOME");
   const fs::path cache = named.starts_with('/') ? fs::path(named) : fs::absolute(home) / ".cache";
-  const fs::path folder = cache / "csnake/bazel" / model::ToHex(model::Hash(config.file));
+  fs::path folder = cache / "csnake/bazel" / model::ToHex(model::Hash(config.file));
   std::error_code error;
   fs::create_directories(folder / "journal", error);
   if (error)
