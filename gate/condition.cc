@@ -36,6 +36,7 @@ model::Borne CostCapacity(const model::SoakSetup& setup, std::span<const Trial> 
   for (const Trial& trial : trials) {
     if (!IsOfSoak(trial, setup) || trial.outcome == model::Outcome::kNotMade) continue;
     if (trial.borne && trial.trigger.fault == setup.condition.slowed && trial.borne->cost_ns > most.cost_ns &&
+        trial.setup.condition.rate == setup.condition.rate &&
         trial.setup.condition.clock_factor == setup.condition.clock_factor)
       most = *trial.borne;
     if (most.today_ns > 0 || !IsAsConfigured(trial)) continue;
@@ -51,7 +52,9 @@ Condition ConditionOf(const model::Catalogue& catalogue, const model::Confirmati
   Condition condition = WithoutLevel(catalogue, outage.setup.condition);
   if (!condition.slowed && condition.rate == 0) return condition;
   const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{.rough = true});
-  condition.level = found.stays_from > 0 ? std::llround(found.stays_from) : condition.rate + condition.cost_ns;
+  condition.level = found.stays_from > 0 ? std::llround(found.stays_from)
+                    : condition.slowed   ? condition.cost_ns
+                                         : condition.rate;
   condition.share = ShareOf(found.stays_from, found.capacity);
   condition.rough = found.rough;
   return condition;
@@ -75,8 +78,8 @@ Condition ConditionOf(const model::Catalogue& catalogue, const Trial& trial, std
 }
 
 bool IsSameKind(const Condition& before, const Condition& now, const Places& code) {
-  if (before.slowed || now.slowed) return before.slowed && now.slowed && IsSame(*before.slowed, *now.slowed, code);
-  return (before.rate > 0) == (now.rate > 0);
+  if ((before.rate > 0) != (now.rate > 0)) return false;
+  return before.slowed && now.slowed ? IsSame(*before.slowed, *now.slowed, code) : !before.slowed && !now.slowed;
 }
 
 bool IsAsHard(const Condition& before, const Condition& now) {
@@ -92,7 +95,8 @@ bool IsClearlyNearer(const Condition& before, const Condition& now) {
 }
 
 std::string KindText(const Condition& condition) {
-  if (condition.slowed) return "a cost in " + condition.slowed->function;
+  if (condition.slowed)
+    return "a cost in " + condition.slowed->function + (condition.rate > 0 ? " under a light load" : "");
   return condition.rate > 0 ? "a higher rate" : "faster clocks";
 }
 

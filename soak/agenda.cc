@@ -1,6 +1,7 @@
 #include "soak/agenda.h"
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 #include <utility>
 
@@ -72,11 +73,11 @@ void Agenda::Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan
 void Agenda::Plan(Entry& entry, const model::Catalogue& catalogue) const {
   entry.missing = Missing(catalogue, entry.subject, entry.family.Under({}), options_);
   if (std::ranges::count(entry.missing, Stage::kEachRole, &Wanted::stage) > 0) return;
-  std::set<model::TrialPlan> planned;
-  for (const Wanted& one : entry.missing) planned.insert(one.plan);
-  for (Wanted& one : MissingUnderConditions(catalogue, entry.subject, entry.family, options_))
-    if (!planned.contains(one.plan) || one.stage < Stage::kTheRest) entry.missing.push_back(std::move(one));
+  std::ranges::move(MissingUnderConditions(catalogue, entry.subject, entry.family, options_),
+                    std::back_inserter(entry.missing));
   std::ranges::stable_sort(entry.missing, {}, &Wanted::stage);
+  std::set<model::TrialPlan> planned;
+  std::erase_if(entry.missing, [&](const Wanted& one) { return !planned.insert(one.plan).second; });
 }
 
 void Agenda::Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue) {
@@ -111,7 +112,7 @@ bool Agenda::HasSwept(const model::SoakSetup& setup) const {
 }
 
 bool Agenda::Searches(const model::SoakSetup& setup) const {
-  return !entries_.at(setup).subject.conditions.empty() && !options_.as_configured && options_.untriggered == 0;
+  return soak::Searches(entries_.at(setup).subject, options_);
 }
 
 Agenda::Left Agenda::LeftIn(const model::SoakSetup& setup) const {

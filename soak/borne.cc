@@ -15,6 +15,8 @@ namespace {
 using model::Bound;
 using model::Series;
 
+constexpr double kNoChance = 2;  // Times that a failure has to occur before a cost is blamed for it.
+
 struct Step {
   Span span;
   double cost_ns = 0;
@@ -67,12 +69,6 @@ bool ComesNear(const Measures& measures, Span span) {
   });
 }
 
-bool Fails(const Measures& measures, Span span) {
-  return std::ranges::any_of(measures.record().series, [&](const Series& series) {
-    return measures.IsFailure(series, span) && Measures::Count(series, span) > 1;
-  });
-}
-
 // A loop that serves requests keeps its rate until it has no time left, and then loses it at once. One that pauses
 // after each round loses it gradually, which harms nobody.
 bool IsSaturated(std::span<const Step> steps) {
@@ -88,7 +84,8 @@ std::optional<Knee> KneeOf(const Measures& measures, std::span<const Step> steps
   if (IsSaturated(steps)) return Knee{step.cost_ns * std::max(step.turns, 1 / (kCostStep * kCostStep))};
   if (!measures.IsHealthBack(late))
     return Knee{step.cost_ns * std::max(measures.Health(late) / measures.usual_health(), 1 / kCostStep)};
-  if (Fails(measures, step.span) || ComesNear(measures, step.span) || measures.record().looks[late.end - 1].missing > 0)
+  if (measures.Fails(step.span, kNoChance) || ComesNear(measures, step.span) ||
+      measures.record().looks[late.end - 1].missing > 0)
     return Knee{step.cost_ns / kCostStep};
   if (steps.size() >= kCostSteps || step.cost_ns * kCostStep > kMostCostNs || step.turns < 1 / kLacks)
     return Knee{step.cost_ns, Bound::kNone};
@@ -145,7 +142,7 @@ bool Bears(const Measures& measures) {
   const double usual = measures.record().healthy_health.value_or(0);
   const double least = std::clamp(usual - measures.HealthNoise(before), kHealthBack * usual, kCarries * usual);
   return measures.Health(before) >= least &&
-         !(Fails(measures, before.Part(0, 2)) && Fails(measures, before.Part(1, 2)));
+         !(measures.Fails(before.Part(0, 2), kNoChance) && measures.Fails(before.Part(1, 2), kNoChance));
 }
 
 std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span) {

@@ -1,6 +1,7 @@
 #include "soak/conditional.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -25,9 +26,16 @@ bool NeedsNoMore(const Condition& less, const Condition& more) {
 }
 
 // The line to repair tells two outages apart once both have one.
-bool AreOne(const Outage& a, const Outage& b) {
-  const auto &mine = a.search.prevented_by, &theirs = b.search.prevented_by;
-  return !mine.empty() && !theirs.empty() ? mine.front().fault == theirs.front().fault : HaveSameFailures(a, b);
+bool AreOne(const Outage& a, const Outage& b) { return HaveSameLine(a, b).value_or(HaveSameFailures(a, b)); }
+
+// What has prevented an outage alone under a condition other than this one.
+std::set<model::Fault> ProvenBeside(const Condition& own, const Family& family) {
+  std::set<model::Fault> proven;
+  for (const auto& [condition, trials] : family.under())
+    for (const Trial* trial : trials)
+      if (condition != own && trial->knocked_out.size() == 1 && trial->outcome == model::Outcome::kRecovered)
+        proven.insert(trial->knocked_out.front());
+  return proven;
 }
 
 bool FeedsItself(const Condition& condition, const Trial& trial) {
@@ -59,7 +67,7 @@ std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogu
   std::vector<Conditioned> all, kept;
   for (const auto& [condition, trials] : family.under())
     if (IsSearched(condition, trials))
-      for (Outage& outage : OutagesOf(catalogue, trials, first))
+      for (Outage& outage : OutagesOf(catalogue, trials, {first, ProvenBeside(condition, family)}))
         if (condition.IsNone() || outage.state != State::kDamage) all.push_back({condition, std::move(outage)});
   std::ranges::stable_sort(all, {}, PlaceOf);
   for (Conditioned one : all) {

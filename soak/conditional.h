@@ -25,7 +25,7 @@ struct Conditioned {
 };
 
 // Those of the soak as configured come first. Under a condition, damage is no outage: the condition may be its cause.
-// `first`: as for KnockOuts().
+// `first`: the faults of stitched cycles.
 std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogue, const Family& family,
                                                 std::span<const model::Fault> first = {});
 

@@ -63,7 +63,7 @@ int CountWith(const model::Trigger& trigger, const Trials& trials, const Rule& r
   else if (wanted > 0 && silent >= kSilentMax)
     series.answer = Answer::kUnclear;
   // The first system goes alone: most of what stayed by chance or as a slow backlog ends there.
-  return series.stayed.empty() ? 1 : wanted;
+  return series.stayed.empty() && !rule.at_once ? 1 : wanted;
 }
 
 // Returns how many more controls are wanted.
@@ -97,11 +97,14 @@ Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, con
   Series series;
   const int with = CountWith(trigger, trials, rule, series);
   if (series.answer != Answer::kOpen) return series;
-  const int controls = series.stayed.empty() ? 0 : CountControls(trigger, trials, rule, series);
+  const bool begins = rule.at_once && std::ranges::count(trials, TrialRole::kControl, &Trial::role) == 0;
+  const int controls = !series.stayed.empty() ? CountControls(trigger, trials, rule, series)
+                       : begins               ? rule.controls
+                                              : 0;
   if (series.answer != Answer::kOpen) return series;
   series.why.clear();
-  AddPlans({setup, {.length_ns = trigger.length_ns}, TrialRole::kControl}, controls, trials, series.missing);
   AddPlans({setup, trigger, TrialRole::kConfirm}, with, trials, series.missing);
+  AddPlans({setup, {.length_ns = trigger.length_ns}, TrialRole::kControl}, controls, trials, series.missing);
   std::ranges::stable_sort(series.missing, {}, &model::TrialPlan::repeat);  // With and without the trigger in turn.
   if (series.missing.empty()) series.answer = Answer::kConfirmed;
   return series;

@@ -26,7 +26,7 @@ class Knob {
   int64_t today() const { return today_; }
   int64_t top() const { return top_.slowed ? top_.cost_ns : top_.rate > 0 ? top_.rate : today_; }
   Condition At(int64_t value) const {
-    if (value == today_) return {.clock_factor = top_.clock_factor};
+    if (value == today_) return {.rate = top_.slowed ? top_.rate : 0, .clock_factor = top_.clock_factor};
     Condition condition = top_;
     (top_.slowed ? condition.cost_ns : condition.rate) = value;
     return condition;
@@ -51,7 +51,9 @@ Vulnerability OfCost(const Family& family, const Condition& condition) {
         loop != trial->extra.end() && cost.today == 0)
       cost.today = static_cast<double>(loop->each_ns);
   for (const Trial* ramp : family.capacity()) {
-    if (ramp->trigger.fault != condition.slowed || !ramp->borne || condition.recovery_ns > 0) continue;
+    if (ramp->trigger.fault != condition.slowed || ramp->setup.condition.rate != condition.rate || !ramp->borne ||
+        condition.recovery_ns > 0)
+      continue;
     // An outage that was repeated in real time has only the capacity that faster clocks showed.
     if (cost.capacity > 0 && ramp->setup.condition.clock_factor != condition.clock_factor) continue;
     cost.today = static_cast<double>(ramp->borne->today_ns);

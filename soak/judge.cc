@@ -6,6 +6,7 @@
 
 #include "soak/borne.h"
 #include "soak/describe.h"
+#include "soak/family.h"
 #include "soak/measures.h"
 #include "soak/tuning.h"
 
@@ -27,17 +28,13 @@ bool AnySeries(const Measures& measures, const Test& test) {
   return std::ranges::any_of(measures.record().series, test);
 }
 
-bool Fails(const Measures& measures, Span span) {
-  return AnySeries(measures, [&](const Series& series) { return measures.IsFailure(series, span); });
-}
-
 bool LacksProcess(const Measures& measures, Span span) {
   return std::ranges::all_of(LooksIn(measures, span), [](const TrialLook& look) { return look.missing > 0; });
 }
 
 // The second half is asked by itself, because a system that catches up can hide that it collapses next.
 bool IsAsItWas(const Measures& measures, Span span) {
-  return measures.IsHealthBack(span) && measures.IsHealthBack(span.Part(1, 2)) && !Fails(measures, span) &&
+  return measures.IsHealthBack(span) && measures.IsHealthBack(span.Part(1, 2)) && !measures.Fails(span) &&
          !measures.IsFrozen(span) && std::ranges::none_of(LooksIn(measures, span), [](const TrialLook& look) {
            return look.missing > 0 || look.unready;
          });
@@ -70,7 +67,7 @@ int64_t TriggerNs(const Measures& measures) {
 std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
   const model::TrialPlan& plan = measures.record().plan;
   const Span disturbed{measures.record().trigger_begin, watch.end};
-  const int64_t triggers = !Fails(measures, disturbed) ? 0 : plan.role == TrialRole::kSweep ? 1 : 2;
+  const int64_t triggers = !measures.Fails(disturbed) ? 0 : plan.role == TrialRole::kSweep ? 1 : 2;
   return measures.Last(std::max({kQuietNs, 2 * measures.health_gap_ns(), measures.Length(disturbed) / 3,
                                  triggers * TriggerNs(measures)}),
                        watch);
@@ -79,10 +76,13 @@ std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
 // Each third of it has two values of health at least. A knock-out has been watched in full before its release.
 int64_t WatchNs(const Measures& measures) {
   const model::TrialPlan& plan = measures.record().plan;
-  const bool brief = plan.role == TrialRole::kSweep || plan.role == TrialRole::kKnockOut;
   const int64_t length_ns = TriggerNs(measures);
-  return std::max(6 * measures.health_gap_ns(),
-                  brief ? std::max(kSweepWatchNs, kSweepWatchTriggers * length_ns) : FullWatchNs(length_ns));
+  int64_t watch_ns = FullWatchNs(length_ns);
+  if (plan.role == TrialRole::kSweep || plan.role == TrialRole::kKnockOut)
+    watch_ns = std::max(kSweepWatchNs, kSweepWatchTriggers * length_ns);
+  if (IsStrained(plan.setup.condition) && (plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect))
+    watch_ns = std::max(kFullWatchNs, kStrainedWatchTriggers * length_ns);
+  return std::max(6 * measures.health_gap_ns(), watch_ns);
 }
 
 // Rates that moved may be the pause of an outage or a backlog, so they are given time to lead to a failure or to end.
@@ -91,7 +91,7 @@ std::optional<Verdict> Recovered(const Measures& measures) {
   const auto quiet = QuietSpan(measures, watch);
   if (!quiet || !IsAsItWas(measures, *quiet) || !ReportsHealth(measures, *quiet)) return std::nullopt;
   if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
-  if (measures.Length(watch) < (Fails(measures, watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
+  if (measures.Length(watch) < (measures.Fails(watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
   return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
 }
 

@@ -29,7 +29,7 @@ enum class Rank : uint8_t {
 
 enum class State : uint8_t {
   kUntried,
-  kPromising,  // Alone it has prevented the outage, and fewer than kFresh times.
+  kPromising,  // Alone it has prevented the outage, and not yet often enough.
   kNecessary,
   kCleared,
   kSilent,  // Its knock-out crashed the system or changed nothing, which says nothing.
@@ -133,6 +133,7 @@ class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials)
       : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut},
+        needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
         trials_(trials),
         suspects_(SuspectsOf(catalogue, series)),
         has_untouchable_(HasUntouchable(catalogue, series)) {
@@ -142,7 +143,7 @@ class Searching {
     for (Suspect& suspect : suspects_) suspect.state = StateOf(suspect);
   }
 
-  Search Run(std::span<const Fault> first) {
+  Search Run(const Leads& leads) {
     Search search{.trials = made_};
     for (const Suspect& suspect : suspects_)
       if (suspect.state == State::kNecessary)
@@ -152,16 +153,17 @@ class Searching {
              (suspect.rank == Rank::kOther && suspect.state == State::kSilent);
     });
     std::ranges::stable_sort(suspects_, {}, [&](const Suspect& suspect) {
-      return std::pair(suspect.rank, std::ranges::count(first, suspect.fault) == 0);
+      return std::tuple(suspect.rank, !leads.proven.contains(suspect.fault),
+                        std::ranges::count(leads.stitched, suspect.fault) == 0);
     });
     for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.
       if (rank == Rank::kEnded && !search.nothing_sustains) break;
       for (const Suspect& suspect : suspects_)
         if (suspect.rank == rank && suspect.state == State::kPromising)
-          Ask({suspect.fault}, kFresh - suspect.prevented, search);
+          Ask({suspect.fault}, needed_ - suspect.prevented, search);
       if (!search.missing.empty() || Has(rank, State::kNecessary)) break;
-      if (made_ < kKnockOutsMax) AskUntried(rank, search);
+      if (made_ < kKnockOutsMax) AskUntried(rank, leads, search);
       if (!search.missing.empty()) break;
     }
     return search;
@@ -187,7 +189,7 @@ class Searching {
     if (const auto alone = results_.find({suspect.fault}); alone != results_.end()) {
       suspect.prevented = alone->second.prevented;
       if (alone->second.stayed > 0) return State::kCleared;
-      if (suspect.prevented >= kFresh) return State::kNecessary;
+      if (suspect.prevented >= needed_) return State::kNecessary;
       // One trial without a result is forgiven where another has prevented the outage.
       return suspect.prevented > 0 && tries_.at(alone->first) - suspect.prevented <= 1 ? State::kPromising
                                                                                        : State::kSilent;
@@ -232,13 +234,14 @@ class Searching {
   }
 
   // Two trials at a time: more would seldom be needed.
-  void AskUntried(Rank rank, Search& search) const {
+  void AskUntried(Rank rank, const Leads& leads, Search& search) const {
     std::vector<Fault> untried;
     size_t alone = 0;
     for (const Suspect& suspect : suspects_) {
       if (suspect.rank == rank && suspect.state == State::kUntried) untried.push_back(suspect.fault);
       if (suspect.rank == rank && results_.contains({suspect.fault})) ++alone;
     }
+    if (!untried.empty() && leads.proven.contains(untried.front())) return Ask({untried.front()}, needed_, search);
     for (int trials = 0; trials < 2 && !untried.empty(); ++trials) {
       const std::vector<Fault>* before = GroupOf(untried.front());
       const size_t half = ((before != nullptr ? before->size() : untried.size()) + 1) / 2;
@@ -249,6 +252,7 @@ class Searching {
   }
 
   model::TrialPlan plan_;
+  int needed_;  // Times that a suspect has to prevent the outage.
   const Trials& trials_;
   std::vector<Suspect> suspects_;
   bool has_untouchable_;
@@ -259,9 +263,8 @@ class Searching {
 
 }  // namespace
 
-Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials,
-                 std::span<const Fault> first) {
-  return Searching(catalogue, series, trials).Run(first);
+Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials, const Leads& leads) {
+  return Searching(catalogue, series, trials).Run(leads);
 }
 
 }  // namespace csnake::soak

@@ -7,6 +7,7 @@
 // Pure.
 #pragma once
 
+#include <set>
 #include <span>
 #include <vector>
 
@@ -23,9 +24,13 @@ struct Search {
   bool nothing_sustains = false;
 };
 
-// `series` is confirmed. Suspects among `first`, the faults of stitched cycles, go before others of their rank; they
-// change only the order of `missing`.
-Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials,
-                 std::span<const model::Fault> first);
+// Suspects that go before others of their rank. They change only the order in which trials are asked for.
+struct Leads {
+  std::span<const model::Fault> stitched = {};  // The faults of stitched cycles.
+  std::set<model::Fault> proven = {};           // Each has prevented an outage under another condition.
+};
+
+// `series` is confirmed.
+Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials, const Leads& leads);
 
 }  // namespace csnake::soak

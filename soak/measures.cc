@@ -97,6 +97,11 @@ bool Measures::IsFailure(const Series& series, Span span) const {
   return !is_well || gives_up || series.fault.kind == model::Kind::kThrow || Rate(series, span) < model::kOrdinaryCount;
 }
 
+bool Measures::Fails(Span span, double times) const {
+  return std::ranges::any_of(
+      record_.series, [&](const Series& series) { return IsFailure(series, span) && Count(series, span) >= times; });
+}
+
 // Of a count over so many seconds: its own noise, which is at least that of a Poisson process, and that of its mean.
 double Measures::Deviation(const Series& series, double seconds) const {
   const double mean = Rate(series, before());

@@ -46,6 +46,7 @@ class Measures {
   bool IsNew(const model::Series& series, Span span) const;
   // New, and explicit (signs.h). What a system in good health answers many times a second is no failure either.
   bool IsFailure(const model::Series& series, Span span) const;
+  bool Fails(Span span, double times = 1) const;  // Whether any failure occurs so often.
   // Whether a healthy system asks this condition too, and gets the other answer.
   bool IsReversed(const model::Series& series) const { return UsualAnswers(series) > Usual(series); }
   double UsualAnswers(const model::Series& series) const;  // Of its condition, with either outcome; a second.

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "soak/family.h"
 #include "soak/levels.h"
 
 namespace csnake::soak {
@@ -23,6 +24,9 @@ constexpr int kRefutedMax = 2;  // Triggers of one outage that are refuted, befo
 // Damage fails no gate by itself, so one fresh system has to do. It shows whether the system was only slow.
 constexpr Rule kDamageRule{.stays = 1, .recoveries = 1, .controls = 1, .lost_stays = true};
 
+// A search meets many outages, and none fails a gate by itself. A sweep and knock-outs under the same condition add to this.
+constexpr Rule kConditionalRule{.stays = kFewFresh, .recoveries = 1, .controls = 1, .excused = 0};
+
 std::string FirstLine(const std::string& text) { return text.substr(0, text.find('\n')); }
 
 State StateOf(Answer answer) {
@@ -33,8 +37,8 @@ State StateOf(Answer answer) {
 
 class Finder {
  public:
-  Finder(const model::Catalogue& catalogue, const Trials& trials, std::span<const Fault> first)
-      : catalogue_(catalogue), trials_(trials), first_(first), ordinary_(OrdinaryFailures(trials)) {}
+  Finder(const model::Catalogue& catalogue, const Trials& trials, const Leads& leads)
+      : catalogue_(catalogue), trials_(trials), leads_(leads), ordinary_(OrdinaryFailures(trials)) {}
 
   std::vector<Outage> Run() const {
     std::vector<Outage> outages;
@@ -107,9 +111,9 @@ class Finder {
   void Add(Outage outage, std::vector<Outage>& outages) const {
     const auto same = std::ranges::find_if(outages, [&](const Outage& other) {
       if (outage.state != State::kConfirmed || other.state != State::kConfirmed) return false;
-      const auto &mine = outage.search.prevented_by, &theirs = other.search.prevented_by;
-      if (!mine.empty() && !theirs.empty()) return mine.front().fault == theirs.front().fault;
-      return mine.empty() && AreAlike(*outage.series.stayed.front(), *other.series.stayed.front());
+      return HaveSameLine(outage, other)
+          .value_or(outage.search.prevented_by.empty() &&
+                    AreAlike(*outage.series.stayed.front(), *other.series.stayed.front()));
     });
     if (same == outages.end())
       outages.push_back(std::move(outage));
@@ -170,12 +174,23 @@ class Finder {
     return lengths;
   }
 
+  void ConfirmAsItIs(Outage& outage) const {
+    const model::SoakSetup& setup = outage.seen.front()->setup;
+    outage.series = Confirm(setup, outage.trigger, trials_, {});
+    outage.further.clear();
+    if (setup.condition.IsNone() || outage.series.answer != Answer::kOpen) return;
+    outage.further = std::move(outage.series.missing);
+    Rule rule = kConditionalRule;
+    rule.at_once = IsStrained(setup.condition) && outage.seen.front()->outcome == Outcome::kStayed;
+    outage.series = Confirm(setup, outage.trigger, trials_, rule);
+  }
+
   // Near the tipping point chance decides, so a short trigger is doubled at first, and any after a refutation. One of
   // the sweep's greatest length is doubled only if a fresh system has stayed down.
   void ConfirmAtSomeLength(Outage& outage) const {
     const auto at = [&](int64_t length_ns) {
       outage.trigger.length_ns = length_ns;
-      outage.series = Confirm(outage.seen.front()->setup, outage.trigger, trials_, {});
+      ConfirmAsItIs(outage);
       return outage.series.answer;
     };
     const int64_t shortest_ns = outage.trigger.length_ns;
@@ -211,7 +226,7 @@ class Finder {
       outage.why = FirstLine(outage.series.stayed.front()->note) + ", and no loop has more to do than before";
       return;
     }
-    outage.search = KnockOuts(catalogue_, outage.series, trials_, first_);
+    outage.search = KnockOuts(catalogue_, outage.series, trials_, leads_);
     outage.missing = outage.search.missing;
     if (outage.search.nothing_sustains && !outage.search.prevented_by.empty()) {
       outage.state = State::kDamage;
@@ -239,15 +254,20 @@ class Finder {
 
   const model::Catalogue& catalogue_;
   const Trials& trials_;
-  std::span<const Fault> first_;
+  const Leads& leads_;
   std::set<Fault> ordinary_;
 };
 
 }  // namespace
 
-std::vector<Outage> OutagesOf(const model::Catalogue& catalogue, const Trials& trials, std::span<const Fault> first) {
+std::vector<Outage> OutagesOf(const model::Catalogue& catalogue, const Trials& trials, const Leads& leads) {
   if (FailsByItself(trials)) return {};
-  return Finder(catalogue, trials, first).Run();
+  return Finder(catalogue, trials, leads).Run();
+}
+
+std::optional<bool> HaveSameLine(const Outage& a, const Outage& b) {
+  const auto &mine = a.search.prevented_by, &theirs = b.search.prevented_by;
+  return mine.empty() || theirs.empty() ? std::nullopt : std::optional(mine.front().fault == theirs.front().fault);
 }
 
 }  // namespace csnake::soak

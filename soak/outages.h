@@ -7,7 +7,7 @@
 #pragma once
 
 #include <cstdint>
-#include <span>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,10 +37,14 @@ struct Outage {
   TippingPoint tipping = {};                   // Of kConfirmed.
   std::string why = {};                        // Of kDamage and kUnclear.
   std::vector<model::TrialPlan> missing = {};  // For its confirmation, its explanation or else its tipping point.
+  // Under a condition fewer systems confirm an outage. These bring it to the evidence of any other.
+  std::vector<model::TrialPlan> further = {};
 };
 
-// `first`: as for KnockOuts(). The outages are in the order in which they were seen.
-std::vector<Outage> OutagesOf(const model::Catalogue& catalogue, const Trials& trials,
-                              std::span<const model::Fault> first = {});
+// The outages are in the order in which they were seen.
+std::vector<Outage> OutagesOf(const model::Catalogue& catalogue, const Trials& trials, const Leads& leads = {});
+
+// Whether they have the same line to repair. Absent: one of them has none.
+std::optional<bool> HaveSameLine(const Outage& a, const Outage& b);
 
 }  // namespace csnake::soak

@@ -40,7 +40,7 @@ std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<
   subjects.reserve(setups.size());
   for (const SoakSetup& setup : setups) {
     const config::Soak& soak = SoakOf(config, setup);
-    subjects.push_back({setup, soak.events, {}, soak.conditions, soak.rate > 0, !soak.servers.empty()});
+    subjects.push_back({setup, soak.events, {}, soak.conditions, soak.rate, !soak.servers.empty()});
   }
   return subjects;
 }

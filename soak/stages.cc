@@ -148,7 +148,7 @@ std::vector<Wanted> Missing(const model::Catalogue& catalogue, const Subject& su
   std::vector<Wanted> wanted;
   std::set<model::TrialPlan> known;  // Two outages may ask for the same controls.
   for (const Trial* trial : trials) known.insert(model::PlanOf(*trial));
-  const std::vector<Outage> outages = OutagesOf(catalogue, trials, options.first);
+  const std::vector<Outage> outages = OutagesOf(catalogue, trials, {.stitched = options.first});
   for (const Outage& outage : outages) {
     const auto chosen = [&](const Trial* trial) { return IsChosen(trial->trigger, subject.setup, options); };
     if (!chosen(outage.seen.front()) && std::ranges::none_of(outage.others, chosen)) continue;

@@ -48,6 +48,7 @@ enum class Stage : uint8_t {
   kCandidate,  // The first fresh system for the best of these that stayed down, for each set of failures.
   kCost,       // One trigger with a cost, for each other loop.
   kRepeat,     // Longer stalls; the confirmation of a further loop or rate that leads to known failures.
+  kLightLoad,  // A much higher cost at a much lower rate, for each loop from which the system came back.
   kLoad,       // The capacity and triggers near it; all trials that need the machine alone.
   kMoreCost,   // Further triggers, and loops for which others stand; all of these stages in a soak that has an outage.
   kTheRest,    // As configured: failing library calls, then all other loops.
@@ -68,7 +69,7 @@ struct Subject {
   std::span<const config::SoakEvent> events = {};
   Survey survey = {};
   std::span<const std::string> conditions = {};  // As config::Soak.
-  bool has_rate = false;
+  double rate = 0;                               // 0: it has no `{rate}`.
   bool has_servers = false;
 };
 

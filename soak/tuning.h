@@ -49,6 +49,8 @@ inline constexpr int64_t kSweepWatchTriggers = 2;
 // The same where a verdict counts: at 90 % utilisation a mere backlog takes ten lengths of the trigger to drain.
 inline constexpr int64_t kFullWatchNs = 10 * kSecond;
 inline constexpr int64_t kFullWatchTriggers = 12;
+// A search under strain: at the 80 % of kStrain a mere backlog takes four lengths.
+inline constexpr int64_t kStrainedWatchTriggers = 6;
 inline constexpr int64_t kPatience = 4;  // After so many such watches a trial is undecided.
 
 // --- which trials are made ---
@@ -62,6 +64,7 @@ inline constexpr int64_t kLongestStallNs = 600 * kSecond;
 inline constexpr double kSameRole = 0.75;   // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;          // A soak has so many trials of its sweep before another has its turn.
 inline constexpr int kFresh = 3;            // Fresh systems for a confirmation, its controls and each knock-out.
+inline constexpr int kFewFresh = 2;         // The same for a first verdict under a condition.
 inline constexpr double kSameOutage = 0.5;  // Two trials show one outage when they share this part of their failures.
 // So many suspects of each rank are knocked out alone, and the others in groups of at most kGroup. One harmful
 // knock-out spoils its group, so groups are small.
@@ -99,6 +102,7 @@ inline constexpr double kTellingIterations = 20;  // Fewer do not tell a loop's 
 inline constexpr double kRateStep = 4;            // Until the soak does not carry its rate,
 inline constexpr double kMostRate = 5000;         // or has so many times its own.
 inline constexpr double kCapacityRatio = 1.2;    // Between the highest rate that is carried and the lowest that is not.
+inline constexpr double kLighter = 8;            // A light load is so many times below the configured rate.
 inline constexpr size_t kLoadTriggers = 6;       // At most, since such trials may need the machine alone.
 inline constexpr double kAloneProcessors = 0.5;  // A system that takes more is near the machine's limit when it tips.
 inline constexpr double kFirstCost = 0.25;       // Of the time from one iteration to the next.

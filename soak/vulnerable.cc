@@ -29,6 +29,8 @@ int64_t RealNs(int64_t length_ns, int factor) {
   return length_ns == 0 ? 0 : std::max(kStallNs.back(), length_ns / factor / kMillisecond * kMillisecond);
 }
 
+int64_t Strained(int64_t capacity) { return RoundLevel(kStrain * static_cast<double>(capacity)); }
+
 class Planner {
  public:
   Planner(const model::Catalogue& catalogue, const Subject& subject, const Family& family, const SweepOptions& options)
@@ -50,8 +52,10 @@ class Planner {
       earliest_ = Stage::kMoreCost;
     for (const Trial* trial : family_.Under({})) OutlastLongTimeOuts(*trial);
     size_t fed = 0;
-    for (const CostlyLoop& loop : May("cost") ? CostlyLoops(subject_, family_, options_) : std::vector<CostlyLoop>())
+    for (const CostlyLoop& loop : May("cost") ? CostlyLoops(subject_, family_, options_) : std::vector<CostlyLoop>()) {
       AddCost(loop, loop.iterations > 0 || (loop.fed && ++fed <= kFirstLoops) ? Stage::kFirstCost : Stage::kCost);
+      if (May("rate") && subject_.rate >= kLighter && loop.iterations == 0) AddCostAtLightLoad(loop);
+    }
     if (VariesRate()) AddLoad();
     earliest_ = Stage::kConfirm;
     // A confirmation takes as long as twenty loops, so the best of the first loops gets it.
@@ -66,7 +70,7 @@ class Planner {
   bool May(std::string_view change) const { return std::ranges::count(subject_.conditions, change) > 0; }
   // The search for the capacity is one piece of work, which goes to one shard.
   bool VariesRate() const {
-    return May("rate") && subject_.has_rate && IsChosen({.event = "{rate}"}, subject_.setup, options_);
+    return May("rate") && subject_.rate > 0 && IsChosen({.event = "{rate}"}, subject_.setup, options_);
   }
 
   void Want(Stage stage, const TrialPlan& plan) {
@@ -94,10 +98,11 @@ class Planner {
       else
         Want(outage.series.with.empty() ? first : Stage::kConfirm, plan);
     if (outage.state != State::kConfirmed) return;
+    for (const TrialPlan& plan : outage.further) Want(Stage::kMoreCost, plan);
     if (!condition.slowed && VariesRate())
       if (const auto probe = CapacityOf(family_).missing) Want(Stage::kHeals, *probe);
     for (const TrialPlan& plan : one.descent ? one.descent->missing : std::vector<TrialPlan>())
-      Want(Stage::kHeals, plan);
+      Want(one.repeats ? Stage::kLoad : Stage::kHeals, plan);
     if (condition.clock_factor > 1) RepeatInRealTime(condition, outage.trigger);
   }
 
@@ -170,8 +175,8 @@ class Planner {
   }
 
   // Absent: it is not known yet, or the loop cannot be slowed.
-  std::optional<model::Borne> BorneBy(const model::Fault& loop, int factor, Stage stage) {
-    const TrialPlan plan{family_.With({.clock_factor = factor}), {.fault = loop}, TrialRole::kCapacity};
+  std::optional<model::Borne> BorneBy(const model::Fault& loop, const Condition& ground, Stage stage) {
+    const TrialPlan plan{family_.With(ground), {.fault = loop}, TrialRole::kCapacity};
     const auto ramp =
         std::ranges::find_if(family_.capacity(), [&](const Trial* trial) { return model::PlanOf(*trial) == plan; });
     if (ramp == family_.capacity().end()) Want(stage, plan);
@@ -193,18 +198,38 @@ class Planner {
         condition.cost_ns = RoundLevel(static_cast<double>(one.outlasts_ns) / loop.iterations);
         condition.recovery_ns = RealNs(one.outlasts_ns, *factor);
         WantBorne(stage, condition, trigger);
-      } else if (const auto borne = BorneBy(loop.fault, *factor, stage)) {
-        condition.cost_ns = RoundLevel(kStrain * static_cast<double>(borne->cost_ns));
+      } else if (const auto borne = BorneBy(loop.fault, {.clock_factor = *factor}, stage)) {
+        condition.cost_ns = Strained(borne->cost_ns);
         WantBorne(borne->bound == model::Bound::kNone && !stitched ? Stage::kMoreCost : stage, condition, trigger);
       }
     }
+  }
+
+  // A batch of limited size outlasts a time-out only at a cost that the configured rate does not bear.
+  void AddCostAtLightLoad(const CostlyLoop& loop) {
+    const CostlyLoop::Try* longest = nullptr;
+    for (const CostlyLoop::Try& one : loop.tries)
+      if (one.promising && (longest == nullptr || one.outlasts_ns > longest->outlasts_ns)) longest = &one;
+    if (longest == nullptr || longest->outlasts_ns > kPatientNs ||
+        std::ranges::any_of(outages_, [&](const Conditioned& one) {
+          return one.condition.slowed == loop.fault && one.condition.rate == 0 && one.outage.state == State::kConfirmed;
+        }))
+      return;
+    const auto usual = BorneBy(loop.fault, {}, Stage::kLightLoad);
+    if (!usual || usual->bound == model::Bound::kNone) return;
+    const int64_t rate = RoundLevel(subject_.rate / kLighter);
+    // A loop that does not follow the rate bears no more than before.
+    if (const auto borne = BorneBy(loop.fault, {.rate = rate}, Stage::kLightLoad);
+        borne && static_cast<double>(borne->cost_ns) >= kMoved * static_cast<double>(usual->cost_ns))
+      WantBorne(Stage::kLightLoad, {.rate = rate, .slowed = loop.fault, .cost_ns = Strained(borne->cost_ns)},
+                longest->trigger);
   }
 
   // The triggers that brought a failure or more work as configured, at the length for their own time-outs.
   void AddLoad() {
     const Capacity capacity = CapacityOf(family_);
     if (capacity.missing) return Want(Stage::kLoad, *capacity.missing);
-    const Condition loaded{.rate = RoundLevel(kStrain * static_cast<double>(capacity.rate))};
+    const Condition loaded{.rate = Strained(capacity.rate)};
     Trials stalls = family_.Under({});
     std::erase_if(stalls, [](const Trial* trial) {
       return trial->role != TrialRole::kSweep || trial->outcome != model::Outcome::kRecovered ||
@@ -230,10 +255,13 @@ class Planner {
 
 }  // namespace
 
+bool Searches(const Subject& subject, const SweepOptions& options) {
+  return !subject.conditions.empty() && !options.as_configured && options.untriggered == 0;
+}
+
 std::vector<Wanted> MissingUnderConditions(const model::Catalogue& catalogue, const Subject& subject,
                                            const Family& family, const SweepOptions& options) {
-  if (subject.conditions.empty() || options.as_configured || options.untriggered > 0 || FailsByItself(family.Under({})))
-    return {};
+  if (!Searches(subject, options) || FailsByItself(family.Under({}))) return {};
   return Planner(catalogue, subject, family, options).Run();
 }
 

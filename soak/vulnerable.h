@@ -13,6 +13,8 @@
 
 namespace csnake::soak {
 
+bool Searches(const Subject& subject, const SweepOptions& options);  // For a vulnerable state.
+
 // It needs the first stall of each role, whose margins give the lengths. Sorted by stage.
 std::vector<Wanted> MissingUnderConditions(const model::Catalogue& catalogue, const Subject& subject,
                                            const Family& family, const SweepOptions& options);

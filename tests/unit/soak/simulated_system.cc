@@ -159,6 +159,31 @@ class SimulatedSoak final : public runner::Soak {
     keys_left_ = left;
   }
 
+  void Answer(bool slowed) {
+    for (due_ += options_.requests * (1 + options_.drift * Age()) * kStepS; due_ >= 1; due_ -= 1) {
+      if (lease_lost_ && ++asked_ % 2 == 0 && Fires(kRefused, 0))
+        Count(kAskLoop, 5);
+      else
+        Ask(1);
+    }
+    Serve(slowed || (slept_ns_ > 0 && (options_.breaks || options_.dies)) ? 0 : Turns(kServeLoop, options_.served));
+    GiveUp();
+  }
+
+  void Consume(bool slowed) {
+    ++counts_[{.process = 1, .site = kSyncTimeout}];
+    due_ += options_.requests * kStepS;
+    silent_s_ += kStepS;
+    if (slowed) return;
+    for (capacity_ = std::min(capacity_, 1.0) + Turns(kServeLoop, options_.served); capacity_ >= 1; capacity_ -= 1) {
+      if (keys_left_ == 0 && due_ < 1) return void(silent_s_ = 0);
+      if (keys_left_ == 0) keys_left_ = batch_ = std::min(std::floor(due_), options_.batch);
+      ++counts_[{.process = 1, .site = kServeLoop}];
+      if (--keys_left_ > 0) continue;
+      if (std::exchange(silent_s_, 0) < 3 || !Fires(kSyncTimeout)) due_ -= batch_, good_ += batch_;
+    }
+  }
+
   void Step() {
     at_ns_ += kStepNs;
     const bool slowed = IsSlowed();
@@ -168,14 +193,7 @@ class SimulatedSoak final : public runner::Soak {
     Housekeeping(slowed);
     if (options_.copy_keys > 0) Copy(slowed);
     Turns(kAskLoop, 1), Turns(kTickLoop, 1);  // These bear any cost.
-    for (due_ += options_.requests * (1 + options_.drift * Age()) * kStepS; due_ >= 1; due_ -= 1) {
-      if (lease_lost_ && ++asked_ % 2 == 0 && Fires(kRefused, 0))
-        Count(kAskLoop, 5);
-      else
-        Ask(1);
-    }
-    Serve(slowed || (slept_ns_ > 0 && (options_.breaks || options_.dies)) ? 0 : Turns(kServeLoop, options_.served));
-    GiveUp();
+    options_.batch > 0 ? Consume(slowed) : Answer(slowed);
     if (at_ns_ - health_ns_ < 1'000'000'000) return;
     if (health_ns_ > 0) health_ = good_;
     good_ = 0;
@@ -229,7 +247,7 @@ class SimulatedSoak final : public runner::Soak {
   uint64_t paid_ = 0;
   std::deque<std::shared_ptr<Request>> waiting_;  // By those who asked, in order of when they give up.
   std::deque<std::shared_ptr<Request>> queue_;
-  double capacity_ = 0, good_ = 0, due_ = 0, silent_s_ = 0, keys_left_ = 0;
+  double capacity_ = 0, good_ = 0, due_ = 0, silent_s_ = 0, keys_left_ = 0, batch_ = 0;
   int64_t slept_ns_ = 0, asked_ = 0;
   bool paused_ = false, dead_ = false, lease_lost_ = false;
 };
@@ -275,14 +293,15 @@ std::vector<model::Trial> Simulation::Sweep(const SweepOptions& options, Stage l
 }
 
 std::vector<model::Trial> Simulation::Search(const std::vector<std::string>& conditions,
-                                             std::vector<model::Trial> trials) {
-  const Subject subject{Setup(), config_.soaks.front().events, recorder_.TakeSurvey(Setup()).value(), conditions, true};
+                                             std::vector<model::Trial> trials, Stage last) {
+  const Subject subject{Setup(), config_.soaks.front().events, recorder_.TakeSurvey(Setup()).value(), conditions,
+                        options_.requests};
   for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
     const Family family(Setup(), trials);
     std::vector<Wanted> missing = Missing(catalogue, subject, family.Under({}), {});
     if (missing.empty() || missing.front().stage > Stage::kBisect)
       missing = MissingUnderConditions(catalogue, subject, family, {});
-    if (missing.empty() || missing.front().stage > Stage::kLoad) return trials;
+    if (missing.empty() || missing.front().stage > last) return trials;
     if (trials.size() > 200) throw std::runtime_error("the stages ask for trials without end");
     model::TrialRecord record = recorder_.Record(missing.front().plan).value();
     record.made_ns = std::ssize(trials) + 1;

@@ -44,6 +44,8 @@ struct SimulatedOptions {
   double tool_most = 1e9;     // Requests a second that the load can make.
   // After 3 s without the server, a replica copies so many keys. It begins again when that takes 3 s.
   double copy_keys = 0;
+  // The server takes up to so many requests at once. A batch that ends 3 s after the one before has to be made again.
+  double batch = 0;
 };
 
 // Sites of the simulated program.
@@ -64,8 +66,9 @@ class Simulation {
                             std::vector<model::Fault> knocked_out = {});
   // Makes the trials that an agenda asks for, up to and with `last`. Returns them in order.
   std::vector<model::Trial> Sweep(const SweepOptions& options, Stage last, std::vector<model::Trial> stored = {});
-  // Makes all trials as configured and under these conditions, up to and with Stage::kLoad.
-  std::vector<model::Trial> Search(const std::vector<std::string>& conditions, std::vector<model::Trial> stored = {});
+  // Makes all trials as configured and under these conditions, up to and with `last`.
+  std::vector<model::Trial> Search(const std::vector<std::string>& conditions, std::vector<model::Trial> stored = {},
+                                   Stage last = Stage::kLoad);
 
   Recorder& recorder() { return recorder_; }
   int started() const { return started_; }

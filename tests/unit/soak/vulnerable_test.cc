@@ -40,7 +40,7 @@ TEST(VulnerableState, ACostInTheServersLoopShowsTheStormAndTheShareOfCapacityAtW
   const Confirmation& outage = found.front();
   EXPECT_TRUE(outage.IsConditional());
   EXPECT_EQ(outage.setup.condition.slowed, kServe);
-  EXPECT_EQ(std::tuple(outage.with, outage.without, outage.without_of), std::tuple(3, 0, 3));
+  EXPECT_EQ(std::tuple(outage.with, outage.without, outage.without_of), std::tuple(2, 0, 1));
   EXPECT_EQ(outage.prevented_by.at(0).fault.site, kTimeout);
   const model::Vulnerability state = outage.vulnerability.value_or(model::Vulnerability());
   EXPECT_NEAR(state.capacity, 10e6, 1e6) << "100 requests a second";
@@ -50,6 +50,31 @@ TEST(VulnerableState, ACostInTheServersLoopShowsTheStormAndTheShareOfCapacityAtW
   EXPECT_LE(state.stays_from, kTippingRatio * state.heals_below);
   EXPECT_FALSE(state.rough);
   EXPECT_EQ(std::pair(state.points.front().level, state.points.front().stayed), std::pair(state.today, 0));
+}
+
+TEST(VulnerableState, TimeThatIsLeftBringsAFindingToTheEvidenceOfAnyOther) {
+  const Confirmation outage = Found(Simulation(kIdle).Search({"cost"}, {}, Stage::kMoreCost)).at(0);
+  EXPECT_EQ(std::tuple(outage.with, outage.without, outage.without_of), std::tuple(kFresh, 0, kFresh));
+}
+
+TEST(VulnerableState, ABacklogUnderStrainDoesNotPassForAnOutageInTheSweep) {
+  SimulatedOptions repaired = kIdle;
+  repaired.attempts = 1;
+  const auto trials = Simulation(repaired).Search({"cost"});
+  EXPECT_TRUE(std::ranges::any_of(trials, [](const Trial& trial) { return trial.setup.condition.slowed == kServe; }));
+  EXPECT_EQ(std::ranges::count(trials, TrialRole::kConfirm, &Trial::role), 0);
+}
+
+TEST(VulnerableState, ABatchThatOutlastsItsTimeOutNeedsALightLoad) {
+  constexpr SimulatedOptions kBatches{.requests = 160, .served = 5000, .batch = 200};
+  EXPECT_THAT(Found(Simulation(kBatches).Search({"cost"})), IsEmpty());
+  const Confirmation outage = Found(Simulation(kBatches).Search({"cost", "rate"}, {}, Stage::kLightLoad)).at(0);
+  EXPECT_EQ(std::pair(outage.setup.condition.slowed, outage.setup.condition.rate),
+            std::pair(std::optional(kServe), int64_t{20}));
+  EXPECT_EQ(outage.prevented_by.at(0).fault.site, kSyncTimeout);
+  const model::Vulnerability state = outage.vulnerability.value_or(model::Vulnerability());
+  EXPECT_NEAR(state.capacity, 50e6, 12e6) << "20 requests a second";
+  EXPECT_GT(state.stays_from, 15e6) << "200 requests within 3 s";
 }
 
 TEST(VulnerableState, OneTrialThatStaysDownBelowARecoveryDoesNotMoveTheShare) {
