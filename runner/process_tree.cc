@@ -15,6 +15,8 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <memory>
+#include <mutex>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -72,6 +74,25 @@ std::vector<pid_t> AllProcesses() {
     if (bad == std::errc() && rest == name.data() + name.size()) all.push_back(pid);
   }
   return all;
+}
+
+struct Scan {
+  int64_t begun_ns = 0;
+  std::vector<std::pair<pid_t, pid_t>> parents;  // Parent and child, sorted.
+};
+
+// All trees share the newest one. Otherwise the cost of watching would grow with the square of the systems that run.
+std::shared_ptr<const Scan> ScanSince(int64_t since_ns) {
+  static std::mutex mutex;
+  static std::shared_ptr<const Scan> newest;
+  if (const std::scoped_lock lock(mutex); newest && newest->begun_ns > since_ns) return newest;
+  auto scan = std::make_shared<Scan>(Now());
+  for (const pid_t pid : AllProcesses())
+    if (const auto stat = StatOf(pid)) scan->parents.emplace_back(stat->parent, pid);
+  std::ranges::sort(scan->parents);
+  const std::scoped_lock lock(mutex);
+  if (!newest || newest->begun_ns < scan->begun_ns) newest = scan;
+  return scan;
 }
 
 std::string FileOf(pid_t pid, const char* name) { return "/proc/" + std::to_string(pid) + "/" + name; }
@@ -162,11 +183,13 @@ bool ProcessTree::IsSupervisor(pid_t pid) const {
                              [&](const HeldProcess& one) { return one.pid() == pid && !one.AwaitEnd(0); });
 }
 
-std::vector<pid_t> ProcessTree::Find() {
-  std::vector<std::pair<pid_t, pid_t>> parents;  // Parent and child.
-  for (const pid_t pid : AllProcesses())
-    if (const auto stat = StatOf(pid)) parents.emplace_back(stat->parent, pid);
-  std::ranges::sort(parents);
+std::vector<pid_t> ProcessTree::Find() { return FindSince(Now()); }
+
+std::vector<pid_t> ProcessTree::FindRecent() { return FindSince(std::max(Now() - kFindAgain, found_ns_ - 1)); }
+
+std::vector<pid_t> ProcessTree::FindSince(int64_t since_ns) {
+  const std::shared_ptr<const Scan> scan = ScanSince(since_ns);
+  const auto& parents = scan->parents;
   known_.clear();
   for (const HeldProcess& supervisor : supervisors_)
     if (!supervisor.AwaitEnd(0)) known_.push_back(supervisor.pid());
@@ -178,7 +201,7 @@ std::vector<pid_t> ProcessTree::Find() {
   for (size_t i = 0; i < outer; ++i) add_children(known_[i]);
   const auto supervisors = std::ssize(known_);
   for (size_t i = outer; i < known_.size(); ++i) add_children(known_[i]);
-  found_ns_ = Now();
+  found_ns_ = scan->begun_ns;
   return {known_.begin() + supervisors, known_.end()};
 }
 
@@ -195,7 +218,10 @@ std::optional<HeldProcess> ProcessTree::Hold(pid_t pid) const {
 
 int64_t ProcessTree::CpuNs() {
   ForgetEnded();
-  if (one_has_ended_ || Now() - found_ns_ > kFindAgain) Find();
+  if (one_has_ended_)
+    Find();
+  else if (Now() - found_ns_ > kFindAgain)
+    FindRecent();
   int64_t sum = 0;
   for (const pid_t pid : known_)
     if (const auto stat = StatOf(pid)) sum += stat->cpu_ns;

@@ -39,7 +39,7 @@ class HeldProcess {
 };
 
 // Threads: one at a time. Cost: Find() some 5 us for each process of the machine; CpuNs() the same for those of the
-// tree, and Find() twice a second.
+// tree. FindRecent() and CpuNs() of all trees together cost a Find() twice a second.
 class ProcessTree {
  public:
   // `pid` is a child of csnake that was not waited for.
@@ -47,6 +47,7 @@ class ProcessTree {
 
   // The processes that belong to it now, parents before their children. Supervisors are none of them.
   std::vector<pid_t> Find();
+  std::vector<pid_t> FindRecent();  // The same as of half a second ago, or later.
   // Absent when no such process belongs to it (any more).
   std::optional<HeldProcess> Hold(pid_t pid) const;
   // Of all that ever belonged to it. What began less than half a second ago may be missing.
@@ -55,6 +56,7 @@ class ProcessTree {
 
  private:
   bool IsSupervisor(pid_t pid) const;
+  std::vector<pid_t> FindSince(int64_t since_ns);
   void ForgetEnded();
 
   std::vector<HeldProcess> supervisors_;

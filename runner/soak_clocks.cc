@@ -133,7 +133,7 @@ void ClockWatch::LookAtSpools(const SoakState& state) {
 
 void ClockWatch::LookAtMaps() {
   std::map<pid_t, Seen> living;
-  for (const pid_t pid : system_.Find()) {
+  for (const pid_t pid : system_.FindRecent()) {
     const std::string program = ProgramOf(pid);
     if (program.empty() || is_of_load_(pid)) continue;
     const auto before = seen_.find(pid);

@@ -70,7 +70,7 @@ Result<void> SoakLoad::Look(SoakState& state) {
   }
   state.load_restarts = restarts_;
   if (state.at_ns - found_ns_ > kAtOnceNs) {
-    own_.Find();
+    own_.FindRecent();
     found_ns_ = state.at_ns;
   }
   state.of_load = own_.known();

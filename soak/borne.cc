@@ -145,6 +145,13 @@ bool Bears(const Measures& measures) {
          !(measures.Fails(before.Part(0, 2), kNoChance) && measures.Fails(before.Part(1, 2), kNoChance));
 }
 
+bool IsInDoubt(const Measures& measures) {
+  const Span before = measures.before();
+  return measures.Length(before) < kPatience * std::max(kBaselineNs, StepNs(measures)) && Bears(measures) &&
+         (measures.Health(before) < kCarries * measures.record().healthy_health.value_or(0) ||
+          measures.Fails(before, kNoChance));
+}
+
 std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span) {
   std::vector<model::ExtraWork> extra;
   for (const Series& loop : measures.record().series) {

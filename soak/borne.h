@@ -29,6 +29,8 @@ model::Borne BorneOf(const Measures& measures);
 
 // Whether a system with a steady cost is as healthy, before its trigger, as systems without one.
 bool Bears(const Measures& measures);
+// Whether it seems to, with a lack of health or a failure that a longer look may show to be no chance.
+bool IsInDoubt(const Measures& measures);
 // The note of a trial that was not made for that reason, or because its system did not start, begins with this.
 inline constexpr std::string_view kNotBorne = "the system does not bear this condition without a trigger";
 

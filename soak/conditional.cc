@@ -48,7 +48,8 @@ auto PlaceOf(const Conditioned& one) {
   const Trial& seen = *one.outage.seen.front();
   const int64_t length_ns = std::max(seen.trigger.length_ns, one.condition.recovery_ns);
   return std::tuple(!one.condition.IsNone(), one.outage.state != State::kConfirmed, one.outage.series.with.empty(),
-                    !IsPromising(one), length_ns * one.condition.clock_factor, one.condition.cost_ns, seen.made_ns);
+                    !IsPromising(one), !FeedsItself(one.condition, seen), length_ns * one.condition.clock_factor,
+                    one.condition.cost_ns, seen.made_ns);
 }
 
 }  // namespace

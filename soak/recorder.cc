@@ -43,6 +43,8 @@ class Recording {
 
   Result<TrialRecord> Run() {
     const model::TrialPlan& plan = record_.plan;
+    if (auto good = plan.setup.condition.slowed ? RestWhileInDoubt() : Result<void>(); !good)
+      return std::unexpected(good.error());
     const std::vector<store::LiveSlot> before = system_.soak().Slots();
     // How long an event without a length takes is not known beforehand.
     const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
@@ -105,6 +107,15 @@ class Recording {
     Result<void> good;
     do good = Look();
     while (good && Goes() && now_ns() + kLookNs / 2 < until_ns);
+    return good;
+  }
+
+  Result<void> RestWhileInDoubt() {
+    Result<void> good;
+    while (good && Goes() && IsInDoubt(Measures(record_))) {
+      good = LookUntil(now_ns() + kSecond);
+      record_.trigger_begin = record_.trigger_end = record_.looks.size();
+    }
     return good;
   }
 

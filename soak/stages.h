@@ -42,12 +42,14 @@ enum class Stage : uint8_t {
   kFurther,   // These two stages in a soak that has an outage.
   kDamage,    // One fresh system and one control for what looks like damage.
   kBisect,
-  kHeals,      // The level below which a confirmed outage heals. Here begin the trials under conditions (vulnerable.h).
+  kChores,     // Long runs without a trigger. Here begins the search for a vulnerable state (vulnerable.h).
+  kHeals,      // The level below which a confirmed outage heals.
   kClocks,     // Stalls that outlast long time-outs, with faster clocks.
   kFirstCost,  // One trigger with a cost, for the most promising loops.
   kCandidate,  // The first fresh system for the best of these that stayed down, for each set of failures.
   kCost,       // One trigger with a cost, for each other loop.
-  kRepeat,     // Longer stalls; the confirmation of a further loop or rate that leads to known failures.
+  kNeighbour,  // The confirmation of a further loop or rate that leads to known failures.
+  kRepeat,     // Longer stalls; the confirmation of what is probably no outage.
   kLightLoad,  // A much higher cost at a much lower rate, for each loop from which the system came back.
   kLoad,       // The capacity and triggers near it; all trials that need the machine alone.
   kMoreCost,   // Further triggers, and loops for which others stand; all of these stages in a soak that has an outage.

@@ -55,8 +55,10 @@ std::set<Fault> OrdinaryFailures(const Trials& trials) {
     if (IsUnhealthy(*trial)) continue;
     // Housekeeping comes in most systems. What only some have is the outage, begun by a hiccup of the machine. Later
     // controls are judged without it, so it stays ordinary.
+    // Under a condition a verdict may rest on one control.
     for (const Fault& fault : trial->failures)
-      if (++times[fault] >= 2 && 2 * times[fault] > controls) ordinary.insert(fault);
+      if (++times[fault] >= (trial->setup.condition.IsNone() ? 2 : 1) && 2 * times[fault] > controls)
+        ordinary.insert(fault);
   }
   return ordinary;
 }

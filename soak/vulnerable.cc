@@ -50,6 +50,7 @@ class Planner {
           return one.condition.IsNone() && one.outage.state == State::kConfirmed;
         }))
       earliest_ = Stage::kMoreCost;
+    LearnChores();
     for (const Trial* trial : family_.Under({})) OutlastLongTimeOuts(*trial);
     size_t fed = 0;
     for (const CostlyLoop& loop : May("cost") ? CostlyLoops(subject_, family_, options_) : std::vector<CostlyLoop>()) {
@@ -82,6 +83,15 @@ class Planner {
     wanted_.push_back({.stage = std::max(stage, earliest_), .plan = plan, .is_conditional = true, .alone = alone});
   }
 
+  // The search watches systems for minutes. What they do by themselves at that age must not pass for a failure.
+  void LearnChores() {
+    for (int repeat = 0; repeat < kFewFresh; ++repeat)
+      Want(Stage::kChores, {.setup = subject_.setup,
+                            .trigger = {.length_ns = kPatientNs / 2},
+                            .role = TrialRole::kControl,
+                            .repeat = repeat});
+  }
+
   void Follow(const Conditioned& one, bool chooses) {
     const Outage& outage = one.outage;
     const Condition& condition = one.condition;
@@ -89,7 +99,9 @@ class Planner {
                            : IsChosen(outage.trigger, subject_.setup, options_)))
       return;
     const bool stitched = std::ranges::count(options_.first, condition.slowed) > 0;
-    const Stage first = one.repeats || !IsPromising(one) || (chooses && !stitched) ? Stage::kRepeat : Stage::kCandidate;
+    const Stage first = !IsPromising(one)                       ? Stage::kRepeat
+                        : one.repeats || (chooses && !stitched) ? Stage::kNeighbour
+                                                                : Stage::kCandidate;
     for (const TrialPlan& plan : condition.IsNone() ? std::vector<TrialPlan>() : outage.missing)
       if (plan.role == TrialRole::kBisect)
         Want(Stage::kMoreCost, plan);

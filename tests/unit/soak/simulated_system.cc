@@ -306,6 +306,7 @@ std::vector<model::Trial> Simulation::Search(const std::vector<std::string>& con
     model::TrialRecord record = recorder_.Record(missing.front().plan).value();
     record.made_ns = std::ssize(trials) + 1;
     trials.push_back(Judge(record));
+    healthy_.SetOrdinary(record.plan.setup, OrdinaryFailures(TrialsOf(trials, record.plan.setup)));
   }
 }
 

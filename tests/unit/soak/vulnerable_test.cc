@@ -65,6 +65,15 @@ TEST(VulnerableState, ABacklogUnderStrainDoesNotPassForAnOutageInTheSweep) {
   EXPECT_EQ(std::ranges::count(trials, TrialRole::kConfirm, &Trial::role), 0);
 }
 
+TEST(VulnerableState, AChoreThatComesWithAgeIsNoFailureAndHidesNoLineToRepair) {
+  SimulatedOptions ageing = kIdle;
+  ageing.trims_s = 20;
+  const auto found = Found(Simulation(ageing).Search({"cost"}));
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().prevented_by.at(0).fault.site, kTimeout);
+  EXPECT_EQ(std::ranges::count(found.front().persists, kTrimLimit, &Fault::site), 0);
+}
+
 TEST(VulnerableState, ABatchThatOutlastsItsTimeOutNeedsALightLoad) {
   constexpr SimulatedOptions kBatches{.requests = 160, .served = 5000, .batch = 200};
   EXPECT_THAT(Found(Simulation(kBatches).Search({"cost"})), IsEmpty());
@@ -170,7 +179,9 @@ class LongTimeOut : public testing::Test {
   Wanted NextStall(int fails_from) {
     for (;;) {
       const Subject subject{.setup = Simulation::Setup(), .conditions = conditions_};
-      Wanted next = MissingUnderConditions(SimulatedCatalogue(), subject, Family(subject.setup, trials_), {}).at(0);
+      auto missing = MissingUnderConditions(SimulatedCatalogue(), subject, Family(subject.setup, trials_), {});
+      std::erase_if(missing, [](const Wanted& one) { return one.stage == Stage::kChores; });
+      Wanted next = missing.at(0);
       if (next.plan.role != TrialRole::kCapacity) return next;
       Trial probe{
           .setup = next.plan.setup, .trigger = {}, .outcome = model::Outcome::kRecovered, .role = next.plan.role};
