@@ -26,6 +26,9 @@ Condition WithoutLevel(const model::Catalogue& catalogue, const model::Condition
   return condition;
 }
 
+// Of a cost. With faster clocks, a rate only keeps up with them.
+bool HasLightLoad(const Condition& condition) { return condition.rate > 0 && condition.clock_factor == 1; }
+
 bool IsOfSoak(const Trial& trial, const model::SoakSetup& setup) {
   return trial.setup.name == setup.name && trial.setup.settings == setup.settings;
 }
@@ -78,8 +81,9 @@ Condition ConditionOf(const model::Catalogue& catalogue, const Trial& trial, std
 }
 
 bool IsSameKind(const Condition& before, const Condition& now, const Places& code) {
-  if ((before.rate > 0) != (now.rate > 0)) return false;
-  return before.slowed && now.slowed ? IsSame(*before.slowed, *now.slowed, code) : !before.slowed && !now.slowed;
+  if (!before.slowed && !now.slowed) return (before.rate > 0) == (now.rate > 0);
+  return before.slowed && now.slowed && HasLightLoad(before) == HasLightLoad(now) &&
+         IsSame(*before.slowed, *now.slowed, code);
 }
 
 bool IsAsHard(const Condition& before, const Condition& now) {
@@ -96,7 +100,7 @@ bool IsClearlyNearer(const Condition& before, const Condition& now) {
 
 std::string KindText(const Condition& condition) {
   if (condition.slowed)
-    return "a cost in " + condition.slowed->function + (condition.rate > 0 ? " under a light load" : "");
+    return "a cost in " + condition.slowed->function + (HasLightLoad(condition) ? " under a light load" : "");
   return condition.rate > 0 ? "a higher rate" : "faster clocks";
 }
 

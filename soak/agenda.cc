@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "soak/judge.h"
 #include "soak/tuning.h"
 #include "soak/vulnerable.h"
 
@@ -28,10 +29,9 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
   Task task;
   std::tuple<Stage, size_t, bool, size_t> least;
   for (auto& [setup, entry] : entries_) {
-    const auto free =
-        std::ranges::find_if(entry.missing, [&](const Wanted& one) { return !taken_.contains(one.plan); });
+    const Wanted* free = NextOf(entry, left_ns);
     const bool is_survey = entry.progress == Progress::kNew;
-    if (!is_survey && (entry.progress != Progress::kSurveyed || free == entry.missing.end())) continue;
+    if (!is_survey && (entry.progress != Progress::kSurveyed || free == nullptr)) continue;
     const Stage stage = is_survey ? Stage::kEachRole : free->stage;
     // An outage is brought to its end before the next one. Sweeps take turns.
     const size_t turn = stage <= Stage::kKnockOut ? 0 : entry.sweeps / kTurn;
@@ -54,6 +54,22 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     taken_.insert(task.plan);
   }
   return task;
+}
+
+// The chores should be known before the first cost. Their long runs are no good to a short budget.
+const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns) const {
+  const Wanted* next = nullptr;
+  for (const Wanted& one : entry.missing) {
+    if (taken_.contains(one.plan)) continue;
+    if (one.stage == Stage::kChores) {
+      const int64_t watches = left_ns / FullWatchNs(one.plan.trigger.length_ns);
+      if (watches > kPatience || (watches > 0 && next == nullptr)) return &one;
+    } else if (next == nullptr) {
+      next = &one;
+    }
+    if (next != nullptr && (one.stage < Stage::kShorter || one.stage > Stage::kChores)) break;
+  }
+  return next;
 }
 
 void Agenda::Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const {

@@ -67,6 +67,7 @@ class Agenda {
   };
 
   void Plan(Entry& entry, const model::Catalogue& catalogue) const;
+  const Wanted* NextOf(const Entry& entry, int64_t left_ns) const;
   void Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const;
 
   SweepOptions options_;

@@ -76,15 +76,19 @@ bool IsSaturated(std::span<const Step> steps) {
   return turns(0) < kSaturated && std::max(turns(1), turns(2)) >= kKeepsUp;
 }
 
+bool IsHeld(const Measures& measures, const Step& step) {
+  return 2 * measures.Length(step.span) > 3 * StepNs(measures);
+}
+
 // Absent: the system bears the last of `steps`, and more may be tried. A saturated system shows what it can do: the cost
 // times the share of its work that it still does.
 std::optional<Knee> KneeOf(const Measures& measures, std::span<const Step> steps) {
   const Step& step = steps.back();
-  const Span late = step.span.Part(1, 2);
+  const Span late = step.span.Part(1, 2), newest = IsHeld(measures, step) ? late : step.span;
   if (IsSaturated(steps)) return Knee{step.cost_ns * std::max(step.turns, 1 / (kCostStep * kCostStep))};
   if (!measures.IsHealthBack(late))
     return Knee{step.cost_ns * std::max(measures.Health(late) / measures.usual_health(), 1 / kCostStep)};
-  if (measures.Fails(step.span, kNoChance) || ComesNear(measures, step.span) ||
+  if (measures.Fails(newest, kNoChance) || ComesNear(measures, newest) ||
       measures.record().looks[late.end - 1].missing > 0)
     return Knee{step.cost_ns / kCostStep};
   if (steps.size() >= kCostSteps || step.cost_ns * kCostStep > kMostCostNs || step.turns < 1 / kLacks)
@@ -117,7 +121,11 @@ std::optional<int64_t> NextCostNs(const Measures& measures) {
   if (loop == nullptr || AtRest(measures, *loop) == 0) return std::nullopt;
   const std::vector<Step> steps = StepsOf(measures, *loop);
   if (steps.empty()) return RoundLevel(std::min<double>(kMostCostNs, kFirstCost * kSecond / AtRest(measures, *loop)));
-  return KneeOf(measures, steps) ? std::nullopt : std::optional(RoundLevel(steps.back().cost_ns * kCostStep + 1));
+  const auto knee = KneeOf(measures, steps);
+  if (!knee) return RoundLevel(steps.back().cost_ns * kCostStep + 1);
+  // Work that comes in bursts, or a hiccup of the machine, shows strain for a moment. So the cost stays for a second step.
+  if (knee->bound == Bound::kNone || IsHeld(measures, steps.back())) return std::nullopt;
+  return std::llround(steps.back().cost_ns);
 }
 
 model::Borne BorneOf(const Measures& measures) {
@@ -137,9 +145,21 @@ model::Borne BorneOf(const Measures& measures) {
   return borne;
 }
 
+std::vector<model::Fault> FailuresAtKnee(const Measures& measures) {
+  std::vector<model::Fault> failures;
+  const Series* loop = LoopOf(measures);
+  const std::vector<Step> steps = loop == nullptr ? std::vector<Step>() : StepsOf(measures, *loop);
+  if (steps.empty() || IsSaturated(steps) || !measures.IsHealthBack(steps.back().span.Part(1, 2))) return failures;
+  for (const Series& series : measures.record().series)
+    if (measures.IsFailure(series, steps.back().span)) failures.push_back(series.fault);
+  return failures;
+}
+
 bool Bears(const Measures& measures) {
   const Span before = measures.before();
   const double usual = measures.record().healthy_health.value_or(0);
+  // Once a sweep has chosen the cost, a control with a whole watch has the last word on it.
+  if (measures.record().plan.role != model::TrialRole::kSweep) return measures.Health(before) >= kHealthBack * usual;
   const double least = std::clamp(usual - measures.HealthNoise(before), kHealthBack * usual, kCarries * usual);
   return measures.Health(before) >= least &&
          !(measures.Fails(before.Part(0, 2), kNoChance) && measures.Fails(before.Part(1, 2), kNoChance));
@@ -147,7 +167,8 @@ bool Bears(const Measures& measures) {
 
 bool IsInDoubt(const Measures& measures) {
   const Span before = measures.before();
-  return measures.Length(before) < kPatience * std::max(kBaselineNs, StepNs(measures)) && Bears(measures) &&
+  return measures.record().plan.role == model::TrialRole::kSweep &&
+         measures.Length(before) < kPatience * std::max(kBaselineNs, StepNs(measures)) && Bears(measures) &&
          (measures.Health(before) < kCarries * measures.record().healthy_health.value_or(0) ||
           measures.Fails(before, kNoChance));
 }

@@ -27,6 +27,9 @@ std::optional<int64_t> NextCostNs(const Measures& measures);
 // Its cost is on the system's own clocks, as that of a condition.
 model::Borne BorneOf(const Measures& measures);
 
+// The failures at the highest cost of a ramp, if it had no other sign of strain.
+std::vector<model::Fault> FailuresAtKnee(const Measures& measures);
+
 // Whether a system with a steady cost is as healthy, before its trigger, as systems without one.
 bool Bears(const Measures& measures);
 // Whether it seems to, with a lack of health or a failure that a longer look may show to be no chance.

@@ -102,28 +102,37 @@ Capacity CapacityOf(const Family& family) {
   return capacity;
 }
 
-Clocks ClocksOf(const Family& family) {
+Condition AtClocks(int factor, double rate) {
+  return {.rate = factor > 1 ? std::llround(factor * rate) : 0, .clock_factor = factor};
+}
+
+Clocks ClocksOf(const Family& family, double rate) {
   const Trial* base = ProbeOf(family, {});
   if (base == nullptr) return {.missing = Probe(family, {})};
   Clocks clocks;
   double each = 0;  // The processors that each further multiple of its speed takes.
   for (const int factor : kClockFactors) {
-    const Condition faster{.clock_factor = factor};
+    const Condition faster = AtClocks(factor, rate);
     // A system that needs the machine alone for its faster clocks saves no time.
     const double most = std::max(kAloneProcessors, kMoved * base->borne->processors);
     if (base->borne->processors + each * (factor - 1) > most) break;
     const Trial* probe = ProbeOf(family, faster);
     if (probe == nullptr) return {Probe(family, faster), clocks.factor};
     each = (probe->borne->processors - base->borne->processors) / (factor - 1);
+    // Health that grows with the rate is a throughput, and has to grow as much.
+    const bool grows = rate > 0 && kHealthBack * probe->borne->load > base->borne->load;
     if (probe->borne->processors > most || Fails(family, *probe) ||
-        probe->borne->load < kHealthBack * base->borne->load || FailsByItself(family.Under(faster)))
+        probe->borne->load < kHealthBack * (grows ? factor : 1) * base->borne->load ||
+        FailsByItself(family.Under(faster)))
       break;
     clocks.factor = factor;
   }
   return clocks;
 }
 
-double ProcessorsAt(const Family& family, int64_t rate) {
+double ProcessorsAt(const Family& family, const Condition& condition) {
+  if (condition.clock_factor > 1) return 0;  // ClocksOf() has seen to that.
+  const int64_t rate = condition.rate;
   double known = 0, processors = 0;
   for (const Trial* probe : family.capacity()) {
     if (!probe->borne || probe->setup.condition.clock_factor > 1) continue;

@@ -27,9 +27,11 @@ struct Clocks {
   int factor = 1;  // The largest of kClockFactors at which the soak stays healthy; 1: none.
 };
 
-Clocks ClocksOf(const Family& family);
+// `rate`: the configured rate of a load in real time, which is to grow with the factor; 0: the rate stays.
+Clocks ClocksOf(const Family& family, double rate = 0);
+model::Condition AtClocks(int factor, double rate);
 
-// The processors that a system with this rate will take, as far as trials tell.
-double ProcessorsAt(const Family& family, int64_t rate);
+// The processors that a system with this rate will take, as far as trials tell. 0 for the configured rate.
+double ProcessorsAt(const Family& family, const model::Condition& condition);
 
 }  // namespace csnake::soak

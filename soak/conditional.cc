@@ -17,8 +17,6 @@ bool IsSearched(const Condition& condition, const Trials& trials) {
          std::ranges::count(trials, model::TrialRole::kSweep, &Trial::role) > 0;
 }
 
-bool IsLive(const Outage& outage) { return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed; }
-
 // Whether all that `less` changes is changed by `more` as well, and as far.
 bool NeedsNoMore(const Condition& less, const Condition& more) {
   return less.clock_factor <= more.clock_factor && less.rate <= more.rate &&
@@ -78,9 +76,11 @@ std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogu
                  AreOne(other.outage, one.outage);
         }))
       continue;
-    one.repeats = std::ranges::any_of(kept, [&](const Conditioned& other) {
-      return other.condition != one.condition && IsLive(other.outage) && AreOne(other.outage, one.outage);
-    });
+    for (const Conditioned& other : kept) {
+      if (other.condition == one.condition || !IsLive(other.outage) || !AreOne(other.outage, one.outage)) continue;
+      one.repeats = true;
+      one.same_loop = one.same_loop || (one.condition.slowed && other.condition.slowed == one.condition.slowed);
+    }
     if (one.outage.state == State::kConfirmed) one.descent = Descend(family, one.condition, one.outage.trigger);
     kept.push_back(std::move(one));
   }

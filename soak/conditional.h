@@ -21,6 +21,7 @@ struct Conditioned {
   Outage outage;
   // An outage before it has the same failures, so this one can only add a loop or a rate that leads to them.
   bool repeats = false;
+  bool same_loop = false;               // That outage has a cost in the same loop, too.
   std::optional<Descent> descent = {};  // Of a confirmed one.
 };
 

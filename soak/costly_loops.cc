@@ -83,10 +83,11 @@ class Chooser {
     std::erase_if(loops,
                   [&](const CostlyLoop& loop) { return !IsChosen({.fault = loop.fault}, subject_.setup, options_); });
     std::ranges::stable_sort(loops, {}, [&](const CostlyLoop& loop) { return PlaceOf(loop); });
-    std::set<double> counts;  // Loops that turn equally often in one recovery lie inside each other.
+    std::set<double> counts;  // Loops that turn equally often in one recovery mostly lie inside each other.
+    size_t fed = 0;
     for (CostlyLoop& loop : loops)
-      if (loop.iterations > 0 && (!counts.insert(loop.iterations).second || counts.size() > kRecoveryLoops))
-        for (CostlyLoop::Try& one : loop.tries) one.promising = false;
+      loop.early = loop.iterations > 0 ? counts.insert(loop.iterations).second && counts.size() <= kRecoveryLoops
+                                       : loop.fed && ++fed <= kFirstLoops;
     return loops;
   }
 
@@ -150,9 +151,10 @@ class Chooser {
     const model::Trigger trigger = OnOwnClocks(*raised.trial);
     const std::vector<int64_t> lengths = StrainedLengths(all_margins_);
     for (const int64_t length_ns : lengths) loop.tries.push_back({trigger, length_ns, length_ns >= lengths.front()});
-    // A recovery that gives a sign of life now and then has to be much slower before a time-out fires.
-    if (const int64_t longest_ns = kMuchSlower * std::ranges::max(lengths); longest_ns <= kLongestStallNs)
-      loop.tries.push_back({trigger, longest_ns, true});
+    // A recovery that gives a sign of life now and then, or that several processes share, has to be much slower.
+    for (const int64_t length_ns : {kMuchSlower * lengths.front(), kMuchSlower * std::ranges::max(lengths)})
+      if (length_ns <= kLongestStallNs && std::ranges::count(loop.tries, length_ns, &CostlyLoop::Try::outlasts_ns) == 0)
+        loop.tries.push_back({trigger, length_ns, true});
     return loop;
   }
 

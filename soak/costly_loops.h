@@ -25,6 +25,7 @@ struct CostlyLoop {
   std::vector<Try> tries = {};
   double iterations = 0;  // Of a loop that runs only in a recovery: in one of them. Otherwise 0.
   bool fed = false;       // A stall of its own thread gave it more work.
+  bool early = false;     // It is tried before any outage is confirmed.
 };
 
 // The loops of stitched cycles, then those that run only in a recovery, then those to which a stall of their own

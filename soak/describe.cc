@@ -130,7 +130,11 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
   for (const Series* series : persisting) {
     trial.persists.push_back(series->fault);
     trial.rates.push_back(RateOf(measures, *series, late));
-    if (measures.IsFailure(*series, late)) trial.failures.push_back(series->fault);
+    // What controls have is taken for a chore, and one hiccup of the machine may hit several of them.
+    const bool lasts =
+        trial.role != model::TrialRole::kControl || (measures.IsFailure(*series, measures.watch().Part(1, 3)) &&
+                                                     measures.IsFailure(*series, measures.watch().Part(2, 3)));
+    if (lasts && measures.IsFailure(*series, late)) trial.failures.push_back(series->fault);
   }
   for (const Series& series : measures.record().series)
     if (trial.outcome == Outcome::kDown && IsWork(series.fault) && Measures::Count(series, late) == 0 &&
@@ -142,7 +146,10 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
 void AddBorne(const Measures& measures, model::Trial& trial) {
   const TrialRecord& record = measures.record();
   trial.borne = BorneOf(measures);
-  if (IsRamp(record.plan)) return;
+  if (IsRamp(record.plan)) {
+    trial.failures = FailuresAtKnee(measures);
+    return;
+  }
   const Span all{0, record.looks.size()};
   trial.watched_ns = measures.Length(all);
   for (const Series& series : record.series) {

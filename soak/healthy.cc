@@ -49,7 +49,8 @@ void Healthy::Fill(model::TrialRecord& record) const {
   for (model::Series& series : record.series) {
     const auto count = known.counts.find(series.fault);
     series.in_health = count == known.counts.end() ? 0 : count->second;
-    series.ordinary = is_ordinary(ground, series.fault) || is_ordinary(plan.setup, series.fault);
+    series.ordinary = is_ordinary(AsConfigured(ground), series.fault) || is_ordinary(ground, series.fault) ||
+                      is_ordinary(plan.setup, series.fault);
   }
 }
 

@@ -206,7 +206,9 @@ model::Trial Judge(const TrialRecord& record) {
 bool IsAtRest(const TrialRecord& record) {
   const Measures measures(record);
   const auto quiet = QuietSpan(measures, measures.watch());
-  return quiet && !WasHeld(LooksIn(measures, *quiet)) && IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet);
+  if (!quiet || WasHeld(LooksIn(measures, *quiet)) || !IsAsItWas(measures, *quiet)) return false;
+  // Rates also move with a system's age, and then they never come back.
+  return !RatesMoved(measures, *quiet) || 2 * measures.Length(measures.watch()) >= FullWatchNs(TriggerNs(measures));
 }
 
 bool StartsHealthy(const TrialRecord& record) {

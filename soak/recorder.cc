@@ -52,6 +52,7 @@ class Recording {
                                 FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
       record_.not_made = kNotBorne;
+      KeepOutput();
       return std::move(record_);
     }
     auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
@@ -64,9 +65,7 @@ class Recording {
     if (!good) return std::unexpected(good.error());
     AddCalls(before);
     AddLog(static_cast<double>(now_ns() - logs_ns) / kSecond);
-    const std::string& failure = system_.state().server_failure;
-    const std::string output = system_.soak().Output() + (failure.empty() ? "" : "\n" + failure);
-    record_.output = output.substr(output.size() - std::min(output.size(), kOutputKept));
+    KeepOutput();
     return std::move(record_);
   }
 
@@ -198,6 +197,12 @@ class Recording {
     for (const auto& [place, total] : totals)
       if (total.second > total.first)
         record_.calls.push_back({place.first, place.second, total.first, total.second - total.first});
+  }
+
+  void KeepOutput() {
+    const std::string& failure = system_.state().server_failure;
+    const std::string output = system_.soak().Output() + (failure.empty() ? "" : "\n" + failure);
+    record_.output = output.substr(output.size() - std::min(output.size(), kOutputKept));
   }
 
   void AddLog(double seconds) {

@@ -24,6 +24,8 @@ using model::TrialPlan;
 using model::TrialRole;
 using model::Trigger;
 
+constexpr int kStepsBack = 4;  // From a level that is not borne, each to kStrain of the last.
+
 // A length on the system's own clocks, in real time.
 int64_t RealNs(int64_t length_ns, int factor) {
   return length_ns == 0 ? 0 : std::max(kStallNs.back(), length_ns / factor / kMillisecond * kMillisecond);
@@ -39,6 +41,7 @@ class Planner {
         family_(family),
         options_(options),
         outages_(OutagesUnderConditions(catalogue, family, options.first)),
+        chores_(OrdinaryFailures(family.Under({}))),
         clocks_(May("clocks") ? ClocksOf(family) : Clocks()) {
     for (const auto& [condition, trials] : family.under())
       for (const Trial* trial : trials) made_.insert(model::PlanOf(*trial));
@@ -52,9 +55,9 @@ class Planner {
       earliest_ = Stage::kMoreCost;
     LearnChores();
     for (const Trial* trial : family_.Under({})) OutlastLongTimeOuts(*trial);
-    size_t fed = 0;
     for (const CostlyLoop& loop : May("cost") ? CostlyLoops(subject_, family_, options_) : std::vector<CostlyLoop>()) {
-      AddCost(loop, loop.iterations > 0 || (loop.fed && ++fed <= kFirstLoops) ? Stage::kFirstCost : Stage::kCost);
+      AddCost(loop);
+      if (loop.iterations > 0) AddSlowestRecovery(loop);
       if (May("rate") && subject_.rate >= kLighter && loop.iterations == 0) AddCostAtLightLoad(loop);
     }
     if (VariesRate()) AddLoad();
@@ -77,7 +80,7 @@ class Planner {
   void Want(Stage stage, const TrialPlan& plan) {
     if (made_.contains(plan)) return;
     const Condition& condition = plan.setup.condition;
-    const bool alone = ProcessorsAt(family_, condition.rate) > kAloneProcessors;
+    const bool alone = ProcessorsAt(family_, condition) > kAloneProcessors;
     if (alone) stage = std::max(stage, Stage::kLoad);
     if (std::max(plan.trigger.length_ns, condition.recovery_ns) > kPatientNs) stage = std::max(stage, Stage::kLongWait);
     wanted_.push_back({.stage = std::max(stage, earliest_), .plan = plan, .is_conditional = true, .alone = alone});
@@ -99,7 +102,8 @@ class Planner {
                            : IsChosen(outage.trigger, subject_.setup, options_)))
       return;
     const bool stitched = std::ranges::count(options_.first, condition.slowed) > 0;
-    const Stage first = !IsPromising(one)                       ? Stage::kRepeat
+    const Stage first = one.same_loop                           ? Stage::kMoreCost
+                        : !IsPromising(one)                     ? Stage::kRepeat
                         : one.repeats || (chooses && !stitched) ? Stage::kNeighbour
                                                                 : Stage::kCandidate;
     for (const TrialPlan& plan : condition.IsNone() ? std::vector<TrialPlan>() : outage.missing)
@@ -121,6 +125,7 @@ class Planner {
   void RepeatInRealTime(Condition condition, const Trigger& trigger) {
     const int factor = std::exchange(condition.clock_factor, 1);
     condition.recovery_ns *= factor;
+    condition.rate = 0;
     Want(Stage::kLongWait, {family_.With(condition), WithLength(trigger, trigger.length_ns * factor)});
   }
 
@@ -168,8 +173,8 @@ class Planner {
   // Takes the level back for as long as the system does not bear it.
   void WantBorne(Stage stage, Condition condition, const Trigger& trigger) {
     int64_t& level = condition.slowed ? condition.cost_ns : condition.rate;
-    for (int attempt = 1; attempt < kAttempts && condition.recovery_ns == 0 && IsTooMuch(condition); ++attempt)
-      level = RoundLevel(static_cast<double>(level) / kCostStep);
+    for (int step = 0; step < kStepsBack && condition.recovery_ns == 0 && IsTooMuch(condition); ++step)
+      level = Strained(level);
     if (IsTooMuch(condition) || (!condition.slowed && level <= CapacityOf(family_).today)) return;
     // What has nearly stayed down is the best lead for the next trigger.
     if (std::ranges::count(outages_, condition, &Conditioned::condition) > 0) stage = std::min(stage, Stage::kCost);
@@ -188,18 +193,22 @@ class Planner {
 
   // Absent: it is not known yet, or the loop cannot be slowed.
   std::optional<model::Borne> BorneBy(const model::Fault& loop, const Condition& ground, Stage stage) {
-    const TrialPlan plan{family_.With(ground), {.fault = loop}, TrialRole::kCapacity};
-    const auto ramp =
-        std::ranges::find_if(family_.capacity(), [&](const Trial* trial) { return model::PlanOf(*trial) == plan; });
-    if (ramp == family_.capacity().end()) Want(stage, plan);
-    return ramp == family_.capacity().end() || (*ramp)->outcome == model::Outcome::kNotMade ? std::nullopt
-                                                                                            : (*ramp)->borne;
+    for (TrialPlan plan{family_.With(ground), {.fault = loop}, TrialRole::kCapacity};; ++plan.repeat) {
+      const auto found =
+          std::ranges::find_if(family_.capacity(), [&](const Trial* trial) { return model::PlanOf(*trial) == plan; });
+      if (found == family_.capacity().end()) Want(stage, plan);
+      if (found == family_.capacity().end() || (*found)->outcome == model::Outcome::kNotMade) return std::nullopt;
+      // What ended it may have turned out to be a chore since.
+      if (plan.repeat > 0 || (*found)->failures.empty() || !FailuresOf(**found, chores_).empty())
+        return (*found)->borne;
+    }
   }
 
-  void AddCost(const CostlyLoop& loop, Stage early) {
+  void AddCost(const CostlyLoop& loop) {
+    const Stage early = loop.early ? Stage::kFirstCost : Stage::kCost;
     const bool stitched = std::ranges::count(options_.first, loop.fault) > 0;
     for (const CostlyLoop::Try& one : loop.tries) {
-      const bool is_first = loop.iterations > 0 || &one == &loop.tries.front();
+      const bool is_first = (loop.early && loop.iterations > 0) || &one == &loop.tries.front();
       Stage stage = !one.promising ? Stage::kMoreCost : is_first ? early : Stage::kRepeat;
       if (stitched) stage = std::min(stage, is_first ? Stage::kFirstCost : Stage::kCost);
       const auto factor = FactorFor(std::max(one.outlasts_ns, one.trigger.length_ns), stage);
@@ -215,6 +224,24 @@ class Planner {
         WantBorne(borne->bound == model::Bound::kNone && !stitched ? Stage::kMoreCost : stage, condition, trigger);
       }
     }
+  }
+
+  // Some recoveries begin again only if the load has filled a buffer meanwhile. So the last one is as long as faster
+  // clocks allow, and a load in real time is as much higher.
+  void AddSlowestRecovery(const CostlyLoop& loop) {
+    const Stage stage = loop.early ? Stage::kCost : Stage::kRepeat;
+    if (!May("clocks") || std::ranges::any_of(outages_, [&](const Conditioned& one) {
+          return one.condition.slowed == loop.fault && IsLive(one.outage);
+        }))
+      return;
+    const Clocks clocks = subject_.has_servers && May("rate") ? ClocksOf(family_, subject_.rate) : clocks_;
+    if (clocks.missing) return Want(stage, *clocks.missing);
+    Condition condition = AtClocks(clocks.factor, subject_.has_servers && May("rate") ? subject_.rate : 0);
+    condition.slowed = loop.fault;
+    condition.recovery_ns = kPatientNs;
+    condition.cost_ns = RoundLevel(static_cast<double>(kPatientNs * clocks.factor) / loop.iterations);
+    const Trigger& trigger = loop.tries.front().trigger;
+    WantBorne(stage, condition, WithLength(trigger, RealNs(trigger.length_ns, clocks.factor)));
   }
 
   // A batch of limited size outlasts a time-out only at a cost that the configured rate does not bear.
@@ -259,6 +286,7 @@ class Planner {
   const Family& family_;
   const SweepOptions& options_;
   std::vector<Conditioned> outages_;
+  std::set<model::Fault> chores_;
   Clocks clocks_;
   Stage earliest_ = Stage::kConfirm;
   std::set<TrialPlan> made_;
