@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "soak/chores.h"
 #include "soak/confirm.h"
 #include "soak/levels.h"
+#include "soak/signs.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -25,12 +27,14 @@ model::TrialPlan Probe(const Family& family, const Condition& condition) {
   return {family.With(condition), {}, model::TrialRole::kCapacity};
 }
 
-// More load and faster clocks also bring housekeeping that a few healthy seconds lack. A sign of strain is only what a
-// stall brings too.
+// More load and faster clocks also bring chores that a few healthy seconds lack. A sign of strain is only what a
+// stall or a pause brings too. A restart brings nearly everything.
 bool Fails(const Family& family, const Trial& probe) {
-  const auto is_strain = [&](const model::Fault& fault) {
-    return std::ranges::any_of(family.Under({}), [&](const Trial* stall) {
-      return !stall->trigger.IsNothing() && std::ranges::count(stall->rose, fault) > 0;
+  const auto is_strain = [&, chores = ChoresOf(family.Under({}))](const model::Fault& fault) {
+    return !chores.contains(fault) && std::ranges::any_of(family.Under({}), [&](const Trial* stall) {
+      const model::Trigger& trigger = stall->trigger;
+      return (trigger.fault ? IsWork(*trigger.fault) : !trigger.event.empty() && trigger.length_ns > 0) &&
+             std::ranges::count(stall->rose, fault) > 0;
     });
   };
   return probe.outcome != model::Outcome::kRecovered || std::ranges::any_of(probe.failures, is_strain);

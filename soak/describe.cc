@@ -161,6 +161,16 @@ void AddBorne(const Measures& measures, model::Trial& trial) {
   }
 }
 
+// The conditions and errors that a control had only after its first seconds.
+std::vector<model::ExtraWork> LaterIn(const Measures& measures) {
+  std::vector<model::ExtraWork> later;
+  for (const Series& series : measures.record().series)
+    if (const double count = Measures::Count(series, {0, measures.record().looks.size()});
+        count > 0 && !IsWork(series.fault) && Measures::Count(series, measures.before()) == 0)
+      later.push_back({series.fault, count});
+  return later;
+}
+
 }  // namespace
 
 model::Trial Describe(const Measures& measures, Outcome outcome) {
@@ -188,6 +198,8 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
   if (record.plan.role == model::TrialRole::kSweep && outcome == Outcome::kRecovered &&
       !record.plan.setup.condition.slowed)
     trial.extra = ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
+  if (record.plan.role == model::TrialRole::kControl && record.plan.setup.condition.IsNone())
+    trial.extra = LaterIn(measures);
   const Some risen = outcome == Outcome::kNotMade ? Some() : Risen(measures);
   for (const Series* series : risen) trial.rose.push_back(series->fault);
   const Some persisting = outcome == Outcome::kRecovered ? Some() : Persisting(measures, risen, late);

@@ -1,5 +1,7 @@
 #include "soak/healthy.h"
 
+#include <algorithm>
+#include <cmath>
 #include <span>
 #include <utility>
 
@@ -32,6 +34,12 @@ void Healthy::SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> 
   ordinary_[setup] = std::move(faults);
 }
 
+void Healthy::Learn(const model::SoakSetup& setup, const Trials& trials) {
+  SetOrdinary(setup, OrdinaryFailures(trials));
+  const std::scoped_lock lock(mutex_);
+  if (setup.condition.IsNone()) chores_[setup] = ChoresOf(trials);
+}
+
 void Healthy::Fill(model::TrialRecord& record) const {
   const std::scoped_lock lock(mutex_);
   const model::TrialPlan& plan = record.plan;
@@ -44,11 +52,16 @@ void Healthy::Fill(model::TrialRecord& record) const {
     return ordinary != ordinary_.end() && ordinary->second.contains(fault);
   };
   const Totals& known = totals->second;
+  const auto as_chore = [&, chores = chores_.find(AsConfigured(ground))](const model::Fault& fault) -> uint64_t {
+    if (chores == chores_.end() || !chores->second.contains(fault)) return 0;
+    const double seconds = static_cast<double>(known.length_ns * plan.setup.condition.clock_factor) / kSecond;
+    return static_cast<uint64_t>(std::ceil(chores->second.at(fault) * seconds));
+  };
   record.healthy_ns = known.length_ns;
   if (known.health_values > 0) record.healthy_health = known.health / known.health_values;
   for (model::Series& series : record.series) {
     const auto count = known.counts.find(series.fault);
-    series.in_health = count == known.counts.end() ? 0 : count->second;
+    series.in_health = std::max(as_chore(series.fault), count == known.counts.end() ? 0 : count->second);
     series.ordinary = is_ordinary(AsConfigured(ground), series.fault) || is_ordinary(ground, series.fault) ||
                       is_ordinary(plan.setup, series.fault);
   }

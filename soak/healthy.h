@@ -12,6 +12,7 @@
 #include <set>
 
 #include "model/trial_record.h"
+#include "soak/chores.h"
 #include "soak/measures.h"
 
 namespace csnake::soak {
@@ -20,8 +21,10 @@ class Healthy {
  public:
   // The system of `record` was at rest in these looks.
   void Add(const model::TrialRecord& record, Span span);
-  // Controls show these (outages.h).
+  // Controls show these (trials.h).
   void SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> faults);
+  // Takes the ordinary failures and the chores from the controls among these trials of `setup`.
+  void Learn(const model::SoakSetup& setup, const Trials& trials);
   // Writes what is known of its soak into the record.
   // A trial that asks whether another rate or faster clocks are borne is compared with the soak as configured.
   void Fill(model::TrialRecord& record) const;
@@ -37,6 +40,7 @@ class Healthy {
   mutable std::mutex mutex_;
   std::map<model::SoakSetup, Totals> totals_;
   std::map<model::SoakSetup, std::set<model::Fault>> ordinary_;
+  std::map<model::SoakSetup, Chores> chores_;
 };
 
 }  // namespace csnake::soak

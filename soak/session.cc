@@ -213,7 +213,7 @@ class Session {
 
   // Outages are announced when their knock-outs are made.
   void Learn(const SoakSetup& setup) {
-    healthy_.SetOrdinary(setup, OrdinaryFailures(agenda_.TrialsIn(setup)));
+    healthy_.Learn(setup, agenda_.TrialsIn(setup));
     int whole = 0;
     for (const Conditioned& one : OutagesUnderConditions(*sites_.Now(), agenda_.FamilyOf(setup))) {
       if (one.outage.state != State::kConfirmed || !one.outage.search.missing.empty()) continue;

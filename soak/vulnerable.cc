@@ -9,6 +9,7 @@
 
 #include "soak/borne.h"
 #include "soak/capacity.h"
+#include "soak/chores.h"
 #include "soak/conditional.h"
 #include "soak/costly_loops.h"
 #include "soak/levels.h"
@@ -41,7 +42,7 @@ class Planner {
         family_(family),
         options_(options),
         outages_(OutagesUnderConditions(catalogue, family, options.first)),
-        chores_(OrdinaryFailures(family.Under({}))),
+        chores_(ChoresOf(family.Under({}))),
         clocks_(May("clocks") ? ClocksOf(family) : Clocks()) {
     for (const auto& [condition, trials] : family.under())
       for (const Trial* trial : trials) made_.insert(model::PlanOf(*trial));
@@ -199,7 +200,8 @@ class Planner {
       if (found == family_.capacity().end()) Want(stage, plan);
       if (found == family_.capacity().end() || (*found)->outcome == model::Outcome::kNotMade) return std::nullopt;
       // What ended it may have turned out to be a chore since.
-      if (plan.repeat > 0 || (*found)->failures.empty() || !FailuresOf(**found, chores_).empty())
+      if (plan.repeat > 0 || (*found)->failures.empty() ||
+          !std::ranges::all_of((*found)->failures, [&](const model::Fault& fault) { return chores_.contains(fault); }))
         return (*found)->borne;
     }
   }
@@ -286,7 +288,7 @@ class Planner {
   const Family& family_;
   const SweepOptions& options_;
   std::vector<Conditioned> outages_;
-  std::set<model::Fault> chores_;
+  Chores chores_;
   Clocks clocks_;
   Stage earliest_ = Stage::kConfirm;
   std::set<TrialPlan> made_;

@@ -282,7 +282,7 @@ std::vector<model::Trial> Simulation::Sweep(const SweepOptions& options, Stage l
   const Subject subject{Setup(), config_.soaks.front().events, recorder_.TakeSurvey(Setup()).value()};
   for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
     const Trials known = TrialsOf(trials, Setup());
-    healthy_.SetOrdinary(Setup(), OrdinaryFailures(known));
+    healthy_.Learn(Setup(), known);
     const std::vector<Wanted> missing = Missing(catalogue, subject, known, options);
     if (missing.empty() || missing.front().stage > last) return trials;
     if (trials.size() > 200) throw std::runtime_error("the stages ask for trials without end");
@@ -306,7 +306,7 @@ std::vector<model::Trial> Simulation::Search(const std::vector<std::string>& con
     model::TrialRecord record = recorder_.Record(missing.front().plan).value();
     record.made_ns = std::ssize(trials) + 1;
     trials.push_back(Judge(record));
-    healthy_.SetOrdinary(record.plan.setup, OrdinaryFailures(TrialsOf(trials, record.plan.setup)));
+    healthy_.Learn(record.plan.setup, TrialsOf(trials, record.plan.setup));
   }
 }
 

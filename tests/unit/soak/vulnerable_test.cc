@@ -10,6 +10,7 @@
 #include "simulated_system.h"
 #include "soak/agenda.h"
 #include "soak/capacity.h"
+#include "soak/chores.h"
 #include "soak/conclusions.h"
 #include "soak/levels.h"
 #include "soak/search_notes.h"
@@ -72,6 +73,19 @@ TEST(VulnerableState, AChoreThatComesWithAgeIsNoFailureAndHidesNoLineToRepair) {
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found.front().prevented_by.at(0).fault.site, kTimeout);
   EXPECT_EQ(std::ranges::count(found.front().persists, kTrimLimit, &Fault::site), 0);
+}
+
+TEST(Chores, AreWhatTwoHealthyControlsHadAtTheLowerOfTheirRates) {
+  constexpr Fault kRare{kTrimLimit, Kind::kDetector, 1}, kOnce{kTimeout, Kind::kDetector, 1};
+  Trial one{.setup = {}, .trigger = {}, .outcome = model::Outcome::kRecovered, .watched_ns = 100 * kSecond};
+  one.role = TrialRole::kControl;
+  Trial other = one;
+  one.extra = {{kRare, 50}, {kOnce, 900}};
+  other.extra = {{kRare, 2}};
+  EXPECT_THAT(ChoresOf({&one, &other}), ElementsAre(std::pair(kRare, 0.02)));
+  other.outcome = model::Outcome::kStayed;
+  other.health = {100, 10, false};
+  EXPECT_THAT(ChoresOf({&one, &other}), IsEmpty());
 }
 
 TEST(VulnerableState, ABatchThatOutlastsItsTimeOutNeedsALightLoad) {
