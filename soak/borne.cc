@@ -5,6 +5,7 @@
 #include <functional>
 #include <span>
 
+#include "soak/family.h"
 #include "soak/levels.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
@@ -112,6 +113,11 @@ void AddRamp(const Measures& measures, const Series& loop, model::Borne& borne) 
   borne.bound = knee.bound;
 }
 
+// After it, a control with a whole watch has the last word on the cost.
+bool ChoosesCost(const model::TrialPlan& plan) {
+  return plan.role == model::TrialRole::kSweep && IsStrained(plan.setup.condition);
+}
+
 }  // namespace
 
 int64_t StepNs(const Measures& measures) { return std::max(kQuietNs, 2 * measures.health_gap_ns()); }
@@ -158,8 +164,7 @@ std::vector<model::Fault> FailuresAtKnee(const Measures& measures) {
 bool Bears(const Measures& measures) {
   const Span before = measures.before();
   const double usual = measures.record().healthy_health.value_or(0);
-  // Once a sweep has chosen the cost, a control with a whole watch has the last word on it.
-  if (measures.record().plan.role != model::TrialRole::kSweep) return measures.Health(before) >= kHealthBack * usual;
+  if (!ChoosesCost(measures.record().plan)) return measures.Health(before) >= kHealthBack * usual;
   const double least = std::clamp(usual - measures.HealthNoise(before), kHealthBack * usual, kCarries * usual);
   return measures.Health(before) >= least &&
          !(measures.Fails(before.Part(0, 2), kNoChance) && measures.Fails(before.Part(1, 2), kNoChance));
@@ -167,7 +172,7 @@ bool Bears(const Measures& measures) {
 
 bool IsInDoubt(const Measures& measures) {
   const Span before = measures.before();
-  return measures.record().plan.role == model::TrialRole::kSweep &&
+  return ChoosesCost(measures.record().plan) &&
          measures.Length(before) < kPatience * std::max(kBaselineNs, StepNs(measures)) && Bears(measures) &&
          (measures.Health(before) < kCarries * measures.record().healthy_health.value_or(0) ||
           measures.Fails(before, kNoChance));

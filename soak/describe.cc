@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <numeric>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -39,9 +40,20 @@ std::vector<model::FunctionId> CallersOf(const Measures& measures, const model::
   return callers;
 }
 
+// A loop with a cost that takes kStrain of its time cannot do much more. It is not one among thousands, so its extra work
+// need not stand out from all chance.
+bool HasMoreWork(const Measures& measures, const Series& loop, Span span) {
+  if (loop.fault != measures.record().plan.setup.condition.slowed || measures.Usual(loop) == 0)
+    return measures.IsAbove(loop, span, kMoreWork);
+  return measures.Rate(loop, span) > std::midpoint(1.0, kMoreWork) * measures.Usual(loop);
+}
+
 // Time in a loop may be work or waiting. Where an iteration has become long, as in a client that waits for its time-out,
 // the extra iterations count with what one took in health.
 double ExtraTime(const Measures& measures, const Series& loop, Span late) {
+  if (const model::Condition& condition = measures.record().plan.setup.condition; loop.fault == condition.slowed)
+    return std::max(0.0, measures.Rate(loop, late) - measures.Usual(loop)) * static_cast<double>(condition.cost_ns) /
+           condition.clock_factor / kSecond;
   const double usual = measures.Rate(loop, measures.before()), before = measures.Occupancy(loop, measures.before());
   const double more = std::max(0.0, measures.Occupancy(loop, late) - before);
   const double rate = measures.Rate(loop, late), each = rate > 0 ? measures.Occupancy(loop, late) / rate : 0;
@@ -68,7 +80,7 @@ Some Risen(const Measures& measures) {
   Some risen;
   for (const Series& series : record.series) {
     const auto rose = [&](Span span) {
-      return IsWork(series.fault) ? measures.IsAbove(series, span, kMoreWork) : measures.IsNew(series, span);
+      return IsWork(series.fault) ? HasMoreWork(measures, series, span) : measures.IsNew(series, span);
     };
     if (rose(all) || rose(measures.watch().Part(0, 2)) || rose(measures.watch().Part(1, 2))) risen.push_back(&series);
   }
@@ -83,7 +95,7 @@ Some Risen(const Measures& measures) {
 // What is still there in the second half of the watch, in the order of model::Trial::persists.
 Some Persisting(const Measures& measures, Some risen, Span late) {
   std::erase_if(risen, [&](const Series* series) {
-    return IsWork(series->fault) ? !measures.IsAbove(*series, late, kMoreWork) : !measures.IsNew(*series, late);
+    return IsWork(series->fault) ? !HasMoreWork(measures, *series, late) : !measures.IsNew(*series, late);
   });
   std::ranges::stable_sort(risen, {}, [&](const Series* series) {
     if (IsWork(series->fault)) {
