@@ -27,15 +27,21 @@ model::TrialPlan Probe(const Family& family, const Condition& condition) {
   return {family.With(condition), {}, model::TrialRole::kCapacity};
 }
 
-// More load and faster clocks also bring chores that a few healthy seconds lack. A sign of strain is only what a
-// stall or a pause brings too. A restart brings nearly everything.
+// A restart brings nearly everything, so only a stall or a pause tells what strain looks like. Where health shows the
+// rest, only time-outs and limits do that end in an error: a check may merely log what was slow.
+bool ShowsStrain(const Trial& stall, const model::Fault& fault) {
+  const model::Trigger& trigger = stall.trigger;
+  if (trigger.fault ? !IsWork(*trigger.fault) : trigger.event.empty() || trigger.length_ns == 0) return false;
+  return std::ranges::count(stall.rose, fault) > 0 &&
+         (!stall.health ||
+          (!model::HasOutcomes(fault.kind) && std::ranges::count(stall.margins, fault, &model::Margin::fault) > 0));
+}
+
+// More load and faster clocks also bring chores that a few healthy seconds lack.
 bool Fails(const Family& family, const Trial& probe) {
   const auto is_strain = [&, chores = ChoresOf(family.Under({}))](const model::Fault& fault) {
-    return !chores.contains(fault) && std::ranges::any_of(family.Under({}), [&](const Trial* stall) {
-      const model::Trigger& trigger = stall->trigger;
-      return (trigger.fault ? IsWork(*trigger.fault) : !trigger.event.empty() && trigger.length_ns > 0) &&
-             std::ranges::count(stall->rose, fault) > 0;
-    });
+    return !chores.contains(fault) &&
+           std::ranges::any_of(family.Under({}), [&](const Trial* stall) { return ShowsStrain(*stall, fault); });
   };
   return probe.outcome != model::Outcome::kRecovered || std::ranges::any_of(probe.failures, is_strain);
 }

@@ -25,14 +25,15 @@ struct Raised {
   double Seconds() const { return work.usual > 0 ? work.iterations / work.usual : 0; }  // Of its usual work.
 };
 
-// Sweeps without a cost or another rate, after which the system came back.
+// Trials without a cost or another rate, after which the system came back. Only a confirmation watches a slow recovery
+// to its end.
 Trials GroundOf(const Family& family) {
   Trials ground;
   for (const auto& [condition, trials] : family.under())
     if (!condition.slowed && condition.rate == 0)
       std::ranges::copy_if(trials, std::back_inserter(ground), [](const Trial* trial) {
-        return trial->role == model::TrialRole::kSweep && trial->outcome == model::Outcome::kRecovered &&
-               trial->trigger.IsFromOutside();
+        return (trial->role == model::TrialRole::kSweep || trial->role == model::TrialRole::kConfirm) &&
+               trial->outcome == model::Outcome::kRecovered && trial->trigger.IsFromOutside();
       });
   return ground;
 }
@@ -150,12 +151,30 @@ class Chooser {
     CostlyLoop loop{.fault = raised.work.fault, .iterations = raised.work.iterations};
     const model::Trigger trigger = OnOwnClocks(*raised.trial);
     const std::vector<int64_t> lengths = StrainedLengths(all_margins_);
-    for (const int64_t length_ns : lengths) loop.tries.push_back({trigger, length_ns, length_ns >= lengths.front()});
+    for (const int64_t length_ns : lengths) loop.tries.push_back({trigger, length_ns, length_ns == lengths.front()});
     // A recovery that gives a sign of life now and then, or that several processes share, has to be much slower.
-    for (const int64_t length_ns : {kMuchSlower * lengths.front(), kMuchSlower * std::ranges::max(lengths)})
-      if (length_ns <= kLongestStallNs && std::ranges::count(loop.tries, length_ns, &CostlyLoop::Try::outlasts_ns) == 0)
-        loop.tries.push_back({trigger, length_ns, true});
+    if (const int64_t longer_ns = std::min(kPatientNs, kMuchSlower * lengths.front()); longer_ns > lengths.front()) {
+      std::erase_if(loop.tries, [&](const CostlyLoop::Try& one) { return one.outlasts_ns == longer_ns; });
+      loop.tries.push_back({trigger, longer_ns, true});
+    }
+    loop.beginnings = BeginningsOf(raised);
     return loop;
+  }
+
+  // One loop may serve several recoveries, in different processes. Events are the surest, since they need no timing.
+  std::vector<model::Trigger> BeginningsOf(const Raised& raised) const {
+    Trials trials = {raised.trial};
+    std::ranges::copy_if(ground_, std::back_inserter(trials), [&](const Trial* trial) {
+      const auto work = std::ranges::find(trial->extra, raised.work.fault, &model::ExtraWork::fault);
+      return work != trial->extra.end() && kMoved * work->iterations >= raised.work.iterations;
+    });
+    std::ranges::stable_partition(trials, [](const Trial* trial) { return !trial->trigger.fault; });
+    std::vector<model::Trigger> triggers;
+    for (const Trial* trial : trials)
+      if (triggers.size() < kLengthsEach &&
+          std::ranges::none_of(triggers, [&](const auto& known) { return SameTrigger(known, trial->trigger); }))
+        triggers.push_back(OnOwnClocks(*trial));
+    return triggers;
   }
 
   const Subject& subject_;

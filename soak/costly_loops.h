@@ -23,9 +23,10 @@ struct CostlyLoop {
     bool promising = false;   // Another try probably does not stand for it.
   };
   std::vector<Try> tries = {};
-  double iterations = 0;  // Of a loop that runs only in a recovery: in one of them. Otherwise 0.
-  bool fed = false;       // A stall of its own thread gave it more work.
-  bool early = false;     // It is tried before any outage is confirmed.
+  double iterations = 0;                        // Of a loop that runs only in a recovery: in one of them. Otherwise 0.
+  std::vector<model::Trigger> beginnings = {};  // Of such a loop: triggers after which it runs, as in Try.
+  bool fed = false;                             // A stall of its own thread gave it more work.
+  bool early = false;                           // It is tried before any outage is confirmed.
 };
 
 // The loops of stitched cycles, then those that run only in a recovery, then those to which a stall of their own

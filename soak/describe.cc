@@ -183,6 +183,16 @@ std::vector<model::ExtraWork> LaterIn(const Measures& measures) {
   return later;
 }
 
+std::vector<model::ExtraWork> ExtraIn(const Measures& measures, Outcome outcome) {
+  const TrialRecord& record = measures.record();
+  const model::TrialPlan& plan = record.plan;
+  if (plan.role == model::TrialRole::kControl && plan.setup.condition.IsNone()) return LaterIn(measures);
+  if (outcome != Outcome::kRecovered || plan.setup.condition.slowed ||
+      (plan.role != model::TrialRole::kSweep && plan.role != model::TrialRole::kConfirm))
+    return {};
+  return ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
+}
+
 }  // namespace
 
 model::Trial Describe(const Measures& measures, Outcome outcome) {
@@ -207,11 +217,7 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
     AddBorne(measures, trial);
     return trial;
   }
-  if (record.plan.role == model::TrialRole::kSweep && outcome == Outcome::kRecovered &&
-      !record.plan.setup.condition.slowed)
-    trial.extra = ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
-  if (record.plan.role == model::TrialRole::kControl && record.plan.setup.condition.IsNone())
-    trial.extra = LaterIn(measures);
+  trial.extra = ExtraIn(measures, outcome);
   const Some risen = outcome == Outcome::kNotMade ? Some() : Risen(measures);
   for (const Series* series : risen) trial.rose.push_back(series->fault);
   const Some persisting = outcome == Outcome::kRecovered ? Some() : Persisting(measures, risen, late);

@@ -187,7 +187,8 @@ class Planner {
                                       made.length_ns == trigger.length_ns;
                              }) &&
         std::ranges::none_of(outages_, [&](const Conditioned& one) {
-          return one.condition == condition && one.outage.state != State::kRefuted;
+          return one.condition == condition && one.outage.state != State::kRefuted &&
+                 (IsPromising(one) || one.outage.state != State::kUnconfirmed);
         }))
       Want(stage, {family_.With(condition), trigger});
   }
@@ -228,22 +229,30 @@ class Planner {
     }
   }
 
-  // Some recoveries begin again only if the load has filled a buffer meanwhile. So the last one is as long as faster
-  // clocks allow, and a load in real time is as much higher.
+  // The slowest recovery that faster clocks allow stands for all long time-outs. Some recoveries begin again only if
+  // the load has filled a buffer meanwhile, so a load in real time is also tried as much higher.
   void AddSlowestRecovery(const CostlyLoop& loop) {
-    const Stage stage = loop.early ? Stage::kCost : Stage::kRepeat;
+    const Stage stage = loop.early ? Stage::kFirstCost : Stage::kRepeat;
     if (!May("clocks") || std::ranges::any_of(outages_, [&](const Conditioned& one) {
-          return one.condition.slowed == loop.fault && IsLive(one.outage);
+          return one.condition.slowed == loop.fault && IsLive(one.outage) && IsPromising(one);
         }))
       return;
-    const Clocks clocks = subject_.has_servers && May("rate") ? ClocksOf(family_, subject_.rate) : clocks_;
-    if (clocks.missing) return Want(stage, *clocks.missing);
-    Condition condition = AtClocks(clocks.factor, subject_.has_servers && May("rate") ? subject_.rate : 0);
+    if (clocks_.missing) return Want(stage, *clocks_.missing);
+    const bool has_load = subject_.has_servers && May("rate") && subject_.rate > 0;
+    const Clocks loaded = has_load ? ClocksOf(family_, subject_.rate) : Clocks();
+    if (loaded.missing) return Want(stage, *loaded.missing);
+    if (loaded.factor < clocks_.factor) WantSlowest(stage, loop, {.clock_factor = clocks_.factor});
+    if (loaded.factor > 1)
+      WantSlowest(loaded.factor < clocks_.factor ? std::max(stage, Stage::kCost) : stage, loop,
+                  AtClocks(loaded.factor, subject_.rate));
+  }
+
+  void WantSlowest(Stage stage, const CostlyLoop& loop, Condition condition) {
     condition.slowed = loop.fault;
     condition.recovery_ns = kPatientNs;
-    condition.cost_ns = RoundLevel(static_cast<double>(kPatientNs * clocks.factor) / loop.iterations);
-    const Trigger& trigger = loop.tries.front().trigger;
-    WantBorne(stage, condition, WithLength(trigger, RealNs(trigger.length_ns, clocks.factor)));
+    condition.cost_ns = RoundLevel(static_cast<double>(kPatientNs * condition.clock_factor) / loop.iterations);
+    for (const Trigger& trigger : loop.beginnings)
+      WantBorne(stage, condition, WithLength(trigger, RealNs(trigger.length_ns, condition.clock_factor)));
   }
 
   // A batch of limited size outlasts a time-out only at a cost that the configured rate does not bear.
