@@ -24,7 +24,7 @@ struct Rule {
   int controls = kFresh;
   int excused = 1;          // So many controls may fail by chance. Then twice as many are made.
   bool lost_stays = false;  // A lost process or a frozen system counts as staying down.
-  bool at_once = false;     // All systems begin together, because a long watch has shown the outage already.
+  bool at_once = false;     // All systems begin together, which saves a watch and may waste some systems.
 };
 
 enum class Answer : uint8_t {

@@ -7,7 +7,6 @@
 #include <tuple>
 #include <utility>
 
-#include "soak/family.h"
 #include "soak/levels.h"
 
 namespace csnake::soak {
@@ -181,7 +180,7 @@ class Finder {
     if (setup.condition.IsNone() || outage.series.answer != Answer::kOpen) return;
     outage.further = std::move(outage.series.missing);
     Rule rule = kConditionalRule;
-    rule.at_once = IsStrained(setup.condition) && outage.seen.front()->outcome == Outcome::kStayed;
+    rule.at_once = outage.seen.front()->outcome == Outcome::kStayed;
     outage.series = Confirm(setup, outage.trigger, trials_, rule);
   }
 
