@@ -58,7 +58,10 @@ bool IsPromising(const Conditioned& one) {
 }
 
 bool HaveSameFailures(const Outage& a, const Outage& b) {
-  return SameOutage(a.seen.front()->failures, b.seen.front()->failures);
+  const std::vector<model::Fault>&mine = a.seen.front()->failures, &theirs = b.seen.front()->failures;
+  // A few failures that any recovery has do not stand for an outage with many more.
+  const auto [fewer, more] = std::minmax({mine.size(), theirs.size()});
+  return SameOutage(mine, theirs) && static_cast<double>(fewer) >= kSameOutage * static_cast<double>(more);
 }
 
 std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogue, const Family& family,

@@ -233,7 +233,7 @@ class Searching {
     return group;
   }
 
-  // Two trials at a time: more would seldom be needed.
+  // Two trials at a time: more would seldom be needed, and are worth it only where each takes minutes.
   void AskUntried(Rank rank, const Leads& leads, Search& search) const {
     std::vector<Fault> untried;
     size_t alone = 0;
@@ -242,7 +242,8 @@ class Searching {
       if (suspect.rank == rank && results_.contains({suspect.fault})) ++alone;
     }
     if (!untried.empty() && leads.proven.contains(untried.front())) return Ask({untried.front()}, needed_, search);
-    for (int trials = 0; trials < 2 && !untried.empty(); ++trials) {
+    const bool is_long = std::max(plan_.trigger.length_ns, plan_.setup.condition.recovery_ns) >= kPatientNs;
+    for (size_t trials = 0; trials < (is_long ? kAlone : 2) && !untried.empty(); ++trials) {
       const std::vector<Fault>* before = GroupOf(untried.front());
       const size_t half = ((before != nullptr ? before->size() : untried.size()) + 1) / 2;
       Ask(Take(untried,

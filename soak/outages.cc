@@ -34,6 +34,14 @@ State StateOf(Answer answer) {
   return answer == Answer::kUnclear ? State::kUnclear : State::kRefuted;  // A lost process is a candidate of its own.
 }
 
+// Under a condition, a system may take long to catch up, and shows harmless failures meanwhile. So an outage that leaves
+// health as it is needs a line that keeps it going.
+bool NeedsLine(const Series& series) {
+  return std::ranges::all_of(series.stayed, [](const Trial* one) {
+    return !one->setup.condition.IsNone() && one->health && one->health->back;
+  });
+}
+
 class Finder {
  public:
   Finder(const model::Catalogue& catalogue, const Trials& trials, const Leads& leads)
@@ -232,7 +240,10 @@ class Finder {
       outage.why = "nothing sustains it: all that is necessary to it happens only during the trigger or soon after";
       return;
     }
-    Bisect(outage);
+    if (!NeedsLine(outage.series) ||
+        (!outage.search.prevented_by.empty() && outage.search.prevented_by.front().keeps_firing))
+      return Bisect(outage);
+    outage.state = outage.missing.empty() ? State::kRefuted : State::kUnconfirmed;
   }
 
   void Bisect(Outage& outage) const {

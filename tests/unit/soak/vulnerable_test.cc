@@ -75,6 +75,17 @@ TEST(VulnerableState, AChoreThatComesWithAgeIsNoFailureAndHidesNoLineToRepair) {
   EXPECT_EQ(std::ranges::count(found.front().persists, kTrimLimit, &Fault::site), 0);
 }
 
+TEST(VulnerableState, AnOutageInGoodHealthIsNoFindingUntilALineKeepsItGoing) {
+  auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({"cost"});
+  ASSERT_EQ(Found(trials).size(), 1U);
+  for (Trial& trial : trials)
+    if (trial.role == TrialRole::kKnockOut) trial.outcome = model::Outcome::kStayed;
+  EXPECT_THAT(Found(trials), IsEmpty());
+  std::erase_if(trials, [](const Trial& trial) { return trial.role == TrialRole::kKnockOut; });
+  EXPECT_THAT(Found(trials), IsEmpty());
+  EXPECT_THAT(Conclude(SimulatedCatalogue(), trials).unconfirmed, testing::Not(IsEmpty()));
+}
+
 TEST(Chores, AreWhatTwoHealthyControlsHadAtTheLowerOfTheirRates) {
   constexpr Fault kRare{kTrimLimit, Kind::kDetector, 1}, kOnce{kTimeout, Kind::kDetector, 1};
   Trial one{.setup = {}, .trigger = {}, .outcome = model::Outcome::kRecovered, .watched_ns = 100 * kSecond};
