@@ -5,7 +5,6 @@
 #include <functional>
 #include <span>
 
-#include "soak/family.h"
 #include "soak/levels.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
@@ -115,7 +114,7 @@ void AddRamp(const Measures& measures, const Series& loop, model::Borne& borne) 
 
 // After it, a control with a whole watch has the last word on the cost.
 bool ChoosesCost(const model::TrialPlan& plan) {
-  return plan.role == model::TrialRole::kSweep && IsStrained(plan.setup.condition);
+  return plan.role == model::TrialRole::kSweep && plan.setup.condition.recovery_ns == 0;
 }
 
 }  // namespace

@@ -17,6 +17,8 @@ bool IsSearched(const Condition& condition, const Trials& trials) {
          std::ranges::count(trials, model::TrialRole::kSweep, &Trial::role) > 0;
 }
 
+bool IsLive(const Outage& outage) { return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed; }
+
 // Whether all that `less` changes is changed by `more` as well, and as far.
 bool NeedsNoMore(const Condition& less, const Condition& more) {
   return less.clock_factor <= more.clock_factor && less.rate <= more.rate &&

@@ -16,11 +16,6 @@ inline model::SoakSetup WithoutCost(model::SoakSetup setup) {
   return setup;
 }
 
-// Whether the system has less time to spare in health than as it is configured.
-inline bool IsStrained(const model::Condition& condition) {
-  return condition.slowed ? condition.recovery_ns == 0 : condition.rate > 0;
-}
-
 // Its pointers lead to the trials that were added.
 class Family {
  public:

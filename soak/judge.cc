@@ -6,7 +6,6 @@
 
 #include "soak/borne.h"
 #include "soak/describe.h"
-#include "soak/family.h"
 #include "soak/measures.h"
 #include "soak/tuning.h"
 
@@ -80,7 +79,9 @@ int64_t WatchNs(const Measures& measures) {
   int64_t watch_ns = FullWatchNs(length_ns);
   if (plan.role == TrialRole::kSweep || plan.role == TrialRole::kKnockOut)
     watch_ns = std::max(kSweepWatchNs, kSweepWatchTriggers * length_ns);
-  if (IsStrained(plan.setup.condition) && (plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect))
+  // A slow recovery, too, may take several of its lengths: it has several steps that each pay the cost.
+  const model::Condition& condition = plan.setup.condition;
+  if ((condition.slowed || condition.rate > 0) && (plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect))
     watch_ns = std::max(kFullWatchNs, kStrainedWatchTriggers * length_ns);
   return std::max(6 * measures.health_gap_ns(), watch_ns);
 }

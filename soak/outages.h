@@ -44,10 +44,6 @@ struct Outage {
 // The outages are in the order in which they were seen.
 std::vector<Outage> OutagesOf(const model::Catalogue& catalogue, const Trials& trials, const Leads& leads = {});
 
-inline bool IsLive(const Outage& outage) {
-  return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
-}
-
 // Whether they have the same line to repair. Absent: one of them has none.
 std::optional<bool> HaveSameLine(const Outage& a, const Outage& b);
 

@@ -49,7 +49,7 @@ inline constexpr int64_t kSweepWatchTriggers = 2;
 // The same where a verdict counts: at 90 % utilisation a mere backlog takes ten lengths of the trigger to drain.
 inline constexpr int64_t kFullWatchNs = 10 * kSecond;
 inline constexpr int64_t kFullWatchTriggers = 12;
-// A search under strain: at the 80 % of kStrain a mere backlog takes four lengths.
+// A search under a cost or another rate: at the 80 % of kStrain a mere backlog takes four lengths.
 inline constexpr int64_t kStrainedWatchTriggers = 6;
 inline constexpr int64_t kPatience = 4;  // After so many such watches a trial is undecided.
 

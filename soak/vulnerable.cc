@@ -234,7 +234,7 @@ class Planner {
   void AddSlowestRecovery(const CostlyLoop& loop) {
     const Stage stage = loop.early ? Stage::kFirstCost : Stage::kRepeat;
     if (!May("clocks") || std::ranges::any_of(outages_, [&](const Conditioned& one) {
-          return one.condition.slowed == loop.fault && IsLive(one.outage) && IsPromising(one);
+          return one.condition.slowed == loop.fault && one.outage.state == State::kConfirmed;
         }))
       return;
     if (clocks_.missing) return Want(stage, *clocks_.missing);
