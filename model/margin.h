@@ -9,7 +9,7 @@ namespace csnake::model {
 
 struct Margin {
   Fault fault;  // With the outcome that is the failure.
-  // From 0, as far from firing as it was ever seen, to 1, it fired. A trigger's time includes the watch after it.
+  // From 0, as far from firing as it was ever seen, to 1, it fired; -1: not measured. A trigger includes its watch.
   double at_rest = 0;
   double under_trigger = 0;
   // It fires when the trigger lasts so long: measured where it fired, otherwise extrapolated. 0: the trigger does not

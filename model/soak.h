@@ -183,7 +183,7 @@ struct Trial {
   // A release without records judged it. It has no `rates`, `output` or `made_ns`, and is never judged again.
   bool earlier = false;
   std::vector<Margin> margins = {};   // Of a sweep: the time-outs and limits that were asked, the nearest first.
-  std::vector<ExtraWork> extra = {};  // Of a sweep.
+  std::vector<ExtraWork> extra = {};  // Of a recovery without a cost: loops. Of a control as configured: its chores.
   std::optional<Borne> borne = {};    // Of kCapacity.
 
   bool operator==(const Trial&) const = default;
