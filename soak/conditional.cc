@@ -42,13 +42,14 @@ bool FeedsItself(const Condition& condition, const Trial& trial) {
   return !condition.slowed || std::ranges::count(trial.persists, *condition.slowed) > 0;
 }
 
-// What was begun is finished first. Then comes what needs the shortest disturbance and the least cost: it is the most
+// What was begun is finished first. Then comes what needs one change, the shortest disturbance and the least cost: it is the most
 // likely to come true, and the quickest to confirm.
 auto PlaceOf(const Conditioned& one) {
   const Trial& seen = *one.outage.seen.front();
   const int64_t length_ns = std::max(seen.trigger.length_ns, one.condition.recovery_ns);
   return std::tuple(!one.condition.IsNone(), one.outage.state != State::kConfirmed, one.outage.series.with.empty(),
-                    !IsPromising(one), !FeedsItself(one.condition, seen), length_ns * one.condition.clock_factor,
+                    !IsPromising(one), !FeedsItself(one.condition, seen),
+                    one.condition.slowed && one.condition.rate > 0, length_ns * one.condition.clock_factor,
                     one.condition.cost_ns, seen.made_ns);
 }
 
