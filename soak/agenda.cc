@@ -62,7 +62,7 @@ const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns) const {
   for (const Wanted& one : entry.missing) {
     if (taken_.contains(one.plan)) continue;
     if (one.stage == Stage::kChores) {
-      const int64_t watches = left_ns / FullWatchNs(one.plan.trigger.length_ns);
+      const int64_t watches = left_ns / (FullWatchNs(one.plan.trigger.length_ns) + 3 * one.plan.trigger.length_ns);
       if (watches > kPatience || (watches > 0 && next == nullptr)) return &one;
     } else if (next == nullptr) {
       next = &one;

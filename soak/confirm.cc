@@ -105,7 +105,8 @@ Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, con
   series.why.clear();
   AddPlans({setup, trigger, TrialRole::kConfirm}, with, trials, series.missing);
   AddPlans({setup, {.length_ns = trigger.length_ns}, TrialRole::kControl}, controls, trials, series.missing);
-  std::ranges::stable_sort(series.missing, {}, &model::TrialPlan::repeat);  // With and without the trigger in turn.
+  // With and without the trigger in turn. A control that began before the first system to end would not count.
+  if (!begins) std::ranges::stable_sort(series.missing, {}, &model::TrialPlan::repeat);
   if (series.missing.empty()) series.answer = Answer::kConfirmed;
   return series;
 }

@@ -246,6 +246,15 @@ TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(2 * kSecond, kStallNs[2]));
 }
 
+TEST(Agenda, LeavesOutTheLongControlsOfASearchWhereTheBudgetWouldCutThemOff) {
+  const std::vector<std::string> conditions = {"cost"};
+  Agenda agenda({{.setup = Simulation::Setup(), .conditions = conditions}}, {}, {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed(Simulation::Setup(), {}, {});
+  EXPECT_FALSE(agenda.Take(nullptr, 60 * kSecond));
+  EXPECT_EQ(agenda.Take(nullptr, 600 * kSecond).value_or(Task()).plan.role, TrialRole::kControl);
+}
+
 TEST(Agenda, AShortBudgetGetsAShorterStallRatherThanNone) {
   const std::vector<config::SoakEvent> events = {
       {.name = "pause", .run = {}, .pause = "server", .kill = {}, .restart = {}}};
