@@ -139,14 +139,14 @@ struct Cycle {
   Gain gain = {};                       // Product over the edges.
   Verdict verdict = Verdict::kPlausible;
   Reason reason = Reason::kNone;  // What its edges tell: ReasonOf() knows whether that still decides.
-  // Not empty: one link is doubtful, as no test showed its fault with the callers that the other side had. Names both.
+  // Not empty: why it is doubtful. An edge rests on one run, or the two sides of a link had different callers.
   std::string doubt = {};
 
   bool operator==(const Cycle&) const = default;
 };
 
-// A finding is what its best cycle is. Doubtful: plausible, but it rests on a link between different callers, so it is
-// set apart until a soak trial decides. Reported: confirmed, conditional, or plausible without a doubt.
+// A finding is what its best cycle is. Doubtful: plausible, but with a doubt, so it is set apart until a second run
+// or a soak trial decides. Reported: confirmed, conditional, or plausible without a doubt.
 inline bool IsDoubtful(const Cycle& best) { return best.verdict == Verdict::kPlausible && !best.doubt.empty(); }
 inline bool IsReported(const Cycle& best) {
   return best.verdict == Verdict::kConfirmed || best.verdict == Verdict::kConditional ||

@@ -78,7 +78,7 @@ TEST(ConditionalTest, ALoopOfTheRecoveryHasNoCapacityAndMayNotBeTimed) {
   OutageIn(sample).setup.condition.recovery_ns = 1'000'000'000;
   const std::string words = WordsIn(sample);
   EXPECT_TRUE(Has(words, "takes 1.6 ms more an iteration (today's cost was not measured)"));
-  EXPECT_TRUE(Has(words, "vulnerable at any load, and a stress test cannot see it"));
+  EXPECT_TRUE(Has(words, "only in a recovery, so a stress test cannot see it"));
   EXPECT_FALSE(Has(words, "capacity"));
 }
 
