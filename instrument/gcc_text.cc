@@ -139,7 +139,7 @@ void AdaptAtomics(std::string& text) {
     Overwrite(text, rest, end + kLoadEnd.size() - 1, ", 5");
   }
   for (const std::string name : {"__atomic_store", "__atomic_exchange", "__atomic_compare_exchange"})
-    Replace(text, name + " (" + name + "_ptr,", name + "(&" + name + "_tmp,");
+    Replace(text, (name + " (").append(name).append("_ptr,"), (name + "(&").append(name).append("_tmp,"));
   for (const std::string_view fetch : kFetches)
     Replace(text, "__atomic_fetch_" + std::string(fetch) + " ((", "__csnake_fetch_" + std::string(fetch) + " ((");
 }

@@ -160,7 +160,8 @@ const clang::ValueDecl* StoredIn(const Expr* expr) {
   const clang::ValueDecl* decl = member ? member->getMemberDecl() : use ? use->getDecl() : nullptr;
   const auto* variable = llvm::dyn_cast_or_null<clang::VarDecl>(decl);
   const bool stored = llvm::isa_and_nonnull<clang::FieldDecl>(decl) || (variable && variable->hasGlobalStorage());
-  if (!stored || decl->getASTContext().getSourceManager().isInSystemHeader(decl->getLocation())) return nullptr;
+  if (!decl || !stored || decl->getASTContext().getSourceManager().isInSystemHeader(decl->getLocation()))
+    return nullptr;
   return decl;
 }
 
