@@ -54,7 +54,6 @@ class Planner {
           return one.condition.IsNone() && one.outage.state == State::kConfirmed;
         }))
       earliest_ = Stage::kMoreCost;
-    LearnChores();
     for (const Trial* trial : family_.Under({})) OutlastLongTimeOuts(*trial);
     for (const CostlyLoop& loop : May("cost") ? CostlyLoops(subject_, family_, options_) : std::vector<CostlyLoop>()) {
       AddCost(loop);
@@ -62,6 +61,7 @@ class Planner {
       if (May("rate") && subject_.rate >= kLighter && loop.iterations == 0) AddCostAtLightLoad(loop);
     }
     if (VariesRate()) AddLoad();
+    if (!wanted_.empty()) LearnChores();
     earliest_ = Stage::kConfirm;
     // A confirmation takes as long as twenty loops, so the best of the first loops gets it.
     const bool chooses = std::ranges::count(wanted_, Stage::kFirstCost, &Wanted::stage) > 0;

@@ -247,12 +247,19 @@ TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
 }
 
 TEST(Agenda, LeavesOutTheLongControlsOfASearchWhereTheBudgetWouldCutThemOff) {
-  const std::vector<std::string> conditions = {"cost"};
-  Agenda agenda({{.setup = Simulation::Setup(), .conditions = conditions}}, {}, {});
+  const std::vector<std::string> conditions = {"rate"};
+  Agenda agenda({{.setup = Simulation::Setup(), .conditions = conditions, .rate = 100}}, {}, {});
   ASSERT_TRUE(agenda.Take(nullptr));
   agenda.Surveyed(Simulation::Setup(), {}, {});
+  EXPECT_EQ(agenda.Take(nullptr, 60 * kSecond).value_or(Task()).plan.role, TrialRole::kCapacity);
   EXPECT_FALSE(agenda.Take(nullptr, 60 * kSecond));
   EXPECT_EQ(agenda.Take(nullptr, 600 * kSecond).value_or(Task()).plan.role, TrialRole::kControl);
+}
+
+TEST(VulnerableState, ASearchWithNothingToTryMakesNoControls) {
+  const std::vector<std::string> conditions = {"cost"};
+  const Subject subject{.setup = Simulation::Setup(), .conditions = conditions};
+  EXPECT_THAT(MissingUnderConditions(SimulatedCatalogue(), subject, Family(subject.setup), {}), IsEmpty());
 }
 
 TEST(Agenda, AShortBudgetGetsAShorterStallRatherThanNone) {
