@@ -11,7 +11,7 @@ foreach(scenario build_systems cachedb campaign catch2 ccache commands container
   set_tests_properties(scenario.${scenario} PROPERTIES LABELS scenario TIMEOUT 600
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
-set_tests_properties(scenario.one_parse PROPERTIES LABELS slow)
+set_tests_properties(scenario.history scenario.one_parse PROPERTIES LABELS slow)
 # One project in each build system, which must all give the same fault points.
 foreach(case silence files cmake_unity meson autotools bazel)
   add_test(NAME scenario.build_systems.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_systems/${case}.sh)
