@@ -232,7 +232,7 @@ class Planner {
   // The slowest recovery that faster clocks allow stands for all long time-outs. Some recoveries begin again only if
   // the load has filled a buffer meanwhile, so a load in real time is also tried as much higher.
   void AddSlowestRecovery(const CostlyLoop& loop) {
-    const Stage stage = loop.early ? Stage::kFirstCost : Stage::kRepeat;
+    const Stage stage = loop.early ? Stage::kCost : Stage::kRepeat;  // No confirmation waits for these long trials.
     if (!May("clocks") || std::ranges::any_of(outages_, [&](const Conditioned& one) {
           return one.condition.slowed == loop.fault && one.outage.state == State::kConfirmed;
         }))
@@ -242,9 +242,7 @@ class Planner {
     const Clocks loaded = has_load ? ClocksOf(family_, subject_.rate) : Clocks();
     if (loaded.missing) return Want(stage, *loaded.missing);
     if (loaded.factor < clocks_.factor) WantSlowest(stage, loop, {.clock_factor = clocks_.factor});
-    if (loaded.factor > 1)
-      WantSlowest(loaded.factor < clocks_.factor ? std::max(stage, Stage::kCost) : stage, loop,
-                  AtClocks(loaded.factor, subject_.rate));
+    if (loaded.factor > 1) WantSlowest(stage, loop, AtClocks(loaded.factor, subject_.rate));
   }
 
   void WantSlowest(Stage stage, const CostlyLoop& loop, Condition condition) {
