@@ -126,7 +126,7 @@ std::string FindProgram(const std::string& name) {
 model::Result<TargetCompiler> ChooseCompiler(const std::string& self, const std::string& called,
                                              std::vector<std::string>& arguments) {
   // A script such as mpicc starts a compiler of its own, which must not hook the text again.
-  for (const char* name : {"cc", "gcc", "clang-19"}) LookBehindWrapper(self, name);
+  for (const char* name : {"cc", "gcc", "clang-19", "clang"}) LookBehindWrapper(self, name);
   Chooser chooser(self, called);
   TargetCompiler& compiler = chooser.compiler();
   if (chooser.empty()) chooser.AddPrograms(arguments);
@@ -135,8 +135,6 @@ model::Result<TargetCompiler> ChooseCompiler(const std::string& self, const std:
   const std::string usual = compiler.cxx ? "clang++-19" : "clang-19";
   if (chooser.empty()) chooser.Add(usual);
   if (chooser.empty()) compiler.words = {usual};
-  // Scripts such as mpicc start a compiler in turn, which must not hook the text again.
-  for (const char* name : {"cc", "gcc", "clang"}) LookBehindWrapper(self, name);
   for (const std::string& program : compiler.words)
     if (const std::string found = FindProgram(program); found.empty() || found == self)
       return model::Fail(model::Code::kUnavailable,

@@ -44,6 +44,8 @@ class Planner {
         outages_(OutagesUnderConditions(catalogue, family, options.first)),
         chores_(ChoresOf(family.Under({}))),
         clocks_(May("clocks") ? ClocksOf(family) : Clocks()) {
+    if (May("clocks") && May("rate") && subject.has_servers && subject.rate > 0)
+      loaded_clocks_ = ClocksOf(family, subject.rate);
     for (const auto& [condition, trials] : family.under())
       for (const Trial* trial : trials) made_.insert(model::PlanOf(*trial));
   }
@@ -238,11 +240,9 @@ class Planner {
         }))
       return;
     if (clocks_.missing) return Want(stage, *clocks_.missing);
-    const bool has_load = subject_.has_servers && May("rate") && subject_.rate > 0;
-    const Clocks loaded = has_load ? ClocksOf(family_, subject_.rate) : Clocks();
-    if (loaded.missing) return Want(stage, *loaded.missing);
-    if (loaded.factor < clocks_.factor) WantSlowest(stage, loop, {.clock_factor = clocks_.factor});
-    if (loaded.factor > 1) WantSlowest(stage, loop, AtClocks(loaded.factor, subject_.rate));
+    if (loaded_clocks_.missing) return Want(stage, *loaded_clocks_.missing);
+    if (loaded_clocks_.factor < clocks_.factor) WantSlowest(stage, loop, {.clock_factor = clocks_.factor});
+    if (loaded_clocks_.factor > 1) WantSlowest(stage, loop, AtClocks(loaded_clocks_.factor, subject_.rate));
   }
 
   void WantSlowest(Stage stage, const CostlyLoop& loop, Condition condition) {
@@ -297,6 +297,7 @@ class Planner {
   std::vector<Conditioned> outages_;
   Chores chores_;
   Clocks clocks_;
+  Clocks loaded_clocks_;  // With a rate that keeps up with them.
   Stage earliest_ = Stage::kConfirm;
   std::set<TrialPlan> made_;
   std::vector<Wanted> wanted_;
