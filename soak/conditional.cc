@@ -17,8 +17,6 @@ bool IsSearched(const Condition& condition, const Trials& trials) {
          std::ranges::count(trials, model::TrialRole::kSweep, &Trial::role) > 0;
 }
 
-bool IsLive(const Outage& outage) { return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed; }
-
 // Whether all that `less` changes is changed by `more` as well, and as far.
 bool NeedsNoMore(const Condition& less, const Condition& more) {
   return less.clock_factor <= more.clock_factor && less.rate <= more.rate &&
@@ -42,22 +40,36 @@ bool FeedsItself(const Condition& condition, const Trial& trial) {
   return !condition.slowed || std::ranges::count(trial.persists, *condition.slowed) > 0;
 }
 
-// What was begun is finished first. Then comes what needs one change, the shortest disturbance and the least cost: it is the most
-// likely to come true, and the quickest to confirm.
+bool IsSecondChance(const Outage& outage, const Trials& trials) {
+  const auto is_as_long = [&](const Trial* trial) { return trial->trigger.length_ns >= outage.trigger.length_ns; };
+  return std::ranges::none_of(outage.seen, is_as_long) && std::ranges::any_of(trials, [&](const Trial* trial) {
+           return trial->role == model::TrialRole::kConfirm && SameTrigger(trial->trigger, outage.trigger) &&
+                  !is_as_long(trial);
+         });
+}
+
+// What was begun is finished first. Then comes what loses health, and needs one change, the shortest disturbance and the
+// least cost: it is the most likely to come true, and the quickest to confirm.
 auto PlaceOf(const Conditioned& one) {
   const Trial& seen = *one.outage.seen.front();
   const int64_t length_ns = std::max(seen.trigger.length_ns, one.condition.recovery_ns);
   return std::tuple(!one.condition.IsNone(), one.outage.state != State::kConfirmed, one.outage.series.with.empty(),
-                    !IsPromising(one), !FeedsItself(one.condition, seen),
+                    !IsPromising(one) || one.second_chance, !LosesHealth(one), !FeedsItself(one.condition, seen),
                     one.condition.slowed && one.condition.rate > 0, length_ns * one.condition.clock_factor,
                     one.condition.cost_ns, seen.made_ns);
 }
 
 }  // namespace
 
+bool IsLive(const Outage& outage) { return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed; }
+
+bool LosesHealth(const Conditioned& one) {
+  return std::ranges::any_of(one.outage.seen, [](const Trial* seen) { return seen->health && !seen->health->back; });
+}
+
 bool IsPromising(const Conditioned& one) {
   const Trial& seen = *one.outage.seen.front();
-  return HasExtraWork(seen) && (FeedsItself(one.condition, seen) || (seen.health && !seen.health->back));
+  return HasExtraWork(seen) && (FeedsItself(one.condition, seen) || LosesHealth(one));
 }
 
 bool HaveSameFailures(const Outage& a, const Outage& b) {
@@ -73,7 +85,10 @@ std::vector<Conditioned> OutagesUnderConditions(const model::Catalogue& catalogu
   for (const auto& [condition, trials] : family.under())
     if (IsSearched(condition, trials))
       for (Outage& outage : OutagesOf(catalogue, trials, {first, ProvenBeside(condition, family)}))
-        if (condition.IsNone() || outage.state != State::kDamage) all.push_back({condition, std::move(outage)});
+        if (condition.IsNone() || outage.state != State::kDamage) {
+          const bool second_chance = IsSecondChance(outage, trials);
+          all.push_back({condition, std::move(outage), second_chance});
+        }
   std::ranges::stable_sort(all, {}, PlaceOf);
   for (Conditioned one : all) {
     if (std::ranges::any_of(all, [&](const Conditioned& other) {

@@ -12,6 +12,7 @@
 #include "soak/chores.h"
 #include "soak/conditional.h"
 #include "soak/costly_loops.h"
+#include "soak/half_cost.h"
 #include "soak/levels.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
@@ -98,17 +99,29 @@ class Planner {
                             .repeat = repeat});
   }
 
+  // Of the first fresh systems of an outage.
+  Stage FirstStageOf(const Conditioned& one, bool chooses) const {
+    if (one.same_loop || StaysAtHalfCost(one, outages_)) return Stage::kMoreCost;
+    if (!IsPromising(one) || one.second_chance) return Stage::kRepeat;
+    const bool stitched = std::ranges::count(options_.first, one.condition.slowed) > 0;
+    return one.repeats || (chooses && !stitched) ? Stage::kNeighbour : Stage::kCandidate;
+  }
+
+  bool WaitsForHalfCost(const Conditioned& one) {
+    std::vector<TrialPlan> plans = TrialsAtHalfCost(family_, one);
+    std::erase_if(plans, [&](const TrialPlan& plan) { return made_.contains(plan); });
+    for (const TrialPlan& plan : plans) Want(FirstStageOf(one, false), plan);
+    return !plans.empty();
+  }
+
   void Follow(const Conditioned& one, bool chooses) {
     const Outage& outage = one.outage;
     const Condition& condition = one.condition;
     if (!(condition.slowed ? May("cost") && IsChosen({.fault = condition.slowed}, subject_.setup, options_)
                            : IsChosen(outage.trigger, subject_.setup, options_)))
       return;
-    const bool stitched = std::ranges::count(options_.first, condition.slowed) > 0;
-    const Stage first = one.same_loop                           ? Stage::kMoreCost
-                        : !IsPromising(one)                     ? Stage::kRepeat
-                        : one.repeats || (chooses && !stitched) ? Stage::kNeighbour
-                                                                : Stage::kCandidate;
+    if (outage.state == State::kUnconfirmed && WaitsForHalfCost(one)) return;
+    const Stage first = FirstStageOf(one, chooses);
     for (const TrialPlan& plan : condition.IsNone() ? std::vector<TrialPlan>() : outage.missing)
       if (plan.role == TrialRole::kBisect)
         Want(Stage::kMoreCost, plan);
@@ -189,8 +202,8 @@ class Planner {
                                       made.length_ns == trigger.length_ns;
                              }) &&
         std::ranges::none_of(outages_, [&](const Conditioned& one) {
-          return one.condition == condition && one.outage.state != State::kRefuted &&
-                 (IsPromising(one) || one.outage.state != State::kUnconfirmed);
+          return (one.condition == condition || one.condition == AtHalfCost(condition)) &&
+                 one.outage.state != State::kRefuted && (IsPromising(one) || one.outage.state != State::kUnconfirmed);
         }))
       Want(stage, {family_.With(condition), trigger});
   }

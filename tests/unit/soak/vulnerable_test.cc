@@ -53,6 +53,29 @@ TEST(VulnerableState, ACostInTheServersLoopShowsTheStormAndTheShareOfCapacityAtW
   EXPECT_EQ(std::pair(state.points.front().level, state.points.front().stayed), std::pair(state.today, 0));
 }
 
+// The costs of the trials with this role, as shares of the 10 ms that 100 requests a second leave for each.
+std::set<double> StrainsOf(const std::vector<Trial>& trials, TrialRole role) {
+  std::set<double> strains;
+  for (const Trial& trial : trials)
+    if (trial.role == role && trial.setup.condition.slowed == kServe)
+      strains.insert(static_cast<double>(trial.setup.condition.cost_ns) / 10e6);
+  return strains;
+}
+
+TEST(VulnerableState, AnOutageThatStaysAtHalfTheCostIsConfirmedAndExplainedThere) {
+  const auto trials = Simulation(kIdle).Search({"cost"});
+  for (const TrialRole role : {TrialRole::kConfirm, TrialRole::kKnockOut})
+    EXPECT_THAT(StrainsOf(trials, role), ElementsAre(testing::DoubleNear(0.4, 0.06)));
+}
+
+TEST(VulnerableState, AnOutageThatHealsAtHalfTheCostIsConfirmedNearTheCapacity) {
+  SimulatedOptions twice = kIdle;
+  twice.attempts = 2;
+  const auto trials = Simulation(twice).Search({"cost"});
+  EXPECT_THAT(StrainsOf(trials, TrialRole::kConfirm), ElementsAre(testing::DoubleNear(0.8, 0.1)));
+  EXPECT_NEAR(Found(trials).at(0).vulnerability.value_or(model::Vulnerability()).Share(), 0.6, 0.15);
+}
+
 TEST(VulnerableState, TimeThatIsLeftBringsAFindingToTheEvidenceOfAnyOther) {
   const Confirmation outage = Found(Simulation(kIdle).Search({"cost"}, {}, Stage::kMoreCost)).at(0);
   EXPECT_EQ(std::tuple(outage.with, outage.without, outage.without_of), std::tuple(kFresh, 0, kFresh));
