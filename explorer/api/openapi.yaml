@@ -184,7 +184,7 @@ components:
             repair: {$ref: "#/components/schemas/Fault"}  # The line to repair.
             recovered_ms: {type: number}
             stayed_ms: {type: number}
-            share: {type: number, description: "Of its capacity, from which the system is vulnerable; 0: at any load"}
+            share: {type: number, description: "Of its capacity, from which the system is vulnerable; 0: it has no known capacity"}
             persists: {type: array, items: {$ref: "#/components/schemas/Fault"}, description: "What keeps occurring, strongest first; three are enough."}
         log: {type: array, items: {type: string}, description: Log lines that repeat while the system is down; for searching}
         outage: {type: integer, description: "Earlier rows have its id. It is this entry of their `other_outages`, counted from 1."}
