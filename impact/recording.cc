@@ -47,6 +47,16 @@ bool IsProgram(const std::string& path) {
 
 }  // namespace
 
+std::set<std::string> LibraryFolders(const config::Config& config, User user) {
+  std::set<std::string> libraries;
+  ForEachEntry(config, user, [&](const auto& entry) {
+    if (const auto path = entry.env.find("LD_LIBRARY_PATH"); path != entry.env.end())
+      for (const std::string_view folder : model::Split(path->second, ':'))
+        libraries.insert((fs::path(runner::AbsolutePath(config, entry.dir)) / folder).lexically_normal().string());
+  });
+  return libraries;
+}
+
 Result<std::unique_ptr<Recording>> Recording::Begin(const config::Config& config, User user, store::Campaign& campaign,
                                                     runner::ProgressSink& sink) {
   const auto meta = campaign.ReadMeta();
@@ -59,7 +69,8 @@ Result<std::unique_ptr<Recording>> Recording::Begin(const config::Config& config
   return std::unique_ptr<Recording>(new Recording(config, user, campaign, sink));
 }
 
-Result<void> Recording::Watch() {
+Result<void> Recording::Watch(std::function<Opened()> elsewhere) {
+  elsewhere_ = std::move(elsewhere);
   const auto stored = store::ReadInputs(campaign_);
   if (!stored) return std::unexpected(stored.error());
   store::Inputs inputs = stored->value_or(store::Inputs{});
@@ -72,14 +83,8 @@ Result<void> Recording::Watch() {
   for (const auto& [program, build] : *builds)
     for (const auto& [name, file] : build.files) ignored_.insert(name);
   ignored_.insert({NameOf(config_, config_.file), config_.gate.baseline, config_.gate.triage});
-  std::set<std::string> libraries;
-  ForEachEntry(config_, user_, [&](const auto& entry) {
-    if (const auto path = entry.env.find("LD_LIBRARY_PATH"); path != entry.env.end())
-      for (const std::string_view folder : model::Split(path->second, ':'))
-        libraries.insert((fs::path(runner::AbsolutePath(config_, entry.dir)) / folder).lexically_normal().string());
-  });
   clock_gettime(CLOCK_REALTIME_COARSE, &began_);  // The clock of file times.
-  watch_.emplace(config_.root, libraries);
+  watch_.emplace(config_.root, LibraryFolders(config_, user_));
   listener_ = std::jthread([this](const std::stop_token& stop) { Listen(stop); });
   return {};
 }
@@ -88,7 +93,7 @@ void Recording::Listen(const std::stop_token& stop) {
   auto stored_at = std::chrono::steady_clock::time_point();
   while (watch_ && !stop.stop_requested()) {
     watch_->Wait(kWaitMs);
-    opened_.merge(watch_->Take());
+    TakeFrom(*watch_);
     const auto now = std::chrono::steady_clock::now();
     if (opened_.size() == added_.size() || now - stored_at < kStoreEvery) continue;
     std::ignore = Store();  // End() stores it all again, and tells of an error.
@@ -96,12 +101,19 @@ void Recording::Listen(const std::stop_token& stop) {
   }
 }
 
+void Recording::TakeFrom(OpenWatch& watch) {
+  Opened other = elsewhere_ ? elsewhere_() : Opened();
+  opened_.merge(watch.Take());
+  opened_.merge(other.paths);
+  if (blind_.empty()) blind_ = watch.blind().empty() ? other.blind : watch.blind();
+}
+
 Result<void> Recording::End() {
   if (!watch_) return {};
   listener_ = {};
-  opened_.merge(watch_->Take());
-  if (!watch_->blind().empty()) {
-    sink_.OnMessage(runner::Severity::kWarning, "CSnake could not see which files were read (" + watch_->blind() +
+  TakeFrom(*watch_);
+  if (!blind_.empty()) {
+    sink_.OnMessage(runner::Severity::kWarning, "CSnake could not see which files were read (" + blind_ +
                                                     "), so the results count only until any tracked file changes");
     for (const std::string& name : Tracked()) opened_.insert(runner::AbsolutePath(config_, name));
     opened_.insert(config_.root);

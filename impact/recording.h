@@ -8,6 +8,7 @@
 #pragma once
 
 #include <ctime>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -23,6 +24,15 @@ namespace csnake::impact {
 
 enum class User : uint8_t { kTests, kSoaks };
 
+// What an OpenWatch on another machine has seen.
+struct Opened {
+  std::set<std::string> paths = {};
+  std::string blind = {};
+};
+
+// The folders that have to be watched beside the project.
+std::set<std::string> LibraryFolders(const config::Config& config, User user);
+
 class Recording {
  public:
   // Errors: kMismatch  a program of the tests was built anew, which only the gate or --fresh may take over;
@@ -31,7 +41,8 @@ class Recording {
                                                          store::Campaign& campaign, runner::ProgressSink& sink);
 
   // To be called when CSnake has read the programs and listed the tests, just before the first run or trial.
-  model::Result<void> Watch();
+  // `elsewhere` gives what other machines have opened since its last call; another thread calls it.
+  model::Result<void> Watch(std::function<Opened()> elsewhere = {});
   // Warns when not all could be seen; then every file that git tracks counts as an input. Errors: those of the store.
   model::Result<void> End();
 
@@ -40,6 +51,7 @@ class Recording {
       : config_(config), user_(user), campaign_(campaign), sink_(sink) {}
 
   void Listen(const std::stop_token& stop);
+  void TakeFrom(OpenWatch& watch);
   model::Result<void> Store();
   void AddOpened(const std::string& path, store::Inputs& inputs);
   void Update(const std::string& path, store::Inputs& inputs);
@@ -58,6 +70,8 @@ class Recording {
   std::set<std::string> opened_;                  // Absolute paths.
   std::set<std::string> added_;                   // Those that were looked at.
   std::optional<std::set<std::string>> tracked_;  // By git.
+  std::string blind_;                             // Why some openings may be missing.
+  std::function<Opened()> elsewhere_;
   std::optional<OpenWatch> watch_;
   std::jthread listener_;  // Last: it ends before what it uses.
 };

@@ -1,12 +1,10 @@
 #include "runner/batch.h"
 
 #include <algorithm>
-#include <condition_variable>
-#include <deque>
-#include <mutex>
+#include <map>
+#include <memory>
 #include <optional>
 #include <set>
-#include <thread>
 #include <utility>
 
 #include "runner/process.h"
@@ -17,7 +15,8 @@ namespace {
 
 using model::Result;
 
-constexpr auto kTick = std::chrono::milliseconds(200);
+// A run that waited for a machine has begun too late for its shortened time limit to end it in time.
+constexpr auto kLate = std::chrono::seconds(10);
 constexpr int kAttempts = 3;  // Of a run that records nothing.
 
 struct Job {
@@ -27,74 +26,15 @@ struct Job {
   bool shortened = false;  // Its time limit is that of the budget, not its own.
 };
 
-struct Done {
-  Job job;
-  Result<RunOutcome> outcome;
-};
-
-// Threads that execute jobs.
-class Workers {
- public:
-  Workers(int count, const Batch& batch) : batch_(batch) {
-    for (int i = 0; i < count; ++i) threads_.emplace_back([this] { Work(); });
-  }
-  ~Workers() {
-    {
-      const std::lock_guard lock(mutex_);
-      closed_ = true;
-    }
-    jobs_changed_.notify_all();
-  }
-
-  void KillAll() { stop_ = kStopNow; }
-
-  void Add(Job job) {
-    {
-      const std::lock_guard lock(mutex_);
-      jobs_.push_back(std::move(job));
-    }
-    jobs_changed_.notify_one();
-  }
-
-  std::optional<Done> Take() {
-    std::unique_lock lock(mutex_);
-    if (!done_changed_.wait_for(lock, kTick, [this] { return !done_.empty(); })) return std::nullopt;
-    Done done = std::move(done_.front());
-    done_.pop_front();
-    return done;
-  }
-
- private:
-  void Work() {
-    std::unique_lock lock(mutex_);
-    while (true) {
-      jobs_changed_.wait(lock, [this] { return closed_ || !jobs_.empty(); });
-      if (jobs_.empty()) return;
-      Job job = std::move(jobs_.front());
-      jobs_.pop_front();
-      lock.unlock();
-      auto outcome = ExecuteRun(job.request, batch_.root, batch_.directories, stop_);
-      lock.lock();
-      done_.push_back({std::move(job), std::move(outcome)});
-      done_changed_.notify_one();
-    }
-  }
-
-  const Batch& batch_;
-  std::atomic<int> stop_ = 0;
-  std::mutex mutex_;
-  std::condition_variable jobs_changed_;
-  std::condition_variable done_changed_;
-  std::deque<Job> jobs_;
-  std::deque<Done> done_;
-  bool closed_ = false;
-  std::vector<std::jthread> threads_;  // Last: joined before the rest is destroyed.
-};
-
 class Scheduler {
  public:
   Scheduler(std::vector<Series>& series, const Batch& batch)
-      : series_(series), state_(series.size()), batch_(batch), workers_(batch.jobs, batch) {
+      : series_(series),
+        state_(series.size()),
+        batch_(batch),
+        jobs_(batch.machines ? batch.machines->count * batch.jobs : batch.jobs),
+        executor_(batch.machines ? batch.machines->executor(batch.jobs)
+                                 : LocalExecutor(batch.jobs, batch.root, batch.directories)) {
     for (size_t i = 0; i < series.size(); ++i) {
       state_[i].judged = series[i].judged;
       Offer(i);
@@ -105,10 +45,13 @@ class Scheduler {
     while (true) {
       while (StartNext()) {
       }
-      if (failed_ || batch_.stop.load() >= kStopNow) workers_.KillAll();
-      batch_.tick(running_);
-      if (running_ == 0) break;
-      if (auto done = workers_.Take()) Finish(*std::move(done));
+      if (!MayStart()) executor_->StopStarting();
+      if (failed_ || batch_.stop.load() >= kStopNow ||
+          std::chrono::steady_clock::now() - kLate > batch_.deadline.end_by)
+        executor_->KillAll();
+      batch_.tick(running_.size());
+      if (running_.empty()) break;
+      if (auto done = executor_->Take()) Finish(*std::move(done));
     }
     if (failed_) return std::unexpected(*failed_);
     return ready_.empty() && !dropped_;
@@ -142,7 +85,7 @@ class Scheduler {
   bool StartNext() {
     if (ready_.empty() || !MayStart()) return false;
     const size_t index = ready_.begin()->second;
-    if (busy_ > 0 && busy_ + series_[index].request.target->cpus > batch_.jobs) return false;  // It keeps its turn.
+    if (busy_ > 0 && busy_ + series_[index].request.target->cpus > jobs_) return false;  // It keeps its turn.
     ready_.erase(ready_.begin());
     Start(index, series_[index].repeats[state_[index].started++], 1);
     Offer(index);
@@ -156,15 +99,14 @@ class Scheduler {
     job.shortened = limit_ns < job.request.timeout_ns;
     if (job.shortened) job.request.timeout_ns = limit_ns;
     busy_ += job.request.target->cpus;
-    ++running_;
     batch_.started(job.request);
-    workers_.Add(std::move(job));
+    executor_->Add(++started_, job.request);
+    running_.emplace(started_, std::move(job));
   }
 
-  void Finish(Done done) {
-    const Job& job = done.job;
+  void Finish(Executor::Done done) {
+    const Job job = running_.extract(done.id).mapped();
     busy_ -= job.request.target->cpus;
-    --running_;
     if (failed_) return;
     if (!done.outcome) return Fails(job, done.outcome.error());
     if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut && done.outcome->misbehaviour.empty()) {
@@ -212,12 +154,14 @@ class Scheduler {
   std::vector<Series>& series_;
   std::vector<State> state_;
   const Batch& batch_;
+  const int jobs_;                             // Of all machines.
   std::set<std::pair<size_t, size_t>> ready_;  // Round and series of the repeats that may start, in their order.
-  size_t running_ = 0;
+  std::map<uint64_t, Job> running_;
+  uint64_t started_ = 0;
   int busy_ = 0;
   bool dropped_ = false;  // A run began and was not judged.
   std::optional<model::Error> failed_;
-  Workers workers_;
+  std::unique_ptr<Executor> executor_;
 };
 
 }  // namespace

@@ -8,10 +8,11 @@
 #include <atomic>
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "runner/deadline.h"
-#include "runner/execute.h"
+#include "runner/executor.h"
 #include "runner/process.h"
 
 namespace csnake::runner {
@@ -31,7 +32,7 @@ enum class Verdict {
 };
 
 struct Batch {
-  int jobs = 1;  // Sum of Target::cpus that run at once; a larger single target runs alone.
+  int jobs = 1;  // Sum of Target::cpus that run at once on a machine; a larger single target runs alone.
   const std::string& root;
   RunDirectories& directories;
   const std::atomic<int>& stop;  // kStopStarting, kStopNow.
@@ -43,6 +44,7 @@ struct Batch {
   std::function<void(const RunRequest&)> cut_off;
   // Whether the error of this run ends only its series.
   std::function<bool(const RunRequest&)> excused;
+  std::optional<Machines> machines = {};  // Absent: this one.
 };
 
 // True when everything was done, false when `stop` or the deadline ended it early, or a run was cut off.

@@ -52,6 +52,7 @@ int JobsOf(const config::Config& config, const RunOptions& options, Phase phase)
   if (options.jobs > 0) return options.jobs;
   if (config.jobs > 0) return config.jobs;
   const int each = phase == Phase::kProfile ? 2 : 8;  // Experiments mostly wait for what their fault delays.
+  if (options.machines) return each * options.machines->cores;
   return static_cast<int>(std::ceil(each * config::UsableProcessors().count));
 }
 
@@ -108,7 +109,8 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
             const bool lost = LostItsFolder(run.target->workload);
             if (lost && phase != Phase::kProfile) without_folder.insert(run.target->workload.name);
             return lost;
-          }};
+          },
+      .machines = options_.machines};
   const size_t before = summary_.profile_runs + summary_.injection_runs;
   const auto complete = RunAll(series, batch);
   const auto spent = tracker_->End();

@@ -28,6 +28,7 @@ struct RunOptions {
   std::string tests;             // Regular expression over workload names; empty: all.
   std::function<model::Result<void>()> listed = {};  // Called when the tests are known, before the first run.
   int profile_repeats = 0;                           // 0: the larger of kProfileRepeatsMin and run.repeat.min.
+  std::optional<Machines> machines = {};             // Absent: this one. `jobs` is that of each.
 };
 
 // So many runs are wanted of an experiment.
@@ -180,7 +181,7 @@ class Session {
   std::set<std::string> lost_programs_;  // That did not follow their run; each is told once.
 };
 
-// Effective numbers.
+// Of one machine.
 int JobsOf(const config::Config& config, const RunOptions& options, Phase phase);
 // Factor times the median, within the configured bounds, and what the delays may add.
 int64_t TimeoutOf(const config::Config& config, const WorkloadProfile& profile, const model::Dose& dose);

@@ -11,8 +11,9 @@
 
 namespace csnake::soak {
 
-Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options)
-    : options_(std::move(options)) {
+Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options,
+               bool has_machines)
+    : options_(std::move(options)), has_machines_(has_machines) {
   for (Subject& subject : subjects) {
     Entry& entry = entries_[subject.setup];
     entry.place = entries_.size();
@@ -43,9 +44,10 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     least = place;
     task = {is_survey ? model::TrialPlan{setup} : free->plan, is_survey, !is_survey && free->alone};
   }
-  if (best == nullptr || (task.alone && !IsIdle())) return std::nullopt;
+  const bool blocks = task.alone && !has_machines_;
+  if (best == nullptr || (blocks && !IsIdle())) return std::nullopt;
   if (!task.is_survey) Shorten(*best, left_ns, task.plan);
-  alone_ = task.alone ? std::optional(task.plan) : std::nullopt;
+  alone_ = blocks ? std::optional(task.plan) : std::nullopt;
   if (task.is_survey) {
     best->progress = Progress::kSurveying;
     ++surveys_;

@@ -28,7 +28,9 @@ struct Task {
 class Agenda {
  public:
   // `subjects` have no survey yet. Void trials among `stored` are left out, so that they are made again.
-  Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options);
+  // `has_machines`: a task that must run alone gets a machine of its own, so no other task waits for it.
+  Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options,
+         bool has_machines = false);
 
   // Prefers the setup of a system that runs already. Absent: there is nothing to do until a task ends.
   // `left_ns`: of the budget. A soak whose first stall would not end in time gets a shorter one.
@@ -71,6 +73,7 @@ class Agenda {
   void Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const;
 
   SweepOptions options_;
+  bool has_machines_;
   std::deque<model::Trial> trials_;
   std::map<model::SoakSetup, Entry> entries_;
   std::set<model::TrialPlan> taken_;

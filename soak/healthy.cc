@@ -17,27 +17,53 @@ void Healthy::Add(const model::TrialRecord& record, Span span) {
     more.length_ns += look.length_ns;
     if (look.health) more.health += *look.health, more.health_values += 1;
   }
+  for (const model::Series& series : record.series)
+    more.counts[series.fault] += static_cast<uint64_t>(Measures::Count(series, span));
+  Add({record.plan.setup, std::move(more), span.begin == 0});
+}
+
+void Healthy::Add(const Rest& rest) {
   const std::scoped_lock lock(mutex_);
-  Totals& totals = totals_[record.plan.setup];
+  if (added_) added_->push_back(rest);
+  Totals& totals = known_.totals[rest.setup];
+  const Totals& more = rest.totals;
   // A system that begins much healthier shows that those before it had tipped over while they started.
-  if (span.begin == 0 && totals.health * more.health_values < kHealthLost * more.health * totals.health_values)
+  if (rest.is_first && totals.health * more.health_values < kHealthLost * more.health * totals.health_values)
     totals = {};
   totals.length_ns += more.length_ns;
   totals.health += more.health;
   totals.health_values += more.health_values;
-  for (const model::Series& series : record.series)
-    totals.counts[series.fault] += static_cast<uint64_t>(Measures::Count(series, span));
+  for (const auto& [fault, count] : more.counts) totals.counts[fault] += count;
+}
+
+Healthy::Known Healthy::For(const model::SoakSetup& setup) const {
+  const std::scoped_lock lock(mutex_);
+  Known known;
+  for (const model::SoakSetup& one : {AsConfigured(setup), WithoutCost(setup), setup}) {
+    const auto copy = [&](const auto& from, auto& to) {
+      if (const auto found = from.find(one); found != from.end()) to.insert(*found);
+    };
+    copy(known_.totals, known.totals);
+    copy(known_.ordinary, known.ordinary);
+    copy(known_.chores, known.chores);
+  }
+  return known;
+}
+
+std::vector<Healthy::Rest> Healthy::Added() const {
+  const std::scoped_lock lock(mutex_);
+  return added_.value_or(std::vector<Rest>());
 }
 
 void Healthy::SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> faults) {
   const std::scoped_lock lock(mutex_);
-  ordinary_[setup] = std::move(faults);
+  known_.ordinary[setup] = std::move(faults);
 }
 
 void Healthy::Learn(const model::SoakSetup& setup, const Trials& trials) {
   SetOrdinary(setup, OrdinaryFailures(trials));
   const std::scoped_lock lock(mutex_);
-  if (setup.condition.IsNone()) chores_[setup] = ChoresOf(trials);
+  if (setup.condition.IsNone()) known_.chores[setup] = ChoresOf(trials);
 }
 
 void Healthy::Fill(model::TrialRecord& record) const {
@@ -45,15 +71,15 @@ void Healthy::Fill(model::TrialRecord& record) const {
   const model::TrialPlan& plan = record.plan;
   const bool is_probe = plan.role == model::TrialRole::kCapacity && plan.trigger.IsNothing();
   const model::SoakSetup ground = is_probe ? AsConfigured(plan.setup) : WithoutCost(plan.setup);
-  const auto totals = totals_.find(ground);
-  if (totals == totals_.end()) return;
+  const auto totals = known_.totals.find(ground);
+  if (totals == known_.totals.end()) return;
   const auto is_ordinary = [&](const model::SoakSetup& setup, const model::Fault& fault) {
-    const auto ordinary = ordinary_.find(setup);
-    return ordinary != ordinary_.end() && ordinary->second.contains(fault);
+    const auto ordinary = known_.ordinary.find(setup);
+    return ordinary != known_.ordinary.end() && ordinary->second.contains(fault);
   };
   const Totals& known = totals->second;
-  const auto as_chore = [&, chores = chores_.find(AsConfigured(ground))](const model::Fault& fault) -> uint64_t {
-    if (chores == chores_.end() || !chores->second.contains(fault)) return 0;
+  const auto as_chore = [&, chores = known_.chores.find(AsConfigured(ground))](const model::Fault& fault) -> uint64_t {
+    if (chores == known_.chores.end() || !chores->second.contains(fault)) return 0;
     const double seconds = static_cast<double>(known.length_ns * plan.setup.condition.clock_factor) / kSecond;
     return static_cast<uint64_t>(std::ceil(chores->second.at(fault) * seconds));
   };

@@ -9,7 +9,10 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <set>
+#include <utility>
+#include <vector>
 
 #include "model/trial_record.h"
 #include "soak/chores.h"
@@ -19,6 +22,31 @@ namespace csnake::soak {
 
 class Healthy {
  public:
+  struct Totals {
+    int64_t length_ns = 0;
+    double health = 0;
+    double health_values = 0;
+    std::map<model::Fault, uint64_t> counts = {};
+  };
+  struct Known {
+    std::map<model::SoakSetup, Totals> totals = {};
+    std::map<model::SoakSetup, std::set<model::Fault>> ordinary = {};
+    std::map<model::SoakSetup, Chores> chores = {};
+  };
+  // One time in which a system was at rest.
+  struct Rest {
+    model::SoakSetup setup;
+    Totals totals = {};
+    bool is_first = false;  // Of its record.
+  };
+
+  Healthy() = default;
+  // For a trial on another machine: it begins with For(), and its Added() go back to Add().
+  explicit Healthy(Known known) : known_(std::move(known)), added_(std::in_place) {}
+  Known For(const model::SoakSetup& setup) const;
+  std::vector<Rest> Added() const;
+  void Add(const Rest& rest);
+
   // The system of `record` was at rest in these looks.
   void Add(const model::TrialRecord& record, Span span);
   // Controls show these (trials.h).
@@ -30,17 +58,9 @@ class Healthy {
   void Fill(model::TrialRecord& record) const;
 
  private:
-  struct Totals {
-    int64_t length_ns = 0;
-    double health = 0;
-    double health_values = 0;
-    std::map<model::Fault, uint64_t> counts = {};
-  };
-
   mutable std::mutex mutex_;
-  std::map<model::SoakSetup, Totals> totals_;
-  std::map<model::SoakSetup, std::set<model::Fault>> ordinary_;
-  std::map<model::SoakSetup, Chores> chores_;
+  Known known_;
+  std::optional<std::vector<Rest>> added_;
 };
 
 }  // namespace csnake::soak

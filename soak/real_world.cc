@@ -38,6 +38,14 @@ std::shared_ptr<const model::Catalogue> Sites::Now() const {
   return catalogue_;
 }
 
+std::vector<std::string> Sites::Modules() const {
+  const std::scoped_lock lock(mutex_);
+  std::vector<std::string> paths;
+  paths.reserve(project_.binaries.size());
+  for (const store::Binary& binary : project_.binaries) paths.push_back(binary.path);
+  return paths;
+}
+
 Result<std::shared_ptr<const model::Catalogue>> Sites::With(const std::vector<std::string>& modules) {
   const std::scoped_lock lock(mutex_);
   bool grown = false;
@@ -73,15 +81,17 @@ Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup&
 }
 
 Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop,
-                             std::set<model::Fault> ordinary) {
+                             std::set<model::Fault> ordinary, std::optional<Machines> machines) {
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
-  return [&config, &sites, &stop, ordinary = std::move(ordinary), folders = std::shared_ptr(*std::move(directories)),
+  return [&config, &sites, &stop, ordinary = std::move(ordinary), machines = std::move(machines),
+          folders = std::shared_ptr(*std::move(directories)),
           healthy = std::make_shared<Healthy>()](const model::TrialPlan& plan) -> Result<model::Trial> {
     const World world = RealWorld(config, sites, *folders, stop);
     healthy->SetOrdinary(plan.setup, ordinary);
     for (int attempt = 1;; ++attempt) {
-      const auto record = Recorder(config, world, *healthy, stop).Record(plan);
+      const auto record = machines ? machines->executor(sites, *healthy, stop)->Record(plan)
+                                   : Recorder(config, world, *healthy, stop).Record(plan);
       if (!record) return std::unexpected(record.error());
       if (model::Trial trial = Judge(*record); !trial.is_void || attempt == kAttempts) return trial;
     }

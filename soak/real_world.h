@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "runner/project.h"
 #include "runner/run_directories.h"
 #include "soak/confirm.h"
+#include "soak/executor.h"
 #include "soak/system.h"
 
 namespace csnake::soak {
@@ -27,6 +29,7 @@ class Sites {
   Sites(std::string root, runner::Project project, Store store = {});
 
   std::shared_ptr<const model::Catalogue> Now() const;
+  std::vector<std::string> Modules() const;  // The paths of its programs and libraries, as With() takes them.
   // Errors: those of runner::AddModule() and of `store`.
   model::Result<std::shared_ptr<const model::Catalogue>> With(const std::vector<std::string>& modules);
 
@@ -50,6 +53,6 @@ model::Result<void> LearnPrograms(const config::Config& config, const model::Soa
 // Makes trials in fresh systems, one at a time, and stores nothing. A void trial is made again. The arguments must
 // outlive the result. `ordinary`: as OrdinaryFailures(). Errors: kUnavailable  there is no temporary folder.
 model::Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop,
-                                    std::set<model::Fault> ordinary = {});
+                                    std::set<model::Fault> ordinary = {}, std::optional<Machines> machines = {});
 
 }  // namespace csnake::soak

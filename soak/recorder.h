@@ -12,29 +12,25 @@
 #include <utility>
 
 #include "config/config.h"
+#include "soak/executor.h"
 #include "soak/healthy.h"
-#include "soak/jobs.h"
 #include "soak/start.h"
 
 namespace csnake::soak {
 
-class Recorder {
+class Recorder final : public Executor {
  public:
   // All arguments must outlive it. `healthy` may be shared with other recorders.
   Recorder(const config::Config& config, const World& world, Healthy& healthy, const std::atomic<int>& stop)
       : config_(config), world_(world), healthy_(healthy), stop_(stop) {}
 
-  // Starts a system, and keeps it for the next trial. Errors: kNotFound  there is no such soak; those of Start().
-  model::Result<Survey> TakeSurvey(const model::SoakSetup& setup);
-  // A system that does not start or run under the plan's condition gives a trial that is not made.
-  // Errors: as TakeSurvey(); those of the soak's events.
-  model::Result<model::TrialRecord> Record(const model::TrialPlan& plan);
-
-  const model::SoakSetup* running() const { return started_ ? &started_->setup : nullptr; }
-  void EndSystem() { started_.reset(); }
-  Usage TakeUsage() { return std::exchange(usage_, {}); }  // Of its systems since the last call.
-  // After kInterrupted: what was not finished, such as "a trial of soak writers".
-  const std::string& unfinished() const { return unfinished_; }
+  // It keeps the system for the next trial.
+  model::Result<Survey> TakeSurvey(const model::SoakSetup& setup) override;
+  model::Result<model::TrialRecord> Record(const model::TrialPlan& plan) override;
+  Usage TakeUsage() override { return std::exchange(usage_, {}); }
+  const std::string& unfinished() const override { return unfinished_; }
+  const model::SoakSetup* running() const override { return started_ ? &started_->setup : nullptr; }
+  void EndSystem() override { started_.reset(); }
 
  private:
   model::Result<void> StartSystem(const model::SoakSetup& setup, Survey* survey);

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -45,11 +46,12 @@ std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<
   return subjects;
 }
 
-Jobs JobsFor(const config::Config& config, const std::vector<SoakSetup>& setups, int jobs) {
+Jobs JobsFor(const config::Config& config, const std::vector<SoakSetup>& setups, const SessionOptions& options) {
   int cpus = 1;
   for (const SoakSetup& setup : setups) cpus = std::max(cpus, SoakOf(config, setup).cpus);
   const int most = config.jobs > 0 ? std::max(1, config.jobs / cpus) : 0;
-  return Jobs(config::UsableProcessors().count, jobs > 0 ? jobs : most, jobs > 0);
+  const double cores = options.machines ? options.machines->cores : config::UsableProcessors().count;
+  return Jobs(cores, options.jobs > 0 ? options.jobs : most, options.jobs > 0);
 }
 
 // What the threads share: each runs a system of its own, and takes the next task when it is done with one.
@@ -65,9 +67,10 @@ class Session {
         campaign_(campaign),
         sink_(sink),
         stop_(stop),
-        agenda_(SubjectsOf(config, setups), stored, options.sweep),
+        agenda_(SubjectsOf(config, setups), stored, options.sweep, options.machines.has_value()),
         log_(std::move(log)),
-        jobs_(JobsFor(config, setups, options.jobs)) {
+        jobs_(JobsFor(config, setups, options)),
+        machines_(options.machines ? options.machines->count : 1) {
     for (const SoakSetup& setup : setups) RunAloneIfNeeded(SoakOf(config, setup));
     for (const model::Trial& trial : stored) newest_ns_ = std::max(newest_ns_, trial.made_ns);
   }
@@ -78,7 +81,8 @@ class Session {
       std::vector<std::jthread> workers;
       Lock lock(mutex_);
       while (working_ > 0 || MayStart()) {
-        while (std::cmp_less(workers.size(), jobs_.Allowed()) && MayStart()) workers.emplace_back([&] { Work(world); });
+        while (std::cmp_less(workers.size(), std::min(Allowed(), working_ + jobs_.Allowed())) && MayStart())
+          workers.emplace_back([&] { Work(world); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
         if (Stopped() || ended_ || failed_ || OutOfTime(runner::GraceOf(options_.budget_ns).count()))
           halt_ = runner::kStopStarting;
@@ -107,6 +111,7 @@ class Session {
     const auto why = runner::MustRunAlone(config_, soak);
     if (!why || std::ranges::count(notes_, *why) > 0) return;
     jobs_ = Jobs(1, 1, true);
+    machines_ = 1;
     notes_.push_back(*why);
     sink_.OnMessage(Severity::kNote, *why);
   }
@@ -117,13 +122,16 @@ class Session {
     return options_.budget_ns > 0 && ElapsedNs() >= options_.budget_ns + more_ns;
   }
   int64_t LeftNs() const { return options_.budget_ns > 0 ? options_.budget_ns - ElapsedNs() : INT64_MAX; }
+  int Allowed() const { return machines_ * jobs_.Allowed(); }
   bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
 
   void Work(const World& world) {
-    Recorder recorder(config_, world, healthy_, halt_);
+    const auto executor = options_.machines ? options_.machines->executor(sites_, healthy_, halt_)
+                                            : std::make_unique<Recorder>(config_, world, healthy_, halt_);
+    Executor& recorder = *executor;
     Lock lock(mutex_);
     while (MayStart()) {
-      const auto task = working_ < jobs_.Allowed() ? agenda_.Take(recorder.running(), LeftNs()) : std::nullopt;
+      const auto task = working_ + kept_free_ < Allowed() ? agenda_.Take(recorder.running(), LeftNs()) : std::nullopt;
       if (!task) {
         ended_ = agenda_.IsIdle();
         // A system that nobody looks at would go on with a gap in its counts, and take processors.
@@ -134,18 +142,22 @@ class Session {
         continue;
       }
       systems_ = std::max(systems_, ++working_);
+      const int kept_free = task->alone ? jobs_.Allowed() - 1 : 0;
+      kept_free_ += kept_free;
+      recorder.ShareAmong(jobs_.Allowed() - kept_free);
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
       const auto good = task->is_survey ? Survey(task->plan.setup, recorder, lock) : Try(*task, recorder, lock);
       if (!good) Drop(*task, good.error(), recorder);
       if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(usage);
       --working_;
+      kept_free_ -= kept_free;
       changed_.notify_all();
     }
     lock.unlock();  // Ending its system may take seconds.
   }
 
-  Result<void> Survey(const SoakSetup& setup, Recorder& recorder, Lock& lock) {
+  Result<void> Survey(const SoakSetup& setup, Executor& recorder, Lock& lock) {
     lock.unlock();
     auto survey = recorder.TakeSurvey(setup);
     lock.lock();
@@ -157,7 +169,7 @@ class Session {
     return {};
   }
 
-  Result<void> Try(const Task& task, Recorder& recorder, Lock& lock) {
+  Result<void> Try(const Task& task, Executor& recorder, Lock& lock) {
     // Controls count only for what is older (confirm.h), and a cached campaign may come from a clock that is ahead.
     const int64_t now_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
     const int64_t made_ns = newest_ns_ = std::max(now_ns, newest_ns_ + 1);
@@ -201,7 +213,8 @@ class Session {
 
   // Puts a void trial back, unless it has been void too often.
   bool IsRepeated(const Task& task, const model::TrialRecord& record, const model::Trial& trial) {
-    if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()})) jobs_.Starved(working_);
+    if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()}))
+      jobs_.Starved(machines_ > 1 ? jobs_.Allowed() : working_);
     const std::string note = "trials were void and made again: " + trial.note;
     if (const std::string told = task.plan.setup.name + ": " + note; warned_.insert(told).second) {
       sink_.OnMessage(Severity::kWarning, told);
@@ -228,10 +241,11 @@ class Session {
                                            "; `csnake cycles` lists it");
   }
 
-  void Drop(const Task& task, const model::Error& error, const Recorder& recorder) {
+  void Drop(const Task& task, const model::Error& error, const Executor& recorder) {
     const SoakSetup setup = AsConfigured(task.plan.setup);
     agenda_.Dropped(task);
     if (error.code == Code::kInterrupted) cut_off_.push_back(recorder.unfinished());
+    if (error.code != Code::kInterrupted && recorder.IsBroken()) Fails(error);
     if (error.code == Code::kInterrupted || failed_ || !unusable_.insert(setup).second) return;
     log_.Failed(setup, error.message);
     agenda_.LeaveOut(setup);
@@ -282,7 +296,8 @@ class Session {
   std::condition_variable changed_;
   Agenda agenda_;
   SweepLog log_;
-  Jobs jobs_;
+  Jobs jobs_;  // Of one machine.
+  int machines_;
   std::map<model::TrialPlan, int> voids_;
   std::map<SoakSetup, int> announced_;
   std::set<SoakSetup> unusable_;
@@ -293,7 +308,8 @@ class Session {
   runner::Attempt latest_;
   int64_t newest_ns_ = 0;  // Of all trials.
   int working_ = 0;
-  int systems_ = 0;  // The most that worked at once.
+  int kept_free_ = 0;  // Places beside the systems that have a machine alone.
+  int systems_ = 0;    // The most that worked at once.
   size_t made_ = 0;
   bool ended_ = false;  // Nothing is left to do.
 };

@@ -1,6 +1,6 @@
 // soak/session.h — soak trials in several systems at once, until none is missing or the budget ends.
 //
-//   agenda.h => a thread with a recorder.h => judge.h => store => agenda.h ...
+//   agenda.h => a thread with an executor.h => judge.h => store => agenda.h ...
 //
 // Every trial is stored with its record as it ends, and what is stored is not made again.
 // Threads: one call at a time on a campaign; `stop` may be set from anywhere, also from a signal handler.
@@ -8,6 +8,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "config/config.h"
@@ -27,6 +28,7 @@ struct SessionOptions {
   bool until_confirmed = false;  // Ends when one outage is confirmed and its knock-outs are made.
   // The same of a confirmed or a conditional outage, once the level below which it heals is known too.
   bool until_found = false;
+  std::optional<Machines> machines = {};  // Absent: this one. `jobs` is that of each.
 };
 
 // A soak that cannot be used is left out with a note.
