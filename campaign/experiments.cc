@@ -15,7 +15,8 @@ Result<int> StoredRuns(const store::Campaign& campaign, const model::Experiment&
 }
 
 Result<runner::Summary> RunAgain(const config::Config& config, std::span<const model::Experiment> experiments, int more,
-                                 store::Campaign& campaign, runner::ProgressSink& sink, const std::atomic<int>& stop) {
+                                 store::Campaign& campaign, runner::ProgressSink& sink, const std::atomic<int>& stop,
+                                 const runner::RunOptions& options) {
   std::vector<runner::Wanted> wanted;
   for (const model::Experiment& experiment : experiments) {
     const auto runs = StoredRuns(campaign, experiment);
@@ -23,7 +24,6 @@ Result<runner::Summary> RunAgain(const config::Config& config, std::span<const m
     wanted.push_back(
         {.experiment = experiment, .runs = *runs + more, .always = true, .why = "a repetition was requested"});
   }
-  const runner::RunOptions options;
   auto session = runner::Session::Begin(config, options, campaign, sink, stop);
   if (!session) return std::unexpected(session.error());
   if (const auto done = session->Execute(wanted, runner::Phase::kRepeats); !done) return std::unexpected(done.error());

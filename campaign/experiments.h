@@ -23,6 +23,6 @@ model::Result<int> StoredRuns(const store::Campaign& campaign, const model::Expe
 //                    is none: Summary::interrupted.
 model::Result<runner::Summary> RunAgain(const config::Config& config, std::span<const model::Experiment> experiments,
                                         int more, store::Campaign& campaign, runner::ProgressSink& sink,
-                                        const std::atomic<int>& stop);
+                                        const std::atomic<int>& stop, const runner::RunOptions& options = {});
 
 }  // namespace csnake::campaign

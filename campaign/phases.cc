@@ -125,7 +125,8 @@ class Phases {
   }
 
   void Soaks() {
-    SoakOptions options{.session = {.sweep = renewal_.sweep}, .seed = options_.tests.run.seed};
+    SoakOptions options{
+        .session = {.sweep = renewal_.sweep}, .seed = options_.tests.run.seed, .cluster = options_.tests.cluster};
     options.session.sweep.shard = options_.tests.aim.shard;
     if (budget_.time_ns > 0)
       options.session.budget_ns = std::max<int64_t>(1, left_ns() - later_ns());

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "campaign/analysis.h"
+#include "cluster/cluster.h"
 #include "impact/recording.h"
 #include "runner/origin.h"
 #include "runner/soak.h"
@@ -73,7 +74,8 @@ Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options,
     const auto written = runner::WriteOrigin(config, grown, std::nullopt, campaign);
     return written ? Result<void>() : std::unexpected(written.error());
   });
-  if (auto good = (*recording)->Watch(); !good) return std::unexpected(good.error());
+  options.session.machines = cluster::ForTrials(options.cluster);
+  if (auto good = (*recording)->Watch(cluster::OpenedIn(options.cluster)); !good) return std::unexpected(good.error());
   auto report = soak::RunSession(config, *setups, options.session, sites, campaign, sink, stop);
   if (const auto good = (*recording)->End(); !good && report) return std::unexpected(good.error());
   return report;

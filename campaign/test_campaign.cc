@@ -5,6 +5,7 @@
 
 #include "campaign/possible.h"
 #include "campaign/tuning.h"
+#include "cluster/cluster.h"
 #include "impact/recording.h"
 
 namespace csnake::campaign {
@@ -20,7 +21,7 @@ double RunNs(const config::Config& config, const runner::RunOptions& options, co
   for (const model::Experiment& experiment : plan.experiments)
     sum += static_cast<double>(plan.length_ns.at(experiment.workload) + experiment.dose.total_ns);
   return sum / static_cast<double>(plan.experiments.size()) /
-         runner::JobsOf(config, options, runner::Phase::kInjection);
+         runner::JobsOf(config, options, runner::Phase::kInjection) / (options.machines ? options.machines->count : 1);
 }
 
 Outlook Look(const Possible& possible, double run_ns) {
@@ -179,7 +180,8 @@ auto Recorded(const config::Config& config, TestOptions options, store::Campaign
               const Work& work) -> decltype(work(options)) {
   const auto recording = impact::Recording::Begin(config, impact::User::kTests, campaign, sink);
   if (!recording) return std::unexpected(recording.error());
-  options.run.listed = [&] { return (*recording)->Watch(); };
+  options.run.machines = cluster::ForRuns(options.cluster);
+  options.run.listed = [&] { return (*recording)->Watch(cluster::OpenedIn(options.cluster)); };
   auto result = work(options);
   if (const auto good = (*recording)->End(); !good && result) return std::unexpected(good.error());
   return result;

@@ -16,6 +16,10 @@
 #include "runner/session.h"
 #include "store/campaign.h"
 
+namespace csnake::cluster {
+class Cluster;
+}
+
 namespace csnake::campaign {
 
 // How much there is to do, by the stored runs without a fault.
@@ -33,6 +37,7 @@ struct TestOptions {
   std::function<void(const Outlook&)> planned = {};  // Called before the first experiment.
   OnFinding found = {};
   Explorer::Order order = Explorer::Order::kPromise;
+  cluster::Cluster* cluster = nullptr;  // It makes the runs and trials; null: this machine does.
 };
 
 struct TestReport {

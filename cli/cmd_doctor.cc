@@ -9,6 +9,9 @@
 #include "cli/catalogue.h"
 #include "cli/command.h"
 #include "cli/doctor_soaks.h"
+#include "cli/executor.h"
+#include "cli/interrupt.h"
+#include "cli/progress.h"
 #include "cli/unhooked_code.h"
 #include "config/processors.h"
 #include "runner/adapters.h"
@@ -164,6 +167,20 @@ Check CheckSoak(const config::Config& config, const config::Soak& soak, bool tri
       fmt::format("{}, {} of settings", soak.run[0], choices == 1 ? "one choice" : fmt::format("{} choices", choices))};
 }
 
+// One task runs, with the flags that a campaign would have.
+Check CheckCluster(const Globals& globals, const config::Config& config, const ExecutorFlags& executor) {
+  constexpr int64_t kWaitNs = 120'000'000'000;
+  CatchInterrupts();
+  ProgressLine progress(globals.verbosity);
+  std::vector<std::string> programs;
+  for (const runner::NamedProgram& program : runner::ProgramsOf(config))
+    if (access(program.path.c_str(), R_OK) == 0) programs.push_back(program.path);
+  const auto cluster = executor.Open(globals, config, progress, false);
+  const auto tried = cluster ? (*cluster)->Try(programs, kWaitNs, Interrupted()) : std::unexpected(cluster.error());
+  return {"slurm", tried.has_value(), tried ? *tried : tried.error().message,
+          Interrupted() > 0 ? InterruptedExit() : kInconclusive};
+}
+
 class DoctorCommand final : public Command {
  public:
   const char* name() const override { return "doctor"; }
@@ -171,10 +188,14 @@ class DoctorCommand final : public Command {
     return "Check toolchain, configuration, instrumented programs and tests, and try each soak";
   }
   const char* example() const override { return "csnake doctor   or, for one soak,   csnake doctor --soak writers"; }
-  void AddFlags(CLI::App& app) override { tries_.AddFlags(app); }
+  void AddFlags(CLI::App& app) override {
+    tries_.AddFlags(app);
+    executor_.Add(app);
+  }
 
   int Run(const Globals& globals) override {
     if (const auto good = tries_.ReadFlags(); !good) return Report(good.error());
+    if (const auto good = executor_.Check(); !good) return Report(good.error());
     std::vector<Check> checks = {CheckCompiler(), CheckWrapper("csnake-cc"), CheckWrapper("csnake-c++"),
                                  CheckProcessors()};
     const auto config = LoadConfig(globals);
@@ -187,6 +208,7 @@ class DoctorCommand final : public Command {
       checks.push_back(
           {.name = "unhooked code", .good = true, .detail = code->text, .fields = code->fields, .warns = true});
     if (auto clocks = config ? CheckClocks(*config) : std::nullopt) checks.push_back(*std::move(clocks));
+    if (config && !executor_.is_local()) checks.push_back(CheckCluster(globals, *config, executor_));
     const auto answers = config ? tries_.Run(*config, startable, globals.verbosity < 0) : std::vector<SoakAnswer>();
     if (!answers) return Report(answers.error());
     nlohmann::ordered_json soaks = nlohmann::ordered_json::array();
@@ -260,6 +282,7 @@ class DoctorCommand final : public Command {
   }
 
   SoakTries tries_;
+  ExecutorFlags executor_;
 };
 
 }  // namespace

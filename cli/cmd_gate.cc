@@ -5,6 +5,7 @@
 #include "campaign/phases.h"
 #include "cli/assess.h"
 #include "cli/command.h"
+#include "cli/executor.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/log.h"
@@ -66,6 +67,7 @@ class GateCommand final : public Command {
         ->type_name("REF");
     app.add_option("--jobs", jobs_, "Tests that run at once, and the most soak systems: a number or auto");
     AddShard(app, shard_);
+    executor_.Add(app);
   }
 
   int Run(const Globals& globals) override {
@@ -112,26 +114,30 @@ class GateCommand final : public Command {
     const auto campaign = OpenForGate(config, !budget_.empty() || !since_.empty());
     if (!campaign) return std::unexpected(campaign.error());
     ProgressLine progress(globals.verbosity, config.root);
-    const auto tried = Try(config, **campaign, progress);
+    const auto cluster = executor_.Open(globals, config, progress);
+    if (!cluster) return std::unexpected(cluster.error());
+    const Workplace place{config, **campaign, progress, cluster->get()};
+    const auto tried = Try(place);
     if (!tried) return std::unexpected(tried.error());
+    if (*cluster) (*cluster)->LimitWaits();
     auto assessment = Assess(config, *known, **campaign, !shard_.empty());
     if (!assessment) return std::unexpected(tried->failed.value_or(assessment.error()));
     if (assessment->other_build) return std::unexpected(*assessment->other_build);
-    const auto repeated = HasBudget(config) ? RepeatShorter(config, **campaign, progress, *assessment) : false;
+    const auto repeated = HasBudget(config) ? RepeatShorter(place, *assessment) : false;
     if (!repeated) return std::unexpected(repeated.error());
     if (*repeated) assessment = Assess(config, *known, **campaign, !shard_.empty());
     if (!assessment) return assessment;
     // What the tests and the other soaks showed stands, and may fail the build.
     if (tried->failed) gate::AddGap(tried->failed->message, assessment->judgement);
-    if (auto good = RetryFatal(config, **campaign, progress, *assessment); !good) return std::unexpected(good.error());
+    if (auto good = RetryFatal(place, *assessment); !good) return std::unexpected(good.error());
     return assessment;
   }
 
   bool HasBudget(const config::Config& config) const { return !budget_.empty() || config.profile.budget; }
 
   // Flags go over the profile that --profile named.
-  Result<campaign::CampaignReport> Try(const config::Config& config, store::Campaign& campaign,
-                                       runner::ProgressSink& sink) const {
+  Result<campaign::CampaignReport> Try(const Workplace& place) const {
+    const config::Config& config = place.config;
     const auto budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_);
     const std::string& since = since_.empty() ? config.profile.changed_since : since_;
     if (!budget_.empty() && !budget)
@@ -146,7 +152,8 @@ class GateCommand final : public Command {
     campaign::CampaignOptions options{.since = since, .takes_over = true};
     options.tests.budget = budget.value_or(config::Budget{});
     options.tests.aim.shard = *shard;
-    auto report = campaign::RunCampaign(config, std::move(options), campaign, sink, Interrupted());
+    options.tests.cluster = place.cluster;
+    auto report = campaign::RunCampaign(config, std::move(options), place.campaign, place.sink, Interrupted());
     if (!report) return report;
     if (report->failed && report->failed->code != Code::kUnavailable) return std::unexpected(*report->failed);
     if (report->interrupted)
@@ -192,6 +199,7 @@ class GateCommand final : public Command {
   void Answer(const std::string& text) const { TakesStdout(wanted_) ? PrintToLog(text) : Print(text); }
 
   bool json_ = false;
+  ExecutorFlags executor_;
   std::vector<WantedReport> wanted_;
   std::string baseline_, budget_, since_, shard_, jobs_, annotate_ = "auto";
   std::vector<std::string> reports_;

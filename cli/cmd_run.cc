@@ -7,6 +7,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/phases.h"
+#include "cli/executor.h"
 #include "cli/finding_counts.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
@@ -27,6 +28,7 @@ class RunCommand final : public Command {
   void AddFlags(CLI::App& app) override {
     tests_.Add(app);
     aim_.Add(app);
+    executor_.Add(app);
     app.add_option("--repeat", repeats_, "Runs of each experiment that shows an effect (default: run.repeat.min)")
         ->check(CLI::Range(1, 1000));
     app.add_flag("--no-soak", tests_only_, "Run tests only, no soak trials");
@@ -35,6 +37,7 @@ class RunCommand final : public Command {
   }
 
   int Run(const Globals& globals) override {
+    if (const auto good = executor_.Check(); !good) return Report(good.error());
     const auto mode = dry_ ? store::OpenMode::kRead : fresh_ ? store::OpenMode::kFresh : store::OpenMode::kWrite;
     auto opened = Open(globals, tests_, mode);
     if (!opened) return Report(opened.error());
@@ -64,6 +67,9 @@ class RunCommand final : public Command {
     ProgressLine progress(globals.verbosity, opened.config.root);
     campaign::CampaignOptions options{
         .tests = opened.options, .since = opened.config.profile.changed_since, .with_soaks = !tests_only_};
+    auto cluster = executor_.Open(globals, opened.config, progress);
+    if (!cluster) return Report(cluster.error());
+    options.tests.cluster = cluster->get();
     options.tests.planned = [&](const campaign::Outlook& outlook) {
       progress.OnMessage(
           runner::Severity::kNote,
@@ -77,6 +83,7 @@ class RunCommand final : public Command {
     };
     const auto report =
         campaign::RunCampaign(opened.config, std::move(options), *opened.campaign, progress, Interrupted());
+    cluster->reset();
     return report ? Conclude(globals, opened, *report) : Report(report.error());
   }
 
@@ -128,6 +135,7 @@ class RunCommand final : public Command {
 
   TestFlags tests_;
   AimFlags aim_;
+  ExecutorFlags executor_;
   int repeats_ = 0;
   bool fresh_ = false, dry_ = false, tests_only_ = false;
 };

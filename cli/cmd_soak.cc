@@ -7,6 +7,7 @@
 #include "campaign/analysis.h"
 #include "campaign/soak_campaign.h"
 #include "cli/command.h"
+#include "cli/executor.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
 #include "cli/soaks.h"
@@ -58,6 +59,7 @@ class SoakCommand final : public Command {
     app.add_flag("--as-configured", options_.session.sweep.as_configured,
                  "Do not search for a vulnerable state: no other rate, no added cost, no faster clocks");
     AddShard(app, shard_);
+    executor_.Add(app);
     app.add_flag("--fresh", options_.fresh, "Discard the stored trials of all soaks");
     app.add_flag("--judge-again", judge_again_,
                  "Make no trial: judge the records of the stored trials again, by the rules of this release")
@@ -76,7 +78,11 @@ class SoakCommand final : public Command {
     CatchInterrupts();
     ProgressLine progress(globals.verbosity, config->root);
     if (globals.seed_given) options_.seed = globals.seed;
+    auto cluster = executor_.Open(globals, *config, progress);
+    if (!cluster) return Report(cluster.error());
+    options_.cluster = cluster->get();
     const auto report = campaign::RunSoaks(*config, options_, **campaign, progress, Interrupted());
+    cluster->reset();
     if (!report) return Report(report.error());
     const auto catalogue = (*campaign)->ReadCatalogue();
     if (!catalogue) return Report(catalogue.error());
@@ -150,6 +156,7 @@ class SoakCommand final : public Command {
   }
 
   campaign::SoakOptions options_;
+  ExecutorFlags executor_;
   std::string finding_, budget_, shard_, jobs_;
   std::vector<std::string> faults_, events_;
   bool judge_again_ = false;

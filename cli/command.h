@@ -83,6 +83,7 @@ std::unique_ptr<Command> MakeDiff();
 std::unique_ptr<Command> MakeGuard();
 std::unique_ptr<Command> MakeMerge();
 std::unique_ptr<Command> MakeExplore();
+std::unique_ptr<Command> MakeTask();
 
 // Configuration for this call. `flags` are dotted keys that win over everything.
 model::Result<config::Config> LoadConfig(const Globals& globals,

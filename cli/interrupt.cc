@@ -15,8 +15,8 @@ std::atomic<bool> g_terminated{false};
 
 // Whoever sends SIGTERM sends no second one, and SIGKILL soon after: a test that hangs must not be waited for.
 void OnInterrupt(int number) {
-  if (number == SIGTERM) g_terminated = true;
-  g_stop.fetch_add(number == SIGTERM ? runner::kStopNow : runner::kStopStarting);
+  if (number != SIGINT) g_terminated = true;
+  g_stop.fetch_add(number != SIGINT ? runner::kStopNow : runner::kStopStarting);
 }
 
 }  // namespace
@@ -26,6 +26,12 @@ void CatchInterrupts() {
   action.sa_handler = OnInterrupt;
   sigaction(SIGINT, &action, nullptr);
   sigaction(SIGTERM, &action, nullptr);
+}
+
+void CatchSuspensions() {
+  struct sigaction action = {};
+  action.sa_handler = OnInterrupt;
+  sigaction(SIGCONT, &action, nullptr);
 }
 
 const std::atomic<int>& Interrupted() { return g_stop; }

@@ -64,7 +64,7 @@ int RunCommand(int argc, char** argv) {
                          MakeRuns(),    MakeSoak(),   MakeAnalyze(),  MakeCycles(),  MakeShow(),  MakeRepro(),
                          MakeExplore(), MakeScore(),  MakeInit(),     MakeStatus(),  MakeClean(), MakeCompletion(),
                          MakeHelp(),    MakeGate(),   MakeBaseline(), MakeTriage(),  MakeDiff(),  MakeGuard(),
-                         MakeMerge(),   MakeReport(), MakeExport()};
+                         MakeMerge(),   MakeReport(), MakeExport(),   MakeTask()};
   for (const auto& command : commands) {
     CLI::App* sub = app.add_subcommand(command->name(), command->help());
     sub->footer(std::string("Example: ") + command->example());

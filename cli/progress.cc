@@ -63,6 +63,7 @@ void ProgressLine::TellOthers(const runner::Progress& p) {
 }
 
 void ProgressLine::OnProgress(const runner::Progress& p) {
+  const std::scoped_lock lock(mutex_);
   TellOthers(p);
   if (verbosity_ < 0 || p.total == 0) return;
   const auto now = std::chrono::steady_clock::now();
@@ -86,6 +87,7 @@ void ProgressLine::OnProgress(const runner::Progress& p) {
 }
 
 void ProgressLine::OnFinding(const std::string& story, const std::string& command) {
+  const std::scoped_lock lock(mutex_);
   ++findings_;
   if (verbosity_ < 0) return;
   Erase();
@@ -93,6 +95,7 @@ void ProgressLine::OnFinding(const std::string& story, const std::string& comman
 }
 
 void ProgressLine::OnMessage(runner::Severity severity, const std::string& text) {
+  const std::scoped_lock lock(mutex_);
   if (verbosity_ < 0 && severity == runner::Severity::kNote) return;
   Erase();
   PrintToLog(fmt::format("csnake: {}{}\n", severity == runner::Severity::kWarning ? "warning: " : "", text));

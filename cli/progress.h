@@ -2,12 +2,14 @@
 #pragma once
 
 #include <chrono>
+#include <mutex>
 #include <string>
 
 #include "runner/progress.h"
 
 namespace csnake::cli {
 
+// Threads: any, at once.
 class ProgressLine final : public runner::ProgressSink {
  public:
   // `project_root`: of the campaign that is written, for those who look on with `csnake
@@ -24,6 +26,7 @@ class ProgressLine final : public runner::ProgressSink {
   void Erase();
   void TellOthers(const runner::Progress& progress);
 
+  std::mutex mutex_;
   int verbosity_;
   std::string project_root_;
   bool terminal_;

@@ -26,19 +26,17 @@ soak::Sites SitesOf(const config::Config& config, const Now& now) {
   return {config.root, {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}}};
 }
 
-Result<soak::MakeTrial> MakerFor(const config::Config& config, const store::Campaign& campaign,
-                                 const model::SoakSetup& setup, soak::Sites& sites) {
-  auto ordinary = ReadOrdinary(campaign, setup);
+Result<soak::MakeTrial> MakerFor(const Workplace& place, const model::SoakSetup& setup, soak::Sites& sites) {
+  auto ordinary = ReadOrdinary(place.campaign, setup);
   if (!ordinary) return std::unexpected(ordinary.error());
-  return soak::TrialMaker(config, sites, Interrupted(), *std::move(ordinary));
+  return soak::TrialMaker(place.config, sites, Interrupted(), *std::move(ordinary), cluster::ForTrials(place.cluster));
 }
 
 // The setup brings its condition along, also for the control.
-Result<Retry> TriggerAgain(const config::Config& config, const Now& now, const store::Campaign& campaign,
-                           const model::SoakSetup& setup, const model::Trigger& trigger, const soak::Rule& rule,
-                           const std::string& id) {
-  soak::Sites sites = SitesOf(config, now);
-  const auto make = MakerFor(config, campaign, setup, sites);
+Result<Retry> TriggerAgain(const Workplace& place, const Now& now, const model::SoakSetup& setup,
+                           const model::Trigger& trigger, const soak::Rule& rule, const std::string& id) {
+  soak::Sites sites = SitesOf(place.config, now);
+  const auto make = MakerFor(place, setup, sites);
   if (!make) return std::unexpected(make.error());
   const auto asked = soak::Ask(setup, trigger, rule, *make);
   if (!asked) return std::unexpected(asked.error());
@@ -48,14 +46,17 @@ Result<Retry> TriggerAgain(const config::Config& config, const Now& now, const s
 }
 
 // The experiments of a stitched cycle get as many runs again.
-Result<Retry> InjectAgain(const config::Config& config, const Now& now, const model::Cluster& cluster,
-                          const gate::Story& story, store::Campaign& campaign, runner::ProgressSink& sink) {
+Result<Retry> InjectAgain(const Workplace& place, const Now& now, const model::Cluster& cluster,
+                          const gate::Story& story) {
   const model::Findings& findings = now.analysis.findings;
   const auto experiments = campaign::ExperimentsOf(findings, findings.cycles[cluster.cycles.front()]);
-  const auto made = campaign::RunAgain(config, experiments, config.repeat_min, campaign, sink, Interrupted());
+  runner::RunOptions options;
+  options.machines = cluster::ForRuns(place.cluster);
+  const auto made = campaign::RunAgain(place.config, experiments, place.config.repeat_min, place.campaign, place.sink,
+                                       Interrupted(), options);
   if (!made) return std::unexpected(made.error());
   if (made->interrupted) return model::Fail(model::Code::kInterrupted, "interrupted before the verdict");
-  const auto again = campaign::Analyze(campaign, config, {});
+  const auto again = campaign::Analyze(place.campaign, place.config, {});
   if (!again) return std::unexpected(again.error());
   const bool there = std::ranges::any_of(gate::StoriesOf(again->catalogue, again->findings), [&](const auto& other) {
     return gate::MayFeedItself(other) && gate::IsSame(story, other, now.tried.code);
@@ -63,18 +64,16 @@ Result<Retry> InjectAgain(const config::Config& config, const Now& now, const mo
   return Retry{story.id, there ? Outcome::kHappened : Outcome::kDidNot};
 }
 
-Result<Retry> TryAgain(const config::Config& config, const Now& now, const gate::Finding& finding,
-                       store::Campaign& campaign, runner::ProgressSink& sink) {
+Result<Retry> TryAgain(const Workplace& place, const Now& now, const gate::Finding& finding) {
   const model::Findings& findings = now.analysis.findings;
   if (finding.damage) {
     const model::Damage damage = gate::DamageOf(findings)[*finding.damage];
-    return TriggerAgain(config, now, campaign, damage.setup, damage.trigger, kDamageAgain, finding.story.id);
+    return TriggerAgain(place, now, damage.setup, damage.trigger, kDamageAgain, finding.story.id);
   }
   const model::Cluster& cluster = findings.clusters[finding.now.value_or(0)];
-  if (!cluster.confirmation) return InjectAgain(config, now, cluster, finding.story, campaign, sink);
+  if (!cluster.confirmation) return InjectAgain(place, now, cluster, finding.story);
   const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
-  return TriggerAgain(config, now, campaign, outage.setup, soak::Surely(outage.trigger), kOutageAgain,
-                      finding.story.id);
+  return TriggerAgain(place, now, outage.setup, soak::Surely(outage.trigger), kOutageAgain, finding.story.id);
 }
 
 void Apply(const Retry& retry, gate::Finding& finding) {
@@ -84,10 +83,9 @@ void Apply(const Retry& retry, gate::Finding& finding) {
   if (!retry.note.empty()) finding.note = retry.note;
 }
 
-Result<void> MakeAndStore(const config::Config& config, const Now& now, const model::TrialPlan& plan,
-                          store::Campaign& campaign) {
-  soak::Sites sites = SitesOf(config, now);
-  const auto make = MakerFor(config, campaign, plan.setup, sites);
+Result<void> MakeAndStore(const Workplace& place, const Now& now, const model::TrialPlan& plan) {
+  soak::Sites sites = SitesOf(place.config, now);
+  const auto make = MakerFor(place, plan.setup, sites);
   if (!make) return std::unexpected(make.error());
   const int64_t made_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
   auto trial = (*make)(plan);
@@ -95,45 +93,44 @@ Result<void> MakeAndStore(const config::Config& config, const Now& now, const mo
   trial->made_ns = made_ns;
   // Without a result it says nothing, and would make the sweep take its trigger for one that the load does not reach.
   if (trial->outcome == model::Outcome::kNotMade || trial->outcome == model::Outcome::kUndecided) return {};
-  return campaign.WriteTrial(*trial);
+  return place.campaign.WriteTrial(*trial);
 }
 
 }  // namespace
 
-Result<bool> RepeatShorter(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink,
-                           const Assessment& assessment) {
+Result<bool> RepeatShorter(const Workplace& place, const Assessment& assessment) {
   const Now& now = assessment.now;
   bool made = false;
   for (const gate::Finding& finding : assessment.judgement.findings) {
     if (finding.status != gate::Status::kNotChecked || !gate::LacksShorterTrial(finding.story, now.tried)) continue;
-    const auto trials = campaign.ReadTrials();
+    const auto trials = place.campaign.ReadTrials();
     if (!trials) return std::unexpected(trials.error());
     auto plan = gate::ShorterTrial(finding.story, now.analysis.catalogue, *trials, now.tried.code);
     if (!plan) continue;
     plan->trigger = soak::Surely(plan->trigger);
-    sink.OnMessage(runner::Severity::kNote, finding.story.id + ": repeating its trigger to see whether it is fixed");
-    const auto good = MakeAndStore(config, now, *plan, campaign);
+    place.sink.OnMessage(runner::Severity::kNote,
+                         finding.story.id + ": repeating its trigger to see whether it is fixed");
+    const auto good = MakeAndStore(place, now, *plan);
     if (!good && good.error().code == model::Code::kInterrupted) return std::unexpected(good.error());
-    if (!good) sink.OnMessage(runner::Severity::kWarning, finding.story.id + ": " + good.error().message);
+    if (!good) place.sink.OnMessage(runner::Severity::kWarning, finding.story.id + ": " + good.error().message);
     made = made || good.has_value();
   }
   return made;
 }
 
-Result<void> RetryFatal(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink,
-                        Assessment& assessment) {
+Result<void> RetryFatal(const Workplace& place, Assessment& assessment) {
   const Now& now = assessment.now;
   std::vector<Retry> retries;
   for (gate::Finding& finding : assessment.judgement.findings) {
     if (!finding.fatal || !finding.now) continue;
     const std::string& id = finding.story.id;
-    sink.OnMessage(runner::Severity::kNote, id + ": reproducing it before the verdict");
-    const auto retry = TryAgain(config, now, finding, campaign, sink);
+    place.sink.OnMessage(runner::Severity::kNote, id + ": reproducing it before the verdict");
+    const auto retry = TryAgain(place, now, finding);
     if (!retry && retry.error().code == model::Code::kInterrupted) return std::unexpected(retry.error());
     retries.push_back(retry ? *retry : Retry{id, Outcome::kCannot, retry.error().message});
     Apply(retries.back(), finding);
   }
-  return store::WriteRetries(retries, campaign);
+  return store::WriteRetries(retries, place.campaign);
 }
 
 Result<void> RecallRetries(const store::Campaign& campaign, Assessment& assessment) {

@@ -3,20 +3,27 @@
 #pragma once
 
 #include "cli/assess.h"
+#include "cluster/cluster.h"
 #include "config/config.h"
 #include "runner/progress.h"
 #include "store/campaign.h"
 
 namespace csnake::cli {
 
+// With what the gate makes runs and trials.
+struct Workplace {
+  const config::Config& config;
+  store::Campaign& campaign;
+  runner::ProgressSink& sink;
+  cluster::Cluster* cluster;  // Null: this machine.
+};
+
 // Tries each fatal finding again, and stores what came of it. Errors: kInterrupted; those of the store.
-model::Result<void> RetryFatal(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink,
-                               Assessment& assessment);
+model::Result<void> RetryFatal(const Workplace& place, Assessment& assessment);
 
 // A known outage is not fixed while only a much longer trigger was survived. This makes and stores one trial for each
 // such outage. Returns whether the campaign has to be assessed again. Errors: kInterrupted; those of the store.
-model::Result<bool> RepeatShorter(const config::Config& config, store::Campaign& campaign, runner::ProgressSink& sink,
-                                  const Assessment& assessment);
+model::Result<bool> RepeatShorter(const Workplace& place, const Assessment& assessment);
 
 // Runs nothing: takes what the last gate stored. Where that says nothing, the stored trials stand.
 // Errors: those of the store.

@@ -1,4 +1,4 @@
-// store/convert.h — model values to and from their stored bytes. Private to store/.
+// store/convert.h — model values to and from their stored bytes. Outside store/, only cluster/ sends them.
 #pragma once
 
 #include <string>

@@ -1,11 +1,11 @@
 # In the preset `fuzz` alone: libFuzzer programs, each run for a fixed number of inputs from a fixed seed. To search longer:
 #   build/fuzz/bin/fuzz_Spool -max_total_time=600
-add_library(fuzz_targets STATIC targets.cc files.cc health.cc sources.cc)
+add_library(fuzz_targets STATIC targets.cc files.cc health.cc letters.cc sources.cc)
 target_sources(fuzz_targets PRIVATE preprocessed.cc ${PROJECT_SOURCE_DIR}/instrument/diagnostics.cc
                ${PROJECT_SOURCE_DIR}/instrument/gcc_text.cc ${PROJECT_SOURCE_DIR}/instrument/line_repair.cc)
 target_sources(fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/cli/project_text.cc ${PROJECT_SOURCE_DIR}/instrument/inclusions.cc)
-target_link_libraries(fuzz_targets PRIVATE csnake_options PUBLIC csnake::impact csnake::input csnake::store csnake::config csnake::runner csnake::explorer csnake::gate csnake_test_support)
-foreach(name Preprocessed Spool Program Catalogue Formula Run Seal Config Listing Cgroups Target Request Triage Input GateFiles ProjectText Source BuildRecord Health)
+target_link_libraries(fuzz_targets PRIVATE csnake_options PUBLIC csnake::cluster csnake::impact csnake::input csnake::store csnake::config csnake::runner csnake::explorer csnake::gate csnake_test_support)
+foreach(name Preprocessed Spool Program Catalogue Formula Run Seal Config Listing Cgroups Target Request Triage Input GateFiles ProjectText Source BuildRecord Health Letters)
   add_executable(fuzz_${name} main.cc)
   target_compile_definitions(fuzz_${name} PRIVATE FUZZED=${name})
   target_link_libraries(fuzz_${name} PRIVATE csnake_options fuzz_targets -fsanitize=fuzzer)

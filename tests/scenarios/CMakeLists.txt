@@ -99,3 +99,11 @@ foreach(script restricted/restricted suites/ctest suites/frameworks suites/runne
                        ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
 set_tests_properties(scenario.frameworks scenario.runners PROPERTIES LABELS slow)
+# Real Slurm daemons and a real sshd, in namespaces of their own. They need root.
+foreach(part messages runs trials)
+  add_test(NAME scenario.slurm.${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/slurm.sh ${part})
+endforeach()
+add_test(NAME scenario.shard_recipes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/recipes.sh)
+set_tests_properties(scenario.slurm.messages scenario.slurm.runs scenario.slurm.trials scenario.shard_recipes
+                     PROPERTIES LABELS slow TIMEOUT 900 RUN_SERIAL ON
+                     ENVIRONMENT "CSNAKE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
