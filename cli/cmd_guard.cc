@@ -14,6 +14,7 @@
 #include "report/condition.h"
 #include "report/log_text.h"
 #include "runner/project.h"
+#include "soak/borne.h"
 #include "soak/real_world.h"
 
 namespace csnake::cli {
@@ -77,6 +78,11 @@ bool HasAllOrdinary(const gate::Guard& guard, const model::Catalogue& catalogue)
   const gate::Places code = gate::PlacesOf(catalogue);
   return std::ranges::none_of(guard.ordinary,
                               [&](const gate::Place& place) { return gate::Find(place, code).empty(); });
+}
+
+std::string AdviceOn(const model::Condition& condition, const std::string& why) {
+  if (why.contains(soak::kCostNotPaid)) return "; if the repair does without that loop, this guard has done its job";
+  return condition.IsNone() ? "" : "; this machine may be too slow for the guard's condition";
 }
 
 class GuardCommand final : public Command {
@@ -185,8 +191,7 @@ class GuardCommand final : public Command {
       return kFindings;
     }
     if (answer->answer != soak::Answer::kRefuted) {
-      Print("INCONCLUSIVE: " + answer->why +
-            (guard.setup.condition.IsNone() ? "" : "; this machine may be too slow for the guard's condition") + "\n");
+      Print("INCONCLUSIVE: " + answer->why + AdviceOn(guard.setup.condition, answer->why) + "\n");
       return kInconclusive;
     }
     if (!gate::HadItsLoad(guard, answer->last)) return ReportLowLoad(guard, answer->last);

@@ -36,6 +36,9 @@ bool Bears(const Measures& measures);
 bool IsInDoubt(const Measures& measures);
 // The note of a trial that was not made for that reason, or because its system did not start, begins with this.
 inline constexpr std::string_view kNotBorne = "the system does not bear this condition without a trigger";
+// The note of a trial in which no iteration was slowed.
+inline constexpr std::string_view kCostNotPaid =
+    "the cost changed nothing: its loop did not run, or an older csnake-cc built it";
 
 // The loops that turned significantly more often in `span` than in health, the most iterations first.
 std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span);

@@ -178,8 +178,7 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
   if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
     return Verdict{Outcome::kNotMade,
                    "the knock-out changed nothing: its conditions did not arise, or an older csnake-cc built them"};
-  if (LacksCost(record))
-    return Verdict{Outcome::kNotMade, "the cost changed nothing: its loop did not run, or an older csnake-cc built it"};
+  if (LacksCost(record)) return Verdict{Outcome::kNotMade, std::string(kCostNotPaid)};
   return verdict;
 }
 
