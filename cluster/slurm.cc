@@ -108,7 +108,7 @@ std::expected<std::string, Refusal> Slurm::Submit(int tasks, const std::string& 
                 "--wrap=exec " + runner::ShellWords(settings_.command)});
   const auto printed = Call(std::move(words), stop_);
   if (printed) {
-    const std::string id = printed->substr(0, printed->find_first_not_of("0123456789"));
+    std::string id = printed->substr(0, printed->find_first_not_of("0123456789"));
     if (id.empty()) return std::unexpected(Refusal{"sbatch printed no job id: " + OneLine(*printed)});
     return id;
   }

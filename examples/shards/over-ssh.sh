@@ -17,7 +17,7 @@ options=$( (( $# < 2 )) || printf ' %q' "${@:2}")
 failed=0
 seq "$shards" | parallel --sshloginfile "$hosts" --jobs 1 --tag --workdir ... --transferfile project.tgz --return 'shard-{}.tgz' --cleanup \
   "mkdir copy && tar -xzf project.tgz -C copy && csnake -C copy run --shard {}/$shards$options;" \
-  'code=$?; tar -czf shard-{}.tgz -C copy .csnake; rm -rf copy; exit $code' || failed=$?
+  "code=\$?; tar -czf shard-{}.tgz -C copy .csnake; rm -rf copy; exit \$code" || failed=$?
 
 # What a failed shard has stored counts too, and `csnake gate` names the shards that are missing.
 for archive in shard-*.tgz; do

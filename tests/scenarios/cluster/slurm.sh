@@ -61,7 +61,7 @@ runs() {
 
   csnake -C disturbed run --jobs 1 "${slurm[@]}" --slurm-arg=--requeue >log 2>&1 & pid=$!
   await "the campaign begins" has_more disturbed 5
-  scontrol requeue "$(running)"
+  scontrol requeue "$(running --nodelist=n1,n2)"
   await "the requeued task is lost" grep -q "is lost" log
   await "a task runs on n2" running --nodelist=n2
   kill -9 $pid; wait $pid 2>/dev/null || true
@@ -97,7 +97,7 @@ trials() {
   end_daemon controller
   start_controller
   wait $pid || die "$(<../log)"
-  grep "is lost" ../log && grep "3 of 3 fresh systems stayed down" ../log || die "$(<../log)"
+  for text in "is lost" "3 of 3 fresh systems stayed down"; do grep "$text" ../log || die "$(<../log)"; done
   shown 1 "it was reproduced just now" csnake gate "${slurm[@]}"
   expect 0 "3 of 3 fresh systems stayed down" csnake -C ../here soak --fault "$serve" --until-confirmed
   [[ $(findings .) == "$(findings ../here)" ]] || die "the outage on Slurm is another one"

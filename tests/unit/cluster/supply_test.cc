@@ -19,7 +19,7 @@ class SupplyTest : public testing::Test, public Queue {
   std::expected<std::string, Refusal> Submit(int tasks, const std::string& node) override {
     if (refusal_ && tasks > fits_) return std::unexpected(*refusal_);
     submitted_.emplace_back(tasks, node);
-    const std::string array = std::to_string(submitted_.size());
+    std::string array = std::to_string(submitted_.size());
     for (int index = 0; index < tasks && !fails_; ++index)
       listed_.push_back({array + "_" + std::to_string(index), false, "Resources"});
     return array;
