@@ -77,7 +77,7 @@ struct Cluster::State {
   void Exchange() {
     for (Clock::duration pause = kShortestPause; closing.load() == 0;) {
       const auto before = Clock::now();
-      pause = pool.Exchange(before) ? kShortestPause : std::min<Clock::duration>(kLongestPause, pause + pause / 4);
+      pause = NextPause(pause, pool.Exchange(before));
       std::this_thread::sleep_for(std::max(pause, Clock::now() - before));
     }
   }

@@ -77,7 +77,7 @@ class Task {
       if (answers.empty() && Clock::now() - written_ >= kBeat) answers.push_back({Kind::kBeat});
       if (auto good = answers.empty() ? Result<void>() : Write(answers); !good)
         return IsWanted() ? good : Result<void>();
-      pause = news ? kShortestPause : std::min<Clock::duration>(kLongestPause, pause + pause / 4);
+      pause = NextPause(pause, news);
       std::this_thread::sleep_for(pause);
     }
     return {};

@@ -1,6 +1,7 @@
 // cluster/tuning.h — the times and counts of work on a cluster, each with its reason. They were chosen, not fitted.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 
 namespace csnake::cluster {
@@ -8,9 +9,12 @@ namespace csnake::cluster {
 using Clock = std::chrono::steady_clock;
 
 // --- letters ---
-// A file is read so often after it had news. The pause then doubles, which spares the file server.
+// A file is read so often after it had news. The pause then grows, which spares the file server.
 inline constexpr std::chrono::milliseconds kShortestPause{20};
 inline constexpr std::chrono::milliseconds kLongestPause{500};
+inline Clock::duration NextPause(Clock::duration pause, bool news) {
+  return news ? kShortestPause : std::min<Clock::duration>(kLongestPause, pause + pause / 4);
+}
 // Slurm signals all processes of a job. An answer waits so long, so that none tells of a test that Slurm has ended.
 inline constexpr std::chrono::milliseconds kAnswerWaits{100};
 inline constexpr std::chrono::seconds kBeat{3};      // Each side writes at least so often.
