@@ -106,10 +106,9 @@ void FunctionRewriter::FinishSwitches() {
     };
     for (const SwitchDetector& detector : point.detectors) {
       const std::string is = value_for(detector.label);
-      const std::string again = detector.cell.empty() ? "csnake_detect(" : "csnake_detect_again(";
-      after += "switch (" + again + Frame() + ", &" + SiteName(detector.site) + ", " +
-               (detector.cell.empty() ? "" : "&" + detector.cell + ", ") + name + " == " + is + ")) { case 3: " + name +
-               " = " + is + "; break; case 2: " + name + " = " + value_for(nullptr) + "; break; default: break; } ";
+      after += "switch (csnake_detect(" + Frame() + ", &" + SiteName(detector.site) + ", " + name + " == " + is +
+               ")) { case 3: " + name + " = " + is + "; break; case 2: " + name + " = " + value_for(nullptr) +
+               "; break; default: break; } ";
     }
     for (const SwitchForce& force : point.forces) {
       const std::string text = value_for(force.label);
@@ -144,7 +143,7 @@ void FunctionRewriter::VisitFailingCases(const clang::SwitchStmt* stmt) {
     if (!detector.verdict->empty()) continue;
     site.basis = detector.basis;
     site.role = detector.role;
-    point.detectors.push_back({site.id, label, CellForAgain()});
+    point.detectors.push_back({site.id, label});
   }
 }
 

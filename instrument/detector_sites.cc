@@ -149,9 +149,6 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
     AddLongWaits(id, grounds);
   }
   point->second.detector = id;
-  path_.push_back(owner);
-  point->second.cell = CellForAgain();
-  path_.pop_back();
 }
 
 model::SiteId FunctionRewriter::AddDetectorSite(const Expr* condition, const Detector& detector, bool written) {
@@ -192,9 +189,7 @@ void FunctionRewriter::VisitComparison(const Expr* expr) {
   const Detector detector = ClassifyComparison(unit_.subjects, {function_, expr, user, child, IsPredicate()});
   const model::SiteId id = AddDetectorSite(expr, detector, true);
   if (!id) return;
-  const std::string cell = CellForAgain();
-  const std::string hook = cell.empty() ? "csnake_negate(" + Frame() + ", &" + SiteName(id) + ", "
-                                        : "csnake_negate_again(" + Frame() + ", &" + SiteName(id) + ", &" + cell + ", ";
+  const std::string hook = "csnake_negate(" + Frame() + ", &" + SiteName(id) + ", ";
   // In C a comparison is an int.
   const bool cxx = unit_.context.getLangOpts().CPlusPlus;
   unit_.edits.Wrap(OffsetOf(expr->getBeginLoc()), EndOf(expr->getEndLoc()), (cxx ? "(" : "((int)") + hook, "))");

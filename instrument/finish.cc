@@ -3,6 +3,7 @@
 // A branch's outcome matters only to what may happen after it in the same execution of the function: a site of its own,
 // or a call that leads to hooks which look at their callers. Of a loop that holds none of these only the last
 // iteration's outcomes would be left; they are not noted, so that the loop runs as fast as it would without hooks.
+// An outcome reaches the frame only if such a call may follow.
 #include <algorithm>
 
 #include "instrument/function_rewriter.h"
@@ -55,12 +56,11 @@ void FunctionRewriter::Finish() {
   FinishSwitches();
   std::string declare =
       " csnake_path csnake_p" + number_ + " __attribute__((unused)) = {" + Hex(info_.id.value) + ", 0, 0}; ";
-  if (shows_)
-    declare += "csnake_frame csnake_f" + number_ + " __attribute__((cleanup(csnake_leave))) = {csnake_top_frame, " +
-               Hex(info_.id.value) + ", 0, 0, csnake_seal(&csnake_f" + number_ +
-               ", csnake_top_frame)}; csnake_top_frame = &csnake_f" + number_ + "; ";
-  declare += "csnake_frame* const csnake_k" + number_ +
-             " __attribute__((unused)) = " + (shows_ ? "&csnake_f" + number_ : "0") + "; ";
+  if (shows_) declare += "csnake_frame csnake_f" + number_ + " __attribute__((cleanup(csnake_leave))); ";
+  declare +=
+      "csnake_frame* const csnake_k" + number_ + " __attribute__((unused)) = " +
+      (shows_ ? "(csnake_arrive(&csnake_p" + number_ + ", &csnake_f" + number_ + "), &csnake_f" + number_ + ")" : "0") +
+      "; ";
   unit_.edits.Before(body_wrap_) = declare + unit_.edits.Before(body_wrap_);
 }
 
@@ -76,7 +76,10 @@ void FunctionRewriter::FinishBranches(bool jumps) {
     const bool noted = point.number >= 0 && !idle && (jumps || repeated || IsObserved(point.end, kEverywhere));
     if (!noted && point.forces.empty() && !point.watch && !point.detector) continue;
     const uint64_t bit = noted ? uint64_t{1} << point.number : 0;
-    std::string before = "csnake_branch(" + point.frame + ", " + Hex(bit) + ", ";
+    const size_t from = jumps ? 0 : point.around ? OffsetOf(point.around->getBeginLoc()) : point.end;
+    const bool shown = !noted || sets_jump_ || AnyWithin(calls_out_, from, kEverywhere);
+    std::string before =
+        "csnake_branch(" + (shown ? point.frame : "&csnake_p" + number_ + ", 0") + ", " + Hex(bit) + ", ";
     std::string after = ")";
     for (const Force& force : point.forces) {
       const std::string site = point.frame + ", &" + SiteName(force.site);
@@ -86,8 +89,7 @@ void FunctionRewriter::FinishBranches(bool jumps) {
       after += force.claimed ? "))" : ")";
     }
     if (point.detector) {
-      before += (point.cell.empty() ? "csnake_detect(" : "csnake_detect_again(") + point.frame + ", &" +
-                SiteName(point.detector) + ", " + (point.cell.empty() ? "" : "&" + point.cell + ", ");
+      before += "csnake_detect(" + point.frame + ", &" + SiteName(point.detector) + ", ";
       after += ")";
     }
     if (point.watch) {

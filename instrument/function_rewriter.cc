@@ -25,8 +25,10 @@ using clang::Stmt;
 constexpr size_t kNowhere = std::string::npos;
 constexpr size_t kLongestName = 120;
 
+// vfork returns twice too, and its child leaves frames behind in the parent's memory.
 bool IsSetjmp(const clang::CallExpr* call) {
-  static constexpr std::array<llvm::StringLiteral, 4> kNames = {"setjmp", "_setjmp", "sigsetjmp", "__sigsetjmp"};
+  static constexpr std::array<llvm::StringLiteral, 5> kNames = {"setjmp", "_setjmp", "sigsetjmp", "__sigsetjmp",
+                                                                "vfork"};
   const clang::FunctionDecl* callee = call->getDirectCallee();
   return callee && callee->isExternC() && callee->getDeclName().isIdentifier() &&
          std::ranges::find(kNames, callee->getName()) != kNames.end();
@@ -296,7 +298,7 @@ void FunctionRewriter::VisitIf(const clang::IfStmt* stmt) {
 }
 
 void FunctionRewriter::AddBranch(const Stmt* owner, const clang::Expr* condition, size_t begin, size_t end, int line) {
-  BranchPoint point{unit_.edits.Wrap(begin, end), -1, {}, {}, {}, {}, end, nullptr, nullptr, Frame()};
+  BranchPoint point{unit_.edits.Wrap(begin, end), -1, {}, {}, {}, end, nullptr, nullptr, Frame()};
   for (const Stmt* stmt : path_)
     if (IsLoop(stmt)) point.around = point.around ? point.around : stmt, point.inside = stmt;
   if (IsLoop(owner)) point.around = point.around ? point.around : owner, point.inside = owner;
@@ -321,7 +323,7 @@ void FunctionRewriter::AddBranch(const Stmt* owner, const clang::Expr* condition
 // --- predicates and lambdas ---
 
 void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
-  if (IsSetjmp(call)) return HookSetjmp(call);
+  if (IsSetjmp(call)) HookSetjmp(call);
   if (VisitThrowingCall(call) || VisitLibraryCall(call)) return;
   VisitAlgorithm(call);
   Verdict verdict = ClassifyPredicate(unit_.scope, call);
@@ -343,10 +345,7 @@ void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
     unit_.across.open[site.id] = {
         {TitleOf(unit_, call->getDirectCallee())}, "", "it acts, or answers more than yes and no", ""};
   DescribePredicate(site, call);
-  const std::string cell = CellForAgain();
-  std::string hook = std::string(cell.empty() ? "csnake_negate(" : "csnake_negate_again(") + Frame() + ", &" +
-                     SiteName(site.id) + ", ";
-  if (!cell.empty()) hook += "&" + cell + ", ";
+  const std::string hook = "csnake_negate(" + Frame() + ", &" + SiteName(site.id) + ", ";
   unit_.edits.Wrap(OffsetOf(call->getBeginLoc()), EndOf(call->getEndLoc()), hook, ")");
 }
 
@@ -390,18 +389,11 @@ bool FunctionRewriter::IsUnused(const Stmt* stmt) const {
   return false;
 }
 
-std::string FunctionRewriter::CellForAgain() {
-  if (sets_jump_ || coroutine_ || !std::ranges::any_of(path_, IsLoop)) return "";
-  const std::string cell = "csnake_c" + std::to_string(++unit_.names_used);
-  unit_.edits.Before(body_wrap_) += "csnake_cell " + cell + " = {{0, 0}, 0, 0}; ";
-  return cell;
-}
-
 void FunctionRewriter::HookSetjmp(const clang::CallExpr* call) {
   const std::string loop = "csnake_j" + std::to_string(++unit_.names_used);
   unit_.edits.Before(body_wrap_) += "csnake_loop* volatile " + loop + " = 0; ";
   unit_.edits.Wrap(OffsetOf(call->getBeginLoc()), EndOf(call->getEndLoc()),
-                   "csnake_landed(" + Frame() + ", &" + loop + ", ", ")");
+                   "csnake_landed(" + Frame() + ", &" + loop + ", (" + loop + " = csnake_top_loop, ", "))");
 }
 
 void FunctionRewriter::VisitLambda(const clang::LambdaExpr* lambda) {

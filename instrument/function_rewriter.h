@@ -103,7 +103,6 @@ class FunctionRewriter {
   struct SwitchDetector {
     model::SiteId site;
     const clang::SwitchCase* label;
-    std::string cell;  // Inside a loop.
   };
   struct SwitchPoint {
     size_t wrap;
@@ -116,7 +115,6 @@ class FunctionRewriter {
     std::vector<Force> forces;
     model::SiteId watch;
     model::SiteId detector;
-    std::string cell;           // The detector's, inside a loop.
     size_t end;                 // Of the condition.
     const clang::Stmt* around;  // The outermost loop around it, its own included; null if none.
     const clang::Stmt* inside;  // The innermost.
@@ -172,8 +170,6 @@ class FunctionRewriter {
   void VisitCall(const clang::CallExpr* call);
   // Whether the statement, a child of the end of the path, is an `if` on a log level or a part of its condition.
   bool IsLogLevelTest(const clang::Stmt* stmt) const;
-  // The name of a new cell, if a question here is asked again in the same execution; else empty.
-  std::string CellForAgain();
   // Whether nobody asks for the value of an expression, a child of the end of the path.
   model::FunctionId PredicateOf(const clang::CallExpr* call) const;
   bool IsUnused(const clang::Stmt* stmt) const;

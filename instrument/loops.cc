@@ -175,7 +175,7 @@ void FunctionRewriter::VisitLoop(const Stmt* loop) {
   // What suspends may go on in another thread, where the loop's counters do not belong: each
   // iteration counts for itself.
   unit_.edits.Before(body_wrap) =
-      (block ? " " : "{ ") + (suspends ? "csnake_p" + number_ + ".seen &= " + Hex(~inside) + "; " +
+      (block ? " " : "{ ") + (suspends ? "csnake_forget(&csnake_p" + number_ + ", " + Hex(~inside) + "); " +
                                              SuspendingHook(target, awaits ? unit_.sleep : "")
                                        : "csnake_iterate(" + target + ", " + loop_name + ", " + Hex(~inside) + "); ");
   if (!block) unit_.edits.After(body_wrap) = " }";

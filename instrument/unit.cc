@@ -183,7 +183,7 @@ std::string Registration(bool cxx) {
     text += c + "csnake_site " + edge + "[] __attribute__((visibility(\"hidden\"), weak));\n";
   return text +
          "__attribute__((constructor(101), used, no_instrument_function)) static void csnake_module_begin(void) "
-         "{ csnake_register(__start_csnake_sites, __stop_csnake_sites); }\n";
+         "{ csnake_announce(__start_csnake_sites, __stop_csnake_sites); }\n";
 }
 
 // A constant of the given name in the section of catalogues; nothing when there is nothing to say.

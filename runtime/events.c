@@ -47,8 +47,18 @@ static void StartOnce(void) {
   errno = error;
 }
 
-void csnake_register(csnake_site* begin, csnake_site* end) {
+static __thread int announces;
+
+/* Through csnake_register, because in a library that may be the one of a program of an earlier release. */
+void csnake_announce(csnake_site* begin, csnake_site* end) {
+  announces = 1;
+  csnake_register(begin, end);
+  announces = 0;
+}
+
+__attribute__((noinline)) void csnake_register(csnake_site* begin, csnake_site* end) {
   StartOnce();
+  if (!announces) csnake_distrust_contexts();
   if (begin == end || __atomic_fetch_or(&begin->marks, CSNAKE_ANNOUNCED, __ATOMIC_RELAXED) & CSNAKE_ANNOUNCED) return;
   csnake_spool_header* spool = csnake_spool();
   for (csnake_site* s = begin; s < end; ++s) {
@@ -106,7 +116,7 @@ static int Reach(const csnake_frame* own, csnake_site* site) {
 
 int csnake_force_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                           int wanted, int value) {
-  const csnake_frame own = {caller, function, seen, taken, 0};
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
   const unsigned open = Reach(&own, site) ? csnake_ask(site) : 0;
   if (open & CSNAKE_HELD && (value & 1) == wanted && csnake_holds(site, 0)) return 2 | !wanted;
   if (!open || (value & 1) == wanted || !csnake_fires(&own, site, open, -1)) return value;
@@ -119,36 +129,29 @@ int csnake_force_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 fu
 int csnake_claimed_outlined(csnake_frame* caller, csnake_site* site) { return forced_site == site->id && forced_below == caller; }
 
 int csnake_inject_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {
-  const csnake_frame own = {caller, function, seen, taken, 0};
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
   const unsigned open = Reach(&own, site) ? csnake_ask(site) : 0;
   return open && csnake_fires(&own, site, open, -1);
 }
 
 /* --- monitors --- */
 
-/* Counts one event; the counters when a cell may keep them, or NULL. */
-static inline __attribute__((always_inline)) csnake_u64* Count(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
-                                int value) {
-  csnake_memo* memo = csnake_remembered(caller, site, seen, taken, value, 0, __builtin_frame_address(0));
-  csnake_spool_slot* slot;
-  int kept = 0;
-  if (__builtin_expect(memo != NULL, 1)) {
-    slot = memo->slot;
-    kept = !memo->dropped;
-    /* A signal handler may have put another event there meanwhile. */
-    __atomic_signal_fence(__ATOMIC_ACQ_REL);
-    if (*(csnake_u64 volatile*)&memo->event.site != (csnake_u64)(uintptr_t)site + (csnake_u64)value) memo = NULL;
-    else slot->states_dropped += !kept;
-  }
-  if (__builtin_expect(memo == NULL, 0)) {
-    if (!csnake_recording()) return NULL;
-    slot = csnake_learn(caller, site, function, seen, taken, value, 0, &kept);
-  }
+static inline void CountIn(csnake_spool_slot* slot) {
   if (__builtin_expect(++slot->count >= slot->next_check, 0)) csnake_slot_time(slot);
+}
+
+/* Counts one event; the counters when the same event may use them again, or NULL. */
+static csnake_u64* Count(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
+                         int value) {
+  if (!csnake_this_thread.memos && !csnake_recording()) return NULL;
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
+  int kept = 0;
+  csnake_spool_slot* slot = csnake_find(&own, site, value, 0, &kept);
+  CountIn(slot);
   return kept ? &slot->count : NULL;
 }
 
-void csnake_occur_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {
+__attribute__((noinline)) void csnake_occur_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {
   ++csnake_raised;
   if (__builtin_expect(forced_site == site->id && forced_below == caller, 0)) {
     forced_site = 0;
@@ -157,10 +160,24 @@ void csnake_occur_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 f
   Count(caller, site, function, seen, taken & seen, 0);
 }
 
+void csnake_occur_keyed(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
+                        csnake_u64 key) {
+  const csnake_memo* memos = csnake_this_thread.memos;
+  csnake_spool_slot* slot = memos && forced_site != site->id ? csnake_recall(memos, key) : NULL;
+  if (!slot) {
+    csnake_occur_outlined(caller, site, function, seen, taken);
+    return;
+  }
+  ++csnake_raised;
+  CountIn(slot);
+}
+
+void csnake_time_outlined(csnake_counters* slot) { csnake_slot_time((csnake_spool_slot*)(void*)slot); }
+
 /* The site is not settled. */
 static __attribute__((noinline)) csnake_u64 NegateAsking(csnake_frame* caller, csnake_site* site, csnake_u64 function,
                                                          csnake_u64 seen, csnake_u64 taken, int natural) {
-  const csnake_frame own = {caller, function, seen, taken, 0};
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
   const unsigned open = csnake_ask(site);
   if (open & CSNAKE_HELD && csnake_holds(site, natural)) return !natural;
   if (open && csnake_fires(&own, site, open, natural)) return !natural;
@@ -179,25 +196,13 @@ void csnake_watch_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 f
                            int value) {
   if (!csnake_recording()) return;
   __atomic_fetch_or(&site->outcomes, (unsigned char)(1 << value), __ATOMIC_RELAXED);
-  const csnake_frame own = {caller, function, seen, taken, 0};
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
   csnake_spool_state state;
   csnake_spool_slot* slot = csnake_slot_for(&own, site, value, &state, 0);
   if (!slot->count) slot->count = 1;
 }
 
-csnake_u64* csnake_enter_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
-                                  csnake_u64 taken, csnake_loop* loop) {
-  csnake_loop* parent = csnake_loop_around();
-  const csnake_u64 parent_site = parent ? parent->site->id : 0;
-  csnake_memo* memo = csnake_remembered(caller, site, seen, taken & seen, 0, parent_site, __builtin_frame_address(0));
-  csnake_spool_slot* slot;
-  if (memo) {
-    slot = memo->slot;
-    slot->states_dropped += memo->dropped;
-  } else {
-    int kept = 0;
-    slot = csnake_learn(caller, site, function, seen, taken & seen, 0, parent_site, &kept);
-  }
+static inline csnake_u64* Enter(csnake_spool_slot* slot, csnake_site* site, csnake_loop* parent, csnake_loop* loop) {
   ++slot->entries;
   for (int word = 0; parent && word < 2; ++word) {
     slot->after[word] |= parent->held[word];
@@ -214,6 +219,23 @@ csnake_u64* csnake_enter_outlined(csnake_frame* caller, csnake_site* site, csnak
   return &slot->count;
 }
 
+csnake_u64* csnake_enter_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
+                                  csnake_u64 taken, csnake_loop* loop) {
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
+  csnake_loop* parent = csnake_loop_around();
+  int kept = 0;
+  return Enter(csnake_find(&own, site, 0, parent ? parent->site->id : 0, &kept), site, parent, loop);
+}
+
+csnake_u64* csnake_enter_known(csnake_site* site, csnake_u64 key, csnake_loop* loop) {
+  const csnake_memo* memos = csnake_this_thread.memos;
+  csnake_loop* parent = csnake_top_loop;
+  if (!memos) return NULL;
+  if (parent && ((void*)parent < __builtin_frame_address(0) || parent->seal != csnake_seal(parent, parent->site))) return NULL;
+  csnake_spool_slot* slot = csnake_recall(memos, parent ? csnake_key_within(key, parent->site->id) : key);
+  return slot ? Enter(slot, site, parent, loop) : NULL;
+}
+
 static inline void Tick(const csnake_frame* own, csnake_site* site, csnake_u64* slot, int64_t* owed_ns) {
   const unsigned open = csnake_settled(site) ? 0 : csnake_ask(site);
   if (slot != csnake_uncounted && (open || slot[0] >= slot[1])) csnake_slot_time((csnake_spool_slot*)(void*)slot);
@@ -223,14 +245,14 @@ static inline void Tick(const csnake_frame* own, csnake_site* site, csnake_u64* 
 
 void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                  csnake_u64* slot) {
-  const csnake_frame own = {caller, function, seen, taken, 0};
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
   Tick(&own, site, slot, NULL);
 }
 
 long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                              csnake_u64 taken) {
   const int error = errno;
-  const csnake_frame own = {caller, function, seen, taken, 0};
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
   csnake_u64* slot = csnake_enter_outlined(caller, site, function, seen, taken, NULL);
   int64_t owed_ns = 0;
   ++slot[0];

@@ -8,6 +8,12 @@
  * An inline half compares the page's turn with the one in which its site had nothing to do, so it costs a comparison and
  * sees a change when it is reached next.
  *
+ * An event is a site with its answer, its path, and the paths of two callers. Its key is a hash of all that, of which the
+ * compiler computes most. A thread remembers the counters of the keys that it met, so a known event costs one look-up.
+ *
+ * Objects of earlier releases have an earlier text of this header in them. So every function and variable that it has
+ * named stays in the runtime, and structs only grow at their end.
+ *
  * Threads: every function may be called from any thread, also before main and in a signal handler (an event that
  * interrupts the runtime in its own thread is counted as lost).
  *
@@ -43,11 +49,12 @@ typedef struct csnake_site {
 /* A csnake_page. Its first word is the turn: 0 when nothing is recorded or armed, so that every site is settled. */
 extern unsigned int csnake_turn[1024];
 
-/* The branches that the running function has executed: model::LocalFrame. */
+/* The branches that the running function has executed: model::LocalFrame. Each word stands for 32 branches, with the
+ * bits `seen` in its low half and `taken` in its high half. So the path of most functions takes one register. */
 typedef struct csnake_path {
   csnake_u64 function;
-  csnake_u64 seen;
-  csnake_u64 taken;
+  csnake_u64 first;
+  csnake_u64 later;
 } csnake_path;
 
 /* The shadow stack: on the native stack of a running function that calls others, linked to its caller's. */
@@ -56,7 +63,8 @@ typedef struct csnake_frame {
   csnake_u64 function;
   csnake_u64 seen;
   csnake_u64 taken;
-  csnake_u64 seal; /* csnake_seal(itself, caller). */
+  csnake_u64 seal;    /* csnake_seal(itself, caller). */
+  csnake_u64 context; /* Of its own events. The runtime never reads it: frames of earlier releases lack it. */
 } csnake_frame;
 
 /* The running loops around others, linked in the same way. */
@@ -68,20 +76,36 @@ typedef struct csnake_loop {
   csnake_u64 seal;    /* csnake_seal(itself, site). */
 } csnake_loop;
 
-/* What a call of the runtime found for a question that is asked again and again by one execution of a function, whose
- * callers do not change meanwhile: the counters of either answer, valid for one path. */
-typedef struct csnake_cell {
-  csnake_u64* slot[2];
-  csnake_u64 seen;
-  csnake_u64 taken;
-} csnake_cell;
+/* The first fields of csnake_spool_slot. Their type is not that of size_t, so the compiler knows that counting changes
+ * none of the program's positions and lengths. */
+typedef struct csnake_counters {
+  __extension__ unsigned long long count;
+  __extension__ unsigned long long next_check;
+} csnake_counters;
 
+/* Where an event is counted. One that a signal handler has replaced while it was read fails its check. */
+typedef struct csnake_memo {
+  csnake_u64 check; /* The event's key ^ `slot`. */
+  csnake_counters* slot;
+} csnake_memo;
+#define CSNAKE_MEMO_BITS 11
+#define CSNAKE_SLOT_IN(memo) (*(csnake_counters* const volatile*)&(memo)->slot) /* Read once. */
+#define CSNAKE_IS_MEMO(memo, key, slot) (((key) ^ (csnake_u64)(__UINTPTR_TYPE__)(slot)) == (memo)->check)
+
+typedef struct csnake_thread {
+  csnake_u64 context; /* Stands for the two top frames: CSNAKE_CONTEXT_BELOW. */
+  csnake_memo* memos; /* Null while the thread has recorded nothing. */
+} csnake_thread;
+
+extern __thread csnake_thread csnake_this_thread __attribute__((tls_model("initial-exec")));
 extern __thread csnake_frame* csnake_top_frame __attribute__((tls_model("initial-exec")));
 extern __thread csnake_loop* csnake_top_loop __attribute__((tls_model("initial-exec")));
 /* count, next_check: the first fields of csnake_spool_slot. Of loops that nobody counts. */
 extern __thread csnake_u64 csnake_uncounted[2] __attribute__((tls_model("initial-exec")));
 
-/* Announces the table of a module's sites; once or more. */
+/* Announces the table of a module's sites; once or more. Each unit calls one of these: the second if its frames keep no
+ * context, as in earlier releases. Then the process finds its events by their frames alone. */
+void csnake_announce(csnake_site* begin, csnake_site* end);
 void csnake_register(csnake_site* begin, csnake_site* end);
 
 /* The outlined halves. `caller` is the frame above the running function, then comes its path. */
@@ -92,7 +116,9 @@ int csnake_inject_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 f
                            csnake_u64 taken);
 void csnake_occur_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                            csnake_u64 taken);
-/* The answer in the last bit; the rest is the address of its counters when they may be kept in a cell, or 0. */
+void csnake_occur_keyed(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
+                        csnake_u64 key);
+/* The answer in the last bit; the rest is the address of its counters when the same event may use them again, or 0. */
 csnake_u64 csnake_negate_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                                   csnake_u64 taken, int value);
 void csnake_watch_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
@@ -100,12 +126,16 @@ void csnake_watch_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 f
 /* The loop's counters. `loop` is 0 when nothing inside it asks for the loops around. */
 csnake_u64* csnake_enter_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                                   csnake_u64 taken, csnake_loop* loop);
+/* The same if the thread remembers the event; else it does nothing and returns 0. */
+csnake_u64* csnake_enter_known(csnake_site* site, csnake_u64 key, csnake_loop* loop);
 /* Counts a call like an execution with one iteration, and sleeps if the call is to be slow. */
 void csnake_call_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                           csnake_u64 taken);
 /* The same for a coroutine that sleeps by itself: returns for how many milliseconds, rounded up. */
 long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                              csnake_u64 taken);
+/* Reads the clock for counters that have reached their next check. */
+void csnake_time_outlined(csnake_counters* slot);
 /* Reads the clock when that is due, and sleeps if the loop is to be delayed. */
 void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                  csnake_u64* slot);
@@ -124,12 +154,22 @@ int csnake_assertions_end_body(void);
 #define CSNAKE_OWN __attribute__((no_instrument_function)) /* Profilers of the target are not told of it. */
 #define CSNAKE_INLINE static __inline__ __attribute__((always_inline, unused)) CSNAKE_OWN CSNAKE_UNSEEN
 #if defined(__clang__) && !defined(CSNAKE_FOR_GCC)
-#define CSNAKE_UNSEEN __attribute__((nodebug)) /* Debuggers step over them. */
+/* Debuggers step over them, and their hashes may wrap around. */
+#define CSNAKE_UNSEEN __attribute__((nodebug, no_sanitize("integer")))
 #define CSNAKE_CALLED CSNAKE_INLINE
 #else
 #define CSNAKE_UNSEEN __attribute__((__artificial__))
 /* With every hook inlined GCC compiles up to six times as long, so it inlines only the smallest and those of iterations. */
 #define CSNAKE_CALLED static __inline__ __attribute__((__noinline__, __noclone__, unused)) CSNAKE_OWN
+#endif
+
+/* The way to an outlined half that is seldom taken. It saves the registers itself, so the code around it need not.
+ * It returns nothing, because Clang before 17 would restore the register of the result too. */
+#if defined(__clang__) && !defined(CSNAKE_FOR_GCC) && (defined(__x86_64__) || defined(__aarch64__))
+#define CSNAKE_SELDOM \
+  static __inline__ __attribute__((noinline, cold, preserve_most, unused)) CSNAKE_OWN CSNAKE_UNSEEN void
+#else
+#define CSNAKE_SELDOM static __inline__ __attribute__((__noinline__, __cold__, unused)) CSNAKE_OWN void
 #endif
 
 /* Whether there is nothing to be done at a site but counting. An old value of the site's turn makes it ask once too often;
@@ -152,29 +192,98 @@ CSNAKE_INLINE csnake_u64 csnake_seal(const void* self, const void* holds) {
   return (csnake_u64)(__UINTPTR_TYPE__)self ^ (csnake_u64)(__UINTPTR_TYPE__)holds;
 }
 
-CSNAKE_INLINE void csnake_leave(csnake_frame* frame) { csnake_top_frame = frame->caller; }
+/* These are macros, because each further level of inlining costs compile time, and without optimisation stack too. */
+#define CSNAKE_LOW 0xffffffffu
+/* The branches `bits` in both halves of csnake_path.first; for `later` they are shifted down first. */
+#define CSNAKE_BOTH(bits) (((bits) & CSNAKE_LOW) | (bits) << 32)
+#define CSNAKE_SEEN(path) (((path)->first & CSNAKE_LOW) | (path)->later << 32)
+#define CSNAKE_TAKEN(path) ((path)->first >> 32 | (path)->later >> 32 << 32)
+/* The path as arguments of the outlined halves. */
+#define CSNAKE_PATH(path) (path)->function, CSNAKE_SEEN(path), CSNAKE_TAKEN(path)
+/* A hash whose high half alone tells paths apart as well as 32 bits can. */
+#define CSNAKE_HASH(path)                \
+  ((path)->first * 0x9e3779b97f4a7c15u + \
+   ((path)->function + ((path)->later * 0xbf58476d1ce4e5b9u ^ (path)->later >> 32)) * 0x94d049bb133111ebu)
+/* The context of what a function calls. The shift drops the third caller, and leaves 32 bits of the second. */
+#define CSNAKE_CONTEXT_BELOW(own_context, path) ((own_context) >> 32 ^ CSNAKE_HASH(path))
+#define CSNAKE_MEMO_OF(key) ((key) * 0x61c88647u >> (64 - CSNAKE_MEMO_BITS))
+
+CSNAKE_INLINE csnake_u64 csnake_key(csnake_u64 context, const csnake_path* path, const csnake_site* site, int value) {
+  const csnake_u64 own = CSNAKE_HASH(path);
+  return context + site->id + (own << 32 | own >> 32) + (value ? 0x5bd1e995u : 0);
+}
+#define CSNAKE_KEY(path, frame, site, value) \
+  csnake_key((frame) ? (frame)->context : csnake_this_thread.context, path, site, value)
 
 CSNAKE_INLINE csnake_frame* csnake_caller(csnake_frame* frame) { return frame ? frame->caller : csnake_top_frame; }
 
 /* Lets functions called from here see the path. */
 CSNAKE_INLINE void csnake_show(csnake_path* path, csnake_frame* frame) {
   if (!frame) return;
-  frame->seen = path->seen;
-  frame->taken = path->taken;
+  frame->seen = CSNAKE_SEEN(path);
+  frame->taken = CSNAKE_TAKEN(path);
+  csnake_this_thread.context = CSNAKE_CONTEXT_BELOW(frame->context, path);
+}
+
+/* At the start of a function with a frame, and at its end. */
+CSNAKE_INLINE void csnake_arrive(csnake_path* path, csnake_frame* frame) {
+  frame->caller = csnake_top_frame;
+  frame->function = path->function;
+  frame->seal = csnake_seal(frame, frame->caller);
+  frame->context = csnake_this_thread.context;
+  csnake_show(path, frame);
+  csnake_top_frame = frame;
+}
+CSNAKE_INLINE void csnake_leave(csnake_frame* frame) {
+  csnake_top_frame = frame->caller;
+  csnake_this_thread.context = frame->context;
+}
+
+/* Forgets the branches that are not in `keep`. */
+CSNAKE_INLINE void csnake_forget(csnake_path* path, csnake_u64 keep) {
+  path->first &= CSNAKE_BOTH(keep);
+  path->later &= CSNAKE_BOTH(keep >> 32);
+}
+
+/* Gives branch `bit` the bits `noted` of both halves. */
+CSNAKE_INLINE void csnake_note(csnake_path* path, csnake_frame* frame, csnake_u64 bit, csnake_u64 noted) {
+  if (bit & CSNAKE_LOW)
+    path->first = (path->first & ~(bit | bit << 32)) | ((bit | bit << 32) & noted);
+  else
+    path->later = (path->later & ~(bit | bit >> 32)) | ((bit | bit >> 32) & noted);
+  csnake_show(path, frame);
 }
 
 /* Notes the outcome of branch `bit`. A value of 2 or 3 was forced (to 0 or 1): such an outcome is no evidence. */
 CSNAKE_CALLED CSNAKE_BOOL csnake_branch(csnake_path* path, csnake_frame* frame, csnake_u64 bit, int value) {
-  path->seen = __builtin_expect(value & 2, 0) ? path->seen & ~bit : path->seen | bit;
-  path->taken = (path->taken & ~bit) | (value & 1 ? bit : 0);
-  csnake_show(path, frame);
+  if (!bit) return value & 1;
+  if (frame && value == 1) {
+    csnake_note(path, frame, bit, ~(csnake_u64)0);
+    __atomic_signal_fence(__ATOMIC_RELEASE); /* Keeps the outcomes apart, so that each stores constants. */
+    return 1;
+  }
+  csnake_note(path, frame, bit, __builtin_expect(value & 2, 0) ? 0 : !frame && value ? ~(csnake_u64)0 : CSNAKE_LOW);
   return value & 1;
+}
+
+/* A path by value, which so stays in registers. */
+#define CSNAKE_COPY(path) (path)->function, (path)->first, (path)->later
+#define CSNAKE_COPIED csnake_u64 function, csnake_u64 first, csnake_u64 later
+#define CSNAKE_OF_COPY function, (first & CSNAKE_LOW) | later << 32, first >> 32 | later >> 32 << 32
+
+/* `value` has `wanted` in its bit 2. */
+CSNAKE_SELDOM csnake_force_seldom(csnake_frame* frame, csnake_site* site, CSNAKE_COPIED, int* value) {
+  *value = csnake_force_outlined(csnake_caller(frame), site, CSNAKE_OF_COPY, *value >> 2, *value & 3);
 }
 
 /* The guard of a fault: returns `value`, 2 + wanted when the fault fires now, or 2 + !wanted when it is knocked out. */
 CSNAKE_CALLED int csnake_force(csnake_path* path, csnake_frame* frame, csnake_site* site, int wanted, int value) {
-  if (__builtin_expect(csnake_settled(site), 1)) return value;
-  return csnake_force_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, wanted, value);
+  if (__builtin_expect(!csnake_settled(site), 0)) {
+    int asked = value | wanted << 2;
+    csnake_force_seldom(frame, site, CSNAKE_COPY(path), &asked);
+    return asked;
+  }
+  return value;
 }
 
 /* The same for a condition around the guard. A knock-out leaves it alone, because it leads to more than the fault. */
@@ -193,11 +302,11 @@ CSNAKE_CALLED int csnake_claimed(csnake_path* path, csnake_frame* frame, csnake_
 /* An unguarded fault: 1 when it fires now. */
 CSNAKE_CALLED int csnake_inject(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   if (__builtin_expect(csnake_settled(site), 1)) return 0;
-  return csnake_inject_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
+  return csnake_inject_outlined(csnake_caller(frame), site, CSNAKE_PATH(path));
 }
 
 CSNAKE_CALLED void csnake_occur(csnake_path* path, csnake_frame* frame, csnake_site* site) {
-  csnake_occur_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
+  csnake_occur_keyed(csnake_caller(frame), site, CSNAKE_PATH(path), CSNAKE_KEY(path, frame, site, 0));
 }
 
 /* The guard of a fault that it alone leads to: the outcome is the occurrence. */
@@ -212,33 +321,29 @@ CSNAKE_CALLED int csnake_arm(csnake_path* path, csnake_frame* frame, csnake_site
 CSNAKE_INLINE csnake_path* csnake_here(csnake_path&& path) { return &path; }
 #endif
 
-CSNAKE_CALLED CSNAKE_BOOL csnake_negate(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
-  if (!CSNAKE_LOAD(csnake_turn[0])) return value != 0;
-  return csnake_negate_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, value) & 1;
+CSNAKE_SELDOM csnake_time_seldom(csnake_counters* slot) { csnake_time_outlined(slot); }
+
+CSNAKE_SELDOM csnake_negate_seldom(csnake_frame* frame, csnake_site* site, CSNAKE_COPIED, int* value) {
+  *value = csnake_negate_outlined(csnake_caller(frame), site, CSNAKE_OF_COPY, *value) & 1;
 }
 
-/* The same inside a loop. */
-CSNAKE_INLINE CSNAKE_BOOL csnake_negate_again(csnake_path* path, csnake_frame* frame, csnake_site* site,
-                                              csnake_cell* cell, CSNAKE_BOOL value) {
-  csnake_u64* slot = value ? cell->slot[1] : cell->slot[0];
-  csnake_u64 found;
-  if (__builtin_expect(slot && cell->seen == path->seen && cell->taken == path->taken && slot[0] + 1 < slot[1] &&
-                           csnake_settled(site),
-                       1)) {
-    ++slot[0];
-    return value;
+CSNAKE_CALLED CSNAKE_BOOL csnake_negate(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
+  const csnake_memo* const memos = csnake_this_thread.memos;
+  if (__builtin_expect(memos && csnake_settled(site), 1)) {
+    const csnake_u64 key = CSNAKE_KEY(path, frame, site, value);
+    const csnake_memo* const memo = &memos[CSNAKE_MEMO_OF(key)];
+    csnake_counters* const slot = CSNAKE_SLOT_IN(memo);
+    if (__builtin_expect(CSNAKE_IS_MEMO(memo, key, slot), 1)) {
+      if (__builtin_expect(++slot->count >= slot->next_check, 0)) csnake_time_seldom(slot);
+      return value != 0;
+    }
   }
-  if (!CSNAKE_LOAD(csnake_turn[0])) return value;
-  found = csnake_negate_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, value);
-  slot = (csnake_u64*)(found & ~(csnake_u64)1);
-  if (cell->seen != path->seen || cell->taken != path->taken) cell->slot[0] = cell->slot[1] = 0;
-  cell->seen = path->seen;
-  cell->taken = path->taken;
-  if (value)
-    cell->slot[1] = slot;
-  else
-    cell->slot[0] = slot;
-  return found & 1;
+  if (CSNAKE_LOAD(csnake_turn[0])) {
+    int asked = value;
+    csnake_negate_seldom(frame, site, CSNAKE_COPY(path), &asked);
+    return asked != 0;
+  }
+  return value != 0;
 }
 
 /* A detector's condition: both outcomes are counted; one that was inverted comes back as 2 + outcome. */
@@ -247,33 +352,25 @@ CSNAKE_CALLED int csnake_detect(csnake_path* path, csnake_frame* frame, csnake_s
   return outcome == (value & 1) ? value : 2 | outcome;
 }
 
-/* The same inside a loop. */
-CSNAKE_INLINE int csnake_detect_again(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_cell* cell,
-                                      int value) {
-  const int outcome = csnake_negate_again(path, frame, site, cell, (CSNAKE_BOOL)(value & 1));
-  return outcome == (value & 1) ? value : 2 | outcome;
-}
-
 /* Notes which outcomes a condition on stable terms ever had. */
 CSNAKE_CALLED int csnake_watch(csnake_path* path, csnake_frame* frame, csnake_site* site, int value) {
   if (__builtin_expect(!(CSNAKE_LOAD(site->outcomes) & (1 << (value & 1))), 0))
-    csnake_watch_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, value & 1);
+    csnake_watch_outlined(csnake_caller(frame), site, CSNAKE_PATH(path), value & 1);
   return value;
 }
 
-/* Around setjmp, whose second return leaves frames and loops behind that never end. `loop` is the innermost loop. */
+/* Around setjmp and vfork, whose second return leaves frames and loops behind that never end. `loop` has the innermost
+ * loop from before the call. */
 CSNAKE_INLINE int csnake_landed(csnake_path* path, csnake_frame* frame, csnake_loop* volatile* loop, int value) {
-  (void)path;
   csnake_top_frame = frame;
-  if (value == 0)
-    *loop = csnake_top_loop;
-  else
-    csnake_top_loop = *loop;
+  csnake_show(path, frame);
+  csnake_top_loop = *loop;
   return value;
 }
 
 /* Before a loop: its counters. `loop` is 0 when nothing inside it asks for the loops around. */
 CSNAKE_CALLED csnake_u64* csnake_enter(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_loop* loop) {
+  csnake_u64* slot;
   if (__builtin_expect(!CSNAKE_LOAD(csnake_turn[0]), 0)) {
     if (loop) {
       loop->parent = csnake_top_loop;
@@ -282,30 +379,36 @@ CSNAKE_CALLED csnake_u64* csnake_enter(csnake_path* path, csnake_frame* frame, c
     }
     return csnake_uncounted;
   }
-  return csnake_enter_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, loop);
+  slot = csnake_enter_known(site, CSNAKE_KEY(path, frame, site, 0), loop);
+  return __builtin_expect(slot != 0, 1) ? slot
+                                        : csnake_enter_outlined(csnake_caller(frame), site, CSNAKE_PATH(path), loop);
 }
 
 CSNAKE_INLINE void csnake_loop_leave(csnake_loop* loop) { csnake_top_loop = loop->parent; }
 
+CSNAKE_SELDOM csnake_tick_seldom(csnake_frame* frame, csnake_site* site, CSNAKE_COPIED, csnake_u64* slot) {
+  csnake_tick(csnake_caller(frame), site, CSNAKE_OF_COPY, slot);
+}
+
 /* At the start of the body. `keep`: the branches outside this loop's body. */
 CSNAKE_INLINE void csnake_iterate(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_u64* slot,
                                   csnake_u64 keep) {
-  path->seen &= keep;
-  if (frame && ~keep) frame->seen = path->seen;
-  if (__builtin_expect(++slot[0] >= slot[1] || !csnake_settled(site), 0))
-    csnake_tick(csnake_caller(frame), site, path->function, path->seen, path->taken, slot);
+  csnake_counters* const counters = (csnake_counters*)(void*)slot;
+  csnake_forget(path, keep);
+  if (~keep) csnake_show(path, frame);
+  if (__builtin_expect(++counters->count >= counters->next_check || !csnake_settled(site), 0))
+    csnake_tick_seldom(frame, site, CSNAKE_COPY(path), slot);
 }
 
 /* Before a call that may be slow. */
 CSNAKE_CALLED void csnake_call(csnake_path* path, csnake_frame* frame, csnake_site* site) {
-  if (CSNAKE_LOAD(csnake_turn[0]))
-    csnake_call_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
+  if (CSNAKE_LOAD(csnake_turn[0])) csnake_call_outlined(csnake_caller(frame), site, CSNAKE_PATH(path));
 }
 
 /* At the start of an iteration that awaits its delay. */
 CSNAKE_CALLED long csnake_owed_ms(csnake_path* path, csnake_frame* frame, csnake_site* site) {
   if (!CSNAKE_LOAD(csnake_turn[0])) return 0;
-  return csnake_owed_ms_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken);
+  return csnake_owed_ms_outlined(csnake_caller(frame), site, CSNAKE_PATH(path));
 }
 
 #include "library_hooks.h"

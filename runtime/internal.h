@@ -137,23 +137,12 @@ enum {
 }; /* There now; the slot has its number; no room or no slot. */
 int csnake_slot_state(csnake_spool_slot* slot, const csnake_spool_state* state);
 
-/* All that tells one event from another. A site belongs to one function, so that function is not in it. */
-typedef struct csnake_event {
-  csnake_u64 site; /* Its address, plus the value. */
-  csnake_u64 seen, taken;
-  csnake_u64 first_function, first_seen, first_taken; /* The nearest caller. */
-  csnake_u64 second_function, second_seen, second_taken;
-  csnake_u64 parent_loop;
-} csnake_event;
+/* The memos of a thread's table. Behind those that hooks look at come the spare ones: of events that had to give up their
+ * place, and of those whose state is dropped. */
+enum { CSNAKE_SPARE_BITS = 9, CSNAKE_MEMOS = (1 << CSNAKE_MEMO_BITS) + (1 << CSNAKE_SPARE_BITS) };
 
-/* Events that a thread met last. Belongs to its table; NULL before the thread has one. */
-enum { CSNAKE_MEMO_BITS = 9 };
-typedef struct csnake_memo {
-  csnake_event event;
-  csnake_spool_slot* slot;
-  csnake_u64 dropped; /* 1: the state is none of those that the slot keeps. */
-} csnake_memo;
-extern __thread csnake_memo* csnake_memos __attribute__((tls_model("initial-exec")));
+/* Empties the memos of all threads. */
+void csnake_forget_memos(void);
 
 /* contexts.c. `own` stands for the running function; its caller is the first frame of the shadow stack above it. */
 
@@ -169,60 +158,21 @@ csnake_spool_slot* csnake_slot_for(const csnake_frame* own, csnake_site* site, i
                                    csnake_u64 parent_loop);
 
 /* The slot of an event whose state is now among the slot's or counted as dropped (then `kept` is 0). */
-csnake_spool_slot* csnake_learn(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
-                                csnake_u64 taken, int value, csnake_u64 parent_loop, int* kept)
-    __attribute__((noinline, cold));
+csnake_spool_slot* csnake_find(const csnake_frame* own, csnake_site* site, int value, csnake_u64 parent_loop, int* kept);
 
-extern const csnake_frame csnake_nobody;
+/* From now on no hook finds a memo, because the process has frames that keep no context. */
+void csnake_distrust_contexts(void);
 
-CSNAKE_INLINE csnake_event csnake_event_of(const csnake_frame* caller, const csnake_site* site, csnake_u64 seen,
-                                           csnake_u64 taken, int value, csnake_u64 parent_loop) {
-  const csnake_frame* first = caller ? caller : &csnake_nobody;
-  const csnake_frame* second = first->caller ? first->caller : &csnake_nobody;
-  const csnake_event event = {(csnake_u64)(uintptr_t)site + (csnake_u64)value,
-                              seen,
-                              taken,
-                              first->function,
-                              first->seen,
-                              first->taken,
-                              second->function,
-                              second->seen,
-                              second->taken,
-                              parent_loop};
-  return event;
+/* The key of a loop's entry, from that of hooks.h. */
+CSNAKE_INLINE csnake_u64 csnake_key_within(csnake_u64 key, csnake_u64 parent_loop) {
+  return key + parent_loop * 0xd6e8feb86659fd93u;
 }
 
-CSNAKE_INLINE csnake_u64 csnake_rotate(csnake_u64 word, int by) { return word << by | word >> (64 - by); }
-
-CSNAKE_INLINE csnake_memo* csnake_memo_for(const csnake_event* e) {
-  const csnake_u64 paths = e->seen ^ csnake_rotate(e->taken, 7) ^ csnake_rotate(e->first_seen, 17) ^
-                           csnake_rotate(e->first_taken, 27) ^ csnake_rotate(e->second_seen, 37) ^
-                           csnake_rotate(e->second_taken, 47);
-  const csnake_u64 places =
-      e->site ^ csnake_rotate(e->first_function, 20) ^ csnake_rotate(e->second_function, 40) ^ e->parent_loop;
-  return &csnake_memos[(paths * 0x9e3779b97f4a7c15ull + places * 0xbf58476d1ce4e5b9ull) >> (64 - CSNAKE_MEMO_BITS)];
-}
-
-/* What csnake_learn found for the same event, or NULL. The caller and the caller's caller must be above `here`, the
- * address of the asking function's frame: others may be gone. */
-CSNAKE_INLINE csnake_memo* csnake_remembered(const csnake_frame* caller, const csnake_site* site, csnake_u64 seen,
-                                             csnake_u64 taken, int value, csnake_u64 parent_loop, const void* here) {
-  if (__builtin_expect(!csnake_memos || (caller && ((const void*)caller < here ||
-                                                    caller->seal != csnake_seal(caller, caller->caller) ||
-                                                    (caller->caller && (const void*)caller->caller < here))),
-                       0))
-    return NULL;
-  const csnake_event e = csnake_event_of(caller, site, seen, taken, value, parent_loop);
-  csnake_memo* memo = csnake_memo_for(&e);
-  const csnake_event* m = &memo->event;
-  if (__builtin_expect(m->site == e.site && m->seen == e.seen && m->taken == e.taken &&
-                           m->first_function == e.first_function && m->first_seen == e.first_seen &&
-                           m->first_taken == e.first_taken && m->second_function == e.second_function &&
-                           m->second_seen == e.second_seen && m->second_taken == e.second_taken &&
-                           m->parent_loop == e.parent_loop,
-                       1))
-    return memo;
-  return NULL;
+/* The slot that hooks would find for the key, or NULL. */
+CSNAKE_INLINE csnake_spool_slot* csnake_recall(const csnake_memo* memos, csnake_u64 key) {
+  const csnake_memo* memo = &memos[CSNAKE_MEMO_OF(key)];
+  csnake_counters* slot = CSNAKE_SLOT_IN(memo);
+  return __builtin_expect(CSNAKE_IS_MEMO(memo, key, slot), 1) ? (csnake_spool_slot*)(void*)slot : NULL;
 }
 
 /* Reads the clock: first and last time, windows, and when to read it again. */

@@ -28,7 +28,7 @@ unsigned csnake_unwinding(void);
 
 CSNAKE_CALLED void csnake_failed(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_i64 value,
                                  const char* usual) {
-  csnake_failed_outlined(csnake_caller(frame), site, path->function, path->seen, path->taken, value, usual);
+  csnake_failed_outlined(csnake_caller(frame), site, CSNAKE_PATH(path), value, usual);
 }
 
 /* What the call returned. It failed if that equals `failed` ('='), is negative ('<'), not 0 ('!') or not positive ('n'). */

@@ -57,7 +57,7 @@ CSNAKE_QUIET void csnake_waited_in_call(csnake_u64 site);
 
 CSNAKE_INLINE long csnake_measures(void) { return __builtin_expect(csnake_margins != 0, 0); }
 CSNAKE_INLINE long csnake_wanted(const csnake_quota* quota) {
-  return __builtin_expect(CSNAKE_LOAD(quota->spent_in) != CSNAKE_LOAD(*csnake_look), 0);
+  return __builtin_expect(csnake_margins != 0, 0) && CSNAKE_LOAD(quota->spent_in) != CSNAKE_LOAD(*csnake_look);
 }
 CSNAKE_INLINE long csnake_has_notes(unsigned since) { return __builtin_expect(csnake_notes != since, 0); }
 

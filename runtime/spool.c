@@ -24,7 +24,7 @@ enum { kFirstBytes = 256 << 10, kFirstTables = 8 };
 typedef struct Table {
   struct Table* next_free;
   struct Table* next; /* Of all tables. */
-  csnake_memo memos[1 << CSNAKE_MEMO_BITS];
+  csnake_memo memos[CSNAKE_MEMOS];
   csnake_spool_chunk* chunk[16];
   int chunks;
 } Table;
@@ -59,7 +59,6 @@ static int reserved_table_count;
 static csnake_spool_header* forebear; /* In a fork without a spool: that of the nearest ancestor which has one. */
 
 static __thread Table* table;
-__thread csnake_memo* csnake_memos __attribute__((tls_model("initial-exec")));
 __thread int csnake_busy;
 static __thread csnake_spool_slot scratch_slot;
 
@@ -233,7 +232,7 @@ static csnake_spool_chunk* NewChunk(uint32_t slots, uint32_t thread) {
 static void ReturnTable(void* mine) {
   Table* t = mine;
   table = NULL;
-  csnake_memos = NULL;
+  csnake_this_thread.memos = NULL;
   csnake_lock(&lock);
   t->next_free = free_tables;
   free_tables = t;
@@ -251,8 +250,14 @@ static Table* TakeTable(void) {
   csnake_unlock(&lock);
   if (!t) return NULL;
   pthread_setspecific(thread_end, t);
-  csnake_memos = t->memos;
+  csnake_this_thread.memos = t->memos;
   return t;
+}
+
+void csnake_forget_memos(void) {
+  csnake_lock(&lock);
+  for (Table* t = all_tables; t; t = t->next) memset(t->memos, 0, sizeof t->memos);
+  csnake_unlock(&lock);
 }
 
 static csnake_spool_slot* Slots(csnake_spool_chunk* chunk) { return (csnake_spool_slot*)(chunk + 1); }
@@ -463,7 +468,7 @@ static void AfterForkInChild(void) {
   csnake_body_after_fork();
   csnake_page_join();
   csnake_busy = 0;
-  for (Table* t = all_tables; t; t = t->next) memset(t->memos, 0, sizeof t->memos); /* Slots lose their states. */
+  csnake_forget_memos(); /* Slots lose their states. */
   if (csnake_recording()) RecordAfterFork();
   if (forebear) __atomic_fetch_add(&forebear->lost_children, 1, __ATOMIC_RELAXED);
   errno = error;

@@ -1,6 +1,7 @@
 #!/bin/bash
-# instructions.sh BIN: the instructions that each kernel takes with the wrappers in BIN while it records, first as in a
-# test and then as in a soak, where it measures margins too. valgrind counts them, so a busy machine changes little.
+# instructions.sh BIN: the instructions that each kernel takes plain, and how many times as many with the wrappers in BIN
+# while it records: as in a test, and as in a soak, where it measures margins too. valgrind counts them, so a busy
+# machine changes little.
 set -euo pipefail
 bin=$(realpath "${1:?give the folder of csnake-c++}")
 bench=$(dirname "$(realpath "$0")")
@@ -20,20 +21,26 @@ table_bytes=$((8192 * 32)) # runtime/margin_table.h
   for kernel in "${kernels[@]}"; do echo "if (!strcmp(words[1], \"$kernel\")) csnake::bench::hooked::$kernel();"; done
   echo 'if (!strcmp(words[1], "Blockstore")) blockstore::Work(); } }'
 } >"$scratch/main.cc"
-CSNAKE_CONFIG=$bench/csnake.yml CSNAKE_STRICT=1 "$bin/csnake-c++" -O2 -std=c++20 -DKERNELS_VARIANT=hooked -I"$target" \
-  "$scratch/main.cc" "$bench"/kernels/*.cc "$bench/blockstore/work.cc" "$target/name_space.cc" \
-  "$target/node_registry.cc" -o "$scratch/kernels"
+build() { # COMPILER PROGRAM
+  CSNAKE_CONFIG=$bench/csnake.yml CSNAKE_STRICT=1 "$1" -O2 -std=c++20 -DKERNELS_VARIANT=hooked -I"$target" \
+    "$scratch/main.cc" "$bench"/kernels/*.cc "$bench/blockstore/work.cc" "$target/name_space.cc" \
+    "$target/node_registry.cc" -o "$scratch/$2"
+}
+build "${CSNAKE_CXX:-clang++-19}" plain
+build "$bin/csnake-c++" test
+ln "$scratch/test" "$scratch/soak"
 
 count() { # KERNEL WAY
   local spool=$scratch/$1-$2
   mkdir "$spool"
   if [ "$2" = soak ]; then truncate -s "$table_bytes" "$spool/margins"; fi
   CSNAKE_SPOOL=$spool valgrind --tool=cachegrind --cache-sim=no --cachegrind-out-file="$spool/counts" \
-    --log-file="$spool/log" "$scratch/kernels" "$1"
+    --log-file="$spool/log" "$scratch/$2" "$1"
   awk '/^summary:/ { print $2 }' "$spool/counts"
 }
 
-printf '%-12s %12s %12s\n' kernel test soak
+printf '%-12s %12s %6s %6s\n' kernel plain test soak
 for kernel in "${kernels[@]}" Blockstore; do
-  printf '%-12s %12s %12s\n' "$kernel" "$(count "$kernel" test)" "$(count "$kernel" soak)"
+  echo "$kernel $(count "$kernel" plain) $(count "$kernel" test) $(count "$kernel" soak)" |
+    awk '{ printf "%-12s %12d %6.2f %6.2f\n", $1, $2, $3 / $2, $4 / $2 }'
 done

@@ -27,7 +27,7 @@ constexpr int kProcesses = 4, kSites = 2'000, kCallers = 4;
   csnake_register(sites, sites + kSites);
   while (true) {
     for (csnake_u64 caller = 1; caller <= kCallers; ++caller) {
-      csnake_frame above = {nullptr, caller, 0, 0, csnake_seal(&above, nullptr)};
+      csnake_frame above = {nullptr, caller, 0, 0, csnake_seal(&above, nullptr), 0};
       for (csnake_site& site : sites) csnake_occur_outlined(&above, &site, 100, 0, 0);
     }
   }

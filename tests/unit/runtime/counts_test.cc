@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <atomic>
+#include <set>
 #include <thread>
 
 #include "scenario.h"
@@ -75,7 +76,7 @@ TEST(Counts, TableGrowsBeyondItsFirstSlots) {
   const Trace trace = Record([] {
     static csnake_site many[kSites];
     for (uint64_t i = 0; i < kSites; ++i) many[i] = {1'000 + i, 1, 0, 0, 0, 0};
-    csnake_register(many, many + kSites);
+    csnake_announce(many, many + kSites);
     csnake_path path = {kMain, 0, 0};
     for (int round = 0; round < 3; ++round)
       for (csnake_site& site : many) csnake_occur(&path, nullptr, &site);
@@ -100,6 +101,50 @@ TEST(Counts, AreKeptByCallingContext) {
     if (key.site.value == kThrow) by_callers[{key.callers[0].value, key.callers[1].value}] += seen.count;
   EXPECT_EQ(by_callers,
             (std::map<std::pair<uint64_t, uint64_t>, uint64_t>{{{kMain, 0}, 1}, {{kWork, kMain}, 2}, {{0, 0}, 1}}));
+}
+
+// The second round finds its events remembered.
+TEST(Counts, EachBranchOfEitherCallerMakesAnotherState) {
+  for (const int number : {0, 31, 32, 63}) {
+    const Trace trace = Record([number] {
+      Begin();
+      for (int i = 0; i < 8; ++i)
+        Branch(number, (i & 1) != 0, [&] { Branch(number, (i & 2) != 0, [] { Ask(true), Check(-1), Nested(); }); });
+    });
+    ASSERT_EQ(trace.run.observations.size(), 3u);
+    const uint64_t bit = uint64_t{1} << number;
+    for (const auto& [key, seen] : trace.run.observations) {
+      std::set<std::array<uint64_t, 2>> taken;
+      for (const model::LocalState& state : seen.states) taken.insert({state.frames[1].taken, state.frames[2].taken});
+      EXPECT_EQ(taken, (std::set<std::array<uint64_t, 2>>{{0, 0}, {0, bit}, {bit, 0}, {bit, bit}})) << number;
+      EXPECT_EQ(seen.count, 8u);
+    }
+  }
+}
+
+TEST(Counts, FramesOfAnEarlierReleaseAreCallersToo) {
+  const Trace trace = Record([] {
+    Begin();
+    const auto events = [] { Ask(true), Check(-1), Nested(); };
+    for (int round = 0; round < 3; ++round) Main([&] { events(), Earlier(events), Earlier(events); });
+  });
+  ASSERT_EQ(trace.run.observations.size(), 6u);
+  for (const auto& [key, seen] : trace.run.observations) {
+    const bool through_earlier = key.callers[0] == Id(kEarlier);
+    EXPECT_EQ(key.callers[1], Id(through_earlier ? kMain : 0));
+    EXPECT_EQ(seen.count, through_earlier ? 6u : 3u);
+  }
+}
+
+TEST(Counts, HooksOfAnEarlierReleaseGetCountersToKeep) {
+  const Trace trace = Record([] {
+    static csnake_site site = {0x99, 4, 0, 0, 0, 0};
+    csnake_register(&site, &site + 1);
+    csnake_negate_outlined(nullptr, &site, kAsk, 1, 1, 1);  // It settles the site.
+    const csnake_u64 found = csnake_negate_outlined(nullptr, &site, kAsk, 1, 1, 1);
+    *reinterpret_cast<csnake_u64*>(found ^ 1) += 5;
+  });
+  EXPECT_EQ(trace.Count(0x99, 1), 7u);
 }
 
 TEST(Counts, NestingIsDynamic) {
@@ -142,7 +187,7 @@ TEST(Counts, StatesAreDistinctAndBounded) {
     csnake_path path = {kMain, 0, 0};
     for (csnake_u64 round = 0; round < 2; ++round)
       for (csnake_u64 i = 0; i < 20; ++i) {
-        path.seen = path.taken = i;
+        path.first = CSNAKE_BOTH(i);
         csnake_occur(&path, nullptr, &site);
       }
   });
@@ -198,9 +243,10 @@ TEST(Counts, ContextAndNestingAreRightAfterLongjmp) {
       static jmp_buf back;
       static csnake_frame* frame;
       frame = csnake_top_frame;
-      csnake_loop* volatile loop = nullptr;
+      csnake_loop* volatile loop = csnake_top_loop;
       static int rounds = 0;
-      csnake_landed(nullptr, frame, &loop, setjmp(back));
+      static csnake_path path = {kMain, 0, 0};
+      csnake_landed(&path, frame, &loop, setjmp(back));
       if (++rounds < 5)
         Work(3, [](int i) {
           Check(-1);

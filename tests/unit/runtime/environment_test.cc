@@ -130,7 +130,7 @@ TEST_F(FullDisk, NoSpaceForGrowthKeepsWhatFits) {
       [] {
         static csnake_site many[20'000];
         for (uint64_t i = 0; i < std::size(many); ++i) many[i] = {1'000 + i, 1, 0, 0, 0, 0};
-        csnake_register(std::begin(many), std::end(many));
+        csnake_announce(std::begin(many), std::end(many));
         csnake_path path = {kMain, 0, 0};
         for (csnake_site& site : many) csnake_occur(&path, nullptr, &site);
       },

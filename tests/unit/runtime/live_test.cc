@@ -239,7 +239,7 @@ TEST(Live, EightFaultsAtOnce) {
     RunPage page = MakePage();
     static csnake_site many[CSNAKE_PAGE_FAULTS + 1];
     for (uint64_t i = 0; i < std::size(many); ++i) many[i] = {1'000 + i, 1, 0, 0, 0, 0};
-    csnake_register(std::begin(many), std::end(many));
+    csnake_announce(std::begin(many), std::end(many));
     csnake_path path = {kMain, 0, 0};
     const auto fails = [&](int i) { return csnake_inject(&path, nullptr, &many[i]) != 0; };
     for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i) page.Arm(Error(1'000 + i, i + 1));

@@ -46,7 +46,7 @@ Trace RecordManySites(const std::function<void()>& restrict) {
   return Record([&] {
     static std::array<csnake_site, kSites> many;
     for (uint64_t i = 0; i < kSites; ++i) many[i] = {1'000 + i, 1, 0, 0, 0, 0};
-    csnake_register(many.data(), many.data() + kSites);
+    csnake_announce(many.data(), many.data() + kSites);
     restrict();
     csnake_path path = {kMain, 0, 0};
     for (csnake_site& site : many) csnake_occur(&path, nullptr, &site);

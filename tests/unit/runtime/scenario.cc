@@ -25,12 +25,11 @@ csnake_site sites[] = {{kLoop, 6, 0, 0, 0, 0},     {kInner, 6, 0, 0, 0, 0},   {k
                        {kQuestion, 4, 0, 0, 0, 0}, {kWatched, 7, 0, 0, 0, 0}, {kSlow, 6, 0, 0, 0, 0}};
 csnake_site& SiteOf(uint64_t id) { return sites[id - kLoop]; }
 
-#define FRAME(id)                                                                                                   \
-  [[maybe_unused]] csnake_path path = {id, 0, 0};                                                                   \
-  csnake_frame shown                                                                                                \
-      __attribute__((cleanup(csnake_leave))) = {csnake_top_frame, id, 0, 0, csnake_seal(&shown, csnake_top_frame)}; \
-  csnake_frame* const frame = &shown;                                                                               \
-  csnake_top_frame = frame
+#define FRAME(id)                                            \
+  csnake_path path = {id, 0, 0};                             \
+  csnake_frame shown __attribute__((cleanup(csnake_leave))); \
+  csnake_frame* const frame = &shown;                        \
+  csnake_arrive(&path, frame)
 
 #define LEAF(id)                                  \
   [[maybe_unused]] csnake_path path = {id, 0, 0}; \
@@ -73,11 +72,25 @@ void ReadEach(const fs::path& folder, Trace& trace) {
 
 }  // namespace
 
-void Begin() { csnake_register(std::begin(sites), std::end(sites)); }
+void Begin() { csnake_announce(std::begin(sites), std::end(sites)); }
 
 void Main(const std::function<void()>& body) {
   FRAME(kMain);
   body();
+}
+
+void Branch(int number, bool outcome, const std::function<void()>& body) {
+  FRAME(kMain);
+  csnake_branch(&path, frame, csnake_u64{1} << number, outcome);
+  body();
+}
+
+void Earlier(const std::function<void()>& body) {
+  csnake_register(std::begin(sites), std::end(sites));
+  csnake_frame frame = {csnake_top_frame, kEarlier, 0, 0, csnake_seal(&frame, csnake_top_frame), 0};
+  csnake_top_frame = &frame;
+  body();
+  csnake_top_frame = frame.caller;
 }
 
 void Work(int n, const std::function<void(int)>& inside) {
@@ -116,10 +129,9 @@ bool Ask(bool answer) {
 
 void AskAgain(int n, int paths, const std::function<bool(int)>& answer) {
   LEAF(kAsk);
-  csnake_cell cell = {{nullptr, nullptr}, 0, 0};
   for (int i = 0; i < n; ++i) {
     for (int bit = 0; bit < 8; ++bit) csnake_branch(&path, frame, csnake_u64{1} << bit, (i % paths) >> bit & 1);
-    csnake_negate_again(&path, frame, &SiteOf(kQuestion), &cell, answer(i));
+    csnake_negate(&path, frame, &SiteOf(kQuestion), answer(i));
   }
 }
 

@@ -14,13 +14,17 @@ namespace csnake::runtime {
 
 // The program's sites. Functions have ids from 100.
 inline constexpr uint64_t kLoop = 0x11, kInner = 0x12, kThrow = 0x13, kQuestion = 0x14, kWatched = 0x15, kSlow = 0x16;
-inline constexpr uint64_t kMain = 100, kWork = 101, kCheck = 102, kAsk = 103;
+inline constexpr uint64_t kMain = 100, kWork = 101, kCheck = 102, kAsk = 103, kEarlier = 104;
 
 // Announces the sites; the first thing that a scenario does.
 void Begin();
 
 // A function called Main with `body` in it.
 void Main(const std::function<void()>& body);
+// The same, with `body` behind the branch of that number.
+void Branch(int number, bool outcome, const std::function<void()>& body);
+// A function of a unit that an earlier release has compiled: its frame keeps no context.
+void Earlier(const std::function<void()>& body);
 // `n` iterations of kLoop, `inside` called in each.
 void Work(int n, const std::function<void(int)>& inside = {});
 // One iteration of kInner: nested in whatever runs.
