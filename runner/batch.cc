@@ -46,9 +46,7 @@ class Scheduler {
       while (StartNext()) {
       }
       if (!MayStart()) executor_->StopStarting();
-      if (failed_ || batch_.stop.load() >= kStopNow ||
-          std::chrono::steady_clock::now() - kLate > batch_.deadline.end_by)
-        executor_->KillAll();
+      if (failed_ || batch_.stop.load() >= kStopNow || IsLate()) executor_->KillAll();
       batch_.tick(running_.size());
       if (running_.empty()) break;
       if (auto done = executor_->Take()) Finish(*std::move(done));
@@ -68,6 +66,8 @@ class Scheduler {
     return !failed_ && batch_.stop.load() < kStopStarting &&
            std::chrono::steady_clock::now() < batch_.deadline.start_by;
   }
+
+  bool IsLate() const { return batch_.machines && std::chrono::steady_clock::now() - kLate > batch_.deadline.end_by; }
 
   // Queues the next repeat of a series, if it may start.
   void Offer(size_t index) {
@@ -109,16 +109,21 @@ class Scheduler {
     busy_ -= job.request.target->cpus;
     if (failed_) return;
     if (!done.outcome) return Fails(job, done.outcome.error());
-    if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut && done.outcome->misbehaviour.empty()) {
-      dropped_ = true;
-      End(job.series);
-      return batch_.cut_off(job.request);
-    }
-    Judge(job, *done.outcome);
+    if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut && done.outcome->misbehaviour.empty())
+      return CutOff(job);
+    Judge(job, *std::move(done.outcome));
+  }
+
+  void CutOff(const Job& job) {
+    dropped_ = true;
+    End(job.series);
+    batch_.cut_off(job.request);
   }
 
   void Fails(const Job& job, const model::Error& error) {
-    if (error.code == model::Code::kInterrupted)
+    if (error.code == model::Code::kInterrupted && IsLate())
+      CutOff(job);
+    else if (error.code == model::Code::kInterrupted)
       dropped_ = true;
     else if (batch_.excused(job.request))
       End(job.series);
@@ -135,14 +140,17 @@ class Scheduler {
       dropped_ = true;
   }
 
-  void Judge(const Job& job, const RunOutcome& outcome) {
+  void Judge(const Job& job, RunOutcome outcome) {
     const size_t index = job.series;
-    const auto verdict = batch_.judge(series_[index], outcome);
+    model::Run lost;  // All that Retry() needs. A copy of the whole run would cost as much as reading it.
+    lost.workload = outcome.run.workload;
+    lost.losses = outcome.run.losses;
+    const auto verdict = batch_.judge(series_[index], std::move(outcome));
     if (!verdict) {
       failed_ = verdict.error();
       return;
     }
-    if (*verdict == Verdict::kEmpty) return Retry(job, outcome.run);
+    if (*verdict == Verdict::kEmpty) return Retry(job, lost);
     if (*verdict == Verdict::kAgain)
       --state_[index].started;  // Only ever the first: later ones wait for its verdict.
     else

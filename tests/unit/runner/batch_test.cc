@@ -32,7 +32,7 @@ class BatchTest : public testing::Test {
     return series.emplace_back(Series{{.target = &target, .timeout_ns = kMinuteNs}, std::move(repeats)});
   }
 
-  model::Result<bool> Run(Deadline deadline = {}) {
+  model::Result<bool> Run(Deadline deadline = {}, std::optional<Machines> machines = {}) {
     const auto directories = RunDirectories::Make();
     const std::string root = scratch.path().string();
     const std::atomic<int> stop = 0;
@@ -49,7 +49,8 @@ class BatchTest : public testing::Test {
                            .started = [&](const RunRequest&) { ++started; },
                            .tick = [](size_t) {},
                            .cut_off = [&](const RunRequest& run) { cut.push_back(NameOf(*run.target)); },
-                           .excused = [](const RunRequest&) { return false; }});
+                           .excused = [](const RunRequest&) { return false; },
+                           .machines = std::move(machines)});
   }
 
   support::Scratch scratch;
@@ -79,6 +80,31 @@ TEST_F(BatchTest, TheDeadlineCutsOffWhatRuns) {
   EXPECT_EQ(Run({.end_by = std::chrono::steady_clock::now() + std::chrono::milliseconds(100)}), false);
   EXPECT_EQ(cut, Strings{"hangs"});
   EXPECT_EQ(judged, Strings{});
+}
+
+// Its runs end only when they are killed.
+class Queue final : public Executor {
+ public:
+  void Add(uint64_t id, const RunRequest&) override { waiting_.push_back(id); }
+  void KillAll() override {
+    for (const uint64_t id : std::exchange(waiting_, {})) Finish({id, model::Fail(model::Code::kInterrupted, "")});
+  }
+
+ private:
+  std::vector<uint64_t> waiting_;
+};
+
+TEST_F(BatchTest, ARunOnAnotherMachineThatOutlastsTheDeadlineIsKilledAndNamed) {
+  Add("late", "true");
+  const Deadline past{.end_by = std::chrono::steady_clock::now() - std::chrono::minutes(1)};
+  EXPECT_EQ(Run(past, Machines{.executor = [](int) { return std::make_unique<Queue>(); }}), false);
+  EXPECT_EQ(cut, Strings{"late"});
+}
+
+TEST_F(BatchTest, ALocalRunLongAfterTheDeadlineIsNamedToo) {
+  Add("late", "sleep 100");
+  EXPECT_EQ(Run({.end_by = std::chrono::steady_clock::now() - std::chrono::minutes(1)}), false);
+  EXPECT_EQ(cut, Strings{"late"});
 }
 
 TEST_F(BatchTest, ARunThatMeetsItsOwnTimeLimitIsJudged) {
