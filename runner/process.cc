@@ -87,7 +87,8 @@ int StartSupervisor(const Command& command, int report, pid_t& pid) {
   sigset_t all;
   sigfillset(&all);
   posix_spawnattr_setsigmask(&attributes, &all);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
+  posix_spawnattr_setsigdefault(&attributes, &all);
+  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   posix_spawn_file_actions_adddup2(&actions, report, kReportFile);
   int error = 0;
   for (int attempt = 0; attempt < 5; ++attempt) {

@@ -38,39 +38,53 @@ std::string OutOf(int some, int all) { return std::to_string(some) + " of " + st
 
 }  // namespace
 
-model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign, const model::Catalogue& catalogue,
-                                                const std::string& workload) {
-  WorkloadProfile profile{.workload = workload};
-  std::vector<int64_t> bodies;
-  std::vector<int64_t> durations;
-  bool hooked = false;
-  const auto read = campaign.ForEachProfileRun(workload, [&](const model::Run& run) {
-    if (run.repeat >= model::kFirstControl) return;
-    ++profile.runs;
-    profile.failed += run.ending == model::Ending::kPassed ? 0 : 1;
-    profile.timed_out += run.ending == model::Ending::kTimedOut ? 1 : 0;
-    bodies.push_back(run.body_ns);
-    durations.push_back(run.start_ns + run.body_ns);
-    hooked = hooked || run.start_ns > 0;
-    profile.old_wrappers = profile.old_wrappers || run.losses.contains(std::string(store::kOldWrappers));
-    profile.extent.Add(run);
-    for (const auto& [key, seen] : run.observations) {
-      if (IsOutsideBody(run, seen, catalogue.Find(key.site))) continue;
-      SiteProfile& site = profile.sites[key.site];
-      site.counts[key.value & 1] += seen.count;
-      site.iterations += static_cast<double>(seen.count);
-      site.entries += static_cast<double>(seen.entries);
+void ProfileSum::Add(const model::Run& run, const model::Catalogue& catalogue) {
+  if (run.repeat >= model::kFirstControl) return;
+  ++sum_.runs;
+  sum_.failed += run.ending == model::Ending::kPassed ? 0 : 1;
+  sum_.timed_out += run.ending == model::Ending::kTimedOut ? 1 : 0;
+  bodies_.push_back(run.body_ns);
+  durations_.push_back(run.start_ns + run.body_ns);
+  hooked_ = hooked_ || run.start_ns > 0;
+  sum_.old_wrappers = sum_.old_wrappers || run.losses.contains(std::string(store::kOldWrappers));
+  sum_.extent.Add(run);
+  // The observations of one site follow each other.
+  for (auto at = run.observations.begin(); at != run.observations.end();) {
+    const model::SiteId id = at->first.site;
+    const model::Site* known = catalogue.Find(id);
+    SiteProfile* site = nullptr;
+    for (; at != run.observations.end() && at->first.site == id; ++at) {
+      const auto& [key, seen] = *at;
+      if (IsOutsideBody(run, seen, known)) continue;
+      if (site == nullptr) site = &sum_.sites[id];
+      site->counts[key.value & 1] += seen.count;
+      site->iterations += static_cast<double>(seen.count);
+      site->entries += static_cast<double>(seen.entries);
     }
-  });
-  if (!read) return std::unexpected(read.error());
+  }
+}
+
+model::Result<void> ProfileSum::AddStored(const store::Campaign& campaign, const model::Catalogue& catalogue) {
+  return campaign.ForEachProfileRun(sum_.workload, [&](const model::Run& run) { Add(run, catalogue); });
+}
+
+WorkloadProfile ProfileSum::Profile() const {
+  WorkloadProfile profile = sum_;
   for (auto& [id, site] : profile.sites) {
     site.iterations /= profile.runs;
     site.entries /= profile.runs;
   }
-  profile.body_ns = Median(std::move(bodies));
-  profile.duration_ns = Median(std::move(durations));
-  profile.body = hooked || profile.runs == 0 ? Body::kHook : Body::kProcess;
+  profile.body_ns = Median(bodies_);
+  profile.duration_ns = Median(durations_);
+  profile.body = hooked_ || profile.runs == 0 ? Body::kHook : Body::kProcess;
   return profile;
+}
+
+model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign, const model::Catalogue& catalogue,
+                                                const std::string& workload) {
+  ProfileSum sum(workload);
+  if (auto read = sum.AddStored(campaign, catalogue); !read) return std::unexpected(read.error());
+  return sum.Profile();
 }
 
 size_t CoverageOf(const WorkloadProfile& profile, const model::Catalogue& catalogue) {

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/run.h"
 #include "runner/execute.h"
@@ -31,6 +32,22 @@ struct WorkloadProfile {
   Extent extent = {};
   std::map<model::SiteId, SiteProfile> sites = {};  // Reached in at least one run, occurred or not.
   bool old_wrappers = false;                        // As in RunRequest.
+};
+
+// A profile while its runs come in.
+class ProfileSum {
+ public:
+  explicit ProfileSum(const std::string& workload) : sum_{.workload = workload} {}
+
+  void Add(const model::Run& run, const model::Catalogue& catalogue);
+  model::Result<void> AddStored(const store::Campaign& campaign, const model::Catalogue& catalogue);
+  WorkloadProfile Profile() const;
+
+ private:
+  WorkloadProfile sum_;  // With sums instead of means.
+  std::vector<int64_t> bodies_;
+  std::vector<int64_t> durations_;
+  bool hooked_ = false;
 };
 
 // `catalogue` is that of the campaign. Errors: those of the reader.

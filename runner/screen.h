@@ -6,8 +6,9 @@
 #pragma once
 
 #include <array>
-#include <map>
 #include <tuple>
+#include <utility>
+#include <vector>
 
 #include "model/run.h"
 
@@ -22,9 +23,10 @@ class Extent {
 
  private:
   using Key = std::tuple<model::SiteId, uint8_t, std::array<model::FunctionId, 2>>;
-  static std::map<Key, uint64_t> CountsOf(const model::Run& run);
+  using Counts = std::vector<std::pair<Key, uint64_t>>;  // Sorted, with each key once.
+  static Counts CountsOf(const model::Run& run);
 
-  std::map<Key, uint64_t> most_;
+  Counts most_;
 };
 
 }  // namespace csnake::runner

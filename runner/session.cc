@@ -159,7 +159,8 @@ model::Result<void> Session::NoteTime(steady_clock::duration spent) {
 model::Result<const WorkloadProfile*> Session::ProfileOf(const std::string& workload) {
   const auto found = profiles_.find(workload);
   if (found != profiles_.end()) return &found->second;
-  auto profile = SummariseProfile(campaign_, catalogue_, workload);
+  const auto sum = sums_.extract(workload);
+  auto profile = sum ? sum.mapped().Profile() : SummariseProfile(campaign_, catalogue_, workload);
   if (!profile) return std::unexpected(profile.error());
   return &profiles_.emplace(workload, *std::move(profile)).first->second;
 }

@@ -176,6 +176,7 @@ class Session {
   std::map<model::Experiment, int> seen_to_;   // Repeats that this session has made, or found stored.
   std::map<std::string, int> experiments_of_;  // How many each workload has had, of all phases.
   std::map<std::string, WorkloadProfile> profiles_;
+  std::map<std::string, ProfileSum> sums_;  // Of this round of the profile, so that its runs are not read back.
   std::map<std::string, Target> targets_;
   std::set<std::string> modules_;        // That runs loaded, by absolute path.
   std::set<std::string> lost_programs_;  // That did not follow their run; each is told once.

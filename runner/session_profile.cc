@@ -75,6 +75,7 @@ Result<void> Session::WriteOrigin(const Project& project) {
   auto catalogue = runner::WriteOrigin(config_, project, options_.seed, campaign_);
   if (!catalogue) return std::unexpected(catalogue.error());
   catalogue_ = *std::move(catalogue);
+  sums_.clear();  // They depend on the catalogue.
   return {};
 }
 
@@ -134,22 +135,24 @@ Result<void> Session::LeaveOut(const std::set<std::string>& tests) {
 
 Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns) {
   const std::string& name = target.workload.name;
-  const auto profile = SummariseProfile(campaign_, catalogue_, name);
-  if (!profile) return std::unexpected(profile.error());
-  Series series{.request = {.target = &target, .body = profile->body, .timeout_ns = config_.timeout_max_ns},
-                .judged = profile->runs > 0,
-                .patience_ns = std::max(patience_ns, 2 * profile->duration_ns)};
+  ProfileSum sum(name);
+  if (auto read = sum.AddStored(campaign_, catalogue_); !read) return std::unexpected(read.error());
+  const WorkloadProfile profile = sum.Profile();
+  sums_.insert_or_assign(name, std::move(sum));
+  Series series{.request = {.target = &target, .body = profile.body, .timeout_ns = config_.timeout_max_ns},
+                .judged = profile.runs > 0,
+                .patience_ns = std::max(patience_ns, 2 * profile.duration_ns)};
   if (const int64_t own_ns = OwnTimeoutNs(target.workload); own_ns < config_.timeout_max_ns)
     series.request.timeout_ns = own_ns;
-  stored_in_phase_ += static_cast<size_t>(profile->runs);
-  if (profile->failed == 0) misbehaving_.erase(name);  // The run that showed it was forgotten.
-  if (profile->timed_out > 0 || misbehaving_.contains(name) || left_out_.contains(name) ||
+  stored_in_phase_ += static_cast<size_t>(profile.runs);
+  if (profile.failed == 0) misbehaving_.erase(name);  // The run that showed it was forgotten.
+  if (profile.timed_out > 0 || misbehaving_.contains(name) || left_out_.contains(name) ||
       LostItsFolder(target.workload))
     return series;
   const int repeats =
       options_.profile_repeats > 0 ? options_.profile_repeats : std::max(kProfileRepeatsMin, config_.repeat_min);
   for (int repeat = 0; repeat < repeats; ++repeat) {
-    const auto has = profile->runs > 0 ? campaign_.HasRun({.workload = name, .repeat = repeat}) : Result<bool>(false);
+    const auto has = profile.runs > 0 ? campaign_.HasRun({.workload = name, .repeat = repeat}) : Result<bool>(false);
     if (!has) return std::unexpected(has.error());
     if (!*has) series.repeats.push_back(repeat);
   }
@@ -182,8 +185,9 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   const bool behaves = outcome.misbehaviour.empty();
   if (behaves && RecordedNothing(outcome.run)) return Verdict::kEmpty;
   if (!behaves) misbehaving_[workload.name] = std::string(kMisbehaves) + outcome.misbehaviour;
-  profiles_[workload.name];  // Marks it as begun; read anew from the store below.
+  profiles_[workload.name];  // Marks it as begun; the end of the round fills it.
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());
+  sums_.at(workload.name).Add(outcome.run, catalogue_);
   modules_.insert(outcome.modules.begin(), outcome.modules.end());
   ++summary_.profile_runs;
   if (!outcome.output.empty()) WriteLog(outcome);

@@ -69,7 +69,6 @@ void CloseAllFrom(unsigned first) {
     _exit(127);
   }
   CloseAllFrom(3);
-  for (int number = 1; number < NSIG; ++number) signal(number, SIG_DFL);
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
@@ -199,7 +198,6 @@ void Supervise(const Launch& launch, Report& report) {
   setsid();
   Attach(launch.owner);
   CloseAllFrom(kReportFile);
-  signal(SIGCHLD, SIG_DFL);
   const int64_t begin = Now();
   const pid_t keeper = getpid();
   const pid_t parent = fork();

@@ -51,7 +51,10 @@ void MergeTimeline(model::Timeline& into, const model::Timeline& from, int64_t o
 uint64_t MergeStates(std::vector<model::LocalState>& into, std::vector<model::LocalState> from) {
   std::ranges::sort(from);
   std::vector<model::LocalState> both;
-  std::ranges::set_union(into, from, std::back_inserter(both));
+  if (into.empty())
+    both = std::move(from);
+  else
+    std::ranges::set_union(into, from, std::back_inserter(both));
   both.erase(std::unique(both.begin(), both.end()), both.end());
   const uint64_t dropped = both.size() > kStatesMax ? both.size() - kStatesMax : 0;
   if (dropped != 0) both.resize(kStatesMax);

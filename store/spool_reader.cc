@@ -5,9 +5,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <cstring>
 #include <fstream>
-#include <optional>
+#include <memory>
 #include <set>
 #include <span>
 
@@ -29,27 +30,33 @@ T ReadAs(Bytes bytes, uint64_t offset) {
   return value;
 }
 
-std::optional<std::vector<char>> ReadBytes(const std::string& path) {
+// Not a vector, which would be set to zero first.
+struct Copy {
+  std::unique_ptr<char[]> room;
+  Bytes bytes;
+};
+
+Copy ReadBytes(const std::string& path) {
+  Copy copy;
   const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-  if (file < 0) return std::nullopt;
+  if (file < 0) return copy;
   struct stat status{};
-  std::vector<char> bytes;
   csnake_spool_header header{};
   if (fstat(file, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0 &&
       pread(file, &header, sizeof header, 0) == static_cast<ssize_t>(sizeof header)) {
-    const uint64_t size = std::min(static_cast<uint64_t>(status.st_size), kSpoolBytesMax);
-    bytes.resize(std::min(size, std::max<uint64_t>(header.used_bytes, CSNAKE_SPOOL_HEADER_BYTES)));
+    const uint64_t size = std::min({static_cast<uint64_t>(status.st_size), kSpoolBytesMax,
+                                    std::max<uint64_t>(header.used_bytes, CSNAKE_SPOOL_HEADER_BYTES)});
+    copy.room = std::make_unique_for_overwrite<char[]>(size);
     size_t filled = 0;
-    while (filled < bytes.size()) {
-      const ssize_t got = pread(file, bytes.data() + filled, bytes.size() - filled, static_cast<off_t>(filled));
+    while (filled < size) {
+      const ssize_t got = pread(file, copy.room.get() + filled, size - filled, static_cast<off_t>(filled));
       if (got <= 0) break;
       filled += static_cast<size_t>(got);
     }
-    bytes.resize(filled);
+    copy.bytes = {copy.room.get(), filled};
   }
   close(file);
-  if (bytes.empty()) return std::nullopt;
-  return bytes;
+  return copy;
 }
 
 bool HasSoundHeader(Bytes bytes) {
@@ -124,8 +131,8 @@ class SpoolReader {
     for (uint64_t i = 0; i < chunk.slots; ++i) {
       const uint64_t place = slots + i * sizeof(csnake_spool_slot);
       if (place + sizeof(csnake_spool_slot) > bytes_.size()) return Lose(kSpoolDamaged, 1);  // The file ends here.
+      if (bytes_[place + offsetof(csnake_spool_slot, ready)] == 0) continue;
       const auto slot = ReadAs<csnake_spool_slot>(bytes_, place);
-      if (slot.ready == 0) continue;
       if (Sound(slot))
         Add(slot, chunk, states);
       else
@@ -223,12 +230,12 @@ model::Result<void> ReadSpools(const std::string& directory, model::Run& run) {
   BodyWindow body;
   bool fault_known = spools.empty();
   for (const auto& [path, header] : spools) {
-    const auto bytes = ReadBytes(path);
-    if (!bytes || !HasSoundHeader(*bytes)) {
+    const Copy copy = ReadBytes(path);
+    if (!HasSoundHeader(copy.bytes)) {
       ++run.losses[std::string(kSpoolUnreadable)];
       continue;
     }
-    SpoolReader reader(*bytes, header.start_ns - origin_ns, run);
+    SpoolReader reader(copy.bytes, header.start_ns - origin_ns, run);
     reader.ReadHeader();
     reader.Read();
     NoteBody(body, header);

@@ -72,6 +72,14 @@ class ProcessTest : public testing::Test {
   std::atomic<int> stop_ = 0;
 };
 
+TEST_F(ProcessTest, ASignalThatCsnakeIgnoresEndsTheProgram) {
+  const auto before = signal(SIGPIPE, SIG_IGN);
+  const auto exit = Execute(Shell("kill -PIPE $$"), std::atomic<int>(0));
+  signal(SIGPIPE, before);
+  ASSERT_TRUE(exit);
+  EXPECT_EQ(ToText(*exit), "signal " + std::to_string(SIGPIPE));
+}
+
 TEST_F(ProcessTest, EveryWayToEnd) {
   EXPECT_EQ(Execute(Shell("exit 0"), stop_)->ending, model::Ending::kPassed);
   const auto failed = Execute(Shell("echo out; echo err >&2; exit 3"), stop_);

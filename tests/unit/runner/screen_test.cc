@@ -33,6 +33,21 @@ TEST_F(ScreenTest, AnythingNewIs) {
   EXPECT_TRUE(extent.IsExceededBy(Shows(1, 1, 1)));
 }
 
+TEST(Screen, AddsUpWhatALoopDoesBelowSeveralParents) {
+  const auto below_two = [](uint64_t count) {
+    model::Run run;
+    for (const uint64_t parent : {1U, 2U})
+      for (const uint64_t caller : {3U, 4U})
+        run.observations[{.site = {9}, .parent_loop = {parent}, .callers = {{{caller}, {}}}}].count = count;
+    return run;
+  };
+  Extent extent;
+  extent.Add(below_two(2));
+  extent.Add(below_two(1));
+  EXPECT_FALSE(extent.IsExceededBy(below_two(2)));
+  EXPECT_TRUE(extent.IsExceededBy(below_two(3))) << "one more below each parent is two more";
+}
+
 TEST_F(ScreenTest, AQuarterMoreWorkIs) { EXPECT_TRUE(extent.IsExceededBy(Shows(1, 12))); }
 
 }  // namespace
