@@ -192,12 +192,12 @@ class Try {
     std::vector<std::tuple<uint32_t, bool, double, const model::Site*>> loops;
     for (const auto& [monitor, count] : rest_end_.counts) {
       const model::Site* site = project_.catalogue.Find(monitor.site);
-      const auto before = rest_begin_.counts.find(monitor);
+      const auto before = CountOf(rest_begin_.counts, monitor);
       const auto process = std::ranges::find(rest_end_.processes, monitor.process, &store::LiveProcess::order);
-      if (site == nullptr || site->kind != model::Kind::kDelay || before == rest_begin_.counts.end() ||
-          count <= before->second + kTryValues || process == rest_end_.processes.end() || !process->alive)
+      if (site == nullptr || site->kind != model::Kind::kDelay || !before || count <= *before + kTryValues ||
+          process == rest_end_.processes.end() || !process->alive)
         continue;
-      const double rate = static_cast<double>(count - before->second) / RestSeconds();
+      const double rate = static_cast<double>(count - *before) / RestSeconds();
       loops.emplace_back(monitor.process, site->paced(), std::abs(std::log(rate / MeanOf(checkup_.health))), site);
     }
     std::ranges::sort(loops);

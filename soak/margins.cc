@@ -63,7 +63,9 @@ std::vector<size_t> Asked(const MarginSeries& series, Span span) {
 
 std::vector<double> LeastIn(const MarginSeries& series, Span span) {
   std::vector<double> values;
-  for (const size_t look : Asked(series, span)) values.push_back(series.least[look]);
+  values.reserve(span.end - span.begin);
+  for (size_t look = span.begin; look < span.end; ++look)
+    if (series.least[look] >= 0) values.push_back(series.least[look]);
   return values;
 }
 
@@ -72,7 +74,7 @@ double Farthest(const MarginSeries& series) {
   std::vector<double> usual = LeastIn(series, {0, series.least.size()});
   std::erase(usual, 0.0);
   if (usual.empty()) return 0;
-  std::ranges::sort(usual);
+  std::ranges::nth_element(usual, usual.begin() + std::ssize(usual) / 2);
   const double bound = kFarOff * usual[usual.size() / 2];
   double farthest = 0;
   for (const std::vector<float>* values : {&series.least, &series.most})
@@ -175,7 +177,7 @@ std::optional<Margin> MarginOf(const Measures& measures, const model::Fault& fau
   bool asked = occurs(evidence.fired, all) || occurs(evidence.opposite, all) ||
                (!model::HasOutcomes(fault.kind) && evidence.distances.empty());
   for (const MarginSeries* series : evidence.distances) {
-    asked |= !Asked(*series, all).empty();
+    asked |= !LeastIn(*series, all).empty();
     AddDistances(*series, evidence.role, times, margin);
   }
   if (!asked) return std::nullopt;

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <limits>
-#include <map>
+#include <set>
 #include <span>
+#include <tuple>
 #include <vector>
 
 #include "soak/borne.h"
@@ -185,18 +186,28 @@ class Recording {
   }
 
   void AddCalls(const std::vector<store::LiveSlot>& before) {
-    std::map<std::pair<model::Fault, std::array<model::FunctionId, 2>>, std::pair<uint64_t, uint64_t>> totals;
+    struct Total {
+      std::tuple<model::SiteId, uint8_t, std::array<model::FunctionId, 2>> place;
+      uint64_t before = 0;
+      uint64_t after = 0;
+    };
+    std::vector<Total> totals;
     std::set<uint32_t> living;
     for (const store::LiveSlot& slot : system_.soak().Slots()) {
       living.insert(slot.monitor.process);
-      if (const auto fault = system_.FaultOf(slot.monitor)) totals[{*fault, slot.callers}].second += slot.count;
+      totals.push_back({{slot.monitor.site, slot.monitor.value, slot.callers}, 0, slot.count});
     }
     for (const store::LiveSlot& slot : before)
-      if (const auto fault = system_.FaultOf(slot.monitor); fault && living.contains(slot.monitor.process))
-        totals[{*fault, slot.callers}].first += slot.count;
-    for (const auto& [place, total] : totals)
-      if (total.second > total.first)
-        record_.calls.push_back({place.first, place.second, total.first, total.second - total.first});
+      if (living.contains(slot.monitor.process))
+        totals.push_back({{slot.monitor.site, slot.monitor.value, slot.callers}, slot.count, 0});
+    std::ranges::sort(totals, {}, &Total::place);
+    for (auto at = totals.begin(); at != totals.end();) {
+      Total sum{at->place};
+      for (; at != totals.end() && at->place == sum.place; ++at) sum.before += at->before, sum.after += at->after;
+      const auto& [site, value, callers] = sum.place;
+      if (const auto fault = sum.after > sum.before ? system_.FaultOf({0, site, value}) : std::nullopt)
+        record_.calls.push_back({*fault, callers, sum.before, sum.after - sum.before});
+    }
   }
 
   void KeepOutput() {

@@ -80,7 +80,7 @@ std::vector<Reached> ErrorReached(const Fault& fault, const store::Counts& count
   std::vector<std::pair<const LiveProcess*, Reached>> where;
   for (const LiveProcess& process : processes)
     if (process.alive &&
-        (counts.contains({process.order, fault.site, 0}) || counts.contains({process.order, fault.site, 1})))
+        (CountOf(counts, {process.order, fault.site, 0}) || CountOf(counts, {process.order, fault.site, 1})))
       where.emplace_back(&process, Reached{{.fault = fault}});
   std::vector<Reached> all;
   AddProcesses(where, all);

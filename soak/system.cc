@@ -29,25 +29,59 @@ bool IsChild(const std::vector<LiveProcess>& processes, const LiveProcess& proce
 // Totals never fall, but a process can be read in the middle of its end.
 uint64_t Gain(uint64_t total, uint64_t& last) { return total > last ? total - std::exchange(last, total) : 0; }
 
+// An index for each key of `now`, given those of `before`. Both are sorted and nearly alike, so few need `learn`.
+template <typename Sums, typename Learn>
+Result<std::vector<std::optional<size_t>>> Carry(const Sums& before, const std::vector<std::optional<size_t>>& known,
+                                                 const Sums& now, const Learn& learn) {
+  std::vector<std::optional<size_t>> indexes;
+  indexes.reserve(now.size());
+  size_t at = 0;
+  for (const auto& [key, sum] : now) {
+    while (at < before.size() && before[at].first < key) ++at;
+    if (at < before.size() && before[at].first == key) {
+      indexes.push_back(known[at]);
+      continue;
+    }
+    const Result<std::optional<size_t>> index = learn(key);
+    if (!index) return std::unexpected(index.error());
+    indexes.push_back(*index);
+  }
+  return indexes;
+}
+
 }  // namespace
 
-// A site that the catalogue lacks belongs to a program that csnake.yml does not name.
-Result<void> System::LearnSites(const store::Counts& counts) {
-  bool asked = false;
-  for (const auto& [monitor, count] : counts) {
-    const auto [at, is_new] = index_.try_emplace({monitor.site, monitor.value});
-    if (!is_new) continue;
-    while (!catalogue_ || (catalogue_->Find(monitor.site) == nullptr && !std::exchange(asked, true))) {
-      auto catalogue = world_.sites(catalogue_ ? soak_->Modules() : std::vector<std::string>());
-      if (!catalogue) return std::unexpected(catalogue.error());
-      catalogue_ = *std::move(catalogue);
-    }
-    const model::Site* site = catalogue_->Find(monitor.site);
-    if (site == nullptr || !site->excluded.empty() || site->kind == model::Kind::kBranch) continue;
-    at->second = faults_.size();
-    faults_.push_back({monitor.site, site->kind, monitor.value});
-    roles_.push_back(site->role);
+// A site that the catalogue lacks belongs to a program that csnake.yml does not name. One look asks for those once.
+Result<System::Index> System::LearnSite(const store::Monitor& monitor, bool& asked) {
+  const auto [at, is_new] = index_.try_emplace({monitor.site, monitor.value});
+  if (!is_new) return at->second;
+  while (!catalogue_ || (catalogue_->Find(monitor.site) == nullptr && !std::exchange(asked, true))) {
+    auto catalogue = world_.sites(catalogue_ ? soak_->Modules() : std::vector<std::string>());
+    if (!catalogue) return std::unexpected(catalogue.error());
+    catalogue_ = *std::move(catalogue);
+    for (auto& [comparison, numbers] : margin_numbers_)
+      for (std::optional<Index>& number : numbers)
+        if (number && !*number) number.reset();
   }
+  const model::Site* site = catalogue_->Find(monitor.site);
+  if (site == nullptr || !site->excluded.empty() || site->kind == model::Kind::kBranch) return Index();
+  faults_.push_back({monitor.site, site->kind, monitor.value});
+  roles_.push_back(site->role);
+  return at->second = faults_.size() - 1;
+}
+
+Result<void> System::LearnSites(const runner::SoakState& next) {
+  bool asked = false;
+  const size_t known = faults_.size();
+  auto of_counts = Carry(state_.counts, of_counts_, next.counts,
+                         [&](const store::Monitor& monitor) { return LearnSite(monitor, asked); });
+  if (!of_counts) return std::unexpected(of_counts.error());
+  of_counts_ = *std::move(of_counts);
+  const store::LoopTimes none;
+  of_times_ = *Carry(faults_.size() == known ? state_.times : none, of_times_, next.times, [&](model::SiteId site) {
+    const auto at = index_.find({site, 0});
+    return at != index_.end() && at->second && IsWork(faults_[*at->second]) ? at->second : Index();
+  });
   counts_.resize(faults_.size());
   time_us_.resize(faults_.size());
   return {};
@@ -60,20 +94,27 @@ std::optional<model::Fault> System::FaultOf(const store::Monitor& monitor) const
 }
 
 // Hooks measure more than is kept, because a unit does not know which of its numbers are times.
-std::map<size_t, store::Distances> System::DistancesIn(const std::vector<store::LiveMargin>& margins) {
-  std::map<size_t, store::Distances> distances;
+System::Index System::LearnMargin(const store::LiveMargin& margin, bool outcome) {
+  const model::Site* site = catalogue_ ? catalogue_->Find(margin.site) : nullptr;
+  if (site == nullptr || !site->excluded.empty() || (margin.is_wait && site->role.checks != model::Checks::kWait))
+    return std::nullopt;
+  const bool has_outcomes = model::HasOutcomes(site->kind);
+  const model::Fault fault{site->id, site->kind, static_cast<uint8_t>(has_outcomes && outcome)};
+  if (!(has_outcomes || outcome) || !HasMargin(fault, site->role)) return std::nullopt;
+  margins_.push_back({.fault = fault, .is_wait = margin.is_wait});
+  return margins_.size() - 1;
+}
+
+std::vector<std::pair<size_t, store::Distances>> System::DistancesIn(const std::vector<store::LiveMargin>& margins) {
+  std::vector<std::pair<size_t, store::Distances>> distances;
   for (const store::LiveMargin& margin : margins) {
-    const model::Site* site = catalogue_ ? catalogue_->Find(margin.site) : nullptr;
-    if (site == nullptr || !site->excluded.empty() || (margin.is_wait && site->role.checks != model::Checks::kWait))
-      continue;
+    auto& numbers = margin_numbers_[margin.comparison];
     for (const bool outcome : {false, true}) {
-      const bool has_outcomes = model::HasOutcomes(site->kind);
-      const model::Fault fault{site->id, site->kind, static_cast<uint8_t>(has_outcomes && outcome)};
       const auto from = margin.From(outcome);
-      if (!from || !(has_outcomes || outcome) || !HasMargin(fault, site->role)) continue;
-      const auto [number, is_new] = margin_numbers_.try_emplace({margin.comparison, outcome}, margins_.size());
-      if (is_new) margins_.push_back({.fault = fault, .is_wait = margin.is_wait});
-      distances[number->second] = *from;
+      if (!from) continue;
+      std::optional<Index>& number = numbers[outcome ? 1 : 0];
+      if (!number) number.emplace(LearnMargin(margin, outcome));
+      if (*number) distances.emplace_back(**number, *from);
     }
   }
   return distances;
@@ -94,8 +135,8 @@ void System::AppendMargins(const Sample& sample, model::TrialRecord& record) con
 
 Sample System::Since(const runner::SoakState& next) {
   std::vector<uint64_t> totals(faults_.size());
-  for (const auto& [monitor, count] : next.counts)
-    if (const auto index = index_.at({monitor.site, monitor.value})) totals[*index] += count;
+  for (size_t i = 0; i < next.counts.size(); ++i)
+    if (const Index index = of_counts_[i]) totals[*index] += next.counts[i].second;
   Sample sample{.look = {.length_ns = state_.at_ns == 0 ? 0 : next.at_ns - state_.at_ns,
                          .health = next.health_at_ns != state_.health_at_ns ? next.health : std::nullopt,
                          .held = Gain(soak_->Held(), held_),
@@ -103,11 +144,11 @@ Sample System::Since(const runner::SoakState& next) {
                          .longest_wait_ns = next.pressure.longest_ns - state_.pressure.longest_ns,
                          .machine_busy_ns = next.pressure.busy_ns - state_.pressure.busy_ns}};
   sample.look.paid = Gain(soak_->Paid(), paid_);
-  for (size_t i = 0; i < faults_.size(); ++i) {
-    sample.counts.push_back(Gain(totals[i], counts_[i]));
-    const auto time = IsWork(faults_[i]) ? next.times.find(faults_[i].site) : next.times.end();
-    sample.time_us.push_back(time == next.times.end() ? 0 : Gain(time->second / 1000, time_us_[i]));
-  }
+  sample.counts.resize(faults_.size());
+  sample.time_us.resize(faults_.size());
+  for (size_t i = 0; i < faults_.size(); ++i) sample.counts[i] = Gain(totals[i], counts_[i]);
+  for (size_t i = 0; i < next.times.size(); ++i)
+    if (const Index index = of_times_[i]) sample.time_us[*index] = Gain(next.times[i].second / 1000, time_us_[*index]);
   return sample;
 }
 
@@ -117,7 +158,7 @@ Result<Sample> System::Look() {
   world_.rest_until(state_.at_ns == 0 ? 0 : state_.at_ns + kLookNs);
   auto next = soak_->Now();
   if (!next) return std::unexpected(next.error());
-  if (auto good = LearnSites(next->counts); !good) return std::unexpected(good.error());
+  if (auto good = LearnSites(*next); !good) return std::unexpected(good.error());
   Sample sample = Since(*next);
   sample.margins = DistancesIn(next->margins);
   state_ = *std::move(next);

@@ -5,6 +5,7 @@
 // Threads: one at a time.
 #pragma once
 
+#include <array>
 #include <atomic>
 #include <cstdint>
 #include <deque>
@@ -14,6 +15,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -38,7 +40,7 @@ struct Sample {
   model::TrialLook look;
   std::vector<uint64_t> counts = {};
   std::vector<uint64_t> time_us = {};
-  std::map<size_t, store::Distances> margins = {};  // Of the comparisons that were made, by their number.
+  std::vector<std::pair<size_t, store::Distances>> margins = {};  // Of the comparisons that were made, by their number.
 };
 
 class System {
@@ -66,9 +68,14 @@ class System {
   std::optional<model::Fault> FaultOf(const store::Monitor& monitor) const;
 
  private:
-  model::Result<void> LearnSites(const store::Counts& counts);
+  // Into `faults_` or `margins_`. Absent: it is no fault point, or has no margin.
+  using Index = std::optional<size_t>;
+
+  model::Result<Index> LearnSite(const store::Monitor& monitor, bool& asked);
+  model::Result<void> LearnSites(const runner::SoakState& next);
   Sample Since(const runner::SoakState& next);
-  std::map<size_t, store::Distances> DistancesIn(const std::vector<store::LiveMargin>& margins);
+  Index LearnMargin(const store::LiveMargin& margin, bool outcome);
+  std::vector<std::pair<size_t, store::Distances>> DistancesIn(const std::vector<store::LiveMargin>& margins);
   void AppendMargins(const Sample& sample, model::TrialRecord& record) const;
   void Reseat();
 
@@ -82,12 +89,13 @@ class System {
   std::vector<model::Fault> faults_;
   std::vector<model::Role> roles_;
   std::vector<uint64_t> counts_, time_us_;  // Totals at the last look.
-  // Into `faults_`. Absent: the site is no fault point.
-  std::map<std::pair<model::SiteId, uint8_t>, std::optional<size_t>> index_;
-  std::vector<model::MarginSeries> margins_;                    // Measured so far, without their values.
-  std::map<std::pair<uint64_t, bool>, size_t> margin_numbers_;  // Into them, by comparison and outcome.
-  std::optional<std::vector<store::LiveProcess>> seats_;        // `order` and `alive` are those of the present holder.
-  std::set<uint32_t> seen_;  // Processes that cannot take a seat: they are no successors.
+  std::map<std::pair<model::SiteId, uint8_t>, Index> index_;
+  std::vector<Index> of_counts_, of_times_;   // For each element of these in the newest state.
+  std::vector<model::MarginSeries> margins_;  // Measured so far, without their values.
+  // By comparison and outcome. Absent: the present catalogue was not asked yet.
+  std::unordered_map<uint64_t, std::array<std::optional<Index>, 2>> margin_numbers_;
+  std::optional<std::vector<store::LiveProcess>> seats_;  // `order` and `alive` are those of the present holder.
+  std::set<uint32_t> seen_;                               // Processes that cannot take a seat: they are no successors.
   bool fixed_ = false;
 };
 

@@ -36,6 +36,11 @@ model::Error CannotBeTriggered(const csnake_spool_header& header) {
 
 }  // namespace
 
+std::optional<uint64_t> CountOf(const Counts& counts, const Monitor& monitor) {
+  const auto found = std::ranges::lower_bound(counts, monitor, {}, &Counts::value_type::first);
+  return found != counts.end() && found->first == monitor ? std::optional(found->second) : std::nullopt;
+}
+
 LiveCounts::LiveCounts(std::string directory, Ended ended) : directory_(std::move(directory)), ended_(ended) {}
 LiveCounts::LiveCounts(LiveCounts&&) noexcept = default;
 LiveCounts& LiveCounts::operator=(LiveCounts&&) noexcept = default;
@@ -77,7 +82,7 @@ void LiveCounts::ReadProcess(LiveProcess& process) {
                         return other.pid == process.pid && other.order > process.order;
                       });
   process.alive = writes && StillRuns(process);
-  spool->Read(process.order, counts_, times_, !writes);
+  spool->Read(process.order, counts_[process.order], time_sums_, !writes);
   if (writes) return;
   if (ended_ == Ended::kDelete) {
     std::error_code ignored;  // It is known, and so not read again.
@@ -88,10 +93,12 @@ void LiveCounts::ReadProcess(LiveProcess& process) {
 
 // Adds up what a process counted, which nobody writes any more, with what earlier ones did.
 void LiveCounts::Join(std::vector<LiveProcess>::iterator ended) {
-  const auto begin = counts_.lower_bound({ended->order, {}, 0});
-  const auto end = counts_.lower_bound({ended->order + 1, {}, 0});
-  for (auto it = begin; it != end; ++it) counts_[{kEarlier, it->first.site, it->first.value}] += it->second;
-  counts_.erase(begin, end);
+  Counts counts;
+  counts_[ended->order].AppendTo(counts);
+  LiveSums<Monitor>& earlier = counts_[kEarlier];
+  for (const auto& [monitor, count] : counts)
+    earlier.Add(earlier.NumberOf({kEarlier, monitor.site, monitor.value}), count);
+  counts_.erase(ended->order);
   processes_.erase(ended);
 }
 
@@ -109,7 +116,11 @@ model::Result<Counts> LiveCounts::Read() {
   while (processes_.size() > spools_.size() + kEndedMax)
     Join(
         std::ranges::find_if(processes_, [&](const LiveProcess& process) { return !spools_.contains(process.order); }));
-  return counts_;
+  times_.clear();
+  time_sums_.AppendTo(times_);
+  Counts counts;
+  for (auto& [order, sums] : counts_) sums.AppendTo(counts);
+  return counts;
 }
 
 }  // namespace csnake::store

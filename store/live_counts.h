@@ -11,13 +11,16 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "model/run.h"
 #include "model/status.h"
+#include "store/live_sums.h"
 
 namespace csnake::store {
 
@@ -46,12 +49,13 @@ struct Monitor {
   auto operator<=>(const Monitor&) const = default;
 };
 
-// Since each process began. A site that was reached and never occurred is there with 0.
-using Counts = std::map<Monitor, uint64_t>;
+// Since each process began, sorted. A site that was reached and never occurred is there with 0.
+using Counts = std::vector<std::pair<Monitor, uint64_t>>;
+std::optional<uint64_t> CountOf(const Counts& counts, const Monitor& monitor);
 
 // Of each loop, in ns, since the system began and over all threads and processes: how long its iterations took, waiting
-// included. A lower bound: the last iteration of an execution is not timed (model::Observation::timed).
-using LoopTimes = std::map<model::SiteId, uint64_t>;
+// included. A lower bound: the last iteration of an execution is not timed (model::Observation::timed). Sorted.
+using LoopTimes = std::vector<std::pair<model::SiteId, uint64_t>>;
 
 // What one thread counted at one site with the same two callers.
 struct LiveSlot {
@@ -71,8 +75,7 @@ class LiveSpool;
 // A system may start processes without end. Of those that have ended, the last kEndedMax have their own counts; what
 // the earlier ones counted is added up as process 0. So the sum over all processes never falls.
 //
-// Threads: one at a time. Cost of Read(): linear in the slots of living processes, 60 to 80 ns each with the copy of
-// the result (live_counts_bench).
+// Threads: one at a time. Cost of Read(): linear in the slots of living processes (live_counts_bench).
 class LiveCounts {
  public:
   static constexpr size_t kEndedMax = 64;
@@ -105,7 +108,8 @@ class LiveCounts {
   uint32_t cannot_follow_ = kCannotFollow;
   std::map<std::string, int> instances_;  // Started so far, by program.
   std::vector<LiveProcess> processes_;
-  Counts counts_;  // Spools point into it.
+  std::map<uint32_t, LiveSums<Monitor>> counts_;  // By Monitor::process.
+  LiveSums<model::SiteId> time_sums_;
   LoopTimes times_;
 };
 

@@ -17,6 +17,8 @@
 namespace csnake::store {
 namespace {
 
+constexpr size_t kAhead = 16;  // Slots that are fetched early: each is in another processor's cache, or in none.
+
 // A pidfd. Where there is none (Linux before 5.3, a seccomp filter), the open file of its state holds a process too.
 int Hold(uint32_t pid) {
   const int file = static_cast<int>(syscall(SYS_pidfd_open, pid, 0));
@@ -88,7 +90,7 @@ void LiveSpool::FindChunks() {
   }
 }
 
-void LiveSpool::FindSlots(Chunk& chunk, uint32_t process, Counts& counts) {
+void LiveSpool::FindSlots(Chunk& chunk, uint32_t process, LiveSums<Monitor>& counts) {
   for (uint32_t i = 0; i < chunk.slots; ++i) {
     const uint64_t at = chunk.slots_at + uint64_t{i} * sizeof(csnake_spool_slot);
     if (chunk.known[i] || Load<uint8_t>(at + offsetof(csnake_spool_slot, ready)) == 0) continue;
@@ -96,25 +98,31 @@ void LiveSpool::FindSlots(Chunk& chunk, uint32_t process, Counts& counts) {
     std::memcpy(&slot, memory_ + at, sizeof slot);
     // The child of a fork has the slots of its parent, empty, before it has reached anything.
     if (!HasSoundCounts(slot) || (slot.count == 0 && slot.entries == 0)) continue;
-    counters_.push_back(
-        {at, &counts[{process, model::SiteId{slot.site}, slot.value}], model::SiteId{slot.site}, chunk.thread});
+    const model::SiteId site{slot.site};
+    counters_.push_back({at, site, chunk.thread, counts.NumberOf({process, site, slot.value})});
     chunk.known[i] = true;
     ++chunk.found;
   }
 }
 
-void LiveSpool::Read(uint32_t process, Counts& counts, LoopTimes& times, bool last) {
+void LiveSpool::Read(uint32_t process, LiveSums<Monitor>& counts, LiveSums<model::SiteId>& times, bool last) {
   if (!Grow()) return;
   FindChunks();
   for (Chunk& chunk : chunks_) {
     const uint64_t used_at = chunk.slots_at - sizeof(csnake_spool_chunk) + offsetof(csnake_spool_chunk, slots_used);
     if (last || Load<uint32_t>(used_at) != chunk.found) FindSlots(chunk, process, counts);
   }
-  for (const Counter& counter : counters_) *counter.sum = 0;
-  for (Counter& counter : counters_) {
-    *counter.sum += Load<uint64_t>(counter.at);
+  counts.SetToZero();
+  for (size_t i = 0; i < counters_.size(); ++i) {
+    const char* const ahead = memory_ + counters_[std::min(i + kAhead, counters_.size() - 1)].at;
+    __builtin_prefetch(ahead);
+    __builtin_prefetch(ahead + offsetof(csnake_spool_slot, timed_ns));
+    Counter& counter = counters_[i];
+    counts.Add(counter.sum, Load<uint64_t>(counter.at));
     const auto timed_ns = Load<uint64_t>(counter.at + offsetof(csnake_spool_slot, timed_ns));
-    if (timed_ns > counter.timed_ns) times[counter.site] += timed_ns - std::exchange(counter.timed_ns, timed_ns);
+    if (timed_ns <= counter.timed_ns) continue;
+    if (counter.timed_ns == 0) counter.time_sum = times.NumberOf(counter.site);
+    times.Add(counter.time_sum, timed_ns - std::exchange(counter.timed_ns, timed_ns));
   }
 }
 

@@ -25,9 +25,9 @@ class LiveSpool {
   // False for good once it has ended. The same process may run another program by then.
   bool ProcessRuns() const;
 
-  // Sets what `process` has in `counts`, which must be the same object each time, and adds to `times` what is new.
+  // Sets `counts`, which are those of `process`, and adds to `times` what is new. Both must be the same each time.
   // `last`: nobody writes any more.
-  void Read(uint32_t process, Counts& counts, LoopTimes& times, bool last);
+  void Read(uint32_t process, LiveSums<Monitor>& counts, LiveSums<model::SiteId>& times, bool last);
   void AddSlots(uint32_t process, std::vector<LiveSlot>& slots) const;
 
  private:
@@ -39,17 +39,18 @@ class LiveSpool {
     uint32_t thread;
   };
   struct Counter {
-    uint64_t at;    // In the file.
-    uint64_t* sum;  // In Counts.
+    uint64_t at;  // In the file.
     model::SiteId site;
     uint32_t thread;
-    uint64_t timed_ns = 0;  // That LoopTimes has of it.
+    uint32_t sum;           // Its number in the counts,
+    uint32_t time_sum = 0;  // and in the times once `timed_ns` is above 0.
+    uint64_t timed_ns = 0;  // That the times have of it.
   };
 
   LiveSpool(int file, const csnake_spool_header& header);
   bool Grow();
   void FindChunks();
-  void FindSlots(Chunk& chunk, uint32_t process, Counts& counts);
+  void FindSlots(Chunk& chunk, uint32_t process, LiveSums<Monitor>& counts);
   template <typename T>
   T Load(uint64_t at) const;
 

@@ -58,8 +58,7 @@ class SoakTest : public testing::Test {
     return false;
   }
   static uint64_t Turns(const SoakState& state, uint32_t process = 1) {
-    const auto found = state.counts.find({process, kLoop.site, 0});
-    return found == state.counts.end() ? 0 : found->second;
+    return CountOf(state.counts, {process, kLoop.site, 0}).value_or(0);
   }
   static bool AwaitTurns(Soak& soak, uint32_t process = 1) {
     const uint64_t before = Turns(Now(soak), process);
@@ -91,7 +90,7 @@ TEST_F(SoakTest, CountsHealthAndProcessorTimeRise) {
   EXPECT_TRUE(state.running);
   EXPECT_GT(*state.health, 0);
   EXPECT_GT(state.health_at_ns, 0);
-  EXPECT_EQ(state.counts.at({1, {0x12}, 0}), 0U) << "reached, never occurred";
+  EXPECT_EQ(CountOf(state.counts, {1, {0x12}, 0}), 0U) << "reached, never occurred";
   ASSERT_EQ(state.processes.size(), 1U);
   EXPECT_EQ(state.processes[0].program, FAKE_SYSTEM);
   EXPECT_TRUE(Await(*soak, [&](const SoakState& later) {

@@ -33,7 +33,7 @@ class SimulatedSoak final : public runner::Soak {
     const int64_t age_ns = at_ns_ - begun_ns_;
     runner::SoakState state{
         .at_ns = world_.now_ns_,
-        .counts = counts_,
+        .counts = {counts_.begin(), counts_.end()},
         .processes = {{.pid = 1, .order = 1, .program = "/bin/server", .instance = 1, .alive = !dead_}},
         .health = options_.health ? health_ : std::nullopt,
         .health_at_ns = options_.health ? health_ns_ : 0};
@@ -43,6 +43,7 @@ class SimulatedSoak final : public runner::Soak {
     state.times = {
         {kServeLoop, counts_[{.process = 1, .site = kServeLoop}] * static_cast<uint64_t>(1e9 / options_.served)},
         {kAskLoop, 8 * static_cast<uint64_t>(age_ns)}};
+    std::ranges::sort(state.times);
     state.ended_well = options_.ends_s > 0 && Age() > options_.ends_s;
     state.running = world_.started_ != options_.failed_start && !state.ended_well;
     state.ending = state.running ? "" : state.ended_well ? "exit 0" : "exit 1";
@@ -236,7 +237,7 @@ class SimulatedSoak final : public runner::Soak {
   int64_t at_ns_;
   int64_t health_ns_ = 0;
   std::optional<double> health_;
-  store::Counts counts_;
+  std::map<store::Monitor, uint64_t> counts_;
   runner::LogCounts log_;
   std::optional<runner::Armed> armed_;
   runner::Made made_;

@@ -130,7 +130,7 @@ TEST_F(LiveCountsTest, FollowsWhatAProcessWrites) {
   Change("1.spool", 4096, more.substr(4096, sizeof(csnake_spool_chunk)));
   EXPECT_EQ(Read(), (Counts{{{1, {5}, 0}, 8}, {{1, {6}, 0}, 1}}));
   Change("1.spool", more.size(), more.substr(4096));  // A chunk of another thread, which counts when it is handed out.
-  EXPECT_EQ(Read().at({1, {5}, 0}), 8U);
+  EXPECT_EQ(CountOf(Read(), {1, {5}, 0}), 8U);
   Change("1.spool", offsetof(csnake_spool_header, used_bytes), Raw(uint64_t{more.size() + more.size() - 4096}));
   EXPECT_EQ(Read(), (Counts{{{1, {5}, 0}, 11}, {{1, {6}, 0}, 2}}));
 }
