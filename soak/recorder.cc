@@ -1,10 +1,12 @@
 #include "soak/recorder.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <set>
 #include <span>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "soak/borne.h"
@@ -90,7 +92,7 @@ class Recording {
       if (!sample) return std::unexpected(sample.error());
       sample->look.cost_ns = rising_ns_;
       const size_t known = record_.series.size();
-      system_.Append(*sample, record_);
+      system_.Append(std::array{&std::as_const(*sample)}, record_);
       if (record_.series.size() > known) healthy_.Fill(record_);
       samples_.push_back(*std::move(sample));
       record_.missing = system_.MissingProgram();

@@ -174,7 +174,9 @@ std::string HowItEnded(const System& system) {
 
 model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, const Healthy& healthy) {
   model::TrialRecord record{.plan = std::move(plan), .fresh = !started.used};
-  for (const Sample& sample : started.at_rest) started.system->Append(sample, record);
+  std::vector<const Sample*> at_rest;
+  for (const Sample& sample : started.at_rest) at_rest.push_back(&sample);
+  started.system->Append(at_rest, record);
   record.trigger_begin = record.trigger_end = record.looks.size();
   record.rate_today = started.soak->rate;
   record.before_ns = started.system->state().at_ns - started.begun_ns;

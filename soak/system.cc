@@ -29,6 +29,13 @@ bool IsChild(const std::vector<LiveProcess>& processes, const LiveProcess& proce
 // Totals never fall, but a process can be read in the middle of its end.
 uint64_t Gain(uint64_t total, uint64_t& last) { return total > last ? total - std::exchange(last, total) : 0; }
 
+// Thousands of these grow together, so each begins with room for the looks of a short trial.
+template <typename T>
+void Lengthen(std::vector<T>& values, size_t looks, T none) {
+  if (values.empty()) values.reserve(looks + kFullWatchNs / kLookNs);
+  while (values.size() < looks) values.push_back(none);
+}
+
 // An index for each key of `now`, given those of `before`. Both are sorted and nearly alike, so few need `learn`.
 template <typename Sums, typename Learn>
 Result<std::vector<std::optional<size_t>>> Carry(const Sums& before, const std::vector<std::optional<size_t>>& known,
@@ -120,16 +127,20 @@ std::vector<std::pair<size_t, store::Distances>> System::DistancesIn(const std::
   return distances;
 }
 
-void System::AppendMargins(const Sample& sample, model::TrialRecord& record) const {
+void System::AppendMargins(std::span<const Sample* const> samples, model::TrialRecord& record) const {
   const auto known = static_cast<ptrdiff_t>(record.margins.size());
   record.margins.insert(record.margins.end(), margins_.begin() + known, margins_.end());
   for (model::MarginSeries& series : record.margins) {
-    series.least.resize(record.looks.size(), -1);
-    series.most.resize(record.looks.size(), -1);
+    Lengthen(series.least, record.looks.size(), -1.0F);
+    Lengthen(series.most, record.looks.size(), -1.0F);
   }
-  for (const auto& [number, distances] : sample.margins) {
-    record.margins[number].least.back() = distances.least;
-    record.margins[number].most.back() = distances.most;
+  size_t look = record.looks.size() - samples.size();
+  for (const Sample* sample : samples) {
+    for (const auto& [number, distances] : sample->margins) {
+      record.margins[number].least[look] = distances.least;
+      record.margins[number].most[look] = distances.most;
+    }
+    ++look;
   }
 }
 
@@ -168,17 +179,24 @@ Result<Sample> System::Look() {
   return sample;
 }
 
-void System::Append(const Sample& sample, model::TrialRecord& record) const {
-  const std::vector<uint64_t> none(record.series.size() < faults_.size() ? record.looks.size() : 0);
+void System::Append(std::span<const Sample* const> samples, model::TrialRecord& record) const {
+  if (samples.empty()) return;
   for (size_t i = record.series.size(); i < faults_.size(); ++i)
-    record.series.push_back({faults_[i], roles_[i], none, IsWork(faults_[i]) ? none : std::vector<uint64_t>()});
-  record.looks.push_back(sample.look);
+    record.series.push_back({faults_[i], roles_[i], {}, {}});
+  const size_t first = record.looks.size();
+  for (const Sample* sample : samples) record.looks.push_back(sample->look);
   for (size_t i = 0; i < record.series.size(); ++i) {
-    const bool known = i < sample.counts.size();
-    record.series[i].counts.push_back(known ? sample.counts[i] : 0);
-    if (IsWork(faults_[i])) record.series[i].time_us.push_back(known ? sample.time_us[i] : 0);
+    model::Series& series = record.series[i];
+    const bool is_work = IsWork(faults_[i]);
+    Lengthen(series.counts, record.looks.size(), uint64_t{0});
+    if (is_work) Lengthen(series.time_us, record.looks.size(), uint64_t{0});
+    for (size_t look = 0; look < samples.size(); ++look) {
+      if (i >= samples[look]->counts.size()) continue;
+      series.counts[first + look] = samples[look]->counts[i];
+      if (is_work) series.time_us[first + look] = samples[look]->time_us[i];
+    }
   }
-  if (record.plan.role == model::TrialRole::kSweep || IsRamp(record.plan)) AppendMargins(sample, record);
+  if (record.plan.role == model::TrialRole::kSweep || IsRamp(record.plan)) AppendMargins(samples, record);
 }
 
 void System::NoteProcesses() {

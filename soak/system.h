@@ -14,6 +14,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -51,8 +52,8 @@ class System {
 
   // Waits for the time of the next look. Errors: kInterrupted  as asked by `stop`; those of runner::Soak and World.
   model::Result<Sample> Look();
-  // Adds a sample to a record whose other looks are of this system too.
-  void Append(const Sample& sample, model::TrialRecord& record) const;
+  // Adds samples to a record whose other looks are of this system too.
+  void Append(std::span<const Sample* const> samples, model::TrialRecord& record) const;
 
   // The processes that have lived since the first call are those of the healthy system. From then on each has a seat,
   // which passes to a new process of the same program when it ends.
@@ -76,7 +77,7 @@ class System {
   Sample Since(const runner::SoakState& next);
   Index LearnMargin(const store::LiveMargin& margin, bool outcome);
   std::vector<std::pair<size_t, store::Distances>> DistancesIn(const std::vector<store::LiveMargin>& margins);
-  void AppendMargins(const Sample& sample, model::TrialRecord& record) const;
+  void AppendMargins(std::span<const Sample* const> samples, model::TrialRecord& record) const;
   void Reseat();
 
   std::unique_ptr<runner::Soak> soak_;
