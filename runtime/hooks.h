@@ -247,11 +247,13 @@ CSNAKE_INLINE void csnake_forget(csnake_path* path, csnake_u64 keep) {
 
 /* Gives branch `bit` the bits `noted` of both halves. */
 CSNAKE_INLINE void csnake_note(csnake_path* path, csnake_frame* frame, csnake_u64 bit, csnake_u64 noted) {
+  const csnake_u64 before = path->first;
   if (bit & CSNAKE_LOW)
     path->first = (path->first & ~(bit | bit << 32)) | ((bit | bit << 32) & noted);
   else
     path->later = (path->later & ~(bit | bit >> 32)) | ((bit | bit >> 32) & noted);
-  csnake_show(path, frame);
+  /* A loop's condition is true again in each iteration, and then the compiler drops all of this. */
+  if (path->first != before || bit > CSNAKE_LOW || noted != ~(csnake_u64)0) csnake_show(path, frame);
 }
 
 /* Notes the outcome of branch `bit`. A value of 2 or 3 was forced (to 0 or 1): such an outcome is no evidence. */
