@@ -175,6 +175,7 @@ std::string HowItEnded(const System& system) {
 model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, const Healthy& healthy) {
   model::TrialRecord record{.plan = std::move(plan), .fresh = !started.used};
   std::vector<const Sample*> at_rest;
+  at_rest.reserve(started.at_rest.size());
   for (const Sample& sample : started.at_rest) at_rest.push_back(&sample);
   started.system->Append(at_rest, record);
   record.trigger_begin = record.trigger_end = record.looks.size();
