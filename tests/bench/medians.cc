@@ -13,6 +13,8 @@ double Median(std::vector<double> values) {
   return values.size() % 2 != 0 ? values[half] : (values[half - 1] + values[half]) / 2;
 }
 
+double Least(const std::vector<double>& values) { return values.empty() ? 0 : std::ranges::min(values); }
+
 }  // namespace
 
 void Medians::ReportRuns(const std::vector<Run>& runs) {
@@ -30,13 +32,13 @@ void Medians::Finalize() {
   std::map<std::string, std::vector<double>> ratios;
   for (const std::string& what : order_) {
     auto& ways = seconds_[what];
-    const double plain = Median(ways["plain"]);
+    const double plain = Least(ways["plain"]);
     std::printf("%-16s us: plain %7.0f", what.c_str(), plain * 1e6);
     for (const auto& [way, seconds] : ways) {
       if (way == "plain") continue;
-      const double ratio = Median(seconds) / plain;
+      const double ratio = Least(seconds) / plain;
       ratios[way].push_back(ratio);
-      std::printf("  %s %.0f (%.2f)", way.c_str(), Median(seconds) * 1e6, ratio);
+      std::printf("  %s %.0f (%.2f)", way.c_str(), Least(seconds) * 1e6, ratio);
     }
     std::printf("\n");
   }
@@ -47,8 +49,9 @@ void Medians::Finalize() {
 
 int RunAndCompare(int argc, char** argv, Clock clock) {
   std::vector<char*> words(argv, argv + argc);
-  std::string interleaved = "--benchmark_enable_random_interleaving=true", repeated = "--benchmark_repetitions=9",
-              shortly = "--benchmark_min_time=0.05";
+  std::string interleaved = "--benchmark_enable_random_interleaving=true",
+              repeated = clock == Clock::kProcessor ? "--benchmark_repetitions=45" : "--benchmark_repetitions=9",
+              shortly = "--benchmark_min_time=0.01";
   words.insert(words.begin() + 1, {interleaved.data(), repeated.data(), shortly.data()});
   int count = static_cast<int>(words.size());
   benchmark::Initialize(&count, words.data());

@@ -1,5 +1,6 @@
-// bench/medians.h — a reporter that compares: benchmarks are named "<what>/<way>", and each way's median CPU time is
-// set against that of "<what>/plain" in the same run.
+// bench/medians.h — a reporter that compares: benchmarks are named "<what>/<way>", and each way's least CPU time is
+// set against that of "<what>/plain" in the same run. A shared core runs at two speeds, and the median of the repetitions
+// jumps between them. The last lines give the median of these ratios.
 #pragma once
 
 #include <benchmark/benchmark.h>
@@ -25,7 +26,8 @@ class Medians : public benchmark::BenchmarkReporter {
   std::map<std::string, std::map<std::string, std::vector<double>>> seconds_;  // What, way, per repetition.
 };
 
-// Runs what is registered, in random order with nine repetitions unless the command line says otherwise. The exit code.
+// Runs what is registered in random order, 45 times, or 9 times with a manual clock, unless the command line says
+// otherwise. The exit code.
 int RunAndCompare(int argc, char** argv, Clock clock);
 
 }  // namespace csnake::bench
