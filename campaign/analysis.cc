@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <functional>
+#include <future>
 #include <optional>
 #include <span>
+#include <thread>
 #include <tuple>
 #include <utility>
 
@@ -19,7 +21,7 @@
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
 #include "stitcher/join.h"
-#include "store/binary_catalogue.h"
+#include "store/usual.h"
 
 namespace csnake::campaign {
 
@@ -46,37 +48,44 @@ Result<Settings> SettingsOf(const config::Config& config, const AnalysisOptions&
                   options.length_max > 0 ? options.length_max : config.length_max};
 }
 
-Result<model::Findings> Stitch(const model::Catalogue& catalogue, const fca::EdgeReport& report,
-                               const Settings& settings) {
+// It takes the edges out of the report.
+Result<model::Findings> Stitch(const model::Catalogue& catalogue, fca::EdgeReport& report, const Settings& settings) {
   solver::Compatibility compatible(catalogue, {.level = settings.level, .unstable = report.unstable_terms});
   stitcher::CycleOptions cycles;
   cycles.length_max = settings.length_max;
   cycles.q_max = settings.fdr;
   cycles.delays_max = std::min(cycles.delays_max, cycles.length_max);
-  return stitcher::FindCycles(catalogue, report.edges, compatible, cycles);
+  return stitcher::FindCycles(catalogue, std::move(report.edges), compatible, cycles);
 }
 
-Result<store::StoredAnalysis> Compute(const store::Reader& runs, const model::Catalogue& catalogue,
-                                      const Settings& settings) {
-  auto report = fca::FindEdges(runs, settings.fdr);
+// `beside` runs while the stitcher keeps only one core busy.
+Result<store::StoredAnalysis> Compute(
+    const store::Reader& runs, const model::Catalogue& catalogue, const Settings& settings,
+    const std::function<void()>& beside = [] {}) {
+  auto report = fca::FindEdges(runs, catalogue, settings.fdr);
   if (!report) return std::unexpected(report.error());
+  const std::jthread other_core(beside);
+  report->inconclusive = std::vector<model::Edge>();
   auto findings = Stitch(catalogue, *report, settings);
   if (!findings) return std::unexpected(findings.error());
   store::StoredAnalysis analysis;
   analysis.findings = *std::move(findings);
   analysis.tests = report->tests;
-  analysis.experiments = report->outcomes.rows().size();
+  analysis.experiments = report->tried.size();
   analysis.runs = report->runs;
   analysis.unstable_terms = std::move(report->unstable_terms);
   return analysis;
 }
 
-// What is known of the campaign without looking at its runs.
+// So that the explorer starts at once. It reports what cannot be read.
+void KeepUsual(const store::Campaign& campaign) {
+  for (const store::Workload& workload : campaign.ReadWorkloads().value_or(std::vector<store::Workload>()))
+    std::ignore = store::ReadUsual(campaign, workload.name);
+}
+
+// What is known of the campaign without looking at its runs, but for the catalogue.
 Result<Analysis> Begin(const store::Campaign& campaign) {
   Analysis analysis;
-  auto catalogue = campaign.ReadCatalogue();
-  if (!catalogue) return std::unexpected(catalogue.error());
-  analysis.catalogue = *std::move(catalogue);
   const auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());
   if (!*meta) return analysis;
@@ -93,6 +102,9 @@ Result<Analysis> AnalyzeSome(const store::Campaign& campaign, const store::Reade
   if (!settings) return std::unexpected(settings.error());
   auto analysis = Begin(campaign);
   if (!analysis) return analysis;
+  auto catalogue = campaign.ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  analysis->catalogue = *std::move(catalogue);
   auto computed = Compute(some, analysis->catalogue, *settings);
   if (!computed) return std::unexpected(computed.error());
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(computed);
@@ -106,16 +118,18 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   if (!settings) return std::unexpected(settings.error());
   auto analysis = Begin(campaign);
   if (!analysis) return analysis;
-  const auto program = store::BuildId("/proc/self/exe");
-  const std::string key =
-      fmt::format("{} {} {} {} {} {}", analysis->campaign, campaign.Version(), static_cast<int>(settings->level),
-                  settings->fdr, settings->length_max, program.value_or(""));
-  auto known = program ? store::ReadAnalysis(config.root, key) : std::nullopt;
+  const std::string key = fmt::format("{} {} {} {} {}", analysis->campaign, campaign.Version(),
+                                      static_cast<int>(settings->level), settings->fdr, settings->length_max);
+  auto reading = std::async([&campaign] { return campaign.ReadCatalogue(); });
+  auto known = store::ReadAnalysis(config.root, key);
+  auto catalogue = reading.get();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  analysis->catalogue = *std::move(catalogue);
   if (!known) {
-    auto computed = Compute(campaign, analysis->catalogue, *settings);
+    auto computed = Compute(campaign, analysis->catalogue, *settings, [&campaign] { KeepUsual(campaign); });
     if (!computed) return std::unexpected(computed.error());
     known = *std::move(computed);
-    if (program) store::WriteAnalysis(config.root, key, *known);
+    store::WriteAnalysis(config.root, key, *known);
   }
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(known);
   const auto trials = campaign.ReadTrials();
@@ -140,24 +154,24 @@ Result<Known> Learn(const store::Reader& runs, const config::Config& config) {
   if (!settings) return std::unexpected(settings.error());
   const auto catalogue = runs.ReadCatalogue();
   if (!catalogue) return std::unexpected(catalogue.error());
-  auto report = fca::FindEdges(runs, settings->fdr);
+  auto report = fca::FindEdges(runs, *catalogue, settings->fdr);
   if (!report) return std::unexpected(report.error());
+  Known known{.outcomes = fca::OutcomesOf(*report)};
+  std::vector<const model::Edge*> edges;
+  for (const auto* some : {&report->edges, &report->inconclusive})
+    for (const model::Edge& edge : *some) edges.push_back(&edge);
+  known.open = fca::FaultsBehindCycles(edges);
+  for (const model::Edge* edge : fca::InDoubt(edges, settings->fdr / 2))  // Those of a cycle may add up to the rate.
+    known.in_doubt.push_back(model::ExperimentOf(*edge));
   auto findings = Stitch(*catalogue, *report, *settings);
   if (!findings) return std::unexpected(findings.error());
-  Known known{.outcomes = std::move(report->outcomes), .findings = *std::move(findings)};
+  known.findings = *std::move(findings);
   const std::vector<model::Cluster> of_loops = known.findings.clusters;
   stitcher::JoinFindings(*catalogue, known.findings);
   for (const auto* clusters : {&std::as_const(known.findings.clusters), &of_loops})
     for (const model::Cluster& cluster : *clusters)
       if (known.findings.cycles[cluster.cycles.front()].verdict == model::Verdict::kPlausible)
         known.stories.push_back(cluster.cycles.front());
-  std::vector<model::Edge> edges = std::move(report->edges);
-  for (const auto& [experiment, effects] : known.outcomes.rows())
-    for (const auto& [fault, effect] : effects)
-      if (effect.conclusion == model::Conclusion::kInconclusive) edges.push_back(effect.edge);
-  known.open = fca::FaultsBehindCycles(edges);
-  for (const model::Edge& edge : fca::InDoubt(edges, settings->fdr / 2))  // Those of a cycle may add up to the rate.
-    known.in_doubt.push_back(model::ExperimentOf(edge));
   return known;
 }
 
@@ -178,13 +192,13 @@ Result<Calibration> Calibrate(const config::Config& config, double fdr) {
   const fca::AsIfInjected as_if(**campaign, *catalogue, plain, config.repeat_min);
   const auto report = fca::FindEdges(as_if, fdr > 0 ? fdr : config.fdr);
   if (!report) return std::unexpected(report.error());
-  if (report->outcomes.rows().empty())
+  if (report->tried.empty())
     return Fail(Code::kNothingToTest,
                 fmt::format("no test was run without a fault more than {} times; run `csnake profile --repeat {}`",
                             plain + config.repeat_min - 1, plain + 10 * config.repeat_min));
   const auto measured =
       std::ranges::count_if(report->edges, [](const model::Edge& edge) { return !model::IsStructural(edge.type); });
-  return Calibration{report->outcomes.rows().size(), report->tests, static_cast<size_t>(measured)};
+  return Calibration{report->tried.size(), report->tests, static_cast<size_t>(measured)};
 }
 
 Result<std::string> WhyNoEdge(const config::Config& config, const std::set<model::Fault>& causes,

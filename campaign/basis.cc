@@ -27,7 +27,7 @@ using model::Result;
 using model::Trial;
 
 // The first loss that may have cost the run events; null when there is none.
-const store::Loss* LossOf(const model::Run& run) {
+const store::Loss* LossOf(const store::RunHead& run) {
   for (const auto name :
        {store::kSpoolFull, store::kSpoolUnreadable, store::kSpoolDamaged, store::kSpoolMissing, store::kNotFollowed})
     if (run.losses.contains(std::string(name))) return store::FindLoss(name);
@@ -40,19 +40,19 @@ Result<void> AddTests(const store::Campaign& campaign, model::Basis& basis) {
   if (!workloads) return std::unexpected(workloads.error());
   std::set<model::Fault> faults;
   for (const store::Workload& workload : *workloads) {
-    const size_t before = basis.runs;
-    const auto good = campaign.ForEachRun(workload.name, [&](const model::Run& run) {
-      ++basis.runs;
-      if (run.fault && run.injection.fired > 0 && workload.excluded.empty()) faults.insert(*run.fault);
+    const auto runs = campaign.ReadHeads(workload.name);
+    if (!runs) return std::unexpected(runs.error());
+    basis.runs += runs->size();
+    for (const store::RunHead& run : *runs) {
+      if (run.fault && run.fired && workload.excluded.empty()) faults.insert(*run.fault);
       const store::Loss* loss = LossOf(run);
-      if (loss == nullptr) return;
-      if (!run.observations.empty())
+      if (loss == nullptr) continue;
+      if (run.observed)
         ++basis.thin_runs;
       else if (basis.empty_runs++ == 0)
         basis.empty_why = loss->sentence;
-    });
-    if (!good) return good;
-    if (basis.runs == before)
+    }
+    if (runs->empty())
       ++basis.unprofiled;
     else if (workload.excluded.empty())
       ++basis.tests;

@@ -137,7 +137,7 @@ void Explorer::TakePromising(const Known& known, size_t most, std::vector<Wanted
     const auto& had = known.outcomes.EffectsOf(e.fault);
     for (const auto& [effect, experiments] : known.outcomes.In(e.workload)) {
       if (had.contains(effect)) continue;
-      candidate.expected += static_cast<double>(experiments.size());
+      candidate.expected += experiments;
       ++candidate.effects;
     }
     candidate.expected /= static_cast<double>(made_[e.workload] + 1);

@@ -46,6 +46,7 @@ std::optional<model::Fault> FaultAt(const model::Site& site, const SiteProfile& 
 
 bool IsExcluded(const model::Catalogue& catalogue, const model::Site& site,
                 const std::vector<config::Exclusion>& exclusions) {
+  if (exclusions.empty()) return false;
   const model::Function* function = catalogue.Find(site.function);
   return std::ranges::any_of(exclusions, [&](const config::Exclusion& exclusion) {
     const bool named =
@@ -114,6 +115,20 @@ std::vector<model::Fault> FaultsOf(const model::Catalogue& catalogue, const Work
     if (const auto fault = FaultAt(*site, seen, profile.runs)) faults.push_back(*fault);
   }
   return faults;
+}
+
+ExperimentCounter::ExperimentCounter(const model::Catalogue& catalogue, const PlanOptions& options)
+    : delay_max_total_ns_(options.delay_max_total_ns) {
+  for (const auto& [id, site] : catalogue.sites)
+    if (site.excluded.empty() && !IsExcluded(catalogue, site, options.exclusions)) injected_.emplace(id, &site);
+}
+
+size_t ExperimentCounter::Of(const WorkloadProfile& profile) const {
+  size_t count = 0;
+  for (const auto& [id, seen] : profile.sites)
+    if (const auto site = injected_.find(id); site != injected_.end() && FaultAt(*site->second, seen, profile.runs))
+      count += DosesFor(*site->second, profile, delay_max_total_ns_).size();
+  return count;
 }
 
 ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const WorkloadProfile> profiles,

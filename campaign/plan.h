@@ -10,6 +10,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -71,5 +72,16 @@ ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const runne
 // kNegation and kDetector: the outcome that the profile shows less often is forced; a site whose outcome was never
 // seen is left out. kDelay: the loop must iterate. Others: being reached is enough.
 std::vector<model::Fault> FaultsOf(const model::Catalogue& catalogue, const runner::WorkloadProfile& profile);
+
+// Counts the experiments that MakePlan() has without an aim, test by test. It refers to the catalogue.
+class ExperimentCounter {
+ public:
+  ExperimentCounter(const model::Catalogue& catalogue, const PlanOptions& options);
+  size_t Of(const runner::WorkloadProfile& profile) const;
+
+ private:
+  std::unordered_map<model::SiteId, const model::Site*> injected_;
+  int64_t delay_max_total_ns_;
+};
 
 }  // namespace csnake::campaign

@@ -3,8 +3,9 @@
 #include <vector>
 
 #include "campaign/analysis.h"
-#include "campaign/experiments.h"
 #include "campaign/soak_story.h"
+#include "fca/all_cores.h"
+#include "model/image.h"
 #include "model/ordinary.h"
 #include "runner/profile.h"
 #include "runner/project.h"
@@ -15,6 +16,46 @@ namespace {
 using model::Code;
 using model::Fail;
 using model::Result;
+
+struct SiteEntry {
+  model::SiteId site;
+  runner::SiteProfile seen;
+};
+
+void PlainFields(runner::WorkloadProfile& profile, auto& image) {
+  image(profile.runs, profile.failed, profile.timed_out, profile.body_ns, profile.duration_ns, profile.body,
+        profile.old_wrappers);
+}
+
+// Without its extent, which is large and which no plan needs. It reads the runs only when they have changed.
+Result<runner::WorkloadProfile> ReadProfile(const store::Campaign& campaign, const model::Catalogue& catalogue,
+                                            const std::string& workload) {
+  constexpr std::string_view kKind = "profile";
+  const auto heads = campaign.ReadHeads(workload);
+  if (!heads) return std::unexpected(heads.error());
+  const uint64_t digest = store::DigestOfProfile(*heads, false);
+  const std::string bytes = campaign.Recall(kKind, workload).value_or("");
+  model::ImageReader kept(bytes);
+  runner::WorkloadProfile known{.workload = workload};
+  uint64_t kept_for = 0;
+  std::vector<SiteEntry> sites;
+  kept(kept_for, sites);
+  PlainFields(known, kept);
+  if (kept.IsAtEnd() && kept_for == digest) {
+    for (const SiteEntry& entry : sites) known.sites.emplace_hint(known.sites.end(), entry.site, entry.seen);
+    return known;
+  }
+  auto profile = runner::SummariseProfile(campaign, catalogue, workload);
+  if (!profile) return profile;
+  profile->extent = {};
+  sites.clear();
+  for (const auto& [site, seen] : profile->sites) sites.push_back({site, seen});
+  model::ImageWriter image;
+  image(digest, sites);
+  PlainFields(*profile, image);
+  campaign.Keep(kKind, workload, image.bytes());
+  return profile;
+}
 
 // Of the tests that take part and are selected.
 Result<std::vector<runner::WorkloadProfile>> ReadProfiles(const store::Campaign& campaign,
@@ -28,9 +69,8 @@ Result<std::vector<runner::WorkloadProfile>> ReadProfiles(const store::Campaign&
   if (auto good = runner::Select(targets, tests); !good) return std::unexpected(good.error());
   std::vector<runner::WorkloadProfile> profiles;
   for (const runner::Target& target : targets) {
-    auto profile = runner::SummariseProfile(campaign, catalogue, target.workload.name);
+    auto profile = ReadProfile(campaign, catalogue, target.workload.name);
     if (!profile) return std::unexpected(profile.error());
-    profile->extent = {};  // Large, and no plan needs it.
     profiles.push_back(*std::move(profile));
   }
   return profiles;
@@ -64,12 +104,42 @@ Result<std::map<model::Fault, double>> OrdinaryAnswers(const store::Campaign& ca
 
 Result<void> CountRuns(const store::Campaign& campaign, Possible& possible) {
   possible.runs.clear();
-  for (const model::Experiment& experiment : possible.plan.experiments) {
-    const auto runs = StoredRuns(campaign, experiment);
-    if (!runs) return std::unexpected(runs.error());
-    if (*runs > 0) possible.runs[experiment] = *runs;
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  std::map<model::Experiment, int> stored;  // From the first repeat on, without a gap.
+  for (const store::Workload& workload : *workloads) {
+    const auto heads = campaign.ReadHeads(workload.name);
+    if (!heads) return std::unexpected(heads.error());
+    for (const store::RunHead& head : *heads) {
+      if (!head.fault) continue;
+      if (int& runs = stored[{*head.fault, head.dose, workload.name}]; head.repeat == runs) ++runs;
+    }
   }
+  for (const model::Experiment& experiment : possible.plan.experiments)
+    if (const auto runs = stored.find(experiment); runs != stored.end() && runs->second > 0)
+      possible.runs.insert(*runs);
   return {};
+}
+
+Result<size_t> CountPossible(const config::Config& config, const store::Campaign& campaign,
+                             const model::Catalogue& catalogue) {
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  const ExperimentCounter counter(catalogue,
+                                  {.delay_max_total_ns = config.delay_max_total_ns, .exclusions = config.exclusions});
+  std::vector<Result<size_t>> counts(workloads->size(), 0);
+  fca::OnAllCores(counts.size(), [&](size_t index) {
+    const store::Workload& workload = (*workloads)[index];
+    if (!workload.excluded.empty()) return;
+    const auto profile = ReadProfile(campaign, catalogue, workload.name);
+    counts[index] = profile ? Result<size_t>(counter.Of(*profile)) : std::unexpected(profile.error());
+  });
+  size_t all = 0;
+  for (const Result<size_t>& count : counts) {
+    if (!count) return count;
+    all += *count;
+  }
+  return all;
 }
 
 Result<Possible> FindPossible(const config::Config& config, const std::string& tests, const Aim& aim,

@@ -22,6 +22,10 @@ struct Possible {
 model::Result<Possible> FindPossible(const config::Config& config, const std::string& tests, const Aim& aim,
                                      std::optional<uint64_t> seed, const store::Campaign& campaign);
 
+// The number of experiments in the plan for all tests and faults, without making that plan. Errors: those of the store.
+model::Result<size_t> CountPossible(const config::Config& config, const store::Campaign& campaign,
+                                    const model::Catalogue& catalogue);
+
 // Error returns that are ordinary answers (model/ordinary.h) in some test, and so are not injected there: with the most
 // times a run that a test has them. Errors: kNothingToTest  there is no profile yet; those of the store.
 model::Result<std::map<model::Fault, double>> OrdinaryAnswers(const store::Campaign& campaign,

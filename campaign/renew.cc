@@ -107,9 +107,9 @@ Result<bool> HasAnyFault(const store::Campaign& campaign) {
   bool fired = false;
   for (const store::Workload& workload : *workloads) {
     if (fired || !workload.excluded.empty()) continue;
-    const auto good =
-        campaign.ForEachRun(workload.name, [&](const model::Run& run) { fired |= run.injection.fired > 0; });
-    if (!good) return std::unexpected(good.error());
+    const auto runs = campaign.ReadHeads(workload.name);
+    if (!runs) return std::unexpected(runs.error());
+    fired = std::ranges::any_of(*runs, &store::RunHead::fired);
   }
   return fired;
 }

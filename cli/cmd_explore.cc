@@ -126,6 +126,7 @@ explorer::Conclusions ConclusionsFor(const config::Config& config) {
               return std::unexpected(good.error());
             analysed.findings = std::move(analysis->findings);
             analysed.unstable_terms = std::move(analysis->unstable_terms);
+            analysed.catalogue = std::move(analysis->catalogue);
             return analysed;
           },
           .refused = [&config](

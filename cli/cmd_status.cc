@@ -37,11 +37,12 @@ model::Result<Status> Look(const config::Config& config, const store::Campaign& 
   if (!meta) return std::unexpected(meta.error());
   if (*meta)
     if (const auto belongs = impact::CheckCurrent(config, campaign); !belongs) status.stale = belongs.error().message;
-  if (const auto possible = campaign::FindPossible(config, "", {}, {}, campaign))
-    status.possible = possible->plan.experiments.size();
   auto analysis = campaign::Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   status.analysis = *std::move(analysis);
+  const auto possible = campaign::CountPossible(config, campaign, status.analysis.catalogue);
+  if (!possible) return std::unexpected(possible.error());
+  status.possible = *possible;
   status.findings = CountByStatus(status.analysis.findings);
   std::erase_if(status.findings, [](const auto& entry) { return entry.second == 0; });
   return status;

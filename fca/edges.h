@@ -1,10 +1,10 @@
 // fca/edges.h — fault-causality analysis: which fault caused which, and how sure is that?
 //
 //   store::Reader => FindEdges() => EdgeReport => stitcher/
-//     priors.h          first pass: noise and flakiness of the whole campaign
-//     workload_pass.h   second pass: each experiment against its workload's profile, p per (effect, context)
-//     edges.cc          false discovery rate over all of them; contexts of one effect become one edge
-//     model/outcomes.h  the table of what every experiment showed
+//     read_workload.h   each experiment against its workload's profile; only new runs are read
+//     priors.h          noise and flakiness of the whole campaign
+//     edges.cc          p per (effect, context), and the false discovery rate over all of them
+//     effects.h         contexts of one effect become one edge
 //     mediators.h       what had to happen between a cause and its effect
 //     structure.h       edges from loop nesting
 //     refuted.h         what a test says against nesting that another showed
@@ -13,8 +13,8 @@
 // rules stand with their reasons in occurrences.h (errors; anything new) and growth.h (loops; anything more frequent).
 // Not here: whether two edges can be linked (stitcher/, solver/), what to run next (campaign/).
 //
-// Threads: no shared state. Cost: two reads of the campaign, linear in observations; memory for the profile and one
-// experiment of one workload, plus the edges.
+// Threads: no shared state; it uses all cores. Cost: one read of the runs that are new, linear in observations; memory
+// for the profile and one experiment of one workload on each core, plus the edges.
 #pragma once
 
 #include <cstddef>
@@ -28,10 +28,11 @@
 namespace csnake::fca {
 
 struct EdgeReport {
-  model::Outcomes outcomes;              // Inconclusive: p <= fdr but q > fdr; more runs, of the profile too, decide.
-  std::vector<model::Edge> edges;        // What was shown, and structural edges.
-  uint64_t runs = 0;                     // With a fault that fired.
-  std::set<std::string> unstable_terms;  // Stable by declaration, but with two values within one run.
+  std::vector<model::Experiment> tried;
+  std::vector<model::Edge> edges;         // What was shown, and structural edges.
+  std::vector<model::Edge> inconclusive;  // p <= fdr but q > fdr; more runs, of the profile too, decide.
+  uint64_t runs = 0;                      // With a fault that fired.
+  std::set<std::string> unstable_terms;   // Stable by declaration, but with two values within one run.
   size_t tests = 0;
   double fdr = 0;
 };
@@ -50,5 +51,9 @@ struct EdgeReport {
 //         kCorrupt          a profile run names a site that the catalogue lacks, or the reader broke its order;
 //         those of the reader.
 model::Result<EdgeReport> FindEdges(const store::Reader& reader, double fdr = 0.05);
+// For who has read the catalogue already.
+model::Result<EdgeReport> FindEdges(const store::Reader& reader, const model::Catalogue& catalogue, double fdr);
+
+model::Outcomes OutcomesOf(const EdgeReport& report);
 
 }  // namespace csnake::fca

@@ -8,6 +8,19 @@
 
 namespace csnake::fca {
 
+namespace {
+
+void Merge(const LoopTime& from, LoopTime& into) {
+  into.loop = from.loop;
+  into.timed += from.timed;
+  into.timed_ns += from.timed_ns;
+  if (from.least_ns > 0 && (into.least_ns == 0 || from.least_ns < into.least_ns)) into.least_ns = from.least_ns;
+  into.distances += from.distances;
+  into.active_ns += from.active_ns;
+}
+
+}  // namespace
+
 Increase IncreaseOf(std::span<const double> plain, std::span<const double> injected) {
   if (plain.empty() || injected.empty()) return {};
   const auto [plain_least, plain_most] = std::ranges::minmax(plain);
@@ -16,20 +29,26 @@ Increase IncreaseOf(std::span<const double> plain, std::span<const double> injec
           std::max(0.0, most - plain_least)};
 }
 
-void LoopTimes::Add(const model::Run& run) {
-  auto& times = run.fault ? injected_ : plain_;
-  for (const auto& [key, seen] : run.observations) {
-    if (seen.count == 0 || (run.fault && run.fault->site == key.site)) continue;
-    Time& time = times[key.site];
-    if (seen.timed > 0) {
-      time.timed += static_cast<double>(seen.timed);
-      time.timed_ns += static_cast<double>(seen.timed_ns);
-      const auto least_ns = static_cast<double>(seen.least_ns);
-      time.least_ns = time.least_ns == 0 ? least_ns : std::min(time.least_ns, least_ns);
-    }
-    time.distances += static_cast<double>(seen.count - 1);
-    time.active_ns += static_cast<double>(seen.last_ns - seen.first_ns);
-  }
+void LoopTimes::Add(const model::Run& run, model::SiteId loop, const model::Observation& seen) {
+  if (seen.count == 0 || (run.fault && run.fault->site == loop)) return;
+  if (const auto known = plain_.find(loop); run.fault && known != plain_.end() && known->second.timed > 0) return;
+  const bool timed = seen.timed > 0;
+  Merge({loop, static_cast<double>(seen.timed), timed ? static_cast<double>(seen.timed_ns) : 0,
+         timed ? static_cast<double>(seen.least_ns) : 0, static_cast<double>(seen.count - 1),
+         static_cast<double>(seen.last_ns - seen.first_ns)},
+        (run.fault ? injected_ : plain_)[loop]);
+}
+
+std::vector<LoopTime> LoopTimes::TakeInjected() {
+  std::vector<LoopTime> times;
+  times.reserve(injected_.size());
+  for (const auto& [loop, time] : injected_) times.push_back(time);
+  injected_.clear();
+  return times;
+}
+
+void LoopTimes::AddInjected(std::span<const LoopTime> times) {
+  for (const LoopTime& time : times) Merge(time, injected_[time.loop]);
 }
 
 Increase LoopTimes::SecondsOf(model::SiteId loop) const {

@@ -9,8 +9,9 @@
 // plain run allows, high the most.
 #pragma once
 
-#include <map>
 #include <span>
+#include <unordered_map>
+#include <vector>
 
 #include "model/cycle.h"
 #include "model/run.h"
@@ -25,11 +26,24 @@ struct Increase {
 };
 Increase IncreaseOf(std::span<const double> plain, std::span<const double> injected);
 
+// Sums over observations of one loop.
+struct LoopTime {
+  model::SiteId loop;
+  double timed = 0;
+  double timed_ns = 0;
+  double least_ns = 0;
+  double distances = 0;
+  double active_ns = 0;
+};
+
 // How long one iteration of each loop takes, in the runs of one workload.
 class LoopTimes {
  public:
-  // Injection runs say nothing about the loop that they delay.
-  void Add(const model::Run& run);
+  // Profile runs come first. Injection runs say nothing about the loop that they delay.
+  void Add(const model::Run& run, model::SiteId loop, const model::Observation& seen);
+  // What injection runs have added since the last call, so that it can be kept with their experiment.
+  std::vector<LoopTime> TakeInjected();
+  void AddInjected(std::span<const LoopTime> times);
 
   // Seconds. mid = high: the mean, waiting included; low: the shortest. From profile runs; where they have no execution
   // of two iterations, from injection runs; where those have none either, high is the distance of iterations. Nothing
@@ -37,15 +51,8 @@ class LoopTimes {
   Increase SecondsOf(model::SiteId loop) const;
 
  private:
-  struct Time {
-    double timed = 0;
-    double timed_ns = 0;
-    double least_ns = 0;
-    double distances = 0;
-    double active_ns = 0;
-  };
-  std::map<model::SiteId, Time> plain_;
-  std::map<model::SiteId, Time> injected_;
+  std::unordered_map<model::SiteId, LoopTime> plain_;
+  std::unordered_map<model::SiteId, LoopTime> injected_;
 };
 
 // `cause_amount`: per run, seconds slept or errors injected; 0 makes the gain unknown.

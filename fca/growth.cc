@@ -73,35 +73,31 @@ double FastestRate(const model::Timeline& timeline) {
 }
 
 // By how much a run lasted longer, as far as that alone explains more iterations; 1: not at all.
-double Lengthening(const Pace& pace, const Sample& sample, const RunSummary& run) {
-  if (pace.periodic) return std::max(1.0, sample.active_ns() / pace.active_ns);
+double Lengthening(const Pace& pace, const Count& one) {
+  if (pace.periodic) return std::max(1.0, one.active_ns / pace.active_ns);
   if (!pace.loop) return 1;
-  const bool regular =
-      pace.regular || (static_cast<double>(sample.count) >= kFewCounts && IsActiveThroughout(sample, run));
-  return regular && pace.length_ns > 0 ? std::max(1.0, run.length_ns() / pace.length_ns) : 1;
+  const bool regular = pace.regular || (one.count >= kFewCounts && one.throughout);
+  return regular && pace.length_ns > 0 ? std::max(1.0, one.length_ns / pace.length_ns) : 1;
 }
 
-double NoiseP(std::span<const double> plain, std::span<const double> injected, double mean_amount, const Others& others,
-              const VariancePrior& prior) {
-  const double floor = VarianceFloor(mean_amount);
-  const double difference = Mean(injected) - Mean(plain);
-  const double alone = static_cast<double>(plain.size()) - 1;
-  const double pooled = alone + static_cast<double>(injected.size()) - 1;
-  const double plain_squares = SquaredDistances(plain);
+// It may stop with any p that is at most `enough`.
+double NoiseP(const GrowthSums& sums, const VariancePrior& prior, double enough) {
+  const auto plain = static_cast<size_t>(sums.plain_runs), injected = static_cast<size_t>(sums.jump.runs);
+  const double floor = VarianceFloor(sums.plain_mean);
+  const double alone = static_cast<double>(plain) - 1;
+  const double pooled = alone + static_cast<double>(injected) - 1;
   double p = 1;
-  if (alone > 0)
-    p = std::min(p, ModeratedTail(difference, std::max(plain_squares / alone, floor), alone, plain.size(),
-                                  injected.size(), prior));
-  if (pooled > 0)
-    p = std::min(p, ModeratedTail(difference, std::max((plain_squares + SquaredDistances(injected)) / pooled, floor),
-                                  pooled, plain.size(), injected.size(), prior));
-  if (others.settled < kManySettled) return std::min(1.0, 2 * p);
+  const auto test = [&](double variance, double degrees, size_t controls) {
+    if (p > enough) p = std::min(p, 2 * ModeratedTail(sums.difference, variance, degrees, controls, injected, prior));
+  };
+  const double known = alone > 0 ? sums.plain_squares / alone : 0;
   // That so many runs stay within the profile says that its variance is not too small, and leaves rounding only.
-  const double known = alone > 0 ? plain_squares / alone : 0;
-  p = std::min(p, ModeratedTail(difference, std::max(known, VarianceFloor(mean_amount, 1.0 / 12)),
-                                alone + VarianceFit::kMostDegrees, plain.size() + static_cast<size_t>(others.settled),
-                                injected.size(), prior));
-  return std::min(1.0, 2 * p);
+  if (sums.settled >= kManySettled)
+    test(std::max(known, VarianceFloor(sums.plain_mean, 1.0 / 12)), alone + VarianceFit::kMostDegrees,
+         plain + static_cast<size_t>(sums.settled));
+  if (pooled > 0) test(std::max((sums.plain_squares + sums.injected_squares) / pooled, floor), pooled, plain);
+  if (alone > 0) test(std::max(known, floor), alone, plain);
+  return p;
 }
 
 int CountAbove(std::span<const double> values, double limit) {
@@ -117,8 +113,7 @@ size_t NoiseClass(std::span<const double> logs) {
   return Median(distances) <= kQuiet ? 0 : 1;
 }
 
-double JumpP(std::span<const double> plain, std::span<const double> injected, const Others& others,
-             const GrowthPrior& prior) {
+void AddJump(std::span<const double> plain, std::span<const double> injected, const Others& others, GrowthSums& sums) {
   const double median = Median(plain);
   std::vector<double> sorted(injected.begin(), injected.end());
   std::ranges::sort(sorted);
@@ -128,8 +123,9 @@ double JumpP(std::span<const double> plain, std::span<const double> injected, co
   const double limit = median + GrowthPrior::kJumps[step];
   const int plain_above = CountAbove(plain, limit);
   const Controls controls = ControlsFor(plain_above, static_cast<int>(plain.size()), others, std::exp2(limit) - 0.5);
-  return PredictiveTail(prior.jumps[NoiseClass(plain)][step], controls.above, controls.runs,
-                        CountAbove(injected, limit), static_cast<int>(injected.size()));
+  sums.jump = {controls, CountAbove(injected, limit), static_cast<int>(injected.size())};
+  sums.noisy = static_cast<uint8_t>(NoiseClass(plain));
+  sums.step = static_cast<uint8_t>(step);
 }
 
 Stretch MedianOf(std::span<const Stretch> stretches) {
@@ -171,10 +167,10 @@ std::optional<bool> IsClockDriven(std::span<const Stretch> stretches) {
                                                                                       : std::nullopt;
 }
 
-Pace PaceOf(const model::Site& site, const Unit& unit, std::span<const RunSummary> profile,
+Pace PaceOf(model::Kind kind, bool paced, UnitId unit, std::span<const RunSummary> profile,
             std::optional<bool> by_clock) {
   Pace pace;
-  pace.loop = !model::IsError(site.kind) && by_clock != false;
+  pace.loop = !model::IsError(kind) && by_clock != false;
   pace.regular = by_clock == true;
   double counts = 0;
   size_t active = 0;
@@ -199,37 +195,36 @@ Pace PaceOf(const model::Site& site, const Unit& unit, std::span<const RunSummar
   pace.entries /= static_cast<double>(seen);
   pace.count = counts;
   pace.active_ns /= static_cast<double>(seen);
-  pace.periodic =
-      by_clock != false && counts >= kFewCounts && pace.active_ns > 0 && (site.paced() || 2 * active >= seen);
+  pace.periodic = by_clock != false && counts >= kFewCounts && pace.active_ns > 0 && (paced || 2 * active >= seen);
   return pace;
 }
 
-double Amount(const Pace& pace, const Sample* sample, const RunSummary& run) {
-  if (!sample || sample->count == 0) return 0;
-  const double count = static_cast<double>(sample->count);
-  const double lengthening = Lengthening(pace, *sample, run);
-  if (lengthening <= 1) return count;
-  double at_rate = 1 + (count - 1) / lengthening;
-  if (pace.fastest > 0 && sample->active_ns() > 0)
-    at_rate = std::min(at_rate, pace.count * count / (pace.fastest * sample->active_ns()));
-  if (!pace.per_entry || sample->entries == 0) return at_rate;
-  const double by_entry = count / static_cast<double>(sample->entries) * pace.entries;
-  return std::min(count, std::max(at_rate, by_entry));
+Count CountOf(const RunSummary& run, UnitId unit) {
+  if (run.CountOf(unit) == 0) return {};
+  const Sample& sample = run.samples[unit];
+  return {.count = static_cast<double>(sample.count),
+          .entries = static_cast<double>(sample.entries),
+          .active_ns = sample.active_ns(),
+          .length_ns = run.length_ns(),
+          .throughout = IsActiveThroughout(sample, run)};
 }
 
-bool IsScaled(const Pace& pace, const Unit& unit, std::span<const RunSummary> runs) {
+double Amount(const Pace& pace, const Count& count) {
+  if (count.count == 0) return 0;
+  const double lengthening = Lengthening(pace, count);
+  if (lengthening <= 1) return count.count;
+  double at_rate = 1 + (count.count - 1) / lengthening;
+  if (pace.fastest > 0 && count.active_ns > 0)
+    at_rate = std::min(at_rate, pace.count * count.count / (pace.fastest * count.active_ns));
+  if (!pace.per_entry || count.entries == 0) return at_rate;
+  const double by_entry = count.count / count.entries * pace.entries;
+  return std::min(count.count, std::max(at_rate, by_entry));
+}
+
+bool IsScaled(const Pace& pace, std::span<const Count> counts) {
   if (pace.loop && (pace.regular || pace.periodic)) return true;
-  return std::ranges::any_of(runs, [&](const RunSummary& run) {
-    const Sample* sample = run.Find(unit);
-    return sample && sample->count > 0 && Lengthening(pace, *sample, run) > kStretched;
-  });
-}
-
-std::vector<double> Amounts(const Pace& pace, const Unit& unit, std::span<const RunSummary> runs) {
-  std::vector<double> amounts;
-  amounts.reserve(runs.size());
-  for (const RunSummary& run : runs) amounts.push_back(Amount(pace, run.Find(unit), run));
-  return amounts;
+  return std::ranges::any_of(counts,
+                             [&](const Count& one) { return one.count > 0 && Lengthening(pace, one) > kStretched; });
 }
 
 void GrowthFit::Add(std::span<const double> profile_amounts) {
@@ -241,6 +236,13 @@ void GrowthFit::Add(std::span<const double> profile_amounts) {
   std::array<BetaFit, GrowthPrior::kJumps.size()>& jumps = jumps_[NoiseClass(logs)];
   for (size_t step = 0; step < jumps.size(); ++step)
     jumps[step].Add(CountAbove(logs, median + GrowthPrior::kJumps[step]), static_cast<int>(logs.size()));
+}
+
+void GrowthFit::Merge(const GrowthFit& other) {
+  noise_.Merge(other.noise_);
+  for (size_t noisy = 0; noisy < jumps_.size(); ++noisy)
+    for (size_t step = 0; step < GrowthPrior::kJumps.size(); ++step)
+      jumps_[noisy][step].Merge(other.jumps_[noisy][step]);
 }
 
 GrowthPrior GrowthFit::Fit() const {
@@ -275,12 +277,23 @@ bool IsLargeEnough(std::span<const double> plain, std::span<const double> inject
   return static_cast<double>(above) >= kSeparatedPairs * static_cast<double>(plain.size() * injected.size());
 }
 
-double GrowthP(std::span<const double> plain, std::span<const double> injected, const Others& others,
-               const GrowthPrior& prior) {
+GrowthSums SumsOf(std::span<const double> plain, std::span<const double> injected, const Others& others) {
   const std::vector<double> plain_logs = Logs(plain);
   const std::vector<double> injected_logs = Logs(injected);
-  const double noise = NoiseP(plain_logs, injected_logs, Mean(plain), others, prior.noise);
-  return std::max(noise, JumpP(plain_logs, injected_logs, others, prior));
+  GrowthSums sums;
+  sums.difference = Mean(injected_logs) - Mean(plain_logs);
+  sums.plain_squares = SquaredDistances(plain_logs);
+  sums.injected_squares = SquaredDistances(injected_logs);
+  sums.plain_mean = Mean(plain);
+  sums.plain_runs = static_cast<int>(plain.size());
+  sums.settled = others.settled;
+  AddJump(plain_logs, injected_logs, others, sums);
+  return sums;
+}
+
+double GrowthP(const GrowthSums& sums, const GrowthPrior& prior) {
+  const double jump = sums.jump.Tail(prior.jumps[sums.noisy][sums.step]);
+  return std::max(NoiseP(sums, prior.noise, jump), jump);
 }
 
 }  // namespace csnake::fca

@@ -84,17 +84,27 @@ struct Pace {
   double fastest = 0;      // Counts per ns in the profile's fastest stretch; 0: too few to tell.
 };
 
-// `by_clock`: what IsClockDriven() tells of the unit.
-Pace PaceOf(const model::Site& site, const Unit& unit, std::span<const RunSummary> profile,
-            std::optional<bool> by_clock = std::nullopt);
+// `paced`: model::Site::paced(). `by_clock`: what IsClockDriven() tells of the unit.
+Pace PaceOf(model::Kind kind, bool paced, UnitId unit, std::span<const RunSummary> profile,
+            std::optional<bool> by_clock);
 
-// What is compared; the raw count unless a clock drives the loop. 0 for a null sample.
-double Amount(const Pace& pace, const Sample* sample, const RunSummary& run);
+// A unit in one run: all that its amount depends on, whatever the pace.
+struct Count {
+  double count = 0;
+  double entries = 0;
+  double active_ns = 0;
+  double length_ns = 0;     // Of the run.
+  bool throughout = false;  // It was active throughout the run: see above.
+  bool shown = false;       // ShowsAfterInjection() of occurrences.h.
+};
+Count CountOf(const RunSummary& run, UnitId unit);
+
+// What is compared; the raw count unless a clock drives the loop.
+double Amount(const Pace& pace, const Count& count);
 // Whether a clock drives the unit, or the amount of any run is less than its count.
-bool IsScaled(const Pace& pace, const Unit& unit, std::span<const RunSummary> runs);
+bool IsScaled(const Pace& pace, std::span<const Count> counts);
 constexpr double kLeastScaledGrowth = 1;  // A pace that is extrapolated is good to a factor of two.
 constexpr double kPhase = 1;              // And a clock's first beat may come at once or after a period.
-std::vector<double> Amounts(const Pace& pace, const Unit& unit, std::span<const RunSummary> runs);
 
 struct GrowthPrior {
   static constexpr std::array<double, 9> kJumps = {0.16, 0.32, 0.5, 0.75, 1, 1.5, 2, 3, 4};  // log2 above the median.
@@ -105,6 +115,7 @@ struct GrowthPrior {
 class GrowthFit {
  public:
   void Add(std::span<const double> profile_amounts);
+  void Merge(const GrowthFit& other);
   GrowthPrior Fit() const;
 
  private:
@@ -135,7 +146,28 @@ struct Controls {
 // itself is, only the profile counts.
 Controls ControlsFor(int plain_above, int plain_runs, const Others& others, double limit);
 
-double GrowthP(std::span<const double> plain, std::span<const double> injected, const Others& others,
-               const GrowthPrior& prior);
+// Of so many injection runs so many were above a limit, and so it was with the controls.
+struct Shares {
+  Controls controls;
+  int with = 0;
+  int runs = 0;
+
+  double Tail(const BetaPrior& prior) const { return PredictiveTail(prior, controls.above, controls.runs, with, runs); }
+};
+
+// All that the test needs but the priors.
+struct GrowthSums {
+  double difference = 0;  // Of the means of the logarithms, as the squares are.
+  double plain_squares = 0;
+  double injected_squares = 0;
+  double plain_mean = 0;  // Of the amounts.
+  int plain_runs = 0;
+  int settled = 0;  // As in Others.
+  Shares jump;
+  uint8_t noisy = 0;  // Indices into GrowthPrior::jumps.
+  uint8_t step = 0;
+};
+GrowthSums SumsOf(std::span<const double> plain, std::span<const double> injected, const Others& others);
+double GrowthP(const GrowthSums& sums, const GrowthPrior& prior);
 
 }  // namespace csnake::fca

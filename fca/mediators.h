@@ -17,15 +17,27 @@
 // has passed, a time-out often does no harm.
 #pragma once
 
+#include <span>
+#include <unordered_map>
 #include <vector>
 
-#include "model/outcomes.h"
+#include "fca/effects.h"
 
 namespace csnake::fca {
 
-// Of one of the table's effects, in the order in which they came. Cost: effects of the experiment x experiments that
-// have the effect.
-std::vector<model::Mediator> MediatorsOf(const model::Effect& effect, const model::Outcomes& outcomes,
-                                         const model::Catalogue& catalogue);
+// What each error was shown to cause, in any test.
+class Caused {
+ public:
+  void Add(std::span<const Effect> effects);
+  void Sort();  // After the last Add().
+  std::span<const model::Fault> By(const model::Fault& error) const;
+
+ private:
+  std::unordered_map<model::Fault, std::vector<model::Fault>, model::WordHash> effects_;
+};
+
+// Gives the shown effects of one workload their mediators, in the order in which they came. `effects` is sorted as in
+// Effects. Cost: for each experiment, its effects x its errors.
+void AddMediators(std::span<Effect> effects, const Caused& caused, const model::Catalogue& catalogue);
 
 }  // namespace csnake::fca

@@ -7,14 +7,14 @@
 namespace csnake::fca {
 namespace {
 
-int RunsAboveZero(const std::vector<double>& amounts) {
+int RunsAboveZero(std::span<const double> amounts) {
   return static_cast<int>(std::ranges::count_if(amounts, [](double amount) { return amount > 0; }));
 }
 
-int RunsShown(const Trial& trial) { return static_cast<int>(std::ranges::count(trial.shown, true)); }
+int RunsShown(const Trial& trial) { return static_cast<int>(std::ranges::count(trial.counts, true, &Count::shown)); }
 
 GrowthLimits LimitsFor(const Trial& trial) {
-  GrowthLimits own{kLeastGrowth, model::IsError(trial.unit.effect.kind) ? kLeastOccurrences : kLeastIterations};
+  GrowthLimits own{kLeastGrowth, model::IsError(trial.kind) ? kLeastOccurrences : kLeastIterations};
   if (trial.scaled) {
     own.share = std::max(own.share, kLeastScaledGrowth);
     own.amount += kPhase;
@@ -40,7 +40,7 @@ bool PresenceRises(const Trial& trial) {
   const double rise =
       static_cast<double>(after) / injected_runs - (plain_runs > 0 ? static_cast<double>(before) / plain_runs : 0);
   if (rise <= 0 || rise < kLeastShare) return false;
-  return model::IsError(trial.unit.effect.kind) || Mean(trial.injected) - Mean(trial.plain) >= LimitsFor(trial).amount;
+  return model::IsError(trial.kind) || Mean(trial.injected) - Mean(trial.plain) >= LimitsFor(trial).amount;
 }
 
 bool AmountRises(const Trial& trial) {
@@ -49,19 +49,26 @@ bool AmountRises(const Trial& trial) {
 
 }  // namespace
 
-bool ShowsAfterInjection(const RunSummary& run, const Unit& unit) {
-  const Sample* sample = run.Find(unit);
-  if (!sample || sample->count == 0) return false;
-  if (!model::IsError(unit.effect.kind) || sample->last_ns == 0) return true;
-  return sample->last_ns >= run.injection.first_ns;
+Trial TrialOf(model::Kind kind, const Plain& plain, std::span<const Count> counts) {
+  Trial trial{kind, plain.amounts, {}, counts, IsScaled(plain.pace, counts)};
+  trial.injected.reserve(counts.size());
+  for (const Count& count : counts) trial.injected.push_back(Amount(plain.pace, count));
+  return trial;
 }
 
-bool GoesOn(const RunSummary& run, const Unit& unit, std::span<const RunSummary> profile) {
+bool ShowsAfterInjection(const RunSummary& run, UnitId unit, model::Kind kind) {
+  const Sample* sample = run.Find(unit);
+  if (!sample || sample->count == 0) return false;
+  if (!model::IsError(kind) || sample->last_ns == 0) return true;
+  return sample->last_ns >= run.injected_ns;
+}
+
+bool GoesOn(const RunSummary& run, UnitId unit, std::span<const RunSummary> profile) {
   constexpr int64_t kFewestWindows = 4;
   const Sample* sample = run.Find(unit);
   if (!sample || sample->count == 0 || sample->timeline.window_ns <= 0) return false;
   const int64_t window_ns = sample->timeline.window_ns;
-  const int64_t begin = run.injection.first_ns / window_ns + 1;
+  const int64_t begin = run.injected_ns / window_ns + 1;
   const int64_t end = std::min<int64_t>(run.end_ns / window_ns, model::Timeline::kWindows - 1);
   const int64_t middle = (begin + end) / 2;
   if (end - begin + 1 < kFewestWindows) return false;
@@ -78,18 +85,24 @@ bool GoesOn(const RunSummary& run, const Unit& unit, std::span<const RunSummary>
 
 bool IsWorthTesting(const Trial& trial) { return PresenceRises(trial) || AmountRises(trial); }
 
-Verdict TestUnit(const Trial& trial, const Others& others, const Campaign& campaign) {
+Comparison Compare(const Trial& trial, const Others& others) {
   const int before = RunsAboveZero(trial.plain);
   const int plain_runs = static_cast<int>(trial.plain.size());
-  double presence = 1;
-  if (PresenceRises(trial)) {
-    const Controls controls = ControlsFor(before, plain_runs, others, 0);
-    presence = PredictiveTail(campaign.Presence(trial.unit.effect.kind), controls.above, controls.runs,
-                              RunsShown(trial), static_cast<int>(trial.injected.size()));
-  }
-  double growth = 1;
-  if (AmountRises(trial)) growth = GrowthP(trial.plain, trial.injected, others, campaign.growth);
-  const double chances = before == 0 || before == plain_runs ? 1 : 2;
+  Comparison comparison;
+  comparison.error = model::IsError(trial.kind);
+  comparison.sometimes = before != 0 && before != plain_runs;
+  if (PresenceRises(trial))
+    comparison.presence = {ControlsFor(before, plain_runs, others, 0), RunsShown(trial),
+                           static_cast<int>(trial.injected.size())};
+  if (AmountRises(trial)) comparison.growth = SumsOf(trial.plain, trial.injected, others);
+  return comparison;
+}
+
+Verdict Judge(const Comparison& comparison, const Priors& priors) {
+  const BetaPrior& present = comparison.error ? priors.errors_present : priors.loops_present;
+  const double presence = comparison.presence ? comparison.presence->Tail(present) : 1;
+  const double growth = comparison.growth ? GrowthP(*comparison.growth, priors.growth) : 1;
+  const double chances = comparison.sometimes ? 2 : 1;
   return {std::min(1.0, chances * std::min(presence, growth)), growth < presence};
 }
 

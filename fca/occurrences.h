@@ -1,6 +1,6 @@
 // fca/occurrences.h — one test: did this unit occur in this experiment more than the profile explains?
 //
-//   amounts of profile and injection runs, campaign priors => TestUnit() => p
+//   amounts of profile and injection runs => Compare() => Judge(), with the campaign's priors => p
 //
 // Presence decides what the profile never shows, growth (growth.h) what it always shows, and of what it shows sometimes
 // the better of the two, at twice its p.
@@ -15,15 +15,26 @@
 #include <vector>
 
 #include "fca/priors.h"
+#include "fca/profile.h"
 
 namespace csnake::fca {
 
 struct Trial {
-  Unit unit;
-  std::vector<double> plain;  // Amounts, one per run (growth.h).
+  model::Kind kind = model::Kind::kThrow;
+  std::span<const double> plain;  // Amounts, one per run (growth.h).
   std::vector<double> injected;
-  bool scaled = false;      // Injected amounts are counts of longer runs, at their pace.
-  std::vector<bool> shown;  // Injection runs that showed an occurrence after the injection.
+  std::span<const Count> counts;  // Of the injection runs.
+  bool scaled = false;            // Injected amounts are counts of longer runs, at their pace.
+};
+// It refers to both.
+Trial TrialOf(model::Kind kind, const Plain& plain, std::span<const Count> counts);
+
+// All that the test needs but the priors.
+struct Comparison {
+  bool error = false;
+  bool sometimes = false;          // Some profile runs show it, and some do not.
+  std::optional<Shares> presence;  // Each is there when it rises enough.
+  std::optional<GrowthSums> growth;
 };
 
 struct Verdict {
@@ -32,16 +43,17 @@ struct Verdict {
 };
 
 // An occurrence before the injection is not its effect. Hot loops do not read the clock each time, so loops are exempt.
-bool ShowsAfterInjection(const RunSummary& run, const Unit& unit);
+bool ShowsAfterInjection(const RunSummary& run, UnitId unit, model::Kind kind);
 // Whether it kept occurring from the injection to the end of the run: in at least half of the windows of
 // that time, which are at least four, and in the last quarter of them; and where the profile shows it
 // too, more often in the second half.
-bool GoesOn(const RunSummary& run, const Unit& unit, std::span<const RunSummary> profile);
+bool GoesOn(const RunSummary& run, UnitId unit, std::span<const RunSummary> profile);
 
-// False: the effect is too small or goes down, whatever its p; TestUnit need not be asked.
+// False: the effect is too small or goes down, whatever its p.
 bool IsWorthTesting(const Trial& trial);
 
+Comparison Compare(const Trial& trial, const Others& others);
 // p = 1 when IsWorthTesting is false.
-Verdict TestUnit(const Trial& trial, const Others& others, const Campaign& campaign);
+Verdict Judge(const Comparison& comparison, const Priors& priors);
 
 }  // namespace csnake::fca

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <set>
+#include <span>
 #include <vector>
 
 #include "model/cycle.h"
@@ -14,12 +15,12 @@ namespace csnake::fca {
 // Faults that may lie on a cycle, by these edges: each is the effect of one for which the same holds.
 // What is on no cycle and behind none is left out. A cause that no edge has shown yet as an effect may
 // still be on one that further edges close.
-std::set<model::Fault> FaultsBehindCycles(const std::vector<model::Edge>& edges);
+std::set<model::Fault> FaultsBehindCycles(std::span<const model::Edge* const> edges);
 
 // Between two faults of a cycle there must be an edge that is beyond doubt: one with q < `q_sure`, or a structural one.
 // Of each pair of faults without such an edge, but with others, the one with the lowest q, if a cycle of edges goes
 // through it. First those on a cycle with the fewest such pairs, then by q.
-// Cost: pairs in doubt x pairs.
-std::vector<model::Edge> InDoubt(const std::vector<model::Edge>& edges, double q_sure);
+// Cost: linear. Where there are very many, those whose way back is long rank by q alone, behind the others.
+std::vector<const model::Edge*> InDoubt(std::span<const model::Edge* const> edges, double q_sure);
 
 }  // namespace csnake::fca

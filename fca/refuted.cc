@@ -1,63 +1,64 @@
 #include "fca/refuted.h"
 
 #include <algorithm>
-#include <set>
+#include <map>
+#include <utility>
 
 namespace csnake::fca {
 namespace {
 
 using model::Edge;
 using model::Fault;
-using model::IsOfDelay;
+using model::SiteId;
 
-struct Hop {
-  std::string workload;
-  Fault cause;
-  Fault effect;
-  auto operator<=>(const Hop&) const = default;
-};
+// Seconds of delay of a loop that have an effect, or may have it.
+using Least = std::map<std::pair<SiteId, Fault>, double>;
 
-struct HeldUp {
-  model::SiteId loop;    // That grew.
-  model::SiteId around;  // Which holds both, or is what is held up.
-  auto operator<=>(const HeldUp&) const = default;
-};
+Least LeastOf(const Effects& workload) {
+  Least least;
+  for (const Effect& effect : workload.effects) {
+    const Edge& edge = effect.edge;
+    if (!model::IsOfDelay(edge)) continue;
+    const auto exact = workload.slept.find({edge.cause, edge.dose});
+    const double total = static_cast<double>(edge.dose.total_ns) / 1e9;
+    const double seconds = exact == workload.slept.end() ? total : std::min(total, exact->second);
+    double& known = least.try_emplace(least.end(), {edge.cause.site, edge.effect}, seconds)->second;
+    known = std::min(known, seconds);
+  }
+  return least;
+}
 
 }  // namespace
 
-void FindRefuted(std::vector<Edge>& edges, const model::Outcomes& outcomes, const Slept& slept, const Nested& nested) {
-  std::map<Fault, std::set<HeldUp>> held_up_by;
-  std::map<Hop, double> least;  // Seconds of delay that have the effect, or may have it.
-  for (const Edge& edge : edges)
-    if (edge.grown)
-      held_up_by[edge.effect].insert(
-          {edge.grown, edge.type == model::EdgeType::kSibling ? edge.cause.site : edge.effect.site});
-  for (const auto& [experiment, effects] : outcomes.rows()) {
-    const auto exact = slept.find(experiment);
-    const double total = static_cast<double>(experiment.dose.total_ns) / 1e9;
-    const double seconds = exact == slept.end() ? total : std::min(total, exact->second);
-    for (const auto& [fault, effect] : effects) {
-      const auto [known, inserted] = least.try_emplace({experiment.workload, experiment.fault, fault}, seconds);
-      known->second = std::min(known->second, seconds);
-    }
-  }
-  std::map<std::pair<std::string, model::SiteId>, double> longest;
-  for (const auto& [experiment, seconds] : slept) {
-    double& known = longest[{experiment.workload, experiment.fault.site}];
+void HeldUp::Add(std::span<const Edge> structural) {
+  for (const Edge& edge : structural)
+    by_[edge.effect.site].insert(
+        {edge.grown, edge.type == model::EdgeType::kSibling ? edge.cause.site : edge.effect.site});
+}
+
+const std::set<Within>& HeldUp::By(SiteId loop) const {
+  static const std::set<Within> kNone;
+  const auto found = by_.find(loop);
+  return found == by_.end() ? kNone : found->second;
+}
+
+void FindRefuted(Effects& workload, const HeldUp& held_up) {
+  const Least least = LeastOf(workload);
+  std::map<SiteId, double> longest;
+  for (const auto& [experiment, seconds] : workload.slept) {
+    double& known = longest[experiment.first.site];
     known = std::max(known, seconds);
   }
-  for (Edge& edge : edges) {
-    const auto loops = held_up_by.find(edge.cause);
-    if (!IsOfDelay(edge) || loops == held_up_by.end()) continue;
-    const double enough = least.at({edge.workload, edge.cause, edge.effect});
-    const auto& pairs = nested.at(edge.workload);
-    for (const auto& [loop, around] : loops->second) {
-      const bool is_so_here =
-          pairs.contains({loop, around}) && (around == edge.cause.site || pairs.contains({edge.cause.site, around}));
+  const auto runs = [&](const Within& within) { return std::ranges::binary_search(workload.nested, within); };
+  for (Effect& effect : workload.effects) {
+    Edge& edge = effect.edge;
+    if (!effect.shown || !model::IsOfDelay(edge)) continue;
+    for (const auto& [loop, around] : held_up.By(edge.cause.site)) {
+      const auto tried = longest.find(loop);
+      if (tried == longest.end() || tried->second < least.at({edge.cause.site, edge.effect})) continue;
+      const bool is_so_here = runs({loop, around}) && (around == edge.cause.site || runs({edge.cause.site, around}));
       if (!is_so_here || (!edge.not_by.empty() && edge.not_by.back() == loop)) continue;
-      const auto tried = longest.find({edge.workload, loop});
-      if (tried == longest.end() || tried->second < enough) continue;
-      if (!least.contains({edge.workload, {loop, model::Kind::kDelay, 0}, edge.effect})) edge.not_by.push_back(loop);
+      if (!least.contains({loop, edge.effect})) edge.not_by.push_back(loop);
     }
   }
 }

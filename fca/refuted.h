@@ -9,25 +9,27 @@
 // stays.
 #pragma once
 
-#include <map>
 #include <set>
-#include <string>
-#include <utility>
-#include <vector>
+#include <span>
+#include <unordered_map>
 
-#include "model/outcomes.h"
+#include "fca/effects.h"
 
 namespace csnake::fca {
 
-// Of experiments with delays and model::kTellingRuns runs: what the delays of a run lasted, mean, in seconds.
-using Slept = std::map<model::Experiment, double>;
+// What the structural edges of all workloads say holds each loop up.
+class HeldUp {
+ public:
+  void Add(std::span<const model::Edge> structural);
+  // The child is a loop that grew. Its parent holds both loops, or is `loop` itself.
+  const std::set<Within>& By(model::SiteId loop) const;
 
-// Of each workload, which loops it runs within which: (loop, loop around it).
-using Nested = std::map<std::string, std::set<std::pair<model::SiteId, model::SiteId>>>;
+ private:
+  std::unordered_map<model::SiteId, std::set<Within>> by_;
+};
 
-// Fills Edge::not_by of `edges`. Inconclusive effects count as there.
+// Fills Edge::not_by of what one workload showed. Inconclusive effects count as there.
 // Cost: edges x loops that structural edges say hold the cause up.
-void FindRefuted(std::vector<model::Edge>& edges, const model::Outcomes& outcomes, const Slept& slept,
-                 const Nested& nested);
+void FindRefuted(Effects& workload, const HeldUp& held_up);
 
 }  // namespace csnake::fca

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <boost/math/distributions/students_t.hpp>
 #include <boost/math/special_functions/digamma.hpp>
-#include <boost/math/special_functions/gamma.hpp>
 #include <boost/math/special_functions/trigamma.hpp>
 #include <cmath>
 #include <numeric>
@@ -11,13 +10,8 @@
 namespace csnake::fca {
 namespace {
 
-double LogBeta(double a, double b) {
-  return boost::math::lgamma(a) + boost::math::lgamma(b) - boost::math::lgamma(a + b);
-}
-
-double LogChoose(int n, int k) {
-  return boost::math::lgamma(n + 1.0) - boost::math::lgamma(k + 1.0) - boost::math::lgamma(n - k + 1.0);
-}
+// Boost would compute with long double, at five times the cost.
+using InDouble = boost::math::policies::policy<boost::math::policies::promote_double<false>>;
 
 // trigamma falls strictly from infinity to 0, so bisection on the logarithm needs no derivative and cannot diverge.
 double TrigammaInverse(double value) {
@@ -38,6 +32,11 @@ void BetaFit::Add(int k, int n) {
   flaky_ += static_cast<double>(k) * (n - k) / (static_cast<double>(n) * (n - 1));
 }
 
+void BetaFit::Merge(const BetaFit& other) {
+  units_ += other.units_;
+  flaky_ += other.flaky_;
+}
+
 BetaPrior BetaFit::Fit() const {
   constexpr double kMostSum = 20;
   const double within = (flaky_ + 0.5 * 0.25) / (units_ + 0.5);
@@ -50,21 +49,35 @@ double PredictiveTail(const BetaPrior& prior, int k0, int n0, int k1, int n1) {
   if (k1 <= 0) return 1;
   const double a = prior.a + k0;
   const double b = prior.b + (n0 - k0);
-  const double base = LogBeta(a, b);
+  double log_each = 0;  // Of P(K = k), from k = n1 downwards.
+  for (int i = 0; i < n1; ++i) log_each += std::log((a + i) / (a + b + i));
   double tail = 0;
-  for (int k = k1; k <= n1; ++k) tail += std::exp(LogChoose(n1, k) + LogBeta(a + k, b + (n1 - k)) - base);
+  for (int k = n1; k >= k1; --k) {
+    tail += std::exp(log_each);
+    if (k > k1) log_each += std::log(k * (b + (n1 - k)) / ((n1 - k + 1) * (a + (k - 1))));
+  }
   return std::min(tail, 1.0);
 }
 
 void VarianceFit::Add(double variance, int degrees) {
   if (degrees < 1 || !(variance > 0)) return;
   const double half = degrees / 2.0;
-  const double e = std::log(variance) - boost::math::digamma(half) + std::log(half);
+  const double e = std::log(variance) - boost::math::digamma(half, InDouble()) + std::log(half);
   number_ += 1;
   const double step = e - mean_;
   mean_ += step / number_;
   squares_ += step * (e - mean_);
-  trigamma_ += boost::math::trigamma(half);
+  trigamma_ += boost::math::trigamma(half, InDouble());
+}
+
+void VarianceFit::Merge(const VarianceFit& other) {
+  if (other.number_ == 0) return;
+  const double all = number_ + other.number_;
+  const double step = other.mean_ - mean_;
+  squares_ += other.squares_ + step * step * number_ * other.number_ / all;
+  mean_ += step * other.number_ / all;
+  number_ = all;
+  trigamma_ += other.trigamma_;
 }
 
 VariancePrior VarianceFit::Fit() const {
@@ -83,7 +96,8 @@ double ModeratedTail(double difference, double variance, double degrees, size_t 
   const double moderated = (degrees * variance + prior.degrees * prior.variance) / all;
   if (!(moderated > 0)) return 1;
   const double scale = std::sqrt(moderated * (1.0 / static_cast<double>(n0) + 1.0 / static_cast<double>(n1)));
-  return boost::math::cdf(boost::math::complement(boost::math::students_t(all), difference / scale));
+  const boost::math::students_t_distribution<double, InDouble> t(all);
+  return boost::math::cdf(boost::math::complement(t, difference / scale));
 }
 
 double Mean(std::span<const double> values) {
@@ -105,15 +119,16 @@ double SquaredDistances(std::span<const double> values) {
 }
 
 std::vector<double> BenjaminiHochberg(std::span<const double> p, size_t tests) {
-  std::vector<size_t> order(p.size());
-  std::iota(order.begin(), order.end(), size_t{0});
-  std::ranges::sort(order, [p](size_t left, size_t right) { return p[left] < p[right]; });
+  std::vector<std::pair<double, size_t>> order;
+  order.reserve(p.size());
+  for (const double one : p) order.emplace_back(one, order.size());
+  std::ranges::sort(order, {}, &std::pair<double, size_t>::first);
   std::vector<double> q(p.size(), 1);
   double least = 1;
   for (size_t rank = order.size(); rank > 0; --rank) {
-    const double scaled = p[order[rank - 1]] * static_cast<double>(tests) / static_cast<double>(rank);
-    least = std::min(least, scaled);
-    q[order[rank - 1]] = least;
+    const auto [one, index] = order[rank - 1];
+    least = std::min(least, one * static_cast<double>(tests) / static_cast<double>(rank));
+    q[index] = least;
   }
   return q;
 }

@@ -28,6 +28,7 @@ class BetaFit {
  public:
   // k of n runs of one unit showed it; 0 <= k <= n. One run says nothing about flakiness.
   void Add(int k, int n);
+  void Merge(const BetaFit& other);
   // As if half a unit more had been seen that shows it in every second run (Jeffreys). So a campaign that never saw
   // anything flaky does not conclude that nothing can be, and the fewer units it has, the less it may conclude.
   BetaPrior Fit() const;
@@ -50,6 +51,7 @@ struct VariancePrior {
 class VarianceFit {
  public:
   void Add(double variance, int degrees);  // variance > 0, degrees >= 1.
+  void Merge(const VarianceFit& other);
   // `degrees` is at most kMostDegrees: tails stay heavier than normal ones. Fewer than 3 variances: no prior.
   VariancePrior Fit() const;
   static constexpr double kMostDegrees = 20;

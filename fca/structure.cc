@@ -1,7 +1,11 @@
 #include "fca/structure.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <tuple>
+#include <unordered_set>
+#include <utility>
 
 #include "fca/tuning.h"
 
@@ -10,38 +14,29 @@ namespace {
 
 model::Fault Delay(model::SiteId loop) { return {loop, model::Kind::kDelay, 0}; }
 
-struct Growth {
-  const model::Edge* best = nullptr;
-  Contexts contexts;  // Of the loop where it grew, over the S+ edges to it.
-};
+model::SiteId ChildOf(const Nest& nest) { return nest.within.child; }
+model::SiteId ParentOf(const Nest* nest) { return nest->within.parent; }
 
-bool IsWithin(const model::ContextStates& context, const Contexts& within) { return within.contains(context.callers); }
-
-bool GrewWithin(const model::Edge& edge, const Contexts& within) {
-  return std::ranges::any_of(edge.effect_states, [&within](const auto& context) { return IsWithin(context, within); });
+// Calls `visit` with each stretch of `all` that has one value of `key`.
+template <typename T>
+void ForEachAlike(std::span<T> all, const auto& key, const auto& visit) {
+  while (!all.empty()) {
+    const auto end = std::ranges::find_if(all, [&](const T& one) { return key(one) != key(all.front()); });
+    visit(std::span<T>(all.begin(), end));
+    all = {end, all.end()};
+  }
 }
 
-// The S+ edges to `loop` by which an iteration of `parent` holds more of it: it grew in a
-// context that lies within the parent.
-Growth GrowthWithin(model::SiteId loop, model::SiteId parent, const Nesting& nesting, const Shapes& shapes,
-                    std::span<const model::Edge> edges) {
-  Growth growth;
-  const Contexts within = nesting.ContextsWithin(loop, parent);
-  for (const model::Edge& edge : edges) {
-    if (edge.effect.site != loop || edge.effect.kind != model::Kind::kDelay) continue;
-    if (!GrewWithin(edge, within)) continue;
-    const auto shape = shapes.experiments.find(model::ExperimentOf(edge));
-    if (shape == shapes.experiments.end() || !shape->second.HoldsMore(loop, parent, shapes.profile)) continue;
-    const auto order = [](const model::Edge& e) { return std::tie(e.q, e.cause, e.dose); };
-    if (!growth.best || order(edge) < order(*growth.best)) growth.best = &edge;
-    for (const model::ContextStates& context : edge.effect_states) {
-      if (!IsWithin(context, within)) continue;
-      StateSet& set = growth.contexts[context.callers];
-      set.states.insert(context.states.begin(), context.states.end());
-      set.complete = set.complete && context.complete;
-    }
+void Merge(const model::ContextStates& context, model::States::Contexts& into) {
+  const auto place = std::ranges::lower_bound(into, context.callers, {}, &model::ContextStates::callers);
+  if (place == into.end() || place->callers != context.callers) {
+    into.insert(place, context);
+    return;
   }
-  return growth;
+  place->complete = place->complete && context.complete;
+  for (const model::LocalState& state : context.states)
+    if (const auto at = std::ranges::lower_bound(place->states, state); at == place->states.end() || *at != state)
+      place->states.insert(at, state);
 }
 
 model::Edge Derive(const model::Edge& growth, model::EdgeType type, model::SiteId cause, model::SiteId effect) {
@@ -56,160 +51,152 @@ model::Edge Derive(const model::Edge& growth, model::EdgeType type, model::SiteI
 
 }  // namespace
 
-void Nesting::Add(const model::Run& run, const model::Catalogue& catalogue) {
-  for (const auto& [key, observation] : run.observations) {
-    const model::Site* site = catalogue.Find(key.site);
-    if (!site || site->kind != model::Kind::kDelay || !site->excluded.empty()) continue;
-    if (observation.count + observation.entries == 0) continue;
-    const model::Site* around = key.parent_loop ? catalogue.Find(key.parent_loop) : nullptr;
-    const bool hooked = around && around->kind == model::Kind::kDelay && around->excluded.empty();
-    auto& [set, after] = loops_[key.site][hooked ? key.parent_loop : model::SiteId{}][key.callers];
-    after.Add(observation.after);
-    set.states.insert(observation.states.begin(), observation.states.end());
-    set.complete = set.complete && observation.states_dropped == 0;
-  }
+Nesting::Nesting(const Tables& tables, std::span<const Nest> earlier) {
+  for (const Nest& nest : earlier)
+    inners_[{nest.within.child, 0, nest.within.parent, tables.contexts[nest.states].callers}] = {
+        tables.SetOf(nest.states), nest.after};
 }
 
-std::set<std::pair<model::SiteId, model::SiteId>> Nesting::Pairs() const {
-  std::set<std::pair<model::SiteId, model::SiteId>> pairs;
-  for (const auto& [child, around] : loops_)
-    for (const auto& [parent, inners] : around)
-      if (parent) pairs.emplace(child, parent);
-  return pairs;
+void Nesting::Add(const LoopSeen& loop) {
+  if (loop.observation.count + loop.observation.entries == 0) return;
+  Inner& inner = inners_[{loop.key.site, 0, loop.parent, loop.key.callers}];
+  inner.after.Add(loop.observation.after);
+  inner.set.Merge(loop.states);
 }
 
-void Nesting::Prune(const std::set<model::SiteId>& grown) {
-  std::set<model::SiteId> parents;
-  for (const model::SiteId loop : grown) parents.merge(ParentsOf(loop));
-  std::erase_if(loops_, [&](const auto& entry) {
-    if (grown.contains(entry.first) || parents.contains(entry.first)) return false;
-    return std::ranges::none_of(entry.second, [&](const auto& around) { return parents.contains(around.first); });
-  });
+std::vector<Nest> Nesting::Nests(Numbers& numbers) const {
+  std::map<model::ObservationKey, const Inner*> sorted;
+  for (const auto& [key, inner] : inners_) sorted.emplace(key, &inner);
+  std::vector<Nest> nests;
+  for (const auto& [key, inner] : sorted)
+    nests.push_back({{key.site, key.parent_loop}, numbers.Of(key.callers, inner->set), inner->after});
+  return nests;
 }
 
-std::set<model::SiteId> Nesting::ParentsOf(model::SiteId child) const {
-  std::set<model::SiteId> parents;
-  const auto found = loops_.find(child);
-  if (found == loops_.end()) return parents;
-  for (const auto& [parent, contexts] : found->second)
-    if (parent && parent != child) parents.insert(parent);
-  return parents;
+void BatchShape::Add(const LoopSeen& loop) {
+  const auto count = static_cast<double>(loop.observation.count);
+  iterations_[loop.key.site] += count;
+  if (!loop.parent) return;
+  Amount& amount = within_[{loop.key.site, loop.parent}];
+  amount.iterations += count;
+  amount.entries += static_cast<double>(loop.observation.entries);
 }
 
-std::set<model::SiteId> Nesting::ChildrenOf(model::SiteId parent) const {
-  std::set<model::SiteId> children;
-  for (const auto& [child, around] : loops_)
-    if (child != parent && around.contains(parent)) children.insert(child);
-  return children;
+// The next experiment has the same loops, so their entries stay.
+void BatchShape::Clear() {
+  for (auto& [loop, iterations] : iterations_) iterations = 0;
+  for (auto& [within, amount] : within_) amount = {};
 }
 
-Contexts Nesting::ContextsOf(model::SiteId loop) const {
-  Contexts all;
-  const auto found = loops_.find(loop);
-  if (found == loops_.end()) return all;
-  for (const auto& [parent, contexts] : found->second)
-    for (const auto& [callers, inner] : contexts) all[callers].Merge(inner.set);
-  return all;
-}
-
-Contexts Nesting::ToContexts(const Inners& inners) {
-  Contexts contexts;
-  for (const auto& [callers, inner] : inners) contexts.emplace(callers, inner.set);
-  return contexts;
-}
-
-const Nesting::Inners* Nesting::Find(model::SiteId child, model::SiteId parent) const {
-  const auto found = loops_.find(child);
-  if (found == loops_.end()) return nullptr;
-  const auto within = found->second.find(parent);
-  return within == found->second.end() ? nullptr : &within->second;
-}
-
-Contexts Nesting::ContextsWithin(model::SiteId child, model::SiteId parent) const {
-  const Inners* inners = Find(child, parent);
-  return inners ? ToContexts(*inners) : Contexts{};
-}
-
-Contexts Nesting::ContextsAfter(model::SiteId child, model::SiteId earlier, model::SiteId parent) const {
-  Contexts contexts;
-  if (const Inners* inners = Find(child, parent))
-    for (const auto& [callers, inner] : *inners)
-      if (inner.after.MayContain(earlier)) contexts.emplace(callers, inner.set);
-  return contexts;
-}
-
-void BatchShape::Add(const model::Run& run) {
-  for (const auto& [key, observation] : run.observations) {
-    const auto count = static_cast<double>(observation.count);
-    iterations_[key.site] += count;
-    if (!key.parent_loop) continue;
-    Amount& amount = within_[{key.site, key.parent_loop}];
-    amount.iterations += count;
-    amount.entries += static_cast<double>(observation.entries);
-  }
-}
-
-double BatchShape::PerIteration(model::SiteId child, model::SiteId parent) const {
-  const auto together = within_.find({child, parent});
-  const auto alone = iterations_.find(parent);
+double BatchShape::PerIteration(const Within& within) const {
+  const auto together = within_.find(within);
+  const auto alone = iterations_.find(within.parent);
   if (together == within_.end() || alone == iterations_.end() || alone->second == 0) return 0;
   const double entries = together->second.entries;
   return together->second.iterations / (entries > 0 ? std::min(entries, alone->second) : alone->second);
 }
 
-bool BatchShape::HoldsMore(model::SiteId child, model::SiteId parent, const BatchShape& profile) const {
-  const double now = PerIteration(child, parent);
-  return now > 0 && now >= (1 + kLeastGrowth) * profile.PerIteration(child, parent);
+std::vector<Within> BatchShape::HoldsMore(const BatchShape& profile) const {
+  std::vector<Within> more;
+  for (const auto& [within, amount] : within_)
+    if (const double now = PerIteration(within); now > 0 && now >= (1 + kLeastGrowth) * profile.PerIteration(within))
+      more.push_back(within);
+  std::ranges::sort(more);
+  return more;
 }
 
-void BatchShape::Prune(const std::set<model::SiteId>& grown) {
-  std::set<model::SiteId> parents;
-  std::erase_if(within_, [&](const auto& entry) { return !grown.contains(entry.first.first); });
-  for (const auto& [pair, amount] : within_) parents.insert(pair.second);
-  std::erase_if(iterations_, [&](const auto& entry) { return !parents.contains(entry.first); });
+Structure::Structure(std::span<const Nest> nests, SharedStates& states) : nests_(nests), states_(states) {
+  for (const Nest& nest : nests)
+    if (nest.within.parent) by_parent_.push_back(&nest);
+  std::ranges::stable_sort(by_parent_, {}, ParentOf);
 }
 
-std::vector<model::Edge> StructuralEdges(const Nesting& nesting, const Shapes& shapes,
-                                         std::span<const model::Edge> edges) {
-  std::vector<model::Edge> result;
-  std::set<model::SiteId> grown;
-  for (const model::Edge& edge : edges)
-    if (model::IsGrowth(edge.type)) grown.insert(edge.effect.site);
-  for (const model::SiteId loop : grown) {
-    for (const model::SiteId parent : nesting.ParentsOf(loop)) {
-      const Growth growth = GrowthWithin(loop, parent, nesting, shapes, edges);
-      if (!growth.best) continue;
-      const auto parent_states = ToContextStates(nesting.ContextsOf(parent));
-      model::Edge edge = Derive(*growth.best, model::EdgeType::kEnclosing, loop, parent);
-      edge.cause_states = ToContextStates(growth.contexts);
-      edge.effect_states = parent_states;
-      result.push_back(std::move(edge));
-      for (const model::SiteId sibling : nesting.ChildrenOf(parent)) {
-        const Contexts after = nesting.ContextsAfter(sibling, loop, parent);
-        if (sibling == loop || after.empty()) continue;
-        model::Edge next = Derive(*growth.best, model::EdgeType::kSibling, parent, sibling);
-        next.cause_states = parent_states;
-        next.effect_states = ToContextStates(after);
-        result.push_back(std::move(next));
-      }
-    }
-  }
-  return result;
+std::vector<Within> Structure::Pairs() const {
+  std::vector<Within> pairs;
+  for (const Nest& nest : nests_)
+    if (nest.within.parent && (pairs.empty() || pairs.back() != nest.within)) pairs.push_back(nest.within);
+  return pairs;
 }
 
-bool GrewAtClock(const Nesting& nesting, const Shapes& shapes, const model::Catalogue& catalogue,
-                 const model::Edge& edge) {
-  const model::SiteId loop = edge.effect.site;
-  const auto shape = shapes.experiments.find(model::ExperimentOf(edge));
-  if (!model::IsGrowth(edge.type) || shape == shapes.experiments.end()) return false;
-  const auto grew_within = [&](model::SiteId parent) { return GrewWithin(edge, nesting.ContextsWithin(loop, parent)); };
+std::span<const Nest> Structure::NestsOf(model::SiteId child) const {
+  return std::ranges::equal_range(nests_, child, {}, ChildOf);
+}
+
+bool Structure::IsIn(const model::ContextStates& context, const Nest& nest) const {
+  return context.callers == states_.tables().contexts[nest.states].callers;
+}
+
+bool Structure::GrewIn(const model::Edge& edge, const Nest& nest) const {
+  return std::ranges::any_of(edge.effect_states, [&](const auto& context) { return IsIn(context, nest); });
+}
+
+bool Structure::GrewAtClock(const Growth& growth, const model::Catalogue& catalogue) const {
   const auto sleeps = [&](model::SiteId parent) {
     const model::Site* site = catalogue.Find(parent);
     return site && site->pause == model::Pause::kAlways;
   };
-  if (grew_within({})) return false;
-  return std::ranges::none_of(nesting.ParentsOf(loop), [&](model::SiteId parent) {
-    return grew_within(parent) && (!sleeps(parent) || shape->second.HoldsMore(loop, parent, shapes.profile));
+  return std::ranges::none_of(NestsOf(growth.edge->effect.site), [&](const Nest& nest) {
+    const auto [loop, parent] = nest.within;
+    return parent != loop && GrewIn(*growth.edge, nest) &&
+           (!parent || std::ranges::binary_search(growth.holds_more, nest.within) || !sleeps(parent));
+  });
+}
+
+std::vector<model::Edge> Structure::EdgesOf(std::vector<Growth> grown) {
+  const auto loop_of = [](const Growth& growth) { return growth.edge->effect.site; };
+  std::ranges::stable_sort(grown, {}, loop_of);
+  std::vector<model::Edge> edges;
+  ForEachAlike(std::span<const Growth>(grown), loop_of, [&](std::span<const Growth> of_loop) {
+    ForEachAlike(
+        NestsOf(loop_of(of_loop.front())), [](const Nest& nest) { return nest.within; },
+        [&](std::span<const Nest> nests) { AddEdges(of_loop, nests, edges); });
+  });
+  return edges;
+}
+
+// `grown` are of one loop, and `nests` of that loop in one parent. Those count by which an iteration of the parent holds
+// more of the loop: it grew in a context that lies within the parent.
+void Structure::AddEdges(std::span<const Growth> grown, std::span<const Nest> nests, std::vector<model::Edge>& edges) {
+  const Within within = nests.front().within;
+  if (!within.parent || within.parent == within.child) return;
+  const auto order = [](const model::Edge* edge) { return std::tie(edge->q, edge->cause, edge->dose); };
+  const model::Edge* best = nullptr;
+  model::States::Contexts contexts;
+  for (const Growth& growth : grown) {
+    if (!std::ranges::binary_search(growth.holds_more, within)) continue;
+    for (const model::ContextStates& context : growth.edge->effect_states) {
+      if (std::ranges::none_of(nests, [&](const Nest& nest) { return IsIn(context, nest); })) continue;
+      if (best == nullptr || order(growth.edge) < order(best)) best = growth.edge;
+      Merge(context, contexts);
+    }
+  }
+  if (best == nullptr) return;
+  model::Edge edge = Derive(*best, model::EdgeType::kEnclosing, within.child, within.parent);
+  if (contexts != edge.effect_states.all()) edge.effect_states = std::move(contexts);
+  edge.cause_states = edge.effect_states;
+  std::vector<ContextId> of_parent;
+  for (const Nest& nest : NestsOf(within.parent)) of_parent.push_back(nest.states);
+  edge.effect_states = states_.Of(of_parent);
+  edges.push_back(edge);
+  AddSiblings(edge, edges);
+}
+
+void Structure::AddSiblings(const model::Edge& enclosing, std::vector<model::Edge>& edges) {
+  const model::SiteId loop = enclosing.cause.site, parent = enclosing.effect.site;
+  const std::span<const Nest* const> children = std::ranges::equal_range(by_parent_, parent, {}, ParentOf);
+  const auto child_of = [](const Nest* nest) { return nest->within.child; };
+  ForEachAlike(children, child_of, [&](std::span<const Nest* const> nests) {
+    const model::SiteId sibling = child_of(nests.front());
+    std::vector<ContextId> after;
+    for (const Nest* nest : nests)
+      if (nest->after.MayContain(loop)) after.push_back(nest->states);
+    if (sibling == loop || sibling == parent || after.empty()) return;
+    model::Edge& next = edges.emplace_back(enclosing);
+    next.type = model::EdgeType::kSibling;
+    next.cause = Delay(parent);
+    next.effect = Delay(sibling);
+    next.cause_states = enclosing.effect_states;
+    next.effect_states = states_.Of(after);
   });
 }
 
@@ -220,9 +207,14 @@ std::vector<model::Edge> PredicateEdges(const model::Catalogue& catalogue, std::
     const model::Site* site = fault.kind == model::Kind::kNegation ? catalogue.Find(fault.site) : nullptr;
     return std::pair(site ? site->asks : model::FunctionId{}, fault.value);
   };
+  std::unordered_set<model::Fault, model::WordHash> asked_as_effect, asked_as_cause;
+  const auto is_new = [](const model::Fault& fault, auto& asked) {
+    return fault.kind == model::Kind::kNegation && asked.insert(fault).second;
+  };
   for (const model::Edge& edge : edges) {
-    if (predicate(edge.effect).first) effects.insert(edge.effect);
-    if (const auto key = predicate(edge.cause); key.first) causes[key].insert(edge.cause);
+    if (is_new(edge.effect, asked_as_effect) && predicate(edge.effect).first) effects.insert(edge.effect);
+    if (is_new(edge.cause, asked_as_cause) && predicate(edge.cause).first)
+      causes[predicate(edge.cause)].insert(edge.cause);
   }
   std::vector<model::Edge> result;
   for (const model::Fault& effect : effects)

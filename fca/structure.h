@@ -17,79 +17,105 @@
 // callbacks included. Only hooked loops take part.
 #pragma once
 
-#include <map>
-#include <set>
 #include <span>
+#include <unordered_map>
 #include <vector>
 
 #include "fca/summary.h"
+#include "model/cycle.h"
 
 namespace csnake::fca {
 
-// Loops of one workload: child -> innermost parent (0: none) -> the child there, by its callers.
+struct Within {
+  model::SiteId child;
+  model::SiteId parent;  // The innermost; 0: none.
+
+  auto operator<=>(const Within&) const = default;
+};
+
+// A loop within its parent, under some callers.
+struct Nest {
+  Within within;
+  ContextId states = 0;
+  model::SiteSet after;  // Loops that an execution of the parent had held before.
+};
+
+// Collects the nests of one workload.
 class Nesting {
  public:
-  void Add(const model::Run& run, const model::Catalogue& catalogue);
-  // (child, hooked parent).
-  std::set<std::pair<model::SiteId, model::SiteId>> Pairs() const;
-  // Keeps what edges that follow from growth of `grown` can need.
-  void Prune(const std::set<model::SiteId>& grown);
-
-  std::set<model::SiteId> ParentsOf(model::SiteId child) const;
-  std::set<model::SiteId> ChildrenOf(model::SiteId parent) const;
-  Contexts ContextsOf(model::SiteId loop) const;
-  Contexts ContextsWithin(model::SiteId child, model::SiteId parent) const;
-  // Those of ContextsWithin in which an execution of `parent` had held `earlier` before.
-  Contexts ContextsAfter(model::SiteId child, model::SiteId earlier, model::SiteId parent) const;
+  Nesting(const Tables& tables, std::span<const Nest> earlier);
+  void Add(const LoopSeen& loop);
+  std::vector<Nest> Nests(Numbers& numbers) const;  // Sorted by child, parent and callers.
 
  private:
   struct Inner {
     StateSet set;
     model::SiteSet after;
   };
-  using Inners = std::map<Callers, Inner>;
-
-  static Contexts ToContexts(const Inners& inners);
-  const Inners* Find(model::SiteId child, model::SiteId parent) const;  // Null when never seen so.
-
-  std::map<model::SiteId, std::map<model::SiteId, Inners>> loops_;
+  model::FlatMap<model::ObservationKey, Inner> inners_;
 };
 
 // How many iterations of each loop, alone and within each parent, the runs of one experiment or of the profile had.
 class BatchShape {
  public:
-  void Add(const model::Run& run);
-  // Iterations of `child` per iteration of `parent` that holds it at all (a server's loop also does other things, and a
-  // different mix of requests makes none of them slower), by at least (1 + kLeastGrowth) times more than in `profile`?
-  bool HoldsMore(model::SiteId child, model::SiteId parent, const BatchShape& profile) const;
-  void Prune(const std::set<model::SiteId>& grown);
+  void Add(const LoopSeen& loop);
+  void Clear();
+  // Sorted. The iterations of the child per iteration of the parent that holds it at all (a server's loop also does
+  // other things, and a different mix of requests makes none of them slower) are at least (1 + kLeastGrowth) times those
+  // in `profile`.
+  std::vector<Within> HoldsMore(const BatchShape& profile) const;
 
  private:
-  double PerIteration(model::SiteId child, model::SiteId parent) const;  // 0 when the parent did not iterate.
-
-  std::map<model::SiteId, double> iterations_;
   struct Amount {
     double iterations = 0;
     double entries = 0;
   };
-  std::map<std::pair<model::SiteId, model::SiteId>, Amount> within_;  // By (child, parent).
+  struct Hash {
+    size_t operator()(const Within& one) const noexcept {
+      return model::HashWords({one.child.value, one.parent.value});
+    }
+  };
+
+  double PerIteration(const Within& within) const;  // 0 when the parent did not iterate.
+
+  std::unordered_map<model::SiteId, double> iterations_;
+  std::unordered_map<Within, Amount, Hash> within_;
 };
 
-struct Shapes {
-  BatchShape profile;
-  std::map<model::Experiment, BatchShape> experiments;
+// An S+ edge, with BatchShape::HoldsMore() of its experiment.
+struct Growth {
+  const model::Edge* edge = nullptr;
+  std::span<const Within> holds_more;
 };
 
-// One kEnclosing edge per (L, P), one kSibling per (L, P, L2), for the S+ edges in `edges`, all of one workload.
-// Experiment, statistics and score are those of the S+ edge with the smallest p, the first on a tie.
-std::vector<model::Edge> StructuralEdges(const Nesting& nesting, const Shapes& shapes,
-                                         std::span<const model::Edge> edges);
+// The loops of one workload. It refers to both arguments.
+class Structure {
+ public:
+  Structure(std::span<const Nest> nests, SharedStates& states);
 
-// Whether the loop that an S+ edge leads to grew only because a clock around it, which sleeps in each iteration,
-// ticked more often or found more to do in its ticks, but no more of the loop in one than before: then each tick
-// has time left, and nothing is held up.
-bool GrewAtClock(const Nesting& nesting, const Shapes& shapes, const model::Catalogue& catalogue,
-                 const model::Edge& edge);
+  // Those with a parent, sorted.
+  std::vector<Within> Pairs() const;
+
+  // Whether the loop that an S+ edge leads to grew only because a clock around it, which sleeps in each iteration,
+  // ticked more often or found more to do in its ticks, but no more of the loop in one than before: then each tick
+  // has time left, and nothing is held up.
+  bool GrewAtClock(const Growth& growth, const model::Catalogue& catalogue) const;
+
+  // One kEnclosing edge per (L, P), one kSibling per (L, P, L2). Experiment, statistics and score are those of the S+
+  // edge with the smallest p, the first on a tie.
+  std::vector<model::Edge> EdgesOf(std::vector<Growth> grown);
+
+ private:
+  std::span<const Nest> NestsOf(model::SiteId child) const;
+  bool IsIn(const model::ContextStates& context, const Nest& nest) const;
+  bool GrewIn(const model::Edge& edge, const Nest& nest) const;
+  void AddEdges(std::span<const Growth> grown, std::span<const Nest> nests, std::vector<model::Edge>& edges);
+  void AddSiblings(const model::Edge& enclosing, std::vector<model::Edge>& edges);
+
+  std::span<const Nest> nests_;
+  SharedStates& states_;
+  std::vector<const Nest*> by_parent_;  // Then by child.
+};
 
 // One kSamePredicate edge b -> c for negations of one predicate and answer, b the effect of an edge and c the cause of
 // one. It has no workload and no local states.

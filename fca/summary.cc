@@ -29,7 +29,7 @@ void MergeTimeline(model::Timeline& into, const model::Timeline& from) {
   into = merged;
 }
 
-void MergeObservation(Sample& into, const model::Observation& from) {
+void MergeObservation(Sample& into, const model::Observation& from, const StateSet& states) {
   if (from.count > 0) {
     into.first_ns = into.count > 0 ? std::min(into.first_ns, from.first_ns) : from.first_ns;
     into.last_ns = std::max(into.last_ns, from.last_ns);
@@ -37,8 +37,26 @@ void MergeObservation(Sample& into, const model::Observation& from) {
   into.count += from.count;
   into.entries += from.entries;
   MergeTimeline(into.timeline, from.timeline);
-  into.states.states.insert(from.states.begin(), from.states.end());
-  into.states.complete = into.states.complete && from.states_dropped == 0;
+  into.states.Merge(states);
+}
+
+void Clear(RunSummary& summary) {
+  for (const UnitId unit : summary.seen) {
+    Sample& sample = summary.samples[unit];
+    std::vector<StateId> room = std::move(sample.states.states);
+    room.clear();
+    sample = {};
+    sample.states.states = std::move(room);
+  }
+  summary.seen.clear();
+  summary.last_ns = 0;
+}
+
+Sample& SampleFor(RunSummary& summary, UnitId unit) {
+  if (unit >= summary.samples.size()) summary.samples.resize(unit + 1);
+  Sample& sample = summary.samples[unit];
+  if (!std::exchange(sample.seen, true)) summary.seen.push_back(unit);
+  return sample;
 }
 
 void AddStableTerms(const model::Formula& formula, std::set<std::string>& terms) {
@@ -48,94 +66,93 @@ void AddStableTerms(const model::Formula& formula, std::set<std::string>& terms)
 
 }  // namespace
 
-void StateSet::Merge(const StateSet& other) {
-  states.insert(other.states.begin(), other.states.end());
-  complete = complete && other.complete;
+const model::Site* Summarizer::SiteOf(model::SiteId id) {
+  const auto [place, is_new] = sites_.try_emplace(id);
+  if (is_new) place.value() = catalogue_.Find(id);
+  return place->second;
 }
 
-std::vector<model::ContextStates> ToContextStates(const Contexts& contexts) {
-  std::vector<model::ContextStates> result;
-  result.reserve(contexts.size());
-  for (const auto& [callers, set] : contexts)
-    result.push_back({callers, std::vector(set.states.begin(), set.states.end()), set.complete});
-  return result;
+const Summarizer::Key& Summarizer::KeyOf(const model::ObservationKey& key) {
+  const auto [place, is_new] = keys_.try_emplace(key);
+  Key& known = place.value();
+  const model::Site* site = is_new ? SiteOf(key.site) : nullptr;
+  if (site == nullptr) return known;
+  known.use = site->kind == model::Kind::kBranch ? Use::kBranch : Use::kExcluded;
+  if (known.use == Use::kBranch || !site->excluded.empty()) return known;
+  known.use = model::IsError(site->kind) ? Use::kError : Use::kLoop;
+  known.unit =
+      numbers_.Of({{key.site, site->kind, model::HasOutcomes(site->kind) ? key.value : uint8_t{0}}, key.callers});
+  const model::Site* around = known.use == Use::kLoop && key.parent_loop ? SiteOf(key.parent_loop) : nullptr;
+  if (around && around->kind == model::Kind::kDelay && around->excluded.empty()) known.parent = key.parent_loop;
+  return known;
 }
 
-const Sample* RunSummary::Find(const Unit& unit) const {
-  const auto found = samples.find(unit);
-  return found == samples.end() ? nullptr : &found->second;
-}
-
-model::Result<RunSummary> Summarize(const model::Run& run, const model::Catalogue& catalogue) {
-  RunSummary summary;
-  summary.start_ns = run.start_ns;
-  summary.injection = run.injection;
+model::Result<void> Summarizer::Summarize(const model::Run& run, RunSummary& summary,
+                                          const std::function<void(const LoopSeen&)>& on_loop) {
+  Clear(summary);
+  summary.injected_ns = run.injection.first_ns;
   summary.first_ns = run.start_ns;
+  model::SiteId was_false;  // Observations are sorted by site and outcome.
   for (const auto& [key, observation] : run.observations) {
-    const model::Site* site = catalogue.Find(key.site);
-    if (!site && run.fault) continue;  // A fault can make the target write over its own spool: a loss of that run.
-    if (!site)
+    const Key& known = KeyOf(key);
+    // A fault can make the target write over its own spool: a loss of that run.
+    if (known.use == Use::kUnknown && run.fault) continue;
+    if (known.use == Use::kUnknown)
       return model::Fail(model::Code::kCorrupt, "analysing a run of " + run.workload + ": site " +
                                                     model::ToHex(key.site.value) +
                                                     " is not in the catalogue; repeat the campaign with this binary");
     if (observation.count > 0) summary.first_ns = std::min(summary.first_ns, observation.first_ns);
     summary.last_ns = std::max(summary.last_ns, observation.last_ns);
-    if (site->kind == model::Kind::kBranch || !site->excluded.empty()) continue;
-    const Unit unit{{key.site, site->kind, model::HasOutcomes(site->kind) ? key.value : uint8_t{0}}, key.callers};
-    MergeObservation(summary.samples[unit], observation);
+    if (known.use == Use::kBranch && observation.count + observation.entries > 0) {
+      if (key.value == 0) was_false = key.site;
+      if (key.value == 1 && was_false == key.site) AddUnstableTerms(key.site);
+    }
+    if (known.use != Use::kError && known.use != Use::kLoop) continue;
+    states_.states.clear();
+    states_.complete = observation.states_dropped == 0;
+    for (const model::LocalState& state : observation.states) states_.Add(numbers_.Of(state));
+    MergeObservation(SampleFor(summary, known.unit), observation, states_);
+    if (known.use == Use::kLoop) on_loop({key, observation, known.parent, states_});
   }
   summary.end_ns = run.body_ns > 0 ? run.start_ns + run.body_ns : summary.last_ns;
   summary.last_ns = std::max(summary.last_ns, summary.end_ns);
-  return summary;
+  return {};
 }
 
-Contexts InjectionContexts(const model::Injection& injection) {
-  Contexts contexts;
+void Summarizer::AddContexts(const model::Injection& injection, std::map<Callers, StateSet>& contexts) {
   const bool complete = injection.states.size() < kInjectionStatesKept;
   for (const model::LocalState& state : injection.states) {
     StateSet& set = contexts[{state.frames[1].function, state.frames[2].function}];
-    set.states.insert(state);
+    set.Add(numbers_.Of(state));
     set.complete = set.complete && complete;
   }
-  return contexts;
 }
 
-void CountOutcomes(const RunSummary& run, OutcomeCounts& counts) {
-  for (const auto& [unit, sample] : run.samples)
-    if ((model::HasOutcomes(unit.effect.kind) || unit.effect.kind == model::Kind::kErrorReturn) &&
-        unit.effect.value <= 1)
-      counts[unit.effect.site][unit.effect.value] += sample.count;
+void Summarizer::AddUnstableTerms(model::SiteId branch) {
+  if (!unstable_.insert(branch).second) return;
+  const model::Site& site = *catalogue_.Find(branch);
+  const model::Function* function = catalogue_.Find(site.function);
+  if (!function) return;
+  for (const model::Branch& one : function->branches)
+    // Beside another term the outcome may change while the stable one does not.
+    if (one.number == site.branch && model::HasOnlyStableTerms(one.condition))
+      AddStableTerms(one.condition, unstable_terms_);
 }
 
-bool UnusualOutcomes::IsOccurrence(const model::Fault& effect) const {
+void CountOutcomes(const RunSummary& run, const Tables& tables, OutcomeCounts& counts) {
+  for (const UnitId unit : run.seen)
+    if (const model::Fault& effect = tables.units[unit].effect;
+        (model::HasOutcomes(effect.kind) || effect.kind == model::Kind::kErrorReturn) && effect.value <= 1)
+      counts[effect.site][effect.value] += run.samples[unit].count;
+}
+
+std::optional<bool> IsUnusual(const model::Fault& effect, const OutcomeCounts& counts) {
   if (!model::HasOutcomes(effect.kind)) return true;
   if (effect.value > 1) return false;
-  for (const OutcomeCounts* counts : {&workload_, &campaign_}) {
-    const auto found = counts->find(effect.site);
-    if (found == counts->end()) continue;
-    const double all = static_cast<double>(found->second[0] + found->second[1]);
-    if (all > 0) return !model::IsOrdinary(effect.kind, static_cast<double>(found->second[effect.value]), all);
-  }
-  return false;
-}
-
-void AddUnstableTerms(const model::Run& run, const model::Catalogue& catalogue, std::set<std::string>& terms) {
-  std::map<model::SiteId, std::array<bool, 2>> outcomes;
-  for (const auto& [key, observation] : run.observations) {
-    const model::Site* site = catalogue.Find(key.site);
-    if (site && site->kind == model::Kind::kBranch && key.value <= 1 && observation.count + observation.entries > 0)
-      outcomes[key.site][key.value] = true;
-  }
-  for (const auto& [id, seen] : outcomes) {
-    if (!seen[0] || !seen[1]) continue;
-    const model::Site* site = catalogue.Find(id);
-    const model::Function* function = catalogue.Find(site->function);
-    if (!function) continue;
-    for (const model::Branch& branch : function->branches)
-      // Beside another term the outcome may change while the stable one does not.
-      if (branch.number == site->branch && model::HasOnlyStableTerms(branch.condition))
-        AddStableTerms(branch.condition, terms);
-  }
+  const auto found = counts.find(effect.site);
+  const double all = found == counts.end() ? 0 : static_cast<double>(found->second[0] + found->second[1]);
+  if (all == 0) return std::nullopt;
+  return !model::IsOrdinary(effect.kind, static_cast<double>(found->second[effect.value]), all);
 }
 
 }  // namespace csnake::fca

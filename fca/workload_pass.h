@@ -1,100 +1,107 @@
-// fca/workload_pass.h — second pass, one workload: every experiment against the profile.
+// fca/workload_pass.h — reads the runs of one workload, and keeps of each experiment what may matter.
 //
-//   runs in the reader's order => WorkloadPass => WorkloadTests => edges.cc (false discovery rate, edges)
+//   runs in the reader's order => WorkloadPass => Gathered => workload_tests.h
 //
-// Holds the profile and one experiment at a time. p is computed at the end, when it is known which units the other
-// experiments of the workload showed.
+// It holds the profile and one experiment at a time. What it keeps of an experiment depends on the profile alone, so a
+// pass can go on from an earlier one with the same profile: it then needs only the experiments that have new runs.
 #pragma once
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "fca/edges.h"
 #include "fca/gain.h"
-#include "fca/occurrences.h"
+#include "fca/profile.h"
 #include "fca/structure.h"
 
 namespace csnake::fca {
 
 struct TestedExperiment {
-  model::Experiment experiment;
-  int runs = 0;  // That took part.
-  Contexts cause_states;
+  model::Fault fault;
+  model::Dose dose;
+  int runs = 0;         // That took part.
   double injected = 0;  // Over all runs: seconds slept, or errors made.
+  std::vector<ContextId> cause_states;
+  std::vector<Within> holds_more;  // BatchShape::HoldsMore().
+
+  static void Fields(auto& self, auto& image) {
+    image(self.fault, self.dose, self.runs, self.injected, self.cause_states, self.holds_more);
+  }
 };
 
-// A test with p <= fdr: it may become part of an edge, depending on all other tests.
-struct Finding {
-  size_t experiment = 0;  // Index into WorkloadTests::experiments.
-  Unit unit;
-  double p = 1;
-  double q = 1;
-  std::vector<bool> injected_with;  // One per run.
-  std::vector<bool> plain_with;
-  double injected_mean = 0;
-  double plain_mean = 0;
-  int64_t first_ns = 0;  // Median of the injection runs that show it.
-  Increase increase;
-  bool goes_on = false;  // In most of the injection runs.
-  StateSet states;       // Of the injection runs; only those that the profile does not have, when there are any.
+// A unit that an experiment may have more of than the profile.
+struct Excess {
+  UnitId unit = 0;
+  bool may_be_effect = false;  // Otherwise it is only a control for other experiments, and what follows is not set.
+  bool goes_on = false;        // In most of the injection runs.
+  ContextId states = 0;        // Of the injection runs; only those that the profile does not have, when there are any.
+  int64_t first_ns = 0;        // Median of the injection runs that show it.
 };
 
-struct WorkloadTests {
-  std::vector<TestedExperiment> experiments;
-  std::vector<Finding> findings;
-  size_t tests = 0;  // Experiments times units that occurred in any run of the workload; most have p = 1.
-  int plain_runs = 0;
-  LoopTimes times;
-  std::set<std::pair<model::SiteId, model::SiteId>> nested;  // All of (loop, loop around it).
-  Nesting nesting;                                           // Pruned to the loops of `findings`, like `shapes`.
-  Shapes shapes;
+struct GatheredExperiment {
+  TestedExperiment tested;
+  std::vector<Excess> excesses;  // Sorted by what their units are.
+  std::vector<Count> counts;     // Of each excess, one per run.
+  std::vector<UnitStretch> stretches;
+  std::vector<LoopTime> times;
+
+  static void Fields(auto& self, auto& image) {
+    image(self.tested, self.excesses, self.counts, self.stretches, self.times);
+  }
+};
+
+// All but the experiments are unions over runs: to read a run again changes nothing.
+struct Gathered {
+  Tables tables;
+  std::vector<uint8_t> occurred;  // By unit: in some run.
+  std::vector<Nest> nests;
+  std::set<std::string> unstable_terms;
+  std::vector<GatheredExperiment> experiments;  // Sorted by fault and dose.
+
+  static void Fields(auto& self, auto& image) {
+    image(self.tables, self.occurred, self.nests, self.unstable_terms, self.experiments);
+  }
 };
 
 class WorkloadPass {
  public:
-  WorkloadPass(const model::Catalogue& catalogue, const Campaign& campaign, double fdr);
+  // `gathered` is empty, or of the same profile runs. It is referred to, and is whole after Finish().
+  WorkloadPass(const model::Catalogue& catalogue, Gathered& gathered);
+
+  // All profile runs first. Of an experiment all runs or none: it replaces what was gathered of it.
   void Add(const model::Run& run);
   // Errors: kCorrupt when a run names an unknown site or runs came out of the reader's order.
-  model::Result<WorkloadTests> Finish();
-  const std::set<std::string>& unstable_terms() const { return unstable_terms_; }
+  model::Result<void> Finish();
+
+  Profile& profile() { return profile_; }
+  const Numbers& numbers() const { return numbers_; }
+  const LoopTimes& times() const { return times_; }  // Of all experiments, after Finish().
 
  private:
-  struct Pending {
-    Trial trial;
-    Finding finding;
-  };
-  // An experiment in which some run exceeds all profile runs.
-  struct Exceeding {
-    size_t experiment = 0;
-    size_t above = 0;  // So many of its runs do.
-    std::vector<double> amounts;
-  };
+  model::Result<void> AddPlain(const model::Run& run);
+  model::Result<void> AddInjection(const model::Run& run);
+  model::Result<void> Summarize(const model::Run& run, RunSummary& summary, BatchShape& shape);
+  void CloseExperiment(GatheredExperiment open);
+  void TryUnit(UnitId unit, GatheredExperiment& open);
+  Excess EffectAt(UnitId unit);
+  bool IsSameStatement(const model::Fault& cause, const model::Fault& effect);
+  std::span<const RunSummary> group() const { return std::span(group_).first(group_runs_); }
 
-  void AddInjection(const model::Run& run, RunSummary summary);
-  void CloseExperiment();
-  void TryUnit(const Unit& unit, std::span<const RunSummary> profile);
-  bool IsOccurrence(const Unit& unit) const;
-  bool IsSameStatement(const model::Fault& effect) const;
-  const Pace& PaceFor(const Unit& unit);
-  Others OthersFor(const Pending& pending) const;
-  size_t CountUnits() const;
-
-  const model::Catalogue& catalogue_;
-  const Campaign& campaign_;
-  const double fdr_;
-  std::vector<RunSummary> profile_;
-  OutcomeCounts outcomes_;
-  std::vector<RunSummary> group_;  // Runs of the experiment that is open: the last of result_.experiments.
-  std::map<Unit, Pace> paces_;
-  std::map<Unit, std::vector<Exceeding>> exceeding_;
-  std::set<Unit> units_;  // That some injection run showed.
-  std::vector<Pending> pending_;
-  int injected_runs_ = 0;
-  std::set<std::string> unstable_terms_;
+  Gathered& gathered_;
+  Numbers numbers_;
+  Summarizer summarizer_;
+  Profile profile_;
+  Nesting nesting_;
+  LoopTimes times_;
+  BatchShape plain_shape_;
+  std::optional<GatheredExperiment> open_;  // The experiment whose runs are coming, and what belongs to it:
+  std::vector<RunSummary> group_;           // the first `group_runs_` of these,
+  size_t group_runs_ = 0;
+  BatchShape shape_;
+  std::map<Callers, StateSet> cause_states_;
   std::optional<model::Error> error_;
-  WorkloadTests result_;
 };
 
 }  // namespace csnake::fca

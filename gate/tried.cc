@@ -124,10 +124,10 @@ model::Result<Tried> ReadTried(const store::Campaign& campaign, const RateCapaci
   for (const store::Workload& workload : *workloads) {
     if (!workload.excluded.empty()) continue;
     tried.tests.insert(workload.name);
-    const auto good = campaign.ForEachRun(workload.name, [&](const model::Run& run) {
-      if (run.fault && run.injection.fired > 0) tried.made[PlaceOf(*catalogue, run.fault->site)].insert(run.workload);
-    });
-    if (!good) return std::unexpected(good.error());
+    const auto runs = campaign.ReadHeads(workload.name);
+    if (!runs) return std::unexpected(runs.error());
+    for (const store::RunHead& run : *runs)
+      if (run.fault && run.fired) tried.made[PlaceOf(*catalogue, run.fault->site)].insert(workload.name);
   }
   AddTrials(*catalogue, *trials, tried, rates);
   return tried;

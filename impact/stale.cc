@@ -73,11 +73,11 @@ void Add(const Names& names, const std::string& why, Reasons& reasons) {
 
 Result<Names> TestsThatTimedOut(const std::vector<store::Workload>& workloads, const store::Campaign& campaign) {
   Names names;
-  const auto look = [&](const model::Run& run) {
-    if (run.ending == model::Ending::kTimedOut) names.insert(run.workload);
-  };
-  for (const store::Workload& workload : workloads)
-    if (auto good = campaign.ForEachRun(workload.name, look); !good) return std::unexpected(good.error());
+  for (const store::Workload& workload : workloads) {
+    const auto runs = campaign.ReadHeads(workload.name);
+    if (!runs) return std::unexpected(runs.error());
+    if (std::ranges::count(*runs, model::Ending::kTimedOut, &store::RunHead::ending) > 0) names.insert(workload.name);
+  }
   return names;
 }
 

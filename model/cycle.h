@@ -9,6 +9,7 @@
 
 #include "model/run.h"
 #include "model/soak.h"
+#include "model/states.h"
 
 namespace csnake::model {
 
@@ -29,19 +30,10 @@ inline bool IsStructural(EdgeType type) { return type >= EdgeType::kEnclosing; }
 inline bool IsGrowth(EdgeType type) { return type == EdgeType::kGrowthByDelay || type == EdgeType::kGrowthByError; }
 std::string_view ToName(EdgeType type);  // "E(D)", "S+(D)", "E(I)", "S+(I)", "ICFG", "CFG", "PRED".
 
-// Local states of one fault in one calling context.
-struct ContextStates {
-  std::array<FunctionId, 2> callers{};
-  std::vector<LocalState> states;
-  bool complete = true;  // False when states were dropped: any state may have occurred.
-
-  auto operator<=>(const ContextStates&) const = default;
-};
-
 // An error that had to happen on the way from a cause to its effect (fca/mediators.h).
 struct Mediator {
   Fault fault;
-  std::vector<ContextStates> states;
+  States states;
 
   auto operator<=>(const Mediator&) const = default;
 };
@@ -74,11 +66,11 @@ struct Edge {
   double plain_mean = 0;
   // Of the test named in docs/method.md, Benjamini-Hochberg over the campaign.
   double q = 1;
-  std::vector<ContextStates> cause_states;   // Of the injections.
-  std::vector<ContextStates> effect_states;  // Of the extra occurrences.
-  std::vector<Mediator> mediators;           // In the order in which they came.
-  Gain gain;                                 // 1 for structural edges: what slows a loop slows the one around it.
-  SiteId grown;  // Of kEnclosing and kSibling: the loop that holds the others up because it grew.
+  States cause_states;              // Of the injections.
+  States effect_states;             // Of the extra occurrences.
+  std::vector<Mediator> mediators;  // In the order in which they came.
+  Gain gain;                        // 1 for structural edges: what slows a loop slows the one around it.
+  SiteId grown;                     // Of kEnclosing and kSibling: the loop that holds the others up because it grew.
   // Counter-evidence, of a delay: loops that were delayed at least as long in this workload and did not cause
   // `effect` (fca/refuted.h). Sorted.
   std::vector<SiteId> not_by;

@@ -18,6 +18,7 @@ std::string Escape(std::string_view text) {
 }
 
 std::string Unescape(std::string_view text) {
+  if (!text.contains('\\')) return std::string(text);
   std::string out;
   for (size_t i = 0; i < text.size(); ++i) {
     if (text[i] != '\\' || i + 1 == text.size())

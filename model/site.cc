@@ -22,6 +22,13 @@ bool ToInt(std::string_view text, int& value) {
   return error == std::errc() && end == text.data() + text.size() && !text.empty();
 }
 
+// Sites come sorted from a campaign, so the end is tried first.
+void MergeSite(std::map<SiteId, Site>& sites, Site site) {
+  const size_t before = sites.size();
+  Site& known = sites.try_emplace(sites.end(), site.id)->second;
+  if (sites.size() > before || (!known.excluded.empty() && site.excluded.empty())) known = std::move(site);
+}
+
 bool DecodeSite(const std::vector<std::string_view>& f, bool has_role, Catalogue& catalogue) {
   if (f.size() != (has_role ? 17 : 16)) return false;
   const auto role = has_role ? DecodeRole(f[16]) : RoleOfVersion4(Unescape(f[14]));
@@ -50,9 +57,7 @@ bool DecodeSite(const std::vector<std::string_view>& f, bool has_role, Catalogue
   site.basis = Unescape(f[14]);
   site.role = *role;
   site.asks = FunctionId{*asks};
-  Catalogue part;
-  part.sites.emplace(site.id, std::move(site));
-  catalogue.Merge(std::move(part));
+  MergeSite(catalogue.sites, std::move(site));
   return true;
 }
 
@@ -64,7 +69,7 @@ bool DecodeFunction(const std::vector<std::string_view>& f, Catalogue& catalogue
   function.id = FunctionId{*id};
   function.name = Unescape(f[2]);
   function.file = Unescape(f[3]);
-  catalogue.functions.emplace(function.id, std::move(function));
+  catalogue.functions.emplace_hint(catalogue.functions.end(), function.id, std::move(function));
   return true;
 }
 
@@ -139,10 +144,7 @@ const Function* Catalogue::Find(FunctionId id) const {
 }
 
 void Catalogue::Merge(Catalogue other) {
-  for (auto& [id, site] : other.sites) {
-    const auto [place, inserted] = sites.try_emplace(id, site);
-    if (!inserted && !place->second.excluded.empty() && site.excluded.empty()) place->second = std::move(site);
-  }
+  for (auto& [id, site] : other.sites) MergeSite(sites, std::move(site));
   functions.merge(other.functions);
   for (auto& [file, reason] : other.units)
     if (std::string& known = units[file]; known.empty()) known = std::move(reason);

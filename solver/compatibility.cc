@@ -31,6 +31,7 @@ struct Compatibility::Parts {
         chains(links, literals, conjunctions) {}
 
   Outcome Check(std::span<const Sides> hops, Ends ends);
+  std::optional<SideId> DemandOf(SideId mediator);
 
   CompatibilityOptions options;
   Literals literals;
@@ -38,7 +39,8 @@ struct Compatibility::Parts {
   Situations situations;
   Links links;
   Chains chains;
-  std::map<std::pair<bool, Choice>, SideId> same_demand;  // The first side that asked for it.
+  std::map<std::pair<bool, Choice>, SideId> same_demand;    // The first side that asked for it.
+  model::FlatMap<uint64_t, std::optional<SideId>> demands;  // By side.
 };
 
 Compatibility::Compatibility(const model::Catalogue& catalogue, CompatibilityOptions options)
@@ -87,6 +89,16 @@ Verdict Compatibility::Chain(std::span<const model::Edge* const> edges) {
   return verdict;
 }
 
+// What asks for nothing tells no edges apart, nor does what asks for the same.
+std::optional<SideId> Compatibility::Parts::DemandOf(SideId mediator) {
+  const auto [place, inserted] = demands.try_emplace(static_cast<uint64_t>(mediator));
+  if (!inserted) return place->second;
+  const LinkFacts& facts = links.FindEnd(mediator);
+  if (!facts.options.empty() || facts.weakened)
+    place.value() = same_demand.try_emplace({facts.weakened, facts.options}, mediator).first->second;
+  return place->second;
+}
+
 Sides Compatibility::SidesOf(const model::Edge& edge) {
   Sides sides = {.cause = parts_->situations.Add(edge.cause_states, &edge.cause, edge.injected_runs),
                  .effect = parts_->situations.Add(edge.effect_states, nullptr, edge.injected_runs),
@@ -94,10 +106,7 @@ Sides Compatibility::SidesOf(const model::Edge& edge) {
   if (level() != Level::kChain) return sides;
   for (const model::Mediator& mediator : edge.mediators) {
     const SideId side = parts_->situations.Add(mediator.states, nullptr, edge.injected_runs);
-    const LinkFacts& facts = parts_->links.FindEnd(side);
-    // What asks for nothing tells no edges apart, nor does what asks for the same.
-    if (!facts.options.empty() || facts.weakened)
-      sides.mediators.push_back(parts_->same_demand.try_emplace({facts.weakened, facts.options}, side).first->second);
+    if (const std::optional<SideId> demand = parts_->DemandOf(side)) sides.mediators.push_back(*demand);
   }
   std::ranges::sort(sides.mediators);
   sides.mediators.erase(std::ranges::unique(sides.mediators).begin(), sides.mediators.end());

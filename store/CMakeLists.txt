@@ -12,6 +12,8 @@ csnake_library(store SOURCES activity.cc analysis_cache.cc binary_catalogue.cc c
                spool_reader.cc subset_reader.cc trial_key.cc write_lock.cc
                internal/checked.cc internal/checksum.cc internal/database.cc internal/digest.cc internal/engine.cc internal/files.cc internal/repeats.cc internal/seal.cc internal/unsealed.cc
                PUBLIC csnake::model PRIVATE csnake_schema RocksDB::rocksdb-shared xxhash)
+# What spares reading the runs again.
+target_sources(csnake_store PRIVATE usual.cc internal/cache_file.cc internal/run_index.cc)
 # Records for the verdict.
 target_sources(csnake_store PRIVATE retries.cc sweeps.cc)
 target_sources(csnake_store PRIVATE libtool.cc program_outline.cc)

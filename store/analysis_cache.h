@@ -24,7 +24,7 @@ struct StoredAnalysis {
   bool operator==(const StoredAnalysis&) const = default;
 };
 
-// `key` says of what: runs, options and program. Indices into edges and cycles are checked.
+// `key` says of what: runs and options. Only the program that wrote it reads it. Indices into edges and cycles are checked.
 std::optional<StoredAnalysis> ReadAnalysis(const std::string& project_root, const std::string& key);
 
 // Whether the file is there and does not match its checksum.

@@ -3,8 +3,10 @@
 #include <rocksdb/db.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "store/convert.h"
+#include "store/internal/cache_file.h"
 #include "store/internal/database.h"
 #include "store/internal/engine.h"
 #include "store/internal/keys.h"
@@ -16,6 +18,18 @@ namespace csnake::store {
 using model::Code;
 using model::Fail;
 using model::Result;
+
+namespace {
+
+constexpr std::string_view kKeptMark = "csnake kept 1\n";
+
+std::filesystem::path KeptFile(const std::string& path, std::string_view kind, std::string_view workload) {
+  return KeptFolderOf(path) / (model::ToHex(model::Hash(workload)) + "." + std::string(kind));
+}
+
+std::string KeptKey(uint64_t catalogue, std::string_view workload) { return model::ToHex(catalogue).append(workload); }
+
+}  // namespace
 
 Campaign::Campaign(std::unique_ptr<Engine> engine) : engine_(std::move(engine)) {}
 
@@ -69,13 +83,41 @@ Result<void> Campaign::ForEachWith(const std::string& keys, std::string_view wor
                                    const std::function<void(const model::Run&)>& visit) const {
   const std::string prefix = std::string(kRuns) + keys;
   const std::unique_ptr<rocksdb::Iterator> at(engine_->database->NewIterator({}));
+  RunDecoder decoder;
   for (at->Seek(prefix); at->Valid() && at->key().starts_with(prefix); at->Next()) {
-    const auto run = DecodeRun(at->value().ToStringView(), "a run of " + std::string(workload));
-    if (!run) return std::unexpected(run.error());
+    const model::Run* run = decoder.Decode(at->value().ToStringView());
+    if (run == nullptr) return Corrupt("a run of " + std::string(workload));
     visit(*run);
   }
   if (!at->status().ok()) return ToError(at->status(), engine_->path, "reading the campaign");
   return {};
+}
+
+Result<std::vector<RunHead>> Campaign::ReadHeads(std::string_view workload) const { return engine_->HeadsOf(workload); }
+
+Result<void> Campaign::ForEachRunOf(std::string_view workload, std::span<const RunHead> heads,
+                                    const std::function<void(const model::Run&)>& visit) const {
+  RunDecoder decoder;
+  for (const RunHead& head : heads) {
+    const RunKey key{std::string(workload), head.fault, head.dose, head.repeat};
+    auto bytes = engine_->Get(std::string(kRuns) + EncodeKey(key));
+    if (!bytes) return std::unexpected(bytes.error());
+    const model::Run* run = decoder.Decode(std::move(*bytes).value_or(""));
+    if (run == nullptr) return Corrupt(Describe(key));
+    visit(*run);
+  }
+  return {};
+}
+
+std::optional<std::string> Campaign::Recall(std::string_view kind, std::string_view workload) const {
+  return ReadCache(KeptFile(engine_->path, kind, workload), kKeptMark, KeptKey(engine_->catalogue, workload));
+}
+
+void Campaign::Keep(std::string_view kind, std::string_view workload, std::string_view bytes) const {
+  const std::filesystem::path file = KeptFile(engine_->path, kind, workload);
+  std::error_code ignored;
+  std::filesystem::create_directory(file.parent_path(), ignored);
+  WriteCache(file, kKeptMark, KeptKey(engine_->catalogue, workload), bytes);
 }
 
 Result<bool> Campaign::HasRun(const RunKey& key) const {

@@ -7,8 +7,8 @@
 // One writer at a time; readers work beside it and see the campaign as it was when they opened it.
 //
 // Threads: calls may run concurrently; writes are made one after the other.
-// Cost: some 20 MB of memory; a run of 1,000 observations takes about 20 KB on disk. Open() reads every record once,
-// to prove that none is missing or changed.
+// Cost: some 20 MB of memory, and 300 bytes a run; a run of 1,000 observations takes about 20 KB on disk. Open() proves
+// that no record is missing or changed; it reads them all only when the files are not as the last writer left them.
 #pragma once
 
 #include <map>
@@ -20,6 +20,7 @@
 
 #include "model/soak.h"
 #include "model/trial_record.h"
+#include "store/keeper.h"
 #include "store/reader.h"
 #include "store/run_key.h"
 
@@ -56,7 +57,7 @@ enum class OpenMode {
   kPutAside,  // As kFresh, but what was stored is moved to AsidePathOf(), where it replaces what was put aside before.
 };
 
-class Campaign final : public Reader {
+class Campaign final : public Reader, public Keeper {
  public:
   // Errors: kNotFound     kRead, and there is no campaign;
   //         kUnavailable  another csnake writes to it (the message names its process), disk full, no permission;
@@ -76,6 +77,13 @@ class Campaign final : public Reader {
   // Its beginning only: the runs without a fault.
   model::Result<void> ForEachProfileRun(std::string_view workload,
                                         const std::function<void(const model::Run&)>& visit) const;
+
+  const Keeper* keeper() const override { return this; }
+  model::Result<std::vector<RunHead>> ReadHeads(std::string_view workload) const override;
+  model::Result<void> ForEachRunOf(std::string_view workload, std::span<const RunHead> heads,
+                                   const std::function<void(const model::Run&)>& visit) const override;
+  std::optional<std::string> Recall(std::string_view kind, std::string_view workload) const override;
+  void Keep(std::string_view kind, std::string_view workload, std::string_view bytes) const override;
 
   // A digest of what an analysis of the runs depends on: not of trials, nor of the origin.
   uint64_t Version() const;

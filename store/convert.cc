@@ -3,6 +3,7 @@
 #include <google/protobuf/arena.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "schema.pb.h"
 #include "store/internal/convert_fault.h"
@@ -38,12 +39,17 @@ void Put(const model::ObservationKey& key, const model::Observation& seen, schem
     for (const uint64_t word : seen.after.bits) out.add_after(word);
 }
 
-bool Take(const schema::Observation& stored, model::Run& run) {
-  const model::ObservationKey key{model::SiteId{stored.site()},
-                                  static_cast<uint8_t>(stored.value()),
-                                  model::SiteId{stored.parent_loop()},
-                                  {model::FunctionId{stored.caller0()}, model::FunctionId{stored.caller1()}}};
-  model::Observation& seen = run.observations[key];
+model::ObservationKey KeyOf(const schema::Observation& stored) {
+  return {model::SiteId{stored.site()},
+          static_cast<uint8_t>(stored.value()),
+          model::SiteId{stored.parent_loop()},
+          {model::FunctionId{stored.caller0()}, model::FunctionId{stored.caller1()}}};
+}
+
+bool Take(const schema::Observation& stored, model::Observation& seen) {
+  seen.states.clear();
+  seen.after = {};
+  seen.timeline = {};
   seen.count = stored.count();
   seen.entries = stored.entries();
   seen.timed = stored.timed();
@@ -78,7 +84,10 @@ bool Take(const schema::Injection& stored, model::Injection& out) {
   return Take(stored.states(), out.states);
 }
 
+// It replaces all of `run`. Observations whose key is there already keep their memory.
 bool Take(const schema::Run& stored, model::Run& run) {
+  auto earlier = std::exchange(run, {}).observations;
+  run.observations = std::move(earlier);
   run.workload = stored.workload();
   if (stored.has_fault() && !Take(stored.fault(), run.fault.emplace())) return false;
   run.dose = Take(stored.dose());
@@ -89,8 +98,14 @@ bool Take(const schema::Run& stored, model::Run& run) {
   run.body_ns = stored.body_ns();
   run.start_ns = stored.start_ns();
   run.processes = stored.processes();
-  for (const schema::Observation& observation : stored.observations())
-    if (!Take(observation, run)) return false;
+  auto at = run.observations.begin();
+  for (const schema::Observation& observation : stored.observations()) {
+    const model::ObservationKey key = KeyOf(observation);
+    while (at != run.observations.end() && at->first < key) at = run.observations.erase(at);
+    const bool is_next = at != run.observations.end() && at->first == key;
+    if (!Take(observation, (is_next ? at++ : run.observations.try_emplace(at, key))->second)) return false;
+  }
+  run.observations.erase(at, run.observations.end());
   for (const auto& [name, count] : stored.losses()) run.losses.emplace(name, count);
   return Take(stored.injection(), run.injection);
 }
@@ -129,6 +144,39 @@ model::Result<model::Run> DecodeRun(std::string_view bytes, std::string_view wha
   model::Run run;
   if (!Parse(stored, bytes) || !Take(stored, run)) return Corrupt(what);
   return run;
+}
+
+struct RunDecoder::Parts {
+  google::protobuf::Arena arena;
+  schema::Run* stored = google::protobuf::Arena::CreateMessage<schema::Run>(&arena);
+  model::Run run;
+};
+
+RunDecoder::RunDecoder() : parts_(std::make_unique<Parts>()) {}
+RunDecoder::~RunDecoder() = default;
+
+const model::Run* RunDecoder::Decode(std::string_view bytes) {
+  return Parse(*parts_->stored, bytes) && Take(*parts_->stored, parts_->run) ? &parts_->run : nullptr;
+}
+
+std::optional<RunHead> DecodeHead(std::string_view bytes) {
+  schema::RunHead stored;
+  if (!Parse(stored, bytes)) return std::nullopt;
+  RunHead head{.dose = Take(stored.dose()),
+               .repeat = stored.repeat(),
+               .ending = static_cast<model::Ending>(stored.ending()),
+               .status = stored.status(),
+               .body_ns = stored.body_ns(),
+               .fired = stored.injection().fired() > 0,
+               .observed = !stored.last_observation().empty()};
+  if (stored.has_fault() && !Take(stored.fault(), head.fault.emplace())) return std::nullopt;
+  for (const auto& [name, count] : stored.losses()) head.losses.emplace(name, count);
+  return model::ToName(head.ending) == "unknown" ? std::nullopt : std::optional(std::move(head));
+}
+
+bool IsUnmarkedAnalysis(std::string_view bytes) {
+  schema::Analysis unmarked;
+  return Parse(unmarked, bytes) && !unmarked.key().empty();
 }
 
 std::string EncodeWorkloads(const std::vector<Workload>& workloads) {

@@ -1,6 +1,8 @@
 // store/convert.h — model values to and from their stored bytes. Outside store/, only cluster/ sends them.
 #pragma once
 
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +19,27 @@ std::unexpected<model::Error> Corrupt(std::string_view what);
 // Decoders fail with kCorrupt; `what` names the object in the message.
 std::string EncodeRun(const model::Run& run);
 model::Result<model::Run> DecodeRun(std::string_view bytes, std::string_view what);
+// For many runs: each uses the memory of the one before.
+class RunDecoder {
+ public:
+  RunDecoder();
+  ~RunDecoder();
+  RunDecoder(const RunDecoder&) = delete;
+  RunDecoder& operator=(const RunDecoder&) = delete;
+
+  // It is valid until the next call. Null when the bytes are no run.
+  const model::Run* Decode(std::string_view bytes);
+
+ private:
+  struct Parts;
+  std::unique_ptr<Parts> parts_;
+};
+
+// Without its digest. Absent when the bytes are no run.
+std::optional<RunHead> DecodeHead(std::string_view bytes);
+
+// Earlier releases wrote their analysis without a checksum. It is out of date, not damaged.
+bool IsUnmarkedAnalysis(std::string_view bytes);
 
 std::string EncodeTrial(const model::Trial& trial);
 model::Result<model::Trial> DecodeTrial(std::string_view bytes, std::string_view what);

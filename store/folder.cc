@@ -20,6 +20,8 @@ using model::Fail;
 const std::array kParts = {Part{"campaign", "runs and soak trials"},
                            Part{"campaign.damaged", "a campaign that the gate could not read and put aside"},
                            Part{"analysis", "what the runs say, kept to answer at once", true},
+                           Part{"index", "the list of the runs, kept to open the campaign at once", true},
+                           Part{"kept", "what each test's runs say, kept to read only new runs", true},
                            Part{"logs", "output of tests that failed without any fault", true}};
 
 uint64_t SizeOf(const fs::path& path) {

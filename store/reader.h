@@ -28,6 +28,8 @@ struct Workload {
   bool operator==(const Workload&) const = default;
 };
 
+class Keeper;
+
 // Read side of a campaign. Threads: const calls may run concurrently.
 class Reader {
  public:
@@ -40,6 +42,8 @@ class Reader {
   // An unknown workload has no runs. Errors: kCorrupt names the run.
   virtual model::Result<void> ForEachRun(std::string_view workload,
                                          const std::function<void(const model::Run&)>& visit) const = 0;
+  // Null when nothing can be kept from one analysis to the next (keeper.h).
+  virtual const Keeper* keeper() const { return nullptr; }
 };
 
 }  // namespace csnake::store

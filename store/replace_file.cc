@@ -39,6 +39,11 @@ std::error_code WriteAll(int file, std::string_view bytes) {
 }
 
 std::error_code ReplaceFile(const std::filesystem::path& path, std::string_view bytes) {
+  return ReplaceFile(path, {bytes}, Sync::kYes);
+}
+
+std::error_code ReplaceFile(const std::filesystem::path& path, std::initializer_list<std::string_view> parts,
+                            Sync sync) {
   // The name is short, since that of `path` may be as long as the file system allows.
   std::random_device random;
   const std::filesystem::path unfinished =
@@ -46,9 +51,12 @@ std::error_code ReplaceFile(const std::filesystem::path& path, std::string_view 
   const int file = open(unfinished.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, DEFFILEMODE);
   if (file < 0) return LastError();
   if (struct stat old = {}; stat(path.c_str(), &old) == 0) CopyAccess(old, file);
-  std::error_code error = WriteAll(file, bytes);
-  if (!error && fsync(file) != 0 && errno != EINVAL) error = LastError();
+  std::error_code error;
+  for (const std::string_view part : parts)
+    if (!error) error = WriteAll(file, part);
+  if (!error && sync == Sync::kYes && fsync(file) != 0 && errno != EINVAL) error = LastError();
   if (close(file) != 0 && !error) error = LastError();
+  if (!error && sync == Sync::kNo) unlink(path.c_str());  // ext4 would write a file out that replaces another.
   if (!error) std::filesystem::rename(unfinished, path, error);
   if (error) unlink(unfinished.c_str());
   return error;

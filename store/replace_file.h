@@ -4,6 +4,7 @@
 #pragma once
 
 #include <filesystem>
+#include <initializer_list>
 #include <string_view>
 #include <system_error>
 
@@ -18,5 +19,10 @@ std::error_code WriteAll(int file, std::string_view bytes);
 // Writes a new file beside `path`, syncs it and renames it to `path`. The new file gets the mode of the old one, and
 // its owner where that is allowed. After an error the folder is as it was.
 std::error_code ReplaceFile(const std::filesystem::path& path, std::string_view bytes);
+
+// The same with bytes in several parts. kNo: the file is missing for a moment, and after a power cut it may be cut.
+enum class Sync : bool { kNo, kYes };
+std::error_code ReplaceFile(const std::filesystem::path& path, std::initializer_list<std::string_view> parts,
+                            Sync sync);
 
 }  // namespace csnake::store

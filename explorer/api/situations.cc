@@ -15,7 +15,7 @@ struct Seen {
   const model::LocalState* state = nullptr;
 };
 
-std::vector<Seen> All(const std::vector<model::ContextStates>& contexts) {
+std::vector<Seen> All(const model::States& contexts) {
   std::vector<Seen> all;
   for (const model::ContextStates& context : contexts)
     for (const model::LocalState& state : context.states) all.push_back({&context, &state});

@@ -5,28 +5,22 @@ namespace {
 
 using model::Result;
 
-void AddUsual(const model::Run& run, Usual& sums) {
-  for (const auto& [key, seen] : run.observations) sums[{key.site, key.value}] += static_cast<double>(seen.count);
-}
-
 Result<void> ReadRuns(const store::Campaign& campaign, Snapshot& snapshot) {
   for (const store::Workload& workload : snapshot.workloads) {
-    Usual usual;
-    int plain = 0;
-    const auto good = campaign.ForEachRun(workload.name, [&](const model::Run& run) {
+    const auto heads = campaign.ReadHeads(workload.name);
+    if (!heads) return std::unexpected(heads.error());
+    for (const store::RunHead& run : *heads) {
       uint64_t lost = 0;
       for (const auto& [name, count] : run.losses) {
         snapshot.losses[name] += count;
         lost += count;
       }
-      snapshot.runs.push_back({store::KeyOf(run), run.ending, run.status, run.body_ns, lost});
-      if (run.fault) return;
-      ++plain;
-      AddUsual(run, usual);
-    });
-    if (!good) return good;
-    for (auto& [site, count] : usual) count /= plain;
-    snapshot.usual.emplace(workload.name, std::move(usual));
+      snapshot.runs.push_back(
+          {{workload.name, run.fault, run.dose, run.repeat}, run.ending, run.status, run.body_ns, lost});
+    }
+    auto usual = store::ReadUsual(campaign, workload.name);
+    if (!usual) return std::unexpected(usual.error());
+    snapshot.usual.emplace(workload.name, *std::move(usual));
   }
   return {};
 }
@@ -42,9 +36,6 @@ Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, co
   auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());
   snapshot->meta = std::move(*meta).value_or(store::Meta{});
-  auto catalogue = campaign.ReadCatalogue();
-  if (!catalogue) return std::unexpected(catalogue.error());
-  snapshot->catalogue = *std::move(catalogue);
   auto workloads = campaign.ReadWorkloads();
   if (!workloads) return std::unexpected(workloads.error());
   snapshot->workloads = *std::move(workloads);
@@ -53,6 +44,10 @@ Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, co
   snapshot->trials = *std::move(trials);
   auto analysed = conclusions.analyse(campaign);
   if (!analysed) return std::unexpected(analysed.error());
+  auto catalogue =
+      analysed->catalogue ? Result<model::Catalogue>(*std::move(analysed->catalogue)) : campaign.ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  snapshot->catalogue = *std::move(catalogue);
   snapshot->findings = std::move(analysed->findings);
   snapshot->unstable_terms = std::move(analysed->unstable_terms);
   snapshot->campaign = std::move(analysed->campaign);

@@ -21,6 +21,7 @@
 #include "model/soak.h"
 #include "model/status.h"
 #include "store/campaign.h"
+#include "store/usual.h"
 
 namespace csnake::explorer {
 
@@ -37,7 +38,8 @@ struct Analysed {
   uint64_t experiments = 0;
   std::map<std::string, std::string> status = {};  // Finding -> "new" or "known"; empty without a baseline.
   std::vector<Gone> gone = {};
-  std::set<std::string> unstable_terms = {};  // Of the analysis: the solver needs them to refuse the same links.
+  std::set<std::string> unstable_terms = {};       // Of the analysis: the solver needs them to refuse the same links.
+  std::optional<model::Catalogue> catalogue = {};  // Spares reading it again.
 };
 
 // Two edges whose conditions cannot hold together, though they share a fault.
@@ -74,8 +76,7 @@ struct RunRow {
 };
 std::string IdOf(const store::RunKey& key);
 
-// Site and outcome -> how often, on average over the runs of a test without a fault. 0: reached, and it did not occur.
-using Usual = std::map<std::pair<model::SiteId, uint8_t>, double>;
+using store::Usual;
 
 struct Snapshot {
   std::string root = {};  // Absolute path of project.root.
@@ -94,7 +95,7 @@ struct Snapshot {
   std::map<std::string, uint64_t> losses = {};  // By name, over all runs.
 };
 
-// Cost: reads every run once. Errors: those of the store and of `analyse`.
+// Cost: it reads no run that the analysis has seen. Errors: those of the store and of `analyse`.
 model::Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, const store::Campaign& campaign,
                                                             const Conclusions& conclusions);
 

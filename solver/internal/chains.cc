@@ -18,6 +18,13 @@ std::vector<Choice> WithoutLiteral(const std::vector<Choice>& choices, Literal l
 
 }  // namespace
 
+size_t Chains::KeyHash::operator()(const Key& key) const noexcept {
+  uint64_t hash = key.first ? 1 : 0;
+  for (const Choice& choice : key.second)
+    for (const Conjunction& option : choice) hash = model::HashWords({choice.size(), ConjunctionHash()(option)}, hash);
+  return hash;
+}
+
 void Chains::AddChoice(const LinkFacts& facts, uint32_t situation, std::vector<Choice>& choices) {
   if (facts.options.empty()) return;
   Choice choice = facts.options;

@@ -1,8 +1,8 @@
 // solver/internal/chains.h — conditions on stable terms, carried along a whole chain.
 #pragma once
 
-#include <map>
 #include <span>
+#include <unordered_map>
 
 #include "solver/internal/links.h"
 
@@ -29,6 +29,9 @@ class Chains {
 
  private:
   using Key = std::pair<bool, std::vector<Choice>>;
+  struct KeyHash {
+    size_t operator()(const Key& key) const noexcept;
+  };
 
   // One choice per link that asks for anything. False: some were weakened, so agreement proves nothing.
   bool Collect(std::span<const Sides> hops, Ends ends, std::vector<Choice>& choices);
@@ -41,7 +44,7 @@ class Chains {
   Links& links_;
   Literals& literals_;
   Conjunctions& conjunctions_;
-  std::map<Key, ChainFacts> cache_;
+  std::unordered_map<Key, ChainFacts, KeyHash> cache_;
 };
 
 }  // namespace csnake::solver

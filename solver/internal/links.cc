@@ -103,8 +103,9 @@ Conjunction Links::OppositeOutcomes(size_t index, LocalFrame a, LocalFrame b) {
 
 const LinkFacts& Links::Find(SideId effect, SideId cause) {
   const uint64_t key = (static_cast<uint64_t>(effect) << 32) | static_cast<uint64_t>(cause);
-  const auto found = links_.find(key);
-  return found != links_.end() ? found->second : links_.emplace(key, Compute(effect, cause)).first->second;
+  const LinkFacts*& known = links_[key];
+  if (known == nullptr) known = &facts_.emplace_back(Compute(effect, cause));
+  return *known;
 }
 
 LinkFacts Links::Compute(SideId effect, SideId cause) {
@@ -125,9 +126,11 @@ LinkFacts Links::Compute(SideId effect, SideId cause) {
 }
 
 const LinkFacts& Links::FindEnd(SideId side) {
-  const auto [place, inserted] = ends_.try_emplace(static_cast<uint64_t>(side));
-  LinkFacts& facts = place->second;
-  if (!inserted || level_ != Level::kChain) return facts;
+  const LinkFacts*& known = ends_[static_cast<uint64_t>(side)];
+  if (known != nullptr) return *known;
+  LinkFacts& facts = facts_.emplace_back();
+  known = &facts;
+  if (level_ != Level::kChain) return facts;
   VisitAlone(situations_.At(side), [&](const Conjunction& conjunction, Answer) {
     facts.options.push_back(Slice(conjunction));
     return true;

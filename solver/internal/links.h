@@ -1,7 +1,7 @@
 // solver/internal/links.h — one link: do any two observed states of its fault fit, and what do they imply?
 #pragma once
 
-#include <unordered_map>
+#include <deque>
 
 #include "solver/internal/situations.h"
 
@@ -50,8 +50,9 @@ class Links {
   Situations& situations_;
   Literals& literals_;
   Conjunctions& conjunctions_;
-  std::unordered_map<uint64_t, LinkFacts> links_;
-  std::unordered_map<uint64_t, LinkFacts> ends_;
+  std::deque<LinkFacts> facts_;
+  model::FlatMap<uint64_t, const LinkFacts*> links_;
+  model::FlatMap<uint64_t, const LinkFacts*> ends_;
 };
 
 }  // namespace csnake::solver

@@ -1,6 +1,7 @@
 #include "solver/internal/situations.h"
 
 #include <algorithm>
+#include <bit>
 
 namespace csnake::solver {
 namespace {
@@ -11,11 +12,6 @@ using model::Formula;
 using model::FunctionId;
 using model::LocalFrame;
 using model::LocalState;
-
-uint64_t Mix(uint64_t hash, uint64_t value) {
-  hash = (hash ^ value) * 0x9e3779b97f4a7c15ULL;
-  return hash ^ (hash >> 29);
-}
 
 std::vector<uint64_t> Flattened(const Side& side) {
   std::vector<uint64_t> key;
@@ -41,19 +37,6 @@ void AddTo(Side& side, Context context) {
 
 }  // namespace
 
-size_t Situations::KeyHash::operator()(const Key& key) const noexcept {
-  uint64_t hash = model::kHashSeed;
-  for (const uint64_t part : key) hash = Mix(hash, part);
-  return static_cast<size_t>(hash);
-}
-
-size_t Situations::StateHash::operator()(const LocalState& state) const noexcept {
-  uint64_t hash = model::kHashSeed;
-  for (const LocalFrame& frame : state.frames)
-    hash = Mix(Mix(Mix(hash, frame.function.value), frame.seen), frame.taken);
-  return static_cast<size_t>(hash);
-}
-
 Situations::Situations(const model::Catalogue& catalogue, const CompatibilityOptions& options, Literals& literals,
                        Conjunctions& conjunctions)
     : catalogue_(catalogue), options_(options), literals_(literals), conjunctions_(conjunctions) {
@@ -61,8 +44,18 @@ Situations::Situations(const model::Catalogue& catalogue, const CompatibilityOpt
   side_ids_.emplace(std::vector<uint64_t>{}, SideId{0});
 }
 
-SideId Situations::Add(const std::vector<ContextStates>& contexts, const Fault* forced, int runs) {
+SideId Situations::Add(const model::States& contexts, const Fault* forced, int runs) {
   if (options_.level == Level::kNone) return SideId{0};
+  // The lowest bits of an address are free.
+  const std::array<uint64_t, 2> key = {std::bit_cast<uintptr_t>(&contexts.all()) | (forced != nullptr ? 1U : 0U) |
+                                           (runs < model::kTellingRuns ? 2U : 0U),
+                                       forced != nullptr ? forced->site.value : 0};
+  const auto [place, inserted] = added_.try_emplace(key);
+  if (inserted) place.value() = {contexts, Number(contexts, forced, runs)};
+  return place->second.side;
+}
+
+SideId Situations::Number(const model::States& contexts, const Fault* forced, int runs) {
   Side side;
   for (const ContextStates& context : contexts) AddTo(side, Merged(context, forced, runs));
   for (Context& context : side) {
@@ -77,9 +70,9 @@ SideId Situations::Add(const std::vector<ContextStates>& contexts, const Fault* 
 bool Situations::IsSelfOrOwnLambda(FunctionId caller, FunctionId callee) const {
   if (!caller || !callee) return false;
   if (model::AreVariants(caller, callee)) return true;
-  const model::Function* outer = catalogue_.Find(callee);
-  const model::Function* inner = catalogue_.Find(caller);
-  return outer && inner && inner->name.starts_with(outer->name + "::lambda");
+  const model::Function* inner = BranchesOf(caller).function;
+  const model::Function* outer = BranchesOf(callee).function;
+  return outer && inner && inner->name.starts_with(outer->name) && inner->name.starts_with(outer->name + "::lambda");
 }
 
 size_t Situations::ToldBy(const ContextStates& context) const {
@@ -114,7 +107,7 @@ LocalState Situations::Reduced(const LocalState& state, const Fault* forced, int
                                                  : 0;  // Of another variant the guard is not known.
   }
   for (LocalFrame& frame : reduced.frames) {
-    const Branches& branches = BranchesOf(frame.function);
+    const Branches branches = BranchesOf(frame.function);
     if (options_.level != Level::kTrace) frame.seen &= branches.known;
     if (runs < model::kTellingRuns) frame.seen &= branches.stable;
     frame.taken &= frame.seen;
@@ -140,16 +133,17 @@ bool Situations::IsContradictory(StateId state) {
   return conjunctions_.Decide(all) == Answer::kContradiction;
 }
 
-const Situations::Branches& Situations::BranchesOf(FunctionId function) const {
+Situations::Branches Situations::BranchesOf(FunctionId function) const {
   const auto [place, inserted] = branches_.try_emplace(function);
   const model::Function* found = inserted ? catalogue_.Find(function) : nullptr;
   if (found == nullptr) return place->second;
+  place.value().function = found;
   for (const model::Branch& branch : found->branches) {
     if (branch.number < 0 || branch.number >= 64) continue;
     const uint64_t bit = uint64_t{1} << branch.number;
     const Formula condition = Qualified(branch.condition, [&](Formula& term) { term.stable = IsStable(term); });
-    place->second.known |= bit;
-    if (model::HasOnlyStableTerms(condition)) place->second.stable |= bit;
+    place.value().known |= bit;
+    if (model::HasOnlyStableTerms(condition)) place.value().stable |= bit;
   }
   return place->second;
 }
@@ -160,7 +154,7 @@ bool Situations::IsStable(const Formula& term) const {
 
 const Conjunction& Situations::Conditions(size_t index, const LocalFrame& frame) {
   const auto [place, inserted] = conditions_.try_emplace(Key{index, frame.function.value, frame.seen, frame.taken});
-  const model::Function* function = inserted ? catalogue_.Find(frame.function) : nullptr;
+  const model::Function* function = inserted ? BranchesOf(frame.function).function : nullptr;
   if (function == nullptr) return place->second;
   for (const model::Branch& branch : function->branches) {
     if (branch.number < 0 || branch.number >= 64 || ((frame.seen >> branch.number) & 1) == 0) continue;

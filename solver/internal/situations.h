@@ -3,12 +3,11 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
-#include <set>
 #include <unordered_map>
 #include <vector>
 
 #include "model/cycle.h"
+#include "model/flat_map.h"
 #include "solver/compatibility.h"
 #include "solver/internal/conjunctions.h"
 
@@ -39,7 +38,7 @@ class Situations {
   // `forced` is the fault whose guard the injection forced, nullptr for natural occurrences. `runs` that
   // showed the contexts: of fewer than model::kTellingRuns only what holds for a whole execution is kept, as
   // another run may come by another way.
-  SideId Add(const std::vector<model::ContextStates>& contexts, const model::Fault* forced, int runs);
+  SideId Add(const model::States& contexts, const model::Fault* forced, int runs);
   const Side& At(SideId side) const { return sides_[static_cast<uint32_t>(side)]; }
   const model::LocalState& State(StateId state) const { return states_[state]; }
   // What the frame's branches say about the terms of frame `index`.
@@ -49,17 +48,17 @@ class Situations {
 
  private:
   using Key = std::array<uint64_t, 4>;
-  struct KeyHash {
-    size_t operator()(const Key& key) const noexcept;
-  };
-  struct Branches {  // A bit for each that has a condition.
-    uint64_t known = 0;
+  struct Branches {
+    const model::Function* function = nullptr;
+    uint64_t known = 0;   // A bit for each that has a condition.
     uint64_t stable = 0;  // Those on stable terms alone.
   };
-  struct StateHash {
-    size_t operator()(const model::LocalState& state) const noexcept;
+  struct Added {
+    model::States contexts;  // It keeps their address theirs.
+    SideId side{};
   };
 
+  SideId Number(const model::States& contexts, const model::Fault* forced, int runs);
   model::LocalState Reduced(const model::LocalState& state, const model::Fault* forced, int runs) const;
   // A function that comes again by itself, called by itself or by its own lambda, is a loop: who called before the loop
   // began does not show in later iterations. So callers tell contexts apart up to the first such call only.
@@ -68,7 +67,7 @@ class Situations {
   Context Merged(const model::ContextStates& from, const model::Fault* forced, int runs);
   StateId Intern(const model::LocalState& state);
   bool IsContradictory(StateId state);
-  const Branches& BranchesOf(model::FunctionId function) const;
+  Branches BranchesOf(model::FunctionId function) const;
   bool IsStable(const model::Formula& term) const;
   model::Formula QualifiedCondition(size_t index, model::FunctionId function, const model::Branch& branch) const;
 
@@ -77,12 +76,13 @@ class Situations {
   Literals& literals_;
   Conjunctions& conjunctions_;
   std::vector<Side> sides_;
-  std::map<std::vector<uint64_t>, SideId> side_ids_;
+  model::FlatMap<std::array<uint64_t, 2>, Added> added_;
+  std::unordered_map<std::vector<uint64_t>, SideId, model::WordHash> side_ids_;
   std::vector<model::LocalState> states_;
   std::vector<bool> contradictory_;
-  std::unordered_map<model::LocalState, StateId, StateHash> state_ids_;
-  std::unordered_map<Key, Conjunction, KeyHash> conditions_;
-  mutable std::unordered_map<model::FunctionId, Branches> branches_;
+  std::unordered_map<model::LocalState, StateId, model::WordHash> state_ids_;
+  std::unordered_map<Key, Conjunction, model::WordHash> conditions_;
+  mutable model::FlatMap<model::FunctionId, Branches> branches_;
   uint64_t contradictory_states_ = 0;
 };
 

@@ -20,6 +20,7 @@ using rocksdb::WALRecoveryMode;
 constexpr int kAttemptsMax = 200;
 constexpr int kFailuresMax = 3;  // With the same files beside a writer, whose seal may be read in mid-write.
 constexpr auto kPause = std::chrono::milliseconds(5);
+constexpr uint64_t kIndexedBytes = 16U << 20;  // Less is read in a moment, and a reader leaves no file for it.
 
 bool HasRecords(const Files& files) { return !files.EndingIn(".log").empty() || !files.EndingIn(".sst").empty(); }
 
@@ -30,7 +31,7 @@ WALRecoveryMode ModeFor(const std::optional<Seal>& seal, const Files& files, boo
                                            : WALRecoveryMode::kAbsoluteConsistency;
 }
 
-Result<void> ReadAll(const std::string& path, WALRecoveryMode mode, Checked& checked) {
+Result<void> OpenWithTally(const std::string& path, WALRecoveryMode mode, Checked& checked) {
   rocksdb::Options options = SmallOptions();
   options.wal_recovery_mode = mode;
   NoRepeats repeats;  // RocksDB asks it only while it opens.
@@ -41,9 +42,6 @@ Result<void> ReadAll(const std::string& path, WALRecoveryMode mode, Checked& che
   checked.database.reset(raw);
   if (repeats.found()) return Damaged(path, "its log holds some writes twice");
   if (repeats.Overlaps(*raw)) return Damaged(path, "its log is older than its tables");
-  const auto digest = DigestOf(*raw);
-  if (!digest) return ToError(digest.error(), path, "reading the campaign");
-  checked.digest = *digest;
   std::string bytes;
   status = raw->Get({}, kTallyKey, &bytes);
   if (status.IsNotFound()) return {};
@@ -52,6 +50,14 @@ Result<void> ReadAll(const std::string& path, WALRecoveryMode mode, Checked& che
   if (!tally) return Damaged(path, "its tally does not match its checksum");
   checked.tally = *tally;
   checked.proven = tally->sequence >= raw->GetLatestSequenceNumber();
+  return {};
+}
+
+Result<void> ReadAll(const std::string& path, Checked& checked) {
+  const auto digest =
+      DigestOf(*checked.database, [&](std::string_view key, std::string_view value) { checked.runs.Put(key, value); });
+  if (!digest) return ToError(digest.error(), path, "reading the campaign");
+  checked.digest = *digest;
   return {};
 }
 
@@ -84,10 +90,22 @@ Result<Checked> Check(const std::string& path, const Files& files, bool beside_w
   for (const auto& [name, size] : files.sizes)
     if (name.starts_with("MANIFEST") && BeginsTwice(std::filesystem::path(path) / name))
       return Damaged(path, "its file " + name + " repeats its beginning");
-  if (const auto good = ReadAll(path, ModeFor(checked.seal, files, beside_writer), checked); !good)
+  Index index = beside_writer ? Index() : ReadIndex(path);
+  uint64_t hashed = 0;
+  const auto hashes = beside_writer ? std::nullopt : HashFiles(path, files, index.files, hashed);
+  if (const auto good = OpenWithTally(path, ModeFor(checked.seal, files, beside_writer), checked); !good)
     return std::unexpected(good.error());
+  if (hashes && checked.proven && HaveSameBytes(*hashes, index.files) && index.tally == checked.tally) {
+    checked.digest = index.digest;
+    checked.runs = std::move(index.runs);
+  } else if (const auto good = ReadAll(path, checked); !good) {
+    return std::unexpected(good.error());
+  }
   if (const std::string wrong = WhatIsWrong(path, files, checked, beside_writer); !wrong.empty())
     return Damaged(path, wrong);
+  checked.files = hashes.value_or(FileHashes());
+  if (hashes && checked.proven && hashed >= kIndexedBytes)
+    WriteIndex(path, {checked.files, checked.tally, checked.digest, checked.runs});
   return checked;
 }
 

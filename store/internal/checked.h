@@ -1,9 +1,9 @@
 // store/internal/checked.h — opens the database of a campaign to read, and proves that it is whole. Private to store/.
 //
-// Nothing here changes a file. RocksDB, when it is opened to write, deletes what it takes for obsolete, so a writer
+// Nothing here changes a file of the campaign. RocksDB, when it is opened to write, deletes what it takes for obsolete, so a writer
 // comes here first.
 //
-// Cost: every record is read once.
+// Cost: every record is read once, unless the index (run_index.h) is of the same files.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -14,6 +14,7 @@
 
 #include "model/status.h"
 #include "store/internal/digest.h"
+#include "store/internal/run_index.h"
 #include "store/internal/seal.h"
 
 namespace csnake::store {
@@ -23,6 +24,8 @@ struct Checked {
   std::optional<Seal> seal;
   Tally tally;  // It has no writes when the database holds none.
   Digest digest;
+  RunIndex runs;
+  FileHashes files;     // Empty beside a writer.
   bool proven = false;  // By its tally. Otherwise the last writer kept none, and only unsealed.h has looked.
 };
 

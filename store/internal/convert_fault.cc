@@ -36,12 +36,14 @@ void Put(const std::vector<model::LocalState>& states, States& out) {
 }
 
 bool Take(const States& stored, std::vector<model::LocalState>& out) {
+  out.reserve(out.size() + static_cast<size_t>(stored.size()));
   for (const schema::State& from : stored) {
     model::LocalState& state = out.emplace_back();
     const int frames = static_cast<int>(state.frames.size());
     if (from.function_size() != frames || from.seen_size() != frames || from.taken_size() != frames) return false;
-    for (int i = 0; i < frames; ++i)
-      state.frames[static_cast<size_t>(i)] = {model::FunctionId{from.function(i)}, from.seen(i), from.taken(i)};
+    const uint64_t *function = from.function().data(), *seen = from.seen().data(), *taken = from.taken().data();
+    for (size_t i = 0; i < state.frames.size(); ++i)
+      state.frames[i] = {model::FunctionId{function[i]}, seen[i], taken[i]};
   }
   return true;
 }

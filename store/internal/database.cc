@@ -56,6 +56,10 @@ rocksdb::Options SmallOptions() {
   rocksdb::Options options;
   options.write_buffer_size = 8U << 20;
   options.max_write_buffer_number = 2;
+  // Each flush holds the tally and so overlaps all of level 1, which is then written anew: it has to be small.
+  options.max_bytes_for_level_base = 16U << 20;
+  options.target_file_size_base = 8U << 20;
+  options.target_file_size_multiplier = 2;
   options.max_background_jobs = 2;
   options.max_open_files = 256;
   // With one shard all of these files stay open, so a reader keeps its tables when the writer deletes them.

@@ -15,14 +15,13 @@ namespace {
 using rocksdb::Slice;
 using rocksdb::Status;
 
-uint64_t HashOf(const Slice& key, const Slice& value) {
-  return XXH3_64bits_withSeed(value.data(), value.size(), XXH3_64bits(key.data(), key.size()));
-}
+uint64_t HashOf(const Slice& key, const Slice& value) { return HashOfRecord(key.ToStringView(), value.ToStringView()); }
 
 void Add(Digest& digest, std::string_view key, uint64_t hash) {
   if (key == kTallyKey) return;
   digest.all += hash;
   if (key.starts_with(kRuns) || key == kCatalogueKey || key == kWorkloadsKey) digest.analysed += hash;
+  if (key == kCatalogueKey) digest.catalogue += hash;
 }
 
 // Collects the hash of each record that a batch touches, before and after; 0 stands for no record.
@@ -65,13 +64,20 @@ class Changes final : public rocksdb::WriteBatch::Handler {
 
 }  // namespace
 
-std::expected<Digest, Status> DigestOf(rocksdb::DB& database) {
+uint64_t HashOfRecord(std::string_view key, std::string_view value) {
+  return XXH3_64bits_withSeed(value.data(), value.size(), XXH3_64bits(key.data(), key.size()));
+}
+
+std::expected<Digest, Status> DigestOf(rocksdb::DB& database,
+                                       const std::function<void(std::string_view, std::string_view)>& visit) {
   rocksdb::ReadOptions once;
   once.fill_cache = false;
   Digest digest;
   const std::unique_ptr<rocksdb::Iterator> at(database.NewIterator(once));
-  for (at->SeekToFirst(); at->Valid(); at->Next())
+  for (at->SeekToFirst(); at->Valid(); at->Next()) {
     Add(digest, at->key().ToStringView(), HashOf(at->key(), at->value()));
+    visit(at->key().ToStringView(), at->value().ToStringView());
+  }
   if (!at->status().ok()) return std::unexpected(at->status());
   return digest;
 }

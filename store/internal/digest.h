@@ -9,16 +9,22 @@
 
 #include <cstdint>
 #include <expected>
+#include <functional>
+#include <string_view>
 
 namespace csnake::store {
 
 struct Digest {
   uint64_t all = 0;
-  uint64_t analysed = 0;  // Of runs, catalogue and workloads alone.
+  uint64_t analysed = 0;   // Of runs, catalogue and workloads alone.
+  uint64_t catalogue = 0;  // Of the catalogue alone.
 };
 
-// Reads every record, and with it the checksum of every block that holds one.
-std::expected<Digest, rocksdb::Status> DigestOf(rocksdb::DB& database);
+uint64_t HashOfRecord(std::string_view key, std::string_view value);
+
+// Reads every record, and with it the checksum of every block that holds one. `visit` sees each.
+std::expected<Digest, rocksdb::Status> DigestOf(
+    rocksdb::DB& database, const std::function<void(std::string_view key, std::string_view value)>& visit);
 
 // What DigestOf() will say when `batch` is written to a database of which it says `before` now.
 std::expected<Digest, rocksdb::Status> DigestAfter(const rocksdb::WriteBatch& batch, rocksdb::DB& database,

@@ -47,6 +47,28 @@ Campaign::Engine::~Engine() {
   seal_.synced = seal_.tally.writes;
   seal_.closed = true;
   std::ignore = seal_file_->Write(seal_);  // The seal that is there stays true.
+  CloseWithIndex();
+}
+
+// The index vouches for the files, so none may have been damaged since it was written.
+void Campaign::Engine::CloseWithIndex() {
+  const bool whole = database->VerifyChecksum().ok();
+  database.reset();
+  const auto files = ListFiles(path);
+  uint64_t read = 0;
+  auto hashes = whole && files ? HashFiles(path, *files, hashes_, read) : std::nullopt;
+  if (hashes) WriteIndex(path, {*std::move(hashes), seal_.tally, digest_, std::move(runs_)});
+}
+
+void Campaign::Engine::Know(const Digest& digest) {
+  digest_ = digest;
+  version = digest.analysed;
+  catalogue = digest.catalogue;
+}
+
+Result<std::vector<RunHead>> Campaign::Engine::HeadsOf(std::string_view workload) const {
+  const std::scoped_lock not_beside_a_write(writing_);
+  return runs_.Of(workload);
 }
 
 Result<void> Campaign::Engine::OpenToRead(const std::string& project_root) {
@@ -55,7 +77,8 @@ Result<void> Campaign::Engine::OpenToRead(const std::string& project_root) {
   if (!checked->database)
     return Fail(Code::kNotFound, "there is no campaign in " + project_root + "; `csnake run` makes one");
   database = std::move(checked->database);
-  version = checked->digest.analysed;
+  runs_ = std::move(checked->runs);
+  Know(checked->digest);
   return {};
 }
 
@@ -68,6 +91,7 @@ Result<void> Campaign::Engine::OpenToWrite(const std::string& project_root, Open
     if (auto good = DeleteFolder(path); !good) return good;
   if (mode == OpenMode::kPutAside)
     if (auto good = MoveFolder(path, AsidePathOf(project_root)); !good) return good;
+  if (std::error_code ignored; mode != OpenMode::kWrite) std::filesystem::remove_all(KeptFolderOf(path), ignored);
   auto checked = CheckAlone(path);
   if (!checked) return std::unexpected(checked.error());
   return BeginToWrite(*std::move(checked));
@@ -76,8 +100,9 @@ Result<void> Campaign::Engine::OpenToWrite(const std::string& project_root, Open
 Result<void> Campaign::Engine::BeginToWrite(Checked checked) {
   checked.database.reset();
   seal_ = OpeningSeal(checked);
-  digest_ = checked.digest;
-  version = digest_.analysed;
+  runs_ = std::move(checked.runs);
+  hashes_ = std::move(checked.files);
+  Know(checked.digest);
   std::error_code error;
   std::filesystem::create_directory(path, error);
   if (error) return ToError(error, path, "opening the campaign");
@@ -126,8 +151,8 @@ Result<void> Campaign::Engine::Commit(rocksdb::WriteBatch& batch) {
   rocksdb::Status status = database->Write({}, &batch);  // In the kernel's hands: survives this process.
   if (!status.ok()) return ToError(status, path, "writing to the campaign");
   seal_.tally = tally;
-  digest_ = *digest;
-  version = digest_.analysed;
+  runs_.Apply(batch);
+  Know(*digest);
   if (const auto now = std::chrono::steady_clock::now(); now - synced_ >= kSyncInterval) {
     if (status = database->SyncWAL(); !status.ok()) return ToError(status, path, "writing to the campaign");
     synced_ = now;

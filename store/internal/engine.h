@@ -28,6 +28,7 @@ struct Campaign::Engine {
   ~Engine();
 
   model::Result<std::optional<std::string>> Get(std::string_view key) const;
+  model::Result<std::vector<RunHead>> HeadsOf(std::string_view workload) const;
   model::Result<void> Write(rocksdb::WriteBatch& batch);
   // For what an analysis of the runs depends on.
   model::Result<void> WriteAnalysed(rocksdb::WriteBatch& batch);
@@ -40,18 +41,23 @@ struct Campaign::Engine {
  public:
   std::string path;
   std::unique_ptr<rocksdb::DB> database;
-  std::atomic<uint64_t> version = 0;  // Campaign::Version().
+  std::atomic<uint64_t> version = 0;    // Campaign::Version().
+  std::atomic<uint64_t> catalogue = 0;  // Digest::catalogue.
 
  private:
   model::Result<void> OpenToRead(const std::string& project_root);
   model::Result<void> OpenToWrite(const std::string& project_root, OpenMode mode);
   model::Result<void> BeginToWrite(Checked checked);
   model::Result<void> Commit(rocksdb::WriteBatch& batch);
+  void Know(const Digest& digest);
+  void CloseWithIndex();
 
-  std::recursive_mutex writing_;
+  mutable std::recursive_mutex writing_;
   std::unique_ptr<SealFile> seal_file_;  // Null for a reader.
   Seal seal_;
   Digest digest_;
+  RunIndex runs_;
+  FileHashes hashes_;                   // Of the files that a writer found.
   uint64_t analysed_writes_ = 0;        // Under kVersionKey.
   std::optional<model::Error> failed_;  // The first failed write. RocksDB must not be asked to write or sync after it.
   std::chrono::steady_clock::time_point synced_;

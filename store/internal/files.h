@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <map>
 #include <string>
 #include <string_view>
@@ -23,6 +24,11 @@ model::Result<Files> ListFiles(const std::string& path);
 
 // Whether both are the same set of tables and logs: a writer may have added to its log, and has done nothing else.
 bool HaveSameLayout(const Files& before, const Files& after);
+
+// Where Campaign::Keep() writes, for the campaign in the folder `path`.
+inline std::filesystem::path KeptFolderOf(const std::string& path) {
+  return std::filesystem::path(path).parent_path() / "kept";
+}
 
 // Moves the folder `from`, if it exists, to `to`, and deletes what was there. Errors: kUnavailable.
 model::Result<void> MoveFolder(const std::string& from, const std::string& to);

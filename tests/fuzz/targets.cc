@@ -17,6 +17,7 @@
 #include "explorer/api/triage.h"
 #include "explorer/server/server.h"
 #include "model/formula.h"
+#include "model/image.h"
 #include "model/site.h"
 #include "require.h"
 #include "runner/adapters/listings.h"
@@ -157,7 +158,15 @@ void Formula(std::string_view bytes) {
   Require(again && *again == *formula, "a formula is not parsed as it was written");
 }
 
-void Run(std::string_view bytes) { (void)store::DecodeRun(bytes, "fuzz"); }
+void Run(std::string_view bytes) {
+  static store::RunDecoder decoder;  // With what the last input left in it.
+  const auto run = store::DecodeRun(bytes, "fuzz");
+  const model::Run* again = decoder.Decode(bytes);
+  Require(run ? again != nullptr && *again == *run : again == nullptr, "a run depends on the one before");
+  Require(!run || store::DecodeHead(bytes).has_value(), "a run has no head");
+  std::map<std::string, store::RunHead> heads;
+  (void)model::FromImage(bytes, heads);
+}
 
 void Seal(std::string_view bytes) {
   (void)store::DecodeSeal(bytes);

@@ -36,7 +36,7 @@ void Show(Known& known, const Experiment& experiment, const Fault& effect) {
   edge.effect = effect;
   edge.workload = experiment.workload;
   edge.dose = experiment.dose;
-  known.outcomes.Add({.edge = edge});
+  known.outcomes.Add(edge);
 }
 
 TEST(Explorer, EveryFaultOnceAndEveryWorkloadEquallyOften) {

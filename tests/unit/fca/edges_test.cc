@@ -76,7 +76,7 @@ TEST_F(EdgesTest, RareEffectIsDecidedByRepeats) {
   world.Inject("w", "A").Iterates("L", 3);
   const EdgeReport early = Find();
   EXPECT_EQ(Story(early), "");
-  EXPECT_EQ(early.outcomes.EffectsOf(world.FaultOf("A")),
+  EXPECT_EQ(OutcomesOf(early).EffectsOf(world.FaultOf("A")),
             (std::map{std::pair(world.FaultOf("B"), model::Conclusion::kInconclusive)}));
   for (int i = 0; i < 5; ++i) world.Profile("w").Iterates("L", 3);
   for (int i = 0; i < 2; ++i) world.Inject("w", "A").Fails("B");
@@ -308,8 +308,8 @@ TEST_F(EdgesTest, TicksOfAClockAreNotWorthARepeat) {
     world.Inject(parent, "A").Iterates(parent, 20).Iterates("L", 12, {.entries = 12, .parent = parent});
   }
   const EdgeReport report = Find();
-  EXPECT_TRUE(report.outcomes.Of({world.FaultOf("A"), {}, "P"}).empty());
-  EXPECT_FALSE(report.outcomes.Of({world.FaultOf("A"), {}, "Q"}).empty())
+  EXPECT_TRUE(OutcomesOf(report).Of({world.FaultOf("A"), {}, "P"}).empty());
+  EXPECT_FALSE(OutcomesOf(report).Of({world.FaultOf("A"), {}, "Q"}).empty())
       << "one run is not enough for an edge, but for a doubt";
 }
 
@@ -370,13 +370,13 @@ TEST_F(EdgesTest, AnotherTermInTheConditionMayChangeIt) {
 
 TEST_F(EdgesTest, DosesAreSeparateExperiments) {
   for (int i = 0; i < 5; ++i) world.Profile("w").Iterates("L", 5);
-  const size_t others = Find().outcomes.rows().size();
+  const size_t others = OutcomesOf(Find()).rows().size();
   for (int i = 0; i < 3; ++i) world.Inject("w", "M", 0, {.delay_ns = 1}).Iterates("L", 5);
   for (int i = 0; i < 3; ++i) world.Inject("w", "M", 0, {.delay_ns = 100}).Iterates("L", 50);
   const EdgeReport report = Find();
   ASSERT_EQ(report.edges.size(), 1u);
   EXPECT_EQ(report.edges[0].dose.delay_ns, 100);
-  EXPECT_EQ(report.outcomes.rows().size(), others + 2);
+  EXPECT_EQ(OutcomesOf(report).rows().size(), others + 2);
 }
 
 TEST_F(EdgesTest, ErrorsInARowTellOfWorkAndOfOtherErrors) {

@@ -26,6 +26,10 @@ model::Run Injected(model::SiteId site, model::Run run) {
   return run;
 }
 
+void Add(const model::Run& run, LoopTimes& times) {
+  for (const auto& [key, seen] : run.observations) times.Add(run, key.site, seen);
+}
+
 TEST(Gain, IncreaseIsARangeOverPairsOfRuns) {
   const Increase increase = IncreaseOf(std::vector<double>{1, 2, 3}, std::vector<double>{5, 9});
   EXPECT_DOUBLE_EQ(increase.low, 2);
@@ -36,22 +40,22 @@ TEST(Gain, IncreaseIsARangeOverPairsOfRuns) {
 
 TEST(Gain, TheTimeOfAnIterationIsMeasuredInProfileRunsFirst) {
   LoopTimes times;
-  times.Add(Injected({8}, RunWith(10, 9, 900'000'000, 50'000'000, 1'000'000'000)));
+  Add(Injected({8}, RunWith(10, 9, 900'000'000, 50'000'000, 1'000'000'000)), times);
   EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).high, 0.1);
-  times.Add(RunWith(3, 2, 4'000'000, 1'000'000, 500'000'000));
+  Add(RunWith(3, 2, 4'000'000, 1'000'000, 500'000'000), times);
   EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).high, 0.002);
   EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).low, 0.001);
 }
 
 TEST(Gain, RunsThatDelayTheLoopSayNothingOfIt) {
   LoopTimes times;
-  times.Add(Injected(kLoop, RunWith(10, 9, 900'000'000, 50'000'000, 1'000'000'000)));
+  Add(Injected(kLoop, RunWith(10, 9, 900'000'000, 50'000'000, 1'000'000'000)), times);
   EXPECT_TRUE(std::isinf(times.SecondsOf(kLoop).high));
 }
 
 TEST(Gain, OneIterationAtATimeIsBoundedByTheirDistance) {
   LoopTimes times;
-  times.Add(RunWith(5, 0, 0, 0, 400'000'000));
+  Add(RunWith(5, 0, 0, 0, 400'000'000), times);
   EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).high, 0.1);
   EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).low, 0);
 }

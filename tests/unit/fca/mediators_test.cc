@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <vector>
@@ -47,11 +48,18 @@ std::vector<model::Mediator> FirstMediators(const std::vector<Edge>& edges, cons
   model::Catalogue catalogue;
   catalogue.sites[kExpired.site].kind = Kind::kDetector;
   catalogue.sites[kExpired.site].role = {model::Checks::kTime, model::Reaction::kGivesUp};
-  model::Outcomes outcomes;
-  for (const Edge& edge : edges) outcomes.Add({.edge = edge, .first_ns = first_ns.at(edge.effect)});
-  for (const Edge& edge : open)
-    outcomes.Add({.edge = edge, .conclusion = model::Conclusion::kInconclusive, .first_ns = first_ns.at(edge.effect)});
-  return MediatorsOf(outcomes.rows().at(ExperimentOf(edges.front())).at(edges.front().effect), outcomes, catalogue);
+  std::vector<Effect> all;
+  for (const Edge& edge : edges) all.push_back({edge, true, first_ns.at(edge.effect)});
+  for (const Edge& edge : open) all.push_back({edge, false, first_ns.at(edge.effect)});
+  Caused caused;
+  caused.Add(all);
+  caused.Sort();
+  const auto key = [](const Edge& edge) { return std::tuple(edge.cause, edge.dose, edge.effect); };
+  std::erase_if(all, [&](const Effect& effect) { return effect.edge.workload != edges.front().workload; });
+  std::ranges::sort(all, {}, [&](const Effect& effect) { return key(effect.edge); });
+  AddMediators(all, caused, catalogue);
+  return std::ranges::find(all, key(edges.front()), [&](const Effect& effect) { return key(effect.edge); })
+      ->edge.mediators;
 }
 
 TEST(Mediators, AnErrorThatAlwaysCameFirstAndCausesTheEffect) {

@@ -26,11 +26,17 @@ Edge EdgeBetween(uint64_t cause, uint64_t effect, double q = 0, EdgeType type = 
   return edge;
 }
 
+std::vector<const Edge*> Each(const std::vector<Edge>& edges) {
+  std::vector<const Edge*> each;
+  for (const Edge& edge : edges) each.push_back(&edge);
+  return each;
+}
+
 TEST(FaultsBehindCycles, AreTheEffectsThatHaveNoFirstCause) {
   const auto behind = [&](std::initializer_list<std::pair<uint64_t, uint64_t>> pairs) {
     std::vector<Edge> edges;
     for (const auto& [cause, effect] : pairs) edges.push_back(EdgeBetween(cause, effect));
-    return FaultsBehindCycles(edges);
+    return FaultsBehindCycles(Each(edges));
   };
   EXPECT_TRUE(behind({}).empty());
   EXPECT_TRUE(behind({{1, 2}, {2, 3}}).empty());
@@ -40,7 +46,8 @@ TEST(FaultsBehindCycles, AreTheEffectsThatHaveNoFirstCause) {
 
 std::vector<std::pair<uint64_t, uint64_t>> PairsInDoubt(const std::vector<Edge>& edges) {
   std::vector<std::pair<uint64_t, uint64_t>> pairs;
-  for (const Edge& edge : InDoubt(edges, 0.01)) pairs.emplace_back(edge.cause.site.value, edge.effect.site.value);
+  for (const Edge* edge : InDoubt(Each(edges), 0.01))
+    pairs.emplace_back(edge->cause.site.value, edge->effect.site.value);
   return pairs;
 }
 
@@ -67,9 +74,10 @@ TEST(InDoubt, FewestPerCycleFirstThenByQ) {
 TEST(InDoubt, OfAPairTheEdgeWithTheLowestQ) {
   Edge better = EdgeBetween(1, 1, 0.2);
   better.workload = "better";
-  const auto in_doubt = InDoubt({EdgeBetween(1, 1, 0.3), better}, 0.01);
+  const std::vector edges = {EdgeBetween(1, 1, 0.3), better};
+  const auto in_doubt = InDoubt(Each(edges), 0.01);
   ASSERT_EQ(in_doubt.size(), 1U);
-  EXPECT_EQ(in_doubt[0].workload, "better");
+  EXPECT_EQ(in_doubt[0]->workload, "better");
 }
 
 // Against shortest ways between all faults (Floyd and Warshall).

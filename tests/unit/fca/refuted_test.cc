@@ -47,25 +47,32 @@ class Refuted : public testing::Test {
   }
   // Of the first edge.
   Loops NotBy() {
-    model::Outcomes outcomes;
-    for (const Edge& edge : edges)
-      if (!model::IsStructural(edge.type)) outcomes.Add({.edge = edge});
-    for (const Edge& edge : open) outcomes.Add({.edge = edge, .conclusion = model::Conclusion::kInconclusive});
-    FindRefuted(edges, outcomes, slept, nested);
-    return edges[0].not_by;
+    Effects test;
+    for (const Edge& edge : edges) {
+      if (model::IsStructural(edge.type))
+        test.structural.push_back(edge);
+      else
+        test.effects.push_back({edge});
+    }
+    for (const Edge& edge : open) test.effects.push_back({edge, false});
+    for (const auto& [experiment, seconds] : slept)
+      if (experiment.workload == "test") test.slept[{experiment.fault, experiment.dose}] = seconds;
+    test.nested.assign(nested.begin(), nested.end());
+    HeldUp held_up;
+    held_up.Add(test.structural);
+    FindRefuted(test, held_up);
+    return test.effects[0].edge.not_by;
   }
 
   std::vector<Edge> edges = {Delayed(kOuter, 200), NestedEdge(EdgeType::kEnclosing, kInner, kOuter)};
   std::vector<Edge> open;
-  Slept slept;
-  Nested nested = {{"test", {{kInner, kOuter}, {kNext, kOuter}}},
-                   {"where it grew", {{kInner, kOuter}, {kNext, kOuter}}}};
+  std::map<model::Experiment, double> slept;
+  std::set<Within> nested = {{kInner, kOuter}, {kNext, kOuter}};
 };
 
 TEST_F(Refuted, ALoopWhoseDelayHasNotTheEffectDoesNotHoldUpTheOneAround) {
   InnerSlept(200);
   EXPECT_EQ(NotBy(), Loops{kInner});
-  EXPECT_TRUE(edges[1].not_by.empty()) << "structural edges say nothing against each other";
 }
 
 TEST_F(Refuted, WhoWasNotDelayedThereIsNot) {
@@ -109,14 +116,14 @@ TEST_F(Refuted, ASiblingIsHeldUpByTheLoopThatGrewAndNotByTheOneAround) {
 }
 
 TEST_F(Refuted, WhereTheLoopRunsElsewhereItTellsNothing) {
-  nested["test"] = {{kInner, kNext}};
+  nested = {{kInner, kNext}};
   InnerSlept(200);
   EXPECT_TRUE(NotBy().empty());
 }
 
 TEST_F(Refuted, WhereTheSiblingRunsElsewhereItTellsNothing) {
   edges = {Delayed(kNext, 200), NestedEdge(EdgeType::kSibling, kOuter, kNext)};
-  nested["test"].erase({kNext, kOuter});
+  nested.erase({kNext, kOuter});
   InnerSlept(200);
   EXPECT_TRUE(NotBy().empty());
 }

@@ -76,6 +76,11 @@ class RandomFindings : public RandomValues {
   void Fill(ContextStates& value) {
     Fill(value.callers[0]), Fill(value.callers[1]), Fill(value.states), Fill(value.complete);
   }
+  void Fill(States& value) {
+    States::Contexts contexts;
+    Fill(contexts);
+    value = std::move(contexts);
+  }
   void Fill(Mediator& value) { Fill(value.fault), Fill(value.states); }
   template <typename Value>
   void Fill(std::vector<Value>& values) {

@@ -149,7 +149,7 @@ TEST_F(Chains, WhatIsKnownOfOneSideHoldsWhereTheOtherIsUnknown) {
   first.effect_states = {};
   Edge last = Hop(2, {{1, true}}, {});
   EXPECT_FALSE(Chain({first, Hop(1, {{0, true}}, {}), last}).compatible);
-  last.cause_states[0].complete = false;
+  test::Change(last.cause_states, [](model::ContextStates& context) { context.complete = false; });
   EXPECT_TRUE(Chain({first, Hop(1, {{0, true}}, {}), last}).compatible);
 }
 

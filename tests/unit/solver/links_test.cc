@@ -57,7 +57,7 @@ TEST_F(Links, OtherCallersAreADoubtWithTheirNames) {
     EXPECT_TRUE(verdict.compatible);
     EXPECT_TRUE(verdict.doubtful);
     EXPECT_EQ(verdict.core, (Strings{"called by Server", "called by Client"}));
-    EXPECT_FALSE(Link(level, a, OutOf(fault, a.effect_states)).doubtful);
+    EXPECT_FALSE(Link(level, a, OutOf(fault, a.effect_states.all())).doubtful);
   }
 }
 

@@ -90,4 +90,11 @@ inline model::Edge OutOf(model::Fault cause, std::vector<model::ContextStates> s
   return edge;
 }
 
+// Of its first context.
+inline void Change(model::States& states, const auto& change) {
+  model::States::Contexts contexts = states.all();
+  change(contexts.at(0));
+  states = std::move(contexts);
+}
+
 }  // namespace csnake::test

@@ -210,8 +210,8 @@ class Properties : public testing::Test {
   // Over all pairs of states. A context in which one state is never possible has any state.
   std::vector<bool> JointExecutions(const Edge& a, const Edge& b) const {
     std::vector<bool> any(kExecutions, false);
-    for (const LocalState& x : a.effect_states.at(0).states)
-      for (const LocalState& y : b.cause_states.at(0).states) {
+    for (const LocalState& x : a.effect_states.all().at(0).states)
+      for (const LocalState& y : b.cause_states.all().at(0).states) {
         const auto executions = JointExecutions(x.frames[0], y.frames[0]);
         for (size_t e = 0; e < any.size(); ++e) any[e] = any[e] || executions[e];
       }
@@ -280,7 +280,7 @@ TEST_F(Properties, LinksAndChainsAgreeWithTryingAllValues) {
       all_linked = all_linked && linked;
       for (size_t e = 0; e < executions.size(); ++e) executions[e] = executions[e] && joint[e];
       for (const model::Mediator& mediator : edges[i].mediators) {
-        const auto alone = PossibleExecutions(mediator.states.at(0).states);
+        const auto alone = PossibleExecutions(mediator.states.all().at(0).states);
         for (size_t e = 0; e < executions.size(); ++e) executions[e] = executions[e] && alone[e];
       }
       chain.push_back(&edges[i]);
@@ -335,8 +335,8 @@ TEST_F(Properties, ChainSeenInOneExecutionIsNeverRefused) {
       Edge& next = edges[(i + 1) % edges.size()];
       const auto function = program.catalogue.Find(next.cause.site)->function;
       const LocalState shared{.frames = {RealFrame(function, execution), {}, {}}};
-      edges[i].effect_states[0].states.push_back(shared);
-      next.cause_states[0].states.push_back(shared);
+      test::Change(edges[i].effect_states, [&](model::ContextStates& context) { context.states.push_back(shared); });
+      test::Change(next.cause_states, [&](model::ContextStates& context) { context.states.push_back(shared); });
     }
     std::vector<const Edge*> chain;
     for (const Edge& edge : edges) chain.push_back(&edge);
@@ -351,8 +351,12 @@ TEST_F(Properties, LevelsOnlyRefuseMore) {
   for (int round = 0; round < 200; ++round) {
     std::vector<Edge> edges = RandomCycle(3);
     const std::array callers = {program.Function("Server"), program.Function("Client")};
-    for (Edge& edge : edges) edge.effect_states[0].callers[0] = callers[static_cast<size_t>(Pick(2))];
-    for (Edge& edge : edges) edge.cause_states[0].callers[0] = callers[static_cast<size_t>(Pick(2))];
+    for (Edge& edge : edges)
+      test::Change(edge.effect_states,
+                   [&](model::ContextStates& context) { context.callers[0] = callers[static_cast<size_t>(Pick(2))]; });
+    for (Edge& edge : edges)
+      test::Change(edge.cause_states,
+                   [&](model::ContextStates& context) { context.callers[0] = callers[static_cast<size_t>(Pick(2))]; });
     for (size_t i = 0; i < edges.size(); ++i) {
       const Edge& next = edges[(i + 1) % edges.size()];
       const std::array<const Edge*, 2> pair = {&edges[i], &next};
