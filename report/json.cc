@@ -84,7 +84,12 @@ Json CycleJson(const model::Catalogue& catalogue, const model::Findings& finding
 
 std::string ToJson(const model::Catalogue& catalogue, const model::Findings& findings, const std::string& campaign,
                    const model::Cycle* only) {
-  Json clusters = Json::array();
+  const auto text_of = [](const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); };
+  // As values all findings of a large campaign would take ten times the memory of their text.
+  std::string text =
+      text_of({{"schema", 1}, {"campaign", campaign}, {"complete", findings.complete}, {"clusters", Json::array()}});
+  const size_t empty = text.size() - std::string_view("]}").size();
+  text.resize(empty);
   for (size_t rank = 0; rank < findings.clusters.size(); ++rank) {
     const model::Cluster& cluster = findings.clusters[rank];
     Json cycles = Json::array();
@@ -93,25 +98,24 @@ std::string ToJson(const model::Catalogue& catalogue, const model::Findings& fin
         cycles.push_back(CycleJson(catalogue, findings, cycle));
     if (cycles.empty()) continue;
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-    clusters.push_back({{"id", cluster.id},
-                        {"verdict", model::ToName(first.verdict)},
-                        {"reason", model::ToName(model::ReasonOf(first))},
-                        {"explanation", Explain(model::ReasonOf(first))},
-                        {"rank", rank + 1},
-                        {"story", StoryOf(catalogue, findings, cluster)},
-                        {"gain", GainJson(first.gain)},
-                        {"doubtful", !first.doubt.empty()},
-                        {"loops", FaultsJson(catalogue, cluster.loops)},
-                        {"cycles_total", cluster.cycles.size()},
-                        {"cycles", std::move(cycles)}});
+    Json json = {{"id", cluster.id},
+                 {"verdict", model::ToName(first.verdict)},
+                 {"reason", model::ToName(model::ReasonOf(first))},
+                 {"explanation", Explain(model::ReasonOf(first))},
+                 {"rank", rank + 1},
+                 {"story", StoryOf(catalogue, findings, cluster)},
+                 {"gain", GainJson(first.gain)},
+                 {"doubtful", !first.doubt.empty()},
+                 {"loops", FaultsJson(catalogue, cluster.loops)},
+                 {"cycles_total", cluster.cycles.size()},
+                 {"cycles", std::move(cycles)}};
     if (cluster.confirmation)
-      clusters.back()["soak"] = SoakJson(catalogue, findings.confirmations[*cluster.confirmation]);
+      json["soak"] = SoakJson(catalogue, findings.confirmations[*cluster.confirmation]);
     else
-      clusters.back().update(TestFields(catalogue, findings, cluster));
+      json.update(TestFields(catalogue, findings, cluster));
+    text += (text.size() > empty ? "," : "") + text_of(json);
   }
-  const Json json = {
-      {"schema", 1}, {"campaign", campaign}, {"complete", findings.complete}, {"clusters", std::move(clusters)}};
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+  return std::move(text) + "]}\n";
 }
 
 std::string ToJson(const model::Catalogue& catalogue, const model::Site& site) {

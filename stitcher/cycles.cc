@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "model/flat_map.h"
 #include "stitcher/clusters.h"
 #include "stitcher/fingerprint.h"
 #include "stitcher/internal/edge_order.h"
@@ -36,9 +37,10 @@ Result<void> CheckOptions(const CycleOptions& options) {
 }
 
 Result<void> CheckSites(const model::Catalogue& catalogue, const std::vector<Edge>& edges) {
+  model::FlatSet<model::SiteId> checked;
   for (const Edge& edge : edges) {
     for (const model::SiteId site : {edge.cause.site, edge.effect.site}) {
-      if (catalogue.Find(site) == nullptr)
+      if (checked.insert(site).second && catalogue.Find(site) == nullptr)
         return Fail(Code::kCorrupt, "finding cycles: an edge of workload \"" + edge.workload + "\" names site " +
                                         model::ToHex(site.value) +
                                         ", which the site catalogue does not have; analyse with the catalogue of the "

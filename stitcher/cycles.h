@@ -19,8 +19,8 @@
 // follows its growth is structural. Not here: finding edges (fca/), judging findings against a baseline (gate/).
 //
 // Threads: no shared state; concurrent calls need separate solvers.
-// Cost: linear in edges and links up to the components, then in loops; exponential in
-// `length_max` for each, hence the limits.
+// Cost: linear in edges and links up to the components. Then each loop costs its surroundings, and the ways through them
+// are exponential in `length_max`, hence the limits.
 #pragma once
 
 #include <cstdint>
@@ -35,9 +35,12 @@ namespace csnake::stitcher {
 struct CycleOptions {
   int length_max = 8;  // Edges per cycle, structural ones too, 1..32.
   int delays_max = 3;  // Injected delays per cycle, 0..length_max. Structural edges inject nothing.
-  // Extensions tried, >= 1: for all loops together, then for pairs, triples and errors alone.
+  // Extensions tried, >= 1: for all loops together, then for pairs, triples and errors alone. A large graph gets one for
+  // each edge, and each start gets a thousand until it has a plausible cycle.
   int64_t steps_max = 300'000;
-  int64_t ways_max = 100;  // Cycles kept from each loop, >= 1: longer ones are looked for while there are fewer.
+  // Cycles kept from each loop, >= 1: longer ones are looked for while there are fewer. Of more than 200 loops each
+  // keeps fewer, down to three.
+  int64_t ways_max = 100;
   // Most that the q of a cycle's edges sum up to, > 0. A cycle is false when one of its edges is: the sum bounds that.
   double q_max = std::numeric_limits<double>::infinity();
   // Instead of those that explain a loop best, all of them: exact while `steps_max` lasts. For
@@ -52,8 +55,8 @@ struct CycleOptions {
 // Ranking: not damped; no doubtful link; no edge of a single run; exactly one delay first, then none, two, three; then
 // fewer injected faults; fewer edges; lower sum of q. At most one link of a cycle is doubtful. No cycle is an empty
 // list, not an error.
-// `complete` is false when a limit was reached: there may be further findings. Errors: kInvalidArgument  an option is
-// out of range (the message names it);
+// `complete` is false when a limit was reached so that there may be further findings, not only further ways of one.
+// Errors: kInvalidArgument  an option is out of range (the message names it);
 //         kCorrupt          an edge names a site that is not in `catalogue`.
 model::Result<model::Findings> FindCycles(const model::Catalogue& catalogue, std::vector<model::Edge> edges,
                                           solver::Compatibility& compatible, const CycleOptions& options);

@@ -81,50 +81,107 @@ struct Group {
   }
 };
 
-// The error that names the next finding, of `parts` that all have a name. Of two that the same loops have, the one that
-// the slow loop brings first.
-Fault BestName(const model::Catalogue& catalogue, const std::vector<Part>& parts) {
-  std::map<Fault, int> having;
-  std::map<Fault, size_t> before;
-  for (const Part& part : parts)
-    for (const Fault& error : part.names) {
-      ++having[error];
-      before[error] += part.WayBy(error).clarity.mediators;
+// The parts of one tier that have no group yet. All have a name.
+class Unnamed {
+ public:
+  Unnamed(const model::Catalogue& catalogue, const std::vector<Part>& parts) : parts_(parts), taken_(parts.size()) {
+    for (size_t index = 0; index < parts.size(); ++index)
+      for (const Fault& error : parts[index].names) {
+        names_[error].parts.push_back(index);
+        Count(names_[error], parts[index], error, 1);
+      }
+    for (auto& [error, name] : names_) {
+      name.alarm = AlarmOf(catalogue, error);
+      best_first_.emplace(RankOf(error), error);
     }
-  return std::ranges::min(having | std::views::keys, {}, [&](const Fault& error) {
-    return std::tuple(AlarmOf(catalogue, error), -having[error], before[error], FaultKey(error));
-  });
-}
-
-// Takes those out of `parts` that `error` names.
-Group Take(std::vector<Part>& parts, const Fault& error) {
-  Group group{.error = error};
-  std::erase_if(parts, [&](const Part& part) {
-    if (!part.names.contains(error)) return false;
-    const Way& way = part.WayBy(error);
-    if (group.clusters.empty() || way.clarity < group.story.clarity) group.story = way;
-    group.Add(part);
-    return true;
-  });
-  return group;
-}
-
-// False when it shares no error with any. It adds none to the group, so the order of parts does not matter.
-bool Attach(const Part& part, std::vector<Group>& groups) {
-  for (const Way& way : part.ways) {
-    if (TierOf(way.clarity) > part.tier) break;
-    auto group = std::ranges::find_if(groups, [&](const Group& one) { return way.errors.contains(one.error); });
-    if (group == groups.end())
-      group = std::ranges::find_if(groups, [&](const Group& one) {
-        const Errors& errors = part.tier == kLastTier ? one.near : one.names;
-        return std::ranges::any_of(way.errors, [&](const Fault& error) { return errors.contains(error); });
-      });
-    if (group == groups.end()) continue;
-    group->clusters.push_back(part.cluster);
-    return true;
   }
-  return false;
-}
+
+  bool empty() const { return best_first_.empty(); }
+
+  // Takes out those that the best error names.
+  Group Take() {
+    Group group{.error = best_first_.begin()->second};
+    for (const size_t index : names_.at(group.error).parts) {
+      if (taken_[index]) continue;
+      taken_[index] = true;
+      const Part& part = parts_[index];
+      const Way& way = part.WayBy(group.error);
+      if (group.clusters.empty() || way.clarity < group.story.clarity) group.story = way;
+      group.Add(part);
+      for (const Fault& error : part.names) {
+        best_first_.erase(RankOf(error));
+        Count(names_.at(error), part, error, -1);
+        if (names_.at(error).having > 0) best_first_.emplace(RankOf(error), error);
+      }
+    }
+    return group;
+  }
+
+ private:
+  struct Name {
+    std::vector<size_t> parts;
+    Alarm alarm = Alarm::kNone;
+    int64_t having = 0;  // Parts that are left,
+    int64_t before = 0;  // and their mediators.
+  };
+  using Rank = std::tuple<Alarm, int64_t, int64_t, decltype(FaultKey(Fault()))>;
+
+  static void Count(Name& name, const Part& part, const Fault& error, int64_t sign) {
+    name.having += sign;
+    name.before += sign * static_cast<int64_t>(part.WayBy(error).clarity.mediators);
+  }
+
+  // Of two errors that the same loops have, the one that the slow loop brings first.
+  Rank RankOf(const Fault& error) const {
+    const Name& name = names_.at(error);
+    return {name.alarm, -name.having, name.before, FaultKey(error)};
+  }
+
+  const std::vector<Part>& parts_;
+  std::vector<bool> taken_;
+  std::map<Fault, Name> names_;
+  std::map<Rank, Fault> best_first_;
+};
+
+class Groups {
+ public:
+  void Add(Group group) {
+    by_error_.try_emplace(group.error, all_.size());
+    for (const Fault& error : group.names) by_name_.try_emplace(error, all_.size());
+    for (const Fault& error : group.near) by_near_.try_emplace(error, all_.size());
+    all_.push_back(std::move(group));
+  }
+
+  // False when it shares no error with any. It adds none to the group, so the order of parts does not matter.
+  bool Attach(const Part& part) {
+    for (const Way& way : part.ways) {
+      if (TierOf(way.clarity) > part.tier) break;
+      size_t group = FirstWith(way.errors, by_error_);
+      if (group == all_.size()) group = FirstWith(way.errors, part.tier == kLastTier ? by_near_ : by_name_);
+      if (group == all_.size()) continue;
+      all_[group].clusters.push_back(part.cluster);
+      return true;
+    }
+    return false;
+  }
+
+  std::vector<Group> Take() { return std::move(all_); }
+
+ private:
+  using First = std::map<Fault, size_t>;  // The first group that has an error.
+
+  size_t FirstWith(const Errors& errors, const First& firsts) const {
+    size_t first = all_.size();
+    for (const Fault& error : errors)
+      if (const auto found = firsts.find(error); found != firsts.end()) first = std::min(first, found->second);
+    return first;
+  }
+
+  std::vector<Group> all_;
+  First by_error_;
+  First by_name_;
+  First by_near_;
+};
 
 std::vector<Group> GroupsOf(const model::Catalogue& catalogue, const Findings& findings) {
   // What rests on a single run comes last, so it never tells the story of a finding that has a sure one.
@@ -136,12 +193,12 @@ std::vector<Group> GroupsOf(const model::Catalogue& catalogue, const Findings& f
     if (Part part = PartOf(catalogue, findings, i, doubt); !part.names.empty())
       tiers[{doubt, part.tier}].push_back(std::move(part));
   }
-  std::vector<Group> groups;
+  Groups groups;
   for (auto& [tier, parts] : tiers) {
-    std::erase_if(parts, [&](const Part& part) { return Attach(part, groups); });
-    while (!parts.empty()) groups.push_back(Take(parts, BestName(catalogue, parts)));
+    std::erase_if(parts, [&](const Part& part) { return groups.Attach(part); });
+    for (Unnamed unnamed(catalogue, parts); !unnamed.empty();) groups.Add(unnamed.Take());
   }
-  return groups;
+  return groups.Take();
 }
 
 std::string IdOf(const Fault& error) {
@@ -186,10 +243,13 @@ void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
   }
   const auto is_sure = [&](const Cluster& cluster) { return IsSure(findings.cycles[cluster.cycles.front()]); };
   const auto sure = std::ranges::find_if(clusters, is_sure);
-  std::ranges::stable_sort(sure, std::find_if_not(sure, clusters.end(), is_sure), {}, [&](const Cluster& cluster) {
+  const std::ranges::subrange reported(sure, std::find_if_not(sure, clusters.end(), is_sure));
+  std::map<size_t, std::tuple<int, int, int, ptrdiff_t>> ranks;  // By first cycle.
+  for (const Cluster& cluster : reported) {
     const Clarity clarity = ClarityOf(catalogue, findings.edges, findings.cycles[cluster.cycles.front()]);
-    return std::tuple(clarity.missing, TierOf(clarity), clarity.steps, -std::ssize(cluster.loops));
-  });
+    ranks[cluster.cycles.front()] = {clarity.missing, TierOf(clarity), clarity.steps, -std::ssize(cluster.loops)};
+  }
+  std::ranges::stable_sort(reported, {}, [&](const Cluster& cluster) { return ranks.at(cluster.cycles.front()); });
   findings.clusters = std::move(clusters);
 }
 

@@ -10,4 +10,8 @@ namespace csnake::stitcher {
 // One entry per lane: true when it lies in a strongly connected component of the line graph that has a cycle.
 std::vector<bool> LanesOnCycles(const LinkGraph& graph);
 
+// For each of `arrows` between nodes 0..nodes-1: does it lie on a cycle?
+using Arrow = std::pair<uint32_t, uint32_t>;
+std::vector<bool> ArrowsOnCycles(const std::vector<Arrow>& arrows, size_t nodes);
+
 }  // namespace csnake::stitcher

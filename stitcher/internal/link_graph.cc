@@ -1,9 +1,9 @@
 #include "stitcher/internal/link_graph.h"
 
 #include <algorithm>
-#include <map>
-#include <string>
+#include <string_view>
 
+#include "model/flat_map.h"
 #include "stitcher/fingerprint.h"
 #include "stitcher/internal/components.h"
 #include "stitcher/internal/structure.h"
@@ -17,14 +17,21 @@ using model::Edge;
 using model::EdgeType;
 using model::Fault;
 
-std::vector<Fault> CollectFaults(const std::vector<Edge>& edges) {
+// Gives the faults in their order, and the numbers of cause and effect for each edge.
+std::vector<Fault> NumberFaults(const std::vector<Edge>& edges, std::vector<Arrow>& ends) {
+  model::FlatMap<Fault, uint32_t> met;
   std::vector<Fault> faults;
-  for (const Edge& edge : edges) {
-    faults.push_back(edge.cause);
-    faults.push_back(edge.effect);
-  }
+  const auto meet = [&](const Fault& fault) {
+    const auto [place, is_new] = met.try_emplace(fault, static_cast<uint32_t>(faults.size()));
+    if (is_new) faults.push_back(fault);
+    return place->second;
+  };
+  ends.reserve(edges.size());
+  for (const Edge& edge : edges) ends.emplace_back(meet(edge.cause), meet(edge.effect));
   std::ranges::sort(faults, {}, FaultKey);
-  faults.erase(std::ranges::unique(faults).begin(), faults.end());
+  std::vector<uint32_t> number(faults.size());
+  for (uint32_t i = 0; i < faults.size(); ++i) number[met.at(faults[i])] = i;
+  for (Arrow& arrow : ends) arrow = {number[arrow.first], number[arrow.second]};
   return faults;
 }
 
@@ -35,11 +42,25 @@ EdgeType Arriving(EdgeType type) {
 }
 EdgeType Leaving(EdgeType type) { return IsStructural(type) ? type : EdgeType::kErrorByDelay; }
 
-uint32_t AddPort(std::vector<Port>& ports, std::map<Port, uint32_t>& known, Port port) {
-  const auto [place, inserted] = known.try_emplace(port, static_cast<uint32_t>(ports.size()));
-  if (inserted) ports.push_back(port);
-  return place->second;
-}
+// Numbers the ports of one side of all faults.
+class PortNumbers {
+ public:
+  uint32_t Add(uint32_t fault, std::vector<Port>& ports, Port port) {
+    uint64_t hash = model::HashWords({fault, static_cast<uint64_t>(port.type) << 32 | static_cast<uint32_t>(port.side),
+                                      port.workload, port.grown.value});
+    for (const model::SiteId loop : port.not_by) hash = model::HashWords({loop.value}, hash);
+    for (;; ++hash) {  // Another port may have the same hash.
+      const auto [place, is_new] = numbers_.try_emplace(hash, static_cast<uint32_t>(ports.size()));
+      if (is_new) break;
+      if (place->second < ports.size() && ports[place->second] == port) return place->second;
+    }
+    ports.push_back(std::move(port));
+    return static_cast<uint32_t>(ports.size() - 1);
+  }
+
+ private:
+  model::FlatMap<uint64_t, uint32_t> numbers_;
+};
 
 class Builder {
  public:
@@ -47,14 +68,18 @@ class Builder {
       : catalogue_(catalogue), edges_(edges), compatible_(compatible) {}
 
   LinkGraph Build() {
-    graph_.faults = CollectFaults(edges_);
+    std::vector<Arrow> ends;
+    graph_.faults = NumberFaults(edges_, ends);
+    const std::vector<bool> on_cycle =
+        ArrowsOnCycles(ends, graph_.faults.size());  // The solver need not see the others.
     graph_.junctions.resize(graph_.faults.size());
-    known_in_.resize(graph_.faults.size());
-    known_out_.resize(graph_.faults.size());
     leaves_structurally_.resize(graph_.faults.size());
-    for (const Edge& edge : edges_)
-      if (IsNesting(edge.type)) leaves_structurally_[FaultIndex(edge.cause)] = true;
-    for (uint32_t i = 0; i < edges_.size(); ++i) AddEdge(i);
+    for (uint32_t i = 0; i < edges_.size(); ++i)
+      if (on_cycle[i] && IsNesting(edges_[i].type)) leaves_structurally_[ends[i].first] = true;
+    for (uint32_t i = 0; i < edges_.size(); ++i)
+      if (on_cycle[i]) AddEdge(i, ends[i]);
+    known_in_ = PortNumbers();
+    known_out_ = PortNumbers();
     for (size_t i = 0; i < graph_.faults.size(); ++i) AddLinks(graph_.junctions[i], IsPaced(graph_.faults[i]));
     KeepLanesOnCycles();
     AddArcs();
@@ -62,40 +87,35 @@ class Builder {
   }
 
  private:
-  uint32_t FaultIndex(const Fault& fault) const {
-    const auto place = std::ranges::lower_bound(graph_.faults, FaultKey(fault), {}, FaultKey);
-    return static_cast<uint32_t>(place - graph_.faults.begin());
-  }
-
   uint32_t WorkloadIndex(const Edge& edge) {
     return workloads_.try_emplace(edge.workload, static_cast<uint32_t>(workloads_.size()) + 1).first->second;
   }
 
-  void AddEdge(uint32_t index) {
+  void AddEdge(uint32_t index, Arrow ends) {
     const Edge& edge = edges_[index];
     const bool structural = IsStructural(edge.type);
     if (structural && edge.cause == edge.effect) return;
-    const solver::Sides sides = compatible_.SidesOf(edge);
-    Lane lane{.edge = index, .from = FaultIndex(edge.cause), .to = FaultIndex(edge.effect), .sides = sides};
+    Lane lane{.edge = index, .from = ends.first, .to = ends.second, .sides = compatible_.SidesOf(edge)};
+    const solver::Sides& sides = lane.sides;
     // The workload tells ports apart only where a structural edge asks for it: elsewhere it would multiply the lanes.
     const bool followed = StructureMayFollow(edge.type) && leaves_structurally_[lane.to];
-    lane.out = AddPort(graph_.junctions[lane.from].out, known_out_[lane.from],
-                       {Leaving(edge.type), sides.cause, IsNesting(edge.type) ? WorkloadIndex(edge) : 0,
-                        edge.type == EdgeType::kSibling ? edge.grown : model::SiteId{}, edge.not_by});
-    lane.in = AddPort(graph_.junctions[lane.to].in, known_in_[lane.to],
-                      {Arriving(edge.type), sides.effect, followed ? WorkloadIndex(edge) : 0, edge.grown, {}});
+    lane.out = known_out_.Add(lane.from, graph_.junctions[lane.from].out,
+                              {Leaving(edge.type), sides.cause, IsNesting(edge.type) ? WorkloadIndex(edge) : 0,
+                               edge.type == EdgeType::kSibling ? edge.grown : model::SiteId{}, edge.not_by});
+    lane.in = known_in_.Add(lane.to, graph_.junctions[lane.to].in,
+                            {Arriving(edge.type), sides.effect, followed ? WorkloadIndex(edge) : 0, edge.grown, {}});
     lane.measured = !structural;
     lane.delay = model::IsOfDelay(edge);
     lane.persists = structural || edge.goes_on;
     lane.rare = IsRare(edge);
     lane.once = RestsOnOneRun(edge);
     lane.q = structural ? 0 : edge.q;
-    graph_.lanes.push_back(lane);
+    graph_.lanes.push_back(std::move(lane));
   }
 
   bool IsPaced(const Fault& fault) const {
-    const model::Site* site = catalogue_.Find(fault.site);
-    return fault.kind == model::Kind::kDelay && site && site->paced();
+    const model::Site* site = fault.kind == model::Kind::kDelay ? catalogue_.Find(fault.site) : nullptr;
+    return site && site->paced();
   }
 
   void AddLinks(Junction& junction, bool paced) {
@@ -135,7 +155,7 @@ class Builder {
     const std::vector<bool> on_cycle = LanesOnCycles(graph_);
     std::vector<Lane> kept;
     for (size_t i = 0; i < graph_.lanes.size(); ++i)
-      if (on_cycle[i]) kept.push_back(graph_.lanes[i]);
+      if (on_cycle[i]) kept.push_back(std::move(graph_.lanes[i]));
     graph_.lanes = std::move(kept);
   }
 
@@ -160,10 +180,10 @@ class Builder {
   const std::vector<Edge>& edges_;
   solver::Compatibility& compatible_;
   LinkGraph graph_;
-  std::map<std::string, uint32_t> workloads_;
+  model::FlatMap<std::string_view, uint32_t, std::hash<std::string_view>> workloads_;
   std::vector<bool> leaves_structurally_;
-  std::vector<std::map<Port, uint32_t>> known_in_;
-  std::vector<std::map<Port, uint32_t>> known_out_;
+  PortNumbers known_in_;
+  PortNumbers known_out_;
 };
 
 }  // namespace

@@ -70,8 +70,15 @@ struct LinkGraph {
 
 // What a search may use at a time.
 struct Scope {
-  std::vector<bool> open;  // Of each lane.
-  int delays_max = 0;      // Injected ones.
+  std::vector<uint32_t> open_below;  // Of each lane: it is open for the starts below this one.
+  int delays_max = 0;                // Injected ones.
+  uint32_t start = 0;                // Its own delay is open, too.
+  int doubts_max = kDoubtsMax;
+
+  bool IsOpen(uint32_t index, const Lane& lane) const {
+    return start < open_below[index] || (lane.from == start && lane.delay);
+  }
+  bool Allows(Link link) const { return link == Link::kSure || (link == Link::kDoubtful && doubts_max > 0); }
 };
 
 // `edges` as SortEdges() leaves them.

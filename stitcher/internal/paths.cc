@@ -18,7 +18,7 @@ bool PathExtender::Extend(const Path& path, const Arc& arc, Path& longer) {
   const Junction& junction = graph_.junctions[arc.from];
   for (uint32_t i = arc.lanes_begin; i < arc.lanes_end; ++i) {
     const Lane& lane = graph_.lanes[i];
-    if (!scope_.open[i]) continue;
+    if (!scope_.IsOpen(i, lane)) continue;
     const Way step{.first_out = lane.out, .in = lane.in, .measured = lane.measured, .delays = lane.delay ? 1 : 0};
     if (path.arcs.empty()) AddWay(step, longer.ways);
     for (const Way& way : path.ways) {
@@ -39,8 +39,9 @@ bool PathExtender::Extend(const Path& path, const Arc& arc, Path& longer) {
   return longer.required.size() == path.required.size() || !compatible_.Contradictory(longer.required);
 }
 
-void PathExtender::AddWay(const Way& way, std::vector<Way>& ways) const {
-  if (way.delays > scope_.delays_max || way.doubts > kDoubtsMax) return;
+void PathExtender::AddWay(const Way& way, std::vector<Way>& ways) {
+  lacked_delays_ = lacked_delays_ || way.delays > scope_.delays_max;
+  if (way.delays > scope_.delays_max || way.doubts > scope_.doubts_max) return;
   const auto same = std::ranges::find_if(ways, [&](const Way& other) {
     return other.first_out == way.first_out && other.in == way.in && other.measured == way.measured &&
            other.doubts == way.doubts;
@@ -81,7 +82,7 @@ bool PathExtender::Closes(const Path& path) const {
   const Junction& junction = graph_.junctions[path.faults.front()];
   return std::ranges::any_of(path.ways, [&](const Way& way) {
     const Link link = junction.Between(way.in, way.first_out);
-    return way.measured && (link == Link::kSure || (link == Link::kDoubtful && way.doubts < kDoubtsMax));
+    return way.measured && (link == Link::kSure || (link == Link::kDoubtful && way.doubts < scope_.doubts_max));
   });
 }
 

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "stitcher/internal/link_graph.h"
@@ -37,14 +38,18 @@ class PathExtender {
   // `path` ends at the fault where it began: does some way link with its own beginning?
   bool Closes(const Path& path) const;
 
+  // Whether a way had too many delays since the last call.
+  bool TakeLackOfDelays() { return std::exchange(lacked_delays_, false); }
+
  private:
-  void AddWay(const Way& way, std::vector<Way>& ways) const;
+  void AddWay(const Way& way, std::vector<Way>& ways);
   void Require(const Path& path, const Arc& arc, Path& longer);
 
   const LinkGraph& graph_;
   solver::Compatibility& compatible_;
   const Scope& scope_;
   bool carries_conditions_;
+  bool lacked_delays_ = false;
 };
 
 }  // namespace csnake::stitcher

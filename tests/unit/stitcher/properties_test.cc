@@ -210,10 +210,13 @@ TEST_F(Properties, FindingsAreThoseOfAllCycles) {
     ASSERT_TRUE(all.complete && told.complete);
     const Found known = ToFound(all);
     for (const model::Cycle& cycle : told.cycles) ASSERT_TRUE(known.contains(cycle.fingerprint)) << "round " << round;
-    for (const model::Cluster& cluster : all.clusters)
+    for (const model::Cluster& cluster : all.clusters) {
+      // A cycle of faults occurs once, also where structural edges let either of its loops be the slow one.
+      if (ToFound(told).contains(all.cycles[cluster.cycles.front()].fingerprint)) continue;
       ASSERT_TRUE(std::ranges::any_of(
           told.clusters, [&](const model::Cluster& one) { return std::ranges::includes(cluster.loops, one.loops); }))
           << "round " << round;
+    }
     findings += told.clusters.size();
   }
   EXPECT_GT(findings, 0U);
