@@ -66,5 +66,12 @@ target_link_libraries(live_counts_bench PRIVATE csnake_options csnake_test_suppo
 
 add_custom_target(benches DEPENDS kernels_bench compile_bench live_counts_bench)
 
+find_package(Boost 1.74 REQUIRED)
+find_package(nlohmann_json REQUIRED)
+add_executable(large_campaign EXCLUDE_FROM_ALL large_campaign.cc)
+target_link_libraries(large_campaign PRIVATE csnake_options csnake_generated csnake::campaign csnake::fca csnake::stitcher
+                      Boost::headers nlohmann_json::nlohmann_json)
+add_dependencies(benches large_campaign)
+
 include(CsnakeCheckRegisteredTests)
 csnake_check_registered_tests(${CMAKE_CURRENT_SOURCE_DIR})
