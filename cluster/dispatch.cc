@@ -66,7 +66,8 @@ void Dispatch::Leave(const std::string& node) {
 }
 
 void Dispatch::LeaveAwaited(Clock::time_point now) {
-  std::set<std::string> nodes = Wanted(now).nodes;
+  // Only groups wait for a node. The runs of tests have none, and very many of them may be waiting.
+  std::set<std::string> nodes = nodes_.empty() ? std::set<std::string>() : Wanted(now).nodes;
   std::erase_if(nodes, [&](const std::string& node) { return HasTaskOn(node, now); });
   std::erase_if(awaited_, [&](const auto& node) { return !nodes.contains(node.first); });
   for (const std::string& node : nodes)
