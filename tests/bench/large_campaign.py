@@ -180,7 +180,7 @@ def plot(rows: list[dict[str, Any]], file: pathlib.Path) -> None:
              "networkx: all cycles": [(r["edges"], r["networkx"]["seconds"]) for r in rows if r["networkx"]]}
     lines = {title: points for title, points in lines.items() if points}
     script = ("set terminal svg size 720,420 background 'white' font 'sans,12'\nset logscale xy\nset grid\n"
-              "set key left top\nset format x '%.0f'\nset xlabel 'edges'\nset ylabel 'seconds'\nplot "
+              "set key right bottom\nset format x '%.0s%c'\nset xlabel 'edges'\nset ylabel 'seconds'\nplot "
               + ", ".join(f"'-' with linespoints linewidth 2 title '{title}'" for title in lines) + "\n"
               + "".join("".join(f"{x} {y}\n" for x, y in points) + "e\n" for points in lines.values()))
     file.write_text(subprocess.check_output(["gnuplot"], input=script, text=True))
