@@ -158,7 +158,8 @@ csnake_spool_slot* csnake_slot_for(const csnake_frame* own, csnake_site* site, i
                                    csnake_u64 parent_loop);
 
 /* The slot of an event whose state is now among the slot's or counted as dropped (then `kept` is 0). */
-csnake_spool_slot* csnake_find(const csnake_frame* own, csnake_site* site, int value, csnake_u64 parent_loop, int* kept);
+csnake_spool_slot* csnake_find(const csnake_frame* own, csnake_site* site, int value, csnake_u64 parent_loop,
+                               int* kept);
 
 /* From now on no hook finds a memo, because the process has frames that keep no context. */
 void csnake_distrust_contexts(void);
