@@ -192,6 +192,9 @@ def main() -> int:
         print(__doc__, file=sys.stderr)
         return 2
     programs = pathlib.Path(sys.argv[1]).resolve()
+    if not (programs / "large_campaign").is_file():
+        print(f"{programs} has no large_campaign; `./dev bench` builds it in build/release/bin", file=sys.stderr)
+        return 2
     rows = []
     unfinished: set[str] = set()  # A search that is too slow for one size is not tried on larger ones.
     for size in sorted(map(int, sys.argv[2:])) or SIZES:
