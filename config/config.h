@@ -79,6 +79,22 @@ struct Server {
   bool operator==(const Server&) const = default;
 };
 
+// A soak's `timeouts`: how long CSnake waits for its programs, in real time. timeouts.h has their keys.
+struct Timeouts {
+  int64_t setup_ns = 0;                        // For each command of a `setup`; 0: run.timeout.max.
+  int64_t ready_ns = 60'000'000'000;           // From a server's first start until it is ready.
+  int64_t ready_command_ns = 5'000'000'000;    // For each run of the command of `ready`.
+  int64_t load_ns = 600'000'000'000;           // From the start of the load until it reports its health.
+  int64_t health_command_ns = 10'000'000'000;  // For each run of the command of `health`.
+  int64_t event_ns = 15'000'000'000;           // For the end of an event. Then the watch begins.
+  int64_t reach_ns = 5'000'000'000;            // Until the system reaches the fault point of a trigger.
+  // From SIGTERM to SIGKILL. A system that ignores SIGTERM costs this much at each end.
+  int64_t stop_ns = 3'000'000'000;
+  int64_t frozen_ns = 2'000'000'000;  // For a program that a signal has stopped, and no event has paused.
+
+  bool operator==(const Timeouts&) const = default;
+};
+
 // One entry of `soaks`: a command that keeps the system under steady load until it is ended.
 struct Soak {
   std::string name;
@@ -99,6 +115,7 @@ struct Soak {
   std::string health_counter = {};                   // Or a line with a running total: "done: {number}".
   // What CSnake may change in search of a vulnerable state.
   std::vector<std::string> conditions = {"rate", "cost", "clocks"};
+  Timeouts timeouts = {};
 
   bool ReportsHealth() const {
     return !health.empty() || !health_run.empty() || !health_tool.empty() || !health_counter.empty();

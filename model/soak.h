@@ -185,6 +185,8 @@ struct Trial {
   std::vector<Margin> margins = {};   // Of a sweep: the time-outs and limits that were asked, the nearest first.
   std::vector<ExtraWork> extra = {};  // Of a recovery without a cost: loops. Of a control as configured: its chores.
   std::optional<Borne> borne = {};    // Of kCapacity.
+  // What limits the verdict: a time-out of csnake.yml that expired, or health that is ambiguous. `note` has them too.
+  std::vector<std::string> remarks = {};
 
   bool operator==(const Trial&) const = default;
 };

@@ -30,6 +30,9 @@ struct TrialLook {
   bool unready = false;  // A server that was started again runs, and is not ready yet.
   int64_t cost_ns = 0;   // Of a rising cost: what was added to each iteration meanwhile.
   uint64_t paid = 0;     // Iterations that were slowed by a cost, rising or steady.
+  // `health` is the mean of so many reports. It is 0 without health, and in records of releases that did not count them.
+  uint32_t reports = 0;
+  bool load_restarted = false;  // The load ended and was started again.
 
   bool operator==(const TrialLook&) const = default;
 };
@@ -78,7 +81,7 @@ struct TrialRecord {
   size_t trigger_end = 0;
   std::optional<size_t> released = {};  // Of a knock-out: the first look without it.
   std::vector<Series> series = {};      // Every fault whose site was reached.
-  // All healthy time of this soak that was seen so far, also in other systems, and its median health.
+  // All healthy time of this soak that was seen so far, also in other systems, and its mean health.
   int64_t healthy_ns = 0;
   std::optional<double> healthy_health = {};
   double processors = 1;      // That CSnake may use.
@@ -91,7 +94,11 @@ struct TrialRecord {
   std::vector<LogLine> log = {};
   std::string output = {};
   std::vector<MarginSeries> margins = {};
-  double rate_today = 0;  // The soak's own `rate`; 0: it has none.
+  double rate_today = 0;                  // The soak's own `rate`; 0: it has none.
+  bool health_is_whole = false;           // Each value of health is known to cover all of the load.
+  std::vector<std::string> remarks = {};  // As Trial::remarks.
+  std::string unfinished = {};            // Says that the event's command still ran at the last look.
+  std::string shared = {};                // Says which file the system shared with another one.
 
   bool operator==(const TrialRecord&) const = default;
 };
