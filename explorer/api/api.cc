@@ -55,9 +55,8 @@ std::shared_ptr<Api::Shown> Api::Now() {
 }
 
 Response Api::Answer(const Request& request) {
-  if (auto refusal = Refuse(request, options_.access)) return *std::move(refusal);
-  const auto target = ParseTarget(request.target);
-  if (!target) return Problem(400, "this address makes no sense");
+  const auto target = Admit(request, options_.access);
+  if (!target) return target.error();
   if (request.method != "GET") return Change(*target, request.body);
   if (target->path.empty())
     return {.body = std::make_shared<const std::string>(options_.page),

@@ -1,5 +1,8 @@
 #include "explorer/api/request.h"
 
+#include <arpa/inet.h>
+#include <netinet/in.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
@@ -62,6 +65,28 @@ bool HasCookie(std::string_view cookies, const Access& access) {
   return found;
 }
 
+enum class Address : uint8_t { kNone, kLoopback, kOther };
+
+Address KindOfAddress(const std::string& text) {
+  if (text.contains('\0')) return Address::kNone;
+  if (in_addr four{}; inet_pton(AF_INET, text.c_str(), &four) == 1)
+    return text.starts_with("127.") ? Address::kLoopback : Address::kOther;
+  if (in6_addr six{}; inet_pton(AF_INET6, text.c_str(), &six) == 1)
+    return IN6_IS_ADDR_LOOPBACK(&six) ? Address::kLoopback : Address::kOther;
+  return Address::kNone;
+}
+
+// Of the header Host. DNS rebinding needs a name that a stranger's server resolves, so `localhost` is the only name
+// that counts. The port protects nothing, and it is another one behind `ssh -L` or a container's mapping.
+Address KindOfHost(std::string_view host) {
+  if (const size_t colon = host.find_last_not_of("0123456789"); colon != std::string_view::npos && host[colon] == ':')
+    host = host.substr(0, colon);
+  if (host == "localhost") return Address::kLoopback;
+  const bool bracketed = host.starts_with('[') && host.ends_with(']');
+  if (bracketed != host.contains(':')) return Address::kNone;
+  return KindOfAddress(std::string(bracketed ? host.substr(1, host.size() - 2) : host));
+}
+
 }  // namespace
 
 Response Json(int status, std::string body) {
@@ -95,28 +120,31 @@ std::optional<Target> ParseTarget(std::string_view target) {
 }
 
 Access AccessTo(std::string_view address, uint16_t port, std::string token) {
-  const std::string end = ":" + std::to_string(port);
-  Access access{.token = std::move(token), .cookie_name = "csnake-" + std::to_string(port)};
-  for (const std::string_view name :
-       {std::string_view("127.0.0.1"), std::string_view("localhost"), std::string_view("[::1]"), address})
-    access.hosts.push_back(std::string(name) + end);
-  return access;
+  return {.token = std::move(token),
+          .is_local = KindOfAddress(std::string(address)) == Address::kLoopback,
+          .cookie_name = "csnake-" + std::to_string(port)};
 }
 
-std::optional<Response> Refuse(const Request& request, const Access& access) {
-  if (std::ranges::find(access.hosts, request.host) == access.hosts.end())
-    return Problem(
-        403, "this server does not answer for `" + request.host + "`: open the address that `csnake explore` printed");
+std::expected<Target, Response> Admit(const Request& request, const Access& access) {
+  const auto refuse = [](int status, const std::string& why) { return std::unexpected(Problem(status, why)); };
+  if (const Address host = KindOfHost(request.host);
+      host == Address::kNone || (access.is_local && host != Address::kLoopback))
+    return refuse(403, "this server does not answer for `" + request.host +
+                           "`: open the address that `csnake explore` printed" +
+                           (access.is_local ? "" : ", with an IP address of its machine"));
   if (!request.origin.empty() && request.origin != "http://" + request.host)
-    return Problem(403, "a page of another site asked; open the address that `csnake explore` printed");
-  if (request.method != "GET" && request.method != "POST") return Problem(405, "only GET and POST are answered");
-  if (!request.target.starts_with("/api/")) return std::nullopt;
+    return refuse(403, "a page of another site asked; open the address that `csnake explore` printed");
+  if (request.method != "GET" && request.method != "POST") return refuse(405, "only GET and POST are answered");
+  auto target = ParseTarget(request.target);
+  if (!target) return refuse(400, "this address makes no sense");
+  // The page is the one exception, so a new route needs the token without anybody thinking of it.
+  const bool is_page = request.method == "GET" && target->path.empty();
   // A token that is sent has to be right, whatever the cookie says.
-  if (request.token.empty() ? HasCookie(request.cookies, access) : IsToken(request.token, access.token))
-    return std::nullopt;
-  return Problem(403,
-                 "the token is missing, or of an explorer that has ended: open the address that `csnake explore` "
-                 "printed, with its ?token=");
+  if (is_page || (request.token.empty() ? HasCookie(request.cookies, access) : IsToken(request.token, access.token)))
+    return *std::move(target);
+  return refuse(403,
+                "the token is missing, or of an explorer that has ended: open the address that `csnake explore` "
+                "printed, with its ?token=");
 }
 
 std::string CookieFor(const Target& target, const Access& access) {

@@ -1,11 +1,12 @@
 // explorer/api/request.h — what is asked and answered, without HTTP or sockets, and who may ask.
 //
-//   server/ => Request => Refuse() => Api::Answer() => Response => server/
+//   server/ => Request => Admit() => Api::Answer() => Response => server/
 //
 // Pure; nothing here trusts a byte of a request.
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <memory>
 #include <optional>
@@ -50,12 +51,13 @@ std::optional<Target> ParseTarget(std::string_view target);
 // or write decisions.
 struct Access {
   std::string token = {};
-  std::vector<std::string> hosts = {};  // Names under which the server is reached, with port: against DNS rebinding.
-  std::string cookie_name = {};         // One for each port: browsers share cookies between ports.
+  bool is_local = true;          // It listens on a loopback address.
+  std::string cookie_name = {};  // One for each port: browsers share cookies between ports.
 };
 Access AccessTo(std::string_view address, uint16_t port, std::string token);
-// The refusal, or nothing when the request is fine.
-std::optional<Response> Refuse(const Request& request, const Access& access);
+// Returns the target that was checked, or the refusal. Route by this target alone: a second reading of the request
+// might find another address in it.
+std::expected<Target, Response> Admit(const Request& request, const Access& access);
 // The cookie for who came by the printed address; empty for others.
 std::string CookieFor(const Target& target, const Access& access);
 

@@ -89,9 +89,8 @@ explorer::Server& SecretServer() {
     Require(server.has_value(), "no port is free");
     const explorer::Access access = explorer::AccessTo("127.0.0.1", (*server)->port(), "7f3a90c1");
     (*server)->Start([access](const explorer::Request& request) {
-      (void)explorer::ParseTarget(request.target);
-      return explorer::Refuse(request, access)
-          .value_or(explorer::Json(200, request.target.starts_with("/api/") ? "secret" : "page"));
+      const auto target = explorer::Admit(request, access);
+      return target ? explorer::Json(200, target->path.empty() ? "page" : "secret") : target.error();
     });
     return *std::move(server);
   }();
@@ -207,7 +206,7 @@ void Target(std::string_view bytes) {
   const explorer::Access access = explorer::AccessTo("127.0.0.1", 80, "the token");
   if (const auto target = explorer::ParseTarget(bytes)) (void)explorer::CookieFor(*target, access);
   const explorer::Request request{.target = "/api/overview", .host = "127.0.0.1:80", .cookies = std::string(bytes)};
-  Require(explorer::Refuse(request, access) || bytes.find("csnake-80=the token") != std::string_view::npos,
+  Require(!explorer::Admit(request, access) || bytes.find("csnake-80=the token") != std::string_view::npos,
           "nobody reads without the token");
 }
 

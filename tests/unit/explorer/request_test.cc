@@ -10,9 +10,9 @@ const Access kAccess = AccessTo("127.0.0.1", 8080, "secret");
 
 Request Asking(const std::string& target) { return {.target = target, .host = "127.0.0.1:8080", .token = "secret"}; }
 
-int StatusOf(const Request& request) {
-  const auto refusal = Refuse(request, kAccess);
-  return refusal ? refusal->status : 200;
+int StatusOf(const Request& request, const Access& access = kAccess) {
+  const auto target = Admit(request, access);
+  return target ? 200 : target.error().status;
 }
 
 TEST(Target, IsTakenApart) {
@@ -52,9 +52,40 @@ TEST(Access, IsNotForOtherSites) {
     EXPECT_EQ(StatusOf(request), 403) << origin;
   }
   request.origin = "";
-  for (const char* host : {"", "evil.example", "evil.example:8080", "127.0.0.1", "127.0.0.1:8081"}) {
+  for (const char* host : {"", "evil.example", "evil.example:8080", "127.0.0.1.evil.example:8080",
+                           "localhost.evil.example", "[localhost]:8080", "192.0.2.7:8080"}) {
     request.host = host;
     EXPECT_EQ(StatusOf(request), 403) << host;
+  }
+}
+
+TEST(Access, NeedsTheTokenHoweverTheAddressIsSpelled) {
+  for (const char* method : {"GET", "POST"})
+    for (const char* target :
+         {"/%61pi/trials", "/a%70%69/triage", "/api", "//api/map", "/API/map", "/x/../api/map", "/new"})
+      EXPECT_EQ(StatusOf({.method = method, .target = target, .host = "127.0.0.1:8080"}), 403) << method << target;
+  EXPECT_EQ(StatusOf({.method = "POST", .target = "/", .host = "127.0.0.1:8080"}), 403);
+  EXPECT_EQ(Admit(Asking("/%61pi/map"), kAccess)->path, (std::vector<std::string>{"api", "map"}));
+}
+
+TEST(Access, HoldsBehindAForwardedPort) {
+  Request request = Asking("/api/map");
+  for (const char* host : {"localhost:9000", "127.0.0.1:9000", "[::1]:9000", "[::1]", "localhost"}) {
+    request.host = host;
+    request.origin = "http://" + request.host;
+    EXPECT_EQ(StatusOf(request), 200) << host;
+  }
+}
+
+TEST(Access, OfAnOpenAddressTakesIpAddressesAndNoNames) {
+  for (const char* address : {"0.0.0.0", "::", "192.0.2.7"}) {
+    const Access open = AccessTo(address, 8080, "secret");
+    for (const char* host : {"192.0.2.7:8080", "[2001:db8::7]:8080", "localhost:8080"}) {
+      EXPECT_EQ(StatusOf({.target = "/api/map", .host = host, .token = "secret"}, open), 200) << host;
+      EXPECT_EQ(StatusOf({.target = "/api/map", .host = host}, open), 403) << host;
+    }
+    for (const char* host : {"evil.example:8080", "192.0.2.7.evil.example:8080", ""})
+      EXPECT_EQ(StatusOf({.target = "/api/map", .host = host, .token = "secret"}, open), 403) << host;
   }
 }
 
