@@ -3,6 +3,7 @@
 #include <cstdio>
 
 #include "cli/command.h"
+#include "model/printable.h"
 #include "report/log_text.h"
 
 namespace csnake::cli {
@@ -15,7 +16,8 @@ void ToStderr(const std::string& text) { std::fwrite(text.data(), 1, text.size()
 void PrintToLog(const std::string& text) { ToStderr(report::ToLogText(text)); }
 
 void PrintCommands(const std::string& commands, bool to_stderr) {
-  to_stderr ? ToStderr(commands) : PrintData(commands);
+  const std::string shown = model::Printable(commands);
+  to_stderr ? ToStderr(shown) : PrintData(shown);
 }
 
 }  // namespace csnake::cli

@@ -1,7 +1,7 @@
 // cli/log.h — what goes to stderr, and the one way to give a CI service a command.
 //
-// Both streams end up in the log of a CI job, which reads commands from it. So Print() and PrintToLog() pass all text
-// through report::ToLogText().
+// Both streams end up on a terminal or in the log of a CI job, which read commands from them. So Print() and
+// PrintToLog() pass all text through report::ToLogText().
 #pragma once
 
 #include <string>

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <tuple>
 
@@ -96,10 +95,8 @@ void NoteBareProgram(const CommandLine& command) {
   if (command.links != Product::kProgram || IsCheck(command) || LinkHasSites(command)) return;
   const auto project = ProjectFiles::Find(command.input);
   if (!project || project->file().empty() || MayBeCheck(command, *project)) return;
-  std::fprintf(stderr,
-               "csnake: note: %s has no fault points. If it should, check project.include in %s, and build it from "
-               "clean\n",
-               ProductOf(command).c_str(), project->file().c_str());
+  Say("note: " + ProductOf(command) + " has no fault points. If it should, check project.include in " +
+      project->file() + ", and build it from clean");
 }
 
 }  // namespace

@@ -1,5 +1,4 @@
 // csnake-cc and csnake-c++ are this one program; the name it is called by decides.
-#include <cstdio>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -7,6 +6,7 @@
 #include "instrument/compiler.h"
 #include "instrument/journal.h"
 #include "instrument/precompiled_origin.h"
+#include "instrument/process.h"
 
 int main(int argc, char** argv) {
   std::error_code error;
@@ -14,7 +14,7 @@ int main(int argc, char** argv) {
   using namespace csnake::instrument;
   std::vector<std::string> arguments(argv + (argc > 0 ? 1 : 0), argv + argc);
   const auto compiler = ChooseCompiler(self.string(), argc > 0 ? argv[0] : "", arguments);
-  if (!compiler) std::fprintf(stderr, "csnake: %s\n", compiler.error().message.c_str());
+  if (!compiler) Say(compiler.error().message);
   const int code = compiler ? RunCompiler(self.string(), *compiler, arguments) : 127;
   const CommandLine command = Parse(ExpandResponseFiles(arguments), compiler && compiler->cxx);
   if (code == 0) KeepOrigin(command);

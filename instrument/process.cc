@@ -13,6 +13,7 @@
 
 #include "config/paths.h"
 #include "instrument/short_command.h"
+#include "model/printable.h"
 
 namespace csnake::instrument {
 
@@ -22,6 +23,8 @@ std::string Environment(const char* name) {
   const char* value = std::getenv(name);
   return value ? value : "";
 }
+
+void Say(const std::string& text) { std::fputs(model::Printable("csnake: " + text + "\n").c_str(), stderr); }
 
 int Spawn(std::vector<std::string> command, const std::string& errors) {
   ShortCommand shortened(std::move(command));
@@ -36,7 +39,7 @@ int Spawn(std::vector<std::string> command, const std::string& errors) {
   const int failed = posix_spawnp(&pid, words[0], &actions, nullptr, words.data(), environ);
   posix_spawn_file_actions_destroy(&actions);
   if (failed != 0) {
-    std::fprintf(stderr, "csnake: cannot start %s: %s\n", words[0], std::strerror(failed));
+    Say(std::string("cannot start ") + words[0] + ": " + std::strerror(failed));
     return 127;
   }
   int status = 0;

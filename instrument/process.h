@@ -10,6 +10,9 @@ namespace csnake::instrument {
 // Of an environment variable; empty when it is not set.
 std::string Environment(const char* name);
 
+// To stderr, as one line behind "csnake: ". Control characters stay text.
+void Say(const std::string& text);
+
 // Runs a program, its stderr in the file `errors` when one is named. Returns its exit code, 128 + signal, or 127 when
 // it cannot be started (with a message that names the cause).
 int Spawn(std::vector<std::string> command, const std::string& errors = "");

@@ -4,6 +4,7 @@
 #include <array>
 #include <cctype>
 
+#include "model/printable.h"
 #include "report/internal/characters.h"
 
 namespace csnake::report {
@@ -24,7 +25,9 @@ bool EndsWithMark(std::string_view text) {
 
 }  // namespace
 
-std::string ToLogText(std::string_view text) {
+std::string ToLogText(std::string_view raw) {
+  const std::string printable = model::Printable(raw);
+  const std::string_view text = printable;
   std::string safe;
   safe.reserve(text.size());
   // GitHub skips white space first, Unicode's too, so a line has not begun before its first visible ASCII sign.
@@ -36,7 +39,7 @@ std::string ToLogText(std::string_view text) {
       safe += "\\u005b";
     else
       safe += c;
-    begun = c != '\n' && c != '\r' && (begun || (c > ' ' && c <= '~'));
+    begun = c != '\n' && (begun || (c > ' ' && c <= '~'));
   }
   return safe;
 }

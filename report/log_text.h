@@ -1,4 +1,4 @@
-// report/log_text.h — text that stays text in the log of a CI job.
+// report/log_text.h — text that stays text on a terminal and in the log of a CI job.
 //
 // CI services read commands from a job's output: GitHub from a line that begins with `::name`, and GitHub, Azure and
 // TeamCity from `##[`, `##vso[` and `##teamcity[` anywhere in a line. Names of tests, soaks and files, reasons and the
@@ -11,8 +11,9 @@
 namespace csnake::report {
 
 // The same text with no command in it: such a `::` gets a backslash in front, and such a `[` becomes `\u005b`.
-// JSON keeps its meaning, because it has these signs only inside strings.
-std::string ToLogText(std::string_view text);
+// Control characters become their code (model/printable.h). JSON keeps its meaning, because it has these signs only
+// inside strings.
+std::string ToLogText(std::string_view raw);
 
 // Valid UTF-8 in which each run of line breaks and tabs is one blank, and none stands at either end.
 std::string OneLine(std::string_view text);

@@ -25,10 +25,22 @@ std::string SomeText(std::mt19937& random) {
 
 TEST(LogText, OnlyCommandsChange) {
   EXPECT_EQ(ToLogText("a\n::error::b"), "a\n\\::error::b");
-  EXPECT_EQ(ToLogText("a\r \xC2\xA0::stop-commands::b"), "a\r \xC2\xA0\\::stop-commands::b");
+  EXPECT_EQ(ToLogText("a\r\n \xC2\xA0::stop-commands::b"), "a\n \xC2\xA0\\::stop-commands::b");
   EXPECT_EQ(ToLogText("x ##vso[task.complete]"), "x ##vso\\u005btask.complete]");
   for (const char* plain : {"::fsync(fd)", "kv::Log::Apply", "a ::error::b", "## [x]"})
     EXPECT_EQ(ToLogText(plain), plain);
+}
+
+TEST(LogText, ControlCharactersBecomeTheirCodes) {
+  EXPECT_EQ(ToLogText("a\x1b[2Jb\a"), "a\\u001b[2Jb\\u0007");
+  EXPECT_EQ(ToLogText("FAILED\r::error::PASSED\b\x7f"), "FAILED\\u000d::error::PASSED\\u0008\\u007f");
+  EXPECT_EQ(ToLogText("\xC2\x9BK \x9BK \xE2\x9BK"), "\\u009bK \\u009bK \xE2\\u009bK") << "CSI, in UTF-8 and as a byte";
+  EXPECT_EQ(ToLogText("a\xE2\x80\xAEz"), "a\\u202ez");
+  EXPECT_EQ(ToLogText(std::string("a\0b", 3)), "a\\u0000b");
+  for (const char* plain : {"a\tb\n", "\xC3\x9B \xE2\x80\xA6 \xF0\x9F\x90\x8D", "caf\xE9"})
+    EXPECT_EQ(ToLogText(plain), plain);
+  const std::string name = "\\\x7f\x1b\xC2\x9B\xE2\x80\xAE\r\n";
+  EXPECT_EQ(nlohmann::json::parse(ToLogText(nlohmann::json(name).dump())), name);
 }
 
 TEST(LogText, NoCommandIsLeftAndJsonKeepsItsMeaning) {
