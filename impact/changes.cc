@@ -35,6 +35,7 @@ bool ConcernsAll(std::string_view code) {
 }
 
 // Adds the functions with fault points that hold one of `numbers`, and returns the other lines that need following.
+// Every run and trial enters main, and what it does there may decide all that follows, so main concerns everything.
 std::set<int> AddHooked(const std::string& file, const std::string& text, std::set<int> numbers,
                         const Hooked& functions, Changes& changes) {
   const std::vector<std::string> code = CodeLines(text);
@@ -43,12 +44,17 @@ std::set<int> AddHooked(const std::string& file, const std::string& text, std::s
   const auto is_hooked = [&](int line) {
     return std::ranges::any_of(hooked, [&](const Extent& extent) { return extent.Holds(line); });
   };
-  if (std::ranges::any_of(numbers, [&](int line) { return ConcernsAll(code_of(line)) && !is_hooked(line); }))
+  const auto wide =
+      std::ranges::find_if(numbers, [&](int line) { return ConcernsAll(code_of(line)) && !is_hooked(line); });
+  const int cause_of_all = wide == numbers.end() ? 0 : *wide;
+  if (cause_of_all != 0)
     for (int line = 1; line <= std::ssize(code); ++line) numbers.insert(line);
   std::set<int> others;
   for (const int line : numbers) {
     for (const Extent& extent : hooked)
-      if (extent.Holds(line)) changes.functions.insert(extent.function);
+      if (extent.Holds(line) && changes.functions.insert(extent.function).second && extent.function == "main")
+        changes.Merge({.everything = file + ":" + std::to_string(cause_of_all != 0 ? cause_of_all : line) +
+                                     " changed, and main depends on it"});
     // A macro outlives the function in which it is defined.
     const bool inside = is_hooked(line) && DirectiveOf(code_of(line)) != "define";
     if (!inside && !ConcernsAll(code_of(line))) others.insert(line);
@@ -87,6 +93,7 @@ void AddUsers(const Users& users, const ChangedLines& lines, const Written& writ
                  .readers = users.ReadersOf(written.assigned, written.mentioned),
                  .tests = used.tests,
                  .everything = used.unknown});
+  if (!used.to_main.empty()) changes.Merge({.everything = used.to_main + " changed, and main depends on it"});
   for (const std::string& function : changes.functions) changes.callers[function] = users.CallersOf(function);
   if (!changes.tests.empty()) changes.all_tests = users.Tests();
 }
@@ -115,13 +122,11 @@ Changes ChangesIn(const ChangedLines& lines, const model::Catalogue& catalogue, 
     std::set<int> rest = AddHooked(file, *text, numbers, hooked, changes);
     written.Add(*text, numbers);
     followed += rest.size();
-    if (followed > kFollowedLinesMax) return {.everything = "the change is too large to follow"};
+    if (followed > kFollowedLinesMax) return {.everything = "the change is too large to follow, at " + file};
     DropFrame(*text, rest);
     if (!rest.empty()) others[file] = std::move(rest);
   }
   if (!others.empty() || !changes.functions.empty()) AddUsers(Users(sources, hooked), others, written, changes);
-  // Every run and trial enters main, and what it does there may decide all that follows.
-  if (changes.functions.contains("main")) changes.Merge({.everything = "main changed, or what it uses"});
   return changes;
 }
 

@@ -140,6 +140,7 @@ Used Users::Of(const ChangedLines& lines) const {
       if (around.empty()) return unknown("it is part of no declaration");
       for (const size_t i : around)
         if (const std::string why = done.insert(i).second ? Add(i, used) : ""; !why.empty()) return unknown(why);
+      if (used.to_main.empty() && used.functions.contains("main")) used.to_main = file + ":" + std::to_string(line);
     }
   return used;
 }

@@ -51,6 +51,7 @@ struct Used {
   std::set<std::string> functions = {};        // With fault points: qualified names.
   std::set<std::set<std::string>> tests = {};  // Words of their names.
   std::string unknown = {};                    // Why nobody can tell; empty: one can.
+  std::string to_main = {};                    // "file:line" of the first line that led to main; empty: none did.
 };
 
 class Users {

@@ -110,6 +110,16 @@ TEST(Changes, WhatCannotBeFollowedIsAReasonToTryEverything) {
   EXPECT_NE(At({{"src/t.h", {1}}}, {{"src/t.h", "int F() {\n"}}).everything.find("src/t.h:1"), std::string::npos);
 }
 
+TEST(Changes, ThatReachMainNameTheirLine) {
+  model::Catalogue code = Code();
+  code.functions.at(model::FunctionId{103}).name = "main";
+  const std::map<std::string, std::string> files = {{"src/b.cc", "int main() {\n  puts(VERSION);\n}\n"},
+                                                    {"src/version.h", "\n#define VERSION \"7\"\n"}};
+  EXPECT_EQ(At({{"src/a.cc", {3}}, {"src/version.h", {2}}}, files, code).everything,
+            "src/version.h:2 changed, and main depends on it");
+  EXPECT_EQ(At({{"src/b.cc", {2}}}, files, code).everything, "src/b.cc:2 changed, and main depends on it");
+}
+
 constexpr const char* kTestText =
     "struct KvTest : testing::Test {\n"                   // 1
     "  void SetUp() override { Drain(1); }\n"             // 2
