@@ -1,7 +1,6 @@
 #include "instrument/compiler.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -21,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 
 int Complain(const std::string& what) {
-  std::fprintf(stderr, "csnake: %s\n", what.c_str());
+  Say(what);
   return 2;
 }
 
@@ -39,19 +38,22 @@ std::vector<std::string> WithoutDropped(std::vector<std::string> arguments) {
   return arguments;
 }
 
-// What the compiler does itself. Under ccache, which looks at preprocessed text to know what an object
-// depends on, the text ends with the name of csnake.yml and a hash: it counts like an included file, so no
-// object is stale when it changes.
+// What the compiler does itself. ccache looks at preprocessed text to know what an object depends on, and our objects
+// depend on more: on csnake.yml, and through their build record on every byte of their files, comments too. So under
+// ccache the text ends with a hash of both, and with the name of csnake.yml, which then counts like an included file.
 int PassThrough(const CommandLine& command, const TargetCompiler& compiler, const std::vector<std::string>& arguments) {
   const int code = Spawn(compiler.With(arguments));
   const bool preprocesses = std::ranges::find(command.arguments, "-E") != command.arguments.end();
   if (code != 0 || !preprocesses || command.output.empty() || Environment("CCACHE_DISABLE").empty()) return code;
   const auto project = ProjectFiles::Find(command.input);
   if (!project) return Complain(project.error().message);
-  if (project->file().empty()) return 0;
-  const std::string content = model::ToHex(model::Hash(ReadFile(project->file())));
-  std::ofstream(command.output, std::ios::app)
-      << "# 1 \"<" << content << ">\" 1\n# 1 \"" << project->file() << "\" 1\n";
+  std::error_code ignored;
+  const std::string text = fs::is_regular_file(command.output, ignored) ? ReadFile(command.output) : "";
+  if (!text.starts_with("# ")) return 0;  // ccache asks for line markers; text without them is for the build itself.
+  const uint64_t hash = model::Hash(ReadFile(project->file()), HashOfFilesRead(command.input, text));
+  std::ofstream out(command.output, std::ios::app);
+  out << "# 1 \"<" << model::ToHex(hash) << ">\" 1\n";
+  if (!project->file().empty()) out << "# 1 \"" << project->file() << "\" 1\n";
   return 0;
 }
 
@@ -83,8 +85,7 @@ int Link(const std::string& self, const TargetCompiler& compiler, const CommandL
 int RunCompiler(const std::string& self, const TargetCompiler& compiler, const std::vector<std::string>& given) {
   const std::vector<std::string> arguments = WithoutDropped(given);
   const CommandLine command = Parse(WithoutDropped(ExpandResponseFiles(arguments)), compiler.cxx);
-  if (!command.left_alone.empty())
-    std::fprintf(stderr, "csnake: note: compiled without fault points: %s\n", command.left_alone.c_str());
+  if (!command.left_alone.empty()) Say("note: compiled without fault points: " + command.left_alone);
   if (command.sources.empty() && command.links == Product::kNothing) return PassThrough(command, compiler, arguments);
   const bool files_apart = std::ranges::find(arguments, "--") != arguments.end();  // Nothing can be added behind them.
   if (command.sources.empty()) return Link(self, compiler, command, files_apart ? command.arguments : arguments);
@@ -94,9 +95,7 @@ int RunCompiler(const std::string& self, const TargetCompiler& compiler, const s
   if (!WriteCompileEntries(command, compiler.name())) return Complain("cannot write the file that -MJ names");
   const Scratch scratch;
   if (scratch.path().empty())
-    std::fputs(
-        "csnake: note: compiled without fault points: there is no folder for temporary files; set TMPDIR to one\n",
-        stderr);
+    Say("note: compiled without fault points: there is no folder for temporary files; set TMPDIR to one");
   std::vector<std::string> objects;
   for (const Source& source : command.sources) {
     objects.push_back(ObjectFor(command, source, scratch.path()));

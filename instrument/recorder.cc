@@ -209,6 +209,14 @@ void RecordUnit(const CommandLine& command, const ProjectFiles& project, const s
   Append(record, object);
 }
 
+uint64_t HashOfFilesRead(const std::string& source, std::string_view text) {
+  uint64_t hash = 0;
+  for (const std::string& file : FilesRead(source, text))
+    if (std::error_code ignored; fs::is_regular_file(file, ignored))
+      hash = model::HashMix(hash, ContentHash(ReadFile(file)));
+  return hash;
+}
+
 void RecordLink(const std::vector<std::string>& words, const std::string& root, const std::string& output) {
   const LinkReader reader(words, root);
   if (!reader.record().units.empty()) Append(reader.record(), output);

@@ -6,6 +6,7 @@
 // take a record (bitcode, a device, a full disk) gets none, which only means that the gate tries more again.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,9 @@ namespace csnake::instrument {
 // `text`: what the preprocessor made of `source`. `compiler`: its name.
 void RecordUnit(const CommandLine& command, const ProjectFiles& project, const std::string& compiler,
                 const std::string& source, std::string_view text, const std::string& object);
+
+// Of the contents of all files that the record of this unit would name, with their comments.
+uint64_t HashOfFilesRead(const std::string& source, std::string_view text);
 
 // `words`: the arguments of a link that succeeded, response files expanded. `root`: project.root; may be empty.
 void RecordLink(const std::vector<std::string>& words, const std::string& root, const std::string& output);

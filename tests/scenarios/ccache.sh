@@ -27,3 +27,16 @@ before=$(hits)
 touch -d '+1 minute' other/bin/csnake-c++
 build "$work/other/bin/csnake-c++" >/dev/null
 [[ $(hits) == "$before" ]] || die "a stale hit after the wrapper changed"
+# An object records the exact text of its files, so a comment in the source or in a header is a change too.
+echo '// One.' >words.h
+sed -i '1i #include "words.h"' sum.cc
+echo '// One.' >>sum.cc
+build csnake-c++ >/dev/null
+for file in sum.cc words.h; do
+  sed -i 's|// One|// Two|' $file
+  before=$(hits)
+  build csnake-c++ >/dev/null
+  [[ $(hits) == "$before" ]] || die "a stale hit after a comment in $file changed"
+  CCACHE_NODIRECT=1 build csnake-c++ >/dev/null
+  [[ $(hits) == $((before + 1)) ]] || die "no hit although $file is as it was"
+done
