@@ -210,6 +210,8 @@ size_t FunctionRewriter::StatementEnd(const Stmt* stmt) const {
       last = l->getSubStmt();
     else if (const auto* a = llvm::dyn_cast<clang::AttributedStmt>(last))
       last = a->getSubStmt();
+    else if (const auto* d = llvm::dyn_cast<clang::OMPExecutableDirective>(last); d && d->hasAssociatedStmt())
+      last = d->getRawStmt();
     else {
       stmt = last;
       break;
@@ -241,9 +243,9 @@ void FunctionRewriter::VisitChildren(const Stmt* stmt) {
 void FunctionRewriter::Visit(const Stmt* stmt) {
   if (!stmt ||
       llvm::isa<clang::UnaryExprOrTypeTraitExpr, clang::CXXNoexceptExpr, clang::CXXTypeidExpr, clang::CXXDefaultArgExpr,
-                clang::CXXDefaultInitExpr, clang::RequiresExpr, clang::ConstantExpr, clang::OMPExecutableDirective>(
-          stmt))
+                clang::CXXDefaultInitExpr, clang::RequiresExpr, clang::ConstantExpr>(stmt))
     return;
+  if (llvm::isa<clang::OMPExecutableDirective>(stmt)) return VisitOpenMp(stmt, 0, true);
   if (const auto* choice = llvm::dyn_cast<clang::GenericSelectionExpr>(stmt))  // Nothing else of it is evaluated.
     return choice->isResultDependent() ? void() : Visit(choice->getResultExpr());
   if (const auto* choice = llvm::dyn_cast<clang::ChooseExpr>(stmt))

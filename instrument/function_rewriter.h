@@ -147,6 +147,8 @@ class FunctionRewriter {
   void HookGotoLoops();
   void HookGotoLoop(const Jumps& jumps, const clang::CompoundStmt* block, const clang::LabelStmt* label,
                     bool generated);
+  // The loops in an OpenMP construct (open_mp.cc). `nest`: so many loops from here on must hold nothing but each other.
+  void VisitOpenMp(const clang::Stmt* stmt, unsigned nest, bool allows_hooks);
   void VisitAlgorithm(const clang::CallExpr* call);
   void HookRepetition();
   bool ArmsItself() const;

@@ -1,7 +1,10 @@
 #include "instrument/source_compilation.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <fstream>
+#include <set>
+#include <utility>
 
 #include "instrument/diagnostics.h"
 #include "instrument/gcc_text.h"
@@ -10,6 +13,7 @@
 #include "instrument/library_table.h"
 #include "instrument/line_repair.h"
 #include "instrument/one_parse.h"
+#include "instrument/open_mp.h"
 #include "instrument/options.h"
 #include "instrument/precompiled.h"
 #include "instrument/precompiled_origin.h"
@@ -38,6 +42,19 @@ void Keep(const fs::path& text, std::string name) {
 }
 
 bool GetsBodyHooks(const std::string& text) { return HasTestBodies(text) && !TestBodyEdits(text).empty(); }
+
+bool MayHaveOpenMp(const std::vector<std::string>& arguments, const std::string& text) {
+  return std::ranges::any_of(arguments, [](const std::string& word) { return word.starts_with("-fopenmp"); }) &&
+         text.contains("#pragma omp");
+}
+
+void NoteOpenMp(const model::Catalogue& catalogue) {
+  std::set<std::pair<std::string, int>> loops;
+  for (const auto& [id, site] : catalogue.sites)
+    if (site.excluded == kUnderOpenMp) loops.emplace(site.file, site.line);
+  for (const auto& [file, line] : loops)
+    Say("note: the loop at " + file + ":" + std::to_string(line) + " is no fault point: " + kUnderOpenMp);
+}
 
 // Of the functions with hooks, those in which the place lies.
 std::vector<size_t> FunctionsAt(const std::vector<FunctionPlace>& functions, const CompilerError::Place& place) {
@@ -76,11 +93,9 @@ void ExplainOptions(std::string_view messages) {
     options += (options.empty() ? "" : " ") + std::string(messages.substr(begin, messages.find('\'', begin) - begin));
   }
   if (!options.empty())
-    std::fprintf(
-        stderr,
-        "csnake: note: clang does not know what only GCC does; CSNAKE_CC=gcc and CSNAKE_CXX=g++ in the environment "
-        "compile with GCC, and CSNAKE_DROP=\"%s\" leaves it out\n",
-        options.c_str());
+    Say("note: clang does not know what only GCC does; CSNAKE_CC=gcc and CSNAKE_CXX=g++ in the environment "
+        "compile with GCC, and CSNAKE_DROP=\"" +
+        options + "\" leaves it out");
 }
 
 }  // namespace
@@ -254,7 +269,10 @@ bool SourceCompilation::CompileHooked(const std::string& text) {
     if (round == 0 && BlameUnread(*unit)) continue;
     const bool with_bodies = GetsBodyHooks(text);
     if (unit->text == text && !with_bodies) return false;
-    if (CompileText(Finished(unit->text, unit->edits, unit->hooked, with_bodies), "hooked")) return true;
+    if (CompileText(Finished(unit->text, unit->edits, unit->hooked, with_bodies), "hooked")) {
+      NoteOpenMp(unit->catalogue);
+      return true;
+    }
     if (!BlameFunctions(unit->functions, messages_)) break;
   }
   const auto errors = ParseErrors(messages_);
@@ -323,6 +341,7 @@ bool SourceCompilation::CompileText(const std::string& text, const std::string& 
 
 bool SourceCompilation::CompileShared(const UnitRequest& request) {
   if (dialect_.family != Family::kOurClang || compiler_.words.size() > 1 || !columns_.empty()) return false;
+  if (MayHaveOpenMp(command_.arguments, request.text)) return false;  // Its note needs the catalogue.
   if (HasTestBodies(request.text) || Environment("CSNAKE_ONE_PARSE") == "0") return false;
   const fs::path file = TextFile("hooked");
   const OneParseResult result = CompileInOneParse(request, compiler_.name(), TextArguments(file), file.string(),
@@ -349,7 +368,8 @@ int SourceCompilation::CompileWithReason(const std::string& text) {
 int SourceCompilation::ShowDiagnostics() const {
   if (!has_messages_) return 0;
   std::vector<std::string> command = OneSource(CheckArguments(command_));
-  command.push_back("-fsyntax-only");
+  // GCC makes the files beside an object (.gcno, .su) even so, and they would replace the real ones.
+  command.insert(command.end(), {"-fsyntax-only", "-c", "-o", (scratch_ / "second-look.o").string()});
   const int code = Spawn(compiler_.With(command));
   std::error_code ignored;
   if (code != 0) fs::remove(object_, ignored);
@@ -357,10 +377,10 @@ int SourceCompilation::ShowDiagnostics() const {
 }
 
 int SourceCompilation::Report(const std::string& what) const {
-  std::fprintf(stderr, "csnake: note: %s has fewer fault points than it could: %s\n", path_.c_str(), what.c_str());
-  for (const auto& [number, reason] : left_out_) std::fprintf(stderr, "csnake: note:   %s\n", reason.c_str());
+  Say("note: " + path_ + " has fewer fault points than it could: " + what);
+  for (const auto& [number, reason] : left_out_) Say("note:   " + reason);
   if (Environment("CSNAKE_STRICT") != "1") return 0;
-  std::fprintf(stderr, "csnake: CSNAKE_STRICT=1 makes that an error; exclude the file in csnake.yml or unset it\n");
+  Say("CSNAKE_STRICT=1 makes that an error; exclude the file in csnake.yml or unset it");
   std::error_code ignored;
   fs::remove(object_, ignored);
   return 1;

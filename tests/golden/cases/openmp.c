@@ -10,7 +10,9 @@ static int check(int n) {
 static int sum(const int *values, int n) {
   int total = 0;
 #pragma omp simd reduction(+ : total)
-  for (int i = 0; i < n; ++i) total += values[i];
+  for (int i = 0; i < n; ++i) total += values[i]; /* [!delay] no input */
+#pragma omp simd reduction(+ : total)
+  for (int i = 0; i < n; ++i) total += printf("%s", ""); /* [!delay] OpenMP */
   if (total > 90) return -1; /* [error_return] summed -1 */
   for (int i = 0; i < n; ++i) total += printf("%d ", values[i]); /* [delay] */
   return total;
