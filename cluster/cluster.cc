@@ -32,13 +32,13 @@ std::string PrefixOf(const config::Config& config) {
   return fmt::format("csnake-{:08x}-", model::Hash(config.root) >> 32);
 }
 
-void Clear(const fs::path& folder, const Say& say) {
+void Clear(const fs::path& folder, const Settings& settings) {
   const std::string name = folder.filename();
-  if (const auto good = CancelJobs(name); !good) {
-    say(Severity::kWarning,
-        fmt::format("the Slurm jobs named {} could not be cancelled. They end by themselves, or with "
-                    "`scancel --name {}`. {}",
-                    name, name, good.error().message));
+  if (const auto good = CancelJobs(folder, settings.arguments); !good) {
+    settings.say(Severity::kWarning,
+                 fmt::format("the Slurm jobs named {} could not be cancelled. They end by themselves, or with "
+                             "`scancel --name {}`. {}",
+                             name, name, good.error().message));
   }
   std::error_code ignored;
   fs::remove_all(folder, ignored);
@@ -50,7 +50,7 @@ void ClearLeftOver(const config::Config& config, const Settings& settings) {
   for (fs::directory_iterator one(settings.folder, error); !error && one != fs::directory_iterator();
        one.increment(error))
     if (one->path().filename().string().starts_with(PrefixOf(config))) folders.push_back(one->path());
-  for (const fs::path& folder : folders) Clear(folder, settings.say);
+  for (const fs::path& folder : folders) Clear(folder, settings);
 }
 
 JobSettings JobsOf(const config::Config& config, const Settings& settings) {
@@ -133,7 +133,7 @@ Cluster::~Cluster() {
   state_->closing = runner::kStopNow;
   state_->exchanger.join();
   state_->supplier.join();
-  Clear(state_->folder, state_->settings.say);
+  Clear(state_->folder, state_->settings);
 }
 
 Result<std::string> Cluster::Try(std::vector<std::string> programs, int64_t wait_ns, const std::atomic<int>& stop) {

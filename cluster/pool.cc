@@ -75,15 +75,18 @@ impact::Opened Pool::TakeOpened() {
 Roll Pool::TakeRoll(std::set<std::string> stopped, Clock::time_point now) {
   const std::scoped_lock lock(mutex_);
   stopped_ = std::move(stopped);
-  return {dispatch_.Wanted(now), roll_.live, std::exchange(roll_.spent, {}), std::exchange(roll_.lost, {})};
+  return {dispatch_.Wanted(now), roll_.live, std::exchange(roll_.spent, {}), std::exchange(roll_.lost, {}),
+          roll_.has_silent};
 }
 
 bool Pool::Exchange(Clock::time_point now) {
   FindTasks(now);
   bool news = ReadAll(now);
   std::unique_lock lock(mutex_);
+  roll_.has_silent = false;
   for (auto& [task, line] : lines_) {
     for (Letter& letter : std::exchange(line.letters, {})) Take(task, line, std::move(letter), now);
+    roll_.has_silent = roll_.has_silent || now - line.heard >= 2 * kBeat;
     if (now - line.heard >= (stopped_.contains(SlurmName(task)) ? 3 * kBeat : kSilence))
       Lose(task, line, "it has fallen silent");
   }

@@ -7,9 +7,11 @@
 #include <array>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <set>
 #include <span>
 #include <string_view>
+#include <utility>
 
 #include "cluster/tuning.h"
 #include "model/records.h"
@@ -28,12 +30,15 @@ constexpr size_t kWordsKept = 2 << 10;  // Bytes.
 constexpr size_t kListingMax = size_t{64} << 20;
 constexpr std::string_view kNoAnswer = "gave no answer";
 // What sbatch says when it is worth asking again.
-constexpr std::array<std::string_view, 7> kPassing = {
-    "temporarily", "MaxSubmit", "GrpSubmit", "Invalid job array", "Unable to contact", "timed out", kNoAnswer};
+constexpr auto kPassing = std::to_array<std::string_view>(
+    {"temporarily", "MaxSubmit", "GrpSubmit", "Unable to contact", "timed out", kNoAnswer});
 // Parts of the reasons for which a job waits for ever.
-constexpr std::array<std::string_view, 10> kStuck = {
-    "PartitionConfig", "PartitionNodeLimit", "PartitionTimeLimit", "BadConstraints", "PerJob", "PerNode",
-    "QOSMin",          "NotAllowed",         "InvalidAccount",     "InvalidQOS"};
+constexpr auto kStuck = std::to_array<std::string_view>({"PartitionConfig", "PartitionNodeLimit", "PartitionTimeLimit",
+                                                         "BadConstraints", "PerJob", "PerNode", "QOSMin", "NotAllowed",
+                                                         "InvalidAccount", "InvalidQOS", "MaxMemPerLimit"});
+// For a QOS, an account or a group that a partition does not allow, squeue prints a sentence in place of the word.
+constexpr std::string_view kNotInPartition = "use this partition";
+constexpr const char* kClusterFile = "/cluster";  // In the jobs' folder, for the command that clears it.
 
 bool HasAny(std::string_view text, std::span<const std::string_view> words) {
   return std::ranges::any_of(words, [&](std::string_view word) { return text.contains(word); });
@@ -87,9 +92,54 @@ std::string WithoutPatterns(std::string_view path) {
   return text;
 }
 
+// The clusters that sbatch chooses from. The last mention wins.
+std::string ClustersIn(const std::vector<std::string>& arguments) {
+  std::string clusters;
+  for (const char* variable : {"SBATCH_CLUSTERS", "SLURM_CLUSTERS"})
+    if (const char* value = std::getenv(variable)) clusters = value;
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    const std::string& word = arguments[i];
+    if (word == "-M" || word == "--clusters" || word == "--cluster")
+      clusters = i + 1 < arguments.size() ? arguments[++i] : "";
+    else if (word.starts_with("--clusters=") || word.starts_with("--cluster="))
+      clusters = word.substr(word.find('=') + 1);
+    else if (word.starts_with("-M"))
+      clusters = word.substr(2);
+  }
+  return clusters;
+}
+
+// Each of Slurm's commands sees only the clusters that it is told of.
+std::vector<std::string> On(const std::string& clusters, std::vector<std::string> words) {
+  if (!clusters.empty()) words.push_back("--clusters=" + clusters);
+  return words;
+}
+
 }  // namespace
 
-std::expected<std::string, Refusal> Slurm::Submit(int tasks, const std::string& node) {
+Slurm::Slurm(JobSettings settings, const std::atomic<int>& stop)
+    : settings_(std::move(settings)), stop_(stop), clusters_(ClustersIn(settings_.arguments)) {}
+
+std::expected<std::vector<std::string>, Refusal> Slurm::Submit(int tasks, const std::string& node) {
+  std::vector<std::string> submitted;
+  while (array_max_ > 0) {
+    const int size = std::min(tasks, array_max_);
+    const auto array = Sbatch(size, node);
+    for (int index = 0; array && index < size; ++index) submitted.push_back(fmt::format("{}_{}", *array, index));
+    if (array) return submitted;
+    if (!array.error().message.contains("Invalid job array")) return std::unexpected(RefusalOf(array.error()));
+    array_max_ = size / 2;  // MaxArraySize is smaller, or 0.
+  }
+  while (std::ssize(submitted) < std::min(tasks, kPlainJobsMax)) {
+    const auto job = Sbatch(0, node);
+    if (!job && submitted.empty()) return std::unexpected(RefusalOf(job.error()));
+    if (!job) break;
+    submitted.push_back(*job + "_0");
+  }
+  return submitted;
+}
+
+Result<std::string> Slurm::Sbatch(int tasks, const std::string& node) {
   // Lost work is given out again, so a requeued task would only come late.
   std::vector<std::string> words = {"sbatch", "--no-requeue", "--export=ALL"};
   const bool has_limit = std::getenv("SBATCH_TIMELIMIT") != nullptr ||
@@ -101,42 +151,63 @@ std::expected<std::string, Refusal> Slurm::Submit(int tasks, const std::string& 
                  {fmt::format("--time={}", kTimeLimit.count()), fmt::format("--time-min={}", kLeastTimeLimit.count())});
   words.insert(words.end(), settings_.arguments.begin(), settings_.arguments.end());
   if (!node.empty()) words.push_back("--nodelist=" + node);
+  if (tasks > 0) words.push_back(fmt::format("--array=0-{}", tasks - 1));
+  // A task reads its name from these variables, and a plain job would inherit those of a job around csnake.
+  const std::string naming = tasks > 0 ? "" : "export SLURM_ARRAY_JOB_ID=$SLURM_JOB_ID SLURM_ARRAY_TASK_ID=0; ";
   words.insert(words.end(),
-               {"--parsable", "--job-name=" + settings_.name, fmt::format("--array=0-{}", tasks - 1), "--nodes=1",
-                "--ntasks=1", fmt::format("--cpus-per-task={}", settings_.cpus), "--chdir=" + settings_.directory,
-                "--output=" + WithoutPatterns(LogsOf(settings_)) + "/%A_%a.log",
-                "--wrap=exec " + runner::ShellWords(settings_.command)});
-  const auto printed = Call(std::move(words), stop_);
-  if (printed) {
-    std::string id = printed->substr(0, printed->find_first_not_of("0123456789"));
-    if (id.empty()) return std::unexpected(Refusal{"sbatch printed no job id: " + OneLine(*printed)});
-    return id;
+               {"--parsable", "--job-name=" + settings_.name, "--nodes=1", "--ntasks=1",
+                fmt::format("--cpus-per-task={}", settings_.cpus), "--chdir=" + settings_.directory,
+                "--output=" + WithoutPatterns(LogsOf(settings_)) + (tasks > 0 ? "/%A_%a.log" : "/%j_0.log"),
+                "--wrap=" + naming + "exec " + runner::ShellWords(settings_.command)});
+  const auto printed = Call(On(clusters_, std::move(words)), stop_);
+  if (!printed) return std::unexpected(printed.error());
+  // The line is `ID` or `ID;CLUSTER`. A site's script around sbatch may print others.
+  for (const std::string_view line : model::Split(*printed, '\n')) {
+    const std::string_view id = line.substr(0, line.find(';'));
+    if (id.empty() || id.find_first_not_of("0123456789") != std::string_view::npos) continue;
+    if (id.size() < line.size()) {
+      // All further tasks go there too, because the ids of two clusters may be equal.
+      clusters_ = line.substr(id.size() + 1);
+      std::ofstream(settings_.folder + kClusterFile) << clusters_;
+    }
+    return std::string(id);
   }
-  Refusal refusal{printed.error().message};
-  refusal.passes = HasAny(refusal.why, kPassing);
-  if (const auto known =
-          refusal.why.contains("partition") ? Call({"sinfo", "--noheader", "--format=%P"}, stop_) : std::string();
-      known && !known->empty())
+  return Fail(Code::kUnavailable, "sbatch printed no job id: " + OneLine(*printed));
+}
+
+Refusal Slurm::RefusalOf(const model::Error& error) const {
+  Refusal refusal{.why = error.message, .passes = HasAny(error.message, kPassing)};
+  if (!refusal.why.contains("partition")) return refusal;
+  if (const auto known = Call(On(clusters_, {"sinfo", "--noheader", "--format=%P"}), stop_); known && !known->empty())
     refusal.why += ". The partitions are: " + OneLine(*known);
-  return std::unexpected(refusal);
+  return refusal;
 }
 
 Result<std::vector<Listed>> Slurm::List() {
-  const auto printed =
-      Call({"squeue", "--noheader", "--all", "--array", OfThisUser(), "--name=" + settings_.name, "--format=%i|%T|%r"},
-           stop_);
+  const auto printed = Call(On(clusters_, {"squeue", "--noheader", "--all", "--array", OfThisUser(),
+                                           "--name=" + settings_.name, "--format=%i|%T|%r|%P"}),
+                            stop_);
   if (!printed) return std::unexpected(printed.error());
   std::vector<Listed> tasks;
-  for (const std::string_view line : model::Split(*printed, '\n'))
-    if (const auto fields = model::Split(line, '|'); fields.size() >= 3)
-      tasks.push_back(
-          {std::string(fields[0]), fields[1] == "RUNNING", std::string(fields[2]), HasAny(fields[2], kStuck)});
+  plain_.clear();
+  for (const std::string_view line : model::Split(*printed, '\n')) {
+    const auto fields = model::Split(line, '|');
+    if (fields.size() < 3) continue;
+    std::string task(fields[0]);
+    if (!task.contains('_')) plain_.insert(task.append("_0"));
+    const bool has_other_partition = fields.size() > 3 && fields.back().contains(',');
+    tasks.push_back(
+        {.task = std::move(task),
+         .runs = fields[1] == "RUNNING",
+         .reason = std::string(fields[2]),
+         .is_stuck = HasAny(fields[2], kStuck) || (fields[2].contains(kNotInPartition) && !has_other_partition)});
+  }
   return tasks;
 }
 
 Result<void> Slurm::Cancel(const std::vector<std::string>& tasks) {
-  std::vector<std::string> words = {"scancel", "--quiet", OfThisUser(), "--name=" + settings_.name};
-  words.insert(words.end(), tasks.begin(), tasks.end());
+  std::vector<std::string> words = On(clusters_, {"scancel", "--quiet", OfThisUser(), "--name=" + settings_.name});
+  for (const std::string& task : tasks) words.push_back(plain_.contains(task) ? task.substr(0, task.find('_')) : task);
   const auto printed = Call(std::move(words), stop_);
   return printed ? Result<void>() : std::unexpected(printed.error());
 }
@@ -150,9 +221,12 @@ std::string Slurm::WhyFailed(const std::string& task) const {
   return said.empty() ? "it printed nothing" : "it printed: " + said;
 }
 
-Result<void> CancelJobs(const std::string& name) {
+Result<void> CancelJobs(const std::string& folder, const std::vector<std::string>& arguments) {
   const std::atomic<int> never = 0;
-  const auto printed = Call({"scancel", "--quiet", OfThisUser(), "--name=" + name}, never);
+  const std::string name = std::filesystem::path(folder).filename();
+  std::string clusters;
+  if (!(std::ifstream(folder + kClusterFile) >> clusters)) clusters = ClustersIn(arguments);
+  const auto printed = Call(On(clusters, {"scancel", "--quiet", OfThisUser(), "--name=" + name}), never);
   return printed ? Result<void>() : std::unexpected(printed.error());
 }
 

@@ -31,7 +31,10 @@ Result<void> Supply::Step(const Roll& roll, Clock::time_point now) {
             ". --slurm-cpus and arguments such as --slurm-arg=--time=15 have to fit the partition and your account");
   if (fruitless_ >= kFailedStartsMax && !failure_.empty() && coming_.empty() && roll.live.empty())
     return Fail(Code::kUnavailable, "no Slurm task begins its work. " + failure_);
-  return answers_ && now >= submit_at_ ? Ask(roll, now) : Result<void>();
+  const size_t before = coming_.size();
+  auto asked = answers_ && now >= submit_at_ ? Ask(roll, now) : Result<void>();
+  if (coming_.size() > before && roll.live.empty()) Hurry();  // All work waits for these tasks.
+  return asked;
 }
 
 void Supply::Note(const Roll& roll) {
@@ -42,17 +45,38 @@ void Supply::Note(const Roll& roll) {
       fruitless_ = 0;
       failure_.clear();
     }
-  to_cancel_.insert(roll.lost.begin(), roll.lost.end());
+  for (const std::string& task : roll.lost) to_cancel_.try_emplace(task);
   // A node that is down would keep its place among our tasks for ever.
   std::erase_if(coming_, [&](const auto& task) {
     if (task.second.node.empty() || roll.demand.nodes.contains(task.second.node)) return false;
-    to_cancel_.insert(task.first);
+    to_cancel_.try_emplace(task.first);
     return heard_.insert(task.first).second;
   });
+  if (roll.has_silent || (answers_ && !to_cancel_.empty())) Hurry();
+}
+
+// Something is amiss, so the next listings come soon.
+void Supply::Hurry() {
+  pause_ = kAskEvery;
+  look_at_ = std::min(look_at_, looked_ + kAskEvery);
+}
+
+// A task that Slurm does not list is over. What is left after the last attempt is cancelled by name at the end.
+void Supply::Cancel(const std::set<std::string>& listed) {
+  std::erase_if(to_cancel_,
+                [&](const auto& task) { return !listed.contains(task.first) || task.second >= kCancelsMax; });
+  std::vector<std::string> tasks;
+  for (auto& [task, attempts] : to_cancel_) {
+    tasks.push_back(task);
+    ++attempts;
+  }
+  if (!tasks.empty() && queue_.Cancel(tasks)) to_cancel_.clear();
 }
 
 void Supply::Look(const Roll& roll, Clock::time_point now) {
-  look_at_ = now + kAskEvery;
+  looked_ = now;
+  look_at_ = now + pause_;
+  pause_ = std::min<Clock::duration>(kListAtLeast, pause_ + pause_ / 2);
   const auto listed = queue_.List();
   if (!listed && listed.error().code == Code::kInterrupted) return;
   if (std::exchange(answers_, listed.has_value()) != listed.has_value())
@@ -60,7 +84,6 @@ void Supply::Look(const Roll& roll, Clock::time_point now) {
          listed ? "Slurm answers again"
                 : "Slurm does not answer; tasks that run go on, and CSnake keeps asking. " + listed.error().message);
   if (!listed) return;
-  if (!to_cancel_.empty() && queue_.Cancel({to_cancel_.begin(), to_cancel_.end()})) to_cancel_.clear();
   std::set<std::string> known;
   stopped_ = roll.live;
   for (const Listed& task : *listed) {
@@ -72,7 +95,9 @@ void Supply::Look(const Roll& roll, Clock::time_point now) {
     if (task.is_stuck) stuck_ = task.reason;
     if (!task.runs) TellWait(task, now);
   }
+  Cancel(known);
   for (auto task = coming_.begin(); task != coming_.end();) {
+    if (!known.contains(task->first)) Hurry();
     if (known.contains(task->first) || !std::exchange(task->second.missed, true)) {
       ++task;
       continue;
@@ -104,6 +129,7 @@ Result<void> Supply::Ask(const Roll& roll, Clock::time_point now) {
 
 Result<void> Supply::Submit(int tasks, const std::string& node, Clock::time_point now) {
   const auto array = queue_.Submit(tasks, node);
+  if (!array) Hurry();  // It may have been accepted all the same.
   // What Slurm has accepted once is no mistake of the user, and hours of work should not end for it.
   if (!array && !array.error().passes && !accepted_)
     return Fail(Code::kUnavailable, "Slurm refuses the tasks: " + array.error().why);
@@ -114,7 +140,7 @@ Result<void> Supply::Submit(int tasks, const std::string& node, Clock::time_poin
     ++refusals_;
     return {};
   }
-  for (int index = 0; index < tasks; ++index) coming_[fmt::format("{}_{}", *array, index)] = {now, node};
+  for (const std::string& task : *array) coming_[task] = {now, node};
   accepted_ = true;
   refusals_ = 0;
   ++fruitless_;

@@ -26,6 +26,7 @@ struct Roll {
   std::set<std::string> live = {};
   std::set<std::string> spent = {};  // Since the last roll. They end by themselves.
   std::set<std::string> lost = {};   // Since the last roll.
+  bool has_silent = false;           // A live task has missed its beats, and Slurm may know why.
 };
 
 class Supply {
@@ -46,6 +47,8 @@ class Supply {
   };
 
   void Note(const Roll& roll);
+  void Hurry();
+  void Cancel(const std::set<std::string>& listed);
   void Look(const Roll& roll, Clock::time_point now);
   void TellWait(const Listed& task, Clock::time_point now);
   model::Result<void> Ask(const Roll& roll, Clock::time_point now);
@@ -57,7 +60,7 @@ class Supply {
   Say say_;
   std::map<std::string, Coming> coming_;  // Submitted, and not heard of yet.
   std::set<std::string> heard_;           // Or given up.
-  std::set<std::string> to_cancel_;
+  std::map<std::string, int> to_cancel_;  // With the attempts so far.
   std::set<std::string> stopped_;
   std::set<std::string> told_;
   std::string failure_;    // Why the latest task did not begin; empty since one did.
@@ -67,7 +70,9 @@ class Supply {
   int array_ = kArrayMax;  // A queue that is nearly full takes a smaller one.
   bool accepted_ = false;  // A submission was.
   bool answers_ = true;    // The controller.
+  Clock::time_point looked_;
   Clock::time_point look_at_;
+  Clock::duration pause_ = kAskEvery;  // After the next listing.
   Clock::time_point submit_at_;
 };
 

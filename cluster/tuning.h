@@ -31,8 +31,11 @@ inline constexpr std::chrono::minutes kPatience{20};      // Work that no budget
 inline constexpr int kLossesMax = 5;                      // Work that is lost so often may be the cause.
 
 // --- Slurm's commands ---
-inline constexpr std::chrono::seconds kAskEvery{5};      // Between two listings, and at least between two submissions.
-inline constexpr std::chrono::minutes kLongestWait{5};   // Between two submissions that are refused or do not start.
+inline constexpr std::chrono::seconds kAskEvery{5};     // At least between two listings, and between two submissions.
+inline constexpr std::chrono::minutes kListAtLeast{2};  // Listings grow so far apart while nothing is amiss: squeue(1).
+inline constexpr int kCancelsMax = 2;                   // Of one task. scancel fails for one that is ending already.
+inline constexpr int kPlainJobsMax = 16;                // In one submission without job arrays; each is one sbatch.
+inline constexpr std::chrono::minutes kLongestWait{5};  // Between two submissions that are refused or do not start.
 inline constexpr std::chrono::seconds kCommandTime{20};  // sbatch itself would try a full queue for two minutes.
 inline constexpr std::chrono::seconds kTellWait{20};     // A longer wait in the queue is told, with Slurm's reason.
 inline constexpr int kArrayMax = 1000;                   // Slurm's default MaxArraySize allows no more.

@@ -16,19 +16,24 @@ using testing::Pair;
 
 class SupplyTest : public testing::Test, public Queue {
  public:
-  std::expected<std::string, Refusal> Submit(int tasks, const std::string& node) override {
+  std::expected<std::vector<std::string>, Refusal> Submit(int tasks, const std::string& node) override {
     if (refusal_ && tasks > fits_) return std::unexpected(*refusal_);
     submitted_.emplace_back(tasks, node);
-    std::string array = std::to_string(submitted_.size());
-    for (int index = 0; index < tasks && !fails_; ++index)
-      listed_.push_back({array + "_" + std::to_string(index), false, "Resources"});
-    return array;
+    std::vector<std::string> names;
+    for (int index = 0; index < tasks; ++index) {
+      names.push_back(std::to_string(submitted_.size()) + "_" + std::to_string(index));
+      if (!fails_) listed_.push_back({names.back(), false, "Resources"});
+    }
+    return names;
   }
   model::Result<std::vector<Listed>> List() override {
+    ++listings_;
     if (!answers_) return model::Fail(model::Code::kUnavailable, "no controller");
     return listed_;
   }
   model::Result<void> Cancel(const std::vector<std::string>& tasks) override {
+    ++cancels_;
+    if (!can_cancel_) return model::Fail(model::Code::kUnavailable, "it is ending");
     std::erase_if(listed_, [&](const Listed& one) { return std::ranges::count(tasks, one.task) > 0; });
     return {};
   }
@@ -42,8 +47,8 @@ class SupplyTest : public testing::Test, public Queue {
   }
 
   std::optional<Refusal> refusal_;
-  int fits_ = 0;
-  bool fails_ = false, answers_ = true;
+  int fits_ = 0, listings_ = 0, cancels_ = 0;
+  bool fails_ = false, answers_ = true, can_cancel_ = true;
   std::vector<std::pair<int, std::string>> submitted_;
   std::vector<Listed> listed_;
   std::vector<std::string> said_;
@@ -67,6 +72,30 @@ TEST_F(SupplyTest, ALostTaskIsCancelledAndReplaced) {
   EXPECT_THAT(submitted_, ElementsAre(Pair(4, ""), Pair(1, "")));
   EXPECT_EQ(std::ranges::count(listed_, "1_3", &Listed::task), 0);
   EXPECT_THAT(supply_.stopped(), ElementsAre("1_1", "1_2"));
+}
+
+TEST_F(SupplyTest, ATaskThatIsOverIsNotCancelledAgainAndAgain) {
+  EXPECT_TRUE(Run(1));
+  can_cancel_ = false;
+  listed_.pop_back();
+  roll_.lost = {"1_3"};
+  EXPECT_TRUE(Run(100));
+  EXPECT_EQ(cancels_, 0) << "Slurm does not list it";
+  roll_.lost = {"1_2"};
+  EXPECT_TRUE(Run(100));
+  EXPECT_EQ(cancels_, kCancelsMax);
+}
+
+TEST_F(SupplyTest, ListsSeldomUntilATaskFallsSilent) {
+  EXPECT_TRUE(Run(1));
+  roll_.live = {"1_0", "1_1", "1_2", "1_3"};
+  for (Listed& task : listed_) task.runs = true;
+  EXPECT_TRUE(Run(3600));
+  EXPECT_LT(listings_, 40);
+  listed_.pop_back();
+  roll_.has_silent = true;
+  EXPECT_TRUE(Run(5));
+  EXPECT_THAT(supply_.stopped(), ElementsAre("1_3"));
 }
 
 TEST_F(SupplyTest, AWrongRequestEndsAtOnce) {
@@ -108,7 +137,8 @@ TEST_F(SupplyTest, AControllerThatIsDownIsWaitedFor) {
   EXPECT_TRUE(Run(3600));
   answers_ = true;
   listed_.clear();  // It has forgotten them.
-  EXPECT_TRUE(Run(18));
+  for (const auto end = now_ + kListAtLeast; said_.size() < 2 && now_ < end;) EXPECT_TRUE(Run(1));
+  EXPECT_TRUE(Run(13));
   EXPECT_THAT(submitted_, ElementsAre(Pair(4, ""), Pair(4, "")));
   EXPECT_THAT(said_, ElementsAre(HasSubstr("does not answer"), HasSubstr("answers again")));
 }
