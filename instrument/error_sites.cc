@@ -148,7 +148,12 @@ const Expr* FunctionRewriter::ReturnedBehind(const clang::LabelDecl* label) cons
       if (!behind) continue;
       if (const auto* returned = llvm::dyn_cast<clang::ReturnStmt>(sibling))
         return value = returned->getRetValue(), false;
-      if (NeverFallsThrough(sibling)) return false;
+      // Code that may jump back is no exit: it is the next try, or the next state of a state machine.
+      const bool goes_on = ForEachStmt(sibling, [&](const Stmt* part) {
+        const auto* jump = llvm::dyn_cast<clang::GotoStmt>(part);
+        return !jump || OffsetOf(jump->getLabel()->getLocation()) > OffsetOf(jump->getBeginLoc());
+      });
+      if (!goes_on || NeverFallsThrough(sibling)) return false;
     }
     return true;
   });

@@ -104,4 +104,15 @@ s32:  // [!delay] state machine
   return *at;
 }
 
-int main(void) { return scan("AbBzz") != 'z'; }
+/* A jump to another state is no error, although an error stands behind the last state. */
+static int accept(const char* at) {
+  if (*at == 'b') goto second;
+first:  // [!delay] no input
+  if (*at++ == 'a') goto first;
+second:  // [!delay] no input
+  if (*at == 'z') return 0;
+  if (*at++ == 'b') goto second;
+  return -1;  // [!error_return] a label stands before it
+}
+
+int main(void) { return scan("AbBzz") != 'z' || accept("aacbz") != 0; }
