@@ -17,6 +17,8 @@
 #include "soak/conclusions.h"
 #include "soak/confirm.h"
 #include "soak/load_check.h"
+#include "soak/required.h"
+#include "soak/tuning.h"
 #include "store/losses.h"
 
 namespace csnake::campaign {
@@ -119,11 +121,9 @@ void AddConditional(std::span<const Trial> trials, model::SoakBasis& soak) {
 
 // Each shard has a sweep of its own.
 void AddSweep(const store::Sweep& sweep, model::SoakBasis& soak) {
-  if (sweep.left || sweep.left_chosen > 0)
-    soak.left = soak.left.value_or(0) + std::max(sweep.left.value_or(0), sweep.left_chosen);
+  if (sweep.left) soak.left = soak.left.value_or(0) + *sweep.left;
   if (sweep.left_conditional) soak.conditional_left = soak.conditional_left.value_or(0) + *sweep.left_conditional;
   if (soak.failure.empty()) soak.failure = sweep.failure;
-  soak.owed = soak.owed || sweep.owed;
   for (const std::string& note : sweep.notes)
     if (std::ranges::find(soak.notes, note) == soak.notes.end()) soak.notes.push_back(note);
 }
@@ -139,6 +139,43 @@ std::vector<std::string> MissingShards(std::span<const store::Sweep> sweeps) {
   for (uint64_t number = 1; number <= shards && missing.size() < kMost; ++number)
     if (!there.contains(number)) missing.push_back(ToText(model::Shard{number, shards}));
   return missing;
+}
+
+void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenarios, std::span<const Trial> trials,
+                 std::span<const store::Sweep> sweeps, model::SoakBasis& soak) {
+  model::RequiredSet& set = soak.required;
+  int64_t start_ns = 2 * soak::kBaselineNs;
+  int systems = 1;
+  for (const store::Sweep& sweep : sweeps) {
+    if (sweep.setup != soak.setup) continue;
+    set.begun = true;
+    set.surveyed = set.surveyed && sweep.stalls;
+    if (sweep.stalls) demands.stalls.insert(demands.stalls.end(), sweep.stalls->begin(), sweep.stalls->end());
+    for (const model::Trigger& trigger : sweep.again) demands.scenarios.push_back({soak.setup, trigger});
+    start_ns = std::max(start_ns, sweep.start_ns);
+    systems = std::max(systems, sweep.systems);
+  }
+  set.surveyed = set.surveyed && set.begun;
+  for (const model::Scenario& one : scenarios) demands.scenarios.push_back(one.plan);
+  const std::vector<soak::Required> required = soak::RequiredOf(demands, soak::Family(soak.setup, trials));
+  set.trials = required.size();
+  for (const soak::Required& one : required) {
+    if (one.state == soak::Required::State::kOpen) ++set.open;
+    if (one.state == soak::Required::State::kOpen && one.trial != nullptr) set.why = one.trial->note;
+    for (const model::Scenario& scenario : scenarios)
+      if (one.state == soak::Required::State::kImpossible && scenario.plan == one.plan)
+        set.unmade.push_back({scenario.id, one.trial->note});
+  }
+  set.beyond_reach = soak::BeyondReach(required);
+  set.enough_ns = soak::EnoughNs(required, soak.unconfirmed, start_ns, systems);
+}
+
+// In whole minutes. The tests may take half of a budget.
+int64_t EnoughBudgetS(const config::Config& config, std::span<const model::SoakBasis> soaks) {
+  constexpr int64_t kMinuteS = 60;
+  int64_t sum_ns = 0;
+  for (const model::SoakBasis& soak : soaks) sum_ns += (config.tests.empty() ? 1 : 2) * soak.required.enough_ns;
+  return (sum_ns / soak::kSecond + kMinuteS - 1) / kMinuteS * kMinuteS;
 }
 
 }  // namespace
@@ -179,7 +216,8 @@ std::vector<model::SoakBasis> SoakBasesOf(const config::Config& config, std::spa
   return soaks;
 }
 
-Result<model::Basis> ReadBasis(const config::Config& config, const store::Campaign& campaign) {
+Result<model::Basis> ReadBasis(const config::Config& config, const store::Campaign& campaign,
+                               std::span<const model::Scenario> scenarios, const model::Shard& shard) {
   model::Basis basis;
   if (auto good = AddTests(campaign, basis); !good) return std::unexpected(good.error());
   if (auto good = AddExperiments(config, campaign, basis); !good) return std::unexpected(good.error());
@@ -188,6 +226,11 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
   basis.soaks = SoakBasesOf(config, *trials, *sweeps);
+  for (model::SoakBasis& soak : basis.soaks) {
+    const auto entry = std::ranges::find(config.soaks, soak.setup.name, &config::Soak::name);
+    AddRequired({.events = entry->events, .shard = shard}, scenarios, *trials, *sweeps, soak);
+  }
+  basis.enough_budget_s = EnoughBudgetS(config, basis.soaks);
   if (!basis.soaks.empty()) basis.missing_shards = MissingShards(*sweeps);
   return basis;
 }

@@ -11,13 +11,15 @@
 
 #include "config/config.h"
 #include "model/basis.h"
+#include "model/shard.h"
 #include "store/campaign.h"
 #include "store/sweeps.h"
 
 namespace csnake::campaign {
 
-// Errors: those of the store.
-model::Result<model::Basis> ReadBasis(const config::Config& config, const store::Campaign& campaign);
+// `shard`: the share of the required sets that the campaign answers for. Errors: those of the store.
+model::Result<model::Basis> ReadBasis(const config::Config& config, const store::Campaign& campaign,
+                                      std::span<const model::Scenario> scenarios = {}, const model::Shard& shard = {});
 
 // Of all soaks of csnake.yml.
 std::vector<model::SoakSetup> SetupsOf(const config::Config& config);

@@ -4,9 +4,11 @@
 #include <chrono>
 #include <utility>
 
+#include "campaign/anew.h"
+#include "campaign/basis.h"
 #include "campaign/renew.h"
-#include "campaign/reopen.h"
 #include "campaign/tuning.h"
+#include "impact/work_tree.h"
 
 namespace csnake::campaign {
 namespace {
@@ -38,7 +40,7 @@ class Phases {
     if (auto good = Narrow(); !good) return std::unexpected(good.error());
     auto report = Work();
     if (report && Settles(*report))
-      if (auto good = Settle(IsDone(*report), campaign_); !good) return std::unexpected(good.error());
+      if (auto good = Settle(report->tests.complete, campaign_); !good) return std::unexpected(good.error());
     return report;
   }
 
@@ -47,9 +49,9 @@ class Phases {
     const bool soaks = options_.with_soaks && !config_.soaks.empty();
     if (auto good = Tests(soaks ? budget_.time_ns / 2 - later_ns() : budget_.time_ns, soaks || renewal_.only); !good)
       return std::unexpected(good.error());
-    if (!soaks || report_.interrupted || NothingToSoak()) return std::move(report_);
+    if (!soaks || report_.interrupted) return std::move(report_);
     Soaks();
-    if (report_.interrupted || report_.failed || report_.tests.complete || budget_.runs > 0 ||
+    if (report_.interrupted || report_.failed || report_.tests.complete || budget_.runs > 0 || EndsWithSoaks() ||
         left_ns() < kWorthBeginningNs + report_.tests.runs.listing_ns)
       return std::move(report_);
     Say("the rest of the time goes to experiments with the tests");
@@ -62,33 +64,35 @@ class Phases {
   bool Settles(const CampaignReport& report) const {
     return options_.takes_over && !report.interrupted && (report.tests.complete || options_.since.empty());
   }
-  // Whether all that a change concerns has been tried.
-  static bool IsDone(const CampaignReport& report) {
-    return report.tests.complete && !report.failed && (!report.soaks || report.soaks->left == 0);
+  // The gate of a change ends with its required set, unless experiments can change its verdict.
+  bool EndsWithSoaks() const {
+    return options_.takes_over && !options_.since.empty() &&
+           std::ranges::count(config_.gate.fail_on, "new-plausible") == 0;
   }
 
   int64_t left_ns() const { return budget_.time_ns - std::chrono::nanoseconds(steady_clock::now() - begin_).count(); }
   // Of the tests' half, what waits for the soak trials: it is better spent on what keeps occurring in their outages.
   int64_t later_ns() const {
     const int64_t part_ns = budget_.time_ns / kExplaining;
-    return report_.tests.complete || budget_.runs > 0 || NothingToSoak() || part_ns < kWorthKeepingNs ? 0 : part_ns;
+    return report_.tests.complete || budget_.runs > 0 || part_ns < kWorthKeepingNs ? 0 : part_ns;
   }
   void Say(const std::string& text) { sink_.OnMessage(runner::Severity::kNote, text); }
-  bool NothingToSoak() const {
-    return renewal_.sweep.only && renewal_.sweep.only->empty() && renewal_.sweep.events.empty() &&
-           renewal_.sweep.whole.empty();
-  }
 
   // To what a change concerns.
   Result<void> Narrow() {
     if (options_.since.empty() && !options_.takes_over) return {};
+    if (options_.takes_over)
+      if (auto good = impact::CheckBuilt(config_, campaign_); !good) return good;
+    auto order = OrderOf(campaign_);
+    if (!order) return std::unexpected(order.error());
+    order_ = *std::move(order);
     auto renewal = Renew(config_, options_.since, campaign_, sink_);
     if (!renewal) return std::unexpected(renewal.error());
     renewal_ = *std::move(renewal);
     if (!renewal_.why.empty()) Say(renewal_.why);
     options_.tests.aim.known_tests = renewal_.known_tests;
     options_.tests.aim.depth = renewal_.depth;
-    return options_.takes_over ? ReopenSoaks(config_, renewal_.sweep, campaign_, sink_) : Result<void>();
+    return options_.takes_over ? BeginAnew(config_, options_.tests.aim.shard, campaign_) : Result<void>();
   }
 
   // A narrowed campaign goes on while new edges lead to further faults.
@@ -125,11 +129,16 @@ class Phases {
   }
 
   void Soaks() {
-    SoakOptions options{
-        .session = {.sweep = renewal_.sweep}, .seed = options_.tests.run.seed, .cluster = options_.tests.cluster};
-    options.session.sweep.shard = options_.tests.aim.shard;
+    const bool narrow = !options_.since.empty();
+    SoakOptions options{.seed = options_.tests.run.seed, .cluster = options_.tests.cluster};
+    options.session.sweep = {.shard = options_.tests.aim.shard,
+                             .as_configured = narrow && !GatesConditions(config_),
+                             .scenarios = options_.scenarios,
+                             .required_first = options_.takes_over || narrow,
+                             .required_only = narrow,
+                             .order = order_};
     if (budget_.time_ns > 0)
-      options.session.budget_ns = std::max<int64_t>(1, left_ns() - later_ns());
+      options.session.budget_ns = std::max<int64_t>(1, left_ns() - (EndsWithSoaks() ? 0 : later_ns()));
     else if (budget_.runs > 0)
       options.session.budget_ns = kSoaksNs;
     auto soaked = RunSoaks(config_, options, campaign_, sink_, stop_);
@@ -149,6 +158,7 @@ class Phases {
   const std::atomic<int>& stop_;
   const steady_clock::time_point begin_ = steady_clock::now();
   Renewal renewal_;
+  std::vector<model::Trigger> order_;
   CampaignReport report_;
   bool said_none_ = false;
   bool tested_ = false;  // report_ has runs of an earlier round.

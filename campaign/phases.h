@@ -17,9 +17,11 @@ namespace csnake::campaign {
 struct CampaignOptions {
   // `budget` is that of the whole campaign. With soaks, half of its time is theirs: only they confirm anything.
   TestOptions tests = {};
-  std::string since = {};   // A git revision or "auto": only what changed since then is tried. Empty: everything.
-  bool takes_over = false;  // Also without `since` the campaign of another build is renewed, not refused.
+  // A git revision or "auto": the tests try only what changed since then, and the soaks only their required set.
+  std::string since = {};
+  bool takes_over = false;  // Of a gate: another build's campaign is renewed, not refused, and trials are made anew.
   bool with_soaks = true;   // If any are configured.
+  soak::FindScenarios scenarios = {};
 };
 
 struct CampaignReport {

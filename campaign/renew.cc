@@ -3,22 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <functional>
 
 #include "campaign/analysis.h"
-#include "campaign/basis.h"
-#include "campaign/renew_conditions.h"
 #include "impact/affected.h"
 #include "impact/build_difference.h"
 #include "impact/revision_changes.h"
 #include "impact/stale.h"
-#include "model/configured.h"
 #include "runner/origin.h"
 #include "runner/project.h"
 #include "runner/revision.h"
-#include "runner/soak.h"
-#include "soak/sweep_log.h"
-#include "soak/trigger_cover.h"
 
 namespace csnake::campaign {
 namespace {
@@ -49,36 +42,6 @@ void AddFindings(const Affected& affected, const model::Findings& findings, bool
       renewal.depth.besides.emplace(experiment.fault.site, experiment.workload);
     }
   }
-}
-
-// What soak trials are worth making again. The loads of soaks run code that no test enters, and only a soak's survey
-// tells which.
-Result<soak::SweepOptions> SweepFor(const Affected& affected, const store::Campaign& campaign) {
-  auto trials = campaign.ReadTrials();
-  if (!trials) return std::unexpected(trials.error());
-  std::erase_if(*trials, std::not_fn(model::IsAsConfigured));
-  soak::SweepOptions sweep{.only = std::set<model::SiteId>()};
-  if (affected.functions == 0) return sweep;
-  soak::TriggerCover triggers = soak::CoverErrors(*trials);
-  sweep.events = std::move(triggers.events);
-  sweep.only = affected.sites;
-  sweep.only->merge(triggers.sites);
-  return sweep;
-}
-
-// Forgets trials that are made again, and those with other triggers that led to the same outages.
-Result<void> ForgetTrials(const soak::SweepOptions& sweep, const std::vector<model::Confirmation>& outages,
-                          const ConditionsChange& change, store::Campaign& campaign) {
-  if (auto good = ForgetConditional(sweep, change, campaign); !good) return good;
-  const auto again = [&](const model::Trigger& trigger) {
-    return trigger.fault ? sweep.only->contains(trigger.fault->site) : sweep.events.contains(trigger.event);
-  };
-  return campaign.ForgetTrials([&](const model::Trial& trial) {
-    const auto is_its = [&](const model::Trigger& other) { return soak::SameTrigger(other, trial.trigger); };
-    return again(trial.trigger) || std::ranges::any_of(outages, [&](const model::Confirmation& outage) {
-             return again(outage.trigger) && outage.setup == trial.setup && std::ranges::any_of(outage.others, is_its);
-           });
-  });
 }
 
 Result<runner::Project> ReadProject(const config::Config& config, const store::Campaign& campaign,
@@ -135,9 +98,6 @@ class Renewer {
     if (!before) return std::unexpected(before.error());
     const auto old_sources = impact::StoredSnapshot(campaign_), sources = impact::CurrentSnapshot(config_, campaign_);
     if (!old_sources || !sources) return std::unexpected(sources ? old_sources.error() : sources.error());
-    if (const std::string file = sources->FirstEdited(); !file.empty())
-      sink_.OnMessage(runner::Severity::kWarning,
-                      file + " was edited after the build, so the programs are not of this commit; build them again");
     const impact::Build now{*sources, project->catalogue};
     const Changes stored = impact::Explain(programs_, in_soaks_, {*old_sources, before->catalogue}, now);
     if (!stored.everything.empty()) return Everything(stored.everything);
@@ -151,8 +111,7 @@ class Renewer {
     if (!affected) return std::unexpected(affected.error());
     auto renewal = AimAt(*affected, before->findings);
     if (!renewal) return renewal;
-    if (auto good = TakeOver(*worthless, before->findings, *project, *renewal); !good)
-      return std::unexpected(good.error());
+    if (auto good = TakeOver(*worthless, *project, *renewal); !good) return std::unexpected(good.error());
     return wanted.everything.empty() ? renewal : Renewal{.why = "everything is tried: " + wanted.everything};
   }
 
@@ -184,20 +143,15 @@ class Renewer {
 
   // What earlier changes concerned, and their budgets left, is wanted too.
   Result<Renewal> AimAt(const Affected& affected, const model::Findings& findings) const {
-    auto sweep = SweepFor(affected, campaign_);
-    if (!sweep) return std::unexpected(sweep.error());
     const auto workloads = campaign_.ReadWorkloads();
     if (!workloads) return std::unexpected(workloads.error());
     const store::Inputs& owed = stale_.stored;
     Renewal renewal{.only = affected.sites,
-                    .sweep = *std::move(sweep),
                     .depth = {kTestsEach, affected.tests, affected.changed, affected.entries},
                     .then_the_rest = owed.owed_rest || stale_.faults,
                     .links = impact::LinksOf(findings.edges),
                     .why = Tell(affected)};
     renewal.only->insert(owed.owed_sites.begin(), owed.owed_sites.end());
-    renewal.sweep.only->insert(owed.owed_sites.begin(), owed.owed_sites.end());
-    renewal.sweep.events.insert(owed.owed_events.begin(), owed.owed_events.end());
     if (!owed.owed_sites.empty())
       renewal.why += fmt::format("; {} faults of an earlier change are left", owed.owed_sites.size());
     if (renewal.then_the_rest)
@@ -213,26 +167,14 @@ class Renewer {
   }
 
   // Forgets what the change made worthless. From then on the campaign belongs to the programs as they are.
-  Result<void> TakeOver(const Affected& worthless, const model::Findings& findings, const runner::Project& project,
-                        Renewal& renewal) {
-    const auto sweep = SweepFor(worthless, campaign_);
-    if (!sweep) return std::unexpected(sweep.error());
-    stale_.stored.owed_sites.insert(sweep->only->begin(), sweep->only->end());
-    stale_.stored.owed_events.insert(sweep->events.begin(), sweep->events.end());
+  Result<void> TakeOver(const Affected& worthless, const runner::Project& project, Renewal& renewal) {
+    if (worthless.functions > 0) stale_.stored.owed_sites.insert(worthless.sites.begin(), worthless.sites.end());
     stale_.stored.owed_rest |=
         !worthless.changed_tests.empty() || (!worthless.tests.empty() && worthless.reached <= kFewExperiments);
     if (auto good = store::WriteInputs(stale_.stored, campaign_); !good) return good;
     for (const auto* tests : {&worthless.tests, &worthless.changed_tests})
       for (const std::string& test : *tests)
         if (auto good = campaign_.ForgetRuns(test); !good) return good;
-    // The trials that are kept must not pass for this build if the campaign ends before its soaks begin.
-    if (!sweep->only->empty() || !sweep->events.empty())
-      if (const auto log = soak::SweepLog::Begin(SetupsOf(config_), *sweep, campaign_); !log)
-        return std::unexpected(log.error());
-    const ConditionsChange change{.concerned = worthless.sites,
-                                  .now = &project.catalogue,
-                                  .all_outages = worthless.functions > 0 && GatesConditions(config_)};
-    if (auto good = ForgetTrials(*sweep, findings.confirmations, change, campaign_); !good) return good;
     const auto emptied = impact::ForgetStale(stale_, config_, campaign_, sink_, programs_);
     if (!emptied) return std::unexpected(emptied.error());
     for (const std::string& test : *emptied) renewal.known_tests.erase(test);
@@ -241,17 +183,6 @@ class Renewer {
     if (auto good = campaign_.WriteMeta(meta_); !good) return good;
     if (auto good = campaign_.WriteCatalogue(project.catalogue); !good) return good;
     if (const auto builds = impact::TakeSnapshot(config_, campaign_); !builds) return std::unexpected(builds.error());
-    return SweepUntried(renewal.sweep);
-  }
-
-  // A soak without trials is new, or has lost them: nothing is known that could narrow its sweep.
-  Result<void> SweepUntried(soak::SweepOptions& sweep) const {
-    const auto trials = campaign_.ReadTrials();
-    if (!trials) return std::unexpected(trials.error());
-    for (const config::Soak& soak : config_.soaks)
-      for (model::SoakSetup& setup : runner::SetupsOf(soak)) sweep.whole.insert(std::move(setup));
-    for (const model::Trial& trial : *trials)
-      if (trial.outcome != model::Outcome::kNotMade && IsAsConfigured(trial)) sweep.whole.erase(trial.setup);
     return {};
   }
 
@@ -289,12 +220,9 @@ Result<bool> Widen(const config::Config& config, bool done, Renewal& renewal, st
   }
   const auto now = Analyze(campaign, config, {});
   if (!now) return std::unexpected(now.error());
-  std::set<model::SiteId> sites = impact::FollowUp(renewal.links, impact::LinksOf(now->findings.edges));
+  const std::set<model::SiteId> sites = impact::FollowUp(renewal.links, impact::LinksOf(now->findings.edges));
   const size_t before = renewal.only->size();
   renewal.only->insert(sites.begin(), sites.end());
-  std::erase_if(sites, [&](model::SiteId site) { return !renewal.sweep.only->insert(site).second; });
-  if (auto good = ForgetTrials({.only = sites}, now->findings.confirmations, {}, campaign); !good)
-    return std::unexpected(good.error());
   if (renewal.only->size() > before) return true;
   if (renewal.then_the_rest && done) renewal.only.reset();
   return !renewal.only;
@@ -305,7 +233,7 @@ Result<void> Settle(bool complete, store::Campaign& campaign) {
   if (!inputs) return std::unexpected(inputs.error());
   if (!*inputs) return {};
   (*inputs)->owed_rest = false;
-  if (complete) (*inputs)->owed_sites.clear(), (*inputs)->owed_events.clear();
+  if (complete) (*inputs)->owed_sites.clear();
   return store::WriteInputs(**inputs, campaign);
 }
 

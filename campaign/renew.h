@@ -2,9 +2,9 @@
 //
 //   stored campaign + impact/ => Renew() => the same campaign, without what the change made worthless
 //
-// What is forgotten is made again by the next run. Where the sources explain the whole difference between the builds,
-// that is the runs of tests that changed or enter a changed function, and the trials of faults that the change concerns,
-// so a small change costs little. Otherwise it is everything that the changed program took part in.
+// What is forgotten is made again by the next run. No soak trial is kept. Where the sources explain the whole difference
+// between the builds, only the runs of tests that changed or enter a changed function are forgotten, so a small change
+// costs little. Otherwise it is everything that the changed program took part in.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,6 @@
 #include "config/config.h"
 #include "impact/follow_up.h"
 #include "runner/progress.h"
-#include "soak/stages.h"
 #include "store/campaign.h"
 
 namespace csnake::campaign {
@@ -23,7 +22,6 @@ namespace csnake::campaign {
 struct Renewal {
   std::optional<std::set<model::SiteId>> only = {};  // Faults that are worth trying; absent: all.
   std::set<std::string> known_tests = {};  // With `only`: in all other tests, which are new or changed, every fault is.
-  soak::SweepOptions sweep = {};           // The same for soak trials, where some triggers are worth trying besides.
   Depth depth = {};                        // With `only`: in how many of the known tests.
   bool then_the_rest = false;              // With `only`: when these are done, all that is missing is tried.
   impact::Links links = {};                // With `only`: the edges from before the change.
@@ -36,7 +34,7 @@ struct Renewal {
 model::Result<Renewal> Renew(const config::Config& config, const std::string& since, store::Campaign& campaign,
                              runner::ProgressSink& sink);
 
-// Adds the faults that new edges lead to (impact/follow_up.h), for tests and soaks. Returns whether there are any.
+// Adds the faults that new edges lead to (impact/follow_up.h). Returns whether there are any.
 // When no fault was injected at all, the tests are no longer narrowed.
 // `done`: all that was wanted so far has been tried. Errors: those of the store and of the analysis.
 model::Result<bool> Widen(const config::Config& config, bool done, Renewal& renewal, store::Campaign& campaign);

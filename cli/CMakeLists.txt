@@ -23,7 +23,7 @@ target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca
                       csnake::solver csnake::stitcher csnake::campaign csnake::cluster csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)
 target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc cmd_task.cc executor.cc tests.cc)
-target_sources(csnake PRIVATE assess.cc log.cc reports.cc retry.cc)
+target_sources(csnake PRIVATE assess.cc committed.cc log.cc reports.cc retry.cc)
 target_sources(csnake PRIVATE exit_codes.cc reference.cc)
 target_sources(csnake PRIVATE own_compilers.cc unhooked_code.cc unhooked_limits.cc)
 target_sources(csnake PRIVATE bazel_build.cc bazel_scan.cc build_verdict.cc foreground.cc)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "campaign/basis.h"
+#include "cli/committed.h"
 #include "gate/gaps.h"
 #include "impact/stale.h"
 
@@ -26,29 +27,39 @@ Result<void> CheckBuild(const store::Campaign& campaign, const config::Config& c
 model::Error WhyNothing(const model::Error& error, const model::Basis& basis, const gate::Rules& rules) {
   const auto gaps = gate::GapsOf(basis, rules);
   if (error.code != Code::kNothingToTest || gaps.empty()) return error;
-  model::Error told{.code = Code::kUnavailable, .message = "the stored campaign has no result"};
+  model::Error told{.code = Code::kUnavailable, .message = "the stored campaign made no fault, so it has no result"};
   for (const std::string& gap : gaps) told.message += "; " + gap;
-  // Only a profile, or a budget that ended during it: there is nothing to judge yet, and nothing went wrong.
-  const bool failed = std::ranges::any_of(basis.soaks, [](const auto& soak) { return !soak.failure.empty(); });
+  // With only a profile there is nothing to judge yet, and nothing went wrong.
+  const bool failed = std::ranges::any_of(basis.soaks, [](const auto& soak) {
+    return !soak.failure.empty() || (soak.required.begun && (soak.left != 0U || soak.required.open > 0));
+  });
   return failed || basis.empty_runs > 0 ? told : error;
 }
 
 }  // namespace
 
 Result<Assessment> Assess(const config::Config& config, const gate::Known& known, const store::Campaign& campaign,
-                          bool one_shard) {
+                          const model::Shard& shard) {
   const auto belongs = CheckBuild(campaign, config);
   // The findings of a campaign can still be reported when its programs are other ones, or are not on this machine.
   if (!belongs && belongs.error().code != Code::kMismatch && belongs.error().code != Code::kUnavailable)
     return std::unexpected(belongs.error());
-  auto basis = campaign::ReadBasis(config, campaign);
+  const auto committed = ReadCommitted(config, known.baseline);
+  if (!committed) return std::unexpected(committed.error());
+  const auto catalogue = campaign.ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  gate::Scenarios scenarios = gate::ScenariosOf(*committed, *catalogue);
+  auto basis = campaign::ReadBasis(config, campaign, scenarios.possible, shard);
   if (!basis) return std::unexpected(basis.error());
-  const gate::Rules rules{.fail_on = config.gate.fail_on, .today = Today(), .one_shard = one_shard};
+  for (const model::SoakBasis& soak : basis->soaks)
+    scenarios.impossible.insert(scenarios.impossible.end(), soak.required.unmade.begin(), soak.required.unmade.end());
+  const gate::Rules rules{.fail_on = config.gate.fail_on, .today = Today(), .one_shard = shard.of > 1};
   auto now = ReadNow(campaign, config);
   if (!now) return std::unexpected(belongs ? WhyNothing(now.error(), *basis, rules) : belongs.error());
   gate::AddBasis(now->analysis.catalogue, *std::move(basis), now->tried);
   Assessment assessment{.now = *std::move(now), .judgement = {}};
   assessment.judgement = gate::Judge(known, assessment.now.stories, assessment.now.tried, rules);
+  gate::AddUncheckedGuards(committed->guards, scenarios.impossible, assessment.judgement);
   if (!assessment.now.analysis.findings.complete)
     assessment.judgement.notes.emplace_back("the search for cycles reached its bound: there may be more findings");
   if (!belongs) {

@@ -8,6 +8,7 @@
 #include "cli/known.h"
 #include "config/config.h"
 #include "gate/verdict.h"
+#include "model/shard.h"
 #include "store/campaign.h"
 
 namespace csnake::cli {
@@ -19,9 +20,9 @@ struct Assessment {
   std::optional<model::Error> other_build = {};
 };
 
-// `one_shard`: the campaign is meant to be one shard of a plan.
+// `shard`: the share of the plan that the campaign answers for.
 // Errors: kNothingToTest  nothing was tried; kUnavailable  all that was tried recorded nothing; those of ReadNow().
 model::Result<Assessment> Assess(const config::Config& config, const gate::Known& known,
-                                 const store::Campaign& campaign, bool one_shard = false);
+                                 const store::Campaign& campaign, const model::Shard& shard = {});
 
 }  // namespace csnake::cli

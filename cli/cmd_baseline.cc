@@ -6,9 +6,13 @@
 #include <filesystem>
 #include <optional>
 
+#include "campaign/basis.h"
 #include "cli/command.h"
 #include "cli/known.h"
+#include "cli/log.h"
+#include "gate/gaps.h"
 #include "gate/update.h"
+#include "report/log_text.h"
 #include "report/verdict.h"
 
 namespace csnake::cli {
@@ -74,6 +78,21 @@ size_t CountDamage(const gate::Baseline& baseline) {
   return static_cast<size_t>(std::ranges::count(baseline.stories, true, &gate::Story::damage));
 }
 
+// What a short campaign has missed would count as new in a later, innocent build.
+Result<void> TellLimits(const config::Config& config) {
+  const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
+  if (!campaign) return std::unexpected(campaign.error());
+  const auto basis = campaign::ReadBasis(config, **campaign);
+  if (!basis) return std::unexpected(basis.error());
+  const std::vector<std::string> gaps = gate::GapsOf(*basis, {.fail_on = config.gate.fail_on});
+  for (const std::string& line : report::Limits(*basis)) PrintToLog("limit        " + report::OneLine(line) + "\n");
+  for (const std::string& line : gaps) PrintToLog("not checked  " + report::OneLine(line) + "\n");
+  if (!gaps.empty())
+    PrintToLog(
+        "csnake: warning: the campaign is incomplete, so a later gate may call a finding new that is there now\n");
+  return {};
+}
+
 int Finish(const Result<std::string>& said) {
   if (!said) return Report(said.error());
   Print(*said + "\n");
@@ -112,6 +131,7 @@ class BaselineCommand final : public Command {
     if (!after) return std::unexpected(after.error());
     std::vector<std::pair<std::string, std::string>> ids;  // Renamed code changes them, and decisions follow.
     if (action_ == "init" || action_ == "update") {
+      if (auto good = TellLimits(project.config); !good) return std::unexpected(good.error());
       after->recoveries = project.now.slowest;
       ids = gate::ChangedIds(before, project.now.stories, project.now.tried);
     }

@@ -5,6 +5,7 @@
 #include "campaign/phases.h"
 #include "cli/assess.h"
 #include "cli/command.h"
+#include "cli/committed.h"
 #include "cli/executor.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
@@ -63,7 +64,8 @@ class GateCommand final : public Command {
                    "First run a campaign within this limit: 15m, 500runs/15m. Without a budget, here or in the "
                    "profile, the stored campaign is judged as it is");
     app.add_option("--changed-since", since_,
-                   "Try only what the changes since this git revision affect; auto: since the branch began")
+                   "Make only the required soak trials, and the experiments that the changes since this git revision "
+                   "affect; auto: since the branch began")
         ->type_name("REF");
     app.add_option("--jobs", jobs_, "Tests that run at once, and the most soak systems: a number or auto");
     AddShard(app, shard_);
@@ -110,6 +112,10 @@ class GateCommand final : public Command {
   Result<Assessment> Check(const Globals& globals, const config::Config& config) const {
     const auto known = ReadKnown(config);
     if (!known) return std::unexpected(known.error());
+    auto committed = ReadCommitted(config, known->baseline);
+    if (!committed) return std::unexpected(committed.error());
+    const auto shard = model::ShardFromText(shard_);
+    if (!shard) return std::unexpected(shard.error());
     CatchInterrupts();
     const auto campaign = OpenForGate(config, !budget_.empty() || !since_.empty());
     if (!campaign) return std::unexpected(campaign.error());
@@ -117,47 +123,39 @@ class GateCommand final : public Command {
     const auto cluster = executor_.Open(globals, config, progress);
     if (!cluster) return std::unexpected(cluster.error());
     const Workplace place{config, **campaign, progress, cluster->get()};
-    const auto tried = Try(place);
+    const auto tried = Try(place, *shard, ScenarioFinder(*std::move(committed)));
     if (!tried) return std::unexpected(tried.error());
     if (*cluster) (*cluster)->LimitWaits();
-    auto assessment = Assess(config, *known, **campaign, !shard_.empty());
+    auto assessment = Assess(config, *known, **campaign, *shard);
     if (!assessment) return std::unexpected(tried->failed.value_or(assessment.error()));
     if (assessment->other_build) return std::unexpected(*assessment->other_build);
-    const auto repeated = HasBudget(config) ? RepeatShorter(place, *assessment) : false;
-    if (!repeated) return std::unexpected(repeated.error());
-    if (*repeated) assessment = Assess(config, *known, **campaign, !shard_.empty());
-    if (!assessment) return assessment;
     // What the tests and the other soaks showed stands, and may fail the build.
     if (tried->failed) gate::AddGap(tried->failed->message, assessment->judgement);
     if (auto good = RetryFatal(place, *assessment); !good) return std::unexpected(good.error());
     return assessment;
   }
 
-  bool HasBudget(const config::Config& config) const { return !budget_.empty() || config.profile.budget; }
-
   // Flags go over the profile that --profile named.
-  Result<campaign::CampaignReport> Try(const Workplace& place) const {
+  Result<campaign::CampaignReport> Try(const Workplace& place, const model::Shard& shard,
+                                       soak::FindScenarios scenarios) const {
     const config::Config& config = place.config;
     const auto budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_);
     const std::string& since = since_.empty() ? config.profile.changed_since : since_;
     if (!budget_.empty() && !budget)
       return model::Fail(model::Code::kInvalidArgument,
                          "cannot read --budget " + budget_ + ": write 15m, 500runs or 500runs/15m");
-    const auto shard = model::ShardFromText(shard_);
-    if (!shard) return std::unexpected(shard.error());
     if (!budget && since.empty() && !shard_.empty())
       return model::Fail(model::Code::kInvalidArgument,
                          "--shard says what to try, and nothing is tried without --budget or --changed-since");
     if (!budget && since.empty()) return {};
-    campaign::CampaignOptions options{.since = since, .takes_over = true};
+    campaign::CampaignOptions options{.since = since, .takes_over = true, .scenarios = std::move(scenarios)};
     options.tests.budget = budget.value_or(config::Budget{});
-    options.tests.aim.shard = *shard;
+    options.tests.aim.shard = shard;
     options.tests.cluster = place.cluster;
     auto report = campaign::RunCampaign(config, std::move(options), place.campaign, place.sink, Interrupted());
     if (!report) return report;
     if (report->failed && report->failed->code != Code::kUnavailable) return std::unexpected(*report->failed);
-    if (report->interrupted)
-      return model::Fail(model::Code::kInterrupted, "interrupted before the verdict; the same command goes on");
+    if (report->interrupted) return model::Fail(model::Code::kInterrupted, "interrupted before the verdict");
     return report;
   }
 

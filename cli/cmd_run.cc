@@ -7,6 +7,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/phases.h"
+#include "cli/committed.h"
 #include "cli/executor.h"
 #include "cli/finding_counts.h"
 #include "cli/interrupt.h"
@@ -67,6 +68,7 @@ class RunCommand final : public Command {
     ProgressLine progress(globals.verbosity, opened.config.root);
     campaign::CampaignOptions options{
         .tests = opened.options, .since = opened.config.profile.changed_since, .with_soaks = !tests_only_};
+    if (!tests_only_) options.scenarios = ScenarioFinder(opened.config, progress);
     auto cluster = executor_.Open(globals, opened.config, progress);
     if (!cluster) return Report(cluster.error());
     options.tests.cluster = cluster->get();

@@ -7,6 +7,7 @@
 #include "campaign/analysis.h"
 #include "campaign/soak_campaign.h"
 #include "cli/command.h"
+#include "cli/committed.h"
 #include "cli/executor.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
@@ -78,6 +79,7 @@ class SoakCommand final : public Command {
     CatchInterrupts();
     ProgressLine progress(globals.verbosity, config->root);
     if (globals.seed_given) options_.seed = globals.seed;
+    options_.session.sweep.scenarios = ScenarioFinder(*config, progress);
     auto cluster = executor_.Open(globals, *config, progress);
     if (!cluster) return Report(cluster.error());
     options_.cluster = cluster->get();

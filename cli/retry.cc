@@ -1,7 +1,6 @@
 #include "cli/retry.h"
 
 #include <algorithm>
-#include <chrono>
 #include <string>
 #include <utility>
 #include <vector>
@@ -83,40 +82,7 @@ void Apply(const Retry& retry, gate::Finding& finding) {
   if (!retry.note.empty()) finding.note = retry.note;
 }
 
-Result<void> MakeAndStore(const Workplace& place, const Now& now, const model::TrialPlan& plan) {
-  soak::Sites sites = SitesOf(place.config, now);
-  const auto make = MakerFor(place, plan.setup, sites);
-  if (!make) return std::unexpected(make.error());
-  const int64_t made_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
-  auto trial = (*make)(plan);
-  if (!trial) return std::unexpected(trial.error());
-  trial->made_ns = made_ns;
-  // Without a result it says nothing, and would make the sweep take its trigger for one that the load does not reach.
-  if (trial->outcome == model::Outcome::kNotMade || trial->outcome == model::Outcome::kUndecided) return {};
-  return place.campaign.WriteTrial(*trial);
-}
-
 }  // namespace
-
-Result<bool> RepeatShorter(const Workplace& place, const Assessment& assessment) {
-  const Now& now = assessment.now;
-  bool made = false;
-  for (const gate::Finding& finding : assessment.judgement.findings) {
-    if (finding.status != gate::Status::kNotChecked || !gate::LacksShorterTrial(finding.story, now.tried)) continue;
-    const auto trials = place.campaign.ReadTrials();
-    if (!trials) return std::unexpected(trials.error());
-    auto plan = gate::ShorterTrial(finding.story, now.analysis.catalogue, *trials, now.tried.code);
-    if (!plan) continue;
-    plan->trigger = soak::Surely(plan->trigger);
-    place.sink.OnMessage(runner::Severity::kNote,
-                         finding.story.id + ": repeating its trigger to see whether it is fixed");
-    const auto good = MakeAndStore(place, now, *plan);
-    if (!good && good.error().code == model::Code::kInterrupted) return std::unexpected(good.error());
-    if (!good) place.sink.OnMessage(runner::Severity::kWarning, finding.story.id + ": " + good.error().message);
-    made = made || good.has_value();
-  }
-  return made;
-}
 
 Result<void> RetryFatal(const Workplace& place, Assessment& assessment) {
   const Now& now = assessment.now;

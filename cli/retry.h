@@ -21,10 +21,6 @@ struct Workplace {
 // Tries each fatal finding again, and stores what came of it. Errors: kInterrupted; those of the store.
 model::Result<void> RetryFatal(const Workplace& place, Assessment& assessment);
 
-// A known outage is not fixed while only a much longer trigger was survived. This makes and stores one trial for each
-// such outage. Returns whether the campaign has to be assessed again. Errors: kInterrupted; those of the store.
-model::Result<bool> RepeatShorter(const Workplace& place, const Assessment& assessment);
-
 // Runs nothing: takes what the last gate stored. Where that says nothing, the stored trials stand.
 // Errors: those of the store.
 model::Result<void> RecallRetries(const store::Campaign& campaign, Assessment& assessment);

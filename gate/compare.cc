@@ -69,6 +69,8 @@ Story WithoutLeftOut(Story story, const Tried& tried) {
   const auto left_out = [&](const Place& place) { return tried.left_out.contains(place); };
   std::erase_if(story.keeps, left_out);
   std::erase_if(story.prevented_by, left_out);
+  // A line that is gone tells nothing about the line of now, so the entry is compared as one without a line.
+  if (!story.prevented_by.empty() && Find(story.prevented_by.front(), tried.code).empty()) story.prevented_by.clear();
   return story;
 }
 

@@ -1,6 +1,7 @@
 #include "gate/gaps.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
@@ -13,29 +14,41 @@ namespace {
 
 using report::Counted;
 
+// How a gap that lacks only time is closed.
+std::string MoreTime(const model::Basis& basis) {
+  const std::string goes_on = "`csnake soak` goes on, and a gate ";
+  if (basis.enough_budget_s == 0) return goes_on + "needs a larger budget";
+  const bool known = std::ranges::all_of(basis.soaks, [](const auto& soak) { return soak.required.surveyed; });
+  return fmt::format("{}{} `--budget {}m`", goes_on, known ? "has enough time with" : "needs about",
+                     basis.enough_budget_s / 60);
+}
+
 // Of a soak without a trial that has a result.
-std::string WhyNoTrial(const model::SoakBasis& soak, const Rules& rules) {
+std::string WhyNoTrial(const model::SoakBasis& soak, const model::Basis& basis, const Rules& rules) {
   if (soak.undecided > 0)
     return fmt::format("has no trial with a result: {} ended undecided; `csnake soak -v` says why",
                        Counted(soak.undecided, "trial"));
+  if (!soak.required.why.empty()) return "has no trial with a result: " + soak.required.why;
   if (soak.not_made > 0)
     return fmt::format("has no trial: its load did not reach the fault point in {}; does it stand still?",
                        Counted(soak.not_made, "attempt"));
-  if (soak.left == 0U)
+  if (soak.left == 0U && soak.required.open == 0)
     return rules.one_shard ? "" : "has no trial: none was planned, as no trigger that its load reaches was chosen";
-  return "has no trial: the budget ended first, or it was never started; `csnake soak` or a larger budget makes them";
+  return "has no trial: the budget ended first, or it was never started; " + MoreTime(basis);
 }
 
 // Empty when the soak has no gap.
-std::string GapOf(const model::SoakBasis& soak, const Rules& rules) {
+std::string GapOf(const model::SoakBasis& soak, const model::Basis& basis, const Rules& rules) {
   if (!soak.failure.empty()) return "did not run: " + soak.failure;
   if (soak.fails_by_itself)
     return "fails without any trigger, so its trials say nothing; lower its load, or give it the machine alone: "
            "`csnake soak --fresh --jobs 1`";
-  if (soak.trials == 0) return WhyNoTrial(soak, rules);
-  if (soak.owed)
-    return "has only earlier trials: its last sweep ended before it made one; `csnake soak` or a larger budget "
-           "makes them";
+  if (soak.trials == 0) return WhyNoTrial(soak, basis, rules);
+  const model::RequiredSet& set = soak.required;
+  if (set.open > 0)
+    return fmt::format("lacks {} of {}{}", set.open, Counted(set.trials, "required trial"),
+                       set.why.empty() ? ", cut off or not begun; " + MoreTime(basis) : ": " + set.why);
+  if (!set.surveyed) return "has not been surveyed, so some kinds of thread may lack their stall; " + MoreTime(basis);
   return "";
 }
 
@@ -61,8 +74,12 @@ std::string ConditionalGapOf(const model::SoakBasis& soak, const Rules& rules) {
 
 std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules) {
   std::vector<std::string> gaps;
+  if (!basis.missing_shards.empty() && !rules.one_shard)
+    gaps.push_back(
+        fmt::format("the soak trials of shard {} were not made or not merged; merge them, or make them here: {}",
+                    fmt::join(basis.missing_shards, ", "), MoreTime(basis)));
   for (const model::SoakBasis& soak : basis.soaks)
-    if (const std::string gap = GapOf(soak, rules); !gap.empty())
+    if (const std::string gap = GapOf(soak, basis, rules); !gap.empty())
       gaps.push_back(report::NameOf(soak.setup) + " " + gap);
   if (basis.empty_runs > 0)
     gaps.push_back(fmt::format("{} of {} recorded nothing. {} `csnake run` makes lost runs again, `--fresh` all runs",
@@ -86,9 +103,8 @@ std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, co
     };
     if (std::ranges::any_of(tried.unconfirmed, is_open))
       gaps.push_back(fmt::format(
-          "{} stayed down, and fresh systems have neither confirmed nor refuted that; `csnake soak` or a larger budget "
-          "goes on with it, `csnake soak --fresh` starts anew. The trigger was {}",
-          down.soak, TriggerText(down)));
+          "{} stayed down, and fresh systems have neither confirmed nor refuted that; {}. The trigger was {}",
+          down.soak, MoreTime(tried.basis.value_or(model::Basis())), TriggerText(down)));
   }
   return gaps;
 }

@@ -1,7 +1,7 @@
 // gate/gaps.h — what had to be checked and was not. A build with a gap does not pass.
 //
-// A budget always leaves work undone, and that is no gap. A gap is a check that csnake.yml asks for and that has no
-// result at all, or a result that nobody can rely on. Pure.
+// A budget always leaves work undone, and that is no gap. A gap is a trial of a required set (soak/required.h) or another
+// check that csnake.yml asks for and that has no result, or a result that nobody can rely on. Pure.
 #pragma once
 
 #include <span>

@@ -182,25 +182,6 @@ std::string WhyNotChecked(const Story& before, const Tried& tried) {
   return "";
 }
 
-bool LacksShorterTrial(const Story& before, const Tried& tried) {
-  if (!before.margin || before.condition || StayedAgain(before, *before.margin, tried) != nullptr) return false;
-  const std::set<int64_t> lengths = SurvivedMs(*before.margin, tried);
-  const auto enough = lengths.lower_bound(before.margin->stayed_ms);
-  return enough != lengths.end() && IsMuchLonger(*enough, *before.margin);
-}
-
-std::optional<model::TrialPlan> ShorterTrial(const Story& before, const model::Catalogue& catalogue,
-                                             std::span<const model::Trial> trials, const Places& code) {
-  for (const model::Trial& trial : trials) {
-    if (!before.margin || !IsAsConfigured(trial) || !Repeats(*before.margin, RecoveryOf(catalogue, trial), code))
-      continue;
-    model::TrialPlan plan{trial.setup, trial.trigger};
-    plan.trigger.length_ns = before.margin->stayed_ms * 1'000'000;
-    return plan;
-  }
-  return std::nullopt;
-}
-
 bool CannotRecur(const Story& before, const Tried& tried) {
   if (!before.margin) return !GonePlaces(before, tried).empty();
   if (!before.condition) return false;

@@ -56,13 +56,6 @@ std::vector<Place> GonePlaces(const Story& before, const Tried& tried);
 // high a level. What is no fault point any more cannot be tried.
 std::string WhyNotChecked(const Story& before, const Tried& tried);
 
-// Whether only a much longer trigger than that of the outage was survived. That may end in a clean restart where a short
-// one tips the system over.
-bool LacksShorterTrial(const Story& before, const Tried& tried);
-// The trial of `trials` that repeats the outage's trigger, with the length that the outage takes.
-std::optional<model::TrialPlan> ShorterTrial(const Story& before, const model::Catalogue& catalogue,
-                                             std::span<const model::Trial> trials, const Places& code);
-
 // Whether no campaign can show it again: it is a cycle or a conditional outage, and a loop that it needs is gone.
 bool CannotRecur(const Story& before, const Tried& tried);
 

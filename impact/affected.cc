@@ -44,11 +44,6 @@ std::set<model::SiteId> WithNeighbours(const std::set<model::SiteId>& sites, con
     if (std::ranges::any_of(faults, [&](const model::Fault& fault) { return sites.contains(fault.site); }))
       for (const model::Fault& fault : faults) all.insert(fault.site);
   }
-  for (const model::Confirmation& outage : findings.confirmations) {  // What a repair may end begins with its triggers.
-    const bool through =
-        std::ranges::any_of(outage.persists, [&](const model::Fault& fault) { return sites.contains(fault.site); });
-    if (through && outage.trigger.fault) all.insert(outage.trigger.fault->site);
-  }
   return all;
 }
 

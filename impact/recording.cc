@@ -13,6 +13,7 @@
 #include "impact/named_inputs.h"
 #include "impact/snapshot.h"
 #include "impact/stale.h"
+#include "impact/work_tree.h"
 #include "model/records.h"
 #include "runner/programs.h"
 #include "runner/project.h"
@@ -83,6 +84,7 @@ Result<void> Recording::Watch(std::function<Opened()> elsewhere) {
   for (const auto& [program, build] : *builds)
     for (const auto& [name, file] : build.files) ignored_.insert(name);
   ignored_.insert({NameOf(config_, config_.file), config_.gate.baseline, config_.gate.triage});
+  if (auto good = NoteWorkTree(); !good) return good;
   clock_gettime(CLOCK_REALTIME_COARSE, &began_);  // The clock of file times.
   watch_.emplace(config_.root, LibraryFolders(config_, user_));
   listener_ = std::jthread([this](const std::stop_token& stop) { Listen(stop); });
@@ -119,6 +121,7 @@ Result<void> Recording::End() {
     opened_.insert(config_.root);
   }
   if (auto good = Store(); !good) return good;
+  if (auto good = NoteWorkTree(); !good) return good;
   if (!rewritten_.empty())
     sink_.OnMessage(
         runner::Severity::kWarning,
@@ -127,6 +130,20 @@ Result<void> Recording::End() {
             "that git does not track, and after an edit of your own start anew with --fresh");
   if (const auto builds = TakeSnapshot(config_, campaign_); !builds) return std::unexpected(builds.error());
   return {};
+}
+
+// Tests between two rounds of trials may write tracked files too.
+Result<void> Recording::NoteWorkTree() {
+  const auto stored = store::ReadWorkTree(campaign_);
+  if (!stored) return std::unexpected(stored.error());
+  if (config_.soaks.empty() || (user_ == User::kTests && !*stored)) return {};
+  const std::optional<store::WorkTree> now = ReadWorkTree(config_);
+  if (!now) return {};
+  if (*stored)
+    for (const auto& [name, content] : *now)
+      if (const auto old = (*stored)->find(name); old == (*stored)->end() || old->second != content)
+        rewritten_.insert(name);
+  return store::WriteWorkTree(now, campaign_);
 }
 
 Result<void> Recording::Store() {

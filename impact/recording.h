@@ -52,6 +52,7 @@ class Recording {
 
   void Listen(const std::stop_token& stop);
   void TakeFrom(OpenWatch& watch);
+  model::Result<void> NoteWorkTree();
   model::Result<void> Store();
   void AddOpened(const std::string& path, store::Inputs& inputs);
   void Update(const std::string& path, store::Inputs& inputs);

@@ -26,6 +26,8 @@ std::optional<std::string> TextOnDisk(const std::string& path, uint64_t content)
   return store::ContentHash(text) == content ? std::optional(std::move(text)) : std::nullopt;
 }
 
+}  // namespace
+
 // A build without csnake.yml has absolute paths.
 std::optional<model::BuildRecord> RecordOf(const config::Config& config, const std::string& program) {
   std::optional<model::BuildRecord> record = store::BuildRecordOf(runner::AbsolutePath(config, program));
@@ -34,8 +36,6 @@ std::optional<model::BuildRecord> RecordOf(const config::Config& config, const s
     record->files[name.starts_with(config.root + "/") ? name.substr(config.root.size() + 1) : name] = file;
   return record;
 }
-
-}  // namespace
 
 Sources Snapshot::AsSources() const {
   model::BuildRecord all;
@@ -51,13 +51,6 @@ Sources Snapshot::AsSources() const {
     return found == files.end() ? std::nullopt : read(name, found->second.content);
   };
   return sources;
-}
-
-std::string Snapshot::FirstEdited() const {
-  const Sources sources = AsSources();
-  for (const std::string& file : sources.files)
-    if (!sources.text_of(file)) return file;
-  return "";
 }
 
 Result<Snapshot> StoredSnapshot(const store::Campaign& campaign) {

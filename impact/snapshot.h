@@ -22,9 +22,10 @@ struct Snapshot {
 
   // All files of the project that the builds read.
   Sources AsSources() const;
-  // One of them whose text is not to be had; empty: there is none.
-  std::string FirstEdited() const;
 };
+
+// Of a program as it is on disk; absent when it has none.
+std::optional<model::BuildRecord> RecordOf(const config::Config& config, const std::string& program);
 
 // `campaign` must outlive the result. Errors: those of the store.
 model::Result<Snapshot> StoredSnapshot(const store::Campaign& campaign);

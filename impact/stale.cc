@@ -10,8 +10,10 @@
 #include "impact/infer_inputs.h"
 #include "impact/named_inputs.h"
 #include "impact/snapshot.h"
+#include "impact/work_tree.h"
 #include "runner/programs.h"
 #include "runner/project.h"
+#include "store/sweeps.h"
 
 namespace csnake::impact {
 namespace {
@@ -27,21 +29,20 @@ std::string Happened(const std::string& name, const store::Input& now, const sto
   return name + (now.digest.empty() ? " is gone" : stored.files.contains(name) ? " changed" : " is used now");
 }
 
-// Who used the files that changed. Openings are not recorded test by test. But a file that some commands name, and whose
+// Which tests used the files that changed. Openings are not recorded test by test. But a file that some commands name, and whose
 // name no other input holds, is used by these commands alone.
 class UsersOfFiles {
  public:
   UsersOfFiles(const Stale& stale, const config::Config& config) : stale_(stale), config_(config) {}
 
-  // Those of `all` that use the file; `words_of` gives the words of each one's commands.
-  template <typename Entry>
-  Names Of(const std::string& name, const std::vector<Entry>& all, const auto& words_of) {
+  Names Of(const std::string& name, const std::vector<store::Workload>& all) {
     const std::string last = std::filesystem::path(name).filename().string();
+    const auto names_it = [&](const std::string& word) { return word.contains(last); };
     Names naming, every;
-    for (const Entry& entry : all) {
-      every.insert(entry.name);
-      if (std::ranges::any_of(words_of(entry), [&](const std::string& word) { return word.contains(last); }))
-        naming.insert(entry.name);
+    for (const store::Workload& test : all) {
+      every.insert(test.name);
+      if (std::ranges::any_of(test.arguments, names_it) || std::ranges::any_of(test.environment, names_it))
+        naming.insert(test.name);
     }
     return naming.empty() || naming == every || IsNamedByAnother(name, last) ? every : naming;
   }
@@ -81,7 +82,7 @@ Result<Names> TestsThatTimedOut(const std::vector<store::Workload>& workloads, c
   return names;
 }
 
-Result<void> Forget(const Reasons& tests, const Reasons& soaks, store::Campaign& campaign, runner::ProgressSink& sink) {
+Result<void> ForgetRuns(const Reasons& tests, store::Campaign& campaign, runner::ProgressSink& sink) {
   std::map<std::string, size_t> counts;
   for (const auto& [test, why] : tests) {
     ++counts[why];
@@ -90,10 +91,28 @@ Result<void> Forget(const Reasons& tests, const Reasons& soaks, store::Campaign&
   for (const auto& [why, count] : counts)
     sink.OnMessage(runner::Severity::kNote,
                    fmt::format("{}, so the runs of {} test{} are forgotten", why, count, count == 1 ? "" : "s"));
-  for (const auto& [soak, why] : soaks)
-    sink.OnMessage(runner::Severity::kNote, fmt::format("soak {}: {}, so its trials are forgotten", soak, why));
-  if (soaks.empty()) return {};
-  return campaign.ForgetTrials([&](const model::Trial& trial) { return soaks.contains(trial.setup.name); });
+  return {};
+}
+
+// `all`: why no trial of any soak counts; empty: only those of `stale.soaks` do not.
+Result<void> ForgetTrials(const std::string& all, const Stale& stale, store::Campaign& campaign,
+                          runner::ProgressSink& sink) {
+  if (all.empty() && stale.soaks.empty()) return {};
+  const auto is_stale = [&](const auto& one) { return !all.empty() || stale.soaks.contains(one.setup.name); };
+  auto sweeps = store::ReadSweeps(campaign);
+  if (!sweeps) return std::unexpected(sweeps.error());
+  std::erase_if(*sweeps, is_stale);
+  if (auto good = store::ReplaceSweeps(*sweeps, campaign); !good) return good;
+  Names soaks;
+  const auto forgets = [&](const model::Trial& trial) {
+    if (is_stale(trial)) soaks.insert(trial.setup.name);
+    return is_stale(trial);
+  };
+  if (auto good = campaign.ForgetTrials(forgets); !good) return good;
+  for (const std::string& soak : soaks)
+    sink.OnMessage(runner::Severity::kNote, fmt::format("soak {}: {}, so its trials are forgotten", soak,
+                                                        all.empty() ? "its settings changed" : all));
+  return all.empty() ? Result<void>() : store::WriteWorkTree(std::nullopt, campaign);
 }
 
 // `no_runs`, `no_trials`: none is left, so what they used need not be remembered.
@@ -177,6 +196,9 @@ Result<Stale> FindStale(const config::Config& config, const store::Campaign& cam
     if (const auto other = dropped.find(last(name));
         !stale.stored.files.contains(name) && other != dropped.end() && other->second.digest != input.digest)
       stale.files[name] = input;
+  const auto tree = store::ReadWorkTree(campaign);
+  if (!tree) return std::unexpected(tree.error());
+  if (*tree && !config.soaks.empty()) stale.work_tree = DifferenceFrom(**tree, config);
   return stale;
 }
 
@@ -195,42 +217,35 @@ Result<void> CheckCurrent(const config::Config& config, const store::Campaign& c
   if (stale->tests) what = "the tests of csnake.yml changed";
   if (!stale->soaks.empty()) what = "the settings of soak " + *stale->soaks.begin() + " changed";
   if (!stale->files.empty()) what = Happened(stale->files.begin()->first, stale->files.begin()->second, stale->stored);
-  if (what.empty()) return {};
-  return Fail(Code::kMismatch, "the stored campaign does not describe this build: " + what +
-                                   "; `csnake run` or `csnake gate --budget TIME` tries again what that concerns");
+  const std::string other = "the stored campaign does not describe this build: ";
+  const std::string advice = "; `csnake run` or `csnake gate --budget TIME` tries again what that concerns";
+  if (!what.empty()) return Fail(Code::kMismatch, other + what + advice);
+  if (auto good = CheckBuilt(config, campaign); !good) return good;
+  if (stale->work_tree.empty()) return {};
+  return Fail(Code::kUnavailable, other + stale->work_tree + " since its soak trials" + advice);
 }
 
 Result<Names> ForgetStale(const Stale& stale, const config::Config& config, store::Campaign& campaign,
                           runner::ProgressSink& sink, const Names& explained) {
   const auto workloads = campaign.ReadWorkloads();
   if (!workloads) return std::unexpected(workloads.error());
-  Reasons tests, soaks;
-  Add(stale.soaks, "its settings changed", soaks);
+  Reasons tests;
+  std::string trials = stale.work_tree;  // Why none of them counts.
   UsersOfFiles users(stale, config);
-  const auto words_of_test = [](const store::Workload& workload) {
-    std::vector<std::string> words = workload.arguments;
-    words.insert(words.end(), workload.environment.begin(), workload.environment.end());
-    return words;
-  };
-  const auto words_of_soak = [](const config::Soak& soak) { return WordsOf(soak); };
   for (const auto& [name, now] : stale.files) {
-    if (explained.contains(name)) continue;
     const std::string why = Happened(name, now, stale.stored);
-    if (now.tests && tests.size() < workloads->size()) Add(users.Of(name, *workloads, words_of_test), why, tests);
-    if (now.soaks && soaks.size() < config.soaks.size()) Add(users.Of(name, config.soaks, words_of_soak), why, soaks);
-    // A soak that csnake.yml has lost may come back.
-    for (const auto& [soak, hash] : stale.stored.soaks)
-      if (now.soaks && !stale.named.soaks.contains(soak)) soaks.emplace(soak, why);
+    if (now.soaks || explained.contains(name)) trials = why;
+    if (now.tests && !explained.contains(name) && tests.size() < workloads->size())
+      Add(users.Of(name, *workloads), why, tests);
   }
   if (stale.time_limits) {
     const auto cut_off = TestsThatTimedOut(*workloads, campaign);
     if (!cut_off) return cut_off;
     Add(*cut_off, "run.timeout changed", tests);
   }
-  if (auto good = Forget(tests, soaks, campaign, sink); !good) return std::unexpected(good.error());
-  const bool no_trials = !soaks.empty() && std::ranges::all_of(stale.stored.soaks, [&](const auto& soak) {
-    return soaks.contains(soak.first);
-  });
+  if (auto good = ForgetRuns(tests, campaign, sink); !good) return std::unexpected(good.error());
+  if (auto good = ForgetTrials(trials, stale, campaign, sink); !good) return std::unexpected(good.error());
+  const bool no_trials = !trials.empty() || (!stale.soaks.empty() && stale.soaks.size() == stale.stored.soaks.size());
   store::Inputs inputs = Renewed(stale, !tests.empty() && tests.size() == workloads->size(), no_trials);
   inputs.owed_rest |= !tests.empty() || stale.tests || stale.faults;
   if (auto good = store::WriteInputs(inputs, campaign); !good) return std::unexpected(good.error());
@@ -263,7 +278,12 @@ Result<std::string> MergeInputs(const store::Campaign& from, store::Campaign& to
   all.tests = all.tests != 0 ? all.tests : added->tests;
   all.owed_sites.insert(added->owed_sites.begin(), added->owed_sites.end());
   all.owed_rest |= added->owed_rest;
-  all.owed_events.insert(added->owed_events.begin(), added->owed_events.end());
+  const auto tree_from = store::ReadWorkTree(from), tree_to = store::ReadWorkTree(to);
+  if (!tree_from || !tree_to) return std::unexpected(tree_from ? tree_to.error() : tree_from.error());
+  if (*tree_from && *tree_to && *tree_from != *tree_to)
+    return "their work trees: " + Difference(**tree_to, **tree_from);
+  if (*tree_from)
+    if (auto good = store::WriteWorkTree(*tree_from, to); !good) return std::unexpected(good.error());
   if (builds_to->empty())
     if (auto good = CopySnapshot(from, to); !good) return std::unexpected(good.error());
   if (auto good = store::WriteInputs(all, to); !good) return std::unexpected(good.error());

@@ -4,7 +4,8 @@
 //   store::Inputs of the campaign + the project as it is now => FindStale() => CheckCurrent(): no verdict
 //                                                                           => ForgetStale(): they are made again
 //
-// The only exception is a program whose whole difference its sources explain (build_difference.h).
+// A trial also counts only for its work tree (work_tree.h). The only exception is for runs: those of a program whose whole
+// difference its sources explain (build_difference.h).
 #pragma once
 
 #include <map>
@@ -24,6 +25,7 @@ struct Stale {
   std::map<std::string, store::Input> files = {};
   std::set<std::string> missing = {};  // Programs of csnake.yml that are not built. Their results are kept for them.
   std::set<std::string> soaks = {};    // With other settings.
+  std::string work_tree = {};          // How it differs from that of the trials; empty: it does not.
   bool time_limits = false;
   bool faults = false;  // Other experiments are possible now; those that were made still count.
   bool tests = false;   // The entries of `tests` are others; their next listing tells which tests that concerns.
@@ -38,10 +40,11 @@ model::Result<Stale> FindStale(const config::Config& config, const store::Campai
 
 // For whoever judges the campaign without running anything.
 // Errors: kMismatch     an input is another one now; the message names it;
-//         kUnavailable  a program is missing; those of the store.
+//         kUnavailable  a program is missing or not of these sources, or the trials are of another work tree;
+//                       those of the store.
 model::Result<void> CheckCurrent(const config::Config& config, const store::Campaign& campaign);
 
-// Forgets the runs and trials that `stale` concerns and says why; those of the programs in `explained` are left to the
+// Forgets the runs and trials that `stale` concerns and says why; the runs of the programs in `explained` are left to the
 // caller. From then on the campaign belongs to the inputs as they are. Returns the tests whose runs were forgotten.
 model::Result<std::set<std::string>> ForgetStale(const Stale& stale, const config::Config& config,
                                                  store::Campaign& campaign, runner::ProgressSink& sink,

@@ -13,6 +13,30 @@
 
 namespace csnake::model {
 
+// A trial that repeats a guard, or an outage of the baseline file.
+struct Scenario {
+  std::string id;  // Of the finding.
+  TrialPlan plan;
+};
+
+// A scenario that can no longer be made.
+struct Unmade {
+  std::string id;
+  std::string why;
+};
+
+// The trials of one soak without which no gate passes (soak/required.h).
+struct RequiredSet {
+  bool begun = false;       // A campaign has set out to make them.
+  bool surveyed = true;     // False: nobody knows the soak's kinds of thread, so the set lacks their stalls.
+  size_t trials = 0;        // In the set.
+  size_t open = 0;          // Of these: not made, or cut off.
+  std::string why = {};     // Of an open one that was tried in vain, so that more time would not help.
+  int64_t enough_ns = 0;    // For the whole set, made anew.
+  size_t beyond_reach = 0;  // Time-outs and limits that its stalls brought nearer, and are too short to fire.
+  std::vector<Unmade> unmade = {};
+};
+
 // A soak of csnake.yml under one choice of its `vary` settings. Trials without a trigger are not counted.
 struct SoakBasis {
   SoakSetup setup = {};
@@ -21,7 +45,6 @@ struct SoakBasis {
   size_t not_made = 0;              // The load did not reach the fault point.
   std::optional<size_t> left = {};  // Planned trials that the budget left. Absent: the campaign does not say.
   std::string failure = {};         // Why its last sweep could not go on; empty: it could.
-  bool owed = false;                // A change calls for trials, and none of them was made.
   bool fails_by_itself = false;     // Systems without a trigger fail too, so its trials confirm nothing.
   std::vector<std::string> notes = {};
   // The system stayed down after these, and fresh systems have neither confirmed nor refuted that.
@@ -30,6 +53,7 @@ struct SoakBasis {
   size_t conditional_trials = 0;
   std::optional<size_t> conditional_left = {};
   std::vector<Trial> conditional_unconfirmed = {};
+  RequiredSet required = {};
 };
 
 // A test that takes no part.
@@ -53,6 +77,7 @@ struct Basis {
   size_t experiments_in_doubt = 0;
   std::vector<SoakBasis> soaks = {};
   std::vector<std::string> missing_shards = {};  // "2/3": other shards made soak trials, and this one did not.
+  int64_t enough_budget_s = 0;                   // With it a gate would make the required sets of all soaks.
 };
 
 }  // namespace csnake::model

@@ -13,6 +13,9 @@ namespace {
 
 std::string TrialsText(const model::SoakBasis& soak) {
   std::string text = NameOf(soak.setup) + ": " + Counted(soak.trials, "trial");
+  if (soak.required.trials > 0)
+    text += fmt::format(" ({} of {} required)", soak.required.trials - soak.required.open - soak.required.unmade.size(),
+                        soak.required.trials);
   if (soak.undecided > 0) text += fmt::format(", and {} undecided", soak.undecided);
   if (soak.not_made > 0) text += fmt::format(", and {} whose fault point was not reached", soak.not_made);
   return text;
@@ -73,6 +76,9 @@ std::vector<std::string> Limits(const model::Basis& basis) {
   for (const model::SoakBasis& soak : basis.soaks) {
     if (const size_t left = soak.left.value_or(0); left > 0)
       lines.push_back(fmt::format("not made: {} of {}", Counted(left, "planned trial"), NameOf(soak.setup)));
+    if (soak.required.beyond_reach > 0)
+      lines.push_back(fmt::format("{}: no required stall is long enough for {} of its time-outs and limits",
+                                  NameOf(soak.setup), soak.required.beyond_reach));
     for (const std::string& note : soak.notes) lines.push_back(NameOf(soak.setup) + ": " + note);
   }
   return lines;

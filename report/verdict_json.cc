@@ -8,10 +8,16 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 Json SoakBasisJson(const model::SoakBasis& soak) {
-  return {{"name", soak.setup.name},   {"settings", soak.setup.settings},
-          {"trials", soak.trials},     {"undecided", soak.undecided},
-          {"not_made", soak.not_made}, {"left", soak.left ? Json(*soak.left) : Json()},
-          {"failure", soak.failure},   {"notes", soak.notes}};
+  return {{"name", soak.setup.name},
+          {"settings", soak.setup.settings},
+          {"trials", soak.trials},
+          {"undecided", soak.undecided},
+          {"not_made", soak.not_made},
+          {"left", soak.left ? Json(*soak.left) : Json()},
+          {"failure", soak.failure},
+          {"notes", soak.notes},
+          {"required", soak.required.trials},
+          {"required_left", soak.required.open}};
 }
 
 Json BasisJson(const model::Basis& basis) {
@@ -29,7 +35,8 @@ Json BasisJson(const model::Basis& basis) {
           {"runs_without_record", basis.empty_runs},
           {"runs_with_losses", basis.thin_runs},
           {"soaks", std::move(soaks)},
-          {"missing_shards", basis.missing_shards}};
+          {"missing_shards", basis.missing_shards},
+          {"enough_budget_s", basis.enough_budget_s}};
 }
 
 }  // namespace

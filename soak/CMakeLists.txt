@@ -4,5 +4,5 @@ csnake_library(soak SOURCES agenda.cc borne.cc capacity.cc checkup.cc checkup_ru
                             confirm.cc costly_loops.cc descent.cc describe.cc half_cost.cc healthy.cc judge.cc
                             knock_outs.cc levels.cc load_check.cc margin_summary.cc margins.cc
                             measures.cc outages.cc real_world.cc recorder.cc session.cc stages.cc start.cc stored.cc survey.cc
-                            sweep_log.cc system.cc tipping_point.cc trials.cc trigger_cover.cc search_notes.cc vulnerable.cc
+                            sweep_log.cc system.cc tipping_point.cc trials.cc required.cc search_notes.cc vulnerable.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "soak/family.h"
+#include "soak/required.h"
 #include "soak/stages.h"
 
 namespace csnake::soak {
@@ -25,6 +26,11 @@ struct Task {
   bool alone = false;  // No other system may run beside it.
 };
 
+// Whether it is a trigger's first try in the soak as configured, and could show an outage that fails a gate.
+inline bool Probes(const model::TrialPlan& plan) {
+  return plan.role == model::TrialRole::kSweep && plan.setup.condition.IsNone() && plan.trigger.IsFromOutside();
+}
+
 class Agenda {
  public:
   // `subjects` have no survey yet. Void trials among `stored` are left out, so that they are made again.
@@ -33,10 +39,13 @@ class Agenda {
          bool has_machines = false);
 
   // Prefers the setup of a system that runs already. Absent: there is nothing to do until a task ends.
-  // `left_ns`: of the budget. A soak whose first stall would not end in time gets a shorter one.
-  std::optional<Task> Take(const model::SoakSetup* running, int64_t left_ns = INT64_MAX);
+  // `left_ns`: of the budget. A soak whose first stall would not end in time gets a shorter one. `grace_ns` after it
+  // trials are cut off, which is a gap, so a sweep that is not required begins only if it has the time.
+  std::optional<Task> Take(const model::SoakSetup* running, int64_t left_ns = INT64_MAX, int64_t grace_ns = 0);
   // `catalogue` is what is known by now: a soak may have started programs that csnake.yml does not name.
-  void Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue);
+  void Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue, int64_t start_ns = 0);
+  // Before the survey: these join the required set.
+  void Require(const model::SoakSetup& setup, std::span<const model::Trigger> again);
   void Made(model::Trial trial, const model::Catalogue& catalogue);
   void Dropped(const Task& task);  // It has no result, and counts as left.
   void LeaveOut(const model::SoakSetup& setup);
@@ -50,11 +59,12 @@ class Agenda {
     size_t as_configured = 0;
     size_t conditional = 0;  // At least 1 while the search for a vulnerable state waits for the first stalls.
   };
-  Left LeftIn(const model::SoakSetup& setup) const;
-  Left LeftInAll() const;
+  Left LeftIn(const model::SoakSetup& setup) const;    // With those that `required_only` leaves out.
+  Left LeftInAll() const;                              // Without them.
   bool Searches(const model::SoakSetup& setup) const;  // For a vulnerable state.
-  // Whether a trial that its sweep asks for has a result, from this call or an earlier one.
-  bool HasSwept(const model::SoakSetup& setup) const;
+  const std::vector<model::Trigger>& StallsIn(const model::SoakSetup& setup) const {
+    return entries_.at(setup).demands.stalls;
+  }
   bool IsIdle() const { return taken_.empty() && surveys_ == 0; }
 
  private:
@@ -66,10 +76,15 @@ class Agenda {
     Family family = Family();
     std::vector<Wanted> missing = {};
     size_t sweeps = 0;  // Trials of its sweep that were taken.
+    Demands demands = {};
+    size_t left_out = 0;  // By `required_only`.
+    int64_t start_ns = 0;
   };
 
   void Plan(Entry& entry, const model::Catalogue& catalogue) const;
-  const Wanted* NextOf(const Entry& entry, int64_t left_ns) const;
+  void AddRequired(Entry& entry) const;
+  bool HasSwept(const Entry& entry) const;  // A trial of its sweep has a result, from this call or an earlier one.
+  const Wanted* NextOf(const Entry& entry, int64_t left_ns, int64_t grace_ns) const;
   void Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const;
 
   SweepOptions options_;

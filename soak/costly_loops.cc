@@ -81,8 +81,7 @@ class Chooser {
     for (const auto& [fault, raised] : raised_)
       if (!seen.contains(fault) && raised.work.usual == 0 && (raised.work.iterations >= kBulk || IsStitched(fault)))
         loops.push_back(InRecovery(raised));
-    std::erase_if(loops,
-                  [&](const CostlyLoop& loop) { return !IsChosen({.fault = loop.fault}, subject_.setup, options_); });
+    std::erase_if(loops, [&](const CostlyLoop& loop) { return !IsChosen({.fault = loop.fault}, options_); });
     std::ranges::stable_sort(loops, {}, [&](const CostlyLoop& loop) { return PlaceOf(loop); });
     std::set<double> counts;  // Loops that turn equally often in one recovery mostly lie inside each other.
     size_t fed = 0;

@@ -72,6 +72,7 @@ class Session {
         jobs_(JobsFor(config, setups, options)),
         machines_(options.machines ? options.machines->count : 1) {
     for (const SoakSetup& setup : setups) RunAloneIfNeeded(SoakOf(config, setup));
+    for (const SoakSetup& setup : setups) agenda_.Require(setup, log_.AgainIn(setup));
     for (const model::Trial& trial : stored) newest_ns_ = std::max(newest_ns_, trial.made_ns);
   }
 
@@ -84,13 +85,12 @@ class Session {
         while (std::cmp_less(workers.size(), std::min(Allowed(), working_ + jobs_.Allowed())) && MayStart())
           workers.emplace_back([&] { Work(world); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
-        if (Stopped() || ended_ || failed_ || OutOfTime(runner::GraceOf(options_.budget_ns).count()))
-          halt_ = runner::kStopStarting;
+        if (Stopped() || ended_ || failed_ || OutOfTime(GraceNs())) halt_ = runner::kStopStarting;
         ShowProgress();
       }
       lock.unlock();
     }
-    if (const auto good = log_.End(agenda_, campaign_); !good) Fails(good.error());
+    if (const auto good = log_.End(agenda_, std::clamp(systems_, 1, Allowed()), campaign_); !good) Fails(good.error());
     if (!cut_off_.empty() && !Stopped() && OutOfTime())
       sink_.OnMessage(Severity::kWarning, "the budget cut off " + runner::Names(cut_off_));
     if (failed_) return std::unexpected(*failed_);
@@ -122,6 +122,7 @@ class Session {
     return options_.budget_ns > 0 && ElapsedNs() >= options_.budget_ns + more_ns;
   }
   int64_t LeftNs() const { return options_.budget_ns > 0 ? options_.budget_ns - ElapsedNs() : INT64_MAX; }
+  int64_t GraceNs() const { return runner::GraceOf(options_.budget_ns).count(); }
   int Allowed() const { return machines_ * jobs_.Allowed(); }
   bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
 
@@ -131,7 +132,8 @@ class Session {
     Executor& recorder = *executor;
     Lock lock(mutex_);
     while (MayStart()) {
-      const auto task = working_ + kept_free_ < Allowed() ? agenda_.Take(recorder.running(), LeftNs()) : std::nullopt;
+      const auto task =
+          working_ + kept_free_ < Allowed() ? agenda_.Take(recorder.running(), LeftNs(), GraceNs()) : std::nullopt;
       if (!task) {
         ended_ = agenda_.IsIdle();
         // A system that nobody looks at would go on with a gap in its counts, and take processors.
@@ -159,12 +161,14 @@ class Session {
 
   Result<void> Survey(const SoakSetup& setup, Executor& recorder, Lock& lock) {
     lock.unlock();
+    const int64_t begin_ns = ElapsedNs();
     auto survey = recorder.TakeSurvey(setup);
+    const int64_t start_ns = ElapsedNs() - begin_ns;
     lock.lock();
     if (!survey) return std::unexpected(survey.error());
-    log_.Started(setup, survey->notes);
     for (const std::string& note : survey->notes) notes_.push_back(setup.name + ": " + note);
-    agenda_.Surveyed(setup, *std::move(survey), *sites_.Now());
+    agenda_.Surveyed(setup, *survey, *sites_.Now(), start_ns);
+    if (const auto good = log_.Started(setup, survey->notes, start_ns, agenda_, campaign_); !good) Fails(good.error());
     Learn(setup);
     return {};
   }
@@ -245,6 +249,7 @@ class Session {
     const SoakSetup setup = AsConfigured(task.plan.setup);
     agenda_.Dropped(task);
     if (error.code == Code::kInterrupted) cut_off_.push_back(recorder.unfinished());
+    if (error.code == Code::kInterrupted && !task.is_survey) log_.CutOff(task.plan);
     if (error.code != Code::kInterrupted && recorder.IsBroken()) Fails(error);
     if (error.code == Code::kInterrupted || failed_ || !unusable_.insert(setup).second) return;
     log_.Failed(setup, error.message);

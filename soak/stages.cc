@@ -56,8 +56,7 @@ std::vector<const Reached*> LoopsOf(const Subject& subject, const Trials& trials
   const std::set<Trigger> unreached = Unreached(trials);
   std::vector<const Reached*> loops;
   for (const Reached& reached : subject.survey.reached)
-    if (!reached.roles.empty() && !unreached.contains(reached.trigger) &&
-        IsChosen(reached.trigger, subject.setup, options))
+    if (!reached.roles.empty() && !unreached.contains(reached.trigger) && IsChosen(reached.trigger, options))
       loops.push_back(&reached);
   std::ranges::stable_sort(loops, {}, [&](const Reached* loop) {
     const auto tried = first_ns.find(loop->trigger);
@@ -89,14 +88,13 @@ std::vector<Wanted> Sweep(const Subject& subject, const Trials& trials, const Sw
   const std::vector<const Reached*> each_role = OneForEachRole(loops, options);
   std::vector<Trigger> first;
   for (const config::SoakEvent& event : subject.events)
-    if (IsChosen({.event = event.name}, subject.setup, options))
-      first.push_back({.event = event.name, .length_ns = event.pause.empty() ? 0 : kStallNs.front()});
+    if (IsChosen({.event = event.name}, options)) first.push_back(FirstTrigger(event));
   for (const Reached* loop : each_role) first.push_back(WithLength(loop->trigger, kStallNs.front()));
   for (const Trigger& trigger : first) add(Stage::kEachRole, trigger, trigger.length_ns);
   for (const Trigger& trigger : first)
     for (const int64_t length_ns : OtherLengths(trigger, trials)) add(Stage::kShorter, trigger, length_ns);
   for (const Reached& error : subject.survey.reached)
-    if (error.roles.empty() && IsChosen(error.trigger, subject.setup, options))
+    if (error.roles.empty() && IsChosen(error.trigger, options))
       add(error.trigger.IsFromOutside() ? Stage::kTheRest : Stage::kForcedError, error.trigger, kStallNs.back());
   for (const Reached* loop : loops)
     if (std::ranges::count(each_role, loop) == 0) add(Stage::kTheRest, loop->trigger, kStallNs.front());
@@ -134,11 +132,27 @@ std::vector<Wanted> Untriggered(const model::SoakSetup& setup, const Trials& tri
 
 }  // namespace
 
-bool IsChosen(const Trigger& trigger, const model::SoakSetup& setup, const SweepOptions& options) {
-  const bool all = !options.only || options.whole.contains(setup);
+bool IsChosen(const Trigger& trigger, const SweepOptions& options) {
+  const bool all = !options.only;
   if (!trigger.fault)
     return (all || options.events.contains(trigger.event)) && options.shard.Takes(model::Hash(trigger.event));
   return (all || options.only->contains(trigger.fault->site)) && options.shard.Takes(trigger.fault->site.value);
+}
+
+Trigger SubjectOf(const model::TrialPlan& plan) {
+  return plan.setup.condition.slowed ? Trigger{.fault = plan.setup.condition.slowed} : plan.trigger;
+}
+
+Trigger FirstTrigger(const config::SoakEvent& event) {
+  return {.event = event.name, .length_ns = event.pause.empty() ? 0 : kStallNs.front()};
+}
+
+std::vector<Trigger> StallsOf(const Subject& subject, const Trials& trials, const SweepOptions& options) {
+  const SweepOptions all{.first = options.first, .shard = options.shard};
+  std::vector<Trigger> stalls;
+  for (const Reached* loop : OneForEachRole(LoopsOf(subject, trials, all), all))
+    stalls.push_back(WithLength(loop->trigger, kStallNs.front()));
+  return stalls;
 }
 
 std::vector<Wanted> Missing(const model::Catalogue& catalogue, const Subject& subject, const Trials& trials,
@@ -150,7 +164,7 @@ std::vector<Wanted> Missing(const model::Catalogue& catalogue, const Subject& su
   for (const Trial* trial : trials) known.insert(model::PlanOf(*trial));
   const std::vector<Outage> outages = OutagesOf(catalogue, trials, {.stitched = options.first});
   for (const Outage& outage : outages) {
-    const auto chosen = [&](const Trial* trial) { return IsChosen(trial->trigger, subject.setup, options); };
+    const auto chosen = [&](const Trial* trial) { return IsChosen(trial->trigger, options); };
     if (!chosen(outage.seen.front()) && std::ranges::none_of(outage.others, chosen)) continue;
     for (const model::TrialPlan& plan : outage.missing)
       if (known.insert(plan).second) wanted.push_back({StageOf(outage, plan), plan});

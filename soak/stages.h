@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <span>
@@ -13,6 +14,7 @@
 #include <vector>
 
 #include "config/config.h"
+#include "model/basis.h"
 #include "model/shard.h"
 #include "model/site.h"
 #include "soak/survey.h"
@@ -20,22 +22,33 @@
 
 namespace csnake::soak {
 
+// The catalogue is whole only after a survey: a soak may start programs that csnake.yml does not name.
+using FindScenarios = std::function<std::vector<model::Scenario>(const model::Catalogue&)>;
+
 struct SweepOptions {
   std::vector<model::Fault> first = {};              // Faults of findings, best first: they are tried before others.
   std::optional<std::set<model::SiteId>> only = {};  // Absent: all.
   std::set<std::string> events = {};                 // With `only`: these events as well.
-  std::set<model::SoakSetup> whole = {};             // With `only`: in these setups all are tried nevertheless.
   model::Shard shard = {};                           // Of these, and of the events.
   // So many trials without a trigger in each setup, and nothing else: counts false alarms.
   int untriggered = 0;
   bool as_configured = false;  // No trial is made under a condition.
+  FindScenarios scenarios = {};
+  bool required_first = false;  // The required set (required.h) goes before all but the confirmation of a new outage.
+  bool required_only = false;   // As configured, nothing else is tried, but its outages are confirmed and explained.
+  std::vector<model::Trigger> order = {};  // Of the required set, without lengths. The others follow.
 };
 
-bool IsChosen(const model::Trigger& trigger, const model::SoakSetup& setup, const SweepOptions& options);
+bool IsChosen(const model::Trigger& trigger, const SweepOptions& options);
+// What decides whether a plan is chosen: its slowed loop, or else its trigger.
+model::Trigger SubjectOf(const model::TrialPlan& plan);
+// An event at its first length.
+model::Trigger FirstTrigger(const config::SoakEvent& event);
 
 // The most urgent comes first.
 enum class Stage : uint8_t {
   kConfirm,
+  kRequired,  // With SweepOptions::required_first.
   kKnockOut,
   kEachRole,  // Events, the loops of findings and one loop for each role of a thread, at the first length.
   kShorter,   // The same at the lengths of the time-outs that this showed.
@@ -63,6 +76,7 @@ struct Wanted {
   model::TrialPlan plan;
   bool is_conditional = false;  // It belongs to the search for a vulnerable state.
   bool alone = false;           // No other system may run beside it.
+  bool is_required = false;
 };
 
 // What the stages need to know of a soak, besides its trials.
@@ -74,6 +88,9 @@ struct Subject {
   double rate = 0;                               // 0: it has no `{rate}`.
   bool has_servers = false;
 };
+
+// The first stall for each kind of thread among the loops of the shard, whichever faults are chosen.
+std::vector<model::Trigger> StallsOf(const Subject& subject, const Trials& trials, const SweepOptions& options);
 
 // Of the soak as configured, sorted by stage. A trial that is made may call for more.
 std::vector<Wanted> Missing(const model::Catalogue& catalogue, const Subject& subject, const Trials& trials,

@@ -21,13 +21,11 @@ model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups
     if (const auto found = log.entries_.find(sweep.setup);
         found != log.entries_.end() && model::Shard{sweep.shard, sweep.shards} == options.shard)
       found->second.sweep = sweep;
-  const bool chosen = log.triggers_ && options.only.has_value();
-  const bool owed = log.triggers_ && options.only && (!options.only->empty() || !options.events.empty());
+  log.chosen_ = options.only.has_value();
   std::set<model::SoakSetup> tried;
   for (const model::Trial& trial : *trials) tried.insert(trial.setup);
   for (auto& [setup, entry] : log.entries_) {
-    entry.chosen = chosen && !options.whole.contains(setup);
-    if (owed) entry.changed = entry.sweep.owed = true;
+    entry.changed = log.triggers_;
     if (tried.contains(setup) || !entry.sweep.left) continue;
     entry.sweep.left_conditional.reset();
     entry.sweep.reached.clear();
@@ -38,16 +36,21 @@ model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups
   return log;
 }
 
-void SweepLog::Started(const model::SoakSetup& setup, std::vector<std::string> notes) {
+model::Result<void> SweepLog::Started(const model::SoakSetup& setup, std::vector<std::string> notes, int64_t start_ns,
+                                      const Agenda& agenda, store::Campaign& campaign) {
   Entry& entry = entries_.at(setup);
   entry.started = entry.changed = true;
   entry.sweep.failure.clear();
   entry.sweep.notes = std::move(notes);
+  entry.sweep.stalls = agenda.StallsIn(setup);
+  entry.sweep.start_ns = start_ns;
+  return Write(campaign);
 }
 
-void SweepLog::Note(const model::SoakSetup& setup, const std::string& note) {
-  std::vector<std::string>& notes = entries_.at(setup).sweep.notes;
-  if (std::ranges::find(notes, note) == notes.end()) notes.push_back(note);
+void SweepLog::CutOff(const model::TrialPlan& plan) {
+  if (!Probes(plan)) return;
+  std::vector<model::Trigger>& again = entries_.at(plan.setup).sweep.again;
+  if (std::ranges::count(again, plan.trigger) == 0) again.push_back(plan.trigger);
 }
 
 void SweepLog::Reached(const model::TrialRecord& record) {
@@ -63,15 +66,20 @@ void SweepLog::Failed(const model::SoakSetup& setup, const std::string& why) {
   entry.sweep.failure = why;
 }
 
-model::Result<void> SweepLog::End(const Agenda& agenda, store::Campaign& campaign) {
+model::Result<void> SweepLog::End(const Agenda& agenda, int systems, store::Campaign& campaign) {
   for (auto& [setup, entry] : entries_) {
     if (!entry.started || !triggers_) continue;
     const auto [left, conditional] = agenda.LeftIn(setup);
     store::Sweep& sweep = entry.sweep;
-    sweep.owed = sweep.owed && left > 0 && !agenda.HasSwept(setup);
-    sweep.left_chosen = entry.chosen ? left : 0;
-    if (!entry.chosen) sweep.left = left;
-    if (!entry.chosen && agenda.Searches(setup)) sweep.left_conditional = conditional;
+    sweep.stalls = agenda.StallsIn(setup);  // Another loop stands in for one that the load did not reach.
+    sweep.systems = systems;
+    std::erase_if(sweep.again, [&](const model::Trigger& trigger) {
+      return std::ranges::any_of(agenda.TrialsIn(setup), [&](const model::Trial* trial) {
+        return trial->trigger == trigger && trial->role == model::TrialRole::kSweep && !trial->is_void;
+      });
+    });
+    if (!chosen_) sweep.left = left;
+    if (!chosen_ && agenda.Searches(setup)) sweep.left_conditional = conditional;
   }
   return Write(campaign);
 }

@@ -16,22 +16,26 @@ namespace csnake::soak {
 
 class SweepLog {
  public:
-  // Begins a sweep of `setups`. If it is one over chosen faults, the store says from now on that its trials are owed,
-  // so that a sweep that is killed leaves the truth behind. Errors: those of the store.
+  // Begins a sweep of `setups`. Errors: those of the store.
   static model::Result<SweepLog> Begin(std::span<const model::SoakSetup> setups, const SweepOptions& options,
                                        store::Campaign& campaign);
 
-  void Started(const model::SoakSetup& setup, std::vector<std::string> notes);
-  void Note(const model::SoakSetup& setup, const std::string& note);
+  const std::vector<model::Trigger>& AgainIn(const model::SoakSetup& setup) const {
+    return entries_.at(setup).sweep.again;
+  }
+  // The store has the required set from now on, so that a sweep that is killed leaves the truth behind.
+  // Errors: those of the store.
+  model::Result<void> Started(const model::SoakSetup& setup, std::vector<std::string> notes, int64_t start_ns,
+                              const Agenda& agenda, store::Campaign& campaign);
+  void CutOff(const model::TrialPlan& plan);
   void Reached(const model::TrialRecord& record);
   void Failed(const model::SoakSetup& setup, const std::string& why);
   // A soak that the sweep did not get to keeps what was stored about it. Errors: those of the store.
-  model::Result<void> End(const Agenda& agenda, store::Campaign& campaign);
+  model::Result<void> End(const Agenda& agenda, int systems, store::Campaign& campaign);
 
  private:
   struct Entry {
     store::Sweep sweep;
-    bool chosen = false;  // The sweep is over chosen faults.
     bool started = false;
     bool changed = false;
   };
@@ -39,6 +43,7 @@ class SweepLog {
 
   std::map<model::SoakSetup, Entry> entries_;
   bool triggers_ = false;  // False: it only counts false alarms.
+  bool chosen_ = false;    // It is over chosen faults.
 };
 
 }  // namespace csnake::soak

@@ -77,9 +77,7 @@ class Planner {
  private:
   bool May(std::string_view change) const { return std::ranges::count(subject_.conditions, change) > 0; }
   // The search for the capacity is one piece of work, which goes to one shard.
-  bool VariesRate() const {
-    return May("rate") && subject_.rate > 0 && IsChosen({.event = "{rate}"}, subject_.setup, options_);
-  }
+  bool VariesRate() const { return May("rate") && subject_.rate > 0 && IsChosen({.event = "{rate}"}, options_); }
 
   void Want(Stage stage, const TrialPlan& plan) {
     if (made_.contains(plan)) return;
@@ -117,8 +115,8 @@ class Planner {
   void Follow(const Conditioned& one, bool chooses) {
     const Outage& outage = one.outage;
     const Condition& condition = one.condition;
-    if (!(condition.slowed ? May("cost") && IsChosen({.fault = condition.slowed}, subject_.setup, options_)
-                           : IsChosen(outage.trigger, subject_.setup, options_)))
+    if (!(condition.slowed ? May("cost") && IsChosen({.fault = condition.slowed}, options_)
+                           : IsChosen(outage.trigger, options_)))
       return;
     if (outage.state == State::kUnconfirmed && WaitsForHalfCost(one)) return;
     const Stage first = FirstStageOf(one, chooses);
@@ -157,7 +155,7 @@ class Planner {
   void OutlastLongTimeOuts(const Trial& stall) {
     if (stall.role != TrialRole::kSweep || stall.trigger.length_ns != kStallNs.front() ||
         stall.outcome != model::Outcome::kRecovered || subject_.conditions.empty() ||
-        !IsChosen(stall.trigger, subject_.setup, options_))
+        !IsChosen(stall.trigger, options_))
       return;
     std::vector<model::Margin> in_time, by_load;
     for (const model::Margin& margin : NotFired(stall)) {

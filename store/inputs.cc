@@ -16,10 +16,10 @@ namespace {
 namespace fs = std::filesystem;
 using model::Result;
 
-constexpr std::string_view kInputs = "inputs", kBuilds = "builds";
+constexpr std::string_view kInputs = "inputs", kBuilds = "builds", kWorkTree = "work-tree";
 constexpr size_t kFields = 4;
 
-// Both records are lines of four fields: kind, name, value, users.
+// These records are lines of four fields: kind, name, value, users.
 std::string Line(std::string_view kind, std::string_view name, std::string_view value, std::string_view users = "") {
   return std::string(kind) + "\t" + model::Escape(name) + "\t" + model::Escape(value) + "\t" + std::string(users) +
          "\n";
@@ -60,7 +60,6 @@ Result<std::optional<Inputs>> ReadInputs(const Campaign& campaign) {
     if (kind == "owed_rest") inputs.owed_rest = true;
     if (kind == "soak") inputs.soaks[name] = *number;
     if (kind == "owed_site") inputs.owed_sites.insert({*number});
-    if (kind == "owed_event") inputs.owed_events.insert(name);
     return true;
   };
   if (auto good = ForEachLine(*text, read); !good) return std::unexpected(good.error());
@@ -75,8 +74,28 @@ Result<void> WriteInputs(const Inputs& inputs, Campaign& campaign) {
     text += Line("file", path, input.digest, std::string(input.tests ? "t" : "") + (input.soaks ? "s" : ""));
   for (const auto& [name, hash] : inputs.soaks) text += Line("soak", name, model::ToHex(hash));
   for (const model::SiteId site : inputs.owed_sites) text += Line("owed_site", "", model::ToHex(site.value));
-  for (const std::string& event : inputs.owed_events) text += Line("owed_event", event, "0");
   return campaign.WriteRecord(kInputs, text);
+}
+
+Result<std::optional<WorkTree>> ReadWorkTree(const Campaign& campaign) {
+  const auto text = campaign.ReadRecord(kWorkTree);
+  if (!text) return std::unexpected(text.error());
+  if (!*text) return std::nullopt;
+  WorkTree tree;
+  const auto read = [&](std::string_view, const std::string& name, const std::string& value, std::string_view) {
+    const std::optional<uint64_t> content = model::FromHex(value);
+    return content && tree.emplace(name, *content).second;
+  };
+  if (auto good = ForEachLine(**text, read); !good) return std::unexpected(good.error());
+  return tree;
+}
+
+// An empty line keeps an empty tree apart from a deleted record.
+Result<void> WriteWorkTree(const std::optional<WorkTree>& tree, Campaign& campaign) {
+  std::string text = tree ? "\n" : "";
+  if (tree)
+    for (const auto& [name, content] : *tree) text += Line("file", name, model::ToHex(content));
+  return campaign.WriteRecord(kWorkTree, text);
 }
 
 Result<Builds> ReadBuilds(const Campaign& campaign) {

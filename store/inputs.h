@@ -35,9 +35,8 @@ struct Inputs {
   uint64_t faults = 0;                         // Which faults are injected, and how strongly.
   uint64_t time_limits = 0;                    // run.timeout
   std::map<std::string, uint64_t> soaks = {};  // By name; `vary` is left out, as each value has trials of its own.
-  // Faults and events that a change concerns and that the budget has left untried so far.
+  // Faults that a change concerns and that the budget has left untried so far.
   std::set<model::SiteId> owed_sites = {};
-  std::set<std::string> owed_events = {};
   bool owed_rest = false;  // A change concerned whole tests, and so more than these faults.
 
   bool operator==(const Inputs&) const = default;
@@ -46,6 +45,12 @@ struct Inputs {
 // Absent in a campaign that has not begun, or that a release without this record made. Errors: kCorrupt.
 model::Result<std::optional<Inputs>> ReadInputs(const Campaign& campaign);
 model::Result<void> WriteInputs(const Inputs& inputs, Campaign& campaign);
+
+// The ContentHash() of each file that git tracked when the stored trials were made.
+using WorkTree = std::map<std::string, uint64_t>;
+// Absent: git knew nothing of the project, or a release without this record made the trials. Errors: kCorrupt.
+model::Result<std::optional<WorkTree>> ReadWorkTree(const Campaign& campaign);
+model::Result<void> WriteWorkTree(const std::optional<WorkTree>& tree, Campaign& campaign);
 
 // Of the programs and libraries with a record, by path.
 using Builds = std::map<std::string, model::BuildRecord>;

@@ -6,9 +6,12 @@
 #include <utility>
 
 #include "schema.pb.h"
+#include "store/internal/convert_plan.h"
 
 namespace csnake::store {
 namespace {
+
+using Triggers = std::vector<model::Trigger>;
 
 constexpr std::string_view kName = "sweeps";
 
@@ -24,21 +27,26 @@ void Put(const Sweep& sweep, schema::Sweep& out) {
   out.set_at_ns(sweep.at_ns);
   out.set_whole(sweep.left.has_value());
   out.set_left(sweep.left.value_or(0));
-  out.set_left_chosen(sweep.left_chosen);
-  out.set_owed(sweep.owed);
   out.set_failure(sweep.failure);
   for (const std::string& note : sweep.notes) out.add_notes(note);
   if (sweep.left_conditional) out.set_left_conditional(*sweep.left_conditional);
   for (const model::SiteId site : sweep.reached) out.add_reached(site.value);
+  out.set_surveyed(sweep.stalls.has_value());
+  for (const model::Trigger& one : sweep.stalls.value_or(Triggers())) store::Put(one, *out.add_stalls());
+  for (const model::Trigger& one : sweep.again) store::Put(one, *out.add_again());
+  out.set_start_ns(sweep.start_ns);
+  out.set_systems(sweep.systems);
 }
 
-Sweep Take(const schema::Sweep& stored) {
+bool TakeAll(const google::protobuf::RepeatedPtrField<schema::Trigger>& stored, Triggers& out) {
+  return std::ranges::all_of(stored, [&](const schema::Trigger& one) { return store::Take(one, out.emplace_back()); });
+}
+
+std::optional<Sweep> Take(const schema::Sweep& stored) {
   Sweep sweep{.setup = {stored.setup().name(), {}},
               .shard = stored.shard(),
               .shards = stored.shards(),
               .at_ns = stored.at_ns(),
-              .left_chosen = stored.left_chosen(),
-              .owed = stored.owed(),
               .failure = stored.failure(),
               .notes = {stored.notes().begin(), stored.notes().end()}};
   for (const schema::Setting& setting : stored.setup().settings())
@@ -46,6 +54,13 @@ Sweep Take(const schema::Sweep& stored) {
   if (stored.whole()) sweep.left = stored.left();
   if (stored.has_left_conditional()) sweep.left_conditional = stored.left_conditional();
   for (const uint64_t site : stored.reached()) sweep.reached.push_back({site});
+  sweep.start_ns = stored.start_ns();
+  sweep.systems = std::max(1, stored.systems());
+  // A release that stored no stalls has made them all if it left nothing.
+  const bool complete = stored.whole() && stored.left() == 0 && stored.left_chosen() == 0 && !stored.owed();
+  if (stored.has_surveyed() ? stored.surveyed() : complete) sweep.stalls.emplace();
+  if ((sweep.stalls && !TakeAll(stored.stalls(), *sweep.stalls)) || !TakeAll(stored.again(), sweep.again))
+    return std::nullopt;
   return sweep;
 }
 
@@ -55,11 +70,16 @@ model::Result<std::vector<Sweep>> ReadSweeps(const Campaign& campaign) {
   const auto bytes = campaign.ReadRecord(kName);
   if (!bytes) return std::unexpected(bytes.error());
   schema::Sweeps stored;
-  if (!stored.ParseFromString(bytes->value_or("")))
-    return model::Fail(model::Code::kCorrupt,
-                       "the campaign's record of its soak sweeps is damaged; start anew with `csnake run --fresh`");
+  const auto damaged =
+      model::Fail(model::Code::kCorrupt,
+                  "the campaign's record of its soak sweeps is damaged; start anew with `csnake run --fresh`");
+  if (!stored.ParseFromString(bytes->value_or(""))) return damaged;
   std::vector<Sweep> sweeps;
-  for (const schema::Sweep& one : stored.sweeps()) sweeps.push_back(Take(one));
+  for (const schema::Sweep& one : stored.sweeps()) {
+    std::optional<Sweep> sweep = Take(one);
+    if (!sweep) return damaged;
+    sweeps.push_back(*std::move(sweep));
+  }
   return sweeps;
 }
 
@@ -78,6 +98,12 @@ model::Result<void> WriteSweeps(std::span<const Sweep> sweeps, Campaign& campaig
   schema::Sweeps stored;
   for (const auto& [setup, shards] : newest)
     for (const auto& [number, sweep] : shards) Put(*sweep, *stored.add_sweeps());
+  return campaign.WriteRecord(kName, stored.SerializeAsString());
+}
+
+model::Result<void> ReplaceSweeps(std::span<const Sweep> sweeps, Campaign& campaign) {
+  schema::Sweeps stored;
+  for (const Sweep& sweep : sweeps) Put(sweep, *stored.add_sweeps());
   return campaign.WriteRecord(kName, stored.SerializeAsString());
 }
 

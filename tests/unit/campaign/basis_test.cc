@@ -8,9 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "campaign/anew.h"
 #include "campaign/merge.h"
-#include "campaign/renew_conditions.h"
-#include "campaign/reopen.h"
 #include "soak/sweep_log.h"
 #include "store/losses.h"
 #include "store/retries.h"
@@ -120,11 +119,6 @@ TEST(SoakBasis, NothingIsLeftOnlyAfterATrialOrWithoutConditions) {
   EXPECT_EQ(SoakBasesOf(config, {}, {}).at(0).conditional_left, 0U);
 }
 
-class Silence final : public runner::ProgressSink {
-  void OnProgress(const runner::Progress&) override {}
-  void OnMessage(runner::Severity, const std::string&) override {}
-};
-
 class StoredBasis : public testing::Test {
  protected:
   std::unique_ptr<store::Campaign> Open(const std::string& name) const {
@@ -138,13 +132,6 @@ class StoredBasis : public testing::Test {
     return config;
   }
   static model::Basis Read(const store::Campaign& campaign) { return ReadBasis(Config(), campaign).value(); }
-  // What a gate sweeps when the change concerns nothing.
-  static SweepOptions Reopen(store::Campaign& campaign) {
-    SweepOptions sweep{.only = std::set<model::SiteId>()};
-    Silence sink;
-    EXPECT_TRUE(ReopenSoaks(Config(), sweep, campaign, sink));
-    return sweep;
-  }
   // A sweep that plans two trials and makes `made` of them.
   static void Sweep(store::Campaign& campaign, const SweepOptions& options, int made) {
     SweepLog log = SweepLog::Begin(std::vector{Writers()}, options, campaign).value();
@@ -154,13 +141,13 @@ class StoredBasis : public testing::Test {
     soak::Agenda agenda({{Writers(), events}}, {}, {});
     ASSERT_TRUE(agenda.Take(nullptr));
     agenda.Surveyed(Writers(), {}, {});
-    log.Started(Writers(), {"not steady"});
+    ASSERT_TRUE(log.Started(Writers(), {"not steady"}, 0, agenda, campaign));
     for (int i = 0; i < made; ++i) {
       const Trial trial = TrialOf(Outcome::kRecovered, agenda.Take(nullptr).value_or(soak::Task{}).plan.trigger.event);
       agenda.Made(trial, {});
       ASSERT_TRUE(campaign.WriteTrial(trial));
     }
-    ASSERT_TRUE(log.End(agenda, campaign));
+    ASSERT_TRUE(log.End(agenda, 1, campaign));
   }
 
  private:
@@ -171,7 +158,7 @@ TEST_F(StoredBasis, AFailureLastsUntilTheSoakStartsAgain) {
   const auto campaign = Open("one");
   SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
   log.Failed(Writers(), "port in use");
-  ASSERT_TRUE(log.End(soak::Agenda({}, {}, {}), *campaign));
+  ASSERT_TRUE(log.End(soak::Agenda({}, {}, {}), 1, *campaign));
   EXPECT_EQ(Read(*campaign).soaks.at(0).failure, "port in use");
   Sweep(*campaign, {}, 1);
   const auto soak = Read(*campaign).soaks.at(0);
@@ -180,74 +167,38 @@ TEST_F(StoredBasis, AFailureLastsUntilTheSoakStartsAgain) {
   EXPECT_EQ(soak.notes, std::vector<std::string>{"not steady"});
 }
 
-TEST_F(StoredBasis, TheNextGateStartsASoakAgainThatFailed) {
+TEST_F(StoredBasis, AGateBeginsWithoutTrialsAndMustRepeatAConfirmedOutage) {
   const auto campaign = Open("one");
   Sweep(*campaign, {}, 2);
-  EXPECT_TRUE(Reopen(*campaign).whole.empty());
-  SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
-  log.Failed(Writers(), "port in use");
-  ASSERT_TRUE(log.End(soak::Agenda({}, {}, {}), *campaign));
-  EXPECT_TRUE(Reopen(*campaign).whole.contains(Writers()));
-}
-
-TEST_F(StoredBasis, TheNextGateGoesOnWithAnOutageAndRepeatsASoakWhoseControlsFailed) {
-  const auto campaign = Open("one");
-  auto trials = OutageWith(2);
-  for (const Trial& trial : trials) ASSERT_TRUE(campaign->WriteTrial(trial));
-  EXPECT_TRUE(Reopen(*campaign).events.contains("restart"));
-  EXPECT_EQ(campaign->ReadTrials().value().size(), trials.size());
-  trials.back().outcome = Outcome::kDown;
-  for (const int repeat : {1, 3}) {
-    trials.back().repeat = repeat;
-    ASSERT_TRUE(campaign->WriteTrial(trials.back()));
+  for (const Trial& trial : OutageWith(kSeries)) ASSERT_TRUE(campaign->WriteTrial(trial));
+  ASSERT_TRUE(campaign->WriteTrial(WithCost(TrialOf(Outcome::kRecovered))));
+  EXPECT_EQ(OrderOf(*campaign).value().at(0).event, "restart");
+  for (int gates = 0; gates < 2; ++gates) {
+    ASSERT_TRUE(BeginAnew(Config(), {}, *campaign));
+    const model::SoakBasis soak = Read(*campaign).soaks.at(0);
+    EXPECT_EQ(soak.trials, 0U);
+    EXPECT_EQ(soak.conditional_trials, 1U) << "it decides no verdict";
+    EXPECT_EQ(soak.required.open, 1U);
+    EXPECT_FALSE(soak.required.surveyed);
   }
-  EXPECT_TRUE(Reopen(*campaign).whole.contains(Writers()));
+  config::Config config = Config();
+  config.gate.fail_on = {"new-conditional"};
+  ASSERT_TRUE(BeginAnew(config, {}, *campaign));
   EXPECT_TRUE(campaign->ReadTrials().value().empty());
 }
 
-TEST_F(StoredBasis, EarlierTrialsDoNotStandForThoseOfAChange) {
-  const auto campaign = Open("one");
-  Sweep(*campaign, {}, 1);
-  const SweepOptions change{.only = std::set<model::SiteId>{{1}}};
-  ASSERT_TRUE(SweepLog::Begin(std::vector{Writers()}, change, *campaign));
-  EXPECT_TRUE(Read(*campaign).soaks.at(0).owed) << "the sweep was killed";
-  Sweep(*campaign, change, 0);
-  EXPECT_TRUE(Read(*campaign).soaks.at(0).owed) << "the budget ended";
-  Sweep(*campaign, change, 2);
-  EXPECT_FALSE(Read(*campaign).soaks.at(0).owed);
-  EXPECT_EQ(Read(*campaign).soaks.at(0).left, 1U) << "what the whole sweep left is still left";
-}
-
-TEST_F(StoredBasis, ASearchUnderACostIsForgottenAsAWhole) {
-  const auto campaign = Open("one");
-  const auto left_after = [&](const std::set<model::SiteId>& only, const ConditionsChange& change) {
-    for (const Trial& trial : {TrialOf(Outcome::kStayed), CapacityOf(kLoop), WithCost(TrialOf(Outcome::kStayed)),
-                               CapacityOf(kOtherLoop), WithCost(TrialOf(Outcome::kRecovered), kOtherLoop)})
-      EXPECT_TRUE(campaign->WriteTrial(trial));
-    EXPECT_TRUE(store::WriteSweeps(std::vector<store::Sweep>{{.setup = Writers(), .left_conditional = 0}}, *campaign));
-    EXPECT_TRUE(ForgetConditional({.only = only}, change, *campaign));
-    return campaign->ReadTrials().value().size();
-  };
-  EXPECT_EQ(left_after({}, {}), 5U);
-  EXPECT_EQ(Read(*campaign).soaks.at(0).conditional_left, 0U);
-  EXPECT_EQ(left_after({kLoop.site}, {}), 3U);
-  EXPECT_FALSE(Read(*campaign).soaks.at(0).conditional_left);
-  EXPECT_EQ(left_after({}, {.concerned = {{7}}}), 3U) << "the failure of its outage changed";
-  EXPECT_EQ(left_after({}, {.all_outages = true}), 3U);
-  const model::Catalogue without_loops;
-  EXPECT_EQ(left_after({}, {.now = &without_loops}), 1U);
-}
-
-TEST_F(StoredBasis, OnlyAGateThatAsksForConditionsSweepsForThem) {
+TEST_F(StoredBasis, ATrialThatWasCutOffIsRequiredUntilItIsMade) {
   const auto campaign = Open("one");
   Sweep(*campaign, {}, 2);
-  EXPECT_TRUE(Reopen(*campaign).whole.empty());
-  config::Config config = Config();
-  config.gate.fail_on = {"new-conditional"};
-  SweepOptions sweep{.only = std::set<model::SiteId>()};
-  Silence sink;
-  ASSERT_TRUE(ReopenSoaks(config, sweep, *campaign, sink));
-  EXPECT_TRUE(sweep.whole.contains(Writers()));
+  EXPECT_TRUE(Read(*campaign).soaks.at(0).required.surveyed);
+  EXPECT_EQ(Read(*campaign).soaks.at(0).required.open, 0U);
+  SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
+  log.CutOff({Writers(), {.event = "restart"}});
+  ASSERT_TRUE(log.End(soak::Agenda({}, {}, {}), 1, *campaign));
+  EXPECT_EQ(Read(*campaign).soaks.at(0).required.open, 1U);
+  EXPECT_GT(Read(*campaign).enough_budget_s, 0);
+  ASSERT_TRUE(campaign->WriteTrial(TrialOf(Outcome::kRecovered)));
+  EXPECT_EQ(Read(*campaign).soaks.at(0).required.open, 0U);
 }
 
 TEST_F(StoredBasis, ShardsAddUpAndAMissingOneIsNamed) {

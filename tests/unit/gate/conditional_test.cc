@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "gate/guard.h"
+#include "gate/scenarios.h"
 #include "gate/update.h"
 #include "gate/verdict.h"
 
@@ -301,10 +302,44 @@ TEST(Outages, AMuchLongerTriggerThatWasSurvivedIsNoRepair) {
   std::vector<Trial> trials = {Stall({}, Outcome::kRecovered, 60'000)};
   const Finding finding = First(known, {}, TriedWith(trials));
   EXPECT_EQ(finding.status, Status::kNotChecked);
-  EXPECT_TRUE(LacksShorterTrial(finding.story, TriedWith(trials)));
   trials.push_back(Stall({}));
-  EXPECT_EQ(ShorterTrial(finding.story, Code(), trials, PlacesOf(Code())), model::PlanOf(trials.back()));
   EXPECT_EQ(First(known, {}, TriedWith(trials)).status, Status::kFixed);
+}
+
+TEST(Scenarios, AnOutageOfTheBaselineIsRepeatedInRenamedCodeAndAConditionalOneOnlyOnRequest) {
+  Confirmation outage = Outage({});
+  outage.trigger = {.fault = kAppend, .program = "/work/db", .instance = 2, .length_ns = 600 * kMs};
+  gate::Committed committed{
+      .stories = Committed(StoriesWith({outage, Outage(kSlowAppend, 0.6, kLag)})).baseline.stories,
+      .soaks = {{.setup = {"writers", {}}}}};
+  const Scenarios plain = ScenariosOf(committed, Code({kAppend, kTimeout, kLag}, 10));
+  ASSERT_EQ(plain.possible.size(), 1U);
+  EXPECT_EQ(plain.possible[0].plan.trigger,
+            (model::Trigger{
+                .fault = Fault{{11}, Kind::kDelay, 0}, .program = "db", .instance = 2, .length_ns = 1'200 * kMs}));
+  committed.conditional = true;
+  const Scenarios all = ScenariosOf(committed, Code());
+  ASSERT_EQ(all.possible.size(), 2U);
+  EXPECT_EQ(all.possible[1].plan.setup.condition, kSlowAppend);
+}
+
+TEST(Scenarios, AGuardThatCannotBeMadeIsNotCheckedAndFailsNothing) {
+  gate::Committed committed{.guards = {GuardOf(Code(), Outage({}), "c-3", "a storm")},
+                            .soaks = {{.setup = {"writers", {}}}}};
+  EXPECT_EQ(ScenariosOf(committed, Code()).possible.at(0).plan.trigger, Outage({}).trigger);
+  Judgement judgement;
+  AddUncheckedGuards(committed.guards, ScenariosOf(committed, Code({kCopy})).impossible, judgement);
+  EXPECT_EQ(judgement.findings.at(0).status, Status::kNotChecked);
+  EXPECT_EQ(Conclude(judgement), Ending::kPass);
+  committed.soaks.clear();
+  EXPECT_EQ(ScenariosOf(committed, Code()).impossible.at(0).why, "csnake.yml has no soak writers");
+}
+
+TEST(Outages, AnEntryWhoseLineWasRenamedAndEditedIsComparedByItsTrigger) {
+  const Known known = Committed(StoriesWith({Outage({})}));
+  const Stories now = StoriesWith({Outage({}, 0, kLag)});
+  EXPECT_EQ(First(known, now).status, Status::kNew) << "its line is still there";
+  EXPECT_EQ(First(known, now, CodeOf(Code({kAppend, kCopy, kLag}))).status, Status::kKnown);
 }
 
 }  // namespace

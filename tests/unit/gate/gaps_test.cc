@@ -38,7 +38,9 @@ TEST(Gaps, OneSoakWithoutAResultMakesTheVerdictInconclusive) {
       {{.not_made = 4, .left = 0}, "did not reach"},
       {{.undecided = 2}, "undecided"},
       {{.trials = 8, .failure = "port in use"}, "did not run: port in use"},
-      {{.trials = 8, .owed = true}, "only earlier trials"},
+      {{.trials = 8, .required = {.trials = 9, .open = 1}}, "lacks 1 of 9 required trials"},
+      {{.trials = 8, .required = {.trials = 9, .open = 1, .why = "exit 7"}}, "exit 7"},
+      {{.trials = 8, .required = {.surveyed = false}}, "has not been surveyed"},
       {{.trials = 8, .fails_by_itself = true}, "without any trigger"}};
   for (const auto& [soak, words] : cases) {
     const Judgement judgement = Judge({}, {}, {.basis = With(soak)}, {});
@@ -52,6 +54,15 @@ TEST(Gaps, AShardNeedsNoTrialOnlyWhereNoneFallsIntoIt) {
   EXPECT_TRUE(GapsOf(With({.left = 0}), {.one_shard = true}).empty());
   EXPECT_FALSE(GapsOf(With({.left = 1}), {.one_shard = true}).empty());
   EXPECT_FALSE(GapsOf(With({}), {.one_shard = true}).empty());
+}
+
+TEST(Gaps, ALostShardIsOneAndNamesTheBudgetThatWouldDo) {
+  model::Basis basis = With({.trials = 1});
+  basis.missing_shards = {"2/3"};
+  basis.enough_budget_s = 240;
+  const std::string gap = GapsOf(basis, {}).at(0);
+  EXPECT_TRUE(gap.contains("shard 2/3") && gap.contains("--budget 4m")) << gap;
+  EXPECT_TRUE(GapsOf(basis, {.one_shard = true}).empty());
 }
 
 TEST(Gaps, RunsWithoutARecordAndTestsWithoutAFault) {

@@ -170,6 +170,31 @@ TEST_F(RecordingTest, LogsInAFolderThatIsListedAreNoChangeButTrackedFilesAre) {
   EXPECT_TRUE(Refusal().contains("data changed")) << Refusal();
 }
 
+TEST_F(RecordingTest, ATrialCountsForOneStateOfAllTrackedFilesButCsnakesOwn) {
+  const auto track = [&] {
+    const std::string command = "cd '" + config_.root + "' && git init -q && git add -A -- . ':!.csnake'";
+    ASSERT_EQ(std::system(command.c_str()), 0);
+  };
+  track();
+  Read(User::kTests, {});
+  Read(User::kSoaks, {});
+  Write("csnake-baseline.json", "{}");
+  Write("csnake-guards/c-1.yml", "");
+  track();
+  Write("untracked.log", "");
+  EXPECT_EQ(Refusal(), "");
+  fs::remove(Path("untracked.log"));
+  Write("server.conf", "attempts 6");
+  track();
+  EXPECT_TRUE(Refusal().contains("server.conf is new")) << Refusal();
+  EXPECT_EQ(Kept(), (Names{"a", "b"}));
+  Read(User::kSoaks, {});
+  fs::remove_all(Path(".git"));
+  EXPECT_EQ(Refusal(), "") << "an artifact has no repository";
+  Write("README", "nobody was seen to read this");
+  EXPECT_TRUE(Refusal().contains("README changed")) << Refusal();
+}
+
 TEST_F(RecordingTest, OtherFaultsKeepTheRunsAndAreOwed) {
   Read(User::kTests, {});
   config_.delay_max_total_ns *= 2;

@@ -1,0 +1,59 @@
+#include "campaign/anew.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "campaign/basis.h"
+#include "model/configured.h"
+#include "soak/conclusions.h"
+#include "soak/confirm.h"
+#include "store/sweeps.h"
+
+namespace csnake::campaign {
+
+using model::Result;
+using model::Trial;
+using model::Trigger;
+
+Result<std::vector<Trigger>> OrderOf(const store::Campaign& campaign) {
+  auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  std::ranges::stable_sort(*trials, std::greater(), [](const Trial& trial) {
+    return std::pair(trial.outcome == model::Outcome::kStayed, trial.recovery_ns);
+  });
+  std::vector<Trigger> order;
+  std::set<Trigger> seen;
+  for (const Trial& trial : *trials)
+    if (Trigger trigger = soak::WithLength(trial.trigger, 0); IsAsConfigured(trial) && seen.insert(trigger).second)
+      order.push_back(std::move(trigger));
+  return order;
+}
+
+Result<void> BeginAnew(const config::Config& config, const model::Shard& shard, store::Campaign& campaign) {
+  auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  const auto stored = store::ReadSweeps(campaign);
+  if (!stored) return std::unexpected(stored.error());
+  std::erase_if(*trials, std::not_fn(model::IsAsConfigured));
+  std::map<model::SoakSetup, std::set<Trigger>> again;
+  for (const store::Sweep& sweep : *stored) again[sweep.setup].insert(sweep.again.begin(), sweep.again.end());
+  for (const model::Confirmation& outage : soak::Conclude({}, *trials).confirmed) {
+    Trigger trigger = outage.trigger;
+    if (outage.recovered_ns > 0) trigger = soak::Surely(trigger);
+    again[outage.setup].insert(trigger);
+  }
+  std::vector<store::Sweep> sweeps;
+  for (const model::SoakSetup& setup : SetupsOf(config))
+    sweeps.push_back({.setup = setup,
+                      .shard = shard.number,
+                      .shards = shard.of,
+                      .again = {again[setup].begin(), again[setup].end()}});
+  // The sweeps come first: if this process is killed in between, the old trials must not pass for complete.
+  if (auto good = store::ReplaceSweeps(sweeps, campaign); !good) return good;
+  return campaign.ForgetTrials([&](const Trial& trial) { return GatesConditions(config) || IsAsConfigured(trial); });
+}
+
+}  // namespace csnake::campaign

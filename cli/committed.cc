@@ -1,0 +1,55 @@
+#include "cli/committed.h"
+
+#include <filesystem>
+#include <set>
+#include <utility>
+
+#include "campaign/basis.h"
+#include "cli/known.h"
+#include "runner/soak.h"
+
+namespace csnake::cli {
+
+namespace fs = std::filesystem;
+
+model::Result<gate::Committed> ReadCommitted(const config::Config& config, const gate::Baseline& baseline) {
+  gate::Committed committed{.stories = baseline.stories, .conditional = campaign::GatesConditions(config)};
+  for (const config::Soak& soak : config.soaks)
+    for (model::SoakSetup& setup : runner::SetupsOf(soak)) {
+      committed.soaks.push_back({.setup = std::move(setup), .has_rate = soak.rate > 0});
+      for (const config::SoakEvent& event : soak.events) committed.soaks.back().events.insert(event.name);
+    }
+  std::set<fs::path> files;
+  std::error_code error;
+  for (fs::directory_iterator at(fs::path(config.root) / "csnake-guards", error); !error && at != fs::end(at);
+       at.increment(error))
+    if (at->path().extension() == ".yml" || at->path().extension() == ".yaml") files.insert(at->path());
+  if (error && error != std::errc::no_such_file_or_directory)
+    return model::Fail(model::Code::kUnavailable, "cannot list csnake-guards: " + error.message());
+  for (const fs::path& file : files) {
+    const auto text = ReadText(file);
+    if (!text) return std::unexpected(text.error());
+    auto guard = gate::GuardFromText(*text, "csnake-guards/" + file.filename().string());
+    if (!guard) return std::unexpected(guard.error());
+    committed.guards.push_back(*std::move(guard));
+  }
+  return committed;
+}
+
+soak::FindScenarios ScenarioFinder(gate::Committed committed) {
+  return [committed = std::move(committed)](const model::Catalogue& catalogue) {
+    return gate::ScenariosOf(committed, catalogue).possible;
+  };
+}
+
+soak::FindScenarios ScenarioFinder(const config::Config& config, runner::ProgressSink& sink) {
+  if (config.soaks.empty()) return {};
+  const auto known = ReadKnown(config, Use::kWrite);
+  auto committed = known ? ReadCommitted(config, known->baseline) : std::unexpected(known.error());
+  if (committed) return ScenarioFinder(*std::move(committed));
+  sink.OnMessage(runner::Severity::kWarning,
+                 "the guards and the outages of the baseline file are not repeated: " + committed.error().message);
+  return {};
+}
+
+}  // namespace csnake::cli

@@ -1,0 +1,19 @@
+// cli/committed.h — reads the outages that a project has committed, so that soak trials repeat them.
+#pragma once
+
+#include "config/config.h"
+#include "gate/scenarios.h"
+#include "runner/progress.h"
+#include "soak/stages.h"
+
+namespace csnake::cli {
+
+// With the guards of csnake-guards/. Errors: kInvalidArgument  a guard cannot be read; the message has the place.
+model::Result<gate::Committed> ReadCommitted(const config::Config& config, const gate::Baseline& baseline);
+
+soak::FindScenarios ScenarioFinder(gate::Committed committed);
+
+// For commands that give no verdict: a file that cannot be read costs a warning.
+soak::FindScenarios ScenarioFinder(const config::Config& config, runner::ProgressSink& sink);
+
+}  // namespace csnake::cli

@@ -1,0 +1,43 @@
+// gate/scenarios.h — the trials that repeat what a project has committed: its guards, and the outages of its baseline file.
+//
+//   baseline + guards + the code and the soaks as they are now => ScenariosOf() => the required set (soak/required.h)
+//
+// Pure.
+#pragma once
+
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "gate/guard.h"
+#include "gate/verdict.h"
+#include "model/basis.h"
+
+namespace csnake::gate {
+
+// What csnake.yml says of a soak under one choice of its `vary` settings.
+struct SoakOutline {
+  model::SoakSetup setup = {};
+  std::set<std::string> events = {};
+  bool has_rate = false;
+};
+
+struct Committed {
+  std::vector<Story> stories = {};  // Of the baseline file.
+  std::vector<Guard> guards = {};
+  std::vector<SoakOutline> soaks = {};
+  bool conditional = false;  // Those under a condition count too.
+};
+
+struct Scenarios {
+  std::vector<model::Scenario> possible = {};
+  std::vector<model::Unmade> impossible = {};  // Their soak, event or fault point is gone.
+};
+
+Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalogue);
+
+// Lists each guard among `unmade` as not checked, unless the judgement speaks of its finding already.
+void AddUncheckedGuards(std::span<const Guard> guards, std::span<const model::Unmade> unmade, Judgement& judgement);
+
+}  // namespace csnake::gate

@@ -1,0 +1,115 @@
+#include "soak/required.h"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include "soak/levels.h"
+#include "soak/stages.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Outcome;
+using model::Trial;
+using model::TrialPlan;
+using model::Trigger;
+using Status = Required::State;
+
+// A baseline file names a program without its folder, and shards may run in other folders.
+bool IsSameButLength(const Trigger& a, const Trigger& b) {
+  const auto name = [](std::string_view path) { return path.substr(path.rfind('/') + 1); };
+  return a.fault == b.fault && a.event == b.event && a.instance == b.instance && name(a.program) == name(b.program);
+}
+
+// A scenario asks whether an outage is there, so any length after which the system stayed down answers it.
+Required Look(const TrialPlan& plan, bool is_scenario, const Family& family) {
+  Required one{.plan = plan, .is_scenario = is_scenario};
+  for (const Trial* trial : family.Under(plan.setup.condition)) {
+    if (trial->role == model::TrialRole::kKnockOut || !IsSameButLength(trial->trigger, plan.trigger)) continue;
+    const bool same = trial->role == plan.role && trial->trigger.length_ns == plan.trigger.length_ns;
+    if (!same && !(is_scenario && trial->role == model::TrialRole::kConfirm && trial->outcome == Outcome::kStayed))
+      continue;
+    one.trial = trial;
+    if (trial->outcome != Outcome::kNotMade) {
+      one.state = Status::kDone;
+      break;
+    }
+    if (is_scenario && !trial->is_void && plan.trigger.fault) one.state = Status::kImpossible;
+  }
+  return one;
+}
+
+// 0: the first stall has outlasted all that it brought near.
+int64_t LongerNs(const Trial& first) {
+  int64_t longest_ns = 0;
+  for (const model::Margin& margin : NotFired(first))
+    if (const int64_t length_ns = Outlasting(margin.fires_after_ns); length_ns <= kPatientNs)
+      longest_ns = std::max(longest_ns, length_ns);
+  return longest_ns;
+}
+
+int64_t LengthNs(const TrialPlan& plan) {
+  const int64_t length_ns = plan.trigger.length_ns > 0 ? plan.trigger.length_ns : kStallNs.front();
+  return std::max(length_ns, plan.setup.condition.recovery_ns);
+}
+
+}  // namespace
+
+std::vector<Required> RequiredOf(const Demands& demands, const Family& family) {
+  const model::SoakSetup setup = family.With({});
+  const SweepOptions share{.shard = demands.shard};
+  std::vector<Trigger> first;
+  for (const config::SoakEvent& event : demands.events)
+    if (IsChosen(FirstTrigger(event), share)) first.push_back(FirstTrigger(event));
+  first.insert(first.end(), demands.stalls.begin(), demands.stalls.end());
+  std::vector<Required> required;
+  const auto add = [&](const TrialPlan& plan, bool is_scenario) {
+    if (std::ranges::count(required, plan, &Required::plan) == 0) required.push_back(Look(plan, is_scenario, family));
+  };
+  for (const Trigger& trigger : first) add({setup, trigger}, false);
+  for (const Required& one : std::vector(required))
+    if (one.state == Status::kDone && one.trial->outcome == Outcome::kRecovered && one.plan.trigger.length_ns > 0)
+      if (const int64_t length_ns = LongerNs(*one.trial); length_ns > 0)
+        add({setup, WithLength(one.plan.trigger, length_ns)}, false);
+  for (const TrialPlan& plan : demands.scenarios)
+    if (AsConfigured(plan.setup) == setup && IsChosen(SubjectOf(plan), share)) add(plan, true);
+  return required;
+}
+
+size_t BeyondReach(std::span<const Required> required) {
+  std::set<model::Fault> beyond;
+  for (const Required& one : required)
+    if (one.state == Status::kDone && one.trial->outcome == Outcome::kRecovered && one.plan.setup.condition.IsNone())
+      for (const model::Margin& margin : NotFired(*one.trial))
+        if (Outlasting(margin.fires_after_ns) > kPatientNs) beyond.insert(margin.fault);
+  return beyond.size();
+}
+
+int64_t ExpectedNs(const TrialPlan& plan) {
+  const int64_t triggers = plan.setup.condition.IsNone() ? kSweepWatchTriggers : kStrainedWatchTriggers;
+  return LengthNs(plan) + 2 * std::max(kSweepWatchNs, triggers * LengthNs(plan));  // A settled state takes two watches.
+}
+
+int64_t EnoughNs(std::span<const Required> required, std::span<const Trial> unconfirmed, int64_t start_ns,
+                 int systems) {
+  int64_t sum_ns = 0, longest_ns = 0;
+  const auto add = [&](int64_t each_ns, int trials, int in_a_row) {
+    sum_ns += trials * (start_ns + each_ns);
+    longest_ns = std::max(longest_ns, in_a_row * (start_ns + each_ns));
+  };
+  for (const Required& one : required)
+    add(one.state == Status::kDone ? LengthNs(one.plan) + one.trial->watched_ns : ExpectedNs(one.plan), 1, 1);
+  // Nobody knows yet whether an open stall calls for a longer one. The set gets room for one of them on each system.
+  if (std::ranges::count(required, Status::kOpen, &Required::state) > 0)
+    add(ExpectedNs({{}, {.length_ns = kPatientNs}}), systems, 1);
+  // The first fresh system goes alone, and a short trigger is doubled.
+  for (const Trial& trial : unconfirmed) {
+    const int64_t length_ns = std::max(LengthNs(model::PlanOf(trial)), 2 * kStallNs[1]);
+    add(length_ns + std::max(kFullWatchNs, kFullWatchTriggers * length_ns), 2 * kFresh, 2);
+  }
+  return start_ns + sum_ns / systems + (systems > 1 ? longest_ns : 0);
+}
+
+}  // namespace csnake::soak
