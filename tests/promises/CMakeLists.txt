@@ -9,5 +9,5 @@ csnake_promise_test(older scenario older_test.py)
 csnake_promise_test(stored scenario stored_test.py Stored)
 csnake_promise_test(guard slow stored_test.py Slow)
 
-csnake_unit_test(matching SOURCES matching_test.cc LINK csnake::campaign csnake::gate csnake_test_support)
+csnake_unit_test(matching SOURCES matching_test.cc records_test.cc LINK csnake::soak csnake::campaign csnake::gate csnake_test_support)
 target_compile_definitions(matching_test PRIVATE CSNAKE_STORED="${CMAKE_CURRENT_SOURCE_DIR}/stored")
