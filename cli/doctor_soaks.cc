@@ -148,6 +148,11 @@ void AddEvents(const config::Soak& soak, const soak::Checkup& checkup, SoakAnswe
     else
       answer.lines += Line(fmt::format("the event \"{}\" failed: {}", event.name, event.problem));
   }
+  const auto fails = [](const soak::EventReach& event) { return !event.problem.empty(); };
+  if (const auto failed = std::ranges::find_if(checkup.events, fails); failed != checkup.events.end()) {
+    answer.exit = kInconclusive;
+    answer.summary = fmt::format("the event \"{}\" failed; otherwise {}", failed->name, answer.summary);
+  }
   if (!made.empty()) answer.lines += Line("disturbed by: " + made);
   if (!left.empty()) answer.lines += Line("events that were not tried: " + left);
   if (soak.events.empty())
@@ -277,10 +282,12 @@ model::Result<std::vector<SoakAnswer>> SoakTries::Run(const config::Config& conf
   std::vector<SoakAnswer> answers;
   if (skip_ || choices.empty()) return answers;
   CatchInterrupts();
+  int64_t longest_ns = 0;
+  for (const Choice& choice : choices) longest_ns = std::max(longest_ns, soak::LongestTryNs(*choice.soak));
   if (!quiet)
     PrintToLog(fmt::format("trying {} for about 20 s{}, and {} s at most{}; --no-try skips this\n",
                            choices.size() == 1 ? "one soak" : fmt::format("{} soaks", choices.size()),
-                           choices.size() == 1 ? "" : " each", (wait_ns_ + soak::LongestTryNs()) / soak::kSecond,
+                           choices.size() == 1 ? "" : " each", (wait_ns_ + longest_ns) / soak::kSecond,
                            choices.size() == 1 ? "" : "; none begins after " + budget_));
   const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(budget_ns_);
   for (const Choice& choice : choices) {

@@ -78,5 +78,6 @@ model::Result<Test> ReadTest(const Config& config, const input::Node& node);
 model::Result<Soak> ReadSoak(const Config& config, const input::Node& node);
 // `health` of a soak whose `run` and `vary` are read (health.cc).
 void ReadHealth(const Config& config, Entry& entry, Soak& soak);
+void ReadTimeouts(const Config& config, Entry& entry, Soak& soak);  // In timeouts.cc.
 
 }  // namespace csnake::config

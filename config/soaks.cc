@@ -14,9 +14,9 @@
 namespace csnake::config {
 namespace {
 
-constexpr std::array<std::string_view, 14> kKeys = {"name",   "run",    "dir",         "env",       "vary",
-                                                    "warmup", "health", "events",      "cpus",      "servers",
-                                                    "setup",  "rate",   "auto_events", "conditions"};
+constexpr std::array<std::string_view, 15> kKeys = {"name",   "run",    "dir",         "env",        "vary",
+                                                    "warmup", "health", "events",      "cpus",       "servers",
+                                                    "setup",  "rate",   "auto_events", "conditions", "timeouts"};
 constexpr std::array<std::string_view, 7> kEventKeys = {"name", "run", "pause", "kill", "restart", "match", "join"};
 
 model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
@@ -146,6 +146,7 @@ model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
                    "\" needs run: the command that keeps the system under load, such as [\"build/stress\"]");
   ReadVary(entry, soak);
   ReadWarmup(entry, soak);
+  ReadTimeouts(config, entry, soak);
   ReadRate(entry, soak);
   ReadConditions(entry, soak);
   entry.Commands("setup", soak.setup);

@@ -9,7 +9,7 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc test_rules.cc unrecorded.cc)
-target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_tool_readers.cc numbers.cc terminal.cc)
+target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_tool_readers.cc numbers.cc shared_files.cc terminal.cc)
 
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor descendants.cc followers.cc namespaces.cc supervisor.cc)

@@ -135,14 +135,15 @@ bool AllStopped() {
   return any;
 }
 
-void EndAll(pid_t group, bool group_exists, int64_t grace_ns) {
-  if (!ReapAny()) return;
+bool EndAll(pid_t group, bool group_exists, int64_t grace_ns) {
+  if (!ReapAny()) return true;
   if (grace_ns > 0) AskAllToEnd(group);
   for (const int64_t end = Now() + grace_ns; Now() < end;) {
     AwaitSignal({SIGCHLD}, end - Now());
-    if (!ReapAny()) return;
+    if (!ReapAny()) return true;
   }
   KillAll(group, group_exists && grace_ns == 0);
+  return false;
 }
 
 }  // namespace csnake::runner::descendants

@@ -35,6 +35,7 @@ bool AllStopped();
 
 // Ends and reaps every descendant: by SIGTERM if `grace_ns` is above 0, and what is left after that time by SIGKILL.
 // `group` is the target's process group, or 0; `group_exists` says that its leader was not reaped.
-void EndAll(pid_t group, bool group_exists, int64_t grace_ns);
+// Returns false when it came to SIGKILL.
+bool EndAll(pid_t group, bool group_exists, int64_t grace_ns);
 
 }  // namespace csnake::runner::descendants

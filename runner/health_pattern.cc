@@ -87,6 +87,15 @@ bool HasMinus(std::string_view line, size_t at) {
 
 }  // namespace
 
+std::string WithoutEscapes(std::string_view output) {
+  std::string text;
+  for (size_t at = output.find('\x1b'); at != kNowhere; at = output.find('\x1b')) {
+    text += output.substr(0, at);
+    output.remove_prefix(at + EscapeLength(output.substr(at)));
+  }
+  return text += output;
+}
+
 std::vector<std::string> PlainLines(std::string_view output) {
   std::vector<std::string> lines(1);
   while (!output.empty()) {

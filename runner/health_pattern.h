@@ -15,6 +15,9 @@
 
 namespace csnake::runner {
 
+// The text without colours and other escape sequences.
+std::string WithoutEscapes(std::string_view output);
+
 // The lines that a terminal would show one after the other, without colours and other escape sequences.
 std::vector<std::string> PlainLines(std::string_view output);
 

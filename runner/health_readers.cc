@@ -24,6 +24,7 @@ constexpr int64_t kSpanMinNs = 100'000'000;
 // A rate with any noise does not rise so often, and for so long after its warm-up, without falling once.
 constexpr int kRisesOfTotal = 8;
 constexpr int64_t kRiseOfTotalNs = 6'000'000'000;
+constexpr int kFallsOfTurns = 3;
 
 // The numbers of a pattern in a program's lines.
 class Numbers {
@@ -106,6 +107,7 @@ class RateReader : public HealthReader {
     const auto values = numbers_.In(lines);
     if (!values) return std::unexpected(values.error());
     if (values->empty()) return std::nullopt;
+    CountReports(values->size());
     if (first_line_.empty()) first_line_ = numbers_.line();
     const double mean = std::reduce(values->begin(), values->end()) / static_cast<double>(values->size());
     if (!watch_.IsTotal(mean, at_ns)) return mean;
@@ -125,6 +127,30 @@ class RateReader : public HealthReader {
   std::string first_line_;
 };
 
+// Notices totals of several sources, which take turns: the number falls, and then passes its last peak again.
+class TurnWatch {
+ public:
+  // Whether `total` comes from another source than `last`, so that their difference is no work.
+  bool Jumps(double last, double total) {
+    if (total < last) {
+      if (last <= peak_ || total < low_) falls_ = 0;
+      if (falls_++ == 0) doubled_ = last + (last - total);
+      peak_ = last;
+      low_ = total;
+      return true;
+    }
+    return falls_ > 0 && last == low_ && total > peak_;
+  }
+  // A total that starts again after each run has about the same peak each time.
+  bool HasSeveral() const { return falls_ >= kFallsOfTurns && peak_ > doubled_; }
+
+ private:
+  int falls_ = 0;
+  double peak_ = 0;
+  double low_ = 0;
+  double doubled_ = 0;
+};
+
 class CounterReader : public HealthReader {
  public:
   explicit CounterReader(const config::Soak& soak) : numbers_(soak.health_counter, !soak.health_run.empty()) {}
@@ -134,7 +160,12 @@ class CounterReader : public HealthReader {
     if (!totals) return std::unexpected(totals.error());
     if (totals->empty()) return std::nullopt;
     bool goes_on = begin_.has_value();
-    for (const double total : *totals) goes_on = std::exchange(last_, total) <= total && goes_on;
+    for (const double total : *totals) goes_on = !turns_.Jumps(std::exchange(last_, total), total) && goes_on;
+    if (turns_.HasSeveral())
+      return Fail(Code::kInvalidArgument,
+                  "The total falls and rises in turns, last in " + QuotedLine(numbers_.line()) +
+                      ", as when several processes each print their own. Let them print rates, or print one sum.");
+    CountReports(totals->size());
     // Nobody knows when, and from what, a total has started again: the next rate is measured from here.
     const auto begin = goes_on ? begin_ : std::nullopt;
     if (begin && at_ns - begin->first < kSpanMinNs) return std::nullopt;
@@ -142,7 +173,10 @@ class CounterReader : public HealthReader {
     if (!begin) return std::nullopt;
     return (last_ - begin->second) * kSecond / static_cast<double>(at_ns - begin->first);
   }
-  void Restart() override { begin_.reset(); }
+  void Restart() override {
+    begin_.reset();
+    turns_ = {};
+  }
   std::string Doubt() const override {
     if (!numbers_.problem().empty() || numbers_.line().empty()) return numbers_.problem();
     return "The line " + QuotedLine(numbers_.line()) +
@@ -151,6 +185,7 @@ class CounterReader : public HealthReader {
 
  private:
   Numbers numbers_;
+  TurnWatch turns_;
   double last_ = 0;
   std::optional<std::pair<int64_t, double>> begin_;  // The time and the total from which the next rate is measured.
 };

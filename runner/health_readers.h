@@ -8,6 +8,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "config/config.h"
 #include "model/status.h"
@@ -25,8 +26,20 @@ class HealthReader {
   virtual model::Result<std::optional<double>> Take(std::span<const std::string> lines, int64_t at_ns) = 0;
   // The lines to come are those of a load that was started again.
   virtual void Restart() {}
+  // Output was skipped, so each line of the next Take() stands for so many.
+  virtual void Weigh(double /*lines*/) {}
+  // Whether it adds up its sources by itself.
+  virtual bool IsWhole() const { return false; }
+  // How many lines have told a rate or a total since the last call. Their pace shows whether a source is silent.
+  uint32_t TakeReports() { return std::exchange(reports_, 0); }
   // Why lines that matched have given no rate, in whole sentences; empty when none has matched.
   virtual std::string Doubt() const { return ""; }
+
+ protected:
+  void CountReports(size_t lines) { reports_ += static_cast<uint32_t>(lines); }
+
+ private:
+  uint32_t reports_ = 0;
 };
 
 // For `health` of the soak, whichever form it has.

@@ -1,6 +1,8 @@
 // The progress lines of the tools of config/load_tools.h. Each tool also prints a mean since its start, in the same
-// line or in a summary; no pattern here matches that.
+// line or in a summary; no pattern here matches that. pgbench and sysbench count only what succeeded, and db_bench ends at
+// an error. So does redis-benchmark, except at a cluster's redirections.
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <string_view>
@@ -37,7 +39,33 @@ Rate RedisBenchmark(std::string_view line) {
   return stalls ? rate : std::nullopt;
 }
 
-Rate Ycsb(std::string_view line) { return Field(line, "sec: {any} operations; {number} current ops/sec"); }
+// YCSB measures an operation that failed as READ-FAILED, or by its status, as READ-ERROR.
+bool IsYcsbFailure(std::string_view name) {
+  constexpr std::array<std::string_view, 5> kOperations = {"READ-", "UPDATE-", "INSERT-", "SCAN-", "DELETE-"};
+  return name.ends_with("-FAILED") ||
+         std::ranges::any_of(kOperations, [&](std::string_view operation) { return name.starts_with(operation); });
+}
+
+// Its rate counts the operations that failed, too. The measurements in the same line tell their share.
+model::Result<Rate> Ycsb(std::string_view line) {
+  constexpr std::string_view kIntended = "Intended-";
+  const Rate rate = Field(line, "sec: {any} operations; {number} current ops/sec");
+  double good = 0, failed = 0;
+  for (size_t at = line.find('['); rate && at != std::string_view::npos; at = line.find('[', at + 1)) {
+    std::string_view measurement = line.substr(at + 1, line.find(']', at) - at - 1);
+    if (measurement.starts_with(kIntended)) measurement.remove_prefix(kIntended.size());
+    const std::string_view name = measurement.substr(0, measurement.find_first_of(": "));
+    // These are measured whatever their status is, beside the operations that they consist of.
+    if (name == "READ-MODIFY-WRITE" || name == "VERIFY" || name == "CLEANUP") continue;
+    const Rate count = Field(measurement.substr(0, measurement.find(',')), "Count={number}");
+    if (!count && IsYcsbFailure(name))
+      return model::Fail(model::Code::kInvalidArgument,
+                         "Operations fail, and the line " + QuotedLine(line) +
+                             " does not count them. Give ycsb -p measurementtype=hdrhistogram.");
+    (IsYcsbFailure(name) ? failed : good) += count.value_or(0);
+  }
+  return rate && failed > 0 ? Rate(*rate * good / (good + failed)) : rate;
+}
 
 // Once one of its threads has ended, memtier repeats its last rate for good. Its total, printed each second, stays true.
 class Memtier {
@@ -57,24 +85,41 @@ class Memtier {
   double threads_ = 0;
 };
 
+// Of a tool that counts an error reply as done, and prints a line for each.
+struct ErrorReplies {
+  std::string_view text = {};  // Of that line.
+  double reports_each_second = 1;
+};
+
 // A tool that prints the rate of all its clients in one line, at even intervals.
 class LineReader : public HealthReader {
  public:
-  explicit LineReader(std::function<Rate(std::string_view)> rate_of) : rate_of_(std::move(rate_of)) {}
+  using RateOf = std::function<model::Result<Rate>(std::string_view)>;
+  explicit LineReader(RateOf rate_of, ErrorReplies replies = {}) : rate_of_(std::move(rate_of)), replies_(replies) {}
 
   model::Result<Rate> Take(std::span<const std::string> lines, int64_t /*at_ns*/) override {
+    const double weight = std::exchange(weight_, 1);
     double sum = 0;
-    int count = 0;
+    size_t count = 0;
     for (const std::string& line : lines) {
-      const Rate rate = rate_of_(line);
-      sum += rate.value_or(0);
-      count += rate ? 1 : 0;
+      if (!replies_.text.empty() && line.contains(replies_.text)) errors_ += weight;
+      auto read = rate_of_(line);
+      if (!read) return read;
+      const Rate rate = *read;
+      if (!rate) continue;
+      sum += std::max(0.0, *rate - (std::exchange(errors_, 0) * replies_.reports_each_second));
+      ++count;
     }
-    return count == 0 ? std::nullopt : Rate(sum / count);
+    CountReports(count);
+    return count == 0 ? std::nullopt : Rate(sum / static_cast<double>(count));
   }
+  void Weigh(double lines) override { weight_ = lines; }
 
  private:
-  std::function<Rate(std::string_view)> rate_of_;
+  RateOf rate_of_;
+  ErrorReplies replies_;
+  double weight_ = 1;
+  double errors_ = 0;  // Since the last report.
 };
 
 // Each thread of db_bench prints its own rate, and prints nothing while it is stalled.
@@ -99,6 +144,7 @@ class DbBenchReader : public HealthReader {
         sum += thread.operations / thread.seconds;
     return sum;
   }
+  bool IsWhole() const override { return true; }
   std::string Doubt() const override {
     return threads_.empty() ? ""
                             : "No thread of db_bench has printed twice; each prints at most every 1000 operations.";
@@ -122,8 +168,9 @@ class DbBenchReader : public HealthReader {
 std::unique_ptr<HealthReader> MakeLoadToolReader(const std::string& tool) {
   if (tool == "pgbench") return std::make_unique<LineReader>(Pgbench);
   if (tool == "sysbench") return std::make_unique<LineReader>(Sysbench);
-  if (tool == "redis-benchmark") return std::make_unique<LineReader>(RedisBenchmark);
-  if (tool == "memtier") return std::make_unique<LineReader>(Memtier());
+  if (tool == "redis-benchmark")
+    return std::make_unique<LineReader>(RedisBenchmark, ErrorReplies{"Error from server", 4});
+  if (tool == "memtier") return std::make_unique<LineReader>(Memtier(), ErrorReplies{"handle error response"});
   if (tool == "ycsb") return std::make_unique<LineReader>(Ycsb);
   if (tool == "db_bench") return std::make_unique<DbBenchReader>();
   return nullptr;

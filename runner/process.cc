@@ -57,6 +57,7 @@ class SharedReport {
   bool good() const { return memory_ != MAP_FAILED; }
   int file() const { return file_; }
   void SetPrinted(const std::string& path) { path.copy(static_cast<Report*>(memory_)->printed, kPrintedMax); }
+  void SetFrozenNs(int64_t frozen_ns) { static_cast<Report*>(memory_)->frozen_ns = frozen_ns; }
   const Report& operator*() const { return *static_cast<Report*>(memory_); }
 
  private:
@@ -258,6 +259,7 @@ Result<Process> Process::Start(const Command& command) {
   if (!state->report.good()) return Fail(Code::kUnavailable, "cannot map memory: " + ErrorText(errno));
   if (command.terminal) state->terminal = Terminal::Open(command.output);
   state->report.SetPrinted(state->terminal ? state->terminal->path() : command.printed);
+  state->report.SetFrozenNs(command.frozen_ns);
   const int error = StartSupervisor(command, state->report.file(), state->supervisor);
   if (error != 0) state->supervisor = -1;
   if (error == ENOENT || error == EACCES)
@@ -281,6 +283,8 @@ bool Process::Running() { return !(*state_->report).ended && !state_->IsOver(); 
 void Process::EndIfFrozen() { state_->EndIfFrozen(); }
 
 bool Process::Gone() { return state_->IsOver(); }
+
+bool Process::OutlastedGrace() const { return (*state_->report).outlasted_grace; }
 
 void Process::AskToEnd() { state_->AskToEnd(); }
 

@@ -35,11 +35,9 @@ struct Command {
   int network = 0;           // The process that holds its network namespace (namespaces.h); 0: that of csnake.
   bool appends = false;      // `output` keeps what an earlier program wrote there.
   std::string printed = {};  // Not empty: a file that is made for stdout, so that `output` has stderr alone.
+  int64_t frozen_ns = 2'000'000'000;  // A test may stop itself for a moment, and have a timer continue it.
 };
 
-// The grace period of a soak's programs. It is enough to remove a pid file or to run a shell's trap on a busy machine,
-// and a system that ignores SIGTERM costs this much at each end.
-inline constexpr int64_t kSystemGraceNs = 3'000'000'000;
 // How long a program may still seem frozen after it was continued. Its supervisor looks twice a second.
 inline constexpr int64_t kFrozenLagNs = 2'000'000'000;
 
@@ -80,13 +78,15 @@ class Process {
   bool Gone();
   // Begins what the destructor does, without blocking, so that several programs share one grace period.
   void AskToEnd();
-  // As AskToEnd() when a signal has stopped all its processes for two seconds; End() then says that it froze. A pause
+  // As AskToEnd() when a signal has stopped all its processes for Command::frozen_ns; End() then says that it froze. A pause
   // looks the same, until kFrozenLagNs after its end.
   void EndIfFrozen();
   // Blocks until it is over, and ends it if it is frozen. Errors: as Execute().
   model::Result<Exit> Wait(const std::atomic<int>& stop, int kill_at = kStopNow);
   // How it ended, when it is not Running(). Errors: as Execute().
   model::Result<Exit> End() const;
+  // When it is Gone(): whether a process outlasted the grace period, and so got SIGKILL.
+  bool OutlastedGrace() const;
   // The first program with fault points that does not follow the run so far (followers.h); empty when all do.
   std::string LostProgram() const;
   // All processes of the run descend from the only child of this one. Neither of the two is one of them.

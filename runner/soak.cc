@@ -7,6 +7,7 @@
 
 #include "runner/process.h"
 #include "runner/process_tree.h"
+#include "runner/shared_files.h"
 #include "runner/soak_clocks.h"
 #include "runner/soak_commands.h"
 #include "runner/soak_events.h"
@@ -21,8 +22,8 @@ namespace {
 using model::Result;
 
 constexpr size_t kOutputTail = 16 << 10;
-constexpr int64_t kHealthTimeout = 10'000'000'000;  // Of a health command.
-constexpr int64_t kPressureEvery = 900'000'000;     // Reading it costs a file for each thread.
+constexpr int64_t kPressureEvery = 900'000'000;  // Reading it costs a file for each thread.
+constexpr unsigned kFilesEvery = 8;  // Of these readings, once a system is no longer new: it may have many descriptors.
 
 int64_t Monotonic() {
   timespec now{};
@@ -65,7 +66,7 @@ class RunningSoak : public Soak {
         counts_(parts_.directory->path() + "/spool", store::LiveCounts::Ended::kDelete),
         starts_(parts_.directory->path() + "/spool"),
         servers_(parts_.commands, tree_),
-        events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), tree_, starts_),
+        events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), soak.timeouts, tree_, starts_),
         load_(parts_.command, parts_.commands, tree_),
         health_(soak, parts_.command.output, parts_.health, parts_.commands.load_clock_factor()),
         clocks_(parts_.commands.clocks().factor(), config.root, tree_,
@@ -93,13 +94,19 @@ class RunningSoak : public Soak {
       pressure_ = meter_.Look(tree_.known());
       pressure_ns_ = state.at_ns;
       starts_.Tidy();
+      if (++readings_ < kFilesEvery || readings_ % kFilesEvery == 0)
+        files_.Set(FilesWrittenBy(tree_.FindRecent(), parts_.directory->path()));
     }
+    state.shared_file = files_.Shared();
     state.pressure = pressure_;
     if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
     if (const auto& health = health_.newest()) {
       state.health = health->value;
       state.health_at_ns = health->at_ns;
+      state.health_reports = health->reports;
     }
+    state.health_is_whole = health_.IsWhole();
+    if (std::string remark = health_.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
     if (state.at_ns >= unpaused_ns_) {
       servers_.EndFrozenOnes();
       load_.EndIfFrozen();
@@ -179,6 +186,8 @@ class RunningSoak : public Soak {
   SoakHealth health_;
   ClockWatch clocks_;
   SoakLogs logs_;
+  FileClaims files_;
+  unsigned readings_ = 0;
   PressureMeter meter_;
   Pressure pressure_;
   int64_t pressure_ns_ = 0;
@@ -196,7 +205,7 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   if (!commands) return std::unexpected(commands.error());
   Command command = commands->OfLoad("output");
   UnbufferLoad(soak, command);
-  Command asking = commands->OfHelper(soak.health_run, nullptr, "health", kHealthTimeout);
+  Command asking = commands->OfHelper(soak.health_run, nullptr, "health", soak.timeouts.health_command_ns);
   auto page = RunPage::Make(path + "/spool", false);
   if (!page) return std::unexpected(page.error());
   auto margins = store::LiveMargins::Make(path + "/spool");

@@ -35,6 +35,8 @@ struct SoakState {
   std::vector<store::LiveProcess> processes = {};
   std::optional<double> health = {};  // The newest value; absent: none is configured, or none came yet.
   int64_t health_at_ns = 0;           // When it was seen: one that grows old says that nothing is printed any more.
+  uint32_t health_reports = 0;        // The newest value is the mean of so many reports.
+  bool health_is_whole = false;       // Each value is known to cover all of the load.
   bool running = true;                // The soak's command.
   std::string ending = {};            // How it ended: "exit 1", "signal 11".
   int64_t cpu_ns = 0;                 // Processor time of all its processes so far.
@@ -57,6 +59,12 @@ struct SoakState {
   // as "bin/server keeps real time, because it is linked statically". Nothing that such a system does can be judged.
   // For a process with hooks it comes with the first look, for others and for io_uring within seconds. It stays.
   std::string keeps_real_time = {};
+  // These are set in any soak, too.
+  bool event_has_hooks = false;  // The command that still runs has a process with hooks: it may have joined the system.
+  std::string event_failure =
+      {};  // The command of an event has failed since the last Now(); with the end of its output.
+  std::vector<std::string> remarks = {};  // As model::Trial::remarks, since the last Now().
+  std::string shared_file = {};           // A path that another running system has used too (shared_files.h). It stays.
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,

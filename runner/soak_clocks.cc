@@ -103,6 +103,14 @@ void FastClocks::GiveTo(Command& command) const {
       std::ranges::find_if(command.environment, [](const std::string& entry) { return entry.starts_with(kPreload); });
   SetVariable(command.environment, (own == command.environment.end() ? std::string(kPreload) : *own + ":") + library_);
   SetVariable(command.environment, fmt::format(CSNAKE_ENV_CLOCKS "={}:{}", factor_, epoch_ns_));
+  // A shared runtime of AddressSanitizer, as GCC links it, refuses to start behind a preloaded library. Of two values
+  // the later counts, so the user's own options stay in force.
+  constexpr std::string_view kAsan = "ASAN_OPTIONS=";
+  const auto options =
+      std::ranges::find_if(command.environment, [&](const std::string& entry) { return entry.starts_with(kAsan); });
+  SetVariable(command.environment,
+              fmt::format("{}verify_asan_link_order=0{}", kAsan,
+                          options == command.environment.end() ? "" : ":" + options->substr(kAsan.size())));
 }
 
 void ClockWatch::Look(SoakState& state, bool may_be_paused) {

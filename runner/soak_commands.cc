@@ -10,7 +10,9 @@
 
 #include "config/placeholders.h"
 #include "config/soak_texts.h"
+#include "config/timeouts.h"
 #include "runner/execute.h"
+#include "runner/health_pattern.h"
 #include "runner/programs.h"
 #include "runner/run_directories.h"
 #include "runner/shell.h"
@@ -29,7 +31,7 @@ Result<SoakCommands> SoakCommands::Make(const config::Config& config, const conf
   made.clocks_ = std::move(clocks);
   made.directory_ = directory;
   made.working_directory_ = AbsolutePath(config, soak.dir);
-  made.setup_timeout_ns_ = config.timeout_max_ns;
+  if (soak.timeouts.setup_ns == 0) made.soak_.timeouts.setup_ns = config.timeout_max_ns;
   made.values_ = made.settings_ = settings;
   if (soak.rate > 0) made.values_.emplace("rate", config::FormatRate(soak.rate));
   for (const config::SoakText& one : config::TextsOf(soak))
@@ -84,7 +86,8 @@ Command SoakCommands::InRealTime(const Words& words, const config::Server* serve
   for (const auto& [name, text] : VariablesOf(soak_, server)) set(name, Fill(text, server));
   for (const auto& [name, value] : RuntimeVariables({.body = Body::kProcess}, directory_ + "/spool")) set(name, value);
   for (const char* name : {"TMPDIR", "TEST_TMPDIR"}) set(name, directory_ + "/tmp");
-  command.grace_ns = kSystemGraceNs;
+  command.grace_ns = soak_.timeouts.stop_ns;
+  command.frozen_ns = soak_.timeouts.frozen_ns;
   command.network = network_.pid;
   command.appends = true;
   return command;
@@ -112,16 +115,24 @@ Command SoakCommands::OfHelper(const Words& words, const config::Server* server,
 
 std::string SoakCommands::Explain(const std::string& what, const Command& command) const {
   constexpr size_t kOutputTail = 2 << 10;
-  std::string output = TailOf(command.output, kOutputTail);
+  std::string output = WithoutEscapes(TailOf(command.output, kOutputTail));
   output.erase(output.find_last_not_of("\r\n") + 1);
   return what + ".\nCommand: " + ShellWords(command.arguments) +
          (output.empty() ? "\nIt printed nothing." : "\nIt printed:\n" + output) + network_.advice;
 }
 
-void EndInTurn(Process& process) {
-  constexpr std::chrono::milliseconds kTurn(500);
+std::string SoakCommands::Limit(int64_t config::Timeouts::* limit) const { return LimitText(soak_.timeouts, limit); }
+
+std::string EndingOf(const Exit& exit, const config::Timeouts& timeouts, int64_t config::Timeouts::* limit) {
+  if (exit.ending != model::Ending::kTimedOut) return ToText(exit);
+  if (exit.misbehaviour.empty()) return "its time limit of " + LimitText(timeouts, limit);
+  return ToText(exit) + " for " + LimitText(timeouts, &config::Timeouts::frozen_ns);
+}
+
+void EndInTurn(Process& process, const config::Timeouts& timeouts) {
+  constexpr int kTurnsInGrace = 6;
   process.AskToEnd();
-  const auto until = std::chrono::steady_clock::now() + kTurn;
+  const auto until = std::chrono::steady_clock::now() + std::chrono::nanoseconds(timeouts.stop_ns / kTurnsInGrace);
   while (!process.Gone() && std::chrono::steady_clock::now() < until)
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
 }

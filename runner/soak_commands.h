@@ -44,10 +44,12 @@ class SoakCommands {
   // "WHAT; its command: ...; it printed: ...", for the error of a command that has run.
   std::string Explain(const std::string& what, const Command& command) const;
 
+  // "3s (the soak's timeouts.stop)".
+  std::string Limit(int64_t config::Timeouts::* limit) const;
+
   const config::Soak& soak() const { return soak_; }
   const FastClocks& clocks() const { return clocks_; }
   int load_clock_factor() const { return soak_.servers.empty() ? clocks_.factor() : 1; }
-  int64_t setup_timeout_ns() const { return setup_timeout_ns_; }
 
  private:
   SoakCommands() = default;
@@ -56,7 +58,6 @@ class SoakCommands {
   config::Soak soak_;
   std::string directory_;
   std::string working_directory_;
-  int64_t setup_timeout_ns_ = 0;
   Settings settings_;
   Settings values_;  // The settings, {rate}, and every {port:NAME} and {dir:NAME}.
   std::vector<ReservedPort> ports_;
@@ -66,7 +67,11 @@ class SoakCommands {
 
 // Asks a program of a system to end, and waits a short time for that, so that the next one ends after it. One that
 // takes longer shares the rest of its grace period with the others.
-void EndInTurn(Process& process);
+void EndInTurn(Process& process, const config::Timeouts& timeouts);
+
+// As ToText(), but a time-out is named with its key: `limit`, or `frozen` for a program that froze.
+std::string EndingOf(const Exit& exit, const config::Timeouts& timeouts,
+                     int64_t config::Timeouts::* limit = &config::Timeouts::frozen_ns);
 
 // Makes an empty folder for its owner alone, and deletes what was there. Errors: kUnavailable.
 model::Result<void> MakeEmptyFolder(const std::string& path);

@@ -9,6 +9,8 @@
 #include <set>
 #include <utility>
 
+#include "config/timeouts.h"
+#include "runner/health_pattern.h"
 #include "runtime/spool.h"
 
 namespace csnake::runner {
@@ -19,7 +21,6 @@ using model::Code;
 using model::Fail;
 using model::Result;
 
-constexpr int kKillPatienceMs = 5000;  // A process in an uninterruptible call may take long to go.
 constexpr size_t kOutputTail = 2 << 10;
 constexpr int kRoundsMax = 20;  // Of looking for processes that were started while others were stopped.
 
@@ -37,13 +38,21 @@ Result<std::regex> Compile(const std::string& match) {
   }
 }
 
-Result<void> KillAll(const std::vector<HeldProcess>& processes) {
+// A process in an uninterruptible call, or with much memory, may take long to go.
+Result<void> KillAll(const std::vector<HeldProcess>& processes, const config::Timeouts& timeouts) {
   for (const HeldProcess& process : processes) process.Signal(SIGKILL);
   for (const HeldProcess& process : processes)
-    if (!process.AwaitEnd(kKillPatienceMs))
+    if (!process.AwaitEnd(static_cast<int>(timeouts.event_ns / 1'000'000)))
       return Fail(Code::kUnavailable,
-                  "process " + std::to_string(process.pid()) + " was killed and does not end; it waits for a device");
+                  "process " + std::to_string(process.pid()) + " was killed and has not ended after " +
+                      LimitText(timeouts, &config::Timeouts::event_ns) + "; it may wait for a device");
   return {};
+}
+
+ProcessTree TreeOf(const Process& process) {
+  ProcessTree tree;
+  tree.AddSupervisor(process.supervisor());
+  return tree;
 }
 
 }  // namespace
@@ -112,25 +121,42 @@ Result<void> SoakEvents::Restart(const config::SoakEvent& event) {
   for (Command& command : commands) {
     if (auto started = Start(event.name, std::move(command)); !started) return started;
     started_.back().restarts = event.restart;
+    started_.back().is_command = false;
   }
   return {};
 }
 
-// The end of what an event kills is no failure of the restart that started it.
+// The end of what an event kills is no failure of the event that started it.
 Result<void> SoakEvents::Kill(const std::vector<HeldProcess>& processes) {
   for (Started& started : started_) {
-    if (started.restarts.empty() || started.process.Gone()) continue;
-    ProcessTree own;
-    own.AddSupervisor(started.process.supervisor());
-    if (std::ranges::any_of(processes, [&](const HeldProcess& one) { return own.Hold(one.pid()).has_value(); }))
-      started.restarts.clear();
+    if (started.process.Gone()) continue;
+    const ProcessTree own = TreeOf(started.process);
+    if (std::ranges::none_of(processes, [&](const HeldProcess& one) { return own.Hold(one.pid()).has_value(); }))
+      continue;
+    started.restarts.clear();
+    started.told = true;
   }
-  return KillAll(processes);
+  return KillAll(processes, timeouts_);
 }
 
+std::string SoakEvents::TakeFailure(Started& started) {
+  if (started.process.Running() || std::exchange(started.told, true)) return "";
+  const auto exit = started.process.End();
+  if (exit && exit->ending == model::Ending::kPassed) return "";
+  return "what the event \"" + started.event + "\" started has ended with " +
+         (exit ? ToText(*exit) : exit.error().message) + ":\n" + WithoutEscapes(TailOf(started.output, kOutputTail));
+}
+
+// A command that is seen to have ended is asked for its failure in the same look.
 void SoakEvents::Look(SoakState& state) {
-  state.event_runs = !started_.empty() && started_.back().restarts.empty() && started_.back().process.Running();
+  state.event_runs = !started_.empty() && started_.back().is_command && started_.back().process.Running();
+  if (state.event_runs) {
+    const ProcessTree own = TreeOf(started_.back().process);
+    state.event_has_hooks = std::ranges::any_of(
+        state.processes, [&](const store::LiveProcess& one) { return one.alive && own.Hold(one.pid); });
+  }
   for (Started& started : started_) {
+    if (started.is_command && state.event_failure.empty()) state.event_failure = TakeFailure(started);
     if (started.restarts.empty() || started.process.Running()) continue;
     const auto exit = started.process.End();
     if (exit && exit->ending == model::Ending::kPassed && !started.process.Gone()) continue;  // It detached itself.
@@ -145,13 +171,14 @@ void SoakEvents::Look(SoakState& state) {
 }
 
 Result<void> SoakEvents::Start(const std::string& event, Command command) {
-  std::erase_if(started_, [](Started& old) { return old.restarts.empty() && old.process.Gone(); });
+  std::erase_if(started_, [](Started& old) {
+    return old.restarts.empty() && (old.told || !old.is_command) && old.process.Gone();
+  });
   command.output = base_.output + "-event-" + std::to_string(outputs_++);
   command.timeout_ns = kNoTimeout;
   command.leaves_running = true;
   command.grace_ns = base_.grace_ns;
   command.network = base_.network;
-  command.grace_ns = kSystemGraceNs;
   auto process = Process::Start(command);
   if (!process) return std::unexpected(process.error());
   tree_.AddSupervisor(process->supervisor());
@@ -177,14 +204,8 @@ Result<void> SoakEvents::Finish(const config::SoakEvent& event) {
   for (auto it = begin; it != end; ++it) it->second.Signal(SIGCONT);
   paused_.erase(begin, end);
   for (Started& started : started_) {
-    if (started.event != event.name || started.told || started.process.Running()) continue;
-    started.told = true;
-    const auto exit = started.process.End();
-    if (!exit) return std::unexpected(exit.error());
-    // Killed is what a later event does to it.
-    if (exit->ending != model::Ending::kPassed && exit->status != SIGKILL)
-      return Fail(Code::kUnavailable, "what the event \"" + event.name + "\" started has ended with " + ToText(*exit) +
-                                          ":\n" + TailOf(started.output, kOutputTail));
+    if (started.event != event.name) continue;
+    if (const std::string failure = TakeFailure(started); !failure.empty()) return Fail(Code::kUnavailable, failure);
   }
   return {};
 }

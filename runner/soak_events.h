@@ -24,8 +24,8 @@ class SoakEvents {
  public:
   // `root`: where the paths of programs begin. `base`: environment and directory of commands;
   // outputs are made beside its own.
-  SoakEvents(std::string root, Command base, ProcessTree& tree, const Starts& starts)
-      : root_(std::move(root)), base_(std::move(base)), tree_(tree), starts_(starts) {}
+  SoakEvents(std::string root, Command base, const config::Timeouts& timeouts, ProcessTree& tree, const Starts& starts)
+      : root_(std::move(root)), base_(std::move(base)), timeouts_(timeouts), tree_(tree), starts_(starts) {}
 
   // Errors: kNotFound         no process runs the program, or none with a command line as `match` says;
   //         kInvalidArgument  `match` is no regular expression;
@@ -35,7 +35,8 @@ class SoakEvents {
   // end of its output is in the message.
   model::Result<void> Finish(const config::SoakEvent& event);
 
-  // Adds the programs that have ended after their restart to `state.ended_servers`.
+  // Adds the programs that have ended after their restart to `state.ended_servers`, and tells of the commands
+  // of events: whether the last still runs, and how one has failed.
   void Look(SoakState& state);
   // The processes that an event of this program would act on. Errors: as Begin().
   model::Result<std::vector<HeldProcess>> Find(const std::string& program, const std::string& match);
@@ -50,12 +51,16 @@ class SoakEvents {
     std::string event;
     std::string output;
     Process process;
-    bool told = false;          // That it ended.
+    bool told = false;  // Its end was reported, or is the doing of a later event.
+    bool is_command = true;
     std::string restarts = {};  // The program that it starts again, until that ends.
   };
+  // Says once how it has failed; empty while it runs.
+  static std::string TakeFailure(Started& started);
 
   std::string root_;
   Command base_;
+  config::Timeouts timeouts_;
   ProcessTree& tree_;
   const Starts& starts_;
   std::map<std::string, std::string> failed_;  // How a program ended after its restart.

@@ -12,6 +12,7 @@
 
 #include "config/load_tools.h"
 #include "runner/health_pattern.h"
+#include "runner/soak_commands.h"
 #include "runner/terminal.h"
 
 namespace csnake::runner {
@@ -88,7 +89,9 @@ SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command com
       reader_(MakeHealthReader(soak)),
       real_rate_per_health_(soak.health_counter.empty() ? 1 : clock_factor),
       output_(std::move(output)),
-      command_(std::move(command)) {}
+      command_(std::move(command)) {
+  command_.printed = command_.output + ".stdout";
+}
 
 // Looks are a fifth of a second apart, too far to time a total that is printed each second; its file knows better.
 model::Result<void> SoakHealth::Take(std::string_view text, const std::string& file, int64_t now_ns) {
@@ -98,7 +101,8 @@ model::Result<void> SoakHealth::Take(std::string_view text, const std::string& f
   if (!rate)
     return model::Fail(rate.error().code,
                        "the health of the soak \"" + soak_.name + "\" cannot be read. " + rate.error().message);
-  if (const std::optional<double>& value = *rate) newest_ = Health{*value / real_rate_per_health_, now_ns};
+  if (const std::optional<double>& value = *rate)
+    newest_ = Health{*value / real_rate_per_health_, now_ns, std::max(1U, reader_->TakeReports())};
   return {};
 }
 
@@ -106,9 +110,32 @@ model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
   const int64_t before = read_to_;
   std::string text = NewLinesOf(output_, read_to_, kReadMax, kLineEnds);
   // Where output was skipped, the first line may begin within its number.
-  if (const int64_t begin = read_to_ - std::ssize(text); begin != before && begin != 0)
+  if (const int64_t begin = read_to_ - std::ssize(text); begin != before && begin != 0) {
+    reader_->Weigh(static_cast<double>(read_to_ - (begin > before ? before : 0)) / static_cast<double>(text.size()));
     text.erase(0, text.find_first_of(kLineEnds));
+  }
   return Take(text, output_, now_ns);
+}
+
+// A warning on stderr may hold a number too, so that is read only of a command that has never answered on stdout.
+model::Result<void> SoakHealth::ReadAnswer(const Exit& exit, int64_t now_ns) {
+  HealthPattern pattern(soak_.health_counter.empty() ? "{number}" : soak_.health_counter);
+  const auto matches = [&](const std::string& text) {
+    return std::ranges::count_if(PlainLines(text),
+                                 [&](const auto& line) { return pattern.Read(line).value.has_value(); });
+  };
+  const std::string printed = TailOf(command_.printed, kAnswerMax), errors = TailOf(command_.output, kAnswerMax);
+  const std::vector<std::string> lines = PlainLines(printed + "\n" + errors);
+  const std::string ending = EndingOf(exit, soak_.timeouts, &config::Timeouts::health_command_ns);
+  answer_ = fmt::format("ended with {} and printed {}", ending,
+                        lines.empty() ? "nothing" : QuotedLine(NearestLine(lines, soak_.health_counter)));
+  if (exit.ending == model::Ending::kTimedOut) remark_ = "the health command ended with " + ending;
+  if (exit.ending != model::Ending::kPassed) return {};  // No answer is no number: the last one grows old.
+  answers_on_stdout_ = answers_on_stdout_ || matches(printed) > 0;
+  const bool of_stdout = answers_on_stdout_ || (!printed.empty() && matches(errors) == 0);
+  if (matches(of_stdout ? printed : errors) > 1)
+    remark_ = "the health command prints several lines that match, and only the last counts: let it print one sum";
+  return of_stdout ? Take(printed, command_.printed, now_ns) : Take(errors, command_.output, now_ns);
 }
 
 model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
@@ -117,12 +144,7 @@ model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
     const auto exit = asked_->End();
     asked_.reset();
     if (!exit) return std::unexpected(exit.error());
-    const std::string text = TailOf(command_.output, kAnswerMax);
-    const std::vector<std::string> lines = PlainLines(text);
-    answer_ = fmt::format("ended with {} and printed {}", ToText(*exit),
-                          lines.empty() ? "nothing" : QuotedLine(NearestLine(lines, soak_.health_counter)));
-    if (exit->ending != model::Ending::kPassed) return {};  // No answer is no number: the last one grows old.
-    if (auto taken = Take(text, command_.output, now_ns); !taken) return taken;
+    if (auto read = ReadAnswer(*exit, now_ns); !read) return read;
   }
   if (asked_ns_ != 0 && now_ns - asked_ns_ < kAskEvery) return {};
   asked_ns_ = now_ns;
@@ -141,7 +163,6 @@ model::Result<void> SoakHealth::Look(int64_t now_ns) {
 
 void SoakHealth::NoteRestarts(int64_t restarts) {
   if (std::exchange(restarts_, restarts) == restarts || !command_.arguments.empty()) return;
-  read_to_ = 0;
   reader_->Restart();
 }
 

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "config/config.h"
 #include "model/status.h"
@@ -23,7 +24,8 @@ void UnbufferLoad(const config::Soak& soak, Command& load);
 
 struct Health {
   double value = 0;
-  int64_t at_ns = 0;  // CLOCK_MONOTONIC, when it was read.
+  int64_t at_ns = 0;     // CLOCK_MONOTONIC, when it was read.
+  uint32_t reports = 1;  // It is the mean of so many.
 };
 
 // Threads: one at a time. Cost of Look(): reads at most 256 KiB of new output.
@@ -37,9 +39,13 @@ class SoakHealth {
   // Errors: kUnavailable      the command cannot be started;
   //         kInvalidArgument  what is printed cannot be read as a rate (quotes the line, and says what to change).
   model::Result<void> Look(int64_t now_ns);
-  // Tells how often the load was started again so far. Each start begins its output, and its total, anew.
+  // Tells how often the load was started again so far. Each start begins its total anew, and appends its output.
   void NoteRestarts(int64_t restarts);
   const std::optional<Health>& newest() const { return newest_; }
+  // Whether each value is known to cover all of the load.
+  bool IsWhole() const { return !command_.arguments.empty() || reader_->IsWhole(); }
+  // What was wrong with an answer of the command since the last call, as model::Trial::remarks.
+  std::string TakeRemark() { return std::exchange(remark_, {}); }
   // As Soak::WhyNoHealth().
   std::string WhyNone() const;
 
@@ -47,6 +53,7 @@ class SoakHealth {
   model::Result<void> Take(std::string_view text, const std::string& file, int64_t now_ns);
   model::Result<void> ReadOutput(int64_t now_ns);
   model::Result<void> AskCommand(int64_t now_ns);
+  model::Result<void> ReadAnswer(const Exit& exit, int64_t now_ns);
 
   config::Soak soak_;
   std::unique_ptr<HealthReader> reader_;
@@ -59,6 +66,8 @@ class SoakHealth {
   std::optional<Process> asked_;
   int64_t asked_ns_ = 0;
   std::string answer_;  // How the command last ended and what it printed, for WhyNone().
+  bool answers_on_stdout_ = false;
+  std::string remark_;
   std::optional<Health> newest_;
 };
 

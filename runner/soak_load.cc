@@ -22,7 +22,7 @@ SoakLoad::SoakLoad(Command command, const SoakCommands& commands, ProcessTree& s
     : command_(std::move(command)), commands_(commands), system_(system) {}
 
 SoakLoad::~SoakLoad() {
-  if (process_) EndInTurn(*process_);
+  if (process_) EndInTurn(*process_, commands_.soak().timeouts);
 }
 
 Result<void> SoakLoad::Start() {
@@ -45,7 +45,7 @@ Result<void> SoakLoad::NoteEnd(const Result<Exit>& exit, const SoakState& state)
   if (has_worked_ || restarts_ + 1 < kAttempts) return {};
   const std::string what = fmt::format("the load has ended {} times{}, the last time with {}", restarts_ + 1,
                                        prints_health ? " and has never reported its health" : " at once",
-                                       exit ? ToText(*exit) : exit.error().message);
+                                       exit ? EndingOf(*exit, soak.timeouts) : exit.error().message);
   return model::Fail(model::Code::kUnavailable, (state.server_failure.empty() ? "" : state.server_failure + "\nThen ") +
                                                     commands_.Explain(what, command_));
 }
@@ -56,7 +56,7 @@ Result<void> SoakLoad::Look(SoakState& state) {
     state.running = process_->Running();
     if (state.running) return {};
     const auto exit = process_->End();
-    state.ending = exit ? ToText(*exit) : exit.error().message;
+    state.ending = exit ? EndingOf(*exit, commands_.soak().timeouts) : exit.error().message;
     state.ended_well = exit && exit->ending == model::Ending::kPassed;
     return {};
   }

@@ -10,6 +10,7 @@
 #include <set>
 #include <system_error>
 
+#include "runner/health_pattern.h"
 #include "runner/process.h"
 
 namespace csnake::runner {
@@ -23,15 +24,6 @@ bool IsHexadecimal(std::string_view word) {
   const bool has_digit = std::ranges::any_of(word, [](unsigned char c) { return std::isdigit(c) != 0; });
   return has_digit && std::ranges::all_of(word.substr(word.starts_with("0x") ? 2 : 0),
                                           [](unsigned char c) { return std::isxdigit(c) != 0; });
-}
-
-// Whether the process writes its log there: output and errors, and files that are only ever appended to.
-bool IsLog(const std::filesystem::path& process, const std::string& number) {
-  if (number == "1" || number == "2") return true;
-  std::ifstream info(process / "fdinfo" / number);
-  for (std::string name, value; info >> name >> value;)
-    if (name == "flags:") return (std::stol(value, nullptr, 8) & O_APPEND) != 0;
-  return false;
 }
 
 // Adds the lines from `read_to` on, and moves it.
@@ -50,14 +42,20 @@ void Count(const std::string& path, int64_t& read_to, LogCounts& counts) {
 
 }  // namespace
 
+bool IsLog(const std::string& process, const std::string& number) {
+  if (number == "1" || number == "2") return true;
+  std::ifstream info(process + "/fdinfo/" + number);
+  for (std::string name, value; info >> name >> value;)
+    if (name == "flags:") return (std::stol(value, nullptr, 8) & O_APPEND) != 0;
+  return false;
+}
+
 std::string PatternOf(std::string_view line) {
+  const std::string plain = WithoutEscapes(line);
+  line = plain;
   std::string pattern;
   size_t at = 0;
   while (at < line.size()) {
-    if (line.substr(at).starts_with("\x1b[")) {  // A colour.
-      at = std::min(line.find('m', at), line.size() - 1) + 1;
-      continue;
-    }
     if (static_cast<unsigned char>(line[at]) < ' ' && line[at] != '\t' && line[at] != '\r') return "";
     size_t end = at;
     while (end < line.size() && std::isalnum(static_cast<unsigned char>(line[end])) != 0) ++end;

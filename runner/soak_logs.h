@@ -25,6 +25,9 @@ using LogCounts = std::map<std::string, LogCount>;
 // one. Of more than 200 bytes the middle is left out. Empty for what is no text.
 std::string PatternOf(std::string_view line);
 
+// Whether a descriptor of /proc/PID is a log: its output and errors, and files that are only ever appended to.
+bool IsLog(const std::string& process, const std::string& number);
+
 // Threads: one at a time.
 class SoakLogs {
  public:

@@ -10,22 +10,23 @@
 #include <system_error>
 #include <utility>
 
+#include "runner/health_pattern.h"
 #include "runner/ports.h"
 #include "runner/shell.h"
 
 namespace csnake::runner {
 namespace {
 
+using config::Timeouts;
 using model::Code;
 using model::Fail;
 using model::Result;
 using Clock = std::chrono::steady_clock;
 
-constexpr std::chrono::seconds kReadyPatience(60);
 constexpr std::chrono::milliseconds kAskEvery(50);  // The command of `ready`.
-constexpr int64_t kAskTimeoutNs = 5'000'000'000;
-constexpr int64_t kReadMax = 1 << 20;  // Of output, in one step.
-constexpr int kSignalRounds = 20;      // Of looking for processes that began while the others got the signal.
+constexpr size_t kHeardMax = 4 << 10;               // Room for the escape sequences within an awaited text.
+constexpr int64_t kReadMax = 1 << 20;               // Of output, in one step.
+constexpr int kSignalRounds = 20;  // Of looking for processes that began while the others got the signal.
 
 int64_t SizeOf(const std::string& path) {
   std::error_code error;
@@ -46,12 +47,14 @@ Result<bool> SetupSteps::Advance() {
     const auto exit = process_->End();
     process_.reset();
     if (!exit) return Fail(Code::kUnavailable, Explain("failed: " + exit.error().message));
-    if (exit->ending != model::Ending::kPassed) return Fail(Code::kUnavailable, Explain("ended with " + ToText(*exit)));
+    if (exit->ending != model::Ending::kPassed)
+      return Fail(Code::kUnavailable,
+                  Explain("ended with " + EndingOf(*exit, commands_.soak().timeouts, &Timeouts::setup_ns)));
   }
   const auto& all = server_ != nullptr ? server_->setup : commands_.soak().setup;
   if (begun_ == all.size()) return true;
   command_ = commands_.OfHelper(all[begun_++], server_, server_ != nullptr ? "setup." + server_->name : "setup",
-                                commands_.setup_timeout_ns());
+                                commands_.soak().timeouts.setup_ns);
   // It may write times into the folder, which the server compares with its own clock.
   if (server_ != nullptr) commands_.clocks().GiveTo(command_);
   auto process = Process::Start(command_);
@@ -65,7 +68,8 @@ SoakServer::SoakServer(const config::Server& server, const SoakCommands& command
       commands_(commands),
       system_(system),
       command_(commands.OfSystem(server.run, &server, "output." + server.name)),
-      ready_command_(commands.OfHelper(server.ready.run, &server, "ready." + server.name, kAskTimeoutNs)) {
+      ready_command_(commands.OfHelper(server.ready.run, &server, "ready." + server.name,
+                                       commands.soak().timeouts.ready_command_ns)) {
   command_.leaves_running = true;
   command_.terminal = !server.ready.log.empty();  // Into a file, C's stdout would hold the awaited line back.
 }
@@ -84,7 +88,7 @@ void SoakServer::Restart() {
 }
 
 void SoakServer::End() {
-  if (process_) EndInTurn(*process_);
+  if (process_) EndInTurn(*process_, commands_.soak().timeouts);
 }
 
 bool SoakServer::Signal(int number) {
@@ -109,6 +113,9 @@ void SoakServer::Advance() {
 
 Result<void> SoakServer::Step() {
   if (phase_ == Phase::kEnding && (!process_ || process_->Gone())) {
+    if (process_ && process_->OutlastedGrace())
+      remark_ = fmt::format("server {} did not end within {} of SIGTERM, so it was killed", server_.name,
+                            commands_.Limit(&Timeouts::stop_ns));
     process_.reset();
     phase_ = Phase::kPreparing;
     if (joins_) setup_.emplace(commands_, &server_);
@@ -127,14 +134,16 @@ Result<void> SoakServer::Step() {
   if (!ready) return Fail(Code::kUnavailable, "server " + server_.name + ": ready: " + ready.error().message);
   if (*ready) phase_ = Phase::kReady;
   // A server that does not get ready after a restart may be in the very outage that a trial looks for.
-  if (*ready || starts_ > 1 || Clock::now() - started_ < kReadyPatience) return {};
-  return Fail(Code::kUnavailable, WhatIsAwaited());
+  const std::chrono::nanoseconds patience(commands_.soak().timeouts.ready_ns);
+  if (*ready || starts_ > 1 || Clock::now() - started_ < patience) return {};
+  return Fail(Code::kUnavailable, NotReadyAfter(commands_.Limit(&Timeouts::ready_ns)));
 }
 
 Result<void> SoakServer::Launch() {
   joins_ = false;
   setup_.reset();
   read_to_ = SizeOf(command_.output);  // An earlier start may have printed that it is ready.
+  heard_.clear();
   auto process = Process::Start(command_);
   const auto begun = process ? process->AwaitStart() : std::unexpected(process.error());
   if (!begun) return Fail(Code::kUnavailable, "server " + server_.name + ": " + begun.error().message);
@@ -151,7 +160,8 @@ Result<void> SoakServer::CheckAlive() {
   if (!process_ || process_->Running()) return {};
   const auto exit = process_->End();
   if (exit && exit->ending == model::Ending::kPassed && !process_->Gone()) return {};
-  const std::string how = exit ? "ended with " + ToText(*exit) : "ended (" + exit.error().message + ")";
+  const std::string how =
+      exit ? "ended with " + EndingOf(*exit, commands_.soak().timeouts) : "ended (" + exit.error().message + ")";
   return Fail(
       Code::kUnavailable,
       commands_.Explain(fmt::format("server {}{} {}{}", server_.name, starts_ > 1 ? " was started again and" : "", how,
@@ -174,7 +184,8 @@ Result<bool> SoakServer::AskReadyCommand() {
     if (!exit) return std::unexpected(exit.error());
     if (exit->ending == model::Ending::kPassed) return true;
     constexpr size_t kAnswerMax = 512;
-    answer_ = ToText(*exit) + ": " + TailOf(ready_command_.output, kAnswerMax);
+    answer_ = EndingOf(*exit, commands_.soak().timeouts, &Timeouts::ready_command_ns) + ": " +
+              WithoutEscapes(TailOf(ready_command_.output, kAnswerMax));
     answer_.erase(answer_.find_last_not_of(": \r\n") + 1);
   }
   if (Clock::now() < next_question_) return false;
@@ -185,26 +196,30 @@ Result<bool> SoakServer::AskReadyCommand() {
   return false;
 }
 
-// The text needs no line end, and may lie across two reads.
+// The text needs no line end, and may lie across two reads. On its terminal a server may colour a part of it.
 bool SoakServer::HasPrinted(const std::string& text) {
   const int64_t size = SizeOf(command_.output);
   if (size < read_to_) read_to_ = 0;
-  std::string news(static_cast<size_t>(std::min(size - read_to_, kReadMax + std::ssize(text))), '\0');
+  std::string news(static_cast<size_t>(std::min(size - read_to_, kReadMax)), '\0');
   std::ifstream(command_.output, std::ios::binary).seekg(read_to_).read(news.data(), std::ssize(news));
-  read_to_ += std::max<int64_t>(0, std::ssize(news) - std::ssize(text));
-  return news.contains(text);
+  read_to_ += std::ssize(news);
+  heard_.erase(0, heard_.size() - std::min(heard_.size(), text.size() + kHeardMax));
+  heard_ += news;
+  return heard_.contains(text) || WithoutEscapes(heard_).contains(text);
 }
 
 std::string SoakServer::WhatIsAwaited() const {
   if (setup_) return setup_->Explain("had not ended");
+  return NotReadyAfter(fmt::format("{} s", std::chrono::round<std::chrono::seconds>(Clock::now() - started_).count()));
+}
+
+std::string SoakServer::NotReadyAfter(const std::string& time) const {
   const config::Ready& ready = server_.ready;
   std::string missing = "it has not printed \"" + commands_.Fill(ready.log, &server_) + "\"";
   if (!ready.port.empty()) missing = fmt::format("nothing listens on port {}", commands_.PortOf(ready.port));
   if (!ready.run.empty())
     missing = ShellWords(ready_command_.arguments) + (answer_.empty() ? " has not ended" : " ends with " + answer_);
-  const auto waited = std::chrono::round<std::chrono::seconds>(Clock::now() - started_);
-  return commands_.Explain(fmt::format("server {} is not ready after {} s: {}", server_.name, waited.count(), missing),
-                           command_);
+  return commands_.Explain(fmt::format("server {} is not ready after {}: {}", server_.name, time, missing), command_);
 }
 
 }  // namespace csnake::runner

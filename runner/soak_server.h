@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "config/config.h"
@@ -66,6 +67,8 @@ class SoakServer {
   const std::string& output() const { return command_.output; }
   const std::string& failure() const { return failure_; }  // In kEnded: why, with its command and output.
   std::string WhatIsAwaited() const;                       // Before kReady: the same of what it has not done yet.
+  // Says once that a restart or a join had to kill it.
+  std::string TakeRemark() { return std::exchange(remark_, {}); }
 
  private:
   model::Result<void> Step();
@@ -74,6 +77,7 @@ class SoakServer {
   model::Result<bool> IsReady();
   model::Result<bool> AskReadyCommand();
   bool HasPrinted(const std::string& text);
+  std::string NotReadyAfter(const std::string& time) const;
 
   const config::Server& server_;
   const SoakCommands& commands_;
@@ -88,7 +92,9 @@ class SoakServer {
   Instant next_question_;
   int64_t read_to_ = 0;  // Of its output, for `ready.log`.
   std::string answer_;   // How the command of `ready` last failed.
+  std::string heard_;    // The end of its output so far.
   std::string failure_;
+  std::string remark_;
   std::optional<SetupSteps> setup_;
   std::optional<Process> process_;
   std::optional<Process> asked_;

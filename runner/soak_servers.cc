@@ -5,6 +5,7 @@
 #include <csignal>
 #include <ranges>
 #include <thread>
+#include <utility>
 
 namespace csnake::runner {
 namespace {
@@ -78,6 +79,7 @@ Result<void> SoakServers::Start(const std::atomic<int>& stop) {
 void SoakServers::Look(SoakState& state) {
   for (SoakServer& server : servers_) {
     server.Advance();
+    if (std::string remark = server.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
     if (state.lost_program.empty()) state.lost_program = server.LostProgram();
     if (server.phase() == Phase::kReady) continue;
     const bool ended = server.phase() == Phase::kEnded;

@@ -33,7 +33,6 @@ using descendants::Now;
 constexpr int64_t kLook = kSecond / 2;         // How often the output's size and the processes are looked at,
 constexpr int64_t kFirstLook = kSecond / 16;   // and how soon at first: most tests are short.
 constexpr off_t kOutputMax = off_t{32} << 20;  // Run directories may be in memory: output beyond it starts anew.
-constexpr int64_t kFrozenAfter = 2 * kSecond;  // A test may stop itself for a moment, and have a timer continue it.
 
 struct Launch {
   char* const* arguments;
@@ -113,8 +112,9 @@ class Watch {
     followers_.Look();
     strncpy(report.lost_program, followers_.program().c_str(), sizeof report.lost_program - 1);
     report.lost = followers_.lost();
-    if (!descendants::AllStopped()) moved_ = Now();
-    report.frozen = Now() - moved_ >= kFrozenAfter;
+    const bool stopped = descendants::AllStopped();
+    if (!stopped) moved_ = Now();
+    report.frozen = stopped && Now() - moved_ >= report.frozen_ns;
     pause_ = std::min(2 * pause_, kLook);
     next_ = Now() + pause_;
   }
@@ -157,7 +157,7 @@ void BeParent(const Launch& launch, pid_t keeper, Report& report) {
   if (target > 0) {
     Await(launch, keeper, begin, target, report);
     report.wall_ns = Now() - begin;
-    EndAll(target, !report.ended, launch.grace_ns);
+    report.outlasted_grace = !EndAll(target, !report.ended, launch.grace_ns);
   }
   report.finished = true;
 }
@@ -190,6 +190,7 @@ void EndParent(const Launch& launch, pid_t parent, Report& report) {
     kill(parent, SIGHUP);
     for (const int64_t end = Now() + launch.grace_ns + kSecond; Now() < end; AwaitSignal({SIGCHLD}, end - Now()))
       if (HasEnded(parent, report)) return;
+    report.outlasted_grace = true;
   }
   kill(parent, SIGKILL);
 }

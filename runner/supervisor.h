@@ -37,11 +37,13 @@ struct Report {
   std::atomic<int> parent_signal;  // That the target's parent got, which ends the run; 0 for none.
   std::atomic<bool> frozen;        // A signal has stopped every process of the run, and some seconds have passed.
   bool timed_out;
-  bool finished;  // The supervisor came to its end: the other fields hold.
+  bool outlasted_grace;  // A process still ran at the end of the grace period.
+  bool finished;         // The supervisor came to its end: the other fields hold.
   int64_t wall_ns;
   std::atomic<int> lost;   // Processes with fault points that did not follow the run (followers.h),
   char lost_program[256];  // and the program of the first.
 
+  int64_t frozen_ns;              // From csnake: Command::frozen_ns.
   char printed[kPrintedMax + 1];  // From csnake: the path of a terminal or a file for stdout, or empty.
 };
 

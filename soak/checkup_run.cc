@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "config/timeouts.h"
 #include "config/units.h"
 #include "runner/process.h"
 #include "runner/soak.h"
@@ -69,7 +70,9 @@ class Watch {
     return first;
   }
   std::vector<HealthValue> TakeHealth() { return std::exchange(health_, {}); }
+  std::string TakeEventFailure() { return std::exchange(event_failure_, {}); }
 
+  const std::set<std::string>& remarks() const { return remarks_; }
   size_t reports() const { return health_.size(); }
   const SoakState& state() const { return state_; }
   runner::Soak& system() const { return system_; }
@@ -83,6 +86,8 @@ class Watch {
     if (state->health && state->health_at_ns != state_.health_at_ns)
       health_.push_back({state->health_at_ns, *state->health});
     state_ = *std::move(state);
+    remarks_.insert(state_.remarks.begin(), state_.remarks.end());
+    if (!state_.event_failure.empty()) event_failure_ = state_.event_failure;
     if (!state_.running) return Fail(Code::kUnavailable, "its command ended by itself (" + state_.ending + ")");
     return {};
   }
@@ -92,6 +97,8 @@ class Watch {
   SoakState state_;
   std::vector<HealthValue> health_;
   std::set<model::SiteId> reached_;
+  std::set<std::string> remarks_;
+  std::string event_failure_;
 };
 
 // One way to make the system stand still: a pause of its servers, or else a delay in one loop, in every process that runs it.
@@ -114,6 +121,7 @@ class Try {
     if (disturbed) disturbed = MakeEvents();
     if (!disturbed && disturbed.error().code == Code::kInterrupted) return disturbed;
     if (!disturbed) checkup_.notes.push_back("the try ended early, after " + last_ + ": " + disturbed.error().message);
+    checkup_.notes.insert(checkup_.notes.end(), watch_.remarks().begin(), watch_.remarks().end());
     for (const config::SoakEvent& event : soak_.events)
       if (std::ranges::count(checkup_.events, event.name, &EventReach::name) == 0)
         checkup_.events.push_back({.name = event.name, .tried = false});
@@ -334,11 +342,19 @@ class Try {
       return {};
     }
     const bool pauses = !event.pause.empty();
-    auto good =
-        pauses ? watch_.For(length_ns) : watch_.For(kTryStallMaxNs, [&] { return state().starting_servers.empty(); });
+    const auto over = [&] { return state().starting_servers.empty() && !state().event_runs; };
+    auto good = pauses ? watch_.For(length_ns) : watch_.For(soak_.timeouts.event_ns, over);
+    if (good && !pauses && !over()) {
+      const std::string late = "not over after " + LimitText(soak_.timeouts, &config::Timeouts::event_ns);
+      if (state().event_runs && !state().event_has_hooks)
+        reach.problem = "its command was " + late;
+      else
+        checkup_.notes.push_back(last_ + " was " + late);
+    }
     if (good && !pauses) good = watch_.For(kWatchLengths * length_ns);
     if (const auto finished = watch_.system().Finish(event); !finished) reach.problem = finished.error().message;
     if (good && pauses) good = watch_.For(length_ns);
+    if (std::string failure = watch_.TakeEventFailure(); !failure.empty()) reach.problem = std::move(failure);
     reach.first = watch_.TakeReached();
     return good;
   }
@@ -368,8 +384,9 @@ Result<std::unique_ptr<runner::Soak>> StartUntil(
 
 }  // namespace
 
-int64_t LongestTryNs() {
-  const int64_t stall_ns = (3 + kWatchLengths) * kTryStallMaxNs, event_ns = kTryStallMaxNs + kWatchLengths * kSecond;
+int64_t LongestTryNs(const config::Soak& soak) {
+  const int64_t stall_ns = (3 + kWatchLengths) * kTryStallMaxNs,
+                event_ns = soak.timeouts.event_ns + kWatchLengths * kSecond;
   return kTryWarmupNs + kTryRestMaxNs + kTryStallsNs + stall_ns + kTryEventsNs + event_ns;
 }
 

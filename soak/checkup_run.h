@@ -29,7 +29,7 @@ struct Tried {
 };
 
 // A try takes at most so long, besides the wait for its load.
-int64_t LongestTryNs();
+int64_t LongestTryNs(const config::Soak& soak);
 
 // `wait_ns`: the time for its start, until its load has begun. The programs with hooks that it loads are added to
 // `project`. Every process of the soak has ended when this returns.

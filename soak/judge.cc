@@ -53,6 +53,19 @@ bool ReportsHealth(const Measures& measures, Span span) {
          std::ranges::any_of(LooksIn(measures, span), [](const TrialLook& look) { return look.health.has_value(); });
 }
 
+// The first report of each source tells partly of the time before the trigger, and a source that has fallen silent
+// shows only in the round after that.
+bool HasAllReports(const Measures& measures) {
+  const auto counted = [](const TrialLook& look) { return look.reports > 0; };
+  if (std::ranges::none_of(LooksIn(measures, measures.before()), counted)) return true;
+  const Span watch = measures.watch();
+  size_t reports = 0;
+  for (const TrialLook& look : LooksIn(measures, watch)) reports += look.reports;
+  return reports >= 2 * measures.sources().round &&
+         (!measures.sources().lacks_reports ||
+          measures.Health({watch.end - 1, watch.end}) >= kHealthBack * measures.usual_health());
+}
+
 // A restart has no length in its plan, and leaves a backlog all the same.
 int64_t TriggerNs(const Measures& measures) {
   const TrialRecord& record = measures.record();
@@ -90,7 +103,8 @@ int64_t WatchNs(const Measures& measures) {
 std::optional<Verdict> Recovered(const Measures& measures) {
   const Span watch = measures.watch();
   const auto quiet = QuietSpan(measures, watch);
-  if (!quiet || !IsAsItWas(measures, *quiet) || !ReportsHealth(measures, *quiet)) return std::nullopt;
+  if (!quiet || !IsAsItWas(measures, *quiet) || !ReportsHealth(measures, *quiet) || !HasAllReports(measures))
+    return std::nullopt;
   if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
   if (measures.Length(watch) < (measures.Fails(watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
   return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
@@ -104,7 +118,10 @@ std::optional<Verdict> Down(const Measures& measures) {
   if (measures.IsFrozen(last)) return Verdict{Outcome::kDown, "the system stands still: it reaches no fault point"};
   const auto deficit = [&](Span span) { return measures.usual_health() - measures.Health(span); };
   if (!measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle))
-    return Verdict{Outcome::kStayed, "health is not back"};
+    return Verdict{Outcome::kStayed,
+                   measures.sources().lacks_reports
+                       ? "health is not back: it is reported less often, as when one of several sources is silent"
+                       : "health is not back"};
   if (std::ranges::all_of(LooksIn(measures, last), &TrialLook::unready))
     return Verdict{Outcome::kStayed, "a server that was started again runs, and does not get ready"};
   if (AnySeries(measures, [&](const Series& series) {
@@ -137,7 +154,11 @@ std::optional<Verdict> Watched(const Measures& measures) {
   const int64_t watched_ns = measures.Length(measures.watch());
   const bool early = watched_ns < WatchNs(measures);
   if (early && record.plan.role == TrialRole::kControl) return std::nullopt;
-  if (auto verdict = Recovered(measures)) return verdict;
+  if (auto verdict = Recovered(measures)) {
+    if (record.unfinished.empty()) return verdict;
+    // The command may still act, or fail.
+    return early ? std::nullopt : std::optional(Verdict{Outcome::kNotMade, record.unfinished});
+  }
   if (early) return std::nullopt;
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
@@ -160,6 +181,16 @@ bool LacksCost(const TrialRecord& record) {
   return needs && std::ranges::none_of(record.looks, [](const TrialLook& look) { return look.paid > 0; });
 }
 
+void AddRemarks(const Measures& measures, model::Trial& trial) {
+  if (trial.outcome == Outcome::kNotMade) return;
+  trial.remarks = measures.record().remarks;
+  if (measures.sources().ambiguous)
+    trial.remarks.emplace_back(
+        "several lines report health at no steady pace, so a source that falls silent would go unseen: let each "
+        "print every second, or print one sum");
+  for (const std::string& remark : trial.remarks) trial.note += (trial.note.empty() ? "" : "; ") + remark;
+}
+
 }  // namespace
 
 int64_t FullWatchNs(int64_t trigger_ns) { return std::max(kFullWatchNs, kFullWatchTriggers * trigger_ns); }
@@ -167,6 +198,7 @@ int64_t FullWatchNs(int64_t trigger_ns) { return std::max(kFullWatchNs, kFullWat
 std::optional<Verdict> Decide(const TrialRecord& record) {
   const Measures measures(record);
   const Span all{record.trigger_begin, record.looks.size()};
+  if (!record.shared.empty()) return Void(record.shared);
   if (record.ended_well) return Void(record.ending);
   if (!record.not_made.empty())
     return measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2))
@@ -190,6 +222,7 @@ model::Trial Judge(const TrialRecord& record) {
   trial.note = verdict.note;
   trial.settled = verdict.settled;
   trial.is_void = verdict.is_void;
+  AddRemarks(measures, trial);
   if (verdict.outcome != Outcome::kRecovered || record.plan.role == TrialRole::kCapacity) return trial;
   // Goes back second by second for as long as the service was as before.
   const Span watch = measures.watch();

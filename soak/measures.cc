@@ -26,26 +26,27 @@ double ToSeconds(int64_t length_ns) { return static_cast<double>(length_ns) / kS
 
 }  // namespace
 
-Measures::Measures(const model::TrialRecord& record) : record_(record), ends_ns_{0} {
+Measures::Measures(const model::TrialRecord& record) : record_(record), sources_(SourcesOf(record)), ends_ns_{0} {
   for (const model::TrialLook& look : record.looks) ends_ns_.push_back(ends_ns_.back() + look.length_ns);
   ReadHealth();
 }
 
 void Measures::ReadHealth() {
   double values = 0, sum = 0, squares = 0;
-  for (const model::TrialLook& look : std::span(record_.looks).first(record_.trigger_begin))
-    if (look.health) values += 1, sum += *look.health, squares += *look.health * *look.health;
+  for (const std::optional<double>& health : std::span(sources_.health).first(record_.trigger_begin))
+    if (health) values += 1, sum += *health, squares += *health * *health;
   if (values == 0) return;
   const double own = sum / values, others = record_.healthy_health.value_or(own);
   // A system may be a little better or worse than those before it. One that is much worse was not healthy.
   usual_health_ = own < kHealthLost * others ? others : std::min(own, others);
   health_deviation_ = values > 1 ? std::sqrt(std::max(0.0, squares - sum * own) / (values - 1)) : 0;
+  health_deviation_ *= std::sqrt(sources_.looks_each_round);
   health_gap_ns_ = static_cast<int64_t>(static_cast<double>(Length(before())) / values);
   const double silence_ns = kSilentGaps * static_cast<double>(health_gap_ns_);
   double newest = own, age_ns = 0;
   for (const model::TrialLook& look : record_.looks) {
     age_ns = look.health ? 0 : age_ns + static_cast<double>(look.length_ns);
-    newest = look.health.value_or(newest);
+    newest = sources_.health[health_.size()].value_or(newest);
     health_.push_back(age_ns > silence_ns ? 0 : newest);
   }
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "model/trial_record.h"
+#include "soak/sources.h"
 
 namespace csnake::soak {
 
@@ -56,6 +57,7 @@ class Measures {
   bool IsBelow(const model::Series& series, Span span, double factor) const;
   bool IsFrozen(Span span) const;  // Nothing at all was counted, where a healthy system counts.
 
+  const Sources& sources() const { return sources_; }
   // These are 0 when the soak reports no health.
   int64_t health_gap_ns() const { return health_gap_ns_; }  // The usual time between two values.
   double usual_health() const { return usual_health_; }
@@ -71,6 +73,7 @@ class Measures {
   double Deviation(const model::Series& series, double seconds) const;
 
   const model::TrialRecord& record_;
+  Sources sources_;
   std::vector<int64_t> ends_ns_;  // Element i is the length of the first i looks.
   std::vector<double> health_;    // For each look: the newest value, or 0 after a silence.
   int64_t health_gap_ns_ = 0;

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "config/timeouts.h"
 #include "soak/borne.h"
 #include "soak/family.h"
 #include "soak/judge.h"
@@ -18,6 +19,7 @@
 namespace csnake::soak {
 namespace {
 
+using config::Timeouts;
 using model::Code;
 using model::Fail;
 using model::Result;
@@ -51,7 +53,7 @@ class Recording {
     const std::vector<store::LiveSlot> before = system_.soak().Slots();
     // How long an event without a length takes is not known beforehand.
     const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
-    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : kEventNs) +
+    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) +
                                 FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
       record_.not_made = kNotBorne;
@@ -76,7 +78,23 @@ class Recording {
 
  private:
   int64_t now_ns() const { return system_.state().at_ns; }
-  bool Goes() const { return record_.ending.empty() && record_.not_made.empty(); }
+  const Timeouts& timeouts() const { return started_.soak->timeouts; }
+  bool Goes() const { return record_.ending.empty() && record_.not_made.empty() && record_.shared.empty(); }
+
+  void Remark(const std::string& remark) {
+    if (std::ranges::count(record_.remarks, remark) == 0) record_.remarks.push_back(remark);
+  }
+
+  // What has become of CSnake's own actions since the last look.
+  Result<void> NoteActions() {
+    const runner::SoakState& state = system_.state();
+    if (!state.event_failure.empty()) return Fail(Code::kUnavailable, state.event_failure);
+    for (const std::string& remark : state.remarks) Remark(remark);
+    if (!state.event_runs) record_.unfinished.clear();
+    if (!state.shared_file.empty())
+      record_.shared = "systems that run at once share the file " + state.shared_file + "; put it into {dir}";
+    return {};
+  }
 
   // A loop that cannot leave asks its condition at full speed. It would starve all other systems on the machine.
   bool Spins() const {
@@ -90,6 +108,7 @@ class Recording {
     for (; times > 0 && record_.ending.empty(); --times) {
       auto sample = system_.Look();
       if (!sample) return std::unexpected(sample.error());
+      if (auto good = NoteActions(); !good) return good;
       sample->look.cost_ns = rising_ns_;
       const size_t known = record_.series.size();
       system_.Append(std::array{&std::as_const(*sample)}, record_);
@@ -151,12 +170,13 @@ class Recording {
     Result<void> good;
     runner::Made made;
     size_t begin = record_.looks.size();
-    for (const int64_t end_ns = now_ns() + kReachNs; good && Goes() && made.fired == 0;) {
+    for (const int64_t end_ns = now_ns() + timeouts().reach_ns; good && Goes() && made.fired == 0;) {
       begin = record_.looks.size();
       good = Look();
       made = system_.soak().MadeOf(*number);
       if (made.fired == 0 && now_ns() >= end_ns && Goes())
-        record_.not_made = "the load of this soak did not reach the fault point in time";
+        record_.not_made =
+            "the load of this soak did not reach the fault point within " + LimitText(timeouts(), &Timeouts::reach_ns);
     }
     if (made.fired > 0) record_.trigger_begin = begin;
     while (good && Goes() && now_ns() < made.first_ns + trigger.length_ns) good = Look();
@@ -173,10 +193,23 @@ class Recording {
     auto looked = LookUntil(now_ns() + trigger.length_ns);
     auto finished = system_.soak().Finish(*event);
     const runner::SoakState& state = system_.state();
-    for (const int64_t end_ns = now_ns() + kEventNs;
+    for (const int64_t end_ns = now_ns() + timeouts().event_ns;
          looked && finished && Goes() && now_ns() < end_ns && (state.event_runs || !state.starting_servers.empty());)
       looked = Look();
+    if (looked && finished && Goes()) NoteLateEvent(event->name);
     return looked ? finished : looked;
+  }
+
+  void NoteLateEvent(const std::string& name) {
+    const runner::SoakState& state = system_.state();
+    const std::string limit = LimitText(timeouts(), &Timeouts::event_ns);
+    if (!state.starting_servers.empty())
+      Remark("server " + state.starting_servers.front() + " was not ready after " + limit + ", when the watch began");
+    if (!state.event_runs) return;
+    const std::string late = "the command of the event \"" + name + "\" had not ended after " + limit;
+    Remark(late + ", when the watch began");
+    if (!state.event_has_hooks)
+      record_.unfinished = late + ", nor in the watch; raise that limit, or start what is meant to go on with &";
   }
 
   Result<void> HoldUntil(int64_t end_ns) {

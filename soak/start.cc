@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "config/timeouts.h"
 #include "model/ordinary.h"
 #include "soak/judge.h"
 #include "soak/signs.h"
@@ -25,8 +26,12 @@ std::unexpected<model::Error> Unusable(const Started& started, const std::string
               NameOf(started.setup) + " " + why + "; it printed last:\n" + started.system->soak().Output());
 }
 
+std::string LoadLimit(const Started& started) { return LimitText(started.soak->timeouts, &config::Timeouts::load_ns); }
+
 Result<Sample> Look(Started& started) {
   auto sample = started.system->Look();
+  if (sample && !started.system->state().event_failure.empty())
+    return Fail(Code::kUnavailable, started.system->state().event_failure);
   if (sample && !started.system->state().running)
     return Fail(Code::kUnavailable, NameOf(started.setup) + " " + HowItEnded(*started.system));
   if (sample && !started.system->state().ended_servers.empty())
@@ -43,11 +48,12 @@ Result<void> AwaitLoad(Started& started) {
   do {
     if (auto good = Look(started); !good) return std::unexpected(good.error());
     if (started.begun_ns == 0) started.begun_ns = state.at_ns;
-    if (state.at_ns - started.begun_ns > kStartNs)
-      return Unusable(started,
-                      reports ? "has not reported its health within 10 minutes: " + started.system->soak().WhyNoHealth()
-                              : "reached no loop of an instrumented program within 10 minutes: build what it "
-                                "starts with csnake-c++");
+    if (state.at_ns - started.begun_ns > started.soak->timeouts.load_ns &&
+        (reports ? !state.health : state.counts.empty()))
+      return Unusable(started, reports ? "has not reported its health within " + LoadLimit(started) + ": " +
+                                             started.system->soak().WhyNoHealth()
+                                       : "reached no loop of an instrumented program within " + LoadLimit(started) +
+                                             ": build what it starts with csnake-c++");
   } while (reports ? !state.health : state.counts.empty());
   started.loaded = true;
   for (const int64_t warm_ns = state.at_ns + started.soak->warmup_ns; state.at_ns < warm_ns;)
@@ -92,7 +98,8 @@ Result<void> Rest(Started& started, int64_t times) {
     for (const Sample& sample : started.at_rest)
       length_ns += sample.look.length_ns, values += sample.look.health ? 1 : 0;
     if (length_ns >= times * kBaselineNs && (values >= kBaselineValues || !started.soak->ReportsHealth())) return {};
-    if (length_ns > kStartNs) return Unusable(started, "has stopped reporting its health without any trigger");
+    if (length_ns > times * kBaselineNs + started.soak->timeouts.load_ns)
+      return Unusable(started, "has stopped reporting its health without any trigger, for " + LoadLimit(started));
     if (auto good = LookAtRest(started); !good) return good;
   }
 }
@@ -180,6 +187,7 @@ model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, co
   started.system->Append(at_rest, record);
   record.trigger_begin = record.trigger_end = record.looks.size();
   record.rate_today = started.soak->rate;
+  record.health_is_whole = started.system->state().health_is_whole;
   record.before_ns = started.system->state().at_ns - started.begun_ns;
   healthy.Fill(record);
   return record;

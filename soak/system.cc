@@ -155,6 +155,8 @@ Sample System::Since(const runner::SoakState& next) {
                          .longest_wait_ns = next.pressure.longest_ns - state_.pressure.longest_ns,
                          .machine_busy_ns = next.pressure.busy_ns - state_.pressure.busy_ns}};
   sample.look.paid = Gain(soak_->Paid(), paid_);
+  sample.look.reports = sample.look.health ? next.health_reports : 0;
+  sample.look.load_restarted = next.load_restarts != state_.load_restarts;
   sample.counts.resize(faults_.size());
   sample.time_us.resize(faults_.size());
   for (size_t i = 0; i < faults_.size(); ++i) sample.counts[i] = Gain(totals[i], counts_[i]);

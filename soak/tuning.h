@@ -13,16 +13,12 @@ inline constexpr int64_t kSecond = 1'000 * kMillisecond;
 
 // --- recording ---
 inline constexpr int64_t kLookNs = 200 * kMillisecond;  // Between two looks at a system.
-inline constexpr int64_t kStartNs = 600 * kSecond;      // A soak that has not begun by then never will.
 // A fresh system is watched at rest for so long, and for so many values of its health, before its trigger. The first
 // system of a soak is watched twice as long.
 inline constexpr int64_t kBaselineNs = 3 * kSecond;
 inline constexpr size_t kBaselineValues = 3;
-inline constexpr int64_t kReachNs = 5 * kSecond;  // A fault that nobody reaches within this time is not made.
 // A knock-out that acts so often a second, while the system takes half a core more than twice its usual share, spins.
 inline constexpr double kSpinning = 50'000;
-// A restart or a command lasts until it is done, and at most so long. Then the watch begins.
-inline constexpr int64_t kEventNs = 15 * kSecond;
 // A start that goes wrong, or a void trial, is tried so often in a row.
 inline constexpr int kAttempts = 3;
 
@@ -41,6 +37,13 @@ inline constexpr double kLeastTime = 0.01;       // Less extra time in a loop, i
 inline constexpr double kStarvedWait = 0.25;
 inline constexpr double kStarvedBusy = 0.8;
 
+// --- several sources of health (sources.h) ---
+inline constexpr double kRoundMinNs = 3.5 * kLookNs;     // Looks are too far apart to time a shorter round.
+inline constexpr double kLateReportNs = 1.25 * kLookNs;  // A report may fall into the next look.
+inline constexpr double kSteadyRound = 1.25;             // The longest round at rest, as a multiple of the shortest.
+inline constexpr double kLateRound = 1.2;  // Of the usual one. A smaller loss would leave health above kHealthBack.
+inline constexpr uint32_t kReportsEachLookMax = 256;  // It bounds the work for a load that reports each request.
+
 // --- how long a system is watched ---
 inline constexpr int64_t kQuietNs = 2 * kSecond;  // Recovered: as before for so long. Many time-outs last a second.
 // Down: not as before after so long, and after so many lengths of the trigger.
@@ -51,6 +54,10 @@ inline constexpr int64_t kFullWatchNs = 10 * kSecond;
 inline constexpr int64_t kFullWatchTriggers = 12;
 // A search under a cost or another rate: at the 80 % of kStrain a mere backlog takes four lengths.
 inline constexpr int64_t kStrainedWatchTriggers = 6;
+// A control counts when it falls short of a trial by no more than the looks' delays, and is planned with room for the
+// next trial, whose event may take a little longer.
+inline constexpr int64_t kControlSlackNs = 1 * kSecond;
+inline constexpr double kControlRoom = 1.1;
 inline constexpr int64_t kPatience = 4;  // After so many such watches a trial is undecided.
 
 // --- which trials are made ---

@@ -21,6 +21,8 @@ void Put(const model::TrialLook& look, schema::Look& out) {
   out.set_unready(look.unready);
   out.set_cost_ns(look.cost_ns);
   out.set_paid(look.paid);
+  out.set_reports(look.reports);
+  out.set_load_restarted(look.load_restarted);
 }
 
 bool Take(const schema::Look& stored, model::TrialLook& out) {
@@ -33,7 +35,9 @@ bool Take(const schema::Look& stored, model::TrialLook& out) {
          .machine_busy_ns = stored.machine_busy_ns(),
          .unready = stored.unready(),
          .cost_ns = stored.cost_ns(),
-         .paid = stored.paid()};
+         .paid = stored.paid(),
+         .reports = stored.reports(),
+         .load_restarted = stored.load_restarted()};
   return out.length_ns >= 0;
 }
 
@@ -143,6 +147,10 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   for (const model::CallCount& call : record.calls) Put(call, *out.add_calls());
   Put(record.log, *out.mutable_log());
   out.set_output(record.output);
+  out.set_health_is_whole(record.health_is_whole);
+  for (const std::string& remark : record.remarks) out.add_remarks(remark);
+  out.set_unfinished(record.unfinished);
+  out.set_shared(record.shared);
   return out.SerializeAsString();
 }
 
@@ -165,6 +173,10 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.before_ns = stored.before_ns();
   Take(stored.log(), record.log);
   record.output = stored.output();
+  record.health_is_whole = stored.health_is_whole();
+  record.remarks.assign(stored.remarks().begin(), stored.remarks().end());
+  record.unfinished = stored.unfinished();
+  record.shared = stored.shared();
   return record;
 }
 

@@ -112,6 +112,7 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   out.set_made_ns(trial.made_ns);
   out.set_output(trial.output);
   out.set_earlier(trial.earlier);
+  for (const std::string& remark : trial.remarks) out.add_remarks(remark);
 }
 
 bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
@@ -127,6 +128,7 @@ bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
   out.made_ns = stored.made_ns();
   out.output = stored.output();
   out.earlier = stored.earlier();
+  out.remarks.assign(stored.remarks().begin(), stored.remarks().end());
   return Take(stored.role(), out.role) && Take(stored.knocked_out(), out.knocked_out) &&
          Take(stored.failures(), out.failures);
 }

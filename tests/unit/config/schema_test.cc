@@ -87,6 +87,8 @@ TEST_F(SchemaTest, HasTheKeysThatCsnakeKnows) {
   EXPECT_EQ(Known("version: 1\nsoaks: [{" + unknown + "}]"), Names(top["soaks"]["items"]["properties"]));
   EXPECT_EQ(Known("version: 1\nsoaks: [{name: a, run: b, events: [{" + unknown + "}]}]"),
             Names(top["soaks"]["items"]["properties"]["events"]["items"]["properties"]));
+  EXPECT_EQ(Known("version: 1\nsoaks: [{name: a, run: b, timeouts: {" + unknown + "}}]"),
+            Names(top["soaks"]["items"]["properties"]["timeouts"]["properties"]));
   EXPECT_EQ(Known("version: 1\nfaults: {exclude: [{" + unknown + "}]}"),
             Names(top["faults"]["properties"]["exclude"]["items"]["properties"]));
   EXPECT_EQ(Known("version: 1\nprofiles: {a: {" + unknown + "}}"),
@@ -120,9 +122,9 @@ TEST_F(SchemaTest, RefusesWhatCsnakeRefuses) {
         "version: 1\nrun: {jobs: [1]}", "version: 1\nrun: {timeout: {min: 5}}", "version: 1\ntests: {a: b}",
         "version: 1\ntests: [{binary: a}]", "version: 1\ntests: [{adapter: gtest, binary: [a]}]",
         "version: 1\nprofiles: {a: {budget: 15}}", "version: 1\nprofiles: {a: {budget: [1]}}",
-        "version: 1\nsoaks: [{name: a}]", "version: 1\nfaults: {clocks: {a: b}}",
-        "version: 1\nfaults: {exclude: [{file: a.cc}]}", "version: 1\nanalyze: {compat: some}",
-        "version: 1\nanalyze: {fdr: 2}"}) {
+        "version: 1\nsoaks: [{name: a}]", "version: 1\nsoaks: [{name: a, run: b, timeouts: {stop: 5}}]",
+        "version: 1\nfaults: {clocks: {a: b}}", "version: 1\nfaults: {exclude: [{file: a.cc}]}",
+        "version: 1\nanalyze: {compat: some}", "version: 1\nanalyze: {fdr: 2}"}) {
     EXPECT_NE(ErrorOf(text), "no error") << text;
     EXPECT_NE(Complaint(text), "") << text;
   }

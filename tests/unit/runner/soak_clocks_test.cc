@@ -251,5 +251,12 @@ TEST_F(Clocks, OldRuntimesAndSetUidProgramsAreNamed) {
   EXPECT_TRUE(judge(1).contains("it is set-uid")) << judge(1);
 }
 
+TEST_F(Clocks, TheAddressSanitizerIsToldToBearTheLibraryAndKeepsItsOptions) {
+  Command command = CommandOf({"true"});
+  SetVariable(command.environment, "ASAN_OPTIONS=detect_leaks=0");
+  FastClocks::Make(3, home_).value().GiveTo(command);
+  EXPECT_EQ(std::ranges::count(command.environment, "ASAN_OPTIONS=verify_asan_link_order=0:detect_leaks=0"), 1);
+}
+
 }  // namespace
 }  // namespace csnake::runner

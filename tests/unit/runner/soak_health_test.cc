@@ -141,6 +141,38 @@ TEST(HealthReader, Ycsb) {
   EXPECT_EQ(load.Prints("[OVERALL], Throughput(ops/sec), 97.123\n"), kNone);
 }
 
+TEST(HealthReader, FailedOperationsAreNoHealth) {
+  Load ycsb(Tool("ycsb"));
+  const std::string head = "9 sec: 900 operations; 100 current ops/sec; ";
+  EXPECT_EQ(ycsb.Prints(head + "[READ: Count=0, Max=0] [READ-FAILED: Count=1000, Max=9]\n"), 0);
+  EXPECT_EQ(
+      ycsb.Prints(head + "[READ: Count=30, Max=1] [UPDATE-ERROR: Count=10, Max=9] [READ-MODIFY-WRITE: Count=10]\n"),
+      75);
+  EXPECT_EQ(ycsb.Prints(head + "[READ-FAILED AverageLatency(us)=12.5]\n"), kNone);
+  EXPECT_TRUE(ycsb.error.contains("measurementtype=hdrhistogram")) << ycsb.error;
+  Load memtier(Tool("memtier"));
+  const std::string error = "server 127.0.0.1:6379 handle error response: -OOM\n";
+  const std::string progress = "[RUN #1 8%, 5 secs] 4 threads: 50 ops, 10 (avg: 10) ops/sec\r";
+  EXPECT_EQ(memtier.Prints(error + error), kNone);
+  EXPECT_EQ(memtier.Prints(error + progress), 7);
+  EXPECT_EQ(memtier.Prints(progress), 10);
+  EXPECT_EQ(
+      Load(Tool("redis-benchmark")).Prints("Error from server 127.0.0.1:7000: ASK 1.\nSET: rps=8.0 (overall: 9.0)\r"),
+      4);
+}
+
+TEST(HealthReader, TheTotalsOfSeveralSourcesAreRefusedAndThoseOfSeveralRunsAreNot) {
+  Load sources(Counter("done: {number}"));
+  Load runs(Counter("done: {number}"));
+  for (int second = 1; second <= 20; ++second) {
+    EXPECT_EQ(sources.Prints("done: " + std::to_string(500 + (100 * second)) + "\n"), kNone);
+    EXPECT_EQ(sources.Prints("done: 500\n"), kNone);
+    for (const int total : {100, 200, 300 + second}) runs.Prints("done: " + std::to_string(total) + "\n");
+  }
+  EXPECT_TRUE(sources.error.contains("print one sum")) << sources.error;
+  EXPECT_EQ(runs.error, "");
+}
+
 class SoakHealthTest : public testing::Test {
  protected:
   std::string Why(const config::Soak& soak, const std::string& printed) {
@@ -203,18 +235,36 @@ TEST_F(SoakHealthTest, ALineThatWasCutIsNotRead) {
   EXPECT_FALSE(health.newest());
 }
 
-TEST_F(SoakHealthTest, TheOutputOfARestartedLoadIsReadFromItsStart) {
+TEST_F(SoakHealthTest, EachLineOfARestartedLoadIsReadOnce) {
   SoakHealth rate(Pattern("ops {number}"), output_, {});
   SoakHealth total(Counter("ops {number}"), output_, {});
-  for (int64_t start = 0; start < 3; ++start) {
-    std::ofstream(output_) << "ops " << 100 + start << "\n";
+  for (int64_t start = 0; start < 4; ++start) {
+    std::ofstream(output_, std::ios::app) << (start < 3 ? "ops " + std::to_string(100 + start) : "refused") << "\n";
     for (SoakHealth* health : {&rate, &total}) {
       health->NoteRestarts(start);
       ASSERT_TRUE(health->Look((start + 1) * kSecond));
     }
   }
   EXPECT_EQ(rate.newest().value_or(Health{}).value, 102);
+  EXPECT_EQ(rate.newest().value_or(Health{}).at_ns, 3 * kSecond) << "the last start has reported nothing";
   EXPECT_FALSE(total.newest()) << "the totals of two starts make no rate";
+}
+
+TEST_F(SoakHealthTest, ErrorRepliesInOutputThatIsSkippedCountToo) {
+  std::ofstream out(output_);
+  for (int i = 0; i < 20'000; ++i) out << "server 127.0.0.1:6379 handle error response: -LOADING\n";
+  out << "[RUN #1 8%, 5 secs] 4 threads: 90000 ops, 20000 (avg: 20000) ops/sec\r" << std::flush;
+  SoakHealth health(Tool("memtier"), output_, {});
+  ASSERT_TRUE(health.Look(kSecond) && health.newest());
+  EXPECT_LT(health.newest().value_or(Health{}).value, 100);
+}
+
+TEST_F(SoakHealthTest, AWarningOfTheCommandIsNoHealthAndSeveralAnswersAreTold) {
+  const Command command = Shell("echo 5; echo 7; echo deprecated since 2020 >&2");
+  SoakHealth health({.name = "s", .run = {}, .health_run = command.arguments}, "", command);
+  ASSERT_TRUE(Await(health, [&] { return health.newest().has_value(); }));
+  EXPECT_EQ(health.newest().value_or(Health{}).value, 7);
+  EXPECT_TRUE(health.TakeRemark().contains("several lines"));
 }
 
 // sed prints with C's buffered stdout, and waits here for more input.

@@ -16,6 +16,7 @@ TEST(PatternOf, LinesThatDifferInNumbersAreOne) {
             "# replica # timed out after #s");
   EXPECT_EQ(PatternOf("block 0x7f3a of c0ffee12 is late"), "block # of # is late");
   EXPECT_EQ(PatternOf("\x1b[31merror\x1b[0m: add failed\r"), "error: add failed\r");
+  EXPECT_EQ(PatternOf("\x1b[Kno room"), "no room");
   EXPECT_EQ(PatternOf("added node12b"), "added node#b");
   EXPECT_EQ(PatternOf(std::string_view("SET\0\1", 5)), "") << "no text";
   EXPECT_LE(PatternOf(std::string(1000, 'x')).size(), 200U);

@@ -1,5 +1,7 @@
 // Soaks with `servers`, from csnake.yml to their processes.
 #include <gtest/gtest.h>
+#include <sys/socket.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -19,6 +21,7 @@
 #include "runner/process.h"
 #include "runner/process_tree.h"
 #include "runner/programs.h"
+#include "runner/shared_files.h"
 #include "runner/soak.h"
 
 namespace csnake::runner {
@@ -326,6 +329,80 @@ TEST_F(Servers, ALoadThatNeverWorksIsAnError) {
   ASSERT_TRUE(Await([&] { return !error_.empty(); }));
   EXPECT_TRUE(error_.starts_with("the load has ended 3 times and has never reported its health")) << error_;
   EXPECT_TRUE(error_.contains("It printed:\nunknown option")) << error_;
+}
+
+TEST_F(Servers, ALineIsAwaitedWithoutItsColours) {
+  EXPECT_TRUE(Start(R"(
+    servers: [{name: a, run: [sh, -c, 'printf "[\033[3"; sleep .3; printf "2mok\033[0m] up"; exec sleep 99'], ready: {log: "[ok] up"}}]
+    timeouts: {ready: 20s}
+    run: [sleep, "99"])"));
+}
+
+TEST_F(Servers, ATimeOutIsNamedWithItsKey) {
+  const std::string setup = ErrorOf("\n    setup: [sleep, '99']\n    timeouts: {setup: 50ms}\n    run: [./fake]");
+  EXPECT_TRUE(setup.contains("50ms (the soak's timeouts.setup)")) << setup;
+  const std::string ready = ErrorOf(R"(
+    servers: [{name: db, run: [./fake, "{port:db}"], ready: {run: [sleep, "99"]}}]
+    timeouts: {ready: 1500ms, ready_command: 20ms}
+    run: [./fake])");
+  EXPECT_TRUE(ready.contains("1500ms (the soak's timeouts.ready)")) << ready;
+  EXPECT_TRUE(ready.contains("20ms (the soak's timeouts.ready_command)")) << ready;
+  ASSERT_TRUE(Start("\n    health: {run: [sleep, '99']}\n    timeouts: {health_command: 20ms}\n    run: [./fake]"));
+  ASSERT_TRUE(Await([&] { return !state_.remarks.empty(); }));
+  EXPECT_TRUE(state_.remarks[0].contains("20ms (the soak's timeouts.health_command)")) << state_.remarks[0];
+}
+
+TEST_F(Servers, ARestartSaysWhenItHadToKill) {
+  for (const std::string stop : {"100ms", "30s"}) {
+    ASSERT_TRUE(Start(R"(
+    servers: [{name: db, run: [sh, -c, "trap 'sleep .5; exit' TERM; echo up {port:db}; sleep 99 & wait"], ready: {log: up}}]
+    run: [sleep, "99"]
+    timeouts: {stop: )" +
+                      stop + "}"));
+    ASSERT_TRUE(system_->Begin(Event("restart db")));
+    Names remarks;
+    ASSERT_TRUE(Await([&] {
+      remarks.insert(remarks.end(), state_.remarks.begin(), state_.remarks.end());
+      return state_.starting_servers.empty();
+    }));
+    const Names killed = {"server db did not end within 100ms (the soak's timeouts.stop) of SIGTERM, so it was killed"};
+    EXPECT_EQ(remarks, stop == "100ms" ? killed : Names());
+  }
+}
+
+TEST_F(Servers, ACommandThatFailsLateIsTold) {
+  ASSERT_TRUE(Start(R"(
+    events: [{name: cut, run: [sh, -c, "until test -e go; do sleep .02; done; echo no link; exit 9"]}]
+    run: [sleep, "99"])"));
+  ASSERT_TRUE(Make("cut") && state_.event_runs);
+  std::ofstream(home_ / "go").close();
+  ASSERT_TRUE(Await([&] { return !state_.event_runs; }));
+  EXPECT_TRUE(state_.event_failure.ends_with("exit 9:\nno link\n")) << state_.event_failure;
+}
+
+TEST_F(Servers, AFileThatTwoSystemsWriteIsToldInBoth) {
+  Configure(R"(
+    servers: [{name: db, run: [sh, -c, "exec 3>>a.log 4>{dir}/own 5<csnake.yml 6>data; echo {port:db} up; exec sleep 99"], ready: {log: up}}]
+    run: [sleep, "99"])");
+  auto first = Try(), second = Try();
+  ASSERT_TRUE(first && second);
+  EXPECT_EQ((*first)->Now()->shared_file, "");
+  system_ = *std::move(second);
+  ASSERT_TRUE(Await([&] { return !state_.shared_file.empty() || (*first)->Now()->shared_file.ends_with("/data"); }));
+  EXPECT_EQ((*first)->Now()->shared_file, fs::canonical(home_ / "data"));
+  EXPECT_EQ(system_->Now()->shared_file, fs::canonical(home_ / "data"));
+}
+
+TEST_F(Servers, ABoundSocketFileIsOneOfAProcesssFiles) {
+  const std::string path = home_ / "s.sock";
+  sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
+  path.copy(address.sun_path, sizeof address.sun_path - 1);
+  const int file = socket(AF_UNIX, SOCK_DGRAM, 0);
+  ASSERT_EQ(bind(file, reinterpret_cast<sockaddr*>(&address), sizeof address), 0);
+  const std::vector<pid_t> self = {getpid()};
+  EXPECT_TRUE(FilesWrittenBy(self, "/none").contains(path));
+  EXPECT_FALSE(FilesWrittenBy(self, home_).contains(path));
+  close(file);
 }
 
 class FixedPorts : public Servers {
