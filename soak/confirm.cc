@@ -4,6 +4,8 @@
 #include <deque>
 #include <utility>
 
+#include "soak/judge.h"
+
 namespace csnake::soak {
 namespace {
 
@@ -66,6 +68,37 @@ int CountWith(const model::Trigger& trigger, const Trials& trials, const Rule& r
   return series.stayed.empty() && !rule.at_once ? 1 : wanted;
 }
 
+// From the beginning of the trigger to the end of the watch. Only the course tells how long a restart or a command took.
+int64_t LastedNs(const Trial& trial) {
+  if (trial.earlier) return 0;  // Those releases watched each role by another rule.
+  const int64_t length_ns = trial.trigger.length_ns;
+  const model::Course& course = trial.course;
+  return trial.watched_ns +
+         (length_ns > 0 ? length_ns : (course.trigger_end - course.trigger_begin) * course.window_ns);
+}
+
+// Whether a control of this length will last as long as `stayed`. It is watched as after a trigger of its length.
+bool Covers(int64_t length_ns, const Trial& stayed) {
+  return length_ns + FullWatchNs(std::max(length_ns, stayed.setup.condition.recovery_ns)) + kControlSlackNs >=
+         LastedNs(stayed);
+}
+
+// It changes only when a later trial needs more, so that the controls which are being made stay wanted.
+int64_t ControlNs(int64_t length_ns, const Trials& stayed) {
+  for (const Trial* trial : stayed) {
+    if (Covers(length_ns, *trial)) continue;
+    const auto needed_ns = static_cast<int64_t>(kControlRoom * static_cast<double>(LastedNs(*trial)));
+    length_ns = ((needed_ns / (1 + kFullWatchTriggers) / kLookNs) + 1) * kLookNs;
+  }
+  return length_ns;
+}
+
+bool IsAsLong(const Trial& control, const Trials& stayed) {
+  return std::ranges::all_of(stayed, [&](const Trial* one) {
+    return Covers(control.trigger.length_ns, *one) || LastedNs(control) + kControlSlackNs >= LastedNs(*one);
+  });
+}
+
 // Returns how many more controls are wanted.
 int CountControls(const model::Trigger& trigger, const Trials& trials, const Rule& rule, Series& series) {
   std::vector<model::Fault> failures = InMost(series.stayed, &Trial::failures);
@@ -80,8 +113,10 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
       series.why = "systems without the trigger give no verdict (" + Told(*trial) + ")";
       continue;
     }
-    series.controls.push_back(trial);
-    if (!FailsToo(*trial, failures) && !ShowsAllOfIt(*trial, *series.stayed.front(), failures)) continue;
+    // A short control can show that the system fails by itself, but not that it does not.
+    const bool fails = FailsToo(*trial, failures) || ShowsAllOfIt(*trial, *series.stayed.front(), failures);
+    if (fails || IsAsLong(*trial, series.stayed)) series.controls.push_back(trial);
+    if (!fails) continue;
     ++series.failed_controls;
     series.why = "the system gets into trouble without the trigger, too (" + Told(*trial) +
                  "): is this machine too busy for its load?";
@@ -104,7 +139,8 @@ Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, con
   if (series.answer != Answer::kOpen) return series;
   series.why.clear();
   AddPlans({setup, trigger, TrialRole::kConfirm}, with, trials, series.missing);
-  AddPlans({setup, {.length_ns = trigger.length_ns}, TrialRole::kControl}, controls, trials, series.missing);
+  AddPlans({setup, {.length_ns = ControlNs(trigger.length_ns, series.stayed)}, TrialRole::kControl}, controls, trials,
+           series.missing);
   // With and without the trigger in turn. A control that began before the first system to end would not count.
   if (!begins) std::ranges::stable_sort(series.missing, {}, &model::TrialPlan::repeat);
   if (series.missing.empty()) series.answer = Answer::kConfirmed;

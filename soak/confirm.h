@@ -40,7 +40,7 @@ struct Series {
   std::vector<model::TrialPlan> missing = {};
   Trials with = {};      // Fresh systems with the trigger,
   Trials stayed = {};    // and those of them that stayed down.
-  Trials controls = {};  // Those that count: as long, and not older than the first of `with`.
+  Trials controls = {};  // Those that count: as long as all of `stayed`, and not older than the first of `with`.
   int failed_controls = 0;
   std::string why = {};  // Of kLost and kUnclear.
 };

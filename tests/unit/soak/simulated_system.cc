@@ -47,6 +47,9 @@ class SimulatedSoak final : public runner::Soak {
     state.ended_well = options_.ends_s > 0 && Age() > options_.ends_s;
     state.running = world_.started_ != options_.failed_start && !state.ended_well;
     state.ending = state.running ? "" : state.ended_well ? "exit 0" : "exit 1";
+    state.event_runs = Age() < command_end_s_;
+    if (!state.event_runs && std::exchange(command_end_s_, 0) > 0 && options_.command_fails)
+      state.event_failure = "exit 7";
     state.cpu_ns = age_ns / 10;
     state.pressure = {static_cast<int64_t>(options_.starved * static_cast<double>(age_ns)),
                       options_.starved > 0 ? age_ns : age_ns / 10};
@@ -84,8 +87,9 @@ class SimulatedSoak final : public runner::Soak {
     return slots;
   }
   std::vector<std::string> Modules() const override { return {}; }
-  Result<void> Begin(const config::SoakEvent&) override {
-    paused_ = true;
+  Result<void> Begin(const config::SoakEvent& event) override {
+    paused_ = event.run.empty();
+    if (!paused_) command_end_s_ = Age() + options_.command_s;
     return {};
   }
   Result<void> Finish(const config::SoakEvent&) override {
@@ -191,6 +195,10 @@ class SimulatedSoak final : public runner::Soak {
     slept_ns_ += slowed ? kStepNs : 0;
     if (options_.freezes && slept_ns_ > 0) return;
     dead_ = (options_.dies || options_.restarts) && slept_ns_ > 0;
+    if (options_.tips_s > 0 && Age() > options_.tips_s) {
+      options_.tips_s = 0;
+      for (int i = 0; i < options_.served; ++i) Ask(1);
+    }
     Housekeeping(slowed);
     if (options_.copy_keys > 0) Copy(slowed);
     Turns(kAskLoop, 1), Turns(kTickLoop, 1);  // These bear any cost.
@@ -248,7 +256,7 @@ class SimulatedSoak final : public runner::Soak {
   uint64_t paid_ = 0;
   std::deque<std::shared_ptr<Request>> waiting_;  // By those who asked, in order of when they give up.
   std::deque<std::shared_ptr<Request>> queue_;
-  double capacity_ = 0, good_ = 0, due_ = 0, silent_s_ = 0, keys_left_ = 0, batch_ = 0;
+  double capacity_ = 0, good_ = 0, due_ = 0, silent_s_ = 0, keys_left_ = 0, batch_ = 0, command_end_s_ = 0;
   int64_t slept_ns_ = 0, asked_ = 0;
   bool paused_ = false, dead_ = false, lease_lost_ = false;
 };
@@ -259,6 +267,9 @@ Simulation::Simulation(SimulatedOptions options, uint64_t seed) : options_(optio
   config_.soaks.back().rate = options.requests;
   config_.soaks.back().events.emplace_back().name = "pause";
   config_.soaks.back().events.back().pause = "server";
+  if (options.command_s > 0)
+    config_.soaks.back().events.push_back(
+        {.name = "command", .run = {"nothing"}, .pause = "", .kill = "", .restart = ""});
   world_ = {
       .start = [this](const config::Soak&, const model::SoakSetup& setup) -> Result<std::unique_ptr<runner::Soak>> {
         ++started_;
