@@ -13,6 +13,7 @@
 #include "cli/variables.h"
 #include "config/config.h"
 #include "config/schema.h"
+#include "config/timeouts.h"
 #include "config/units.h"
 
 namespace csnake::cli {
@@ -97,6 +98,9 @@ Defaults DefaultsOfKeys() {
   Defaults defaults = {{"tests[].cpus", std::to_string(config::Test().cpus)},
                        {"soaks[].cpus", std::to_string(config::Soak().cpus)},
                        {"soaks[].warmup", config::FormatDuration(config::Soak().warmup_ns)}};
+  for (const config::TimeoutKey& key : config::TimeoutKeys())
+    if (const int64_t limit_ns = config::Timeouts().*key.limit; limit_ns > 0)
+      defaults[std::string("soaks[].timeouts.") + key.name] = config::FormatDuration(limit_ns);
   for (const config::Effective& one : config::Explain(config::Config())) defaults[one.key] = one.value;
   return defaults;
 }

@@ -11,6 +11,7 @@
 #include "config/paths.h"
 #include "config/placeholders.h"
 #include "config/soak_texts.h"
+#include "config/timeouts.h"
 #include "runner/programs.h"
 #include "runner/revision.h"
 #include "store/loader_search.h"
@@ -59,6 +60,9 @@ uint64_t HashOf(const config::Soak& soak) {
   for (const Words& command : soak.setup) hash = HashOf(command, model::Hash("setup", hash));
   if (!soak.health_tool.empty() || !soak.health_counter.empty())
     hash = HashOf(Words{soak.health_tool, soak.health_counter}, hash);
+  for (const config::TimeoutKey& key : config::TimeoutKeys())
+    if (soak.timeouts.*key.limit != config::Timeouts().*key.limit)
+      hash = HashOf(Words{key.name, std::to_string(soak.timeouts.*key.limit)}, hash);
   if (soak.rate > 0) hash = HashOf(Words{"rate", config::FormatRate(soak.rate)}, hash);
   return hash;
 }

@@ -108,12 +108,15 @@ class Session {
  private:
   // With one thread, each system has ended before the next starts.
   void RunAloneIfNeeded(const config::Soak& soak) {
-    const auto why = runner::MustRunAlone(config_, soak);
-    if (!why || std::ranges::count(notes_, *why) > 0) return;
+    if (const auto why = runner::MustRunAlone(config_, soak)) RunAlone(*why);
+  }
+
+  void RunAlone(const std::string& why) {
+    if (std::ranges::count(notes_, why) > 0) return;
     jobs_ = Jobs(1, 1, true);
     machines_ = 1;
-    notes_.push_back(*why);
-    sink_.OnMessage(Severity::kNote, *why);
+    notes_.push_back(why);
+    sink_.OnMessage(Severity::kNote, why);
   }
 
   int64_t ElapsedNs() const { return std::chrono::nanoseconds(SteadyClock::now() - begin_).count(); }
@@ -191,6 +194,7 @@ class Session {
                                                  " ended by itself (exit 0) before one trial was over. Let its load "
                                                  "run without an end, or name its `servers`: then CSnake starts the "
                                                  "load again");
+    if (!record->shared.empty()) RunAlone("one system runs at a time from now on: " + record->shared);
     if (trial.is_void && IsRepeated(task, *record, trial)) return {};
     if (auto good = campaign_.WriteTrial(trial, &*record); !good) {
       Fails(good.error());

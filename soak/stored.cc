@@ -46,6 +46,9 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
       report.notes.push_back(setup.name + ": " + std::to_string(lost) +
                              " trials are void, so an outage may have been missed; `csnake runs` shows "
                              "their health, and the next call makes them again");
+    std::set<std::string> remarks;
+    for (const Trial* trial : some) remarks.insert(trial->remarks.begin(), trial->remarks.end());
+    for (const std::string& remark : remarks) report.notes.push_back(setup.name + ": " + remark);
     if (!OrdinaryFailures(some).empty()) report.notes.push_back(setup.name + ": " + std::string(kHasOrdinary));
     for (const std::string& note : SearchNotes(Family(setup, *trials)))
       report.notes.push_back(setup.name + ": " + note);
@@ -64,12 +67,15 @@ Result<void> ForgetUnclear(const std::vector<model::SoakSetup>& setups, store::C
   std::set<std::pair<model::SoakSetup, model::Trigger>> unclear;
   for (const model::SoakSetup& setup : setups)
     for (const Outage& outage : OutagesOf({}, TrialsOf(*trials, setup)))
-      if (outage.state == State::kUnclear)
-        unclear.insert({{setup, outage.trigger}, {setup, {.length_ns = outage.trigger.length_ns}}});
+      if (outage.state == State::kUnclear) unclear.insert({setup, outage.trigger});
   if (unclear.empty()) return {};
   return campaign.ForgetTrials([&](const Trial& trial) {
     const bool spoilt = trial.role == model::TrialRole::kControl && trial.outcome != model::Outcome::kRecovered;
-    return (spoilt || trial.role == model::TrialRole::kConfirm) && unclear.contains({trial.setup, trial.trigger});
+    if (!spoilt) return trial.role == model::TrialRole::kConfirm && unclear.contains({trial.setup, trial.trigger});
+    // A control may be longer than its trigger (confirm.h).
+    return std::ranges::any_of(unclear, [&](const auto& one) {
+      return one.first == trial.setup && one.second.length_ns <= trial.trigger.length_ns;
+    });
   });
 }
 
