@@ -11,6 +11,7 @@
 #include "stitcher/fingerprint.h"
 #include "tests/support/generated/runs.h"
 #include "tests/support/scratch.h"
+#include "tests/support/seed.h"
 #include "tests/unit/model/random_values.h"
 
 namespace csnake::campaign {
@@ -77,7 +78,7 @@ class Generated : public testing::Test {
     return runs.at(random() % runs.size());
   }
 
-  const unsigned seed_ = model::NewSeed();
+  const unsigned seed_ = support::Seed();
   const testing::ScopedTrace trace_{__FILE__, __LINE__, "seed " + std::to_string(seed_)};
   const support::Scratch scratch_{"generated"};
   const generated::System system_ = generated::MakeSystem(1'000, seed_);

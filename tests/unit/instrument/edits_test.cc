@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <random>
 
+#include "tests/support/seed.h"
+
 namespace csnake::instrument {
 namespace {
 
@@ -55,7 +57,7 @@ TEST(Edits, AtTheEndsOfTheText) {
 
 // Whatever nests, brackets of the result nest as well and the text between is untouched.
 TEST(Edits, NestedRangesGiveNestedBrackets) {
-  const unsigned seed = std::random_device{}();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   std::mt19937 random(seed);
   for (int round = 0; round < 200; ++round) {

@@ -3,6 +3,7 @@
 #include "model/site.h"
 #include "model/timeouts.h"
 #include "random_values.h"
+#include "tests/support/seed.h"
 
 namespace csnake::model {
 namespace {
@@ -23,7 +24,7 @@ Catalogue With(Site site) {
 }
 
 TEST(Catalogue, RoundTripOfWhateverCanBeHeld) {
-  const unsigned seed = NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   RandomValues values(seed);
   for (int i = 0; i < 1'000; ++i) {
@@ -37,7 +38,7 @@ TEST(Catalogue, RoundTripOfWhateverCanBeHeld) {
 }
 
 TEST(Catalogue, DamagedTextNeverCrashes) {
-  const unsigned seed = NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   RandomValues values(seed);
   for (int i = 0; i < 5'000; ++i) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "random_values.h"
+#include "tests/support/seed.h"
 
 namespace csnake::model {
 namespace {
@@ -31,7 +32,7 @@ TEST(Formula, SourceLeavesOutWhatDecidesNothing) {
 }
 
 TEST(Formula, RoundTripOfWhateverCanBeWritten) {
-  const unsigned seed = NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   RandomValues values(seed);
   for (int i = 0; i < 2'000; ++i) {
@@ -100,7 +101,7 @@ TEST(Formula, NestingIsLimited) {
 }
 
 TEST(Formula, DamagedTextNeverCrashes) {
-  const unsigned seed = NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   RandomValues values(seed);
   for (int i = 0; i < 5'000; ++i) {

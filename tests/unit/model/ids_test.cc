@@ -7,6 +7,7 @@
 
 #include "model/run.h"
 #include "random_values.h"
+#include "tests/support/seed.h"
 
 namespace csnake::model {
 namespace {
@@ -25,7 +26,7 @@ TEST(Ids, WhatIsNoHexIsRefused) {
 }
 
 TEST(Ids, RoundTrip) {
-  const unsigned seed = NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   std::mt19937_64 random(seed);
   for (int i = 0; i < 1'000; ++i) {

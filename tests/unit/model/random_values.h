@@ -120,6 +120,4 @@ class RandomValues {
   std::mt19937_64 random_;
 };
 
-inline unsigned NewSeed() { return std::random_device{}(); }
-
 }  // namespace csnake::model

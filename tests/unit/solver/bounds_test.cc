@@ -6,6 +6,7 @@
 #include <random>
 
 #include "solver/z3/session.h"
+#include "tests/support/seed.h"
 
 namespace csnake::solver {
 namespace {
@@ -37,7 +38,7 @@ TEST_F(Bounds, LeaveTheRestToOthers) {
 }
 
 TEST_F(Bounds, AgreeWithZ3) {
-  const unsigned seed = std::random_device{}();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   std::mt19937 random(seed);
   Session session(literals, 1'000'000);

@@ -8,6 +8,7 @@
 #include <random>
 
 #include "solver/compatibility.h"
+#include "tests/support/seed.h"
 #include "tests/unit/solver/program.h"
 
 namespace csnake::solver {
@@ -82,7 +83,7 @@ int64_t Evaluate(const Formula& f, const Values& v) {
 
 class Properties : public testing::Test {
  protected:
-  Properties() : seed(std::random_device{}()), random(seed) { RecordProperty("seed", std::to_string(seed)); }
+  Properties() : seed(support::Seed()), random(seed) { RecordProperty("seed", std::to_string(seed)); }
 
   int Pick(int n) { return static_cast<int>(random() % static_cast<unsigned>(n)); }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <random>
 
+#include "tests/support/seed.h"
 #include "tests/unit/stitcher/graph.h"
 
 namespace csnake::stitcher {
@@ -300,7 +301,7 @@ TEST(Cycles, RankedByDelaysThenLengthThenEvidence) {
 }
 
 TEST(Cycles, OrderOfEdgesDoesNotMatter) {
-  const unsigned seed = std::random_device{}();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   std::mt19937 random(seed);
   Graph graph;

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/support/seed.h"
 #include "tests/unit/model/random_findings.h"
 
 namespace csnake::stitcher {
@@ -20,7 +21,7 @@ std::vector<Edge> Neighbours(const Edge& edge, Edge other) {
 }
 
 TEST(EdgeOrder, EdgesThatDifferInAnyFieldAreTwoInOneOrder) {
-  const unsigned seed = model::NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   model::RandomFindings random(seed);
   for (int round = 0; round < 100; ++round) {

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "stitcher/join.h"
+#include "tests/support/seed.h"
 #include "tests/unit/model/random_values.h"
 #include "tests/unit/stitcher/graph.h"
 
@@ -32,7 +33,7 @@ Graph Tangle(unsigned seed) {
 }
 
 TEST(LargeGraph, EveryLoopIsFoundWhenTheStepsDoNotSufficeForAllWays) {
-  const unsigned seed = model::NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   Graph graph = Tangle(seed);
   model::Findings findings = graph.Find({.steps_max = 1'000});

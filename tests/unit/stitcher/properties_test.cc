@@ -7,6 +7,7 @@
 #include <memory>
 #include <random>
 
+#include "tests/support/seed.h"
 #include "tests/unit/stitcher/graph.h"
 
 namespace csnake::stitcher {
@@ -99,7 +100,7 @@ class BruteForce {
 
 class Properties : public testing::Test {
  protected:
-  Properties() : seed(std::random_device{}()), random(seed) {
+  Properties() : seed(support::Seed()), random(seed) {
     graph.conditions = {R"((>= I"r" 3))",   R"((= I"r" 1))", R"(B"sync")",
                         R"((< i"n" I"r"))", R"((> i"n" 2))", R"(b"full")"};
   }

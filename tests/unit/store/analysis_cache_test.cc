@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "tests/support/seed.h"
 #include "tests/unit/model/random_findings.h"
 
 namespace csnake::store {
@@ -59,7 +60,7 @@ TEST_F(AnalysisCacheTest, KeepsAllOfIt) {
 }
 
 TEST_F(AnalysisCacheTest, KeepsEveryFieldOfWhateverWasFound) {
-  const unsigned seed = model::NewSeed();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   model::RandomFindings random(seed);
   for (int round = 0; round < 200; ++round) {

@@ -11,6 +11,7 @@
 
 #include "sample_campaign.h"
 #include "tests/support/scratch.h"
+#include "tests/support/seed.h"
 #include "tests/unit/model/random_values.h"
 
 namespace csnake::store {
@@ -121,7 +122,7 @@ class DamageTest : public testing::Test {
 
   const support::Scratch scratch_{"damage"};
   const std::string root_ = scratch_.path();
-  const unsigned seed_ = model::NewSeed();
+  const unsigned seed_ = support::Seed();
   std::mt19937 random_{seed_};
   std::map<Outcome, std::multiset<std::string>> kinds_;
   std::set<std::string> without_records_;

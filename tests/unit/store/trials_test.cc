@@ -16,6 +16,7 @@
 #include "store/campaign.h"
 #include "store/trial_key.h"
 #include "tests/support/scratch.h"
+#include "tests/support/seed.h"
 
 namespace csnake::store {
 namespace {
@@ -116,7 +117,7 @@ model::Trial Stayed(int repeat) {
 }
 
 TEST_F(TrialsTest, AnyTrialComesBackAsItWasWritten) {
-  const unsigned seed = std::random_device{}();
+  const unsigned seed = support::Seed();
   SCOPED_TRACE("seed " + std::to_string(seed));
   RandomTrials random(seed);
   std::map<TrialKey, model::Trial> expected;

@@ -12,6 +12,7 @@
 #include "sample_campaign.h"
 #include "store/internal/seal.h"
 #include "tests/support/scratch.h"
+#include "tests/support/seed.h"
 #include "tests/unit/model/random_values.h"
 
 namespace csnake::store {
@@ -63,7 +64,7 @@ class WholeStatesTest : public testing::Test {
 
   const support::Scratch scratch_{"whole"};
   const std::string root_ = scratch_.path();
-  const unsigned seed_ = model::NewSeed();
+  const unsigned seed_ = support::Seed();
   std::mt19937 random_{seed_};
 };
 
