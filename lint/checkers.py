@@ -1,11 +1,15 @@
 """Turns files into jobs, each one call of a checker. To add a checker, give it a line in jobs_for()."""
+import functools
+import json
 import re
 import shutil
+import subprocess
 import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path, PurePath
 
+from cache import key_of, scan, unit_of
 from new_files import LintError
 
 HERE = Path(__file__).resolve().parent
@@ -17,6 +21,7 @@ INTERPRETERS = {"shell": rb"(ba|da)?sh", "python": rb"python[0-9.]*", "web": rb"
 ANALYZER = "mode=shallow,max-nodes=10000"
 # Skipping the templates that a source never uses, most of the standard library, saves a quarter of the time.
 USED_TEMPLATES_ONLY = ["-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20"]
+PLUGIN = "lib/libown_code.so"  # In the build folder; own_code.cc says what it does.
 
 
 def by_exit_code(code: int, output: str) -> str:
@@ -29,6 +34,7 @@ class Job:
     command: list[str]
     folder: str = "."
     findings: Callable[[int, str], str] = by_exit_code  # From the exit code and the output; empty when it passed.
+    key: Callable[[], str] | None = None  # Hashes all that the result depends on; without it the job always runs.
 
 
 def language_of(path: Path) -> str | None:
@@ -64,23 +70,45 @@ def without_precompiled_headers(build: Path) -> Path:
     return folder
 
 
+def flags_of(root: Path, path: str, is_header: bool) -> list[str]:
+    # A system under test is not in the compilation database; its headers are in its own folders.
+    own = [root / "runtime", *(root / up / sub for up in PurePath(path).parents for sub in ("", "src", "include"))]
+    return ["-Xclang", "-analyzer-config", "-Xclang", ANALYZER, "-fno-caret-diagnostics",
+            *(f"-iquote{folder}" for folder in own), *([] if is_header else USED_TEMPLATES_ONLY)]
+
+
 def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
     """A header is checked with the sources that include it, and alone only when none of them does."""
     headers = [path for path in files if path.endswith((".h", ".hpp"))]
     units = [path for path in files if path not in headers]
     included = {name for path in units for name in re.findall(r'^#include "(.*)"', (root / path).read_text(), re.M)}
     units += [path for path in headers if path not in included]
-    command = [tool("clang-tidy-19"), "--quiet", "-p", str(without_precompiled_headers(build)),
-               "--header-filter=(^|/)(" + "|".join(re.escape(path) for path in headers or ["no header"]) + ")$"]
-    flags = ["-Xclang", "-analyzer-config", "-Xclang", ANALYZER, "-fno-caret-diagnostics"]
+    units.sort(key=lambda unit: -(root / unit).stat().st_size)
+    database = without_precompiled_headers(build)
+    program = tool("clang-tidy-19")
+    reported = "(^|/)(" + "|".join(re.escape(path) for path in headers or ["no header"]) + ")$"
+    options = ["--quiet", "-p", str(database)]
+    if (build / PLUGIN).exists():
+        options.append(f"--load={build / PLUGIN}")
+    else:
+        print(f"lint: clang-tidy is slower without {build / PLUGIN}, which ./dev build makes", flush=True)
+    flags = {root / path: flags_of(root, path, path in headers) for path in units}
+    entries = [one for one in json.loads((database / "compile_commands.json").read_text()) if unit_of(one) in flags]
+    read = scan(tool("clang-scan-deps-19"), entries, flags)
+    version = subprocess.run([program, "--version"], capture_output=True, text=True, check=False).stdout.split("\n")[0]
     jobs = []
-    for path in sorted(units, key=lambda unit: -(root / unit).stat().st_size):
-        # A system under test is not in the compilation database; its headers are in its own folders.
-        own = [root / "runtime", *(root / up / sub for up in PurePath(path).parents for sub in ("", "src", "include"))]
-        extra = flags + [f"-iquote{folder}" for folder in own] + ([] if path in headers else USED_TEMPLATES_ONLY)
+    for path in units:
+        unit = root / path
         # A C file that the database lacks borrows the command of a neighbour, which may call the C++ compiler.
         language = ["--extra-arg-before=-xc"] if path.endswith(".c") else []
-        jobs.append(Job("clang-tidy", [*command, *language, *(f"--extra-arg={flag}" for flag in extra), path]))
+        arguments = [*options, *language, *(f"--extra-arg={flag}" for flag in flags[unit]), path]
+        job = Job("clang-tidy", [program, f"--header-filter={reported}", *arguments])
+        if unit in read:  # Which command is borrowed only clang-tidy knows, so such a unit is checked each time.
+            commands = [f"{one['directory']} {one['command']}" for one in entries if unit_of(one) == unit]
+            settings = {folder / ".clang-tidy" for folder in unit.parents if folder.is_relative_to(root)}
+            inputs = read[unit] | settings | {Path(program), build / PLUGIN}
+            job.key = functools.partial(key_of, root, [version, *arguments, *commands], inputs, reported)
+        jobs.append(job)
     return jobs
 
 

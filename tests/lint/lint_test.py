@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+import unittest.mock
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
@@ -24,6 +25,10 @@ BAD = {
 class Lint(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        cache = self.enterContext(tempfile.TemporaryDirectory())
+        self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CACHE_HOME=cache))
+        (self.root / "build/release/lib").mkdir(parents=True)
+        shutil.copy(os.environ["LINT_PLUGIN"], self.root / "build/release/lib")
         for pattern, text in BAD.items():
             self.write(pattern.format("old"), text)
         self.write("lint/old_files.txt", "".join(pattern.format("old") + "\n" for pattern in BAD))
@@ -68,6 +73,58 @@ class Lint(unittest.TestCase):
         self.write("lib/new.h", BAD["lib/{}.h"])
         self.write("lib/user.cc", '#include "lib/new.h"\n')
         self.assertIn("new.h:1", self.lint(1))
+
+    def compile_as(self, flags):
+        command = f"/usr/bin/clang++-19 -I{self.root}/first -isystem {self.root}/system {flags} -c {self.root}/lib/a.cc"
+        unit = {"directory": str(self.root), "file": f"{self.root}/lib/a.cc", "command": command}
+        self.write("build/release/compile_commands.json", json.dumps([unit]))
+
+    def cached_unit(self):
+        self.write("system/number.h", "using Number = double;\n")
+        self.write("system/outer.h", "#include <number.h>\n")
+        self.write("lib/a.cc", "#include <outer.h>\n#if defined(WHOLE) || __has_include(<whole.h>)\n"
+                   "#define Number int\n#endif\ndouble Half(Number n) { return n / 2 * 1.0; }\n")
+        self.compile_as("")
+        self.assertIn("1 call(s) of checkers made, 0 known", self.lint(0, "lib/a.cc"))
+
+    def test_a_pass_is_known_in_another_clone(self):
+        self.cached_unit()
+        other = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve() / "clone"
+        self.root = shutil.copytree(self.root, other, symlinks=True)
+        self.compile_as("")
+        self.assertIn("0 call(s) of checkers made, 1 known", self.lint(0, "lib/a.cc"))
+
+    def test_the_cache_hides_no_finding(self):
+        self.cached_unit()
+        whole = "using Number = int;\n"
+        changes = {"lib/a.cc": BAD["lib/{}.cc"], "system/number.h": whole, "first/number.h": whole, "first/whole.h": "",
+                   "system/outer.h": "#include <gone.h>\n",
+                   "lib/.clang-tidy": "{Checks: modernize-use-trailing-return-type, WarningsAsErrors: '*'}"}
+        for path, text in changes.items():
+            with self.subTest(path):
+                before = (self.root / path).read_text() if (self.root / path).exists() else None
+                self.write(path, text)
+                self.lint(1, "lib/a.cc")
+                self.write(path, before) if before else (self.root / path).unlink()
+        self.assertIn("1 known", self.lint(0, "lib/a.cc"))
+        self.compile_as("-DWHOLE")
+        for _ in range(2):
+            self.assertIn("a.cc:5", self.lint(1, "lib/a.cc"))
+
+    def test_a_pass_without_a_header_does_not_count_for_the_header(self):
+        self.compile_as("")
+        self.write("lib/new.h", BAD["lib/{}.h"])
+        self.write("lib/a.cc", '#include "lib/new.h"\n')
+        self.lint(0, "lib/a.cc")
+        self.assertIn("new.h:1", self.lint(1, "lib/a.cc", "lib/new.h"))
+
+    def test_findings_that_rest_on_system_headers_are_made(self):
+        self.write("lib/user.cc", "#include <string>\nnamespace a {\ntemplate <class T> auto Size(T text) {\n"
+                   "  T other = std::move(text);\n  return text.size() + other.size();\n}\n"
+                   "auto Use(std::string text) { return Size(text); }\n}\n")
+        said = self.lint(1)
+        self.assertIn("bugprone-use-after-move", said)
+        self.assertIn("performance-unnecessary-value-param", said)
 
     def test_only_the_named_files_are_checked(self):
         self.write("bad.sh", BAD["lib/{} script"])
