@@ -1,4 +1,4 @@
-# One construct a file under cases/: compiled plain and by the wrapper, run unarmed, then once for each fault point.
+# One construct a file under cases/: compiled plain (through ccache) and by the wrapper, run unarmed, then once for each fault point.
 add_executable(golden_test case_file.cc golden_test.cc ids_test.cc programs.cc table.cc)
 target_link_libraries(golden_test PRIVATE csnake_options csnake_test_support csnake::config csnake::runner csnake::store GTest::gtest)
 target_compile_definitions(golden_test PRIVATE

@@ -31,6 +31,7 @@ namespace {
 namespace fs = std::filesystem;
 
 const std::string kCases = GOLDEN_CASES;
+const std::string kCasesLink = "cases";  // In the scratch folder: the same path in every clone, for the cache.
 constexpr int64_t kDelayNs = 1'000'000;
 constexpr int64_t kDelayTotalNs = 3'000'000;
 constexpr int64_t kThreadsMost = 4;  // In a loop of any case: what sleeps at once counts once.
@@ -52,6 +53,7 @@ class Golden : public testing::TestWithParam<std::string> {
   void SetUp() override {
     case_ = ReadCase(kCases, GetParam());
     for (const std::string& mistake : case_.mistakes) ADD_FAILURE() << mistake;
+    fs::create_directory_symlink(kCases, scratch_.Path(kCasesLink));
     std::ofstream project(scratch_.Path("csnake.yml"));
     project << "version: 1\nproject:\n  root: " << kCases << "\n" << case_.config;
     if (!case_.library.empty()) project << "faults:\n  library:\n";
@@ -64,16 +66,23 @@ class Golden : public testing::TestWithParam<std::string> {
     KeepRow(row_);
   }
 
-  // Compiles one source of the case.
+  // Compiles one source of the case; `more` ends with the object.
   void Compile(const std::string& compiler, const std::string& source, std::vector<std::string> more, const Environment& environment) {
     std::vector<std::string> command = {compiler, "-O2", "-Wall", "-Wextra", "-Wshadow", "-Werror"};
     if (IsC(source) == IsC(GetParam())) command.insert(command.end(), case_.flags.begin(), case_.flags.end());
     if (kOtherCompiler) std::ranges::replace(command, std::string("-std=c++23"), "-std=c++2b");  // Its older name.
     if (kOtherCompiler) command.emplace_back("-w");  // The cases are free of the warnings of ours alone.
-    command.push_back(kCases + "/" + source);
-    command.insert(command.end(), more.begin(), more.end());
-    const Outcome outcome = Execute(scratch_, command, environment);
-    if (kOtherCompiler && environment.empty() && outcome.status == 1)
+    const bool plain = environment.empty();
+    const auto from = [&](const std::string& folder) {
+      std::vector<std::string> whole = command;
+      whole.push_back(folder + "/" + source);
+      whole.insert(whole.end(), more.begin(), more.end());
+      return plain ? CompileCached(scratch_, whole) : Execute(scratch_, whole, environment);
+    };
+    Outcome outcome = from(plain ? kCasesLink : kCases);
+    // A program that knows the path of its source, as by assert, must print the same one as its hooked twin.
+    if (plain && ReadAll(more.back()).contains(kCasesLink + "/")) outcome = from(kCases);
+    if (kOtherCompiler && plain && outcome.status == 1)
       GTEST_SKIP() << compiler << " does not take " << source << ":\n" << outcome.errors.substr(0, 600);
     ASSERT_EQ(outcome.status, 0) << source << " does not compile:\n" << outcome.errors;
     ASSERT_EQ(outcome.errors, "");

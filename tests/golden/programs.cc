@@ -12,11 +12,6 @@
 namespace csnake::golden {
 namespace {
 
-std::string ReadAll(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
-}
-
 std::vector<std::string> MergedEnvironment(const Environment& added) {
   std::vector<std::string> merged;
   for (char** at = environ; *at; ++at)
@@ -54,6 +49,11 @@ void AwaitTheRest() {
 
 }  // namespace
 
+std::string ReadAll(const std::string& path) {
+  std::ifstream in(path, std::ios::binary);
+  return {std::istreambuf_iterator<char>(in), {}};
+}
+
 Outcome Execute(const Scratch& scratch, const std::vector<std::string>& command, const Environment& environment) {
   std::vector<std::string> words = command;
   std::vector<std::string> variables = MergedEnvironment(environment);
@@ -69,6 +69,13 @@ Outcome Execute(const Scratch& scratch, const std::vector<std::string>& command,
   AwaitTheRest();
   return {WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), ReadAll(scratch.Path("out")),
           ReadAll(scratch.Path("errors"))};
+}
+
+Outcome CompileCached(const Scratch& scratch, std::vector<std::string> command) {
+  // With a dependency file, a miss costs no run of the preprocessor.
+  command.insert(command.begin(), {"/usr/bin/env", "-u", "CCACHE_BASEDIR", "-u", "CCACHE_SLOPPINESS", "CCACHE_DEPEND=1", "ccache"});
+  command.insert(command.end(), {"-MD", "-MF", "plain.d"});
+  return Execute(scratch, command);
 }
 
 }  // namespace csnake::golden

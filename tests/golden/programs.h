@@ -19,7 +19,12 @@ struct Outcome {
 
 using Environment = std::vector<std::pair<std::string, std::string>>;
 
+std::string ReadAll(const std::string& path);
+
 // Runs `command` in `scratch`, for at most 60 s. Variables whose name begins with CSNAKE_ are not inherited.
 Outcome Execute(const Scratch& scratch, const std::vector<std::string>& command, const Environment& environment = {});
+
+// Runs a plain compiler through ccache, which knows an object by its compiler, options, source and headers.
+Outcome CompileCached(const Scratch& scratch, std::vector<std::string> command);
 
 }  // namespace csnake::golden
