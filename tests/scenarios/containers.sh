@@ -1,6 +1,7 @@
 #!/bin/bash
 # Where tests run in containers: little shared memory from which nothing may be started, no TMPDIR, a checkout behind a
 # symbolic link, fixtures of CTest. What is green by itself must be green here.
+# `containers.sh mounts` adds the shared memory; without the right to mount it ends with 77, which ctest counts as skipped.
 . "$(dirname "$0")/lib.sh"
 
 # A folder for temporary files that is not there: compiles, with fault points.
@@ -47,10 +48,11 @@ set_tests_properties(use PROPERTIES FIXTURES_REQUIRED data)
 END
 expect 0 "1 tests take part, 0 are left out" csnake profile -q --repeat 3
 [[ ! -e data ]] || die "the fixture was not cleaned up"
-if unshare -m true 2>/dev/null; then
-  for options in "noexec,size=2g" "size=64m"; do
-    expect 0 "1 tests take part, 0 are left out" unshare -m sh -c "mount -t tmpfs -o $options shm /dev/shm && exec csnake profile -q --fresh --repeat 3"
-  done
-else
-  echo "no right to mount: what little shared memory does is left out"
-fi
+[[ ${1:-} == mounts ]] || exit 0
+
+apart=(unshare --mount)
+((EUID == 0)) || apart+=(--map-root-user)
+"${apart[@]}" mount -t tmpfs shm /dev/shm || { echo "SKIPPED: no right to mount, so little shared memory is not tried"; exit 77; }
+for options in "noexec,size=2g" "size=64m"; do
+  expect 0 "1 tests take part, 0 are left out" "${apart[@]}" sh -c "mount -t tmpfs -o $options shm /dev/shm && exec csnake profile -q --fresh --repeat 3"
+done

@@ -77,20 +77,28 @@ left_nothing() {
 }
 mkdir "$work/tmp" && export TMPDIR=$work/tmp
 
-# On a busy machine the evidence may not decide, but it never says the opposite.
-csnake doctor >said 2>log || die "$(cat said log)"
+# decided COMMAND...: a hiccup of the machine may leave the kind of load open, but not three times in a row.
+decided() {
+  for _ in 1 2 3; do
+    "$@" >said 2>log || die "$(cat said log)"
+    grep -q 'load: not known\|"kind": *"not known"' said || return 0
+  done
+  die "the kind of load is never decided: $(<said)"
+}
+
+decided csnake doctor
 grep -q "trying one soak .* s at most" log || die "the time is not announced: $(<log)"
-for line in "health: [0-9]" "load: \(open-loop\|not known\): after a pause of the server" "processors: 0\.[0-9]* of" \
+for line in "health: [0-9]" "load: open-loop: after a pause of the server" "processors: 0\.[0-9]* of" \
   "src/log.c: Compact [0-9]*, Recover" "reached later: [0-9]* by \"again\"" "other choices of .vary. were not tried"; do
   grep -q "$line" said || die "no '$line' in: $(<said)"
 done
 with '/^ *events:/d'
-csnake --config other.yml doctor -q --json --soak load=closed >said
+decided csnake --config other.yml doctor -q --json --soak load=closed
 python3 - said <<'END' || die "$(<said)"
 import json, sys
 [soak] = json.load(open(sys.argv[1]))["soaks"]
 assert soak["tried"] and soak["settings"] == {"load": "closed"} and soak["health"]["mean"] > 0
-assert soak["load"]["kind"] in ("closed-loop", "not known")
+assert soak["load"]["kind"] == "closed-loop"
 assert soak["unreached"][0]["file"] == "src/log.c"
 END
 left_nothing

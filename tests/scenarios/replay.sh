@@ -48,10 +48,33 @@ done
 read -r _ naive_experiments _ <<<"$(score --policy naive)"
 ((naive_experiments == stored_experiments)) || die "the naive check: $(score --policy naive)"
 
-# Calibration needs runs to spare, and says so. A handful of tests cannot show a rate of 1 in 1,000: one false edge may be chance.
+# Calibration needs runs to spare, and says so. The relay does the same in every run, so it has no false edge.
 expect 5 "csnake profile --repeat" csnake analyze --calibrate
 csnake profile -q --jobs 2 --repeat 35 >/dev/null
-rc=0
-csnake analyze --calibrate --format json >calibration.json || rc=$?
-edges=$(sed -nE 's/.*"experiments": [1-9][0-9]*, "tests": [1-9][0-9]*, "false_edges": ([0-9]+).*/\1/p' calibration.json)
-[[ -n $edges ]] && ((edges <= 1 && rc == (edges == 0 ? 0 : 3))) || die "calibration ended with $rc: $(cat calibration.json)"
+csnake analyze --calibrate --format json >calibration.json || die "calibration ended with $?: $(cat calibration.json)"
+grep -qE '"experiments": [1-9][0-9]*, "tests": [1-9][0-9]*, "false_edges": 0,' calibration.json || die "$(cat calibration.json)"
+
+# A test that meets errors from its 7th run on has false edges.
+mkdir "$work/drift" && cd "$work/drift"
+cat >drift.c <<'END'
+#include <stdio.h>
+int Take(long stock) {
+  if (stock < 0) return -1;
+  return 0;
+}
+int Pay(long money) {
+  if (money < 0) return -1;
+  return 0;
+}
+int main(int count, char** arguments) {
+  FILE* runs = fopen(arguments[count - 1], "a");
+  fputc('x', runs);
+  const long left = 6 - ftell(runs);
+  for (int i = 0; i < 50; ++i) printf("%d %d\n", Take(left) != 0, Pay(left) != 0);
+  return 0;
+}
+END
+printf '%s\n' 'version: 1' "tests: [{adapter: command, name: drifts, run: [./drift, $PWD/runs]}]" >csnake.yml
+csnake-cc drift.c -o drift
+csnake profile -q --jobs 1 --repeat 35 >/dev/null
+expect 3 "too many: these tests vary too much" csnake analyze --calibrate

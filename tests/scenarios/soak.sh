@@ -1,6 +1,6 @@
 #!/bin/bash
-# Soak trials on a small service whose clients ask again: a confirmed outage with its line to repair; kill -9 and resume; soaks
-# that die, end or stand still. `soak.sh tipping` also finds the tipping point.
+# Soak trials on a small service whose clients ask again: an outage; kill -9; soaks that die, end or stand still.
+# `soak.sh tipping` also resumes, confirms the outage with its line to repair, and finds the tipping point.
 . "$(dirname "$0")/lib.sh"
 mkdir -p "$work/shop/src" && cd "$work/shop"
 cat >src/shop.cc <<'CODE'
@@ -97,33 +97,36 @@ grep -q "no trials here: soak dies ended by itself" said || die "one that dies i
 # Killed in the middle: nothing that ended is lost, nothing goes on running.
 csnake soak --soak hasty --fault "$serve" >/dev/null 2>&1 & soak=$!
 for _ in {1..120}; do csnake runs | grep -q '^stayed' && break; sleep 0.5; done
+running() { local exe; for exe in /proc/[0-9]*/exe; do [[ ! $exe -ef shop ]] || return 0; done; return 1; } # This very file.
+for _ in {1..100}; do running && seen=1 && break; sleep 0.1; done
 kill -9 $soak; wait $soak 2>/dev/null || true
-for _ in {1..50}; do pgrep -f "$work/shop/shop|\./shop 6" >/dev/null || break; sleep 0.1; done
-! pgrep -f "\./shop 6" >/dev/null || die "the system outlived csnake"
+[[ -n ${seen:-} ]] || die "no system ran when csnake was killed"
+for _ in {1..50}; do running || break; sleep 0.1; done
+! running || die "the system outlived csnake"
 expect 0 "failures keep occurring" csnake runs
 
-csnake soak --soak hasty --fault "$serve" --jobs 5 --until-confirmed >said
-grep -q "3 of 3 fresh systems stayed down" said || die "not confirmed: $(<said)"
-grep -q "^confirmed: The .* at src/shop.cc:.* in .\(GiveUp\|Await\)" said || die "the retry is not named: $(<said)"
-expect 0 "and 0 of them have another outcome" csnake soak --judge-again
 if [[ ${1:-} == tipping ]]; then
+  csnake soak --soak hasty --fault "$serve" --jobs 5 --until-confirmed >said
+  grep -q "3 of 3 fresh systems stayed down" said || die "not confirmed: $(<said)"
+  grep -q "^confirmed: The .* at src/shop.cc:.* in .\(GiveUp\|Await\)" said || die "the retry is not named: $(<said)"
+  expect 0 "and 0 of them have another outcome" csnake soak --judge-again
   expect 0 "survived" csnake soak --as-configured --soak hasty --fault "$serve"
   expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(csnake cycles | cut -d ' ' -f 1 | head -n 1)"
+  csnake cycles >cycles
+  [[ $(head -n 1 cycles) == *confirmed* ]] || die "$(<cycles)"
+  csnake cycles --json >json
+  grep -q '"verdict":"confirmed"' json && grep -q '"with":"3/3","without":"0/3"' json || die "$(<json)"
+  grep -q '"prevented_by":\[{[^]]*"with":"0/3","keeps_firing":true' json || die "$(<json)"
+  expect 0 "^ trigger" csnake show "$(prints json | head -n 1)"
+  expect 0 "trial 1 of 1: stayed" csnake repro "$(prints json | head -n 1)"
+  expect 5 "no soak of csnake.yml matches" csnake soak --fresh --soak nosuch  # A typing error forgets nothing.
+  expect 0 "No finding matches" csnake cycles --status plausible
+  expect 0 "confirmed" csnake cycles --status confirmed
+  echo '{"schema": 1, "findings": []}' >nothing.json
+  expect 0 "confirmed" csnake cycles --new-since nothing.json
+  csnake baseline init >/dev/null
+  expect 0 "No finding matches" csnake cycles --new-since csnake-baseline.json
 fi
-csnake cycles >cycles
-[[ $(head -n 1 cycles) == *confirmed* ]] || die "$(<cycles)"
-csnake cycles --json >json
-grep -q '"verdict":"confirmed"' json && grep -q '"with":"3/3","without":"0/3"' json || die "$(<json)"
-grep -q '"prevented_by":\[{[^]]*"with":"0/3","keeps_firing":true' json || die "$(<json)"
-expect 0 "^ trigger" csnake show "$(prints json | head -n 1)"
-expect 0 "trial 1 of 1: stayed" csnake repro "$(prints json | head -n 1)"
-expect 5 "no soak of csnake.yml matches" csnake soak --fresh --soak nosuch  # A typing error forgets nothing.
-expect 0 "No finding matches" csnake cycles --status plausible
-expect 0 "confirmed" csnake cycles --status confirmed
-echo '{"schema": 1, "findings": []}' >nothing.json
-expect 0 "confirmed" csnake cycles --new-since nothing.json
-csnake baseline init >/dev/null
-expect 0 "No finding matches" csnake cycles --new-since csnake-baseline.json
 expect 5 "no soak reaches the chosen faults" csnake soak --soak patient --fresh --fault 0000000000000001
 
 # A load that ends by itself is no fault of a trigger, and a program that csnake.yml does not name counts all the same.
