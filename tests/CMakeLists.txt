@@ -3,20 +3,18 @@ add_subdirectory(support)
 add_subdirectory(unit)
 add_subdirectory(reports)
 add_subdirectory(layers)
-add_subdirectory(lint)
 add_subdirectory(${PROJECT_SOURCE_DIR}/explorer/web ${PROJECT_BINARY_DIR}/explorer/web)  # The page's tests.
 if(CSNAKE_FUZZ)
   add_subdirectory(fuzz)
 endif()
-if(CSNAKE_INSTRUMENT AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/golden/CMakeLists.txt)
-  add_subdirectory(golden)
-endif()
 
 if(CSNAKE_INSTRUMENT)
+  add_subdirectory(lint)
   add_subdirectory(scenarios)
   add_subdirectory(promises)
   add_subdirectory(differential)
   add_subdirectory(bench)
+  add_subdirectory(golden)  # Last: its short tests fill the processors while the long ones end.
 endif()
 
 include(CsnakeCheckRegisteredTests)

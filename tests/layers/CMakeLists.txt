@@ -1,7 +1,7 @@
 # The rules of the house, run as tests, and the proof that each check notices a breach.
 function(csnake_rule_test name)
   add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} ${ARGN})
-  set_tests_properties(${name} PROPERTIES LABELS unit)
+  set_tests_properties(${name} PROPERTIES LABELS rules)
 endfunction()
 set(rules ${PROJECT_SOURCE_DIR}/cmake)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})

@@ -1,5 +1,6 @@
 #!/bin/bash
-# ./dev with stand-ins for apt, CMake and csnake that only note their calls: what the demo installs, builds and says.
+# ./dev with stand-ins for apt, CMake and csnake that only note their calls: what the demo installs, builds and says,
+# and the stages of the tests.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/frontcache,build/release/{bin,lib}}}
@@ -65,3 +66,41 @@ called 'cmake .*--preset release -DCSNAKE_TESTS=ON -DCSNAKE_PCH=ON'
 : >"$CALLS"
 ./dev demo >said
 not_called '--preset|^apt-get'
+
+# The stages of the tests, their order, and the count over all of them.
+stand_in ../stand-ins/git <<'END'
+[[ $1 != ls-files ]] || printf "a.cc\0"
+END
+stand_in ../stand-ins/clang-format-19 <<'END'
+[[ ${FAILS:-} != format ]]
+END
+stand_in lint/run <<'END'
+[[ ${FAILS:-} != lint ]] || { echo "a finding"; exit 1; }
+END
+stand_in ../stand-ins/ctest <<'END'
+name=${7:-$2}
+echo "seed ${TEST_SEED:-fixed}" >>"$CALLS"
+[[ ${FAILS:-} != "no $name" ]] || exit 8
+[[ $name != timed ]] || echo "1/2 Test  #2: mounts ...***Skipped   0.10 sec"
+[[ ${FAILS:-} != "$name" ]] || { echo "2/2 Test #11: $name ......***Exception: SegFault  0.50 sec"; exit 8; }
+echo "2/2 Test #11: $name ......   Passed   ${#name}.50 sec"
+END
+unset TEST_SEED
+: >"$CALLS"
+./dev test >said
+[[ $(grep -oE '^(clang-format|cmake --build|ctest)|-L [a-z]+' "$CALLS" | paste -sd ,) == \
+  "clang-format,ctest,-L rules,cmake --build,ctest,-L unit,ctest,ctest,-L timed" ]] || die "another order: $(<"$CALLS")"
+[[ $(tail -n 2 said) == $'SKIPPED: mounts\n6 passed, 0 failed, 1 skipped in '* ]] || die "$(<said)"
+[[ $(grep -A 1 Slowest said) == *"21.5 s  rules|unit|timed|slow" ]] || die "$(<said)"
+not_called '^seed [0-9]'
+# fails STAGE CODE SUMMARY LATER_CALL
+fails() { : >"$CALLS"; expect "$2" "$3" env FAILS="$1" ./dev test; not_called "$4"; }
+fails format 1 $'FAILED: format\n0 passed, 1 failed' '^(cmake|ctest)'
+fails rules 8 $'FAILED: rules\n1 passed, 1 failed' '^cmake --build'
+fails unit 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
+fails "no unit" 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
+fails "rules|unit|timed|slow" 8 "3 passed, 1 failed" '-L timed'
+fails lint 1 $'FAILED: lint\n4 passed, 1 failed' '-L timed'
+mkdir -p build/{postgresql/usr,daemons,asan,tsan,fuzz} && touch build/daemons/unpacked
+expect 0 "10 passed, 0 failed" ./dev test --all
+called '^seed [0-9]'

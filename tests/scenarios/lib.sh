@@ -6,9 +6,10 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export PATH=$CSNAKE_BIN:$PATH
 
-relay() { # relay DIR [COMPILER]: sources and a built test program in $work/DIR
+relay() { # relay DIR: sources and a built test program in $work/DIR; under ctest a copy of what relay.sh built
+  if [[ -n ${BUILT_RELAY:-} ]]; then cp -a "$BUILT_RELAY" "$work/$1"; return; fi
   cp -r "$here/relay" "$work/$1"
-  (cd "$work/$1" && "${2:-csnake-c++}" -std=c++20 -O1 -Isrc src/relay.cc test/relay_test.cc -o relay_test -lgtest -lgtest_main -pthread)
+  (cd "$work/$1" && csnake-c++ -std=c++20 -O1 -Isrc src/relay.cc test/relay_test.cc -o relay_test -lgtest -lgtest_main -pthread)
 }
 
 die() { echo "FAILED: $*" >&2; exit 1; }
