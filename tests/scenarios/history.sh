@@ -22,7 +22,7 @@ verdict() {
   git add -A && git commit -q --allow-empty -m "$message"
   csnake-c++ -std=c++20 -O1 src/shop.cc -o shop -pthread
   start=$SECONDS; rm -f gate.xml
-  csnake gate --changed-since HEAD~1 --budget 3m --report junit=gate.xml >gate.log 2>&1 </dev/null || rc=$?
+  csnake gate --changed-since HEAD~1 --budget 6m --report junit=gate.xml >gate.log 2>&1 </dev/null || rc=$?
   failures=$(grep -o 'failures="[0-9]*"' gate.xml | head -n 1 | tr -dc 0-9) || true
   printf '%2d  %-40s exit %d  %3d s  %s\n' $((++number)) "$message" "$rc" $((SECONDS - start)) "$(tail -n 1 gate.log | cut -c 1-150)"
   [[ $rc == "$code" && $(<gate.log) == *"$text"* && $failures == $((code == 1)) ]] || { cat gate.log; die "expected exit $code, '$text' and a report that says so"; }

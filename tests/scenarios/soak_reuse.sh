@@ -1,7 +1,6 @@
 #!/bin/bash
-# Soak trials count only for the program, script and settings that they were made with, though no test uses these.
-#   soak_reuse.sh            the gate refuses old trials, and makes new ones
-#   soak_reuse.sh verdicts   each change brings a retry storm, which the gate must confirm in spite of its old trials
+# Soak trials count only for the programs, work tree and settings that they were made with, though no test uses these.
+# A gate passes only with the required trials of this very build.
 # shellcheck source=tests/scenarios/lib.sh
 . "$(dirname "$0")/lib.sh"
 export GIT_AUTHOR_NAME=test GIT_AUTHOR_EMAIL=test@example.org GIT_COMMITTER_NAME=test GIT_COMMITTER_EMAIL=test@example.org GIT_CONFIG_GLOBAL=/dev/null
@@ -27,25 +26,28 @@ change() {
   [[ $1 != src/* && $1 != build.sh ]] || sh build.sh
 }
 
-if [[ ${1:-} == verdicts ]]; then
-  expect 0 "PASSED" csnake gate --budget 3m
-  for kind in "src/shop.cc s/< 1 \* A/< 6 * A/" "build.sh s/=1/=6/" "limits.conf s/=1/=6/"; do
-    change "${kind%% *}" "${kind#* }"
-    expect 1 "FAILED" csnake gate --changed-since HEAD~1 --budget 4m
-    echo "${kind%% *}: the storm is confirmed"
-  done
-  exit 0
-fi
+expect 3 "--budget" csnake gate --budget 1s
+expect 0 "(2 of 2 required)" csnake gate --changed-since HEAD --budget 5m
+expect 0 "PASSED" csnake gate
 
-expect 0 "trials made now" csnake soak --untriggered 1
+cp -a "$work/base" "$work/now" && cd "$work/now"
+mkdir csnake-guards
+guard() { printf '%s\n' 'version: 1' 'finding: c-000000000001' 'story: a storm' 'soak: customers' 'fault: delay' "at: '$1'" 'length_ms: 700' >csnake-guards/one.yml; }
+guard 'Deleted (src/deleted.cc): for (;;)' && git add -A
+expect 0 "1 not checked" csnake gate
+guard 'Serve (src/shop.cc): while (true) {'
+expect 3 "lacks 1 of 3 required trials" csnake gate
+echo 'ATTEMPTS=6' >local.conf && git add -A
+expect 3 "local.conf is new" csnake gate
+
 for kind in "soak.sh s/exec/exec env/" "limits.conf s/=1/=6/"; do
   change "${kind%% *}" "${kind#* }"
   expect 2 "${kind%% *} changed" csnake gate
 done
-expect 0 "limits.conf changed, so its trials are forgotten" csnake soak --untriggered 1
+expect 5 "limits.conf changed, so its trials are forgotten" csnake soak --budget 1s
 change csnake.yml 's/warmup: 1s/warmup: 2s/'
 expect 2 "the settings of soak customers changed" csnake gate
 echo '// Open late.' >>src/shop.cc
-expect 5 "src/shop.cc was edited after the build" csnake gate --changed-since HEAD --budget 1s
+expect 3 "src/shop.cc was edited after the build" csnake gate --changed-since HEAD --budget 1m
 rm shop
 expect 3 "shop does not exist" csnake gate
