@@ -137,6 +137,7 @@ class Phases {
                              .required_first = options_.takes_over || narrow,
                              .required_only = narrow,
                              .order = order_};
+    if (narrow) options.session.is_decided = options_.fails;
     if (budget_.time_ns > 0)
       options.session.budget_ns = std::max<int64_t>(1, left_ns() - (EndsWithSoaks() ? 0 : later_ns()));
     else if (budget_.runs > 0)

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -22,6 +23,7 @@ struct CampaignOptions {
   bool takes_over = false;  // Of a gate: another build's campaign is renewed, not refused, and trials are made anew.
   bool with_soaks = true;   // If any are configured.
   soak::FindScenarios scenarios = {};
+  std::function<bool()> fails = {};  // Whether the stored findings fail the build. With `since`, that ends the soaks.
 };
 
 struct CampaignReport {

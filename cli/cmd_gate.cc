@@ -1,5 +1,6 @@
 // gate: may this build pass?
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdlib>
 
 #include "campaign/phases.h"
@@ -123,7 +124,7 @@ class GateCommand final : public Command {
     const auto cluster = executor_.Open(globals, config, progress);
     if (!cluster) return std::unexpected(cluster.error());
     const Workplace place{config, **campaign, progress, cluster->get()};
-    const auto tried = Try(place, *shard, ScenarioFinder(*std::move(committed)));
+    const auto tried = Try(place, *known, *shard, ScenarioFinder(*std::move(committed)));
     if (!tried) return std::unexpected(tried.error());
     if (*cluster) (*cluster)->LimitWaits();
     auto assessment = Assess(config, *known, **campaign, *shard);
@@ -136,7 +137,7 @@ class GateCommand final : public Command {
   }
 
   // Flags go over the profile that --profile named.
-  Result<campaign::CampaignReport> Try(const Workplace& place, const model::Shard& shard,
+  Result<campaign::CampaignReport> Try(const Workplace& place, const gate::Known& known, const model::Shard& shard,
                                        soak::FindScenarios scenarios) const {
     const config::Config& config = place.config;
     const auto budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_);
@@ -150,6 +151,12 @@ class GateCommand final : public Command {
     if (!budget && since.empty()) return {};
     campaign::CampaignOptions options{.since = since, .takes_over = true, .scenarios = std::move(scenarios)};
     options.tests.budget = budget.value_or(config::Budget{});
+    options.fails = [&] {
+      const auto assessment = Assess(config, known, place.campaign, shard);  // The last assessment tells of an error.
+      return assessment && std::ranges::any_of(assessment->judgement.findings, [](const gate::Finding& one) {
+               return one.fatal && one.story.margin && !one.story.open;
+             });
+    };
     options.tests.aim.shard = shard;
     options.tests.cluster = place.cluster;
     auto report = campaign::RunCampaign(config, std::move(options), place.campaign, place.sink, Interrupted());

@@ -85,7 +85,8 @@ model::Result<void> CheckBuilt(const config::Config& config, const store::Campai
       if (now->second.value_or(file.content) != file.content)
         return model::Fail(model::Code::kUnavailable,
                            name + " was edited after the build, so " + program +
-                               " is not of this work tree; build it again, from scratch if the build misses that file");
+                               " is not of this work tree; build it again, from scratch if the build misses that file, "
+                               "or delete it if nothing uses it any more");
     }
   return {};
 }

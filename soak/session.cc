@@ -243,10 +243,11 @@ class Session {
       ended_ = ended_ || (options_.until_confirmed && as_configured) ||
                (options_.until_found && (as_configured || !one.descent || one.descent->missing.empty()));
     }
-    if (whole > std::exchange(announced_[setup], whole))
-      sink_.OnMessage(Severity::kNote, "an outage of soak " + setup.name + " is confirmed" +
-                                           (setup.condition.IsNone() ? "" : " under a condition") +
-                                           "; `csnake cycles` lists it");
+    if (whole <= std::exchange(announced_[setup], whole)) return;
+    ended_ = ended_ || (options_.is_decided && options_.is_decided());
+    sink_.OnMessage(Severity::kNote, "an outage of soak " + setup.name + " is confirmed" +
+                                         (setup.condition.IsNone() ? "" : " under a condition") +
+                                         "; `csnake cycles` lists it");
   }
 
   void Drop(const Task& task, const model::Error& error, const Executor& recorder) {

@@ -8,6 +8,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -29,6 +30,8 @@ struct SessionOptions {
   // The same of a confirmed or a conditional outage, once the level below which it heals is known too.
   bool until_found = false;
   std::optional<Machines> machines = {};  // Absent: this one. `jobs` is that of each.
+  // It is asked whenever the store has a further outage that is confirmed and explained. True ends the session.
+  std::function<bool()> is_decided = {};
 };
 
 // A soak that cannot be used is left out with a note.
