@@ -28,5 +28,5 @@ csnake-cc gcc -fopenmp --coverage rows.o -o rows
   die "the loops are: $(csnake sites list --why)"
 expect 0 "its OpenMP directive allows no hook" csnake sites list --why
 expect 0 "done: " csnake run --jobs 2 --budget 20s
-csnake runs >runs
-for line in 5 8; do grep -q "rows.c:$line" runs || die "no run has delayed the loop in line $line: $(<runs)"; done
+csnake runs >listed
+for line in 5 8; do grep -q "rows.c:$line" listed || die "no run has delayed the loop in line $line: $(<listed)"; done

@@ -115,4 +115,4 @@ second:  // [!delay] no input
   return -1;  // [error_return] accepted -1
 }
 
-int main(void) { return scan("AbBzz") != 'z' || printf("accepted %d\n", accept("aacbz")) < 0; }
+int main(void) { return printf("accepted %d\n", accept("aacbz")) < 0 || scan("AbBzz") != 'z'; }
