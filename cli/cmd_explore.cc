@@ -210,7 +210,8 @@ class ExploreCommand final : public Command {
                                  .publish = [&](std::string live) { server->Publish(std::move(live)); }},
                                 snapshot);
     server->Start([&](const explorer::Request& request) { return api.Answer(request); });
-    const std::string address = fmt::format("http://{}:{}/?token={}", address_, port, token);
+    const std::string host = address_.contains(':') ? "[" + address_ + "]" : address_;
+    const std::string address = fmt::format("http://{}:{}/?token={}", host, port, token);
     Print(address + "\n");
     if (std::fflush(stdout) != 0) return kInconclusive;  // Nobody could learn the token; main() tells the cause.
     std::fprintf(stderr, "Ctrl-C ends it.\n");

@@ -1,4 +1,5 @@
 #include <sys/ioctl.h>
+#include <unistd.h>
 
 #include <cstdio>
 #include <filesystem>
@@ -6,6 +7,7 @@
 #include "cli/command.h"
 #include "cli/interrupt.h"
 #include "cli/log.h"
+#include "model/printable.h"
 #include "report/log_text.h"
 #include "store/analysis_cache.h"
 
@@ -72,7 +74,10 @@ int Report(const model::Error& error) {
 
 void Print(const std::string& text) { PrintData(report::ToLogText(text)); }
 
-void PrintData(const std::string& text) { std::fwrite(text.data(), 1, text.size(), stdout); }
+void PrintData(const std::string& text) {
+  const std::string shown = isatty(STDOUT_FILENO) != 0 ? model::Printable(text) : text;
+  std::fwrite(shown.data(), 1, shown.size(), stdout);
+}
 
 size_t TerminalWidth() {
   winsize size{};

@@ -2,12 +2,12 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <sstream>
 #include <string_view>
 #include <vector>
 
 #include "cli/command.h"
+#include "cli/log.h"
 #include "cli/standard_streams.h"
 #include "cli/usage.h"
 
@@ -75,16 +75,17 @@ int RunCommand(int argc, char** argv) {
     const std::vector<char*> words = WithoutSeparator(argc, argv);
     app.parse(static_cast<int>(words.size()), words.data());
   } catch (const CLI::ParseError& error) {
-    std::ostringstream help;
-    const int code = app.exit(error, help);
+    std::ostringstream help, complaint;
+    const int code = app.exit(error, help, complaint);
     Print(help.str());
+    PrintToLog(complaint.str());
     return code == 0 ? kPass : kUsage;
   }
   try {
     for (const auto& command : commands)
       if (app.got_subcommand(command->name())) return command->Run(globals);
   } catch (const std::exception& error) {
-    std::fprintf(stderr, "csnake: defect: %s; please report it with the command you gave\n", error.what());
+    PrintToLog(std::string("csnake: defect: ") + error.what() + "; please report it with the command you gave\n");
   }
   return kDefect;
 }
