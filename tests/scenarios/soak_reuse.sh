@@ -27,7 +27,7 @@ change() {
 }
 
 expect 3 "--budget" csnake gate --budget 1s
-expect 0 "(2 of 2 required)" csnake gate --changed-since HEAD --budget 5m
+expect 0 "(3 of 3 required)" csnake gate --changed-since HEAD --budget 5m
 expect 0 "PASSED" csnake gate
 
 cp -a "$work/base" "$work/now" && cd "$work/now"
@@ -36,7 +36,7 @@ guard() { printf '%s\n' 'version: 1' 'finding: c-000000000001' 'story: a storm' 
 guard 'Deleted (src/deleted.cc): for (;;)' && git add -A
 expect 0 "1 not checked" csnake gate
 guard 'Serve (src/shop.cc): while (true) {'
-expect 3 "lacks 1 of 3 required trials" csnake gate
+expect 3 "lacks 1 of 4 required trials" csnake gate
 echo 'ATTEMPTS=6' >local.conf && git add -A
 expect 3 "local.conf is new" csnake gate
 
