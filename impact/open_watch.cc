@@ -21,6 +21,7 @@ constexpr size_t kWatchesMax = 100'000;
 
 std::string Complaint(int error) {
   if (error == ENOSPC) return "fs.inotify.max_user_watches is too low for the project's folders";
+  if (error == EMFILE) return "fs.inotify.max_user_instances or the limit on open files is reached";
   return "inotify: " + std::generic_category().message(error);
 }
 

@@ -46,6 +46,19 @@ bool IsProgram(const std::string& path) {
   return fs::is_regular_file(status) && (status.permissions() & fs::perms::owner_exec) != fs::perms::none;
 }
 
+// Generated ones too, which git does not track.
+std::set<std::string> FilesBelow(const std::string& root) {
+  std::set<std::string> files;
+  std::error_code error, ignored;
+  for (fs::recursive_directory_iterator at(root, fs::directory_options::skip_permission_denied, error);
+       !error && at != fs::end(at); at.increment(error))
+    if (const fs::path name = at->path().filename(); name == ".git" || name == ".csnake")
+      at.disable_recursion_pending();
+    else if (at->is_regular_file(ignored))
+      files.insert(at->path().string());
+  return files;
+}
+
 }  // namespace
 
 std::set<std::string> LibraryFolders(const config::Config& config, User user) {
@@ -115,9 +128,10 @@ Result<void> Recording::End() {
   listener_ = {};
   TakeFrom(*watch_);
   if (!blind_.empty()) {
-    sink_.OnMessage(runner::Severity::kWarning, "CSnake could not see which files were read (" + blind_ +
-                                                    "), so the results count only until any tracked file changes");
-    for (const std::string& name : Tracked()) opened_.insert(runner::AbsolutePath(config_, name));
+    sink_.OnMessage(runner::Severity::kWarning,
+                    "CSnake could not see which files were read (" + blind_ +
+                        "), so the results count only until any file of the project changes");
+    opened_.merge(FilesBelow(config_.root));
     opened_.insert(config_.root);
   }
   if (auto good = Store(); !good) return good;

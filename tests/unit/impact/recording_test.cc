@@ -195,6 +195,16 @@ TEST_F(RecordingTest, ATrialCountsForOneStateOfAllTrackedFilesButCsnakesOwn) {
   EXPECT_TRUE(Refusal().contains("README changed")) << Refusal();
 }
 
+TEST_F(RecordingTest, WithoutInotifyEveryFileCountsAlsoAGeneratedOne) {
+  Write("build/generated.conf", "1");
+  const auto recording = Recording::Begin(config_, User::kTests, *campaign_, *this).value();
+  ASSERT_TRUE(recording->Watch([] { return Opened{.blind = "no watch is left"}; }));
+  ASSERT_TRUE(recording->End());
+  EXPECT_TRUE(said_.contains("no watch is left")) << said_;
+  Write("build/generated.conf", "6");
+  EXPECT_TRUE(Refusal().contains("build/generated.conf changed")) << Refusal();
+}
+
 TEST_F(RecordingTest, OtherFaultsKeepTheRunsAndAreOwed) {
   Read(User::kTests, {});
   config_.delay_max_total_ns *= 2;
