@@ -230,8 +230,10 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
     const auto entry = std::ranges::find(config.soaks, soak.setup.name, &config::Soak::name);
     AddRequired({.events = entry->events, .shard = shard}, scenarios, *trials, *sweeps, soak);
   }
-  basis.enough_budget_s = EnoughBudgetS(config, basis.soaks);
   if (!basis.soaks.empty()) basis.missing_shards = MissingShards(*sweeps);
+  // A shard that is missing may have as many stalls as all that are there.
+  basis.enough_budget_s =
+      EnoughBudgetS(config, basis.soaks) * (shard.of > 1 ? 1 : 1 + std::ssize(basis.missing_shards));
   return basis;
 }
 

@@ -32,7 +32,7 @@ std::string WhyNoTrial(const model::SoakBasis& soak, const model::Basis& basis, 
   if (soak.not_made > 0)
     return fmt::format("has no trial: its load did not reach the fault point in {}; does it stand still?",
                        Counted(soak.not_made, "attempt"));
-  if (soak.left == 0U && soak.required.open == 0)
+  if ((soak.left == 0U || (soak.required.begun && soak.required.surveyed)) && soak.required.open == 0)
     return rules.one_shard ? "" : "has no trial: none was planned, as no trigger that its load reaches was chosen";
   return "has no trial: the budget ended first, or it was never started; " + MoreTime(basis);
 }
@@ -75,9 +75,8 @@ std::string ConditionalGapOf(const model::SoakBasis& soak, const Rules& rules) {
 std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules) {
   std::vector<std::string> gaps;
   if (!basis.missing_shards.empty() && !rules.one_shard)
-    gaps.push_back(
-        fmt::format("the soak trials of shard {} were not made or not merged; merge them, or make them here: {}",
-                    fmt::join(basis.missing_shards, ", "), MoreTime(basis)));
+    gaps.push_back(fmt::format("the soak trials of shard {} were not made or not merged; merge them. Otherwise {}",
+                               fmt::join(basis.missing_shards, ", "), MoreTime(basis)));
   for (const model::SoakBasis& soak : basis.soaks)
     if (const std::string gap = GapOf(soak, basis, rules); !gap.empty())
       gaps.push_back(report::NameOf(soak.setup) + " " + gap);

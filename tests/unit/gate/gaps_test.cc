@@ -53,6 +53,7 @@ TEST(Gaps, OneSoakWithoutAResultMakesTheVerdictInconclusive) {
 TEST(Gaps, AShardNeedsNoTrialOnlyWhereNoneFallsIntoIt) {
   EXPECT_TRUE(GapsOf(With({.left = 0}), {.one_shard = true}).empty());
   EXPECT_FALSE(GapsOf(With({.left = 1}), {.one_shard = true}).empty());
+  EXPECT_TRUE(GapsOf(With({.left = 1, .required = {.begun = true}}), {.one_shard = true}).empty());
   EXPECT_FALSE(GapsOf(With({}), {.one_shard = true}).empty());
 }
 
