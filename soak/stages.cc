@@ -52,7 +52,9 @@ std::vector<const Reached*> OneForEachRole(const std::vector<const Reached*>& lo
 // load did not reach it.
 std::vector<const Reached*> LoopsOf(const Subject& subject, const Trials& trials, const SweepOptions& options) {
   std::map<Trigger, int64_t> first_ns;
-  for (const Trial* trial : trials) first_ns.try_emplace(WithLength(trial->trigger, 0), trial->made_ns);
+  for (const Trial* trial : trials)
+    if (trial->trigger.length_ns == kStallNs.front())
+      first_ns.try_emplace(WithLength(trial->trigger, 0), trial->made_ns);
   const std::set<Trigger> unreached = Unreached(trials);
   std::vector<const Reached*> loops;
   for (const Reached& reached : subject.survey.reached)

@@ -391,7 +391,7 @@ TEST_F(TestCampaignTest, AnotherPathOutsideOfTheProjectMakesAnotherTest) {
   EXPECT_GT(again->runs.profile_runs, 0U);
 }
 
-TEST_F(TestCampaignTest, ARebuiltSoakLosesItsTrialsAndNothingElse) {
+TEST_F(TestCampaignTest, ARebuiltSoakCostsAllTrialsAndNoRun) {
   Cases("Pass");
   fs::copy_file(FAKE_TARGET, root_ / "soak");
   config_.soaks = {{.name = "steady", .run = {"./soak", "--rate", "5"}}};
@@ -407,8 +407,7 @@ TEST_F(TestCampaignTest, ARebuiltSoakLosesItsTrialsAndNothingElse) {
   const auto again = Run();
   ASSERT_TRUE(again) << again.error().message;
   EXPECT_EQ(again->runs.profile_runs + again->runs.injection_runs, 0U);
-  ASSERT_EQ(campaign_->ReadTrials()->size(), 1U);
-  EXPECT_EQ(campaign_->ReadTrials()->front().setup.name, "other");
+  EXPECT_EQ(campaign_->ReadTrials()->size(), 0U);
   EXPECT_NE(sink_.messages.find("soak steady"), std::string::npos);
 }
 
