@@ -20,10 +20,10 @@ constexpr int64_t kDoubledBelowMs = 6'000;
 // The baseline file does not say how long a slowed recovery takes. The search slows none for longer than this.
 constexpr int64_t kRecoveryNs = 16'000 * kMillisecond;
 
-void ReadProcess(std::string_view process, model::Trigger& trigger) {
+void ReadProcess(const std::string& process, model::Trigger& trigger) {
   constexpr std::string_view kOf = " of ";
   const size_t of = process.find(kOf);
-  if (of == std::string_view::npos) return;
+  if (of == std::string::npos) return;
   std::from_chars(process.data(), process.data() + of, trigger.instance);
   trigger.program = process.substr(of + kOf.size());
 }

@@ -1,5 +1,7 @@
 #include "impact/work_tree.h"
 
+#include <fmt/format.h>
+
 #include <filesystem>
 #include <map>
 #include <set>
@@ -83,10 +85,12 @@ model::Result<void> CheckBuilt(const config::Config& config, const store::Campai
       else if (is_new && has_git && WasInGit(config, name))
         now->second = ~file.content;
       if (now->second.value_or(file.content) != file.content)
-        return model::Fail(model::Code::kUnavailable,
-                           name + " was edited after the build, so " + program +
-                               " is not of this work tree; build it again, from scratch if the build misses that file, "
-                               "or delete it if nothing uses it any more");
+        return model::Fail(
+            model::Code::kUnavailable,
+            fmt::format(
+                "{} was edited after the build, so {} is not of this work tree; build it again, from scratch if the "
+                "build misses that file, or delete it if nothing uses it any more",
+                name, program));
     }
   return {};
 }

@@ -398,6 +398,7 @@ TEST_F(Servers, ABoundSocketFileIsOneOfAProcesssFiles) {
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
   path.copy(address.sun_path, sizeof address.sun_path - 1);
   const int file = socket(AF_UNIX, SOCK_DGRAM, 0);
+  if (file < 0) FAIL() << "no socket";
   ASSERT_EQ(bind(file, reinterpret_cast<sockaddr*>(&address), sizeof address), 0);
   const std::vector<pid_t> self = {getpid()};
   EXPECT_TRUE(FilesWrittenBy(self, "/none").contains(path));

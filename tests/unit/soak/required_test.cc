@@ -62,8 +62,8 @@ std::vector<Trigger> Drain(Agenda& agenda, int64_t left_ns = INT64_MAX) {
   return made;
 }
 
-FindScenarios Scenario(const Trigger& trigger) {
-  return [=](const model::Catalogue&) { return std::vector<model::Scenario>{{"c-1", {Writers(), trigger}}}; };
+std::vector<model::Scenario> OneScenario(const model::Catalogue&) {
+  return {{"c-1", {Writers(), Stall(kParse, kSecond)}}};
 }
 
 TEST(Required, OnlyAResultAtTheWholeLengthCounts) {
@@ -103,17 +103,15 @@ TEST(Required, TheSharesOfShardsAddUpToTheSet) {
 }
 
 TEST(Required, TheGateOfAChangeEndsWithTheSetAndStoredTrialsOnlyOrderIt) {
-  Agenda agenda = Surveyed({.scenarios = Scenario(Stall(kParse, kSecond)),
-                            .required_first = true,
-                            .required_only = true,
-                            .order = {Stall(kFlush, 0)}});
+  Agenda agenda =
+      Surveyed({.scenarios = OneScenario, .required_first = true, .required_only = true, .order = {Stall(kFlush, 0)}});
   EXPECT_EQ(Drain(agenda), (std::vector{Stall(kParse, kSecond), Stall(kFlush), Stall(kServe)}));
   EXPECT_GT(agenda.LeftIn(Writers()).as_configured, 0U);
   EXPECT_EQ(agenda.LeftInAll().as_configured, 0U);
 }
 
 TEST(Required, AnyOtherSweepMakesTheSetTooAndSearchesOn) {
-  Agenda agenda = Surveyed({.scenarios = Scenario(Stall(kParse, kSecond))});
+  Agenda agenda = Surveyed({.scenarios = OneScenario});
   const std::vector<Trigger> made = Drain(agenda);
   for (const Trigger& trigger : {Stall(kParse, kSecond), Stall(kParse), Stall(kFlush), Stall(kServe)})
     EXPECT_EQ(std::ranges::count(made, trigger), 1);
@@ -126,8 +124,7 @@ TEST(Required, NothingElseBeginsThatTheBudgetWouldCutOff) {
 
 TEST(Required, ANewOutageIsConfirmedFirstAndAKnownOneLast) {
   for (const bool known : {false, true}) {
-    Agenda agenda =
-        Surveyed({.scenarios = known ? Scenario(Stall(kParse, kSecond)) : FindScenarios(), .required_first = true});
+    Agenda agenda = Surveyed({.scenarios = known ? OneScenario : FindScenarios(), .required_first = true});
     const TrialPlan first = agenda.Take(nullptr).value_or(Task()).plan;
     agenda.Made(TrialOf(first.trigger, Outcome::kStayed), {});
     EXPECT_EQ(SameTrigger(agenda.Take(nullptr).value_or(Task()).plan.trigger, first.trigger), !known);
