@@ -84,11 +84,15 @@ void Apply(const Retry& retry, gate::Finding& finding) {
 
 }  // namespace
 
-Result<void> RetryFatal(const Workplace& place, Assessment& assessment) {
+Result<void> RetryFatal(const Workplace& place, Assessment& assessment, bool one_is_enough) {
   const Now& now = assessment.now;
   std::vector<Retry> retries;
   for (gate::Finding& finding : assessment.judgement.findings) {
     if (!finding.fatal || !finding.now) continue;
+    if (one_is_enough && finding.story.margin && std::ranges::count(retries, Outcome::kHappened, &Retry::outcome) > 0) {
+      finding.again = gate::Again::kStored;
+      continue;
+    }
     const std::string& id = finding.story.id;
     place.sink.OnMessage(runner::Severity::kNote, id + ": reproducing it before the verdict");
     const auto retry = TryAgain(place, now, finding);
