@@ -57,7 +57,7 @@ expect 2 "BAD  soak steady: event crash: $work/p/sever does not exist" csnake --
 chmod -x load.sh
 expect 2 "chmod +x" csnake doctor
 sed -i '/^tests:/,/twice/d' csnake.yml && chmod +x load.sh
-sed -i '/^programs:/d; s/name: steady,/& warmup: 100ms,/' csnake.yml # The try sees the server that the script starts.
+sed -i '/^programs:/d; s/name: steady,/& warmup: 100ms,/; s/, events: .*}]}/}/' csnake.yml # The try sees the server that the script starts.
 expect 0 "soak steady: it runs, and reached 2 of 2 fault points" csnake doctor
 expect 5 "list the servers under \`programs\`" csnake doctor --no-try
 sed -i 's/^soaks:/programs: [server]\n&/' csnake.yml
