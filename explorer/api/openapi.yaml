@@ -377,7 +377,9 @@ components:
         work: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         path: {type: array, description: Recorded calls that follow the line to repair, items: {$ref: "#/components/schemas/Function"}}
         condition: {$ref: "#/components/schemas/Condition"}
+        clock: {$ref: "#/components/schemas/Clock"}  # Of the fresh systems with the trigger.
         clock_factor: {type: integer, description: "The system's clocks ran so many times faster. They show all durations but that of `timeline`."}
+    Clock: {type: string, enum: [real, simulated], description: Simulated time jumps when every thread waits.}
     Prevention:
       allOf:
         - $ref: "#/components/schemas/Fault"
@@ -549,6 +551,9 @@ components:
         role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity], description: "The outcome of `capacity` says nothing about an outage, and its trigger is the loop with a rising cost."}
         condition: {$ref: "#/components/schemas/Condition"}
         clock_factor: {type: integer}
+        clock: {$ref: "#/components/schemas/Clock"}
+        simulated_ms: {type: number, description: "From the trigger to the verdict; 0 in real time"}
+        real_ms: {type: number, description: The same in real time}
         under: {$ref: "#/components/schemas/Phrase"}  # The condition in words.
         bore: {type: string, description: "Of the role `capacity`: what the system bore"}
         knocked_out: {type: array, items: {$ref: "#/components/schemas/Fault"}}

@@ -47,6 +47,21 @@ test('a trial shows what its verdict rests on', () => withPage(async (page) => {
   for (const text of ['IsStale(node)', '100 before, 6 after; it is not back', 'The log was cut.', 'ops/s: 6']) await see(page, text);
 }));
 
+test('a trial and a finding name simulated time, and only if that was their clock', () => withPage(async (page, server) => {
+  await visit(page, 'trials/0000000a');
+  await see(page, 'It was made in simulated time: 13 s took 0.7 s.');
+  for (const [path, text] of [['trials/0000000b', 'settled in another state'], [`findings/${confirmed}`, 'Reproduced in soak trials']]) {
+    await visit(page, path);
+    await see(page, text);
+    assert.doesNotMatch(await page.locator('article').innerText(), /simulated time/);
+  }
+  const finding = server.answers[`/api/findings/${confirmed}`];
+  finding.verdict = 'conditional';
+  Object.assign(finding.soak, { clock: 'simulated', condition: { rate: 800, rate_today: 100 } });
+  await page.reload();
+  await see(page, ', in simulated time');
+}));
+
 test('the command of a run can be pasted into a shell', () => withPage(async (page) => {
   await visit(page, 'runs/r2');
   await see(page, `CSNAKE_SPOOL="$(mktemp -d)" REPL_TIMEOUT='3 s' build/blockstore_test`);

@@ -27,7 +27,7 @@ function soak() {
   ];
   return { name: 'writers', settings: { replicas: '3' }, trigger: { ms: 300, site: loop.site, kind: 'delay' }, recovered_ms: 100, stayed_ms: 300, with: '3/3', without: '0/3', persists: [error.site, loop.site, stale.site],
     other_triggers: [{ ms: 600, event: 'restart' }, { ms: 600, site: stale.site, kind: 'negation' }], timeline: { window_ms: 100, trigger: [20, 30], rates },
-    explanation: 'cascade', knock_outs: 6, health: { before: 100, after: 6, back: false }, path: [{ function: error.function, file: error.file, line: 5 }],
+    clock: 'real', explanation: 'cascade', knock_outs: 6, health: { before: 100, after: 6, back: false }, path: [{ function: error.function, file: error.file, line: 5 }],
     prevented_by: [{ ...error, with: '0/3', keeps_firing: true }, { ...stale, with: '0/1', keeps_firing: true }],
     failures: [{ ...error, before: 0, after: 46, callers: [] }], work: [{ ...loop, before: 200, after: 980, more_time: 0.7, callers: [{ function: 'blockstore::NameNode::Serve' }] }],
     log: [{ text: 'report of # blocks failed: no answer within # ms', before: 0, after: 48 }, { text: 'sending # blocks again', before: 0.1, after: 47 }] };
@@ -70,9 +70,9 @@ export function story() {
     '/api/runs/r2': { run: runs[1], command: ['build/blockstore_test', `--gtest_filter=${many}`], environment: ['CSNAKE_SPOOL=$(mktemp -d)', 'REPL_TIMEOUT=3 s'], injection: { hits: 41, fired: 41, first_ms: 12, last_ms: 520, slept_ms: 500 },
       events: [{ site: error.site, count: 12, usual: 0, first_ms: 130, last_ms: 900 }], losses: [{ severity: 'note', text: 'Frames lay deeper than the shadow stack follows.', count: 3 }], output: 'Segmentation fault', sites: { [loop.site]: loop, [error.site]: error } },
     '/api/trials': { sites: { [loop.site]: loop, [error.site]: error }, trials: [
-      { id: '0000000a', role: 'knock-out', knocked_out: [stale], health: proof.health, output: 'ops/s: 6', note: 'The log was cut.',
+      { id: '0000000a', role: 'knock-out', knocked_out: [stale], health: proof.health, output: 'ops/s: 6', note: 'The log was cut.', clock: 'simulated', simulated_ms: 13300, real_ms: 700,
         soak: 'writers', settings: { replicas: '3' }, trigger: proof.trigger, repeat: 0, fresh: true, outcome: 'stayed', watched_ms: 13000, persists: [error.site], timeline: proof.timeline },
-      { id: '0000000b', role: 'sweep', settled: true, soak: 'writers', settings: { replicas: '1' }, trigger: { ms: 600, event: 'restart' }, repeat: 0, fresh: false, outcome: 'recovered', recovery_ms: 900, watched_ms: 2000 }] },
+      { id: '0000000b', role: 'sweep', settled: true, clock: 'real', simulated_ms: 0, real_ms: 2600, soak: 'writers', settings: { replicas: '1' }, trigger: { ms: 600, event: 'restart' }, repeat: 0, fresh: false, outcome: 'recovered', recovery_ms: 900, watched_ms: 2000 }] },
     '/api/health': { workloads: [{ name: 'Scrub.FindsRot', reason: 'flaky: 1 of 5 runs without a fault failed' }], endings: { passed: 1200, failed: 90, 'timed out': 4 }, losses: [{ severity: 'warning', text: 'Parts of a spool did not make sense and were skipped.', count: 2 }],
       exclusions: [{ reason: 'its bound is a constant', count: 31, examples: [loop] }], units: [{ file: 'src/generated.cc', reason: 'excluded by csnake.yml' }] },
   };

@@ -117,7 +117,7 @@
     {#if soak}
       {#if soak.log?.length}<LogLines lines={soak.log} />{/if}
       <section>
-        <header><h2>Reproduced in soak trials</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}</span></header>
+        <header><h2>Reproduced in soak trials</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}{soak.clock === 'simulated' ? ', in simulated time' : ''}</span></header>
         <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor} />
         <div class="proof">
           <TippingPoint {soak} />

@@ -36,6 +36,7 @@
       {#if trial.role === 'capacity'}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}The service was as before after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}Watched for {span(trial.watched_ms)} after the trigger.{/if}</p>
     <dl>
       <dt>Role</dt><dd>{trial.role}: {roles[trial.role]}</dd>
+      {#if trial.clock === 'simulated'}<dt>Clock</dt><dd>It was made in simulated time{trial.simulated_ms && trial.real_ms ? `: ${span(trial.simulated_ms)} took ${span(trial.real_ms)}` : ''}.</dd>{/if}
       {#if trial.bore}<dt>It bore</dt><dd>{trial.bore}</dd>{/if}
       {#if trial.knocked_out?.length}
         <dt>Knocked out</dt>
