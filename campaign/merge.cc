@@ -82,10 +82,16 @@ Result<std::optional<int>> PlaceFor(const model::Run& run, const store::Campaign
   }
 }
 
-Result<size_t> MergeRuns(const store::Campaign& in, const std::string& workload, store::Campaign& out) {
+Result<size_t> MergeRuns(const store::Campaign& in, const std::string& workload, store::Campaign& out, Merged& merged) {
   std::vector<model::Run> runs;
   if (auto good = in.ForEachRun(workload, [&](const model::Run& run) { runs.push_back(run); }); !good)
     return std::unexpected(good.error());
+  const auto first = out.ReadRun({.workload = workload});
+  if (!first) return std::unexpected(first.error());
+  if (*first && !runs.empty() && (*first)->clock != runs.front().clock) {
+    merged.other_clock.push_back(workload);
+    return 0;
+  }
   size_t added = 0;
   for (model::Run& run : runs) {
     const auto output = in.ReadOutput(store::KeyOf(run));
@@ -145,7 +151,7 @@ Result<Merged> Merge(const store::Campaign& in, const std::string& name, store::
   if (auto good = MergeWorkloads(*workloads, out); !good) return std::unexpected(good.error());
   Merged merged;
   for (const store::Workload& workload : *workloads) {
-    const auto runs = MergeRuns(in, workload.name, out);
+    const auto runs = MergeRuns(in, workload.name, out, merged);
     if (!runs) return std::unexpected(runs.error());
     merged.runs += *runs;
   }

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "store/campaign.h"
 
@@ -15,6 +16,8 @@ namespace csnake::campaign {
 struct Merged {
   size_t runs = 0;  // Added.
   size_t trials = 0;
+  // Tests that ran on another clock than in `out`. Such runs are never compared, so they stay in `in` alone.
+  std::vector<std::string> other_clock = {};
 };
 
 // Adds `in` to `out`, which may be empty. `name` of it stands in messages.

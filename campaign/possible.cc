@@ -24,7 +24,7 @@ struct SiteEntry {
 
 void PlainFields(runner::WorkloadProfile& profile, auto& image) {
   image(profile.runs, profile.failed, profile.timed_out, profile.body_ns, profile.duration_ns, profile.body,
-        profile.old_wrappers);
+        profile.old_wrappers, profile.clock);
 }
 
 // Without its extent, which is large and which no plan needs. It reads the runs only when they have changed.

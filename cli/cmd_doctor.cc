@@ -12,6 +12,7 @@
 #include "cli/executor.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
+#include "cli/tests.h"
 #include "cli/unhooked_code.h"
 #include "config/processors.h"
 #include "runner/adapters.h"
@@ -190,6 +191,7 @@ class DoctorCommand final : public Command {
   const char* example() const override { return "csnake doctor   or, for one soak,   csnake doctor --soak writers"; }
   void AddFlags(CLI::App& app) override {
     tries_.AddFlags(app);
+    AddClock(app, clock_);
     executor_.Add(app);
   }
 
@@ -198,7 +200,9 @@ class DoctorCommand final : public Command {
     if (const auto good = executor_.Check(); !good) return Report(good.error());
     std::vector<Check> checks = {CheckCompiler(), CheckWrapper("csnake-cc"), CheckWrapper("csnake-c++"),
                                  CheckProcessors()};
-    const auto config = LoadConfig(globals);
+    std::vector<std::pair<std::string, std::string>> flags;
+    if (!clock_.empty()) flags.emplace_back("run.clock", clock_);
+    const auto config = LoadConfig(globals, std::move(flags));
     checks.push_back({"csnake.yml", config.has_value(), config ? config->file : config.error().message});
     std::vector<const config::Soak*> startable;
     if (config) CheckProject(*config, checks, startable);
@@ -282,6 +286,7 @@ class DoctorCommand final : public Command {
   }
 
   SoakTries tries_;
+  std::string clock_;
   ExecutorFlags executor_;
 };
 

@@ -69,6 +69,7 @@ class GateCommand final : public Command {
                    "affect; auto: since the branch began")
         ->type_name("REF");
     app.add_option("--jobs", jobs_, "Tests that run at once, and the most soak systems: a number or auto");
+    AddClock(app, clock_);
     AddShard(app, shard_);
     executor_.Add(app);
   }
@@ -79,6 +80,7 @@ class GateCommand final : public Command {
     std::vector<std::pair<std::string, std::string>> flags;
     if (!baseline_.empty()) flags.emplace_back("gate.baseline", baseline_);
     if (!jobs_.empty()) flags.emplace_back("run.jobs", jobs_);
+    if (!clock_.empty()) flags.emplace_back("run.clock", clock_);
     const auto config = LoadConfig(globals, std::move(flags));
     if (!config) return EndEarly(nullptr, config.error());
     // A job that is killed at its time limit must not leave the reports of an earlier build behind.
@@ -207,7 +209,7 @@ class GateCommand final : public Command {
   bool json_ = false;
   ExecutorFlags executor_;
   std::vector<WantedReport> wanted_;
-  std::string baseline_, budget_, since_, shard_, jobs_, annotate_ = "auto";
+  std::string baseline_, budget_, since_, shard_, jobs_, clock_, annotate_ = "auto";
   std::vector<std::string> reports_;
 };
 

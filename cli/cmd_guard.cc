@@ -15,6 +15,7 @@
 #include "report/log_text.h"
 #include "runner/project.h"
 #include "soak/borne.h"
+#include "soak/clock_choice.h"
 #include "soak/real_world.h"
 
 namespace csnake::cli {
@@ -173,7 +174,8 @@ class GuardCommand final : public Command {
       return kInconclusive;
     }
     Print(ConditionLine(*catalogue, plan->setup));
-    const auto make = soak::TrialMaker(config, sites, Interrupted(), gate::OrdinaryIn(*guard, *catalogue));
+    const auto make = soak::TrialMaker(config, sites, soak::ClockToRepeat(config, guard->clock), Interrupted(),
+                                       gate::OrdinaryIn(*guard, *catalogue));
     return make ? Judge(*make, *plan, *guard) : Report(make.error());
   }
 

@@ -31,6 +31,8 @@ class MergeCommand final : public Command {
       const auto merged = campaign::Merge(**in, name, **out);
       if (!merged) return Report(merged.error());
       Print(fmt::format("{}: {} runs and {} trials added\n", name, merged->runs, merged->trials));
+      for (const std::string& test : merged->other_clock)
+        Print(fmt::format("{}: the runs of {} were not added, since they were made on the other clock\n", name, test));
     }
     Print(fmt::format("{} holds all {} campaigns\n", out_, in_.size()));
     return kPass;

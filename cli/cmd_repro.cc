@@ -15,6 +15,7 @@
 #include "report/timeline.h"
 #include "runner/repro.h"
 #include "runner/run_directories.h"
+#include "soak/clock_choice.h"
 #include "soak/real_world.h"
 
 namespace csnake::cli {
@@ -31,6 +32,8 @@ class ReproCommand final : public Command {
   void AddFlags(CLI::App& app) override {
     app.add_option("FP", finding_, "Fingerprint, or fingerprint/EDGE counted from 0")->required();
     app.add_option("--times", times_, "How often to run it; 0 only prints")->check(CLI::Range(0, 1000));
+    app.add_option("--clock", clock_, "The clock of the soak trial; auto: the one on which the outage was seen")
+        ->check(CLI::IsMember({"auto", "simulated", "real"}));
     app.add_flag("--gdb", gdb_, "Start the test of one edge, FP/EDGE, in gdb with its fault armed");
   }
 
@@ -47,7 +50,9 @@ class ReproCommand final : public Command {
     if (gdb_ && edge < 0)
       return Report(
           {model::Code::kInvalidArgument, "--gdb takes one edge of a finding: csnake repro " + finding_ + "/0 --gdb"});
-    const auto config = LoadConfig(globals);
+    std::vector<std::pair<std::string, std::string>> flags;
+    if (!clock_.empty()) flags.emplace_back("run.clock", clock_);
+    const auto config = LoadConfig(globals, std::move(flags));
     if (!config) return Report(config.error());
     const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
     if (!campaign) return Report(campaign.error());
@@ -58,6 +63,9 @@ class ReproCommand final : public Command {
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
         return Again(*config, **campaign, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
+    if (clock_ == "simulated")
+      return Report({model::Code::kInvalidArgument,
+                     "only a soak trial is repeated in simulated time; the commands of an edge run in real time"});
     if ((*cycle)->edges.empty())
       return Report({model::Code::kNotFound,
                      "no test showed this outage, so it has no edges; without /EDGE its soak trial is repeated"});
@@ -83,13 +91,19 @@ class ReproCommand final : public Command {
     if (!ordinary) return Report(ordinary.error());
     CatchInterrupts();
     soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
-    const auto make = soak::TrialMaker(config, sites, Interrupted(), *std::move(ordinary));
+    if (clock_ == "simulated" && outage.setup.condition.clock_factor > 1)
+      return Report({model::Code::kInvalidArgument,
+                     "this outage needs faster clocks, which exist only in real time; leave --clock out"});
+    const model::Clock clock =
+        soak::ClockToRepeat(config, clock_ == "simulated" ? model::Clock::kSimulated : outage.clock);
+    const auto make = soak::TrialMaker(config, sites, clock, Interrupted(), *std::move(ordinary));
     if (!make) return Report(make.error());
     for (int i = 0; i < times_; ++i) {
       const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});
       if (!trial) return Report(trial.error());
       Print(fmt::format(
-          "# trial {} of {}: {}{}\n{}", i + 1, times_, model::ToName(trial->outcome),
+          "# trial {} of {}: {}{}{}\n{}", i + 1, times_, model::ToName(trial->outcome),
+          trial->clock == model::Clock::kSimulated ? " in simulated time" : "",
           trial->note.empty() ? "" : ", " + trial->note,
           report::DrawTimeline(
               report::OnSystemClocks(outage.setup, trial->course),
@@ -129,7 +143,7 @@ class ReproCommand final : public Command {
     return kPass;
   }
 
-  std::string finding_;
+  std::string finding_, clock_;
   int times_ = 1;
   bool gdb_ = false;
 };

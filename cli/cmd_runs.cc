@@ -123,11 +123,9 @@ class RunsCommand final : public Command {
   }
 
   static std::string ToJson(const model::Catalogue& catalogue, const model::Run& run, const std::string& output) {
-    nlohmann::ordered_json json = {{"test", run.workload},
-                                   {"outcome", ToWord(run.ending)},
-                                   {"status", run.status},
-                                   {"ms", (run.start_ns + run.body_ns) / 1'000'000},
-                                   {"repeat", run.repeat}};
+    nlohmann::ordered_json json = {{"test", run.workload}, {"outcome", ToWord(run.ending)},
+                                   {"status", run.status}, {"ms", (run.start_ns + run.body_ns) / 1'000'000},
+                                   {"repeat", run.repeat}, {"clock", model::ToName(run.clock)}};
     if (run.fault) {
       json["fault"] = {{"site", model::ToHex(run.fault->site.value)},
                        {"kind", model::ToName(run.fault->kind)},

@@ -59,6 +59,7 @@ class SoakCommand final : public Command {
                  "The same, but a conditional one ends it too, once the level below which it heals is known");
     app.add_flag("--as-configured", options_.session.sweep.as_configured,
                  "Do not search for a vulnerable state: no other rate, no added cost, no faster clocks");
+    AddClock(app, clock_);
     AddShard(app, shard_);
     executor_.Add(app);
     app.add_flag("--fresh", options_.fresh, "Discard the stored trials of all soaks");
@@ -70,6 +71,7 @@ class SoakCommand final : public Command {
   int Run(const Globals& globals) override {
     std::vector<std::pair<std::string, std::string>> flags;
     if (!jobs_.empty()) flags.emplace_back("run.jobs", jobs_);
+    if (!clock_.empty()) flags.emplace_back("run.clock", clock_);
     const auto config = LoadConfig(globals, std::move(flags));
     if (!config) return Report(config.error());
     if (const auto good = ReadOptions(*config); !good) return Report(good.error());
@@ -159,7 +161,7 @@ class SoakCommand final : public Command {
 
   campaign::SoakOptions options_;
   ExecutorFlags executor_;
-  std::string finding_, budget_, shard_, jobs_;
+  std::string finding_, budget_, shard_, jobs_, clock_;
   std::vector<std::string> faults_, events_;
   bool judge_again_ = false;
 };

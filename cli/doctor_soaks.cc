@@ -101,6 +101,21 @@ void AddProcessors(const soak::Checkup& checkup, SoakAnswer& answer) {
                                        : ""));
 }
 
+void AddClock(const soak::Tried& tried, SoakAnswer& answer) {
+  answer.json["clock"] = model::ToName(tried.speed ? model::Clock::kSimulated : model::Clock::kReal);
+  if (tried.speed) {
+    answer.json["speed"] = tried.speed->times;
+    answer.json["speed_limit"] = soak::LimitOf(*tried.speed);
+    answer.lines += Line(fmt::format("clock: simulated, {} times as fast as real time; {}", Number(tried.speed->times),
+                                     soak::LimitOf(*tried.speed)));
+    return;
+  }
+  const std::string why = tried.needs_real_time.empty() ? "run.clock says so" : tried.needs_real_time;
+  answer.json["speed"] = 1;
+  answer.json["speed_limit"] = why;
+  answer.lines += Line("clock: real; " + why);
+}
+
 std::string PartText(const soak::UnreachedPart& part) {
   std::string functions, events;
   for (const auto& function : std::span(part.functions).first(std::min(kFunctionsShown, part.functions.size())))
@@ -184,6 +199,7 @@ SoakAnswer AnswerOf(const Choice& choice, const soak::Tried& tried, const model:
   AddHealth(*choice.soak, tried.checkup, answer);
   AddLoad(tried.checkup, answer);
   AddProcessors(tried.checkup, answer);
+  AddClock(tried, answer);
   AddReach(catalogue, tried.checkup, answer);
   AddEvents(*choice.soak, tried.checkup, answer);
   answer.json["notes"] = tried.checkup.notes;

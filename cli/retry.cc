@@ -7,6 +7,7 @@
 
 #include "campaign/experiments.h"
 #include "cli/interrupt.h"
+#include "soak/clock_choice.h"
 #include "soak/real_world.h"
 #include "store/retries.h"
 
@@ -25,17 +26,20 @@ soak::Sites SitesOf(const config::Config& config, const Now& now) {
   return {config.root, {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}}};
 }
 
-Result<soak::MakeTrial> MakerFor(const Workplace& place, const model::SoakSetup& setup, soak::Sites& sites) {
+Result<soak::MakeTrial> MakerFor(const Workplace& place, const model::SoakSetup& setup, model::Clock seen,
+                                 soak::Sites& sites) {
   auto ordinary = ReadOrdinary(place.campaign, setup);
   if (!ordinary) return std::unexpected(ordinary.error());
-  return soak::TrialMaker(place.config, sites, Interrupted(), *std::move(ordinary), cluster::ForTrials(place.cluster));
+  return soak::TrialMaker(place.config, sites, soak::ClockToRepeat(place.config, seen), Interrupted(),
+                          *std::move(ordinary), cluster::ForTrials(place.cluster));
 }
 
 // The setup brings its condition along, also for the control.
 Result<Retry> TriggerAgain(const Workplace& place, const Now& now, const model::SoakSetup& setup,
-                           const model::Trigger& trigger, const soak::Rule& rule, const std::string& id) {
+                           const model::Trigger& trigger, model::Clock seen, const soak::Rule& rule,
+                           const std::string& id) {
   soak::Sites sites = SitesOf(place.config, now);
-  const auto make = MakerFor(place, setup, sites);
+  const auto make = MakerFor(place, setup, seen, sites);
   if (!make) return std::unexpected(make.error());
   const auto asked = soak::Ask(setup, trigger, rule, *make);
   if (!asked) return std::unexpected(asked.error());
@@ -67,12 +71,13 @@ Result<Retry> TryAgain(const Workplace& place, const Now& now, const gate::Findi
   const model::Findings& findings = now.analysis.findings;
   if (finding.damage) {
     const model::Damage damage = gate::DamageOf(findings)[*finding.damage];
-    return TriggerAgain(place, now, damage.setup, damage.trigger, kDamageAgain, finding.story.id);
+    return TriggerAgain(place, now, damage.setup, damage.trigger, model::Clock::kReal, kDamageAgain, finding.story.id);
   }
   const model::Cluster& cluster = findings.clusters[finding.now.value_or(0)];
   if (!cluster.confirmation) return InjectAgain(place, now, cluster, finding.story);
   const model::Confirmation& outage = findings.confirmations[*cluster.confirmation];
-  return TriggerAgain(place, now, outage.setup, soak::Surely(outage.trigger), kOutageAgain, finding.story.id);
+  return TriggerAgain(place, now, outage.setup, soak::Surely(outage.trigger), outage.clock, kOutageAgain,
+                      finding.story.id);
 }
 
 void Apply(const Retry& retry, gate::Finding& finding) {

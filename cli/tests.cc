@@ -6,6 +6,7 @@
 
 #include "cli/interrupt.h"
 #include "cli/progress.h"
+#include "runner/names.h"
 #include "store/losses.h"
 
 namespace csnake::cli {
@@ -21,7 +22,15 @@ void AddShard(CLI::App& app, std::string& shard) {
       ->type_name("I/N");
 }
 
+void AddClock(CLI::App& app, std::string& clock) {
+  app.add_option("--clock", clock,
+                 "auto: simulated time where the programs can follow it (the default); simulated: it is an error where "
+                 "they cannot; real: never")
+      ->check(CLI::IsMember({"auto", "simulated", "real"}));
+}
+
 void TestFlags::Add(CLI::App& app) {
+  AddClock(app, clock);
   app.add_option("--jobs", jobs, "Tests that run at once, and the most soak systems: a number or auto");
   app.add_option("--tests", tests, "Only tests whose name matches this regular expression")->type_name("RE");
 }
@@ -63,6 +72,7 @@ model::Result<void> AimFlags::Apply(const config::Config& config, campaign::Test
 model::Result<Opened> Open(const Globals& globals, const TestFlags& flags, store::OpenMode mode) {
   std::vector<std::pair<std::string, std::string>> settings;
   if (!flags.jobs.empty()) settings.emplace_back("run.jobs", flags.jobs);
+  if (!flags.clock.empty()) settings.emplace_back("run.clock", flags.clock);
   auto config = LoadConfig(globals, std::move(settings));
   if (!config) return std::unexpected(config.error());
   auto campaign = store::Campaign::Open(config->root, mode);
@@ -84,6 +94,11 @@ std::string Describe(const runner::Summary& summary) {
   std::string text;
   for (const store::Workload& workload : summary.excluded)
     text += fmt::format("left out: {}: {}\n", workload.name, workload.excluded);
+  if (const size_t real = summary.in_real_time.size(); summary.simulated + real > 0)
+    text += fmt::format("clock: {} of {} tests run in simulated time\n", summary.simulated, summary.simulated + real);
+  std::map<std::string, std::vector<std::string>> by_reason;
+  for (const auto& [test, why] : summary.in_real_time) by_reason[why].push_back(test);
+  for (const auto& [why, tests] : by_reason) text += fmt::format("in real time: {}: {}\n", runner::Names(tests), why);
   for (const auto& [name, count] : summary.losses) {
     const store::Loss* loss = store::FindLoss(name);
     text += fmt::format("lost: {} {}{}\n", count, name, loss ? fmt::format(" ({})", loss->sentence) : "");

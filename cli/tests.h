@@ -16,9 +16,12 @@ namespace csnake::cli {
 // --shard i/n, of several commands.
 void AddShard(CLI::App& app, std::string& shard);
 
+// --clock, of several commands. It is the setting run.clock.
+void AddClock(CLI::App& app, std::string& clock);
+
 // Which tests, and how many at once.
 struct TestFlags {
-  std::string jobs, tests;
+  std::string jobs, tests, clock;
 
   void Add(CLI::App& app);
 };
@@ -43,7 +46,7 @@ model::Result<Opened> Open(const Globals& globals, const TestFlags& flags, store
 
 // "5361 experiments are possible (932 faults), 120 of them made; the others would take about 12h 50m".
 std::string Describe(const campaign::Outlook& outlook);
-// What was left out and what was lost, a line each.
+// What was left out, the clocks of the tests and what was lost, a line each.
 std::string Describe(const runner::Summary& summary);
 
 }  // namespace csnake::cli

@@ -56,9 +56,9 @@ class Trials final : public soak::Executor {
          const std::atomic<int>& stop)
       : pool_(pool), config_(config), sites_(sites), healthy_(healthy), stop_(stop) {}
 
-  Result<soak::Survey> TakeSurvey(const model::SoakSetup& setup) override {
+  Result<soak::Survey> TakeSurvey(const model::SoakSetup& setup, model::Clock clock) override {
     unfinished_ = "the start of " + soak::NameOf(setup);
-    auto answer = Ask({setup}, true);
+    auto answer = Ask({.setup = setup, .clock = clock}, true);
     if (!answer) return std::unexpected(answer.error());
     return std::move(answer->survey);
   }

@@ -48,20 +48,25 @@ namespace csnake::runner {
 
 // A field that is added to a request does not compile until it is sent too.
 static void to_json(nlohmann::json& out, const RunRequest& request) {
-  const auto& [target, fault, dose, repeat, body, timeout_ns, old_wrappers, records] = request;
+  const auto& [target, fault, dose, repeat, body, timeout_ns, old_wrappers, records, clock, tries_both,
+               real_timeout_ns] = request;
   out = std::tuple(fault.has_value(), fault.value_or(model::Fault()), dose, repeat, body, timeout_ns, old_wrappers,
-                   records);
+                   records, clock, tries_both, real_timeout_ns);
 }
 
 static void from_json(const nlohmann::json& in, RunRequest& request) {
-  auto& [target, fault, dose, repeat, body, timeout_ns, old_wrappers, records] = request;
-  const auto fields = in.get<std::tuple<bool, model::Fault, model::Dose, int, Body, int64_t, bool, bool>>();
-  std::tie(std::ignore, std::ignore, dose, repeat, body, timeout_ns, old_wrappers, records) = fields;
+  auto& [target, fault, dose, repeat, body, timeout_ns, old_wrappers, records, clock, tries_both, real_timeout_ns] =
+      request;
+  const auto fields = in.get<
+      std::tuple<bool, model::Fault, model::Dose, int, Body, int64_t, bool, bool, model::Clock, bool, int64_t>>();
+  std::tie(std::ignore, std::ignore, dose, repeat, body, timeout_ns, old_wrappers, records, clock, tries_both,
+           real_timeout_ns) = fields;
   if (std::get<0>(fields)) fault = std::get<1>(fields);
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Target, workload, arguments, cpus, entry)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunOutcome, run, modules, output, wall_ns, lost_program, misbehaviour, left_out)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunOutcome, run, modules, output, wall_ns, lost_program, misbehaviour, left_out,
+                                   needs_real_time)
 
 }  // namespace csnake::runner
 
@@ -69,9 +74,9 @@ namespace csnake::soak {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Totals, length_ns, health, health_values, counts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Known, totals, ordinary, chores)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Rest, setup, totals, is_first)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Rest, setup, totals, is_first, clock)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reached, trigger, count, roles, process, of_load)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Survey, reached, notes)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Survey, reached, notes, clock, speed, needs_real_time)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Usage, cpu_ns, wall_ns)
 
 }  // namespace csnake::soak

@@ -54,7 +54,7 @@ Result<TrialAnswer> Worker::Do(TrialWork work, const std::atomic<int>& stop) {
   const soak::World world = soak::RealWorld(config_, **sites, directories_, stop);
   soak::Healthy healthy(std::move(work.known));
   soak::Recorder recorder(config_, world, healthy, stop);
-  auto survey = work.is_survey ? recorder.TakeSurvey(work.plan.setup) : soak::Survey();
+  auto survey = work.is_survey ? recorder.TakeSurvey(work.plan.setup, work.plan.clock) : soak::Survey();
   if (!survey) return std::unexpected(survey.error());
   auto record = work.is_survey ? model::TrialRecord() : recorder.Record(work.plan);
   if (!record) return std::unexpected(record.error());

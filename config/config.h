@@ -79,7 +79,7 @@ struct Server {
   bool operator==(const Server&) const = default;
 };
 
-// A soak's `timeouts`: how long CSnake waits for its programs, in real time. timeouts.h has their keys.
+// A soak's `timeouts`: how long CSnake waits for its programs, on the trial's clock. timeouts.h has their keys.
 struct Timeouts {
   int64_t setup_ns = 0;                        // For each command of a `setup`; 0: run.timeout.max.
   int64_t ready_ns = 60'000'000'000;           // From a server's first start until it is ready.
@@ -168,6 +168,7 @@ struct Config {
   int repeat_min = 3;                        // run.repeat.min
   int repeat_max = 12;                       // run.repeat.max
   int jobs = 0;                              // run.jobs; 0: auto.
+  std::string clock = "auto";                // run.clock: auto, simulated or real.
   double timeout_factor = 10;                // run.timeout.factor, of the median profile run.
   int64_t timeout_min_ns = 5'000'000'000;    // run.timeout.min
   int64_t timeout_max_ns = 900'000'000'000;  // run.timeout.max

@@ -44,6 +44,7 @@ Json ConditionJson(const Condition& condition) {
   if (condition.level > 0) json["level"] = condition.level;
   if (condition.share > 0) json["share"] = condition.share;
   if (condition.rough) json["rough"] = true;
+  if (condition.clock != model::Clock::kReal) json["clock"] = model::ToName(condition.clock);
   return json;
 }
 
@@ -83,7 +84,7 @@ Result<Margin> MarginFrom(const input::Node& node, const std::string& name) {
 }
 
 Result<Condition> ConditionFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(name, node, {"rate", "slowed", "cost_ns", "clock_factor", "level", "share", "rough"});
+  input::Fields fields(name, node, {"rate", "slowed", "cost_ns", "clock_factor", "level", "share", "rough", "clock"});
   const Condition condition{
       .rate = fields.Whole("rate", 1, kLevelMax),
       .slowed = PlaceFromText(fields.Text("slowed")),
@@ -91,7 +92,8 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
       .clock_factor = std::max(1, static_cast<int>(fields.Whole("clock_factor", 1, kClockFactorMax))),
       .level = fields.Whole("level", 0, kLevelMax),
       .share = fields.Number("share"),
-      .rough = fields.Flag("rough")};
+      .rough = fields.Flag("rough"),
+      .clock = ClockIn(fields)};
   if (fields.Has("slowed") && !condition.slowed) fields.Expected("slowed", "FUNCTION (FILE): TEXT");
   if (!condition.slowed && condition.rate == 0 && condition.clock_factor == 1)
     fields.Complain("a condition needs `rate`, `slowed`, or a `clock_factor` above 1");

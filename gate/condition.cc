@@ -51,8 +51,16 @@ model::Borne CostCapacity(const model::SoakSetup& setup, std::span<const Trial> 
 
 }  // namespace
 
+model::Clock ClockIn(input::Fields& fields) {
+  const std::string name = fields.Text("clock");
+  if (name == model::ToName(model::Clock::kSimulated)) return model::Clock::kSimulated;
+  if (fields.Has("clock") && name != model::ToName(model::Clock::kReal)) fields.Expected("clock", "real or simulated");
+  return model::Clock::kReal;
+}
+
 Condition ConditionOf(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   Condition condition = WithoutLevel(catalogue, outage.setup.condition);
+  condition.clock = outage.clock;
   if (!condition.slowed && condition.rate == 0) return condition;
   const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{.rough = true});
   condition.level = found.stays_from > 0 ? std::llround(found.stays_from)
@@ -66,6 +74,7 @@ Condition ConditionOf(const model::Catalogue& catalogue, const model::Confirmati
 Condition ConditionOf(const model::Catalogue& catalogue, const Trial& trial, std::span<const Trial> trials,
                       const RateCapacities& rates) {
   Condition condition = WithoutLevel(catalogue, trial.setup.condition);
+  condition.clock = trial.clock;
   double capacity = 0;
   if (condition.slowed) {
     const model::Borne most = CostCapacity(trial.setup, trials);
@@ -93,7 +102,7 @@ bool IsAsHard(const Condition& before, const Condition& now) {
 }
 
 bool IsClearlyNearer(const Condition& before, const Condition& now) {
-  if (before.rough || now.rough || (before.share > 0) != (now.share > 0)) return false;
+  if (before.rough || now.rough || before.clock != now.clock || (before.share > 0) != (now.share > 0)) return false;
   if (before.share > 0) return kClearly * now.share < before.share;
   return kClearly * static_cast<double>(now.level) < static_cast<double>(before.level);
 }

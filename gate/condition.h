@@ -12,6 +12,7 @@
 #include <string>
 
 #include "gate/place.h"
+#include "input/fields.h"
 #include "model/configured.h"
 #include "model/soak.h"
 
@@ -25,6 +26,7 @@ struct Condition {
   int64_t level = 0;   // Of an outage the lowest that stayed down (model::Vulnerability); 0: only the clocks differ.
   double share = 0;    // The level as a share of the capacity; 0: there is no capacity, or it is not known.
   bool rough = false;  // The search for the level was cut short.
+  model::Clock clock = model::Clock::kReal;  // Of its trials.
 
   bool operator==(const Condition&) const = default;
 };
@@ -32,6 +34,9 @@ struct Condition {
 // Bounds for what baseline files and guards hold.
 inline constexpr int64_t kLevelMax = 1'000'000'000'000;
 inline constexpr int64_t kClockFactorMax = 10'000;
+
+// The key `clock` of either file; real where it is absent.
+model::Clock ClockIn(input::Fields& fields);
 
 // The highest rate that each soak, as configured, carries. It has no entry where that is not known.
 using RateCapacities = std::map<model::SoakSetup, int64_t>;

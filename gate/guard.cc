@@ -74,10 +74,10 @@ void ReadOrdinary(input::Fields& fields, Guard& guard) {
 Result<Guard> Read(const input::Node& root, const std::string& name) {
   if (root["version"] && root["version"].Scalar() != "1")
     return input::At(name, root["version"].Mark(), "this csnake reads version 1 only");
-  input::Fields fields(
-      name, root,
-      {"version", "finding", "story", "soak", "settings", "fault", "answer", "at", "event", "program", "process",
-       "length_ms", "health", "rate", "slowed", "cost_ns", "recovery_ms", "clock_factor", "ordinary"});
+  input::Fields fields(name, root,
+                       {"version", "finding", "story",       "soak",         "settings",  "fault",   "answer",
+                        "at",      "event",   "program",     "process",      "length_ms", "health",  "rate",
+                        "slowed",  "cost_ns", "recovery_ms", "clock_factor", "clock",     "ordinary"});
   fields.Require({"version", "finding", "story", "soak", "length_ms"});
   Guard guard{.id = fields.Word("finding"),
               .story = input::AsUtf8(fields.Text("story")),
@@ -86,6 +86,11 @@ Result<Guard> Read(const input::Node& root, const std::string& name) {
   guard.trigger.program = fields.Text("program");
   guard.trigger.instance = static_cast<int>(fields.Whole("process", 0, kProcessMax));
   ReadCondition(fields, guard);
+  guard.clock = ClockIn(fields);
+  if (guard.clock == model::Clock::kSimulated && (guard.setup.condition.IsNone() || fields.Has("clock_factor")))
+    fields.Complain(fields["clock"],
+                    "only a guard with a `rate` or a `slowed` loop, and without a `clock_factor`, runs in simulated "
+                    "time; delete `clock`");
   ReadOrdinary(fields, guard);
   // An event such as a restart has no length.
   guard.trigger.length_ns = fields.Whole("length_ms", fields.Has("event") ? 0 : 1, kLengthMaxMs) * kMillisecond /
@@ -141,7 +146,8 @@ Guard GuardOf(const model::Catalogue& catalogue, const model::Confirmation& outa
               .setup = outage.setup,
               .place = {},
               .trigger = outage.trigger,
-              .health = HealthBefore(outage.course)};
+              .health = HealthBefore(outage.course),
+              .clock = outage.clock};
   if (guard.trigger.fault) {
     guard.place = PlaceOf(catalogue, guard.trigger.fault->site);
     guard.trigger.fault->site = {};
@@ -189,6 +195,7 @@ std::string ToText(const Guard& guard) {
   if (guard.slowed) add("cost_ns", condition.cost_ns);
   if (condition.recovery_ns > 0) add("recovery_ms", condition.recovery_ns * condition.clock_factor / kMillisecond);
   if (condition.clock_factor > 1) add("clock_factor", condition.clock_factor);
+  if (guard.clock != model::Clock::kReal) add("clock", std::string(model::ToName(guard.clock)));
   if (guard.trigger.fault) {
     add("fault", std::string(model::ToName(guard.trigger.fault->kind)));
     if (model::HasOutcomes(guard.trigger.fault->kind)) add("answer", guard.trigger.fault->value != 0);

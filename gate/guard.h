@@ -19,14 +19,15 @@
 namespace csnake::gate {
 
 struct Guard {
-  std::string id = {};               // Of the finding.
-  std::string story = {};            // In words, one line.
-  model::SoakSetup setup = {};       // Its slowed loop has no site: SetupIn() finds it.
-  std::optional<Place> place = {};   // Where the fault is made; absent for an event.
-  model::Trigger trigger = {};       // Its fault has no site: TriggerIn() finds it.
-  double health = 0;                 // What the soak's sign of health said before the trigger; 0: it has none.
-  std::optional<Place> slowed = {};  // The loop of its condition.
-  std::vector<Place> ordinary = {};  // Failures that the soak has without a trigger, in good health.
+  std::string id = {};                       // Of the finding.
+  std::string story = {};                    // In words, one line.
+  model::SoakSetup setup = {};               // Its slowed loop has no site: SetupIn() finds it.
+  std::optional<Place> place = {};           // Where the fault is made; absent for an event.
+  model::Trigger trigger = {};               // Its fault has no site: TriggerIn() finds it.
+  double health = 0;                         // What the soak's sign of health said before the trigger; 0: it has none.
+  std::optional<Place> slowed = {};          // The loop of its condition.
+  std::vector<Place> ordinary = {};          // Failures that the soak has without a trigger, in good health.
+  model::Clock clock = model::Clock::kReal;  // On which the outage was seen.
 
   bool operator==(const Guard&) const = default;
 };

@@ -18,7 +18,7 @@ constexpr int64_t kMillisecond = 1'000'000;
 // Near the tipping point chance decides, so a shorter trigger is doubled. A longer one would cost minutes.
 constexpr int64_t kDoubledBelowMs = 6'000;
 // The baseline file does not say how long a slowed recovery takes. The search slows none for longer than this.
-constexpr int64_t kRecoveryNs = 16'000 * kMillisecond;
+constexpr int64_t kRecoveryNs = 16'000 * kMillisecond, kSimulatedRecoveryNs = 160'000 * kMillisecond;
 
 void ReadProcess(const std::string& process, model::Trigger& trigger) {
   constexpr std::string_view kOf = " of ";
@@ -38,8 +38,10 @@ Result<Guard> AsGuard(const Story& story, const Margin& margin, const Committed&
   model::Condition& condition = guard.setup.condition;
   if (const std::optional<Condition>& under = story.condition) {
     condition = {.rate = under->rate, .cost_ns = under->cost_ns, .clock_factor = under->clock_factor};
-    if (under->slowed && under->share == 0) condition.recovery_ns = kRecoveryNs;
+    if (under->slowed && under->share == 0)
+      condition.recovery_ns = under->clock == model::Clock::kReal ? kRecoveryNs : kSimulatedRecoveryNs;
     guard.slowed = under->slowed;
+    guard.clock = under->clock;
   }
   guard.trigger.length_ns =
       (margin.stayed_ms < kDoubledBelowMs ? 2 : 1) * margin.stayed_ms * kMillisecond / condition.clock_factor;
@@ -67,7 +69,7 @@ Result<model::TrialPlan> PlanOf(const Guard& guard, const Committed& committed, 
   if (!setup) return std::unexpected(setup.error());
   const auto trigger = TriggerIn(guard, catalogue);
   if (!trigger) return std::unexpected(trigger.error());
-  return model::TrialPlan{*setup, *trigger};
+  return model::TrialPlan{.setup = *setup, .trigger = *trigger, .clock = guard.clock};
 }
 
 bool IsConditional(const Guard& guard) { return guard.slowed || !guard.setup.condition.IsNone(); }

@@ -35,10 +35,11 @@ const Story* StayedAgain(const Story& before, const Margin& margin, const Tried&
 }
 
 // The lengths at which its trigger was survived in the soak as configured.
-std::set<int64_t> SurvivedMs(const Margin& margin, const Tried& tried) {
+std::set<int64_t> SurvivedMs(const Margin& margin, const Tried& tried, bool only_real) {
   std::set<int64_t> lengths;
-  for (const Recovery& one : tried.survived)
-    if (Repeats(margin, one, tried.code)) lengths.insert(one.trigger_ms);
+  for (size_t i = 0; i < tried.survived.size(); ++i)
+    if (Repeats(margin, tried.survived[i], tried.code) && !(only_real && tried.simulated.contains(i)))
+      lengths.insert(tried.survived[i].trigger_ms);
   return lengths;
 }
 
@@ -46,11 +47,13 @@ bool IsMuchLonger(int64_t length_ms, const Margin& margin) {
   return margin.stayed_ms > 0 && length_ms > kLongerMax * margin.stayed_ms;
 }
 
-// Of an outage that soak trials confirmed.
-std::string WhyNotSurvived(const Margin& margin, const Tried& tried) {
-  const std::set<int64_t> lengths = SurvivedMs(margin, tried);
+// Of an outage that soak trials confirmed. Real time has the last word on a metastable failure.
+std::string WhyNotSurvived(const Margin& margin, bool is_damage, const Tried& tried) {
+  const std::set<int64_t> lengths = SurvivedMs(margin, tried, !is_damage);
   if (const auto place = PlaceFromText(margin.trigger); lengths.empty() && place && IsGone(*place, tried))
     return "its trigger cannot be repeated";
+  if (lengths.empty() && !SurvivedMs(margin, tried, false).empty())
+    return "its trigger was repeated only in simulated time; `csnake gate` with a budget repeats it in real time";
   if (lengths.empty()) return fmt::format("its trigger was not repeated in {}", margin.soak);
   const auto enough = lengths.lower_bound(margin.stayed_ms);
   if (enough == lengths.end())
@@ -64,16 +67,21 @@ std::string WhyNotSurvived(const Margin& margin, const Tried& tried) {
 }
 
 std::string WhyNotSurvivedUnder(const Condition& condition, const Margin& margin, const Tried& tried) {
-  bool repeated = false;
+  bool repeated = false, other_clock = false;
   for (const Story& one : tried.survived_conditional) {
     if (!one.condition || !one.margin || !IsSameKind(condition, *one.condition, tried.code) ||
         !Repeats(margin, *one.margin, tried.code))
       continue;
+    other_clock = other_clock || one.condition->clock != condition.clock;
+    if (one.condition->clock != condition.clock) continue;
     repeated = true;
     if (IsAsHard(condition, *one.condition) &&
         static_cast<double>(one.margin->stayed_ms) >= kAsLong * static_cast<double>(margin.stayed_ms))
       return "";
   }
+  if (!repeated && other_clock)
+    return fmt::format("it was seen in {0} time, and its trigger was not repeated in {0} time",
+                       ToName(condition.clock));
   if (!repeated) return fmt::format("its trigger was not repeated in {} with {}", margin.soak, KindText(condition));
   return fmt::format("its trigger was repeated in {} with {}, but not for {} at {}", margin.soak, KindText(condition),
                      Span(margin.stayed_ms), LevelText(condition));
@@ -86,7 +94,8 @@ std::string WhyOutageNotChecked(const Story& before, const Margin& margin, const
     return fmt::format("{} stayed down again after {} of {}; that is not confirmed as {}", margin.soak,
                        Span(stayed->margin->stayed_ms), stayed->margin->trigger,
                        before.damage ? kDamage : "a metastable failure");
-  return before.condition ? WhyNotSurvivedUnder(*before.condition, margin, tried) : WhyNotSurvived(margin, tried);
+  return before.condition ? WhyNotSurvivedUnder(*before.condition, margin, tried)
+                          : WhyNotSurvived(margin, before.damage, tried);
 }
 
 // Near the capacity a backlog outlasts the brief watch of a sweep, so a fresh system with the whole watch decides.
@@ -141,8 +150,10 @@ void AddTrials(const model::Catalogue& catalogue, std::span<const model::Trial> 
     const bool stayed = (trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown) &&
                         trial.trigger.IsFromOutside();
     if (IsAsConfigured(trial)) {
+      const bool is_real = trial.clock == model::Clock::kReal;
+      if (survived && !is_real) tried.simulated.insert(tried.survived.size());
       if (survived) tried.survived.push_back(RecoveryOf(catalogue, trial));
-      if (stayed) tried.stayed.push_back(StoryOf(catalogue, trial));
+      if (stayed && (is_real || !WasOnlyABacklog(trial, trials))) tried.stayed.push_back(StoryOf(catalogue, trial));
     } else if (survived || (stayed && !WasOnlyABacklog(trial, trials))) {
       Story story = StoryOf(catalogue, trial);
       story.condition = ConditionOf(catalogue, trial, trials, rates);

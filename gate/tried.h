@@ -20,9 +20,10 @@ struct Tried {
   Places left_out = {};                              // Of `code`: no fault points.
   std::set<std::string> tests = {};                  // That took part.
   std::map<Place, std::set<std::string>> made = {};  // Where a fault was made, and in which tests.
-  std::vector<Recovery> survived = {};               // Triggers of soak trials after which the system came back.
-  std::vector<Story> stayed = {};                    // StoryOf() those from outside after which it did not.
-  std::vector<Story> unconfirmed = {};               // Of these: fresh systems have not decided on them.
+  std::vector<Recovery> survived = {};               // Triggers of soak trials after which the system came back,
+  std::set<size_t> simulated = {};      // and the places of those among them that were made in simulated time.
+  std::vector<Story> stayed = {};       // StoryOf() those from outside after which it did not.
+  std::vector<Story> unconfirmed = {};  // Of these: fresh systems have not decided on them.
   // All of the above is about the soaks as configured. These are trials under conditions, each with its condition.
   std::vector<Story> survived_conditional = {};
   std::vector<Story> stayed_conditional = {};

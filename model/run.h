@@ -9,6 +9,7 @@
 #include <tuple>
 #include <vector>
 
+#include "model/clock.h"
 #include "model/ids.h"
 #include "model/site.h"
 
@@ -146,6 +147,7 @@ struct Run {
   std::map<ObservationKey, Observation> observations;
   Injection injection;
   std::map<std::string, uint64_t> losses;  // What was dropped: name of the loss -> count; empty is the rule.
+  Clock clock = Clock::kReal;              // Of all its times. The stored runs of one workload have the same.
 
   bool operator==(const Run&) const = default;
 };

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "model/condition.h"
@@ -33,7 +34,7 @@ struct Trigger {
   std::string event = {};    // Name of an event; empty for a fault.
   std::string program = {};  // Only in this program, where several reach the fault; empty: the first process that does.
   int instance = 0;          // Its how manyth process, by order of start, from 1; 0: any.
-  // In real time, as all lengths of a trial. The system's own clocks show Condition::clock_factor times as much.
+  // On the trial's clock, as all its lengths. The system's own clocks show Condition::clock_factor times as much.
   int64_t length_ns = 0;
 
   bool IsNothing() const { return !fault && event.empty(); }
@@ -66,8 +67,14 @@ struct TrialPlan {
   // These cannot occur in any process, from before the trigger until the system is at rest. Sorted.
   std::vector<Fault> knocked_out = {};
   int repeat = 0;  // Counts trials that are otherwise alike.
+  // It says how the plan is carried out, and does not tell two plans apart: the clock is no condition.
+  Clock clock = Clock::kReal;
 
-  auto operator<=>(const TrialPlan&) const = default;
+  auto operator<=>(const TrialPlan& other) const {
+    return std::tie(setup, trigger, role, knocked_out, repeat) <=>
+           std::tie(other.setup, other.trigger, other.role, other.knocked_out, other.repeat);
+  }
+  bool operator==(const TrialPlan& other) const { return (*this <=> other) == 0; }
 };
 
 // Numbers are frozen: they stand in stores.
@@ -187,12 +194,16 @@ struct Trial {
   std::optional<Borne> borne = {};    // Of kCapacity.
   // What limits the verdict: a time-out of csnake.yml that expired, or health that is ambiguous. `note` has them too.
   std::vector<std::string> remarks = {};
+  Clock clock = Clock::kReal;
+  // From the beginning of the trigger to the verdict. The first is 0 in real time.
+  int64_t simulated_ns = 0;
+  int64_t real_ns = 0;
 
   bool operator==(const Trial&) const = default;
 };
 
 inline TrialPlan PlanOf(const Trial& trial) {
-  return {trial.setup, trial.trigger, trial.role, trial.knocked_out, trial.repeat};
+  return {trial.setup, trial.trigger, trial.role, trial.knocked_out, trial.repeat, trial.clock};
 }
 
 // A condition that is necessary to an outage: the outage does not happen when the condition is knocked out.
@@ -271,6 +282,7 @@ struct Confirmation {
   std::optional<Vulnerability> vulnerability = {};
   // Other loops with a cost in which the same failures stayed, in trials that were not repeated: level and loop.
   std::vector<Condition> other_conditions = {};
+  Clock clock = Clock::kReal;  // Of the fresh soaks with the trigger. Only a conditional outage can have another.
 
   // Whether it needs a cost, faster clocks, or more than the configured rate.
   bool IsConditional() const {

@@ -99,6 +99,8 @@ struct TrialRecord {
   std::vector<std::string> remarks = {};  // As Trial::remarks.
   std::string unfinished = {};            // Says that the event's command still ran at the last look.
   std::string shared = {};                // Says which file the system shared with another one.
+  int64_t real_ns = 0;  // In simulated time: how long the looks from `trigger_begin` on took on the machine's clock.
+  std::string needs_real_time = {};  // Why simulated time cannot be trusted for this system; empty is the rule.
 
   bool operator==(const TrialRecord&) const = default;
 };

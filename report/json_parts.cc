@@ -196,6 +196,7 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
                {"recovered_ms", Milliseconds(OnSystemClocks(outage.setup, outage.recovered_ns))},
                {"stayed_ms", Milliseconds(OnSystemClocks(outage.setup, outage.trigger.length_ns))},
                {"rough", outage.rough},
+               {"clock", model::ToName(outage.clock)},
                {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
                {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
                {"persists", std::move(persists)},
@@ -225,7 +226,13 @@ Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& tri
                {"void", trial.is_void},
                {"failures", faults(trial.failures)},
                {"note", trial.note},
-               {"output", trial.output}};
+               {"output", trial.output},
+               {"clock", model::ToName(trial.clock)},
+               {"simulated_ms", Milliseconds(trial.simulated_ns)},
+               // Earlier releases did not store it.
+               {"real_ms", Milliseconds(trial.real_ns > 0 || trial.clock != model::Clock::kReal
+                                            ? trial.real_ns
+                                            : trial.trigger.length_ns + trial.watched_ns)}};
   json.update(ConditionFields(catalogue, trial.setup.condition));
   if (trial.borne) json["borne"] = BorneJson(*trial.borne);
   return WithHealth(trial.health, std::move(json));

@@ -59,6 +59,8 @@ std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial
 std::string Findings(const model::Catalogue& catalogue, const model::Trial& trial, bool whole) {
   std::string text;
   if (trial.is_void) text += Detail("void", "it says nothing about the system, and is made again");
+  if (trial.clock == model::Clock::kSimulated)
+    text += Detail("simulated time", FormatSpan(trial.simulated_ns) + " in " + FormatSpan(trial.real_ns));
   if (IsCapacity(trial)) return text + (trial.borne ? Detail("bore", WordsOf(*trial.borne)) : "");
   if (trial.health)
     text +=

@@ -10,13 +10,15 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc test_rules.cc unrecorded.cc)
 target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_tool_readers.cc numbers.cc shared_files.cc terminal.cc)
+target_sources(csnake_runner PRIVATE keeper/core.cc keeper/packets.cc keeper/refusals.cc keeper/threads.cc preload.cc
+                                     simulated_clock.cc)
 
 # Started for each run, so it has nothing to load.
-add_executable(csnake-supervisor descendants.cc followers.cc namespaces.cc supervisor.cc)
+add_executable(csnake-supervisor descendants.cc followers.cc namespaces.cc supervisor.cc system_time.cc)
 target_link_libraries(csnake-supervisor PRIVATE csnake_options)
 target_include_directories(csnake-supervisor PRIVATE ${PROJECT_SOURCE_DIR})
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_options(csnake-supervisor PRIVATE -static)
 endif()
 install(TARGETS csnake-supervisor RUNTIME)
-add_dependencies(csnake_runner csnake-supervisor csnake_clocks)
+add_dependencies(csnake_runner csnake-supervisor csnake_clocks csnake_simulated)

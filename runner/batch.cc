@@ -26,6 +26,8 @@ struct Job {
   bool shortened = false;  // Its time limit is that of the budget, not its own.
 };
 
+bool IsSimulated(const RunRequest& request) { return request.clock == model::Clock::kSimulated; }
+
 class Scheduler {
  public:
   Scheduler(std::vector<Series>& series, const Batch& batch)
@@ -62,6 +64,10 @@ class Scheduler {
     bool ended = false;  // It starts no further repeat.
   };
 
+  int WeightOf(const RunRequest& request) const {
+    return std::max(request.target->cpus, IsSimulated(request) ? batch_.jobs_of_simulated : 1);
+  }
+
   bool MayStart() const {
     return !failed_ && batch_.stop.load() < kStopStarting &&
            std::chrono::steady_clock::now() < batch_.deadline.start_by;
@@ -85,7 +91,7 @@ class Scheduler {
   bool StartNext() {
     if (ready_.empty() || !MayStart()) return false;
     const size_t index = ready_.begin()->second;
-    if (busy_ > 0 && busy_ + series_[index].request.target->cpus > jobs_) return false;  // It keeps its turn.
+    if (busy_ > 0 && busy_ + WeightOf(series_[index].request) > jobs_) return false;  // It keeps its turn.
     ready_.erase(ready_.begin());
     Start(index, series_[index].repeats[state_[index].started++], 1);
     Offer(index);
@@ -96,9 +102,10 @@ class Scheduler {
     Job job{index, series_[index].request, attempt};
     job.request.repeat = repeat;
     const int64_t limit_ns = std::min(series_[index].patience_ns, LeftNs(batch_.deadline.end_by));
-    job.shortened = limit_ns < job.request.timeout_ns;
-    if (job.shortened) job.request.timeout_ns = limit_ns;
-    busy_ += job.request.target->cpus;
+    int64_t& own_ns = IsSimulated(job.request) ? job.request.real_timeout_ns : job.request.timeout_ns;
+    job.shortened = limit_ns < own_ns;
+    if (job.shortened) own_ns = limit_ns;
+    busy_ += WeightOf(job.request);
     batch_.started(job.request);
     executor_->Add(++started_, job.request);
     running_.emplace(started_, std::move(job));
@@ -106,10 +113,11 @@ class Scheduler {
 
   void Finish(Executor::Done done) {
     const Job job = running_.extract(done.id).mapped();
-    busy_ -= job.request.target->cpus;
+    busy_ -= WeightOf(job.request);
     if (failed_) return;
     if (!done.outcome) return Fails(job, done.outcome.error());
-    if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut && done.outcome->misbehaviour.empty())
+    if (job.shortened && done.outcome->run.ending == model::Ending::kTimedOut && done.outcome->misbehaviour.empty() &&
+        (!IsSimulated(job.request) || done.outcome->wall_ns >= job.request.real_timeout_ns))
       return CutOff(job);
     Judge(job, *std::move(done.outcome));
   }

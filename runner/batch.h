@@ -45,6 +45,7 @@ struct Batch {
   // Whether the error of this run ends only its series.
   std::function<bool(const RunRequest&)> excused;
   std::optional<Machines> machines = {};  // Absent: this one.
+  int jobs_of_simulated = 1;              // A run in simulated time never waits, so it counts for so many jobs.
 };
 
 // True when everything was done, false when `stop` or the deadline ended it early, or a run was cut off.

@@ -12,6 +12,8 @@
 #include <ctime>
 #include <ranges>
 
+#include "runner/system_time.h"
+
 namespace csnake::runner::descendants {
 namespace {
 
@@ -93,14 +95,15 @@ int64_t Now() {
   return (int64_t{now.tv_sec} * kSecond) + now.tv_nsec;
 }
 
-std::optional<Signal> AwaitSignal(std::initializer_list<int> numbers, int64_t wait_ns) {
+std::optional<Signal> AwaitSignal(std::initializer_list<int> numbers, int64_t wait_ns, int ends) {
   sigset_t awaited;
   sigemptyset(&awaited);
   for (const int number : numbers) sigaddset(&awaited, number);
+  if (ends != 0) sigaddset(&awaited, ends);
   wait_ns = std::max<int64_t>(wait_ns, 0);
   const timespec wait{.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
   siginfo_t info{};
-  if (sigtimedwait(&awaited, &info, &wait) < 0) return std::nullopt;
+  if (sigtimedwait(&awaited, &info, &wait) < 0 || info.si_signo == ends) return std::nullopt;
   return Signal{.number = info.si_signo, .sender = info.si_pid};
 }
 
@@ -138,8 +141,8 @@ bool AllStopped() {
 bool EndAll(pid_t group, bool group_exists, int64_t grace_ns) {
   if (!ReapAny()) return true;
   if (grace_ns > 0) AskAllToEnd(group);
-  for (const int64_t end = Now() + grace_ns; Now() < end;) {
-    AwaitSignal({SIGCHLD}, end - Now());
+  for (const int64_t end = system_time::Now() + grace_ns; system_time::Now() < end;) {
+    system_time::AwaitSignal({SIGCHLD}, end, kSecond);
     if (!ReapAny()) return true;
   }
   KillAll(group, group_exists && grace_ns == 0);

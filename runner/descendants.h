@@ -21,8 +21,8 @@ struct Signal {
   int number = 0;
   pid_t sender = 0;
 };
-// The first of these signals that is pending, or that comes within `wait_ns`.
-std::optional<Signal> AwaitSignal(std::initializer_list<int> numbers, int64_t wait_ns);
+// The first of these signals that is pending, or that comes within `wait_ns`. The signal `ends` only ends the wait.
+std::optional<Signal> AwaitSignal(std::initializer_list<int> numbers, int64_t wait_ns, int ends = 0);
 
 std::string ProcPath(pid_t pid, const std::string& name);
 std::string ReadProcFile(pid_t pid, const std::string& name);  // Empty when the process has ended.
@@ -34,6 +34,7 @@ std::vector<pid_t> List();
 bool AllStopped();
 
 // Ends and reaps every descendant: by SIGTERM if `grace_ns` is above 0, and what is left after that time by SIGKILL.
+// That time is on the clock of system_time.h.
 // `group` is the target's process group, or 0; `group_exists` says that its leader was not reaped.
 // Returns false when it came to SIGKILL.
 bool EndAll(pid_t group, bool group_exists, int64_t grace_ns);

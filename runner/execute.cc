@@ -7,6 +7,7 @@
 #include "runner/process.h"
 #include "runner/recording.h"
 #include "runner/run_page.h"
+#include "runner/simulated_clock.h"
 #include "runner/test_rules.h"
 #include "runner/unrecorded.h"
 #include "runtime/spool.h"
@@ -32,6 +33,7 @@ model::Run Begin(const RunRequest& request) {
   run.fault = request.fault;
   if (request.fault) run.dose = request.dose;
   run.repeat = request.repeat;
+  run.clock = request.clock;
   return run;
 }
 
@@ -55,6 +57,7 @@ Command CommandFor(const RunRequest& request, const std::string& root, const std
   const store::Workload& workload = request.target->workload;
   Command command{request.target->arguments, TargetEnvironment(),
                   workload.directory.empty() ? root : workload.directory, directory + "/output", request.timeout_ns};
+  command.real_timeout_ns = request.real_timeout_ns;
   for (const std::string& entry : workload.environment)
     if (!IsRule(entry)) SetVariable(command.environment, entry);
   if (!request.fault && request.repeat < model::kFirstControl && RulesOf(workload).has_steps)
@@ -111,6 +114,20 @@ Exit WithoutSpools(Exit exit) {
   return exit;
 }
 
+model::Result<Exit> ExecuteOn(model::Clock clock, Command command, const std::string& spool, const std::string& root,
+                              const std::atomic<int>& stop, RunOutcome& outcome) {
+  const int64_t begin_ns = NowNsOn(nullptr);
+  if (clock == model::Clock::kSimulated) {
+    const auto simulated = SimulatedClock::Make(spool, root);
+    if (!simulated) return std::unexpected(simulated.error());
+    (*simulated)->GiveTo(command);
+  }
+  auto exit = Execute(command, stop);
+  if (command.clock) outcome.needs_real_time = command.clock->Refusal();
+  if (exit) outcome.wall_ns = command.clock ? NowNsOn(nullptr) - begin_ns : exit->wall_ns;
+  return exit;
+}
+
 model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::string& root, RunDirectories& directories,
                                       const std::atomic<int>& stop) {
   const auto directory = directories.Add();
@@ -124,7 +141,7 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
   }
   const Unrecorded unrecorded(*directory + "/spool");
   RunOutcome outcome{.run = Begin(request)};
-  auto exit = Execute(command, stop);
+  auto exit = ExecuteOn(request.clock, command, *directory + "/spool", root, stop, outcome);
   std::error_code ignored;
   const bool has_spools = std::filesystem::exists(*directory + "/spool", ignored);
   if (exit && !has_spools) *exit = WithoutSpools(*exit);
@@ -143,14 +160,31 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
   if (request.records && outcome.run.processes == 0) ++outcome.run.losses[std::string(store::kSpoolMissing)];
   if (auto good = CheckRoom(outcome.run, directories.path(), RoomIn(directories.path())); !good)
     return std::unexpected(good.error());
-  outcome.wall_ns = exit->wall_ns;
   if (const uint64_t lost = NotFollowing(*exit, outcome.run, restricted); lost > 0) {
     outcome.lost_program = exit->lost_program;
     outcome.run.losses[std::string(store::kNotFollowed)] += lost;
   }
+  if (!outcome.needs_real_time.empty()) ++outcome.run.losses[std::string(store::kKeptRealTime)];
   // No hook ran, or the body did not end: it lasted as long as the process.
   if (outcome.run.body_ns == 0) outcome.run.body_ns = std::max<int64_t>(1, exit->wall_ns - outcome.run.start_ns);
   return outcome;
+}
+
+model::Result<RunOutcome> ExecuteOnBoth(RunRequest request, const std::string& root, RunDirectories& directories,
+                                        const std::atomic<int>& stop) {
+  constexpr int64_t kSlower = 10, kStartNs = 5'000'000'000;  // On one core, which other programs may share.
+  request.tries_both = false;
+  request.clock = model::Clock::kReal;
+  auto real = ExecuteRun(request, root, directories, stop);
+  if (!real || real->run.ending != model::Ending::kPassed || !real->left_out.empty() || real->run.processes == 0 ||
+      real->run.losses.contains(std::string(store::kOldWrappers)))
+    return real;
+  request.clock = model::Clock::kSimulated;
+  request.real_timeout_ns = request.timeout_ns = std::min(request.timeout_ns, kSlower * real->wall_ns + kStartNs);
+  auto simulated = ExecuteOnce(request, root, directories, stop);
+  if (!simulated && simulated.error().code == model::Code::kInterrupted) return simulated;
+  real->needs_real_time = simulated ? WhyNotSimulated(*simulated) : simulated.error().message;
+  return real->needs_real_time.empty() ? std::move(simulated) : std::move(real);
 }
 
 }  // namespace
@@ -171,9 +205,15 @@ std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunReque
 
 model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::string& root, RunDirectories& directories,
                                      const std::atomic<int>& stop) {
+  if (request.tries_both) return ExecuteOnBoth(request, root, directories, stop);
   auto outcome = ExecuteOnce(request, root, directories, stop);
   if (!outcome || outcome->misbehaviour.empty() || outcome->run.ending == model::Ending::kTimedOut) return outcome;
   return ExecuteOnce(request, root, directories, stop);
+}
+
+std::string WhyNotSimulated(const RunOutcome& outcome) {
+  if (!outcome.needs_real_time.empty()) return outcome.needs_real_time;
+  return outcome.run.ending == model::Ending::kPassed ? "" : "it passes only in real time";
 }
 
 }  // namespace csnake::runner

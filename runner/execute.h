@@ -13,6 +13,7 @@
 #include "model/run.h"
 #include "model/status.h"
 #include "runner/adapters.h"
+#include "runner/process.h"
 #include "runner/run_directories.h"
 
 namespace csnake::runner {
@@ -29,17 +30,22 @@ struct RunRequest {
   int64_t timeout_ns = 0;
   bool old_wrappers = false;  // A program of the workload knows no shared page, and needs CSNAKE_FAULT.
   bool records = false;       // Earlier runs of the test left a spool, so a run without one has lost it.
+  model::Clock clock = model::Clock::kReal;
+  // The test runs in real time first. Unless it passes there and in simulated time, that run is the outcome.
+  bool tries_both = false;
+  int64_t real_timeout_ns = kNoTimeout;  // In simulated time: a second limit, on the machine's clock.
 };
 
 struct RunOutcome {
   model::Run run;
   std::vector<std::string> modules = {};  // Programs and libraries with hooks that were loaded, by absolute path.
   std::string output = {};                // End of what it printed, at most 16 KiB, when it did not pass.
-  int64_t wall_ns = 0;
+  int64_t wall_ns = 0;                    // In real time.
   // The first program with fault points that did not follow the run; empty when all did.
   std::string lost_program = {};
-  std::string misbehaviour = {};  // As Exit::misbehaviour. Such a run has not passed.
-  std::string left_out = {};      // Why the test's own runner does not count it (test_rules.h); empty is the rule.
+  std::string misbehaviour = {};     // As Exit::misbehaviour. Such a run has not passed.
+  std::string left_out = {};         // Why the test's own runner does not count it (test_rules.h); empty is the rule.
+  std::string needs_real_time = {};  // Why simulated time cannot be trusted for this test; empty is the rule.
 };
 
 // The variables of runtime/spool.h that make the runtime do what `request` says, for a person who repeats it without
@@ -51,5 +57,8 @@ std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunReque
 // Errors: as Execute(), ReadSpools() and CheckRoom(); the run is then not to be stored.
 model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::string& root, RunDirectories& directories,
                                      const std::atomic<int>& stop);
+
+// Of a run without a fault in simulated time: why its test has to stay in real time; empty when it need not.
+std::string WhyNotSimulated(const RunOutcome& outcome);
 
 }  // namespace csnake::runner

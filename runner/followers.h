@@ -23,6 +23,7 @@ class Followers {
   // Notes descendants of this process that did not follow, now and when it looked before: a process needs a moment
   // from its start until it follows.
   void Look();
+  bool suspects() const { return suspects_.size() > lost_.size(); }  // The next look would tell more.
   int lost() const { return static_cast<int>(lost_.size()); }
   const std::string& program() const { return program_; }  // Of the first of them.
 

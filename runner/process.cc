@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <spawn.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -20,6 +21,7 @@
 #include <utility>
 
 #include "runner/process_tree.h"
+#include "runner/simulated_clock.h"
 #include "runner/supervisor.h"
 #include "runner/terminal.h"
 
@@ -41,6 +43,15 @@ std::vector<char*> Pointers(const std::vector<std::string>& texts) {
 
 std::string ErrorText(int number) { return std::generic_category().message(number); }
 
+rlimit FirstFileLimit() {
+  static const rlimit kFirst = [] {
+    rlimit files{RLIM_INFINITY, RLIM_INFINITY};
+    getrlimit(RLIMIT_NOFILE, &files);
+    return files;
+  }();
+  return kFirst;
+}
+
 // A report in a memory file.
 class SharedReport {
  public:
@@ -56,8 +67,14 @@ class SharedReport {
   SharedReport& operator=(const SharedReport&) = delete;
   bool good() const { return memory_ != MAP_FAILED; }
   int file() const { return file_; }
-  void SetPrinted(const std::string& path) { path.copy(static_cast<Report*>(memory_)->printed, kPrintedMax); }
-  void SetFrozenNs(int64_t frozen_ns) { static_cast<Report*>(memory_)->frozen_ns = frozen_ns; }
+  void Set(const Command& command, const std::string& printed) {
+    Report& report = *static_cast<Report*>(memory_);
+    printed.copy(report.printed, kPrintedMax);
+    report.frozen_ns = command.frozen_ns;
+    report.real_timeout_ns = command.real_timeout_ns;
+    report.core = command.clock ? command.clock->core() : -1;
+    report.files_max = FirstFileLimit().rlim_cur;
+  }
   const Report& operator*() const { return *static_cast<Report*>(memory_); }
 
  private:
@@ -155,6 +172,11 @@ const std::string& SupervisorPath() {
   return kPath;
 }
 
+void RaiseFileLimit() {
+  const rlimit raised{FirstFileLimit().rlim_max, FirstFileLimit().rlim_max};
+  setrlimit(RLIMIT_NOFILE, &raised);
+}
+
 std::string ToText(const Exit& exit) {
   const std::string cause = exit.misbehaviour.empty() ? "" : ": " + exit.misbehaviour;
   if (exit.ending == model::Ending::kTimedOut) return "time limit" + cause;
@@ -163,6 +185,7 @@ std::string ToText(const Exit& exit) {
 
 struct Process::State {
   SharedReport report;
+  std::shared_ptr<SimulatedClock> clock;
   std::unique_ptr<Terminal> terminal;
   pid_t supervisor = -1;
   int handle = -1;      // Its pidfd.
@@ -201,7 +224,7 @@ struct Process::State {
     constexpr int kMarginMs = 1000;
     if (const pid_t pid = (*report).parent; pid > 0) {
       const HeldProcess parent(pid);
-      if (getsid(pid) == supervisor && parent.Signal(SIGCONT))
+      if (getpgid(pid) == supervisor && parent.Signal(SIGCONT))
         parent.AwaitEnd(static_cast<int>(grace_ns / 1'000'000) + kMarginMs);
     }
     KillStrays(supervisor, mark);
@@ -210,7 +233,9 @@ struct Process::State {
   // Until the supervisor ends or `ms` have passed.
   void Pause(int ms) const {
     pollfd entry{handle, POLLIN, 0};
-    if (handle >= 0)
+    if (clock)
+      clock->RunUntil(clock->NowNs() + int64_t{ms} * 1'000'000);
+    else if (handle >= 0)
       poll(&entry, 1, ms);
     else
       std::this_thread::sleep_for(std::chrono::milliseconds(std::min(ms, 2)));
@@ -257,9 +282,9 @@ Result<Process> Process::Start(const Command& command) {
   state->mark = MarkOf(command);
   state->grace_ns = command.grace_ns;
   if (!state->report.good()) return Fail(Code::kUnavailable, "cannot map memory: " + ErrorText(errno));
-  if (command.terminal) state->terminal = Terminal::Open(command.output);
-  state->report.SetPrinted(state->terminal ? state->terminal->path() : command.printed);
-  state->report.SetFrozenNs(command.frozen_ns);
+  state->clock = command.clock;
+  if (command.terminal) state->terminal = Terminal::Open(command.output, command.clock.get());
+  state->report.Set(command, state->terminal ? state->terminal->path() : command.printed);
   const int error = StartSupervisor(command, state->report.file(), state->supervisor);
   if (error != 0) state->supervisor = -1;
   if (error == ENOENT || error == EACCES)
@@ -267,6 +292,7 @@ Result<Process> Process::Start(const Command& command) {
                                         "; it belongs beside csnake: build or install it again");
   if (error != 0)
     return Fail(Code::kUnavailable, "cannot start " + state->program + ": " + ErrorText(error) + "; lower --jobs");
+  if (command.clock) command.clock->AddSupervisor(state->supervisor);
   state->handle = static_cast<int>(syscall(SYS_pidfd_open, state->supervisor, 0));
   return Process(std::move(state));
 }

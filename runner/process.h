@@ -3,7 +3,7 @@
 //   Command => Execute() => Exit                          a test
 //   Command => Process::Start() => Running() => End()     a system that is looked at while it runs
 //
-// stdin is /dev/null, stdout and stderr go to a file. The program gets a session of its own; when it ends, is too slow,
+// stdin is /dev/null, stdout and stderr go to a file. The program gets a process group of its own; when it ends, is too slow,
 // or csnake dies in any way, all its descendants are killed (supervisor.h).
 //
 // Threads: Execute() blocks; concurrent calls are independent. A Process: one thread at a time.
@@ -22,6 +22,10 @@
 
 namespace csnake::runner {
 
+class SimulatedClock;
+
+inline constexpr int64_t kNoTimeout = int64_t{1} << 60;
+
 struct Command {
   std::vector<std::string> arguments;    // The first is the program; without a slash it is looked up in PATH.
   std::vector<std::string> environment;  // All of it, "NAME=value".
@@ -36,12 +40,13 @@ struct Command {
   bool appends = false;      // `output` keeps what an earlier program wrote there.
   std::string printed = {};  // Not empty: a file that is made for stdout, so that `output` has stderr alone.
   int64_t frozen_ns = 2'000'000'000;  // A test may stop itself for a moment, and have a timer continue it.
+  // Null: real time. Its limits and its length are on this clock, which runs whenever somebody waits for the Process.
+  std::shared_ptr<SimulatedClock> clock = {};
+  int64_t real_timeout_ns = kNoTimeout;  // A second limit, on the machine's clock.
 };
 
-// How long a program may still seem frozen after it was continued. Its supervisor looks twice a second.
+// How long a program may still seem frozen after it was continued. Its supervisor may be late to hear of that.
 inline constexpr int64_t kFrozenLagNs = 2'000'000'000;
-
-inline constexpr int64_t kNoTimeout = int64_t{1} << 60;
 
 struct Exit {
   model::Ending ending = model::Ending::kPassed;  // kPassed, kFailed, kCrashed or kTimedOut.
@@ -97,6 +102,9 @@ class Process {
   explicit Process(std::unique_ptr<State> state);
   std::unique_ptr<State> state_;
 };
+
+// Lets csnake open as many files as it may. The programs that it starts keep the limit that it was given.
+void RaiseFileLimit();
 
 // csnake-supervisor: beside this program, wherever both are installed.
 const std::string& SupervisorPath();

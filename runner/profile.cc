@@ -41,6 +41,7 @@ std::string OutOf(int some, int all) { return std::to_string(some) + " of " + st
 void ProfileSum::Add(const model::Run& run, const model::Catalogue& catalogue) {
   if (run.repeat >= model::kFirstControl) return;
   ++sum_.runs;
+  sum_.clock = run.clock;
   sum_.failed += run.ending == model::Ending::kPassed ? 0 : 1;
   sum_.timed_out += run.ending == model::Ending::kTimedOut ? 1 : 0;
   bodies_.push_back(run.body_ns);

@@ -32,6 +32,7 @@ struct WorkloadProfile {
   Extent extent = {};
   std::map<model::SiteId, SiteProfile> sites = {};  // Reached in at least one run, occurred or not.
   bool old_wrappers = false;                        // As in RunRequest.
+  model::Clock clock = model::Clock::kReal;
 };
 
 // A profile while its runs come in.

@@ -18,6 +18,11 @@ using std::chrono::duration_cast;
 using std::chrono::nanoseconds;
 using std::chrono::steady_clock;
 
+constexpr int kSimulatedEachCore = 2;  // One runs while the other is being started or read.
+
+// In real time, experiments mostly wait for what their fault delays.
+int RunsEachCore(Phase phase) { return phase == Phase::kProfile ? 2 : 8; }
+
 }  // namespace
 
 void Tracker::Begin(size_t stored, size_t total, size_t later) {
@@ -51,7 +56,7 @@ void Tracker::Report(size_t running, steady_clock::time_point deadline) const {
 int JobsOf(const config::Config& config, const RunOptions& options, Phase phase) {
   if (options.jobs > 0) return options.jobs;
   if (config.jobs > 0) return config.jobs;
-  const int each = phase == Phase::kProfile ? 2 : 8;  // Experiments mostly wait for what their fault delays.
+  const int each = RunsEachCore(phase);
   if (options.machines) return each * options.machines->cores;
   return static_cast<int>(std::ceil(each * config::UsableProcessors().count));
 }
@@ -110,7 +115,8 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
             if (lost && phase != Phase::kProfile) without_folder.insert(run.target->workload.name);
             return lost;
           },
-      .machines = options_.machines};
+      .machines = options_.machines,
+      .jobs_of_simulated = options_.jobs > 0 || config_.jobs > 0 ? 1 : RunsEachCore(phase) / kSimulatedEachCore};
   const size_t before = summary_.profile_runs + summary_.injection_runs;
   const auto complete = RunAll(series, batch);
   const auto spent = tracker_->End();
@@ -189,7 +195,8 @@ model::Result<RunRequest> Session::RequestFor(const std::string& workload, const
                     .body = (*profile)->body,
                     .timeout_ns = TimeoutOf(config_, **profile, dose),
                     .old_wrappers = (*profile)->old_wrappers,
-                    .records = true};
+                    .records = true,
+                    .clock = (*profile)->clock};
 }
 
 model::Result<bool> Session::IsDull(const model::Experiment& experiment, const model::Run& first) {

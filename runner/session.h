@@ -50,9 +50,11 @@ struct Summary {
   std::set<model::Experiment> unfired;     // The fault was never made: not repeated.
   std::set<model::Experiment> quiet;       // The first run showed nothing new: not repeated.
   std::map<std::string, uint64_t> losses;  // Of this session's runs; store/losses.h.
-  int64_t listing_ns = 0;                  // How long it took to list the tests.
-  bool interrupted = false;                // `stop` was raised.
-  bool out_of_time = false;                // The deadline came before all was done.
+  size_t simulated = 0;                    // Tests that take part, and run in simulated time.
+  std::map<std::string, std::string> in_real_time;  // The others, each with the reason.
+  int64_t listing_ns = 0;                           // How long it took to list the tests.
+  bool interrupted = false;                         // `stop` was raised.
+  bool out_of_time = false;                         // The deadline came before all was done.
 };
 
 // Counts the runs of a phase, over all of its rounds, and tells the sink.
@@ -122,6 +124,9 @@ class Session {
   // Leaves out tests whose working directory an experiment has deleted.
   model::Result<void> LeaveOut(const std::set<std::string>& tests);
   std::string ReasonAgainst(const store::Workload& workload, const WorkloadProfile& profile) const;
+  // Keeps the clock of a test's first run for its others. Returns whether the test has to begin anew in real time.
+  bool SettleClock(Series& series, const RunOutcome& outcome);
+  void CountClocks(const store::Workload& workload, const WorkloadProfile& profile);
   model::Result<Verdict> JudgeProfile(Series& series, RunOutcome outcome);
   // Adds the programs and libraries that only runs can tell: plugins, what a command starts.
   model::Result<void> AddLoadedModules(Project& project);
@@ -167,6 +172,8 @@ class Session {
   std::set<std::string> told_;                      // Warnings, so that each round of the profile gives only new ones.
   std::map<std::string, std::string> misbehaving_;  // Why a test takes no part, by its name.
   std::map<std::string, std::string> left_out_;     // The same of skipped ones, which each session asks anew.
+  std::map<std::string, std::string> needs_real_time_;  // Why, by the name of the test.
+  std::set<std::string> anew_;  // Tests of this round whose runs in simulated time are to be forgotten.
   Summary summary_;
   std::map<Phase, Tracker> trackers_;
   Tracker* tracker_ = nullptr;  // Of the phase that runs.

@@ -137,11 +137,19 @@ Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns)
   const std::string& name = target.workload.name;
   ProfileSum sum(name);
   if (auto read = sum.AddStored(campaign_, catalogue_); !read) return std::unexpected(read.error());
+  if (sum.Profile().clock == model::Clock::kSimulated && config_.clock == "real") {
+    Warn("tests that ran in simulated time begin anew, since runs on two clocks are never compared");
+    if (auto good = campaign_.ForgetRuns(name); !good) return std::unexpected(good.error());
+    summary_.changed.insert(name);
+    sum = ProfileSum(name);
+  }
   const WorkloadProfile profile = sum.Profile();
   sums_.insert_or_assign(name, std::move(sum));
   Series series{.request = {.target = &target, .body = profile.body, .timeout_ns = config_.timeout_max_ns},
                 .judged = profile.runs > 0,
                 .patience_ns = std::max(patience_ns, 2 * profile.duration_ns)};
+  series.request.clock = profile.clock;
+  series.request.tries_both = profile.runs == 0 && config_.clock != "real" && !needs_real_time_.contains(name);
   if (const int64_t own_ns = OwnTimeoutNs(target.workload); own_ns < config_.timeout_max_ns)
     series.request.timeout_ns = own_ns;
   stored_in_phase_ += static_cast<size_t>(profile.runs);
@@ -165,6 +173,28 @@ void Session::WriteLog(const RunOutcome& outcome) {
   std::ofstream(config_.root + "/" + LogPath(outcome.run.workload)) << outcome.output;
 }
 
+bool Session::SettleClock(Series& series, const RunOutcome& outcome) {
+  const std::string& name = outcome.run.workload;
+  const bool is_simulated = outcome.run.clock == model::Clock::kSimulated;
+  const std::string why = is_simulated ? WhyNotSimulated(outcome) : outcome.needs_real_time;
+  if (!why.empty()) needs_real_time_.try_emplace(name, why);
+  if (is_simulated && !why.empty()) anew_.insert(name);
+  series.request.tries_both = false;
+  series.request.clock = outcome.run.clock;
+  return anew_.contains(name);
+}
+
+void Session::CountClocks(const store::Workload& workload, const WorkloadProfile& profile) {
+  if (!workload.excluded.empty() || config_.clock == "real") return;
+  const auto why = needs_real_time_.find(workload.name);
+  if (profile.clock == model::Clock::kSimulated)
+    ++summary_.simulated;
+  else
+    summary_.in_real_time[workload.name] =
+        why != needs_real_time_.end() ? why->second
+                                      : "its stored runs were made in real time; --fresh tries both clocks again";
+}
+
 Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   const store::Workload& workload = series.request.target->workload;
   if (!outcome.left_out.empty()) {
@@ -184,6 +214,7 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   }
   const bool behaves = outcome.misbehaviour.empty();
   if (behaves && RecordedNothing(outcome.run)) return Verdict::kEmpty;
+  if (SettleClock(series, outcome)) return Verdict::kEndSeries;
   if (!behaves) misbehaving_[workload.name] = std::string(kMisbehaves) + outcome.misbehaviour;
   profiles_[workload.name];  // Marks it as begun; the end of the round fills it.
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());
@@ -227,11 +258,14 @@ Result<void> Session::Conclude(const Project& project) {
   std::vector<store::Workload> selected;
   size_t red = 0;
   summary_.excluded.clear();
+  summary_.simulated = 0;
+  summary_.in_real_time.clear();
   for (const Target& target : project.targets) {
     const auto profile = ProfileOf(target.workload.name);
     if (!profile) return std::unexpected(profile.error());
     store::Workload& workload = selected.emplace_back(target.workload);
     workload.excluded = ReasonAgainst(workload, **profile);
+    CountClocks(workload, **profile);
     if (IsRed(**profile) && !LostItsFolder(workload)) ++red;
     if (workload.excluded.empty() || (ended() && workload.excluded == kNotRunYet)) continue;
     summary_.excluded.push_back(workload);
@@ -245,6 +279,11 @@ Result<void> Session::Conclude(const Project& project) {
          ": faults are armed from the start of the process; build the file with the "
          "tests with csnake-c++ to arm them in the test's body only");
   if (auto good = WriteSelected(selected); !good) return good;
+  if (config_.clock == "simulated" && !summary_.in_real_time.empty()) {
+    const auto& [name, why] = *summary_.in_real_time.begin();
+    return Fail(Code::kUnavailable, "the test " + name + " cannot run in simulated time: " + why +
+                                        "; --clock auto would run it in real time");
+  }
   return ended() ? Result<void>() : CheckAnyLeft(selected, red);
 }
 
@@ -267,6 +306,18 @@ Result<void> Session::ProfileRound(std::vector<Series> series) {
   profiles_.clear();
   later_ = 0;
   if (auto good = Run(series, Phase::kProfile, &Session::JudgeProfile); !good) return good;
+  std::vector<Series> anew;
+  for (const Series& one : series) {
+    if (anew_.erase(NameOf(*one.request.target)) == 0) continue;
+    if (auto good = campaign_.ForgetRuns(NameOf(*one.request.target)); !good) return good;
+    profiles_.erase(NameOf(*one.request.target));
+    auto again = ProfileSeries(*one.request.target, one.patience_ns);
+    if (!again) return std::unexpected(again.error());
+    anew.push_back(*std::move(again));
+  }
+  stored_in_phase_ = 0;
+  if (auto good = anew.empty() ? Result<void>() : Run(anew, Phase::kProfile, &Session::JudgeProfile); !good)
+    return good;
   summary_.out_of_time = summary_.out_of_time || !cut_off_.empty();
   profiled_ = !ended();
   profiles_.clear();

@@ -1,7 +1,5 @@
 #include "runner/soak.h"
 
-#include <time.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -24,12 +22,6 @@ using model::Result;
 constexpr size_t kOutputTail = 16 << 10;
 constexpr int64_t kPressureEvery = 900'000'000;  // Reading it costs a file for each thread.
 constexpr unsigned kFilesEvery = 8;  // Of these readings, once a system is no longer new: it may have many descriptors.
-
-int64_t Monotonic() {
-  timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
-}
 
 // What a run directory is removed with, after everything that writes there has ended.
 class OwnDirectory {
@@ -82,43 +74,20 @@ class RunningSoak : public Soak {
   }
 
   Result<SoakState> Now() override {
-    SoakState state{.at_ns = Monotonic()};
+    SoakState state{.at_ns = parts_.commands.NowNs(), .real_ns = NowNsOn(nullptr)};
     auto counts = counts_.Read();
     if (!counts) return std::unexpected(counts.error());
     state.counts = *std::move(counts);
     state.times = counts_.times();
     state.margins = parts_.margins.Take();
-    state.processes = counts_.processes();
-    state.cpu_ns = tree_.CpuNs();
-    if (state.at_ns - pressure_ns_ >= kPressureEvery) {
-      pressure_ = meter_.Look(tree_.known());
-      pressure_ns_ = state.at_ns;
-      starts_.Tidy();
-      if (++readings_ < kFilesEvery || readings_ % kFilesEvery == 0)
-        files_.Set(FilesWrittenBy(tree_.FindRecent(), parts_.directory->path()));
-    }
-    state.shared_file = files_.Shared();
-    state.pressure = pressure_;
-    if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
-    if (const auto& health = health_.newest()) {
-      state.health = health->value;
-      state.health_at_ns = health->at_ns;
-      state.health_reports = health->reports;
-    }
-    state.health_is_whole = health_.IsWhole();
-    if (std::string remark = health_.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
-    if (state.at_ns >= unpaused_ns_) {
-      servers_.EndFrozenOnes();
-      load_.EndIfFrozen();
-    }
-    clocks_.Look(state, state.at_ns < unpaused_ns_);
-    servers_.Look(state);
-    events_.Look(state);
-    if (const auto looked = load_.Look(state); !looked) return std::unexpected(looked.error());
-    health_.NoteRestarts(state.load_restarts);
-    return state;
+    return WithTheRest(std::move(state));
   }
 
+  Result<SoakState> NowWithoutCounts() override {
+    return WithTheRest({.at_ns = parts_.commands.NowNs(), .real_ns = NowNsOn(nullptr)});
+  }
+
+  void RestUntil(int64_t end_ns) override { parts_.commands.RestUntil(end_ns); }
   Result<int> Arm(const Armed& armed) override { return parts_.page.Arm(armed); }
   Made MadeOf(int number) const override { return parts_.page.Look(number); }
   void Disarm(int number) override { parts_.page.Disarm(number); }
@@ -148,7 +117,7 @@ class RunningSoak : public Soak {
     return events_.Begin(filled);
   }
   Result<void> Finish(const config::SoakEvent& event) override {
-    unpaused_ns_ = Monotonic() + kFrozenLagNs;
+    unpaused_ns_ = parts_.commands.NowNs() + kFrozenLagNs;
     if (event.of_server) servers_.Finish(event);
     return events_.Finish(event);
   }
@@ -175,6 +144,46 @@ class RunningSoak : public Soak {
   }
 
  private:
+  Result<SoakState> WithTheRest(SoakState state) {
+    state.processes = counts_.processes();
+    LookAtMachine(state);
+    state.shared_file = files_.Shared();
+    if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
+    if (const auto& health = health_.newest()) {
+      state.health = health->value;
+      state.health_at_ns = health->at_ns;
+      state.health_reports = health->reports;
+    }
+    state.health_is_whole = health_.IsWhole();
+    if (std::string remark = health_.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
+    if (state.at_ns >= unpaused_ns_) {
+      servers_.EndFrozenOnes();
+      load_.EndIfFrozen();
+    }
+    clocks_.Look(state, state.at_ns < unpaused_ns_);
+    if (const SimulatedClock* simulated = parts_.commands.simulated()) state.keeps_real_time = simulated->Refusal();
+    servers_.Look(state);
+    events_.Look(state);
+    if (const auto looked = load_.Look(state); !looked) return std::unexpected(looked.error());
+    health_.NoteRestarts(state.load_restarts);
+    return state;
+  }
+
+  // In simulated time the clock knows the system's work, and other programs take nothing from it.
+  void LookAtMachine(SoakState& state) {
+    const SimulatedClock* const simulated = parts_.commands.simulated();
+    if (simulated != nullptr) state.clock = simulated->Use();
+    state.cpu_ns = simulated != nullptr ? state.clock.work_ns : tree_.CpuNs();
+    if ((readings_ < kFilesEvery ? state.at_ns : state.real_ns) - read_ns_ >= kPressureEvery) {
+      if (simulated == nullptr) pressure_ = meter_.Look(tree_.known());
+      starts_.Tidy();
+      if (++readings_ < kFilesEvery || readings_ % kFilesEvery == 0)
+        files_.Set(FilesWrittenBy(simulated != nullptr ? tree_.Find() : tree_.FindRecent(), parts_.directory->path()));
+      read_ns_ = readings_ < kFilesEvery ? state.at_ns : state.real_ns;
+    }
+    state.pressure = pressure_;
+  }
+
   Parts parts_;  // The directory goes last.
   ProcessTree tree_;
   store::LiveCounts counts_;
@@ -190,18 +199,23 @@ class RunningSoak : public Soak {
   unsigned readings_ = 0;
   PressureMeter meter_;
   Pressure pressure_;
-  int64_t pressure_ns_ = 0;
+  int64_t read_ns_ = 0;
   int64_t unpaused_ns_ = 0;  // From then on, no event explains why processes are stopped.
 };
 
 Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
-                      const std::string& path) {
+                      model::Clock clock, const std::string& path) {
   auto directory = std::make_unique<OwnDirectory>(path);
   std::map<std::string, std::string> settings = setup.settings;
   if (setup.condition.rate > 0) settings["rate"] = std::to_string(setup.condition.rate);
   auto clocks = FastClocks::Make(setup.condition.clock_factor, path);
   if (!clocks) return std::unexpected(clocks.error());
-  auto commands = SoakCommands::Make(config, soak, settings, *std::move(clocks), path);
+  const bool simulates = clock == model::Clock::kSimulated;
+  if (simulates && clocks->factor() > 1)
+    return model::Fail(model::Code::kInvalidArgument, "faster clocks and simulated time do not go together");
+  auto simulated = simulates ? SimulatedClock::Make(path + "/spool", config.root) : nullptr;
+  if (!simulated) return std::unexpected(simulated.error());
+  auto commands = SoakCommands::Make(config, soak, settings, *std::move(clocks), *std::move(simulated), path);
   if (!commands) return std::unexpected(commands.error());
   Command command = commands->OfLoad("output");
   UnbufferLoad(soak, command);
@@ -233,10 +247,10 @@ std::vector<model::SoakSetup> SetupsOf(const config::Soak& soak) {
 
 Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
                                         const model::SoakSetup& setup, RunDirectories& directories,
-                                        const std::atomic<int>& stop) {
+                                        const std::atomic<int>& stop, model::Clock clock) {
   const auto path = directories.Add();
   if (!path) return std::unexpected(path.error());
-  auto parts = Prepare(config, soak, setup, *path);
+  auto parts = Prepare(config, soak, setup, clock, *path);
   if (!parts) return std::unexpected(parts.error());
   auto system = std::make_unique<RunningSoak>(config, soak, *std::move(parts));
   if (const auto started = system->Start(stop); !started) return std::unexpected(started.error());

@@ -20,6 +20,7 @@
 #include "runner/pressure.h"
 #include "runner/run_directories.h"
 #include "runner/run_page.h"
+#include "runner/simulated_clock.h"
 #include "runner/soak_logs.h"
 #include "store/live_counts.h"
 #include "store/live_margins.h"
@@ -28,7 +29,7 @@ namespace csnake::runner {
 
 // The state of the system at one moment.
 struct SoakState {
-  int64_t at_ns = 0;          // CLOCK_MONOTONIC.
+  int64_t at_ns = 0;          // CLOCK_MONOTONIC, real or simulated, as all times of this header.
   store::Counts counts = {};  // Since the processes began.
   store::LoopTimes times = {};
   std::vector<store::LiveMargin> margins = {};  // Since the last Now().
@@ -55,7 +56,7 @@ struct SoakState {
   std::vector<pid_t> of_load = {};  // The processes of the load, as of a moment ago.
   bool event_runs = false;          // The command of an event has not ended yet. This is set in any soak.
   int load_restarts = 0;            // How often the load has ended and was started again.
-  // With a clock factor above 1, in any soak: the first process that should have faster clocks and has not, and why,
+  // In simulated time or with a clock factor above 1, in any soak: the first process that does not follow, and why,
   // as "bin/server keeps real time, because it is linked statically". Nothing that such a system does can be judged.
   // For a process with hooks it comes with the first look, for others and for io_uring within seconds. It stays.
   std::string keeps_real_time = {};
@@ -65,6 +66,8 @@ struct SoakState {
       {};  // The command of an event has failed since the last Now(); with the end of its output.
   std::vector<std::string> remarks = {};  // As model::Trial::remarks, since the last Now().
   std::string shared_file = {};           // A path that another running system has used too (shared_files.h). It stays.
+  int64_t real_ns = 0;                    // The machine's CLOCK_MONOTONIC.
+  ClockUse clock = {};                    // Of simulated time.
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,
@@ -75,6 +78,10 @@ class Soak {
 
   // Errors: those of LiveCounts and of a health command that cannot be started.
   virtual model::Result<SoakState> Now() = 0;
+  // The same for much less, but `counts`, `times`, `margins` and `processes` need not be there.
+  virtual model::Result<SoakState> NowWithoutCounts() = 0;
+  // Simulated time passes only in this call, and while something waits for a process to start or to end.
+  virtual void RestUntil(int64_t end_ns) = 0;
   // As RunPage.
   virtual model::Result<int> Arm(const Armed& armed) = 0;
   virtual Made MadeOf(int number) const = 0;
@@ -112,14 +119,16 @@ inline const std::atomic<int> kNeverStop = 0;
 // Starts the servers, runs `setup`, and returns when the command of `run` has begun. `{name}` is replaced by the
 // setting of that name; the rate of the setup's condition goes before a setting "rate", and that before `soak.rate`.
 // The caller sets the condition's cost. Its clock factor holds for the servers, their `setup` and the commands of events,
-// and for `run` where there are no servers. All times of this header stay real.
-// Errors: kInvalidArgument  a `{name}` that is no setting; a clock factor that is not from 1 to 1,000;
+// and for `run` where there are no servers. The times of this header are not faster.
+// Errors: kInvalidArgument  a `{name}` that is no setting; a clock factor that is not from 1 to 1,000, or above 1
+//                           in simulated time;
 //         kUnavailable      the program cannot be started (names it and what to do); a server or a command of
-//                           `setup` failed (names it, with its command and its output); the library for faster
-//                           clocks is missing;
+//                           `setup` failed (names it, with its command and its output); a library of
+//                           runtime/clocks/ is missing; a server cannot follow simulated time;
 //         kInterrupted      `stop` rose above 0 while it waited.
 model::Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
                                                const model::SoakSetup& setup, RunDirectories& directories,
-                                               const std::atomic<int>& stop = kNeverStop);
+                                               const std::atomic<int>& stop = kNeverStop,
+                                               model::Clock clock = model::Clock::kReal);
 
 }  // namespace csnake::runner

@@ -2,10 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <chrono>
 #include <filesystem>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include "config/placeholders.h"
@@ -25,10 +23,12 @@ using model::Fail;
 using model::Result;
 
 Result<SoakCommands> SoakCommands::Make(const config::Config& config, const config::Soak& soak,
-                                        const Settings& settings, FastClocks clocks, const std::string& directory) {
+                                        const Settings& settings, FastClocks clocks,
+                                        std::shared_ptr<SimulatedClock> simulated, const std::string& directory) {
   SoakCommands made;
   made.soak_ = soak;
   made.clocks_ = std::move(clocks);
+  made.simulated_ = std::move(simulated);
   made.directory_ = directory;
   made.working_directory_ = AbsolutePath(config, soak.dir);
   if (soak.timeouts.setup_ns == 0) made.soak_.timeouts.setup_ns = config.timeout_max_ns;
@@ -77,7 +77,7 @@ std::string SoakCommands::Fill(const std::string& text, const config::Server* se
   return config::Fill(text, values);
 }
 
-Command SoakCommands::InRealTime(const Words& words, const config::Server* server, const std::string& output) const {
+Command SoakCommands::AtUsualSpeed(const Words& words, const config::Server* server, const std::string& output) const {
   Command command{words, TargetEnvironment(), working_directory_, directory_ + "/" + output, kNoTimeout};
   for (std::string& word : command.arguments) word = Fill(word, server);
   const auto set = [&](const std::string& name, const std::string& value) {
@@ -90,22 +90,23 @@ Command SoakCommands::InRealTime(const Words& words, const config::Server* serve
   command.frozen_ns = soak_.timeouts.frozen_ns;
   command.network = network_.pid;
   command.appends = true;
+  if (simulated_) simulated_->GiveTo(command);
   return command;
 }
 
 Command SoakCommands::OfSystem(const Words& words, const config::Server* server, const std::string& output) const {
-  Command command = InRealTime(words, server, output);
+  Command command = AtUsualSpeed(words, server, output);
   clocks_.GiveTo(command);
   return command;
 }
 
 Command SoakCommands::OfLoad(const std::string& output) const {
-  return load_clock_factor() > 1 ? OfSystem(soak_.run, nullptr, output) : InRealTime(soak_.run, nullptr, output);
+  return load_clock_factor() > 1 ? OfSystem(soak_.run, nullptr, output) : AtUsualSpeed(soak_.run, nullptr, output);
 }
 
 Command SoakCommands::OfHelper(const Words& words, const config::Server* server, const std::string& output,
                                int64_t timeout_ns) const {
-  Command command = InRealTime(words, server, output);
+  Command command = AtUsualSpeed(words, server, output);
   SetVariable(command.environment, CSNAKE_ENV_SPOOL "=");
   command.timeout_ns = timeout_ns;
   command.grace_ns = 0;
@@ -129,12 +130,12 @@ std::string EndingOf(const Exit& exit, const config::Timeouts& timeouts, int64_t
   return ToText(exit) + " for " + LimitText(timeouts, &config::Timeouts::frozen_ns);
 }
 
-void EndInTurn(Process& process, const config::Timeouts& timeouts) {
+void EndInTurn(Process& process, const SoakCommands& commands) {
   constexpr int kTurnsInGrace = 6;
+  constexpr int64_t kLookNs = 1'000'000;
   process.AskToEnd();
-  const auto until = std::chrono::steady_clock::now() + std::chrono::nanoseconds(timeouts.stop_ns / kTurnsInGrace);
-  while (!process.Gone() && std::chrono::steady_clock::now() < until)
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  const int64_t end_ns = commands.NowNs() + commands.soak().timeouts.stop_ns / kTurnsInGrace;
+  while (!process.Gone() && commands.NowNs() < end_ns) commands.RestUntil(commands.NowNs() + kLookNs);
 }
 
 Result<void> MakeEmptyFolder(const std::string& path) {

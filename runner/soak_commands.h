@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "model/status.h"
 #include "runner/ports.h"
 #include "runner/process.h"
+#include "runner/simulated_clock.h"
 #include "runner/soak_clocks.h"
 #include "runner/soak_network.h"
 
@@ -23,16 +25,17 @@ class SoakCommands {
   using Words = std::vector<std::string>;
   using Settings = std::map<std::string, std::string>;
 
-  // `directory` is that of the run. Errors: those of Check(), ReservedPort and MakeSoakNetwork().
+  // `simulated`: null for real time. `directory` is that of the run. Errors: those of Check(), ReservedPort and MakeSoakNetwork().
   static model::Result<SoakCommands> Make(const config::Config& config, const config::Soak& soak,
-                                          const Settings& settings, FastClocks clocks, const std::string& directory);
+                                          const Settings& settings, FastClocks clocks,
+                                          std::shared_ptr<SimulatedClock> simulated, const std::string& directory);
 
   // In the next commands and texts, `server` is the one to which the command or text belongs, or null. `output` names a file.
   // A part of the system: it is recorded, can be armed, has the system's clocks, and ends by SIGTERM.
   Command OfSystem(const Words& words, const config::Server* server, const std::string& output) const;
-  // The soak's `run`: as OfSystem(), but beside servers it keeps real time.
+  // The soak's `run`: as OfSystem(), but beside servers it has no faster clocks.
   Command OfLoad(const std::string& output) const;
-  // A command that prepares or asks the system: it neither counts nor makes a fault, and keeps real time.
+  // A command that prepares or asks the system: it neither counts nor makes a fault, and has no faster clocks.
   Command OfHelper(const Words& words, const config::Server* server, const std::string& output,
                    int64_t timeout_ns) const;
   std::string Fill(const std::string& text, const config::Server* server) const;
@@ -49,11 +52,15 @@ class SoakCommands {
 
   const config::Soak& soak() const { return soak_; }
   const FastClocks& clocks() const { return clocks_; }
+  SimulatedClock* simulated() const { return simulated_.get(); }  // Null in real time.
+  // On the clock that all its commands have.
+  int64_t NowNs() const { return NowNsOn(simulated()); }
+  void RestUntil(int64_t end_ns) const { RestUntilOn(simulated(), end_ns); }
   int load_clock_factor() const { return soak_.servers.empty() ? clocks_.factor() : 1; }
 
  private:
   SoakCommands() = default;
-  Command InRealTime(const Words& words, const config::Server* server, const std::string& output) const;
+  Command AtUsualSpeed(const Words& words, const config::Server* server, const std::string& output) const;
 
   config::Soak soak_;
   std::string directory_;
@@ -63,11 +70,12 @@ class SoakCommands {
   std::vector<ReservedPort> ports_;
   SoakNetwork network_;
   FastClocks clocks_;
+  std::shared_ptr<SimulatedClock> simulated_;
 };
 
 // Asks a program of a system to end, and waits a short time for that, so that the next one ends after it. One that
 // takes longer shares the rest of its grace period with the others.
-void EndInTurn(Process& process, const config::Timeouts& timeouts);
+void EndInTurn(Process& process, const SoakCommands& commands);
 
 // As ToText(), but a time-out is named with its key: `limit`, or `frozen` for a program that froze.
 std::string EndingOf(const Exit& exit, const config::Timeouts& timeouts,

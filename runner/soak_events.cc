@@ -11,6 +11,8 @@
 
 #include "config/timeouts.h"
 #include "runner/health_pattern.h"
+#include "runner/simulated_clock.h"
+#include "runtime/clocks/simulated.h"
 #include "runtime/spool.h"
 
 namespace csnake::runner {
@@ -179,6 +181,9 @@ Result<void> SoakEvents::Start(const std::string& event, Command command) {
   command.leaves_running = true;
   command.grace_ns = base_.grace_ns;
   command.network = base_.network;
+  command.clock = base_.clock;
+  const auto is_clock = [](const std::string& entry) { return entry.starts_with(CSNAKE_ENV_SIMULATED "="); };
+  if (base_.clock && std::ranges::none_of(command.environment, is_clock)) base_.clock->GiveTo(command);
   auto process = Process::Start(command);
   if (!process) return std::unexpected(process.error());
   tree_.AddSupervisor(process->supervisor());

@@ -91,12 +91,19 @@ SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command com
       output_(std::move(output)),
       command_(std::move(command)) {
   command_.printed = command_.output + ".stdout";
+  if (!command_.clock || !command_.arguments.empty() || soak.health_counter.empty()) return;
+  observer_ = std::make_shared<SimulatedClock::Observer>([this, known = uintmax_t{0}](int64_t now_ns) mutable {
+    std::error_code error;
+    const uintmax_t size = std::filesystem::file_size(output_, error);
+    if (std::exchange(known, size) != size) grown_ns_ = now_ns;
+  });
+  command_.clock->Observe(observer_);
 }
 
 // Looks are a fifth of a second apart, too far to time a total that is printed each second; its file knows better.
 model::Result<void> SoakHealth::Take(std::string_view text, const std::string& file, int64_t now_ns) {
   if (text.empty()) return {};
-  const int64_t printed_ns = std::min(now_ns, std::max(now_ns - AgeNs(file), looked_ns_));
+  const int64_t printed_ns = std::min(now_ns, std::max(command_.clock ? grown_ns_ : now_ns - AgeNs(file), looked_ns_));
   const auto rate = reader_->Take(PlainLines(text), printed_ns);
   if (!rate)
     return model::Fail(rate.error().code,
@@ -130,6 +137,7 @@ model::Result<void> SoakHealth::ReadAnswer(const Exit& exit, int64_t now_ns) {
   answer_ = fmt::format("ended with {} and printed {}", ending,
                         lines.empty() ? "nothing" : QuotedLine(NearestLine(lines, soak_.health_counter)));
   if (exit.ending == model::Ending::kTimedOut) remark_ = "the health command ended with " + ending;
+  grown_ns_ = asked_ns_ + exit.wall_ns;
   if (exit.ending != model::Ending::kPassed) return {};  // No answer is no number: the last one grows old.
   answers_on_stdout_ = answers_on_stdout_ || matches(printed) > 0;
   const bool of_stdout = answers_on_stdout_ || (!printed.empty() && matches(errors) == 0);

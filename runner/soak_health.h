@@ -15,6 +15,7 @@
 #include "model/status.h"
 #include "runner/health_readers.h"
 #include "runner/process.h"
+#include "runner/simulated_clock.h"
 
 namespace csnake::runner {
 
@@ -34,6 +35,8 @@ class SoakHealth {
   // `output` is the file that the load prints into; `command` is asked instead when it has arguments.
   // `clock_factor` is that of the load: a total's rate is per second of the load's clock, like {rate} and a printed rate.
   SoakHealth(const config::Soak& soak, std::string output, Command command, int clock_factor = 1);
+  SoakHealth(const SoakHealth&) = delete;
+  SoakHealth& operator=(const SoakHealth&) = delete;
 
   // Never waits for the command.
   // Errors: kUnavailable      the command cannot be started;
@@ -69,6 +72,9 @@ class SoakHealth {
   bool answers_on_stdout_ = false;
   std::string remark_;
   std::optional<Health> newest_;
+  // The time of a file is real. So in simulated time the keeper notes when `output_` grows.
+  std::shared_ptr<SimulatedClock::Observer> observer_;
+  int64_t grown_ns_ = 0;
 };
 
 }  // namespace csnake::runner

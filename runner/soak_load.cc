@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <chrono>
 #include <string>
 #include <utility>
 
@@ -10,11 +9,11 @@ namespace csnake::runner {
 namespace {
 
 using model::Result;
-using Clock = std::chrono::steady_clock;
 
-constexpr int64_t kAtOnceNs = 1'000'000'000;      // A load that fails sooner did no work,
-constexpr std::chrono::milliseconds kPause(500);  // and waits this long, so that its starts are no load of their own.
-constexpr int kAttempts = 3;                      // Of one that has never worked.
+constexpr int64_t kAtOnceNs = 1'000'000'000;  // A load that fails sooner did no work,
+constexpr int64_t kPauseNs = 500'000'000;     // and waits this long, so that its starts are no load of their own.
+constexpr int kFreshSearches = 4;
+constexpr int kAttempts = 3;  // Of one that has never worked.
 
 }  // namespace
 
@@ -22,7 +21,7 @@ SoakLoad::SoakLoad(Command command, const SoakCommands& commands, ProcessTree& s
     : command_(std::move(command)), commands_(commands), system_(system) {}
 
 SoakLoad::~SoakLoad() {
-  if (process_) EndInTurn(*process_, commands_.soak().timeouts);
+  if (process_) EndInTurn(*process_, commands_);
 }
 
 Result<void> SoakLoad::Start() {
@@ -32,6 +31,7 @@ Result<void> SoakLoad::Start() {
   system_.AddSupervisor(process->supervisor());
   own_.AddSupervisor(process->supervisor());
   process_.emplace(*std::move(process));
+  searches_ = 0;
   return {};
 }
 
@@ -41,7 +41,7 @@ Result<void> SoakLoad::NoteEnd(const Result<Exit>& exit, const SoakState& state)
   const bool lasted = exit && exit->wall_ns >= kAtOnceNs;
   const bool prints_health = soak.ReportsHealth() && soak.health_run.empty();
   has_worked_ |= prints_health ? state.health.has_value() || (passed && lasted) : passed || lasted;
-  next_start_ = Clock::now() + (passed || lasted ? std::chrono::milliseconds(0) : kPause);
+  next_start_ns_ = commands_.NowNs() + (passed || lasted ? 0 : kPauseNs);
   if (has_worked_ || restarts_ + 1 < kAttempts) return {};
   const std::string what = fmt::format("the load has ended {} times{}, the last time with {}", restarts_ + 1,
                                        prints_health ? " and has never reported its health" : " at once",
@@ -64,13 +64,17 @@ Result<void> SoakLoad::Look(SoakState& state) {
     if (auto noted = NoteEnd(process_->End(), state); !noted) return noted;
     process_.reset();
   }
-  if (!process_ && Clock::now() >= next_start_) {
+  if (!process_ && commands_.NowNs() >= next_start_ns_) {
     ++restarts_;
     if (auto started = Start(); !started) return started;
   }
   state.load_restarts = restarts_;
   if (state.at_ns - found_ns_ > kAtOnceNs) {
-    own_.FindRecent();
+    // Half a real second is long in simulated time, so the first searches there are fresh ones.
+    if (commands_.simulated() != nullptr && ++searches_ <= kFreshSearches)
+      own_.Find();
+    else
+      own_.FindRecent();
     found_ns_ = state.at_ns;
   }
   state.of_load = own_.known();

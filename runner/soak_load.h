@@ -7,7 +7,6 @@
 #include <optional>
 
 #include "model/status.h"
-#include "runner/deadline.h"
 #include "runner/process.h"
 #include "runner/process_tree.h"
 #include "runner/soak.h"
@@ -42,8 +41,9 @@ class SoakLoad {
   ProcessTree& system_;
   ProcessTree own_;
   std::optional<Process> process_;
-  Instant next_start_;
+  int64_t next_start_ns_ = 0;
   int64_t found_ns_ = 0;  // When `own_` was searched last.
+  int searches_ = 0;      // Since its last start.
   int restarts_ = 0;
   bool has_worked_ = false;
 };

@@ -21,12 +21,11 @@ using config::Timeouts;
 using model::Code;
 using model::Fail;
 using model::Result;
-using Clock = std::chrono::steady_clock;
 
-constexpr std::chrono::milliseconds kAskEvery(50);  // The command of `ready`.
-constexpr size_t kHeardMax = 4 << 10;               // Room for the escape sequences within an awaited text.
-constexpr int64_t kReadMax = 1 << 20;               // Of output, in one step.
-constexpr int kSignalRounds = 20;  // Of looking for processes that began while the others got the signal.
+constexpr int64_t kAskEveryNs = 50'000'000;  // The command of `ready`.
+constexpr size_t kHeardMax = 4 << 10;        // Room for the escape sequences within an awaited text.
+constexpr int64_t kReadMax = 1 << 20;        // Of output, in one step.
+constexpr int kSignalRounds = 20;            // Of looking for processes that began while the others got the signal.
 
 int64_t SizeOf(const std::string& path) {
   std::error_code error;
@@ -88,7 +87,7 @@ void SoakServer::Restart() {
 }
 
 void SoakServer::End() {
-  if (process_) EndInTurn(*process_, commands_.soak().timeouts);
+  if (process_) EndInTurn(*process_, commands_);
 }
 
 bool SoakServer::Signal(int number) {
@@ -134,8 +133,7 @@ Result<void> SoakServer::Step() {
   if (!ready) return Fail(Code::kUnavailable, "server " + server_.name + ": ready: " + ready.error().message);
   if (*ready) phase_ = Phase::kReady;
   // A server that does not get ready after a restart may be in the very outage that a trial looks for.
-  const std::chrono::nanoseconds patience(commands_.soak().timeouts.ready_ns);
-  if (*ready || starts_ > 1 || Clock::now() - started_ < patience) return {};
+  if (*ready || starts_ > 1 || commands_.NowNs() - started_ns_ < commands_.soak().timeouts.ready_ns) return {};
   return Fail(Code::kUnavailable, NotReadyAfter(commands_.Limit(&Timeouts::ready_ns)));
 }
 
@@ -151,7 +149,7 @@ Result<void> SoakServer::Launch() {
   system_.AddSupervisor(process->supervisor());
   process_.emplace(*std::move(process));
   ++starts_;
-  started_ = next_question_ = Clock::now();
+  started_ns_ = next_question_ns_ = commands_.NowNs();
   phase_ = Phase::kStarting;
   return {};
 }
@@ -188,8 +186,8 @@ Result<bool> SoakServer::AskReadyCommand() {
               WithoutEscapes(TailOf(ready_command_.output, kAnswerMax));
     answer_.erase(answer_.find_last_not_of(": \r\n") + 1);
   }
-  if (Clock::now() < next_question_) return false;
-  next_question_ = Clock::now() + kAskEvery;
+  if (commands_.NowNs() < next_question_ns_) return false;
+  next_question_ns_ = commands_.NowNs() + kAskEveryNs;
   auto process = Process::Start(ready_command_);
   if (!process) return std::unexpected(process.error());
   asked_.emplace(*std::move(process));
@@ -210,7 +208,9 @@ bool SoakServer::HasPrinted(const std::string& text) {
 
 std::string SoakServer::WhatIsAwaited() const {
   if (setup_) return setup_->Explain("had not ended");
-  return NotReadyAfter(fmt::format("{} s", std::chrono::round<std::chrono::seconds>(Clock::now() - started_).count()));
+  return NotReadyAfter(fmt::format(
+      "{} s",
+      std::chrono::round<std::chrono::seconds>(std::chrono::nanoseconds(commands_.NowNs() - started_ns_)).count()));
 }
 
 std::string SoakServer::NotReadyAfter(const std::string& time) const {

@@ -16,7 +16,6 @@
 
 #include "config/config.h"
 #include "model/status.h"
-#include "runner/deadline.h"
 #include "runner/process.h"
 #include "runner/process_tree.h"
 #include "runner/soak_commands.h"
@@ -88,8 +87,8 @@ class SoakServer {
   Phase phase_ = Phase::kUnstarted;
   bool joins_ = false;  // Its next start is one with an empty folder.
   int starts_ = 0;
-  Instant started_;
-  Instant next_question_;
+  int64_t started_ns_ = 0;
+  int64_t next_question_ns_ = 0;
   int64_t read_to_ = 0;  // Of its output, for `ready.log`.
   std::string answer_;   // How the command of `ready` last failed.
   std::string heard_;    // The end of its output so far.

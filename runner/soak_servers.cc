@@ -1,10 +1,8 @@
 #include "runner/soak_servers.h"
 
 #include <algorithm>
-#include <chrono>
 #include <csignal>
 #include <ranges>
-#include <thread>
 #include <utility>
 
 namespace csnake::runner {
@@ -16,11 +14,10 @@ using model::Result;
 using Phase = SoakServer::Phase;
 
 // Most servers are ready within milliseconds, and those that take seconds need not be asked as often.
-void Nap(Instant begin) {
-  using std::chrono::milliseconds;
-  constexpr int kShareOfWait = 8;
-  std::this_thread::sleep_for(std::clamp<std::chrono::nanoseconds>(
-      (std::chrono::steady_clock::now() - begin) / kShareOfWait, milliseconds(2), milliseconds(50)));
+void Nap(const SoakCommands& commands, int64_t begin_ns) {
+  constexpr int64_t kShareOfWait = 8, kShortestNs = 2'000'000, kLongestNs = 50'000'000;
+  const int64_t now_ns = commands.NowNs();
+  commands.RestUntil(now_ns + std::clamp((now_ns - begin_ns) / kShareOfWait, kShortestNs, kLongestNs));
 }
 
 std::string ServerOf(const config::SoakEvent& event) { return event.pause + event.kill + event.restart + event.join; }
@@ -62,7 +59,9 @@ Result<void> SoakServers::Start(const std::atomic<int>& stop) {
   for (const SoakServer& server : servers_)  // A command may write into the {dir:NAME} of one that starts later.
     if (auto made = MakeEmptyFolder(commands_.FolderOf(&server.config())); !made) return made;
   SetupSteps setup(commands_, nullptr);
-  for (const Instant begin = std::chrono::steady_clock::now();; Nap(begin)) {
+  for (const int64_t begin_ns = commands_.NowNs();; Nap(commands_, begin_ns)) {
+    if (std::string refusal = commands_.simulated() ? commands_.simulated()->Refusal() : ""; !refusal.empty())
+      return Fail(Code::kUnavailable, std::move(refusal));
     const auto ready = AdvanceStart();
     const auto done = ready && *ready ? setup.Advance() : ready;
     if (!done) return std::unexpected(done.error());

@@ -2,7 +2,9 @@
 #include "runner/supervisor.h"
 
 #include <fcntl.h>
+#include <sched.h>
 #include <signal.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -16,22 +18,26 @@
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
+#include <set>
 
 #include "runner/descendants.h"
 #include "runner/followers.h"
 #include "runner/namespaces.h"
+#include "runner/system_time.h"
+#include "runtime/clocks/simulated.h"
 #include "runtime/spool.h"
 
 namespace csnake::runner {
 namespace {
 
-using descendants::AwaitSignal;
 using descendants::EndAll;
 using descendants::kSecond;
-using descendants::Now;
+using system_time::AwaitSignal;
+using system_time::Now;
 
-constexpr int64_t kLook = kSecond / 2;         // How often the output's size and the processes are looked at,
-constexpr int64_t kFirstLook = kSecond / 16;   // and how soon at first: most tests are short.
+constexpr int64_t kLook = kSecond / 2;         // How often the output's size and stopped processes are looked at,
+constexpr int64_t kFirstLook = kSecond / 16;   // how soon all processes are at first, since most tests are short,
+constexpr int64_t kLateLook = 8 * kSecond;     // and how seldom later: that reads a file for each thread.
 constexpr off_t kOutputMax = off_t{32} << 20;  // Run directories may be in memory: output beyond it starts anew.
 
 struct Launch {
@@ -55,6 +61,10 @@ void CloseAllFrom(unsigned first) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
+  if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0 && report.files_max < files.rlim_cur) {
+    files.rlim_cur = report.files_max;
+    setrlimit(RLIMIT_NOFILE, &files);
+  }
   const int input = open("/dev/null", O_RDONLY);
   const int output = open(launch.output, O_WRONLY | O_APPEND);
   const int printed = report.printed[0] == '\0' ? output : open(report.printed, O_WRONLY | O_APPEND | O_NOCTTY);
@@ -83,60 +93,71 @@ void BoundOutput(const char* path) {
 
 // Waits for the end of a child or a signal, and notes a signal from the target. Those of others are dropped: a worker
 // whose master was killed means that master when it signals its parent. False when nothing came.
-bool TakeSignal(pid_t target, int64_t wait_ns, Report& report) {
-  const auto got = AwaitSignal({SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGCHLD}, wait_ns);
+bool TakeSignal(pid_t target, int64_t end_ns, int64_t most_real_ns, Report& report) {
+  const auto got = AwaitSignal({SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGCHLD}, end_ns, most_real_ns);
   if (got && got->number != SIGCHLD && got->sender == target) report.parent_signal = got->number;
   return got.has_value();
 }
 
 // Reaps what has ended, and notes when the target is among it. False when there is no process left.
-bool Reap(pid_t target, Report& report) {
+bool Reap(pid_t target, std::set<pid_t>& stopped, Report& report) {
   int status = 0;
   pid_t pid = 0;
-  while ((pid = waitpid(-1, &status, WNOHANG)) > 0) {
-    if (pid != target) continue;
+  while ((pid = waitpid(-1, &status, WNOHANG | WUNTRACED | WCONTINUED)) > 0) {
+    if (WIFSTOPPED(status))
+      stopped.insert(pid);
+    else
+      stopped.erase(pid);
+    if (pid != target || WIFSTOPPED(status) || WIFCONTINUED(status)) continue;
     // A signal that it sent just before its end is still pending. Only one of each kind can be.
-    for (int kinds = 5; kinds > 0 && TakeSignal(target, 0, report);) --kinds;
+    for (int kinds = 5; kinds > 0 && TakeSignal(target, 0, 0, report);) --kinds;
     report.wait_status = status;
     report.ended = true;
   }
   return pid == 0;
 }
 
-// What is looked at from time to time.
+// What is looked at from time to time, in real time.
 class Watch {
  public:
   void Look(const Launch& launch, Report& report) {
+    if (LeftNs() > 0) return;
     BoundOutput(launch.output);
     BoundOutput(report.printed);
-    followers_.Look();
-    strncpy(report.lost_program, followers_.program().c_str(), sizeof report.lost_program - 1);
-    report.lost = followers_.lost();
-    const bool stopped = descendants::AllStopped();
-    if (!stopped) moved_ = Now();
-    report.frozen = stopped && Now() - moved_ >= report.frozen_ns;
-    pause_ = std::min(2 * pause_, kLook);
-    next_ = Now() + pause_;
+    if (descendants::Now() >= followers_ns_) {
+      followers_.Look();
+      strncpy(report.lost_program, followers_.program().c_str(), sizeof report.lost_program - 1);
+      report.lost = followers_.lost();
+      pause_ = std::min(2 * pause_, followers_.suspects() ? kLook : kLateLook);
+      followers_ns_ = descendants::Now() + pause_;
+    }
+    next_ns_ = std::min(followers_ns_, descendants::Now() + kLook);
   }
-  int64_t next() const { return next_; }
+  int64_t LeftNs() const { return next_ns_ - descendants::Now(); }
 
  private:
   Followers followers_{getenv(CSNAKE_ENV_SPOOL)};
-  int64_t moved_ = Now();  // When a process was last seen that was not stopped.
   int64_t pause_ = kFirstLook;
-  int64_t next_ = moved_ + pause_;
+  int64_t followers_ns_ = descendants::Now() + pause_;
+  int64_t next_ns_ = followers_ns_;
 };
 
 // Until the target has ended or signalled its parent, its time is over, or `keeper` is gone or wants the end.
+// Where all processes are stopped, a child is too, and the kernel tells of that.
 void Await(const Launch& launch, pid_t keeper, int64_t begin, pid_t target, Report& report) {
   Watch watch;
-  while (Reap(target, report) && (!report.ended || launch.leaves_running)) {
-    const int64_t now = Now();
-    const int64_t left = begin + launch.timeout_ns - now;
-    if ((report.timed_out = left <= 0)) return;
-    TakeSignal(target, std::min(left, watch.next() - now), report);
+  std::set<pid_t> stopped;
+  int64_t stands_since = INT64_MAX;
+  const int64_t real_end = descendants::Now() + report.real_timeout_ns;
+  while (Reap(target, stopped, report) && (!report.ended || launch.leaves_running)) {
+    const int64_t now = Now(), end = begin + launch.timeout_ns;
+    if ((report.timed_out = now >= end || descendants::Now() >= real_end)) return;
+    stands_since = !stopped.empty() && descendants::AllStopped() ? std::min(stands_since, now) : INT64_MAX;
+    report.frozen = now - stands_since >= report.frozen_ns;
+    TakeSignal(target, stopped.empty() ? end : std::min(end, now + kLook),
+               std::min(watch.LeftNs(), real_end - descendants::Now()), report);
     if (getppid() != keeper || report.must_end || report.parent_signal != 0) return;
-    if (Now() >= watch.next()) watch.Look(launch, report);
+    watch.Look(launch, report);
   }
 }
 
@@ -177,7 +198,7 @@ bool HasEnded(pid_t parent, Report& report) {
 // sends SIGHUP when only the thread ended that started this run, so the signal alone says nothing.
 bool AwaitParent(pid_t parent, pid_t owner, Report& report) {
   while (true) {
-    const auto got = AwaitSignal({SIGCHLD, SIGTERM, SIGHUP}, kLook);
+    const auto got = descendants::AwaitSignal({SIGCHLD, SIGTERM, SIGHUP}, kLateLook);
     if ((got && got->number == SIGTERM) || getppid() != owner) return false;
     if (HasEnded(parent, report)) return true;
   }
@@ -188,15 +209,29 @@ void EndParent(const Launch& launch, pid_t parent, Report& report) {
   if (launch.grace_ns > 0) {
     report.must_end = true;
     kill(parent, SIGHUP);
-    for (const int64_t end = Now() + launch.grace_ns + kSecond; Now() < end; AwaitSignal({SIGCHLD}, end - Now()))
+    // Without csnake a simulated clock stands.
+    for (const int64_t end = Now() + launch.grace_ns + kSecond; Now() < end; AwaitSignal({SIGCHLD}, end, kLook)) {
       if (HasEnded(parent, report)) return;
+      if (getppid() != launch.owner && system_time::Leave()) return EndParent(launch, parent, report);
+    }
     report.outlasted_grace = true;
   }
   kill(parent, SIGKILL);
 }
 
+// A session is also a group of the scheduler. A keeper can let only the threads of its own group go first.
+void Detach(bool has_own_session) {
+  if (has_own_session) {
+    setsid();
+    return;
+  }
+  setpgid(0, 0);
+  if (const int terminal = open("/dev/tty", O_RDONLY | O_CLOEXEC | O_NONBLOCK); terminal >= 0)
+    ioctl(terminal, TIOCNOTTY);
+}
+
 void Supervise(const Launch& launch, Report& report) {
-  setsid();
+  Detach(report.core < 0);
   Attach(launch.owner);
   CloseAllFrom(kReportFile);
   const int64_t begin = Now();
@@ -233,6 +268,12 @@ int main(int count, char** arguments) {
   Report& report = *static_cast<Report*>(memory);
   if (const auto holder = static_cast<pid_t>(strtol(arguments[7], nullptr, 10)); holder != 0)
     report.start_error = EnterNetwork(holder);
+  if (report.start_error == 0 && report.core >= 0) {
+    cpu_set_t one{};
+    CPU_SET(static_cast<size_t>(report.core), &one);
+    sched_setaffinity(0, sizeof one, &one);
+    report.start_error = system_time::Follow(getenv(CSNAKE_ENV_SIMULATED));
+  }
   if (report.start_error == 0) Supervise(launch, report);
   return 0;
 }

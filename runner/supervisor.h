@@ -1,7 +1,7 @@
 // runner/supervisor.h — what csnake and the program between it and a target,
 // csnake-supervisor, share. Private to runner/.
 //
-//   csnake ── spawn ─▶ csnake-supervisor (own session, sub-reaper) ── fork ─▶ the target's parent (sub-reaper)
+//   csnake ── spawn ─▶ csnake-supervisor (own group, sub-reaper) ── fork ─▶ the target's parent (sub-reaper)
 //     ── vfork, exec ─▶ target ─▶ its children, daemons, ...
 //
 // It enforces the time limit and leaves no process of the run behind: everything that escapes the target's process
@@ -44,6 +44,9 @@ struct Report {
   char lost_program[256];  // and the program of the first.
 
   int64_t frozen_ns;              // From csnake: Command::frozen_ns.
+  int64_t real_timeout_ns;        // From csnake: Command::real_timeout_ns.
+  int core;                       // From csnake: the processor of a simulated clock; -1 in real time.
+  uint64_t files_max;             // From csnake: the target's limit of open files.
   char printed[kPrintedMax + 1];  // From csnake: the path of a terminal or a file for stdout, or empty.
 };
 

@@ -28,7 +28,7 @@ bool MakeRaw(int slave) {
 
 }  // namespace
 
-std::unique_ptr<Terminal> Terminal::Open(const std::string& file) {
+std::unique_ptr<Terminal> Terminal::Open(const std::string& file, SimulatedClock* clock) {
   std::unique_ptr<Terminal> terminal(new Terminal);
   const int master = terminal->master_ = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK);
   std::array<char, 64> name{};
@@ -39,7 +39,16 @@ std::unique_ptr<Terminal> Terminal::Open(const std::string& file) {
   terminal->file_ = open(file.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
   terminal->stop_ = eventfd(0, EFD_CLOEXEC);
   if (terminal->file_ < 0 || terminal->stop_ < 0 || !MakeRaw(terminal->slave_)) return nullptr;
-  terminal->pump_ = std::thread(&Terminal::Pump, terminal.get());
+  if (clock == nullptr) {
+    terminal->pump_ = std::thread(&Terminal::Pump, terminal.get());
+    return terminal;
+  }
+  terminal->observer_ =
+      std::make_shared<SimulatedClock::Observer>([self = terminal.get(), came_ns = int64_t{0}](int64_t now_ns) mutable {
+        if (self->Copy(true)) came_ns = now_ns;
+        if (!self->begun_.empty() && now_ns - came_ns >= kLineEndMs * int64_t{1'000'000}) self->Drain();
+      });
+  clock->Observe(terminal->observer_);
   return terminal;
 }
 
@@ -47,8 +56,8 @@ Terminal::~Terminal() {
   if (pump_.joinable()) {
     eventfd_write(stop_, 1);
     pump_.join();
-    Drain();
   }
+  if (master_ >= 0) Drain();
   for (const int file : {master_, slave_, file_, stop_})
     if (file >= 0) close(file);
 }
@@ -56,8 +65,9 @@ Terminal::~Terminal() {
 void Terminal::Drain() { Copy(false); }
 
 // Standard error goes into the same file directly. Whole lines are written, so that it does not land within one.
-void Terminal::Copy(bool whole_lines) {
+bool Terminal::Copy(bool whole_lines) {
   const std::scoped_lock lock(mutex_);
+  const size_t before = begun_.size();
   std::array<char, kBlock> block{};
   for (int i = 0; i < kBlocksMax; ++i) {
     // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the master is opened with O_NONBLOCK.
@@ -65,11 +75,13 @@ void Terminal::Copy(bool whole_lines) {
     if (got <= 0) break;
     begun_.append(block.data(), static_cast<size_t>(got));
   }
+  const bool came = begun_.size() > before;
   size_t length = begun_.find_last_of("\r\n") + 1;
   if (!whole_lines || begun_.size() - length > kBlock) length = begun_.size();
   // What a full disk refuses is lost, as it is for a program that writes to the file itself.
   if (length > 0) std::ignore = write(file_, begun_.data(), length);
   begun_.erase(0, length);
+  return came;
 }
 
 void Terminal::Pump() {

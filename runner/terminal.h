@@ -4,8 +4,8 @@
 // line on to a terminal. This works for static programs and through shells, which a preloaded library would not.
 // The terminal is nobody's controlling one, so it sends no signal, and it changes no byte.
 //
-// Threads: it has one of its own, which empties the terminal so that the program does not wait. Drain() may be called
-// from any.
+// Threads: it has one of its own, which empties the terminal so that the program does not wait. With a simulated clock
+// the keeper does that instead, since it would jump over the thread. Drain() may be called from any.
 #pragma once
 
 #include <memory>
@@ -13,12 +13,14 @@
 #include <string>
 #include <thread>
 
+#include "runner/simulated_clock.h"
+
 namespace csnake::runner {
 
 class Terminal {
  public:
   // Null where the system gives none, as in a container without /dev/pts, or `file` cannot be appended to.
-  static std::unique_ptr<Terminal> Open(const std::string& file);
+  static std::unique_ptr<Terminal> Open(const std::string& file, SimulatedClock* clock = nullptr);
   ~Terminal();
   Terminal(const Terminal&) = delete;
   Terminal& operator=(const Terminal&) = delete;
@@ -31,7 +33,7 @@ class Terminal {
  private:
   Terminal() = default;
   void Pump();
-  void Copy(bool whole_lines);
+  bool Copy(bool whole_lines);  // False when nothing came.
 
   int master_ = -1;
   int slave_ = -1;  // Kept open, or the master would report a hang-up whenever no program has it.
@@ -41,6 +43,7 @@ class Terminal {
   std::mutex mutex_;
   std::string begun_;  // Of a line that has no end yet.
   std::thread pump_;
+  std::shared_ptr<SimulatedClock::Observer> observer_;
 };
 
 }  // namespace csnake::runner

@@ -9,7 +9,6 @@
 enum { kNsPerSecond = 1000000000 };
 static const int64_t kLeastSleepNs = 500000;  /* A shorter one would mostly be the time to wake up. */
 static const int64_t kMostCreditNs = 5000000; /* A thread that was stopped meanwhile earns no more. */
-static const int64_t kLookNs = 10000000;      /* A sleeper looks at the page this often. */
 
 static __thread int64_t debt_ns;
 
@@ -19,7 +18,7 @@ static int64_t SleepOff(const csnake_page_cost* cost, uint64_t site, int64_t len
   int64_t now = begin;
   for (; now - begin < length_ns; now = csnake_clock()) {
     if (__atomic_load_n(&cost->site, __ATOMIC_ACQUIRE) != site) return length_ns;
-    csnake_sleep_until(begin + length_ns < now + kLookNs ? begin + length_ns : now + kLookNs);
+    csnake_sleep_until(begin + length_ns < now + csnake_slice_ns() ? begin + length_ns : now + csnake_slice_ns());
   }
   return now - begin;
 }

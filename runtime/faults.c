@@ -10,8 +10,6 @@
 
 #include "internal.h"
 
-static const int64_t kSliceNs = 10000000; /* Sleepers look at the page this often. */
-
 /* Of this process: what is granted to its threads, and the spool's record of the injection. A thread that holds it is
  * busy, so that no signal handler waits for it. */
 static int lock;
@@ -158,7 +156,7 @@ static void CountSleep(csnake_page_fault* fault, uint64_t site, int64_t sleep_ns
 /* Ends early when the fault is disarmed. */
 static void Sleep(csnake_page_fault* fault, uint64_t site, int64_t now, int64_t sleep_ns) {
   for (const int64_t end = now + sleep_ns; now < end && __atomic_load_n(&fault->site, __ATOMIC_ACQUIRE) == site;) {
-    const int64_t slice = end - now < kSliceNs ? end - now : kSliceNs;
+    const int64_t slice = end - now < csnake_slice_ns() ? end - now : csnake_slice_ns();
     now += slice;
     CountSleep(fault, site, slice);
     while (csnake_sleep_until(now) == EINTR) {

@@ -30,6 +30,8 @@ int csnake_is_restriction(int error);
 void csnake_find_clock(void);
 /* How many times faster the program's clocks run. */
 int csnake_clock_factor(void);
+/* A sleeper looks at the page this often. */
+int64_t csnake_slice_ns(void);
 /* The real CLOCK_MONOTONIC in nanoseconds. */
 int64_t csnake_clock(void);
 /* Returns 0 or errno. A process that may not sleep spins. */

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "soak/clock_choice.h"
 #include "soak/confirm.h"
 #include "soak/judge.h"
 #include "soak/tuning.h"
@@ -28,6 +29,13 @@ model::TrialPlan WithProgram(model::TrialPlan plan, const Survey& survey) {
   return plan;
 }
 
+// What is left of the budget, in the time of the system.
+int64_t OnItsClock(const Survey& survey, int64_t left_ns) {
+  constexpr int64_t kEndlessNs = INT64_MAX / 1'000'000;
+  const double times = std::max(1.0, kSpeedInTrials * survey.speed);
+  return left_ns >= kEndlessNs ? left_ns : static_cast<int64_t>(times * static_cast<double>(left_ns));
+}
+
 }  // namespace
 
 Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options,
@@ -44,13 +52,14 @@ Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stor
   }
 }
 
-std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_ns, int64_t grace_ns) {
+std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_ns, int64_t grace_ns,
+                                 const std::function<bool(model::Clock)>& has_room) {
   if (alone_ && taken_.contains(*alone_)) return std::nullopt;
   Entry* best = nullptr;
   Task task;
   std::tuple<Stage, size_t, bool, size_t> least;
   for (auto& [setup, entry] : entries_) {
-    const Wanted* free = NextOf(entry, left_ns, grace_ns);
+    const Wanted* free = NextOf(entry, OnItsClock(entry.subject.survey, left_ns), grace_ns);
     const bool is_survey = entry.progress == Progress::kNew;
     if (!is_survey && (entry.progress != Progress::kSurveyed || free == nullptr)) continue;
     const Stage stage = !is_survey ? free->stage : options_.required_first ? Stage::kRequired : Stage::kEachRole;
@@ -63,10 +72,14 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     best = &entry;
     least = place;
     task = {is_survey ? model::TrialPlan{setup} : free->plan, is_survey, !is_survey && free->alone};
+    task.plan.clock = is_survey ? options_.clock
+                      : entry.subject.survey.clock == model::Clock::kReal
+                          ? model::Clock::kReal
+                          : ClockFor(*free, entry.family, entry.demands.scenarios);
   }
   const bool blocks = task.alone && !has_machines_;
-  if (best == nullptr || (blocks && !IsIdle())) return std::nullopt;
-  if (!task.is_survey) Shorten(*best, left_ns, task.plan);
+  if (best == nullptr || (blocks && !IsIdle()) || (has_room && !has_room(task.plan.clock))) return std::nullopt;
+  if (!task.is_survey) Shorten(*best, OnItsClock(best->subject.survey, left_ns), task.plan);
   alone_ = blocks ? std::optional(task.plan) : std::nullopt;
   if (task.is_survey) {
     best->progress = Progress::kSurveying;
@@ -178,6 +191,13 @@ void Agenda::Dropped(const Task& task) {
     --surveys_;
   else
     taken_.erase(task.plan);
+}
+
+void Agenda::KeepRealTime(const model::SoakSetup& setup, const model::Catalogue& catalogue) {
+  Entry& entry = entries_.at(AsConfigured(setup));
+  entry.subject.survey.clock = model::Clock::kReal;
+  entry.subject.survey.speed = 1;
+  Plan(entry, catalogue);
 }
 
 void Agenda::LeaveOut(const model::SoakSetup& setup) { entries_.at(setup).progress = Progress::kLeftOut; }

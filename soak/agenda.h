@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -21,7 +22,7 @@
 namespace csnake::soak {
 
 struct Task {
-  model::TrialPlan plan;  // Of a survey: only its setup.
+  model::TrialPlan plan;  // Of a survey: only its setup. Its clock is set.
   bool is_survey = false;
   bool alone = false;  // No other system may run beside it.
 };
@@ -41,13 +42,16 @@ class Agenda {
   // Prefers the setup of a system that runs already. Absent: there is nothing to do until a task ends.
   // `left_ns`: of the budget. A soak whose first stall would not end in time gets a shorter one. `grace_ns` after it
   // trials are cut off, which is a gap, so a sweep that is not required begins only if it has the time.
-  std::optional<Task> Take(const model::SoakSetup* running, int64_t left_ns = INT64_MAX, int64_t grace_ns = 0);
+  // The next task waits until there is room for a system on its clock.
+  std::optional<Task> Take(const model::SoakSetup* running, int64_t left_ns = INT64_MAX, int64_t grace_ns = 0,
+                           const std::function<bool(model::Clock)>& has_room = {});
   // `catalogue` is what is known by now: a soak may have started programs that csnake.yml does not name.
   void Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue, int64_t start_ns = 0);
   // Before the survey: these join the required set.
   void Require(const model::SoakSetup& setup, std::span<const model::Trigger> again);
   void Made(model::Trial trial, const model::Catalogue& catalogue);
   void Dropped(const Task& task);  // It has no result, and counts as left.
+  void KeepRealTime(const model::SoakSetup& setup, const model::Catalogue& catalogue);  // From now on.
   void LeaveOut(const model::SoakSetup& setup);
 
   // These take a setup under any condition.

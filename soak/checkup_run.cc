@@ -20,6 +20,7 @@
 #include "config/units.h"
 #include "runner/process.h"
 #include "runner/soak.h"
+#include "soak/clock_choice.h"
 #include "soak/signs.h"
 #include "soak/tuning.h"
 
@@ -54,12 +55,12 @@ class Watch {
   Watch(runner::Soak& system, const std::atomic<int>& stop) : system_(system), stop_(stop) {}
 
   // Looks for `length_ns`, or until `done`. Errors: kInterrupted; kUnavailable  the soak's command has ended.
-  Result<void> For(int64_t length_ns, const std::function<bool()>& done = [] { return false; }) {
-    const auto end = Clock::now() + nanoseconds(length_ns);
-    do {
-      if (auto good = Look(); !good) return good;
-    } while (!done() && Clock::now() < end);
-    return {};
+  Result<void> For(
+      int64_t length_ns, const std::function<bool()>& done = [] { return false; }, int64_t look_ns = kTryLookNs) {
+    for (const int64_t begin_ns = state_.at_ns;;) {
+      if (auto good = Look(look_ns); !good) return good;
+      if (done() || state_.at_ns - begin_ns >= length_ns) return {};
+    }
   }
 
   // Sites that were reached for the first time since the last call.
@@ -78,8 +79,8 @@ class Watch {
   runner::Soak& system() const { return system_; }
 
  private:
-  Result<void> Look() {
-    std::this_thread::sleep_for(nanoseconds(kTryLookNs));
+  Result<void> Look(int64_t after_ns) {
+    system_.RestUntil(state_.at_ns + after_ns);
     if (stop_.load() >= runner::kStopStarting) return Fail(Code::kInterrupted, "interrupted");
     auto state = system_.Now();
     if (!state) return std::unexpected(state.error());
@@ -88,6 +89,7 @@ class Watch {
     state_ = *std::move(state);
     remarks_.insert(state_.remarks.begin(), state_.remarks.end());
     if (!state_.event_failure.empty()) event_failure_ = state_.event_failure;
+    if (!state_.keeps_real_time.empty()) return Fail(Code::kUnavailable, state_.keeps_real_time);
     if (!state_.running) return Fail(Code::kUnavailable, "its command ended by itself (" + state_.ending + ")");
     return {};
   }
@@ -116,10 +118,12 @@ class Try {
   Result<void> Run(int64_t wait_ns) {
     if (auto good = AwaitLoad(wait_ns); !good) return good;
     if (auto good = Rest(); !good) return good;
+    if (auto good = tried_.speed ? MeasureSpeed(*tried_.speed) : Result<void>(); !good) return good;
     // What goes wrong from here on is the doing of a stall or an event, and no defect of the soak.
     auto disturbed = MakeStalls();
     if (disturbed) disturbed = MakeEvents();
-    if (!disturbed && disturbed.error().code == Code::kInterrupted) return disturbed;
+    if (!disturbed && (disturbed.error().code == Code::kInterrupted || !state().keeps_real_time.empty()))
+      return disturbed;
     if (!disturbed) checkup_.notes.push_back("the try ended early, after " + last_ + ": " + disturbed.error().message);
     checkup_.notes.insert(checkup_.notes.end(), watch_.remarks().begin(), watch_.remarks().end());
     for (const config::SoakEvent& event : soak_.events)
@@ -181,6 +185,17 @@ class Try {
       return Fail(Code::kUnavailable, "it reports a health of 0 without any trigger, so no trial could show an outage");
     if (checkup_.reached.empty()) return Fail(Code::kUnavailable, "it reached no fault point");
     return AddModules();
+  }
+
+  // With the looks of a trial.
+  Result<void> MeasureSpeed(Speed& speed) {
+    const SoakState begin = state();
+    const auto is_long = [&] { return state().real_ns - begin.real_ns >= kTryRestNs; };
+    if (auto good = watch_.For(kTryRestMaxNs, is_long, kLookNs); !good) return good;
+    speed = SpeedBetween(begin, state());
+    if (config_.clock == "simulated") return {};
+    tried_.needs_real_time = WhyNoGain(speed);
+    return tried_.needs_real_time.empty() ? Result<void>() : Fail(Code::kUnavailable, tried_.needs_real_time);
   }
 
   double RestSeconds() const { return Seconds(rest_end_.at_ns - rest_begin_.at_ns); }
@@ -382,21 +397,14 @@ Result<std::unique_ptr<runner::Soak>> StartUntil(
   return start(give_up);
 }
 
-}  // namespace
-
-int64_t LongestTryNs(const config::Soak& soak) {
-  const int64_t stall_ns = (3 + kWatchLengths) * kTryStallMaxNs,
-                event_ns = soak.timeouts.event_ns + kWatchLengths * kSecond;
-  return kTryWarmupNs + kTryRestMaxNs + kTryStallsNs + stall_ns + kTryEventsNs + event_ns;
-}
-
-Result<Tried> TrySoak(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
-                      int64_t wait_ns, runner::Project& project, const std::atomic<int>& stop) {
+Result<Tried> TryOn(model::Clock clock, const config::Config& config, const config::Soak& soak,
+                    const model::SoakSetup& setup, int64_t wait_ns, runner::Project& project,
+                    const std::atomic<int>& stop) {
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
   const auto end = Clock::now() + nanoseconds(wait_ns);
   const auto system = StartUntil(end, stop, [&](const std::atomic<int>& give_up) {
-    return runner::StartSoak(config, soak, setup, **directories, give_up);
+    return runner::StartSoak(config, soak, setup, **directories, give_up, clock);
   });
   if (stop.load() >= runner::kStopStarting) return Fail(Code::kInterrupted, "interrupted");
   if (!system) {
@@ -404,6 +412,7 @@ Result<Tried> TrySoak(const config::Config& config, const config::Soak& soak, co
     return Tried{Tried::End::kFailed, (late ? "it did not start in time (--wait); " : "") + system.error().message};
   }
   Tried tried;
+  if (clock == model::Clock::kSimulated) tried.speed.emplace();
   Watch watch(**system, stop);
   const auto good =
       Try(config, soak, project, watch, tried).Run(std::max(kTryRestNs, nanoseconds(end - Clock::now()).count()));
@@ -417,6 +426,27 @@ Result<Tried> TrySoak(const config::Config& config, const config::Soak& soak, co
   }
   tried.output = (*system)->Output();
   return tried;
+}
+
+}  // namespace
+
+int64_t LongestTryNs(const config::Soak& soak) {
+  const int64_t stall_ns = (3 + kWatchLengths) * kTryStallMaxNs,
+                event_ns = soak.timeouts.event_ns + kWatchLengths * kSecond;
+  return kTryWarmupNs + kTryRestMaxNs + kTryStallsNs + stall_ns + kTryEventsNs + event_ns;
+}
+
+Result<Tried> TrySoak(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
+                      int64_t wait_ns, runner::Project& project, const std::atomic<int>& stop) {
+  const model::Clock clock = FirstClock(config);
+  auto first = TryOn(clock, config, soak, setup, wait_ns, project, stop);
+  if (!first || clock == model::Clock::kReal || config.clock == "simulated") return first;
+  if (first->end == Tried::End::kMeasured) return first;
+  auto real = TryOn(model::Clock::kReal, config, soak, setup, wait_ns, project, stop);
+  if (!real || real->end != Tried::End::kMeasured) return real;
+  real->needs_real_time =
+      first->needs_real_time.empty() ? WhyRealTime({Code::kUnavailable, first->problem}) : first->needs_real_time;
+  return real;
 }
 
 }  // namespace csnake::soak

@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "config/config.h"
@@ -12,6 +13,7 @@
 #include "model/status.h"
 #include "runner/project.h"
 #include "soak/checkup.h"
+#include "soak/speed.h"
 
 namespace csnake::soak {
 
@@ -26,6 +28,8 @@ struct Tried {
   std::string problem = {};  // Unless it was measured: what happened.
   std::string output = {};   // Unless it was measured: the end of what its programs printed.
   Checkup checkup = {};
+  std::optional<Speed> speed = {};   // Absent: it was tried in real time.
+  std::string needs_real_time = {};  // Why, although run.clock allows simulated time.
 };
 
 // A try takes at most so long, besides the wait for its load.

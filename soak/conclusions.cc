@@ -133,7 +133,8 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Outa
                                             : search.missing.empty() ? model::Explanation::kUnexplained
                                                                      : model::Explanation::kOpen,
                              .knock_outs = search.trials,
-                             .earlier = series.stayed.front()->earlier && search.trials == 0};
+                             .earlier = series.stayed.front()->earlier && search.trials == 0,
+                             .clock = series.stayed.front()->clock};
   if (cascade) outage.prevented_by = search.prevented_by;
   for (const Trial* other : found.others) outage.others.push_back(other->trigger);
   AddRates(catalogue, series, outage);

@@ -19,6 +19,19 @@ std::string Told(const Trial& trial) {
   return std::string(model::ToName(trial.outcome)) + (trial.note.empty() ? "" : ": " + trial.note);
 }
 
+// Of the soak as configured, only real time has a say.
+bool HasSay(const Trial& trial) { return trial.clock == model::Clock::kReal || !trial.setup.condition.IsNone(); }
+
+// A series begins anew when its soak has turned out to need real time.
+Trials OnOneClock(Trials trials) {
+  const bool any_real = std::ranges::any_of(trials, [](const Trial* one) {
+    return one->clock == model::Clock::kReal && (one->role == TrialRole::kConfirm || one->role == TrialRole::kControl);
+  });
+  std::erase_if(trials,
+                [&](const Trial* one) { return !HasSay(*one) || (any_real && one->clock != model::Clock::kReal); });
+  return trials;
+}
+
 // A control is watched for longer than any system before its trigger, so it may show housekeeping that is no part of
 // the outage.
 bool FailsToo(const Trial& control, const std::vector<model::Fault>& failures) {
@@ -130,10 +143,11 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
 
 Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, const Trials& trials, const Rule& rule) {
   Series series;
-  const int with = CountWith(trigger, trials, rule, series);
+  const Trials alike = OnOneClock(trials);
+  const int with = CountWith(trigger, alike, rule, series);
   if (series.answer != Answer::kOpen) return series;
   const bool begins = rule.at_once && std::ranges::count(trials, TrialRole::kControl, &Trial::role) == 0;
-  const int controls = !series.stayed.empty() ? CountControls(trigger, trials, rule, series)
+  const int controls = !series.stayed.empty() ? CountControls(trigger, alike, rule, series)
                        : begins               ? rule.controls
                                               : 0;
   if (series.answer != Answer::kOpen) return series;
@@ -148,8 +162,9 @@ Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, con
 }
 
 bool FailsByItself(const Trials& trials) {
-  return std::ranges::count_if(
-             trials, [](const Trial* trial) { return trial->role == TrialRole::kControl && IsUnhealthy(*trial); }) >= 2;
+  return std::ranges::count_if(trials, [](const Trial* trial) {
+           return trial->role == TrialRole::kControl && HasSay(*trial) && IsUnhealthy(*trial);
+         }) >= 2;
 }
 
 model::Result<Asked> Ask(const model::SoakSetup& setup, const model::Trigger& trigger, const Rule& rule,

@@ -207,7 +207,11 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
                      .role = record.plan.role,
                      .knocked_out = record.plan.knocked_out,
                      .made_ns = record.made_ns,
-                     .output = record.output};
+                     .output = record.output,
+                     .clock = record.plan.clock};
+  const int64_t length_ns = measures.Length({record.trigger_begin, record.looks.size()});
+  trial.simulated_ns = trial.clock == model::Clock::kSimulated ? length_ns : 0;
+  trial.real_ns = trial.clock == model::Clock::kSimulated ? record.real_ns : length_ns;
   const Span late = measures.watch().Part(1, 2), last = measures.watch().Part(2, 3);
   if (measures.health_gap_ns() > 0 && last.begin < last.end)
     trial.health = {measures.usual_health(), measures.Health(last),

@@ -25,8 +25,9 @@ class Executor {
   Executor& operator=(const Executor&) = delete;
   virtual ~Executor() = default;
 
-  // Errors: kNotFound  there is no such soak; those of Start().
-  virtual model::Result<Survey> TakeSurvey(const model::SoakSetup& setup) = 0;
+  // What cannot be done in simulated time is done again in real time, and its `needs_real_time` says why. Where run.clock
+  // is `simulated`, that is an error. Errors: kNotFound  there is no such soak; those of Start().
+  virtual model::Result<Survey> TakeSurvey(const model::SoakSetup& setup, model::Clock clock) = 0;
   // A system that does not start or run under the plan's condition gives a trial that is not made.
   // Errors: as TakeSurvey(); those of the soak's events.
   virtual model::Result<model::TrialRecord> Record(const model::TrialPlan& plan) = 0;

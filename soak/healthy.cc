@@ -19,13 +19,13 @@ void Healthy::Add(const model::TrialRecord& record, Span span) {
   }
   for (const model::Series& series : record.series)
     more.counts[series.fault] += static_cast<uint64_t>(Measures::Count(series, span));
-  Add({record.plan.setup, std::move(more), span.begin == 0});
+  Add({record.plan.setup, std::move(more), span.begin == 0, record.plan.clock});
 }
 
 void Healthy::Add(const Rest& rest) {
   const std::scoped_lock lock(mutex_);
   if (added_) added_->push_back(rest);
-  Totals& totals = known_.totals[rest.setup];
+  Totals& totals = known_.totals[{rest.setup, rest.clock}];
   const Totals& more = rest.totals;
   // A system that begins much healthier shows that those before it had tipped over while they started.
   if (rest.is_first && totals.health * more.health_values < kHealthLost * more.health * totals.health_values)
@@ -43,7 +43,9 @@ Healthy::Known Healthy::For(const model::SoakSetup& setup) const {
     const auto copy = [&](const auto& from, auto& to) {
       if (const auto found = from.find(one); found != from.end()) to.insert(*found);
     };
-    copy(known_.totals, known.totals);
+    for (const model::Clock clock : {model::Clock::kReal, model::Clock::kSimulated})
+      if (const auto found = known_.totals.find({one, clock}); found != known_.totals.end())
+        known.totals.insert(*found);
     copy(known_.ordinary, known.ordinary);
     copy(known_.chores, known.chores);
   }
@@ -71,7 +73,7 @@ void Healthy::Fill(model::TrialRecord& record) const {
   const model::TrialPlan& plan = record.plan;
   const bool is_probe = plan.role == model::TrialRole::kCapacity && plan.trigger.IsNothing();
   const model::SoakSetup ground = is_probe ? AsConfigured(plan.setup) : WithoutCost(plan.setup);
-  const auto totals = known_.totals.find(ground);
+  const auto totals = known_.totals.find({ground, plan.clock});
   if (totals == known_.totals.end()) return;
   const auto is_ordinary = [&](const model::SoakSetup& setup, const model::Fault& fault) {
     const auto ordinary = known_.ordinary.find(setup);

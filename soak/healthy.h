@@ -2,7 +2,7 @@
 //
 // A fresh system rests for a few seconds before its trigger. That is too short to know what a healthy system has now
 // and then, so the time at rest of all systems of a soak is added up. A system with an added cost is compared with those
-// without, and adds nothing.
+// without, and adds nothing. Each clock has its own totals.
 // Threads: any, at once.
 #pragma once
 
@@ -29,7 +29,7 @@ class Healthy {
     std::map<model::Fault, uint64_t> counts = {};
   };
   struct Known {
-    std::map<model::SoakSetup, Totals> totals = {};
+    std::map<std::pair<model::SoakSetup, model::Clock>, Totals> totals = {};
     std::map<model::SoakSetup, std::set<model::Fault>> ordinary = {};
     std::map<model::SoakSetup, Chores> chores = {};
   };
@@ -38,6 +38,7 @@ class Healthy {
     model::SoakSetup setup;
     Totals totals = {};
     bool is_first = false;  // Of its record.
+    model::Clock clock = model::Clock::kReal;
   };
 
   Healthy() = default;

@@ -1,7 +1,8 @@
 // soak/jobs.h — how many systems may run at once?
 //
-// A system that is down takes several times the processor time of a healthy one, and on a saturated machine its
-// neighbours tip over without a trigger. So the number follows what the latest trials asked for. Pure.
+// In simulated time each has a core. In real time a system that is down takes several times the processor time of a
+// healthy one, and on a saturated machine its neighbours tip over without a trigger. So there the number follows what
+// the latest trials asked for. Pure.
 #pragma once
 
 #include <algorithm>
@@ -41,12 +42,20 @@ class Jobs {
   }
   // A trial was starved while so many systems ran.
   void Starved(int running) { fed_ = std::max(1, std::min(Allowed(), running) - 1); }
-  // At least 1. Unless the number is fixed, it is 1 until something was added.
+  // In real time. At least 1. Unless the number is fixed, it is 1 until something was added.
   int Allowed() const {
     const double fit = fixed_          ? most_
                        : seen_ns_ == 0 ? 1
                                        : kProcessorShare * cores_ / std::max(kLeastProcessors, each_);
     return std::max(1, static_cast<int>(std::min({fit, fed_, static_cast<double>(most_)})));
+  }
+  int AllowedOn(model::Clock clock) const {
+    if (clock == model::Clock::kReal) return Allowed();
+    return fixed_ ? most_ : std::clamp(static_cast<int>(cores_), 1, most_);
+  }
+  // Of a machine: what so many systems take.
+  double ShareOf(int simulated, int real) const {
+    return static_cast<double>(simulated) / AllowedOn(model::Clock::kSimulated) + static_cast<double>(real) / Allowed();
   }
 
  private:

@@ -184,6 +184,8 @@ bool LacksCost(const TrialRecord& record) {
 void AddRemarks(const Measures& measures, model::Trial& trial) {
   if (trial.outcome == Outcome::kNotMade) return;
   trial.remarks = measures.record().remarks;
+  if (const std::string& why = measures.record().needs_real_time; !why.empty())
+    trial.remarks.push_back("it was made in real time: " + why);
   if (measures.sources().ambiguous)
     trial.remarks.emplace_back(
         "several lines report health at no steady pace, so a source that falls silent would go unseen: let each "
@@ -199,6 +201,8 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
   const Measures measures(record);
   const Span all{record.trigger_begin, record.looks.size()};
   if (!record.shared.empty()) return Void(record.shared);
+  if (record.plan.clock == model::Clock::kSimulated && !record.needs_real_time.empty())
+    return Void(record.needs_real_time);
   if (record.ended_well) return Void(record.ending);
   if (!record.not_made.empty())
     return measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2))

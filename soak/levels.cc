@@ -72,4 +72,6 @@ int64_t RoundLevel(double level) {
   return std::max<int64_t>(1, std::llround(std::round(level / unit) * unit));
 }
 
+int64_t PatientNs(model::Clock clock) { return clock == model::Clock::kReal ? kPatientNs : kSimulatedPatientNs; }
+
 }  // namespace csnake::soak

@@ -11,6 +11,9 @@
 
 namespace csnake::soak {
 
+// The longest stall that is made without further ado on this clock.
+int64_t PatientNs(model::Clock clock);
+
 // A stall of this length surely fires what fires after `fires_after_ns`.
 int64_t Outlasting(int64_t fires_after_ns);
 

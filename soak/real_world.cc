@@ -2,9 +2,9 @@
 
 #include <sched.h>
 
-#include <chrono>
 #include <thread>
 
+#include "soak/clock_choice.h"
 #include "soak/judge.h"
 #include "soak/recorder.h"
 
@@ -18,11 +18,6 @@ double AffinityCount() {
   cpu_set_t usable;
   return sched_getaffinity(0, sizeof usable, &usable) == 0 ? CPU_COUNT(&usable)
                                                            : static_cast<int>(std::thread::hardware_concurrency());
-}
-
-void RestUntil(int64_t until_ns) {
-  // The steady clock is CLOCK_MONOTONIC on Linux.
-  std::this_thread::sleep_until(std::chrono::steady_clock::time_point(std::chrono::nanoseconds(until_ns)));
 }
 
 }  // namespace
@@ -62,12 +57,10 @@ Result<std::shared_ptr<const model::Catalogue>> Sites::With(const std::vector<st
 
 World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectories& directories,
                 const std::atomic<int>& stop) {
-  return {
-      .start = [&](const config::Soak& soak,
-                   const model::SoakSetup& setup) { return runner::StartSoak(config, soak, setup, directories, stop); },
-      .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },
-      .rest_until = RestUntil,
-      .processors = AffinityCount()};
+  return {.start = [&](const config::Soak& soak, const model::SoakSetup& setup,
+                       model::Clock clock) { return runner::StartSoak(config, soak, setup, directories, stop, clock); },
+          .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },
+          .processors = AffinityCount()};
 }
 
 Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup& setup, Sites& sites,
@@ -76,23 +69,26 @@ Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup&
   if (!directories) return std::unexpected(directories.error());
   const World world = RealWorld(config, sites, **directories, stop);
   Healthy healthy;
-  const auto survey = Recorder(config, world, healthy, stop).TakeSurvey(setup);
+  const auto survey = Recorder(config, world, healthy, stop).TakeSurvey(setup, FirstClock(config));
   return survey ? Result<void>() : std::unexpected(survey.error());
 }
 
-Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop,
-                             std::set<model::Fault> ordinary, std::optional<Machines> machines) {
+Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, model::Clock clock,
+                             const std::atomic<int>& stop, std::set<model::Fault> ordinary,
+                             std::optional<Machines> machines) {
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
-  return [&config, &sites, &stop, ordinary = std::move(ordinary), machines = std::move(machines),
+  return [&config, &sites, &stop, clock, ordinary = std::move(ordinary), machines = std::move(machines),
           folders = std::shared_ptr(*std::move(directories)),
-          healthy = std::make_shared<Healthy>()](const model::TrialPlan& plan) -> Result<model::Trial> {
+          healthy = std::make_shared<Healthy>()](model::TrialPlan plan) mutable -> Result<model::Trial> {
+    plan.clock = plan.setup.condition.clock_factor > 1 ? model::Clock::kReal : clock;
     const World world = RealWorld(config, sites, *folders, stop);
     healthy->SetOrdinary(plan.setup, ordinary);
     for (int attempt = 1;; ++attempt) {
       const auto record = machines ? machines->executor(sites, *healthy, stop)->Record(plan)
                                    : Recorder(config, world, *healthy, stop).Record(plan);
       if (!record) return std::unexpected(record.error());
+      if (!record->needs_real_time.empty()) plan.clock = clock = model::Clock::kReal;
       if (model::Trial trial = Judge(*record); !trial.is_void || attempt == kAttempts) return trial;
     }
   };

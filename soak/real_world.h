@@ -1,4 +1,4 @@
-// soak/real_world.h — real systems and real time, for recorders.
+// soak/real_world.h — real systems, for recorders.
 #pragma once
 
 #include <atomic>
@@ -50,9 +50,11 @@ World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectori
 model::Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup& setup, Sites& sites,
                                   const std::atomic<int>& stop);
 
-// Makes trials in fresh systems, one at a time, and stores nothing. A void trial is made again. The arguments must
-// outlive the result. `ordinary`: as OrdinaryFailures(). Errors: kUnavailable  there is no temporary folder.
-model::Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, const std::atomic<int>& stop,
-                                    std::set<model::Fault> ordinary = {}, std::optional<Machines> machines = {});
+// Makes trials in fresh systems, one at a time, and stores nothing. A void trial is made again. Faster clocks
+// need real time, whatever `clock` says. The arguments must outlive the result.
+// `ordinary`: as OrdinaryFailures(). Errors: kUnavailable  there is no temporary folder.
+model::Result<MakeTrial> TrialMaker(const config::Config& config, Sites& sites, model::Clock clock,
+                                    const std::atomic<int>& stop, std::set<model::Fault> ordinary = {},
+                                    std::optional<Machines> machines = {});
 
 }  // namespace csnake::soak

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "config/timeouts.h"
+#include "runner/preload.h"
 #include "soak/borne.h"
 #include "soak/family.h"
 #include "soak/judge.h"
@@ -26,7 +27,7 @@ using model::Result;
 using model::TrialRecord;
 using model::TrialRole;
 
-constexpr size_t kLooksEachVerdict = 2;  // A verdict reads the whole record.
+constexpr size_t kLooksEachVerdict = 2;
 constexpr size_t kOutputKept = 4 << 10;  // Bytes.
 
 // An error comes at every hit. A delay is one stall: spread over many iterations it would let heartbeats and answers
@@ -60,14 +61,17 @@ class Recording {
       KeepOutput();
       return std::move(record_);
     }
+    const int64_t real_ns = system_.state().real_ns;
     auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
     if (good) good = Trigger();
     record_.trigger_end = record_.looks.size();
     system_.soak().TakeLogs();
     const int64_t logs_ns = now_ns();
     if (good && !plan.knocked_out.empty()) good = HoldUntil(hold_end_ns);
-    while (good && !Decide(record_)) good = Look(kLooksEachVerdict);
+    while (good && !Decide(record_)) good = Watch();
+    if (!record_.needs_real_time.empty()) return std::move(record_);
     if (!good) return std::unexpected(good.error());
+    if (plan.clock == model::Clock::kSimulated) record_.real_ns = system_.state().real_ns - real_ns;
     AddCalls(before);
     AddLog(static_cast<double>(now_ns() - logs_ns) / kSecond);
     KeepOutput();
@@ -79,7 +83,10 @@ class Recording {
  private:
   int64_t now_ns() const { return system_.state().at_ns; }
   const Timeouts& timeouts() const { return started_.soak->timeouts; }
-  bool Goes() const { return record_.ending.empty() && record_.not_made.empty() && record_.shared.empty(); }
+  bool Goes() const {
+    return record_.ending.empty() && record_.needs_real_time.empty() && record_.not_made.empty() &&
+           record_.shared.empty();
+  }
 
   void Remark(const std::string& remark) {
     if (std::ranges::count(record_.remarks, remark) == 0) record_.remarks.push_back(remark);
@@ -104,24 +111,45 @@ class Recording {
            look.cpu_ns > 2 * at_rest.cpu_ns + look.length_ns / 2;
   }
 
-  Result<void> Look(size_t times = 1) {
-    for (; times > 0 && record_.ending.empty(); --times) {
-      auto sample = system_.Look();
+  // Only the last of the looks reads the counts.
+  Result<void> Look(size_t looks = 1) {
+    const size_t first = samples_.size();
+    for (size_t left = looks; left > 0 && record_.ending.empty(); --left) {
+      auto sample = system_.Look(left == 1);
+      NoteClocks();
       if (!sample) return std::unexpected(sample.error());
       if (auto good = NoteActions(); !good) return good;
       sample->look.cost_ns = rising_ns_;
-      const size_t known = record_.series.size();
-      system_.Append(std::array{&std::as_const(*sample)}, record_);
-      if (record_.series.size() > known) healthy_.Fill(record_);
       samples_.push_back(*std::move(sample));
-      record_.missing = system_.MissingProgram();
-      if (Spins()) record_.not_made = "the knock-out made the system spin, which says nothing about the outage";
-      if (const std::string& slow = system_.state().keeps_real_time; !slow.empty()) record_.not_made = slow;
       if (system_.state().running) continue;
       record_.ending = "the soak ended by itself (" + system_.state().ending + ")";
       record_.ended_well = system_.state().ended_well;
     }
+    const std::span added = std::span(samples_).subspan(first);
+    if (added.empty()) return {};
+    Spread(added);
+    std::vector<const Sample*> pointers;
+    for (const Sample& sample : added) pointers.push_back(&sample);
+    const size_t known = record_.series.size();
+    system_.Append(pointers, record_);
+    if (record_.series.size() > known) healthy_.Fill(record_);
+    record_.missing = system_.MissingProgram();
+    if (Spins()) record_.not_made = "the knock-out made the system spin, which says nothing about the outage";
     return {};
+  }
+
+  void NoteClocks() {
+    if (const std::string& slow = system_.state().keeps_real_time; !slow.empty())
+      (record_.plan.clock == model::Clock::kSimulated ? record_.needs_real_time : record_.not_made) = slow;
+  }
+
+  // A verdict reads the whole record, and the spans that it compares grow with the watch.
+  Result<void> Watch() {
+    const size_t looks = (record_.looks.size() - record_.released.value_or(record_.trigger_end)) / kCountsEachAge;
+    if (looks >= kLooksEachVerdict) return Look(looks);
+    Result<void> good;
+    for (size_t look = 0; good && look < kLooksEachVerdict; ++look) good = Look();
+    return good;
   }
 
   Result<void> LookUntil(int64_t until_ns) {
@@ -214,7 +242,7 @@ class Recording {
 
   Result<void> HoldUntil(int64_t end_ns) {
     Result<void> good;
-    while (good && Goes() && now_ns() < end_ns && !IsAtRest(record_)) good = Look(kLooksEachVerdict);
+    while (good && Goes() && now_ns() < end_ns && !IsAtRest(record_)) good = Watch();
     system_.soak().Release();
     record_.released = record_.looks.size();
     return good;
@@ -277,13 +305,18 @@ void KeepNewest(std::deque<Sample>& samples) {
     samples.pop_front();
 }
 
+model::Error Advised(model::Error error) {
+  if (runner::TellsOfRealTime(error.message)) error.message += "; --clock auto would run this soak in real time";
+  return error;
+}
+
 }  // namespace
 
-Result<void> Recorder::StartSystem(const model::SoakSetup& setup, Survey* survey) {
+Result<void> Recorder::StartSystem(const model::SoakSetup& setup, model::Clock clock, Survey* survey) {
   started_.reset();
   const auto soak = std::ranges::find(config_.soaks, setup.name, &config::Soak::name);
   if (soak == config_.soaks.end()) return Fail(Code::kNotFound, "csnake.yml has no soak named " + setup.name);
-  auto started = std::make_unique<Started>(Started{.setup = setup, .soak = &*soak});
+  auto started = std::make_unique<Started>(Started{.setup = setup, .soak = &*soak, .clock = clock});
   auto good = Start(world_, healthy_, stop_, *started, survey);
   if (!started->system)
     unfinished_ = "the start of " + NameOf(setup) +
@@ -300,9 +333,20 @@ Result<void> Recorder::StartSystem(const model::SoakSetup& setup, Survey* survey
   return {};
 }
 
-Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup) {
-  Survey survey;
-  if (auto good = StartSystem(setup, &survey); !good) return std::unexpected(good.error());
+Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup, model::Clock clock) {
+  Survey survey{};
+  const auto good = StartSystem(setup, clock, &survey);
+  std::string why;
+  if (clock == model::Clock::kSimulated && config_.clock != "simulated")
+    why = good ? WhyNoGain(started_->speed) : WhyRealTime(good.error());
+  if (!why.empty()) {
+    auto real = TakeSurvey(setup, model::Clock::kReal);
+    if (real) real->needs_real_time = why;
+    return real;
+  }
+  if (!good) return std::unexpected(Advised(good.error()));
+  survey.clock = clock;
+  survey.speed = clock == model::Clock::kSimulated ? started_->speed.times : 1;
   return survey;
 }
 
@@ -311,12 +355,12 @@ Result<void> Recorder::Prepare(const model::TrialPlan& plan) {
   const model::SoakSetup ground = WithoutCost(plan.setup);
   // What an earlier cost has done to a system must not be blamed on the soak as configured.
   const bool any_strain = IsRamp(plan) || plan.setup.condition.slowed;
-  if (started_ && (WithoutCost(started_->setup) != ground || (started_->used && !any_system) ||
-                   (started_->strained && !any_strain)))
+  if (started_ && (WithoutCost(started_->setup) != ground || started_->clock != plan.clock ||
+                   (started_->used && !any_system) || (started_->strained && !any_strain)))
     started_.reset();
   for (;;) {
     const bool is_new = !started_;
-    if (auto good = is_new ? StartSystem(ground, nullptr) : Result<void>(); !good) return good;
+    if (auto good = is_new ? StartSystem(ground, plan.clock, nullptr) : Result<void>(); !good) return good;
     unfinished_ = "a trial of " + NameOf(plan.setup);
     auto good = started_->setup == plan.setup ? Result<void>() : ChangeCost(*started_, plan.setup.condition);
     if (!good) started_.reset();
@@ -345,8 +389,24 @@ void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialReco
 }
 
 Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
+  auto record = RecordOnItsClock(plan);
+  if (plan.clock == model::Clock::kReal) return record;
+  if (record && !record->needs_real_time.empty()) record = Fail(Code::kUnavailable, record->needs_real_time);
+  if (record) return record;
+  const std::string why = config_.clock == "simulated" ? "" : WhyRealTime(record.error());
+  if (why.empty()) return std::unexpected(Advised(record.error()));
+  model::TrialPlan again = plan;
+  again.clock = model::Clock::kReal;
+  record = RecordOnItsClock(again);
+  if (record) record->needs_real_time = why;
+  return record;
+}
+
+Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   if (const auto good = Prepare(plan); !good) {
-    if (good.error().code != Code::kUnavailable || plan.setup.condition.IsNone()) return std::unexpected(good.error());
+    const bool is_refusal = plan.clock == model::Clock::kSimulated && runner::TellsOfRealTime(good.error().message);
+    if (good.error().code != Code::kUnavailable || plan.setup.condition.IsNone() || is_refusal)
+      return std::unexpected(good.error());
     const bool is_probe = plan.role == TrialRole::kCapacity;
     return TrialRecord{.plan = plan,
                        .fresh = true,

@@ -25,7 +25,7 @@ class Recorder final : public Executor {
       : config_(config), world_(world), healthy_(healthy), stop_(stop) {}
 
   // It keeps the system for the next trial.
-  model::Result<Survey> TakeSurvey(const model::SoakSetup& setup) override;
+  model::Result<Survey> TakeSurvey(const model::SoakSetup& setup, model::Clock clock) override;
   model::Result<model::TrialRecord> Record(const model::TrialPlan& plan) override;
   Usage TakeUsage() override { return std::exchange(usage_, {}); }
   const std::string& unfinished() const override { return unfinished_; }
@@ -33,7 +33,8 @@ class Recorder final : public Executor {
   void EndSystem() override { started_.reset(); }
 
  private:
-  model::Result<void> StartSystem(const model::SoakSetup& setup, Survey* survey);
+  model::Result<void> StartSystem(const model::SoakSetup& setup, model::Clock clock, Survey* survey);
+  model::Result<model::TrialRecord> RecordOnItsClock(const model::TrialPlan& plan);
   model::Result<void> Prepare(const model::TrialPlan& plan);
   void KeepIfRecovered(std::unique_ptr<Started> started, const model::TrialRecord& record, std::span<Sample> samples);
 

@@ -23,6 +23,12 @@ bool IsSameButLength(const Trigger& a, const Trigger& b) {
   return a.fault == b.fault && a.event == b.event && a.instance == b.instance && name(a.program) == name(b.program);
 }
 
+// An outage that was seen in real time is not gone because simulated time does not show it.
+bool Answers(const Trial* trial, const TrialPlan& scenario) {
+  return trial == nullptr || trial->clock == model::Clock::kReal || scenario.clock == model::Clock::kSimulated ||
+         trial->outcome != Outcome::kRecovered;
+}
+
 // A scenario asks whether an outage is there, so any length after which the system stayed down answers it.
 Required Look(const TrialPlan& plan, bool is_scenario, const Family& family) {
   Required one{.plan = plan, .is_scenario = is_scenario};
@@ -31,6 +37,10 @@ Required Look(const TrialPlan& plan, bool is_scenario, const Family& family) {
     const bool same = trial->role == plan.role && trial->trigger.length_ns == plan.trigger.length_ns;
     if (!same && !(is_scenario && trial->role == model::TrialRole::kConfirm && trial->outcome == Outcome::kStayed))
       continue;
+    if (is_scenario && !Answers(trial, plan)) {
+      one.plan.repeat = std::max(one.plan.repeat, trial->repeat + 1);
+      continue;
+    }
     one.trial = trial;
     if (trial->outcome != Outcome::kNotMade) {
       one.state = Status::kDone;
@@ -45,7 +55,7 @@ Required Look(const TrialPlan& plan, bool is_scenario, const Family& family) {
 int64_t LongerNs(const Trial& first) {
   int64_t longest_ns = 0;
   for (const model::Margin& margin : NotFired(first))
-    if (const int64_t length_ns = Outlasting(margin.fires_after_ns); length_ns <= kPatientNs)
+    if (const int64_t length_ns = Outlasting(margin.fires_after_ns); length_ns <= PatientNs(first.clock))
       longest_ns = std::max(longest_ns, length_ns);
   return longest_ns;
 }
@@ -53,6 +63,10 @@ int64_t LongerNs(const Trial& first) {
 int64_t LengthNs(const TrialPlan& plan) {
   const int64_t length_ns = plan.trigger.length_ns > 0 ? plan.trigger.length_ns : kStallNs.front();
   return std::max(length_ns, plan.setup.condition.recovery_ns);
+}
+
+int64_t TookNs(const Trial& trial) {
+  return trial.clock == model::Clock::kSimulated ? trial.real_ns : LengthNs(model::PlanOf(trial)) + trial.watched_ns;
 }
 
 }  // namespace
@@ -66,7 +80,9 @@ std::vector<Required> RequiredOf(const Demands& demands, const Family& family) {
   first.insert(first.end(), demands.stalls.begin(), demands.stalls.end());
   std::vector<Required> required;
   const auto add = [&](const TrialPlan& plan, bool is_scenario) {
-    if (std::ranges::count(required, plan, &Required::plan) == 0) required.push_back(Look(plan, is_scenario, family));
+    const auto same = std::ranges::find(required, plan, &Required::plan);
+    if (same == required.end() || (is_scenario && !Answers(same->trial, plan)))
+      required.push_back(Look(plan, is_scenario, family));
   };
   for (const Trigger& trigger : first) add({setup, trigger}, false);
   for (const Required& one : std::vector(required))
@@ -83,7 +99,7 @@ size_t BeyondReach(std::span<const Required> required) {
   for (const Required& one : required)
     if (one.state == Status::kDone && one.trial->outcome == Outcome::kRecovered && one.plan.setup.condition.IsNone())
       for (const model::Margin& margin : NotFired(*one.trial))
-        if (Outlasting(margin.fires_after_ns) > kPatientNs) beyond.insert(margin.fault);
+        if (Outlasting(margin.fires_after_ns) > PatientNs(one.trial->clock)) beyond.insert(margin.fault);
   return beyond.size();
 }
 
@@ -100,7 +116,7 @@ int64_t EnoughNs(std::span<const Required> required, std::span<const Trial> unco
     longest_ns = std::max(longest_ns, in_a_row * (start_ns + each_ns));
   };
   for (const Required& one : required)
-    add(one.state == Status::kDone ? LengthNs(one.plan) + one.trial->watched_ns : ExpectedNs(one.plan), 1, 1);
+    add(one.state == Status::kDone ? TookNs(*one.trial) : ExpectedNs(one.plan), 1, 1);
   // Nobody knows yet whether an open stall calls for a longer one. The set gets room for one of them on each system.
   if (std::ranges::count(required, Status::kOpen, &Required::state) > 0)
     add(ExpectedNs({{}, {.length_ns = kPatientNs}}), systems, 1);

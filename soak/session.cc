@@ -17,6 +17,7 @@
 #include "runner/names.h"
 #include "runner/process.h"
 #include "soak/agenda.h"
+#include "soak/clock_choice.h"
 #include "soak/conditional.h"
 #include "soak/judge.h"
 #include "soak/recorder.h"
@@ -54,6 +55,12 @@ Jobs JobsFor(const config::Config& config, const std::vector<SoakSetup>& setups,
   return Jobs(cores, options.jobs > 0 ? options.jobs : most, options.jobs > 0);
 }
 
+SweepOptions SweepOf(const config::Config& config, const SessionOptions& options) {
+  SweepOptions sweep = options.sweep;
+  sweep.clock = FirstClock(config);
+  return sweep;
+}
+
 // What the threads share: each runs a system of its own, and takes the next task when it is done with one.
 class Session {
  public:
@@ -67,7 +74,7 @@ class Session {
         campaign_(campaign),
         sink_(sink),
         stop_(stop),
-        agenda_(SubjectsOf(config, setups), stored, options.sweep, options.machines.has_value()),
+        agenda_(SubjectsOf(config, setups), stored, SweepOf(config, options), options.machines.has_value()),
         log_(std::move(log)),
         jobs_(JobsFor(config, setups, options)),
         machines_(options.machines ? options.machines->count : 1) {
@@ -82,7 +89,7 @@ class Session {
       std::vector<std::jthread> workers;
       Lock lock(mutex_);
       while (working_ > 0 || MayStart()) {
-        while (std::cmp_less(workers.size(), std::min(Allowed(), working_ + jobs_.Allowed())) && MayStart())
+        while (std::cmp_less(workers.size(), std::min(Allowed(), working_ + Allowed() / machines_)) && MayStart())
           workers.emplace_back([&] { Work(world); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
         if (Stopped() || ended_ || failed_ || OutOfTime(GraceNs())) halt_ = runner::kStopStarting;
@@ -126,7 +133,12 @@ class Session {
   }
   int64_t LeftNs() const { return options_.budget_ns > 0 ? options_.budget_ns - ElapsedNs() : INT64_MAX; }
   int64_t GraceNs() const { return runner::GraceOf(options_.budget_ns).count(); }
-  int Allowed() const { return machines_ * jobs_.Allowed(); }
+  int Allowed() const { return machines_ * std::max(jobs_.Allowed(), jobs_.AllowedOn(FirstClock(config_))); }
+  bool HasRoom(model::Clock clock) const {
+    constexpr double kRounding = 1e-9;
+    const int more = clock == model::Clock::kSimulated ? 1 : 0;
+    return jobs_.ShareOf(simulated_ + more, working_ - simulated_ + kept_free_ + 1 - more) <= machines_ + kRounding;
+  }
   bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
 
   void Work(const World& world) {
@@ -136,9 +148,9 @@ class Session {
     Lock lock(mutex_);
     while (MayStart()) {
       const auto task =
-          working_ + kept_free_ < Allowed() ? agenda_.Take(recorder.running(), LeftNs(), GraceNs()) : std::nullopt;
+          agenda_.Take(recorder.running(), LeftNs(), GraceNs(), [&](model::Clock clock) { return HasRoom(clock); });
       if (!task) {
-        ended_ = agenda_.IsIdle();
+        ended_ = ended_ || agenda_.IsIdle();
         // A system that nobody looks at would go on with a gap in its counts, and take processors.
         lock.unlock();
         recorder.EndSystem();
@@ -149,27 +161,32 @@ class Session {
       systems_ = std::max(systems_, ++working_);
       const int kept_free = task->alone ? jobs_.Allowed() - 1 : 0;
       kept_free_ += kept_free;
-      recorder.ShareAmong(jobs_.Allowed() - kept_free);
+      const int simulated = task->plan.clock == model::Clock::kSimulated ? 1 : 0;
+      simulated_ += simulated;
+      recorder.ShareAmong(task->alone ? 1 : jobs_.AllowedOn(task->plan.clock));
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
-      const auto good = task->is_survey ? Survey(task->plan.setup, recorder, lock) : Try(*task, recorder, lock);
+      const auto good = task->is_survey ? Survey(task->plan, recorder, lock) : Try(*task, recorder, lock);
       if (!good) Drop(*task, good.error(), recorder);
       if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(usage);
       --working_;
+      simulated_ -= simulated;
       kept_free_ -= kept_free;
       changed_.notify_all();
     }
     lock.unlock();  // Ending its system may take seconds.
   }
 
-  Result<void> Survey(const SoakSetup& setup, Executor& recorder, Lock& lock) {
+  Result<void> Survey(const model::TrialPlan& plan, Executor& recorder, Lock& lock) {
+    const SoakSetup& setup = plan.setup;
     lock.unlock();
     const int64_t begin_ns = ElapsedNs();
-    auto survey = recorder.TakeSurvey(setup);
+    auto survey = recorder.TakeSurvey(setup, plan.clock);
     const int64_t start_ns = ElapsedNs() - begin_ns;
     lock.lock();
     if (!survey) return std::unexpected(survey.error());
     for (const std::string& note : survey->notes) notes_.push_back(setup.name + ": " + note);
+    SayIfReal(setup, survey->needs_real_time);
     agenda_.Surveyed(setup, *survey, *sites_.Now(), start_ns);
     if (const auto good = log_.Started(setup, survey->notes, start_ns, agenda_, campaign_); !good) Fails(good.error());
     Learn(setup);
@@ -194,6 +211,7 @@ class Session {
                                                  " ended by itself (exit 0) before one trial was over. Let its load "
                                                  "run without an end, or name its `servers`: then CSnake starts the "
                                                  "load again");
+    if (SayIfReal(task.plan.setup, record->needs_real_time)) agenda_.KeepRealTime(task.plan.setup, *sites_.Now());
     if (!record->shared.empty()) RunAlone("one system runs at a time from now on: " + record->shared);
     if (trial.is_void && IsRepeated(task, *record, trial)) return {};
     if (auto good = campaign_.WriteTrial(trial, &*record); !good) {
@@ -207,9 +225,17 @@ class Session {
     return {};
   }
 
+  bool SayIfReal(const SoakSetup& setup, const std::string& why) {
+    if (why.empty() || !in_real_time_.insert(AsConfigured(setup)).second) return false;
+    notes_.push_back(NameOf(setup) + " runs in real time: " + why);
+    sink_.OnMessage(Severity::kNote, notes_.back());
+    return true;
+  }
+
   void SayIfLong(const model::TrialPlan& plan) {
     const int64_t length_ns = std::max(plan.trigger.length_ns, plan.setup.condition.recovery_ns);
-    if (length_ns <= kPatientNs || plan.role != model::TrialRole::kSweep) return;
+    const bool begins = plan.role == model::TrialRole::kSweep || plan.role == model::TrialRole::kConfirm;
+    if (length_ns <= kPatientNs || !begins || plan.clock != model::Clock::kReal) return;
     constexpr int64_t kMinute = 60 * kSecond;
     const std::string told = fmt::format(
         "{}: a time-out or limit needs {} s of real time; such a trial takes up to {} min, and each that confirms it "
@@ -222,7 +248,7 @@ class Session {
   // Puts a void trial back, unless it has been void too often.
   bool IsRepeated(const Task& task, const model::TrialRecord& record, const model::Trial& trial) {
     if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()}))
-      jobs_.Starved(machines_ > 1 ? jobs_.Allowed() : working_);
+      jobs_.Starved(machines_ > 1 ? jobs_.Allowed() : working_ + simulated_ * jobs_.Allowed());
     const std::string note = "trials were void and made again: " + trial.note;
     if (const std::string told = task.plan.setup.name + ": " + note; warned_.insert(told).second) {
       sink_.OnMessage(Severity::kWarning, told);
@@ -311,6 +337,7 @@ class Session {
   std::map<model::TrialPlan, int> voids_;
   std::map<SoakSetup, int> announced_;
   std::set<SoakSetup> unusable_;
+  std::set<SoakSetup> in_real_time_;  // Although simulated time was tried.
   std::set<std::string> warned_;
   std::vector<std::string> notes_;
   std::vector<std::string> cut_off_;  // What systems were doing when they were halted.
@@ -318,6 +345,7 @@ class Session {
   runner::Attempt latest_;
   int64_t newest_ns_ = 0;  // Of all trials.
   int working_ = 0;
+  int simulated_ = 0;  // Of these.
   int kept_free_ = 0;  // Places beside the systems that have a machine alone.
   int systems_ = 0;    // The most that worked at once.
   size_t made_ = 0;

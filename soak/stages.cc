@@ -74,7 +74,9 @@ std::vector<int64_t> OtherLengths(const Trigger& trigger, const Trials& trials) 
       trials, [&](const Trial* trial) { return trial->role == TrialRole::kSweep && trial->trigger == trigger; });
   if (first == trials.end() || trigger.length_ns == 0) return {};
   std::vector<model::Margin> near = NotFired(**first);
-  std::erase_if(near, [](const model::Margin& margin) { return Outlasting(margin.fires_after_ns) > kPatientNs; });
+  std::erase_if(near, [&](const model::Margin& margin) {
+    return Outlasting(margin.fires_after_ns) > PatientNs((*first)->clock);
+  });
   std::vector<int64_t> lengths = LengthsFor(near);
   std::ranges::copy(ShorterLengths(**first, false), std::back_inserter(lengths));
   return lengths;

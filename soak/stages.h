@@ -36,7 +36,8 @@ struct SweepOptions {
   FindScenarios scenarios = {};
   bool required_first = false;  // The required set (required.h) goes before all but the confirmation of a new outage.
   bool required_only = false;   // As configured, nothing else is tried, but its outages are confirmed and explained.
-  std::vector<model::Trigger> order = {};  // Of the required set, without lengths. The others follow.
+  std::vector<model::Trigger> order = {};    // Of the required set, without lengths. The others follow.
+  model::Clock clock = model::Clock::kReal;  // That each soak tries first.
 };
 
 bool IsChosen(const model::Trigger& trigger, const SweepOptions& options);

@@ -30,6 +30,8 @@ std::string LoadLimit(const Started& started) { return LimitText(started.soak->t
 
 Result<Sample> Look(Started& started) {
   auto sample = started.system->Look();
+  if (const std::string& slow = started.system->state().keeps_real_time; !slow.empty())
+    return Fail(Code::kUnavailable, slow);
   if (sample && !started.system->state().event_failure.empty())
     return Fail(Code::kUnavailable, started.system->state().event_failure);
   if (sample && !started.system->state().running)
@@ -149,15 +151,15 @@ Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey
 
 Result<void> StartOnce(const World& world, const Healthy& healthy, const std::atomic<int>& stop, Started& started,
                        Survey* survey) {
-  started = {.setup = started.setup, .soak = started.soak};
-  auto soak = world.start(*started.soak, started.setup);
+  started = {.setup = started.setup, .soak = started.soak, .clock = started.clock};
+  auto soak = world.start(*started.soak, started.setup, started.clock);
   if (!soak) return std::unexpected(soak.error());
   started.system = std::make_unique<System>(*std::move(soak), world, stop);
   if (auto good = AwaitLoad(started); !good) return good;
   started.system->soak().TakeLogs();
+  const runner::SoakState warm = started.system->state();
   if (auto good = survey != nullptr ? TakeSurvey(started, healthy, *survey) : Rest(started, 1); !good) return good;
-  if (const std::string& slow = started.system->state().keeps_real_time; !slow.empty())
-    return Fail(Code::kUnavailable, slow);
+  started.speed = SpeedBetween(warm, started.system->state());
   started.system->FixSeats();
   const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
   if (const Measures measures(record); started.soak->ReportsHealth() && measures.usual_health() <= 0)
@@ -180,6 +182,7 @@ std::string HowItEnded(const System& system) {
 }
 
 model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, const Healthy& healthy) {
+  plan.clock = started.clock;
   model::TrialRecord record{.plan = std::move(plan), .fresh = !started.used};
   std::vector<const Sample*> at_rest;
   at_rest.reserve(started.at_rest.size());
@@ -195,7 +198,7 @@ model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, co
 
 Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>& stop, Started& started,
                    Survey* survey) {
-  model::TrialRecord known{.plan = {AsConfigured(started.setup)}};
+  model::TrialRecord known{.plan = {.setup = AsConfigured(started.setup), .clock = started.clock}};
   healthy.Fill(known);
   for (int attempt = 1;; ++attempt) {
     auto good = StartOnce(world, healthy, stop, started, survey);

@@ -10,6 +10,7 @@
 
 #include "config/config.h"
 #include "soak/healthy.h"
+#include "soak/speed.h"
 #include "soak/survey.h"
 #include "soak/system.h"
 
@@ -19,12 +20,14 @@ namespace csnake::soak {
 struct Started {
   model::SoakSetup setup;  // With the cost that it has now.
   const config::Soak* soak = nullptr;
+  model::Clock clock = model::Clock::kReal;
   std::unique_ptr<System> system = {};
   std::deque<Sample> at_rest = {};  // The newest looks in which nothing disturbed it.
   int64_t begun_ns = 0;             // Its first look.
   bool loaded = false;              // Its load has begun.
   bool used = false;                // A trial has begun in it.
   bool strained = false;            // It has had a cost.
+  Speed speed = {};                 // At rest, before its first trial.
 };
 
 std::string NameOf(const model::SoakSetup& setup);  // "soak writers replicas=3"
@@ -33,7 +36,7 @@ std::string HowItEnded(const System& system);       // "ended by itself (exit 1)
 // A record that has the looks at rest, and in which the trigger comes next.
 model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, const Healthy& healthy);
 
-// Fills `started`, which has its setup and soak; after an error it tells how far the start came. A system that begins
+// Fills `started`, which has its setup, soak and clock; after an error it tells how far the start came. A system that begins
 // less healthy than those before it is replaced, up to kAttempts times. `survey`: null, or what is to be filled.
 // Errors: kUnavailable  the soak cannot be started, ends by itself, stands still, or has no health without any trigger;
 //         kInterrupted  as asked by `stop`.

@@ -31,6 +31,9 @@ struct Reached {
 struct Survey {
   std::vector<Reached> reached = {};    // The loops, the busiest first; then the errors.
   std::vector<std::string> notes = {};  // What speaks against trials in this soak.
+  model::Clock clock = model::Clock::kReal;
+  double speed = 1;                  // Seconds on that clock in a real one, at rest.
+  std::string needs_real_time = {};  // Why it is not simulated time, which was asked for.
 };
 
 using FaultOfMonitor = std::function<std::optional<model::Fault>(const store::Monitor&)>;

@@ -58,6 +58,19 @@ Result<std::vector<std::optional<size_t>>> Carry(const Sums& before, const std::
 
 }  // namespace
 
+void Spread(std::span<Sample> samples) {
+  if (samples.size() < 2) return;
+  for (const auto member : {&Sample::counts, &Sample::time_us}) {
+    const std::vector<uint64_t> totals = samples.back().*member;
+    for (size_t look = 0; look < samples.size(); ++look) {
+      std::vector<uint64_t>& shares = samples[look].*member;
+      shares.resize(totals.size());
+      for (size_t i = 0; i < totals.size(); ++i)
+        shares[i] = totals[i] == 0 ? 0 : totals[i] * (look + 1) / samples.size() - totals[i] * look / samples.size();
+    }
+  }
+}
+
 // A site that the catalogue lacks belongs to a program that csnake.yml does not name. One look asks for those once.
 Result<System::Index> System::LearnSite(const store::Monitor& monitor, bool& asked) {
   const auto [at, is_new] = index_.try_emplace({monitor.site, monitor.value});
@@ -145,9 +158,6 @@ void System::AppendMargins(std::span<const Sample* const> samples, model::TrialR
 }
 
 Sample System::Since(const runner::SoakState& next) {
-  std::vector<uint64_t> totals(faults_.size());
-  for (size_t i = 0; i < next.counts.size(); ++i)
-    if (const Index index = of_counts_[i]) totals[*index] += next.counts[i].second;
   Sample sample{.look = {.length_ns = state_.at_ns == 0 ? 0 : next.at_ns - state_.at_ns,
                          .health = next.health_at_ns != state_.health_at_ns ? next.health : std::nullopt,
                          .held = Gain(soak_->Held(), held_),
@@ -157,23 +167,36 @@ Sample System::Since(const runner::SoakState& next) {
   sample.look.paid = Gain(soak_->Paid(), paid_);
   sample.look.reports = sample.look.health ? next.health_reports : 0;
   sample.look.load_restarted = next.load_restarts != state_.load_restarts;
+  return sample;
+}
+
+void System::AddCounts(const runner::SoakState& next, Sample& sample) {
+  std::vector<uint64_t> totals(faults_.size());
+  for (size_t i = 0; i < next.counts.size(); ++i)
+    if (const Index index = of_counts_[i]) totals[*index] += next.counts[i].second;
   sample.counts.resize(faults_.size());
   sample.time_us.resize(faults_.size());
   for (size_t i = 0; i < faults_.size(); ++i) sample.counts[i] = Gain(totals[i], counts_[i]);
   for (size_t i = 0; i < next.times.size(); ++i)
     if (const Index index = of_times_[i]) sample.time_us[*index] = Gain(next.times[i].second / 1000, time_us_[*index]);
-  return sample;
+  sample.margins = DistancesIn(next.margins);
 }
 
-Result<Sample> System::Look() {
+Result<Sample> System::Look(bool counts) {
   if (stop_.load() >= runner::kStopStarting)
     return model::Fail(model::Code::kInterrupted, "interrupted; the same command continues where it was");
-  world_.rest_until(state_.at_ns == 0 ? 0 : state_.at_ns + kLookNs);
-  auto next = soak_->Now();
+  soak_->RestUntil(state_.at_ns == 0 ? 0 : state_.at_ns + kLookNs);
+  auto next = counts ? soak_->Now() : soak_->NowWithoutCounts();
   if (!next) return std::unexpected(next.error());
-  if (auto good = LearnSites(*next); !good) return std::unexpected(good.error());
+  if (auto good = counts ? LearnSites(*next) : Result<void>(); !good) return std::unexpected(good.error());
   Sample sample = Since(*next);
-  sample.margins = DistancesIn(next->margins);
+  if (counts) {
+    AddCounts(*next, sample);
+  } else {
+    next->counts = std::move(state_.counts);
+    next->times = std::move(state_.times);
+    next->processes = std::move(state_.processes);
+  }
   state_ = *std::move(next);
   if (fixed_) Reseat();
   sample.look.unready = !state_.starting_servers.empty();

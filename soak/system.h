@@ -27,13 +27,14 @@
 
 namespace csnake::soak {
 
-// Where systems, fault points and time come from. Tests put a simulation here.
+// Where systems and fault points come from. Tests put a simulation here.
 struct World {
-  std::function<model::Result<std::unique_ptr<runner::Soak>>(const config::Soak&, const model::SoakSetup&)> start;
+  std::function<model::Result<std::unique_ptr<runner::Soak>>(const config::Soak&, const model::SoakSetup&,
+                                                             model::Clock)>
+      start;
   // The fault points of all programs that are known, and of these. Threads: any, at once.
   std::function<model::Result<std::shared_ptr<const model::Catalogue>>(const std::vector<std::string>& modules)> sites;
-  std::function<void(int64_t until_ns)> rest_until;  // CLOCK_MONOTONIC.
-  double processors = 1;                             // On which systems may run.
+  double processors = 1;  // On which systems may run.
 };
 
 // One look, with an element for each fault that was known then.
@@ -44,6 +45,9 @@ struct Sample {
   std::vector<std::pair<size_t, store::Distances>> margins = {};  // Of the comparisons that were made, by their number.
 };
 
+// Shares the counts of the last sample evenly among all, of which the others have none.
+void Spread(std::span<Sample> samples);
+
 class System {
  public:
   // `world` and `stop` must outlive it.
@@ -51,7 +55,8 @@ class System {
       : soak_(std::move(soak)), world_(world), stop_(stop) {}
 
   // Waits for the time of the next look. Errors: kInterrupted  as asked by `stop`; those of runner::Soak and World.
-  model::Result<Sample> Look();
+  // Without `counts` the sample has none, and the next one that has them tells of the time since the last such one.
+  model::Result<Sample> Look(bool counts = true);
   // Adds samples to a record whose other looks are of this system too.
   void Append(std::span<const Sample* const> samples, model::TrialRecord& record) const;
 
@@ -75,6 +80,7 @@ class System {
   model::Result<Index> LearnSite(const store::Monitor& monitor, bool& asked);
   model::Result<void> LearnSites(const runner::SoakState& next);
   Sample Since(const runner::SoakState& next);
+  void AddCounts(const runner::SoakState& next, Sample& sample);
   Index LearnMargin(const store::LiveMargin& margin, bool outcome);
   std::vector<std::pair<size_t, store::Distances>> DistancesIn(const std::vector<store::LiveMargin>& margins);
   void AppendMargins(std::span<const Sample* const> samples, model::TrialRecord& record) const;

@@ -13,6 +13,8 @@ inline constexpr int64_t kSecond = 1'000 * kMillisecond;
 
 // --- recording ---
 inline constexpr int64_t kLookNs = 200 * kMillisecond;  // Between two looks at a system.
+// The counts are read at each look, and later in a watch only so many times in as long as it has lasted.
+inline constexpr size_t kCountsEachAge = 32;
 // A fresh system is watched at rest for so long, and for so many values of its health, before its trigger. The first
 // system of a soak is watched twice as long.
 inline constexpr int64_t kBaselineNs = 3 * kSecond;
@@ -67,6 +69,7 @@ inline constexpr double kOutlasts = 1.3;  // At least, so that a backlog is behi
 inline constexpr double kWideGap = 6;     // Between two lengths that are so many times apart, a third is tried.
 // A longer stall gets faster clocks, because its confirmation would take more than a quarter of an hour.
 inline constexpr int64_t kPatientNs = 16 * kSecond;
+inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a time-out of two minutes.
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
 inline constexpr double kSameRole = 0.75;   // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;          // A soak has so many trials of its sweep before another has its turn.
@@ -157,7 +160,12 @@ inline constexpr double kMostlyMadeUp = 0.5;  // Between kMadeUp and this share,
 inline constexpr double kFewFailures = 0.05;  // Of the missing answers: so few errors cannot account for them.
 inline constexpr double kFilling = 0.5;       // A system that takes so many processors may be filling its data.
 
-// --- several systems at once ---
+// --- simulated time ---
+// Of a core, at rest. A busier system would gain little, and have no room to catch up after a trigger.
+inline constexpr double kSimulatedWorkMax = 0.6;
+inline constexpr double kSpeedInTrials = 0.5;  // Of the speed at rest: a system that recovers has more to do.
+
+// --- several systems at once in real time ---
 inline constexpr double kProcessorShare = 0.6;     // Of all cores, that running systems may ask for together.
 inline constexpr double kLeastProcessors = 0.1;    // A system counts for so many cores at least: it may tip over.
 inline constexpr int64_t kUsageNs = 60 * kSecond;  // The systems' use of processors is averaged over this time.

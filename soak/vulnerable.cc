@@ -44,8 +44,8 @@ class Planner {
         options_(options),
         outages_(OutagesUnderConditions(catalogue, family, options.first)),
         chores_(ChoresOf(family.Under({}))),
-        clocks_(May("clocks") ? ClocksOf(family) : Clocks()) {
-    if (May("clocks") && May("rate") && subject.has_servers && subject.rate > 0)
+        clocks_(May("clocks") && !Simulates() ? ClocksOf(family) : Clocks()) {
+    if (May("clocks") && !Simulates() && May("rate") && subject.has_servers && subject.rate > 0)
       loaded_clocks_ = ClocksOf(family, subject.rate);
     for (const auto& [condition, trials] : family.under())
       for (const Trial* trial : trials) made_.insert(model::PlanOf(*trial));
@@ -76,15 +76,17 @@ class Planner {
 
  private:
   bool May(std::string_view change) const { return std::ranges::count(subject_.conditions, change) > 0; }
+  bool Simulates() const { return subject_.survey.clock == model::Clock::kSimulated; }
   // The search for the capacity is one piece of work, which goes to one shard.
   bool VariesRate() const { return May("rate") && subject_.rate > 0 && IsChosen({.event = "{rate}"}, options_); }
 
   void Want(Stage stage, const TrialPlan& plan) {
     if (made_.contains(plan)) return;
     const Condition& condition = plan.setup.condition;
-    const bool alone = ProcessorsAt(family_, condition) > kAloneProcessors;
+    const bool alone = !Simulates() && ProcessorsAt(family_, condition) > kAloneProcessors;
     if (alone) stage = std::max(stage, Stage::kLoad);
-    if (std::max(plan.trigger.length_ns, condition.recovery_ns) > kPatientNs) stage = std::max(stage, Stage::kLongWait);
+    if (std::max(plan.trigger.length_ns, condition.recovery_ns) > PatientNs(subject_.survey.clock))
+      stage = std::max(stage, Stage::kLongWait);
     wanted_.push_back({.stage = std::max(stage, earliest_), .plan = plan, .is_conditional = true, .alone = alone});
   }
 
@@ -250,6 +252,7 @@ class Planner {
           return one.condition.slowed == loop.fault && one.outage.state == State::kConfirmed;
         }))
       return;
+    if (Simulates()) return WantSlowest(stage, loop, {});
     if (clocks_.missing) return Want(stage, *clocks_.missing);
     if (loaded_clocks_.missing) return Want(stage, *loaded_clocks_.missing);
     if (loaded_clocks_.factor < clocks_.factor) WantSlowest(stage, loop, {.clock_factor = clocks_.factor});
@@ -258,8 +261,9 @@ class Planner {
 
   void WantSlowest(Stage stage, const CostlyLoop& loop, Condition condition) {
     condition.slowed = loop.fault;
-    condition.recovery_ns = kPatientNs;
-    condition.cost_ns = RoundLevel(static_cast<double>(kPatientNs * condition.clock_factor) / loop.iterations);
+    condition.recovery_ns = PatientNs(subject_.survey.clock);
+    condition.cost_ns =
+        RoundLevel(static_cast<double>(condition.recovery_ns * condition.clock_factor) / loop.iterations);
     for (const Trigger& trigger : loop.beginnings)
       WantBorne(stage, condition, WithLength(trigger, RealNs(trigger.length_ns, condition.clock_factor)));
   }

@@ -151,6 +151,9 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   for (const std::string& remark : record.remarks) out.add_remarks(remark);
   out.set_unfinished(record.unfinished);
   out.set_shared(record.shared);
+  out.set_clock(static_cast<uint32_t>(record.plan.clock));
+  out.set_real_ns(record.real_ns);
+  out.set_needs_real_time(record.needs_real_time);
   return out.SerializeAsString();
 }
 
@@ -158,7 +161,7 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   schema::TrialRecord stored;
   model::TrialRecord record;
   if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || !Take(stored, record.plan) ||
-      !TakeCourse(stored, record))
+      !Take(stored.clock(), record.plan.clock) || !TakeCourse(stored, record))
     return Corrupt(what);
   record.fresh = stored.fresh();
   record.made_ns = stored.made_ns();
@@ -177,6 +180,8 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.remarks.assign(stored.remarks().begin(), stored.remarks().end());
   record.unfinished = stored.unfinished();
   record.shared = stored.shared();
+  record.real_ns = stored.real_ns();
+  record.needs_real_time = stored.needs_real_time();
   return record;
 }
 

@@ -113,6 +113,9 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   out.set_output(trial.output);
   out.set_earlier(trial.earlier);
   for (const std::string& remark : trial.remarks) out.add_remarks(remark);
+  out.set_clock(static_cast<uint32_t>(trial.clock));
+  out.set_simulated_ns(trial.simulated_ns);
+  out.set_real_ns(trial.real_ns);
 }
 
 bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
@@ -129,8 +132,10 @@ bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
   out.output = stored.output();
   out.earlier = stored.earlier();
   out.remarks.assign(stored.remarks().begin(), stored.remarks().end());
-  return Take(stored.role(), out.role) && Take(stored.knocked_out(), out.knocked_out) &&
-         Take(stored.failures(), out.failures);
+  out.simulated_ns = stored.simulated_ns();
+  out.real_ns = stored.real_ns();
+  return Take(stored.role(), out.role) && Take(stored.clock(), out.clock) &&
+         Take(stored.knocked_out(), out.knocked_out) && Take(stored.failures(), out.failures);
 }
 
 bool Take(const schema::Trial& stored, model::Trial& out) {

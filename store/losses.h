@@ -32,6 +32,7 @@ inline constexpr std::string_view kNotFollowed = "not_followed";
 inline constexpr std::string_view kRestricted = "restricted";
 inline constexpr std::string_view kNotRecorded = "not_recorded";
 inline constexpr std::string_view kOldWrappers = "old_wrappers";
+inline constexpr std::string_view kKeptRealTime = "kept_real_time";
 
 std::span<const Loss> Losses();
 const Loss* FindLoss(std::string_view name);  // nullptr for a name of another version.

@@ -15,5 +15,8 @@
 #define CSNAKE_CLOCK_REAL 0x435301   /* CLOCK_MONOTONIC as the kernel has it. */
 #define CSNAKE_CLOCK_FACTOR 0x435302 /* Its seconds are the factor, and its nanoseconds are this number. */
 #define CSNAKE_CLOCK_COARSE 0x435303 /* CLOCK_MONOTONIC_COARSE as the kernel has it. */
+/* Only simulated time (simulated.h) has it. Its nanoseconds are this number; a sleep on it is one on CLOCK_MONOTONIC
+ * that is no point of cancellation. */
+#define CSNAKE_CLOCK_SIMULATED 0x435304
 
 #endif

@@ -1,4 +1,4 @@
-/* runtime/clocks/internal.h — what the replaced functions share: the C library's own ones, and conversions of times. */
+/* runtime/clocks/internal.h — what the two libraries share. */
 #ifndef CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
 #define CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
 
@@ -9,8 +9,10 @@
 #pragma GCC visibility push(hidden)
 
 enum { kNsPerUs = 1000, kNsPerMs = 1000000, kUsPerSecond = 1000000, kNsPerSecond = 1000000000 };
+enum { kArguments = 6 };
+static const int64_t kNeverSeconds = 4000000000; /* The sum of two times in nanoseconds may overflow beyond it. */
 
-/* scale.c */
+/* next.c */
 
 typedef struct Next {
   const char* name;
@@ -28,36 +30,50 @@ void* Resolve(Next* next);
   })
 #define NEXT(name) NEXT_OF(name, 0)
 
-int Factor(void);
+/* The C library of x86-64 also has functions for an older timer_t and an older pthread_cond_t. */
+#define NEXT_TIMER(name) NEXT_OF(name, "GLIBC_2.34")
+#define NEXT_CONDITION(name) NEXT_OF(name, "GLIBC_2.3.2")
+
+/* For a constructor: dlsym is not safe in a signal handler. */
+void ResolveAll(void);
+
+typedef union Argument {
+  long number;
+  void* pointer;
+  const struct timespec* time;
+} Argument;
+/* A system call as it is. */
+long Call(long number, const Argument* a);
+
 /* The C library's clock_gettime. */
 int ReadClock(clockid_t clock, struct timespec* now);
 int64_t RealNs(clockid_t clock);
-/* How far the program's clocks are ahead of the real ones. */
-int64_t LeadNs(void);
 /* CLOCK_REALTIME or CLOCK_MONOTONIC for their kin (coarse, raw, boot, atomic time); any other clock stays as it is. */
 clockid_t BaseOf(clockid_t clock);
 int IsFast(clockid_t clock);
+/* The supervisor has the environment of its program, and loads libraries when it is built with a sanitizer. */
+int IsSupervisor(void);
+
+static inline int64_t ToNs(struct timespec time) { return time.tv_sec * kNsPerSecond + time.tv_nsec; }
+static inline struct timespec FromNs(int64_t ns) { return (struct timespec){ns / kNsPerSecond, ns % kNsPerSecond}; }
+/* False when it is NULL, invalid or centuries away. */
+static inline int IsTime(const struct timespec* time) {
+  return time && time->tv_sec >= 0 && time->tv_sec < kNeverSeconds && time->tv_nsec >= 0 &&
+         time->tv_nsec < kNsPerSecond;
+}
+
+/* Each library has the rest in its own way. */
+
+/* How far the program's clocks are ahead of the real ones. */
+int64_t LeadNs(void);
 /* The program's time on a clock that is fast. */
 struct timespec FastNow(clockid_t clock);
-
-/* These return `real`, which they fill. They return their first argument when that is NULL, invalid or centuries away, so
- * that the call treats it as ever. Results are rounded up: no wait ends early on the program's clock. */
-const struct timespec* RealLength(const struct timespec* length, struct timespec* real);
-const struct timespec* RealDeadline(const struct timespec* deadline, struct timespec* real);
-const struct timeval* RealTimeval(const struct timeval* length, struct timeval* real);
-#define LENGTH(length) RealLength(length, &(struct timespec){0, 0})
-#define DEADLINE(deadline) RealDeadline(deadline, &(struct timespec){0, 0})
-
-/* These turn a real length into the program's, in place. NULL is allowed. */
-void ToFastLength(struct timespec* length);
-void ToFastTimeval(struct timeval* length);
-/* The same for what is left of `whole`. The kernel adds its slack to that, so it is cut to `whole`. */
-struct timespec FastRest(struct timespec real_rest, struct timespec whole);
-
-/* syscalls.c: clock_gettime as a system call. */
-int AskKernelForTime(clockid_t clock, struct timespec* now);
-
-/* timers.c: remembers whether a POSIX timer counts processor time. Returns 0 when there is no room for that. */
+/* System calls whose argument `place` is a length, a deadline, or a length into which the rest is written back. */
+long CallWithLength(long number, Argument* a, int place);
+long CallWithDeadline(long number, Argument* a, int place);
+long CallWithRest(long number, Argument* a, int place);
+long CallOther(long number, Argument* a);
+/* Remembers the clock of a new POSIX timer. Returns 0 when there is no room for that. */
 int NoteTimer(timer_t timer, clockid_t clock);
 
 #pragma GCC visibility pop

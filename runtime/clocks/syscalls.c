@@ -1,5 +1,5 @@
-/* runtime/clocks/syscalls.c — the same calls, made through syscall(). The C library has no function for a futex, so
- * libstdc++, Abseil and Rust wait in this way. */
+/* runtime/clocks/syscalls.c — the same calls, made through syscall(), for both libraries. The C library has no
+ * function for a futex, so libstdc++, Abseil and Rust wait in this way. */
 #include <errno.h>
 #include <linux/futex.h>
 #include <poll.h>
@@ -13,70 +13,16 @@
 
 #include "internal.h"
 
-enum { kArguments = 6 };
-
-typedef union Argument {
-  long number;
-  void* pointer;
-  const struct timespec* time;
-} Argument;
-
-/* Allocators make system calls, so this should not depend on dlsym, which allocates. */
-static long Call(long number, const Argument* a) {
-#ifdef __x86_64__
-  enum { kErrorMax = 4095 };
-  register long fourth __asm__("r10") = a[3].number;
-  register long fifth __asm__("r8") = a[4].number;
-  register long sixth __asm__("r9") = a[5].number;
-  __asm__ volatile("syscall"
-                   : "+a"(number)
-                   : "D"(a[0].number), "S"(a[1].number), "d"(a[2].number), "r"(fourth), "r"(fifth), "r"(sixth)
-                   : "rcx", "r11", "memory");
-  if (number >= 0 || number < -kErrorMax) return number;
-  errno = (int)-number;
-  return -1;
-#else
-  return NEXT(syscall)(number, a[0].number, a[1].number, a[2].number, a[3].number, a[4].number, a[5].number);
-#endif
-}
-
-int AskKernelForTime(clockid_t clock, struct timespec* now) {
-  return (int)Call(SYS_clock_gettime, (Argument[kArguments]){{.number = clock}, {.pointer = now}});
-}
-
-static long WithLength(long number, Argument* a, int place) {
-  struct timespec real;
-  a[place].time = RealLength(a[place].time, &real);
-  return Call(number, a);
-}
-
-static long WithDeadline(long number, Argument* a, int place) {
-  struct timespec real;
-  a[place].time = RealDeadline(a[place].time, &real);
-  return Call(number, a);
-}
-
-/* For a call that writes the rest of its time back. */
-static long WithRest(long number, Argument* a, int place) {
-  struct timespec* const length = a[place].pointer;
-  struct timespec real;
-  if (RealLength(length, &real) != &real) return Call(number, a);
-  a[place].pointer = &real;
-  const long result = Call(number, a);
-  *length = FastRest(real, *length);
-  return result;
-}
-
 /* The other operations have a count where these have their time. */
 static long Futex(Argument* a) {
   switch ((int)a[1].number & FUTEX_CMD_MASK) {
     case FUTEX_WAIT:
-      return WithLength(SYS_futex, a, 3);
+      return CallWithLength(SYS_futex, a, 3);
     case FUTEX_WAIT_BITSET:
     case FUTEX_WAIT_REQUEUE_PI:
     case FUTEX_LOCK_PI:
     case FUTEX_LOCK_PI2:
-      return WithDeadline(SYS_futex, a, 3);
+      return CallWithDeadline(SYS_futex, a, 3);
     default:
       return Call(SYS_futex, a);
   }
@@ -128,7 +74,7 @@ static long DispatchTimers(long number, Argument* a) {
     case SYS_getsockopt:
       return getsockopt(first, (int)a[1].number, (int)a[2].number, a[3].pointer, a[4].pointer);
     default:
-      return Call(number, a);
+      return CallOther(number, a);
   }
 }
 
@@ -167,23 +113,23 @@ static long Dispatch(long number, Argument* a) {
     case SYS_futex:
       return Futex(a);
     case SYS_futex_waitv:
-      return WithDeadline(number, a, 3);
+      return CallWithDeadline(number, a, 3);
     case SYS_mq_timedsend:
     case SYS_mq_timedreceive:
-      return WithDeadline(number, a, 4);
+      return CallWithDeadline(number, a, 4);
     case SYS_rt_sigtimedwait:
-      return WithLength(number, a, 2);
+      return CallWithLength(number, a, 2);
     case SYS_epoll_pwait2:
     case SYS_semtimedop:
-      return WithLength(number, a, 3);
+      return CallWithLength(number, a, 3);
     case SYS_io_getevents:
     case SYS_io_pgetevents:
-      return WithLength(number, a, 4);
+      return CallWithLength(number, a, 4);
     case SYS_ppoll:
-      return WithRest(number, a, 2);
+      return CallWithRest(number, a, 2);
     case SYS_pselect6:
     case SYS_recvmmsg:
-      return WithRest(number, a, 4);
+      return CallWithRest(number, a, 4);
     default:
       return DispatchWaits(number, a);
   }

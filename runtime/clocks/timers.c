@@ -5,10 +5,7 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
-#include "internal.h"
-
-/* The C library of x86-64 also has timer functions for an older timer_t. */
-#define NEXT_TIMER(name) NEXT_OF(name, "GLIBC_2.34")
+#include "scale.h"
 
 static const struct itimerspec* RealSetting(const struct itimerspec* setting, int is_deadline,
                                             struct itimerspec* real) {
@@ -84,14 +81,6 @@ int timer_delete(timer_t timer) {
   return NEXT_TIMER(timer_delete)(timer);
 }
 
-int timer_create(clockid_t clock, struct sigevent* event, timer_t* timer) {
-  if (NEXT_TIMER(timer_create)(BaseOf(clock), event, timer) != 0) return -1;
-  if (NoteTimer(*timer, clock)) return 0;
-  timer_delete(*timer);
-  errno = EAGAIN;
-  return -1;
-}
-
 int timer_settime(timer_t timer, int flags, const struct itimerspec* setting, struct itimerspec* old) {
   if (FindProcessorTimer(timer)) return NEXT_TIMER(timer_settime)(timer, flags, setting, old);
   struct itimerspec real;
@@ -125,20 +114,6 @@ int setitimer(__itimer_which_t which, const struct itimerval* setting, struct it
 
 int getitimer(__itimer_which_t which, struct itimerval* setting) {
   return WithFastAlarm(NEXT(getitimer)(which, setting), which, setting);
-}
-
-unsigned alarm(unsigned seconds) {
-  struct itimerval old = {{0, 0}, {0, 0}};
-  setitimer(ITIMER_REAL, &(struct itimerval){.it_value = {seconds, 0}}, &old);
-  const struct timeval rest = old.it_value;
-  /* The kernel rounds to the nearest second, but never says 0 of an alarm that is pending. */
-  return (unsigned)rest.tv_sec + (rest.tv_usec >= kUsPerSecond / 2 || (rest.tv_sec == 0 && rest.tv_usec > 0));
-}
-
-useconds_t ualarm(useconds_t first_us, useconds_t interval_us) {
-  struct itimerval old;
-  if (setitimer(ITIMER_REAL, &(struct itimerval){{0, interval_us}, {0, first_us}}, &old) != 0) return (useconds_t)-1;
-  return (useconds_t)(old.it_value.tv_sec * kUsPerSecond + old.it_value.tv_usec);
 }
 
 /* --- sockets --- */

@@ -1,6 +1,4 @@
-/* runtime/clocks/waits.c — the C library's functions that read a clock or wait for a time.
- *
- * The C library calls its own functions directly, so each needs a replacement, even if it only calls another one. */
+/* runtime/clocks/waits.c — the C library's functions that read a clock or wait for a time, with faster clocks. */
 #include <aio.h>
 #include <errno.h>
 #include <mqueue.h>
@@ -12,12 +10,11 @@
 #include <sys/select.h>
 #include <sys/sem.h>
 #include <sys/socket.h>
-#include <sys/times.h>
 #include <threads.h>
 #include <unistd.h>
 
 #include "clocks.h"
-#include "internal.h"
+#include "scale.h"
 
 /* --- clocks --- */
 
@@ -27,34 +24,6 @@ int clock_gettime(clockid_t clock, struct timespec* now) {
   if (clock != CSNAKE_CLOCK_FACTOR && !IsFast(clock)) return ReadClock(clock, now);
   *now = IsFast(clock) ? FastNow(clock) : (struct timespec){Factor(), CSNAKE_CLOCK_FACTOR};
   return 0;
-}
-
-static void SetToNow(struct timeval* now) {
-  const struct timespec exact = FastNow(CLOCK_REALTIME);
-  if (now) *now = (struct timeval){exact.tv_sec, exact.tv_nsec / kNsPerUs};
-}
-
-int gettimeofday(struct timeval* now, void* zone) {
-  if (zone && NEXT(gettimeofday)(now, zone) != 0) return -1;
-  SetToNow(now);
-  return 0;
-}
-
-time_t time(time_t* copy) {
-  const time_t now = FastNow(CLOCK_REALTIME).tv_sec;
-  if (copy) *copy = now;
-  return now;
-}
-
-int timespec_get(struct timespec* now, int base) {
-  if (base != TIME_UTC) return NEXT(timespec_get)(now, base);
-  *now = FastNow(CLOCK_REALTIME);
-  return base;
-}
-
-clock_t times(struct tms* used) {
-  const clock_t ticks = NEXT(times)(used);
-  return ticks == -1 ? ticks : ticks + LeadNs() / (kNsPerSecond / sysconf(_SC_CLK_TCK));
 }
 
 /* --- sleeps --- */
@@ -73,27 +42,6 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec* time, str
   return Sleep(clock, time, rest);
 }
 
-int nanosleep(const struct timespec* length, struct timespec* rest) {
-  const int error = Sleep(CLOCK_MONOTONIC, length, rest);
-  if (error) errno = error;
-  return error ? -1 : 0;
-}
-
-int usleep(useconds_t us) {
-  return nanosleep(&(struct timespec){us / kUsPerSecond, (long)(us % kUsPerSecond) * kNsPerUs}, NULL);
-}
-
-unsigned sleep(unsigned seconds) {
-  struct timespec rest = {seconds, 0};
-  return nanosleep(&rest, &rest) == 0 ? 0 : (unsigned)rest.tv_sec;
-}
-
-int thrd_sleep(const struct timespec* length, struct timespec* rest) {
-  const int error = Sleep(CLOCK_MONOTONIC, length, rest);
-  if (error == EINTR) return -1;
-  return error ? -2 : 0;
-}
-
 /* --- waits for descriptors --- */
 
 /* One real millisecond is many for the program, so ppoll waits for the fraction. It cannot wait for the whole: unlike
@@ -109,15 +57,6 @@ int poll(struct pollfd* files, nfds_t count, int ms) {
 
 int ppoll(struct pollfd* files, nfds_t count, const struct timespec* length, const sigset_t* mask) {
   return NEXT(ppoll)(files, count, LENGTH(length), mask);
-}
-
-/* A program with _FORTIFY_SOURCE calls these two. */
-int __ppoll_chk(struct pollfd* files, nfds_t count, const struct timespec* length, const sigset_t* mask, size_t bytes) {
-  return NEXT(__ppoll_chk)(files, count, LENGTH(length), mask, bytes);
-}
-
-int __poll_chk(struct pollfd* files, nfds_t count, int ms, size_t bytes) {
-  return count <= bytes / sizeof *files ? poll(files, count, ms) : NEXT(__poll_chk)(files, count, ms, bytes);
 }
 
 int select(int count, fd_set* reads, fd_set* writes, fd_set* errors, struct timeval* length) {
@@ -156,10 +95,6 @@ int epoll_pwait(int file, struct epoll_event* events, int most, int ms, const si
   return NEXT(epoll_pwait)(file, events, most, ms > 0 ? (ms - 1) / Factor() + 1 : ms, mask);
 }
 
-int epoll_wait(int file, struct epoll_event* events, int most, int ms) {
-  return epoll_pwait(file, events, most, ms, NULL);
-}
-
 int recvmmsg(int file, struct mmsghdr* messages, unsigned most, int flags, struct timespec* length) {
   struct timespec real;
   if (RealLength(length, &real) != &real) return NEXT(recvmmsg)(file, messages, most, flags, length);
@@ -170,9 +105,8 @@ int recvmmsg(int file, struct mmsghdr* messages, unsigned most, int flags, struc
 
 /* --- waits for other threads and processes --- */
 
-/* The version is the one for today's pthread_cond_t, where the C library also has one for an older layout. */
 int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex, const struct timespec* end) {
-  return NEXT_OF(pthread_cond_timedwait, "GLIBC_2.3.2")(condition, mutex, DEADLINE(end));
+  return NEXT_CONDITION(pthread_cond_timedwait)(condition, mutex, DEADLINE(end));
 }
 
 int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t clock,

@@ -12,6 +12,11 @@ using States = google::protobuf::RepeatedPtrField<schema::State>;
 
 void Put(const model::Fault& fault, schema::Fault& out);
 bool Take(const schema::Fault& stored, model::Fault& out);  // False when its kind is unknown.
+
+inline bool Take(uint32_t stored, model::Clock& out) {
+  out = static_cast<model::Clock>(stored);
+  return stored <= static_cast<uint32_t>(model::Clock::kSimulated);
+}
 void Put(const model::Dose& dose, schema::Dose& out);
 model::Dose Take(const schema::Dose& stored);
 void Put(const std::vector<model::LocalState>& states, States& out);

@@ -73,5 +73,12 @@ target_link_libraries(large_campaign PRIVATE csnake_options csnake_generated csn
                       Boost::headers nlohmann_json::nlohmann_json)
 add_dependencies(benches large_campaign)
 
+find_package(fmt REQUIRED)
+add_executable(simulate EXCLUDE_FROM_ALL simulate.cc)
+target_link_libraries(simulate PRIVATE csnake_options csnake::runner fmt::fmt)
+add_dependencies(benches simulate)
+# simulated_time.py builds it with the wrappers; this gives the lint its flags.
+add_executable(servers_load EXCLUDE_FROM_ALL servers/load.c)
+
 include(CsnakeCheckRegisteredTests)
 csnake_check_registered_tests(${CMAKE_CURRENT_SOURCE_DIR})

@@ -11,12 +11,14 @@ target_compile_definitions(runner_test PRIVATE FAKE_TARGET="$<TARGET_FILE:fake_t
 target_sources(runner_test PRIVATE health_pattern_test.cc test_rules_test.cc)
 add_dependencies(runner_test fake_target fake_system)
 
-# Faster clocks. A sanitizer permits no static program.
+# Faster clocks and simulated time. A sanitizer permits no static program.
 add_executable(timed_waits timed_waits.cc)
 target_link_libraries(timed_waits PRIVATE csnake_options csnake::rt)
-target_sources(runner_test PRIVATE soak_clocks_test.cc)
-set(clock_programs TIMED_WAITS="$<TARGET_FILE:timed_waits>")
-add_dependencies(runner_test timed_waits)
+add_executable(simulated_cases simulated_cases.cc)
+target_link_libraries(simulated_cases PRIVATE csnake_options)
+target_sources(runner_test PRIVATE simulated_clock_test.cc soak_clocks_test.cc)
+set(clock_programs TIMED_WAITS="$<TARGET_FILE:timed_waits>" SIMULATED_CASES="$<TARGET_FILE:simulated_cases>")
+add_dependencies(runner_test simulated_cases timed_waits)
 if(NOT CMAKE_C_FLAGS MATCHES "-fsanitize")
   add_executable(fake_static_system fake_system.c)
   target_link_libraries(fake_static_system PRIVATE csnake_options csnake::rt)
@@ -24,7 +26,7 @@ if(NOT CMAKE_C_FLAGS MATCHES "-fsanitize")
   list(APPEND clock_programs FAKE_STATIC_SYSTEM="$<TARGET_FILE:fake_static_system>")
   add_dependencies(runner_test fake_static_system)
 endif()
-set_source_files_properties(soak_clocks_test.cc PROPERTIES COMPILE_DEFINITIONS "${clock_programs}")
+set_source_files_properties(simulated_clock_test.cc soak_clocks_test.cc PROPERTIES COMPILE_DEFINITIONS "${clock_programs}")
 
 # The presets of `health` against the real load tools, which `./dev test --all` installs.
 add_executable(load_tools_test load_tools_test.cc)

@@ -1,4 +1,5 @@
-// A program for soak_clocks_test.cc, which runs it with clocks that are 1,000 times faster.
+// A program for soak_clocks_test.cc, which runs it with clocks that are 1,000 times faster, and for
+// simulated_clock_test.cc.
 //
 //   timed_waits waits   makes each kind of wait last a minute, all at once, and prints a line for each
 //   timed_waits rest    checks clocks, and what calls tell about the time that is left

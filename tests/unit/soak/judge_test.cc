@@ -184,7 +184,7 @@ TEST(Start, ASystemThatTipsOverOrEndsWhileItStartsIsStartedAgain) {
 
 TEST(Start, ASoakWithoutHealthOrWithoutLifeIsRefused) {
   const auto why = [](const SimulatedOptions& options) {
-    return Simulation(options).recorder().TakeSurvey(Simulation::Setup()).error().message;
+    return Simulation(options).recorder().TakeSurvey(Simulation::Setup(), model::Clock::kReal).error().message;
   };
   EXPECT_THAT(why({.served = 0.001}), HasSubstr("a health of 0"));
   EXPECT_THAT(why({.failed_start = 1}), HasSubstr("ended by itself (exit 1)"));

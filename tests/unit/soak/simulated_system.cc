@@ -55,6 +55,8 @@ class SimulatedSoak final : public runner::Soak {
                       options_.starved > 0 ? age_ns : age_ns / 10};
     return state;
   }
+  Result<runner::SoakState> NowWithoutCounts() override { return Now(); }
+  void RestUntil(int64_t end_ns) override { world_.now_ns_ = std::max(world_.now_ns_, end_ns); }
   Result<int> Arm(const runner::Armed& armed) override {
     if (armed.fault.kind != Kind::kDelay) return armed.fault.site == kRefused ? 2 : 1;  // Only counted: its calls.
     armed_ = armed;
@@ -270,13 +272,12 @@ Simulation::Simulation(SimulatedOptions options, uint64_t seed) : options_(optio
   if (options.command_s > 0)
     config_.soaks.back().events.push_back(
         {.name = "command", .run = {"nothing"}, .pause = "", .kill = "", .restart = ""});
-  world_ = {
-      .start = [this](const config::Soak&, const model::SoakSetup& setup) -> Result<std::unique_ptr<runner::Soak>> {
-        ++started_;
-        return std::make_unique<SimulatedSoak>(*this, setup.condition);
-      },
-      .sites = [](const auto&) { return std::make_shared<const model::Catalogue>(SimulatedCatalogue()); },
-      .rest_until = [this](int64_t until_ns) { now_ns_ = std::max(now_ns_, until_ns); }};
+  world_ = {.start = [this](const config::Soak&, const model::SoakSetup& setup,
+                            model::Clock) -> Result<std::unique_ptr<runner::Soak>> {
+              ++started_;
+              return std::make_unique<SimulatedSoak>(*this, setup.condition);
+            },
+            .sites = [](const auto&) { return std::make_shared<const model::Catalogue>(SimulatedCatalogue()); }};
 }
 
 model::Trigger Simulation::Stall(double seconds, model::SiteId loop) {
@@ -291,7 +292,8 @@ model::TrialRecord Simulation::Record(const model::Trigger& trigger, model::Tria
 }
 
 std::vector<model::Trial> Simulation::Sweep(const SweepOptions& options, Stage last, std::vector<model::Trial> trials) {
-  const Subject subject{Setup(), config_.soaks.front().events, recorder_.TakeSurvey(Setup()).value()};
+  const Subject subject{Setup(), config_.soaks.front().events,
+                        recorder_.TakeSurvey(Setup(), model::Clock::kReal).value()};
   for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
     const Trials known = TrialsOf(trials, Setup());
     healthy_.Learn(Setup(), known);
@@ -306,8 +308,8 @@ std::vector<model::Trial> Simulation::Sweep(const SweepOptions& options, Stage l
 
 std::vector<model::Trial> Simulation::Search(const std::vector<std::string>& conditions,
                                              std::vector<model::Trial> trials, Stage last) {
-  const Subject subject{Setup(), config_.soaks.front().events, recorder_.TakeSurvey(Setup()).value(), conditions,
-                        options_.requests};
+  const Subject subject{Setup(), config_.soaks.front().events,
+                        recorder_.TakeSurvey(Setup(), model::Clock::kReal).value(), conditions, options_.requests};
   for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
     const Family family(Setup(), trials);
     std::vector<Wanted> missing = Missing(catalogue, subject, family.Under({}), {});

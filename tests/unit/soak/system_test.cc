@@ -26,6 +26,8 @@ class Scripted final : public runner::Soak {
     states_.pop_front();
     return state;
   }
+  Result<runner::SoakState> NowWithoutCounts() override { return Now(); }
+  void RestUntil(int64_t) override {}
   Result<int> Arm(const runner::Armed&) override { return 0; }
   runner::Made MadeOf(int) const override { return {}; }
   void Disarm(int) override {}
@@ -54,8 +56,7 @@ model::TrialRecord RecordOf(std::deque<runner::SoakState> states) {
     site.kind = id == kLimit ? model::Kind::kErrorReturn : model::Kind::kDelay;
     site.role.checks = id == kLimit ? model::Checks::kLimit : model::Checks::kNone;
   }
-  const World world{
-      .start = {}, .sites = [&](const std::vector<std::string>&) { return catalogue; }, .rest_until = [](int64_t) {}};
+  const World world{.start = {}, .sites = [&](const std::vector<std::string>&) { return catalogue; }};
   std::vector<Sample> samples(states.size());
   System system(std::make_unique<Scripted>(std::move(states)), world, runner::kNeverStop);
   model::TrialRecord record;

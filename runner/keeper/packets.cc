@@ -1,0 +1,79 @@
+#include "runner/keeper/packets.h"
+
+#include <fmt/format.h>
+#include <netinet/in.h>
+#include <poll.h>
+#include <sys/socket.h>
+
+#include <fstream>
+#include <sstream>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace csnake::runner {
+namespace {
+
+constexpr int kLostAfterMs = 100;  // A full queue drops the datagram. It has been emptied by then.
+
+// One end may be a socket of IPv6 whose address is one of IPv4, so the ports stand for the addresses.
+struct Connection {
+  std::string port, peer_port;
+  uint64_t inode = 0;
+  bool resends = false;
+};
+
+// "0: 0100007F:1F90 0100007F:C350 01 SENT:RECEIVED TIMER:WHEN RESENT UID PROBES INODE ..."
+std::optional<Connection> ReadLine(const std::string& line) {
+  std::istringstream fields(line);
+  std::string other, own, peer, timer;
+  uint64_t inode = 0;
+  if (!(fields >> other >> own >> peer >> other >> other >> timer >> other >> other >> other >> inode))
+    return std::nullopt;
+  return Connection{own.substr(own.find(':') + 1), peer.substr(peer.find(':') + 1), inode, timer.starts_with("01:")};
+}
+
+}  // namespace
+
+// Where loopback is down, the system has a network of its own or none.
+Loopback::Loopback() : socket_(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0)) {
+  sockaddr_in address{.sin_family = AF_INET, .sin_port = 0, .sin_addr = {htonl(INADDR_LOOPBACK)}, .sin_zero = {}};
+  auto* const any = reinterpret_cast<sockaddr*>(&address);
+  socklen_t bytes = sizeof address;
+  if (!socket_ || bind(*socket_, any, bytes) != 0 || getsockname(*socket_, any, &bytes) != 0 ||
+      connect(*socket_, any, bytes) != 0)
+    socket_ = {};
+}
+
+void Loopback::Flush() const {
+  char byte = 0;
+  if (!socket_ || send(*socket_, &byte, 1, 0) != 1 || recv(*socket_, &byte, 1, 0) == 1) return;
+  pollfd entry{*socket_, POLLIN, 0};
+  poll(&entry, 1, kLostAfterMs);
+  while (recv(*socket_, &byte, 1, 0) == 1) {
+  }
+}
+
+std::set<uint64_t> AwaitingResend(std::string_view table, const std::set<uint64_t>& inodes) {
+  std::vector<Connection> watched;
+  std::set<std::pair<std::string, std::string>> resending;
+  std::istringstream lines{std::string(table)};
+  for (std::string line; std::getline(lines, line);) {
+    const auto one = ReadLine(line);
+    if (one && one->resends) resending.emplace(one->port, one->peer_port);
+    if (one && inodes.contains(one->inode)) watched.push_back(*one);
+  }
+  std::set<uint64_t> awaiting;
+  for (const Connection& one : watched)
+    if (one.resends || resending.contains({one.peer_port, one.port})) awaiting.insert(one.inode);
+  return awaiting;
+}
+
+std::optional<std::set<uint64_t>> AwaitingResend(pid_t process, const std::set<uint64_t>& inodes) {
+  std::ostringstream table;
+  if (!(table << std::ifstream(fmt::format("/proc/{}/net/tcp", process)).rdbuf())) return std::nullopt;
+  table << std::ifstream(fmt::format("/proc/{}/net/tcp6", process)).rdbuf();
+  return AwaitingResend(table.view(), inodes);
+}
+
+}  // namespace csnake::runner

@@ -1,0 +1,32 @@
+// runner/keeper/packets.h — whether the kernel still owes a system a packet.
+#pragma once
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string_view>
+
+#include "runner/descriptor.h"
+
+namespace csnake::runner {
+
+// A loaded kernel leaves packets on loopback to a thread of its own. They wait in one queue for each processor.
+class Loopback {
+ public:
+  Loopback();
+  // Sends a datagram to itself. When that has come, so has all that was sent on this processor before. Cost: some 5 us.
+  void Flush() const;
+
+ private:
+  Descriptor socket_;
+};
+
+// Of the sockets with these inodes, those for which a timer runs that will send again: their own, or their peer's.
+// `table` is the text of /proc/PID/net/tcp, followed by that of tcp6.
+std::set<uint64_t> AwaitingResend(std::string_view table, const std::set<uint64_t>& inodes);
+// The same in the network of that process. Absent: /proc does not tell. Cost: a millisecond or more.
+std::optional<std::set<uint64_t>> AwaitingResend(pid_t process, const std::set<uint64_t>& inodes);
+
+}  // namespace csnake::runner

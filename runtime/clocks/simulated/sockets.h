@@ -1,0 +1,16 @@
+/* runtime/clocks/simulated/sockets.h — between sockets.c and transfers.c. */
+#ifndef CSNAKE_RUNTIME_CLOCKS_SIMULATED_SOCKETS_H_
+#define CSNAKE_RUNTIME_CLOCKS_SIMULATED_SOCKETS_H_
+
+#include "wait.h"
+
+#pragma GCC visibility push(hidden)
+
+/* These keep errno. */
+int IsTcp(int file);
+void NoteReceived(int file); /* Data was read from any kind of descriptor. */
+Wait WaitToWrite(int file, int flags);
+
+#pragma GCC visibility pop
+
+#endif

@@ -1,0 +1,195 @@
+#!/usr/bin/env -S python3 -B
+"""Prints the tables of docs/results.md#simulated-time.
+
+Usage: tests/bench/simulated_time.py BIN [PART...] [SYSTEM...], where BIN is the folder of the programs.
+
+  speed    of each target's `ordinary`, of Redis and of PostgreSQL, in trials without a trigger
+  trials   a minute of `csnake soak` on each clock
+  truth    each target's `prove`, plain and repaired, on each clock
+  alarms   300 trials without a trigger, half of them beside two busy loops
+  tests    a minute of `csnake run --no-soak` on each clock
+
+Without a part it makes all, which takes about an hour. The targets are built into build/simulated. Run it on a machine
+that does nothing else.
+"""
+import concurrent.futures
+import contextlib
+import glob
+import json
+import math
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from usage import measure, printed
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+TARGETS = sorted(path.parent.name for path in ROOT.glob("targets/*/truth.yml"))
+SERVERS = ["redis", "postgresql"]
+COMPARED = ["frontcache", "logbroker", "shardmeta"]
+CLOCKS = ["real", "simulated"]
+ALARMS = 300
+NOBODY = 65534
+
+Json = dict[str, Any]
+
+
+def built(system: str, with_tests: bool = False, repaired: bool = False) -> pathlib.Path:
+    """The repaired build serves `prove` alone, so it has no hooks."""
+    source, folder = ROOT / "targets" / system, ROOT / "build/simulated" / (system + "-fixed" * repaired)
+    shutil.copytree(source, folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("build", ".csnake"))
+    compilers = ("clang-19", "clang++-19") if repaired else ("csnake-cc", "csnake-c++")
+    if not (folder / "build/build.ninja").exists():
+        measure(["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release", f"-DCMAKE_C_COMPILER={compilers[0]}",
+                 f"-DCMAKE_CXX_COMPILER={compilers[1]}", f"-D{system.upper()}_FIXED={int(repaired)}"], folder)
+    programs = re.findall(r"add_executable\(([\w-]+)", (source / "CMakeLists.txt").read_text())
+    wanted = [one for one in programs if with_tests or not one.endswith("_test")]
+    measure(["ninja", "-C", "build", "-j", str(os.cpu_count()), *(["prove"] if repaired and "prove" in wanted else wanted)],
+            folder)
+    return folder
+
+
+def stored(folder: pathlib.Path, key: str, user: list[str]) -> list[Json]:
+    """The trials if `key` is "soak", and the runs if it is "test"."""
+    lines = map(json.loads, printed([*user, "csnake", "runs", "--json"], folder).splitlines())
+    return [line for line in lines if key in line]
+
+
+def soak(folder: pathlib.Path, words: list[str], user: list[str]) -> tuple[list[Json], float]:
+    """The trials of a new campaign, and its seconds."""
+    shutil.rmtree(folder / ".csnake", ignore_errors=True)
+    seconds = measure([*user, "csnake", "soak", *words], folder).wall
+    return stored(folder, "soak", user), seconds
+
+
+def speed_of(trials: list[Json]) -> float:
+    return float(sum(trial["simulated_ms"] for trial in trials) / sum(trial["real_ms"] for trial in trials))
+
+
+@contextlib.contextmanager
+def servers() -> Iterator[tuple[pathlib.Path, list[str]]]:
+    """A project with both servers, and the words that run a command there. PostgreSQL refuses root."""
+    with tempfile.TemporaryDirectory() as name:
+        folder = pathlib.Path(name)
+        shutil.copytree(ROOT / "tests/bench/servers", folder, dirs_exist_ok=True)
+        measure(["csnake-cc", "-O2", "load.c", "-o", "load"], folder)
+        (folder / "redis-server").symlink_to("/usr/bin/redis-check-rdb")  # It is the server under another name.
+        postgresql = glob.glob(str(ROOT / "build/postgresql/usr/lib/postgresql/*/bin"))
+        user = ["env", "PATH=" + os.pathsep.join([name, *postgresql, os.environ["PATH"]])]
+        if os.geteuid() == 0:
+            os.chown(folder, NOBODY, NOBODY)
+            user += ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups"]
+        yield folder, user
+
+
+def speed(systems: list[str]) -> None:
+    print("| system | speed |\n|---|---|")
+    for system in systems or TARGETS + SERVERS:
+        place = servers() if system in SERVERS else contextlib.nullcontext((built(system), list[str]()))
+        with place as (folder, user):
+            chosen = ["--soak", f"^{system if system in SERVERS else 'ordinary'}$", "--clock", "simulated"]
+            trials, _ = soak(folder, [*chosen, "--untriggered", "20", "--jobs", "1"], user)
+        print(f"| {system} | {speed_of(trials):.1f} |")
+
+
+def trials_a_minute(systems: list[str]) -> None:
+    print("| system | trials a minute in real time | in simulated time | times | seconds watched, times |\n"
+          "|---|---|---|---|---|")
+    for system in systems or COMPARED:
+        folder, rates, watched = built(system), [], []
+        for clock in CLOCKS:
+            trials, seconds = soak(folder, ["--soak", "^ordinary$", "--clock", clock, "--budget", "1m"], [])
+            rates.append(60 * len(trials) / seconds)
+            watched.append(sum(trial["simulated_ms"] or trial["real_ms"] for trial in trials) / seconds)
+        print(f"| {system} | {rates[0]:.0f} | {rates[1]:.0f} | {rates[1] / rates[0]:.1f} | "
+              f"{watched[1] / watched[0]:.1f} |")
+
+
+def verdicts(folder: pathlib.Path, clock: str) -> dict[str, bool]:
+    """For each cycle and decoy of truth.yml that `prove` knows: whether it ended as it should."""
+    program = next(path for path in (folder / "build/prove", folder / "prove/prove") if path.is_file())
+    sources = "".join(path.read_text() for path in (folder / "prove").iterdir() if path.is_file())
+    words = ["simulate"] * (clock == "simulated") + [str(program)] + ["--tries", "1"] * ("--tries" in sources)
+    words += ["--cycle"] * ("--cycle" in sources)
+    ids = re.findall(r"^\s*- \{?id: ([\w-]+)", (folder / "truth.yml").read_text(), re.MULTILINE)
+    return {one: subprocess.run([*words, one], cwd=folder, capture_output=True, check=False).returncode == 0
+            for one in ids if f'"{one}"' in sources}
+
+
+def truth(systems: list[str]) -> None:
+    print("| system | verdicts | as expected in real time | in simulated time | that differ |\n|---|---|---|---|---|")
+    for system in systems or TARGETS:
+        folders = [built(system), built(system, repaired=True)]
+        answers = []
+        for clock in CLOCKS:
+            with concurrent.futures.ThreadPoolExecutor() as pool:
+                plain, repaired = pool.map(verdicts, folders, [clock] * 2)
+            answers.append(plain | {f"{one} (repaired)": good for one, good in repaired.items()})
+        real, simulated = answers
+        differ = ", ".join(one for one in real if real[one] != simulated[one]) or "none"
+        print(f"| {system} | {len(real)} | {sum(real.values())} | {sum(simulated.values())} | {differ} |")
+
+
+@contextlib.contextmanager
+def busy_loops(count: int) -> Iterator[None]:
+    loops = [subprocess.Popen(["sh", "-c", "while :; do :; done"]) for _ in range(count)]
+    try:
+        yield
+    finally:
+        for loop in loops:
+            loop.kill()
+            loop.wait()
+
+
+def alarms(systems: list[str]) -> None:
+    print("| busy loops | trials | did not recover | share of the speed |\n|---|---|---|---|")
+    folders = [built(system) for system in systems or TARGETS]
+    words = ["--soak", "^ordinary$", "--clock", "simulated", "--untriggered", str(math.ceil(ALARMS / 2 / len(folders)))]
+    speeds = []
+    for count in (0, 2):
+        with busy_loops(count):
+            trials = [trial for folder in folders for trial in soak(folder, words, [])[0]]
+        speeds.append(speed_of(trials))
+        down = sum(trial["outcome"] != "recovered" for trial in trials)
+        print(f"| {count} | {len(trials)} | {down} | {speeds[-1] / speeds[0]:.2f} |")
+
+
+def tests(systems: list[str]) -> None:
+    print("| system | clock | tests on it | runs a minute | planted cycles found | true findings |\n"
+          "|---|---|---|---|---|---|")
+    for system in systems or COMPARED:
+        folder = built(system, with_tests=True)
+        for clock in CLOCKS:
+            choice = ["--clock", "real" if clock == "real" else "auto"]
+            seconds = measure(["csnake", "run", "--fresh", "--no-soak", "--budget", "1m", *choice], folder).wall
+            runs = stored(folder, "test", [])
+            score = json.loads(printed(["csnake", "score", "--truth", "truth.yml", "--json"], folder))
+            on_it = {run["test"] for run in runs if run["clock"] == clock}
+            print(f"| {system} | {clock} | {len(on_it)} of {len({run['test'] for run in runs})} | "
+                  f"{60 * len(runs) / seconds:.0f} | {score['found']} of {score['planted']} | "
+                  f"{score['true_clusters']} of {score['clusters']} |")
+
+
+PARTS: dict[str, Callable[[list[str]], None]] = {
+    "speed": speed, "trials": trials_a_minute, "truth": truth, "alarms": alarms, "tests": tests}
+
+
+def main() -> None:
+    words = sys.argv[2:]
+    if len(sys.argv) < 2 or not (pathlib.Path(sys.argv[1]) / "csnake").is_file() or (
+            set(words) - {*PARTS, *TARGETS, *SERVERS}):
+        sys.exit(__doc__)
+    os.environ["PATH"] = os.path.abspath(sys.argv[1]) + os.pathsep + os.environ["PATH"]
+    for name in [word for word in words if word in PARTS] or PARTS:
+        PARTS[name]([word for word in words if word not in PARTS])
+        print(flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,238 @@
+// A program for simulated_clock_test.cc, which runs it in simulated time. Each case prints what it has measured on its
+// own clock, in milliseconds. main() lists them.
+#include <arpa/inet.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <poll.h>
+#include <sched.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <chrono>
+#include <csignal>
+#include <cstdio>
+#include <functional>
+#include <future>
+#include <map>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using std::chrono_literals::operator""ms;
+using std::chrono_literals::operator""s;
+
+double Timed(const std::function<void()>& work) {
+  const auto begin = Clock::now();
+  work();
+  return std::chrono::duration<double, std::milli>(Clock::now() - begin).count();
+}
+
+void Say(double number) { dprintf(STDOUT_FILENO, "%f\n", number); }
+
+void Check(bool good) {
+  if (!good) _exit(1);
+}
+
+sockaddr_in Loopback(int port) { return {AF_INET, htons(static_cast<uint16_t>(port)), {htonl(INADDR_LOOPBACK)}, {}}; }
+
+int Listen(int backlog, int& port) {
+  const int file = socket(AF_INET, SOCK_STREAM, 0);
+  sockaddr_in address = Loopback(0);
+  socklen_t bytes = sizeof address;
+  auto* const any = reinterpret_cast<sockaddr*>(&address);
+  Check(file >= 0 && bind(file, any, bytes) == 0 && listen(file, backlog) == 0 && getsockname(file, any, &bytes) == 0);
+  port = ntohs(address.sin_port);
+  return file;
+}
+
+int Connect(int port) {
+  const int file = socket(AF_INET, SOCK_STREAM, 0);
+  const sockaddr_in address = Loopback(port);
+  Check(file >= 0 && connect(file, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0);
+  return file;
+}
+
+std::array<int, 2> Connection() {
+  int port = 0;
+  const int listener = Listen(1, port);
+  return {Connect(port), accept(listener, nullptr, nullptr)};
+}
+
+// Sleepers make the bound its widest, and the ticker always gives the clock a deadline to jump to.
+void AddCrowd() {
+  for (int i = 0; i < 60; ++i) std::thread(pause).detach();
+  std::thread([] {
+    for (;;) std::this_thread::sleep_for(1ms);
+  }).detach();
+}
+
+// Prints the time that 99 of 100 answers keep to, and the longest.
+void AskOften(const std::function<void()>& ask) {
+  AddCrowd();
+  std::vector<double> times;
+  for (int i = 0; i < 1000; ++i, std::this_thread::sleep_for(3ms)) times.push_back(Timed(ask));
+  std::ranges::sort(times);
+  Say(times[times.size() * 99 / 100]);
+  Say(times.back());
+}
+
+// The other process has a session of its own and the least priority, and waits in stdio, which no library can replace.
+void AskAnotherSession() {
+  const auto [own, other] = Connection();
+  if (fork() == 0) {
+    Check(setsid() > 0 && nice(19) >= 0);
+    for (FILE* const in = fdopen(other, "r"); in != nullptr && fgetc(in) != EOF;) Check(write(other, "a", 1) == 1);
+    _exit(0);
+  }
+  AskOften([&] {
+    char answer = 0;
+    Check(write(own, "q", 1) == 1 && read(own, &answer, 1) == 1);
+  });
+}
+
+void AskBySignal() {
+  sigset_t signals;
+  sigemptyset(&signals);
+  sigaddset(&signals, SIGUSR1);
+  sigprocmask(SIG_BLOCK, &signals, nullptr);
+  const pid_t other = fork();
+  while (other == 0) Check(sigwaitinfo(&signals, nullptr) > 0 && kill(getppid(), SIGUSR1) == 0);
+  AskOften([&] { Check(kill(other, SIGUSR1) == 0 && sigwaitinfo(&signals, nullptr) > 0); });
+}
+
+void AskNewThreads() {
+  AskOften([] { std::thread([] {}).join(); });
+}
+
+// Without a call of any kind, so that only the keeper can charge it.
+void SpinBesideSleeper() {
+  std::atomic<bool> enough = false;
+  const std::jthread spinner([&] {
+    while (!enough) {
+    }
+  });
+  const clock_t begin = clock();
+  Say(Timed([] { std::this_thread::sleep_for(200ms); }));
+  Say(1000.0 * static_cast<double>(clock() - begin) / CLOCKS_PER_SEC);
+  enough = true;
+}
+
+// Prints how long another thread has waited for it, with a minute as its limit.
+void Awaited(const std::function<void()>& work) {
+  auto done = std::async(std::launch::async, work);
+  Say(Timed([&] { done.wait_for(60s); }));
+}
+
+void Compute() {
+  for (const clock_t begin = clock(); clock() - begin < CLOCKS_PER_SEC / 10;) {
+  }
+}
+
+void Sync() {
+  const int file = open("synced", O_WRONLY | O_CREAT, 0600);
+  for (int i = 0; i < 10; ++i) Check(file >= 0 && write(file, "x", 1) == 1 && fsync(file) == 0);
+}
+
+// Nagle's algorithm holds the second write back until a delayed ACK comes, and a cork holds it for longer.
+void WriteWriteRead() {
+  const auto [own, other] = Connection();
+  std::thread([&] {
+    for (std::array<char, 2> both{}; recv(other, both.data(), 2, MSG_WAITALL) == 2;) Check(write(other, "a", 1) == 1);
+  }).detach();
+  AskOften([&] {
+    char answer = 0;
+    Check(write(own, "q", 1) == 1 && send(own, "q", 1, MSG_MORE) == 1 && read(own, &answer, 1) == 1);
+  });
+}
+
+// The kernel drops the SYN of the third connection, and sends it again after a real second.
+void FillAcceptQueue() {
+  int port = 0;
+  const int listener = Listen(1, port);
+  Connect(port), Connect(port);
+  const std::jthread server([&] {
+    std::this_thread::sleep_for(100ms);
+    accept(listener, nullptr, nullptr);
+  });
+  Awaited([&] { Connect(port); });
+}
+
+// The reader comes late, so the writer meets back-pressure. Prints how much it had written by then, and the rest's time.
+void FillWindow() {
+  constexpr size_t kBytes = 20'000'000;
+  const auto [own, other] = Connection();
+  std::atomic<size_t> written = 0;
+  const std::jthread writer([&] {
+    for (const std::array<char, 500> part{}; written < kBytes; written += part.size())
+      Check(write(own, part.data(), part.size()) == std::ssize(part));
+  });
+  std::this_thread::sleep_for(30s);
+  Say(static_cast<double>(written) / kBytes);
+  Awaited([&] {
+    std::vector<char> all(kBytes);
+    for (ssize_t got = 0, more = 0; got < std::ssize(all); got += more)
+      Check((more = read(other, all.data(), 4096)) > 0);
+  });
+}
+
+// Daemons do both.
+void ResetAndBlockSignals() {
+  sigset_t all;
+  sigfillset(&all);
+  for (int number = 1; number < NSIG; ++number) std::ignore = signal(number, SIG_DFL);
+  sigprocmask(SIG_BLOCK, &all, nullptr);
+  const timespec minute{60, 0};
+  Say(Timed([&] { ppoll(nullptr, 0, &minute, &all), sigtimedwait(&all, nullptr, &minute), sleep(60); }));
+}
+
+void WaitInsideHandler() {
+  std::ignore = signal(SIGALRM, [](int) { poll(nullptr, 0, 1000); });
+  alarm(1);
+  std::promise<void> never;
+  Say(Timed([&] { never.get_future().wait_for(60s); }));
+}
+
+void TellProcessors() {
+  cpu_set_t allowed{};
+  sched_getaffinity(0, sizeof allowed, &allowed);
+  Say(CPU_COUNT(&allowed));
+}
+
+// The C library's resolver waits so, too.
+void SleepPastTheLibrary() {
+  const timespec moment{0, 300'000'000};
+#ifdef __x86_64__
+  long number = SYS_nanosleep;
+  __asm__ volatile("syscall" : "+a"(number) : "D"(&moment), "S"(nullptr) : "rcx", "r11", "memory");
+#else
+  register long number __asm__("x8") = SYS_nanosleep;
+  register const timespec* length __asm__("x0") = &moment;
+  register timespec* rest __asm__("x1") = nullptr;
+  __asm__ volatile("svc 0" : "+r"(length) : "r"(number), "r"(rest) : "memory");
+#endif
+}
+
+}  // namespace
+
+int main(int count, char** arguments) {
+  const std::vector<std::string> words(arguments + 1, arguments + count);
+  const std::map<std::string, std::function<void()>> cases = {
+      {"session", AskAnotherSession},  {"signal", AskBySignal},
+      {"threads", AskNewThreads},      {"nagle", WriteWriteRead},
+      {"spin", SpinBesideSleeper},     {"compute", [] { Awaited(Compute); }},
+      {"sync", [] { Awaited(Sync); }}, {"queue", FillAcceptQueue},
+      {"window", FillWindow},          {"masks", ResetAndBlockSignals},
+      {"handler", WaitInsideHandler},  {"processors", TellProcessors},
+      {"own", SleepPastTheLibrary},    {"connect", [&] { Connect(std::stoi(words.at(1))); }},
+  };
+  cases.at(words.at(0))();
+  _exit(0);
+}

@@ -1,0 +1,265 @@
+// Simulated time: each wait follows it, it never jumps over work, and it names who cannot follow.
+// All times that these tests assert are simulated ones, which a busy machine does not change.
+#include "runner/simulated_clock.h"
+
+#include <gtest/gtest.h>
+#include <netinet/in.h>
+#include <sched.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <sstream>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "runner/descriptor.h"
+#include "runner/keeper/packets.h"
+#include "runner/soak.h"
+
+namespace csnake::runner {
+namespace {
+
+namespace fs = std::filesystem;
+using Words = std::vector<std::string>;
+
+constexpr int64_t kSecond = 1'000'000'000;
+constexpr int64_t kRealLimitNs = 50 * kSecond;  // A wait of a minute that stays real exceeds it.
+constexpr double kBoundMs = kJumpErrorMaxNs / 1e6;
+
+class Simulated : public testing::Test {
+ protected:
+  Simulated() : home_(fs::path(testing::TempDir()) / ("csnake-simulated-" + std::to_string(getpid()))) {
+    fs::create_directories(home_);
+    fs::create_symlink(TIMED_WAITS, home_ / "waits");
+    fs::create_symlink(SIMULATED_CASES, home_ / "cases");
+    fs::create_symlink(FAKE_SYSTEM, home_ / "fake");
+    directories_ = std::move(RunDirectories::Make(home_.string()).value());
+  }
+  ~Simulated() override {
+    system_.reset();
+    directories_.reset();
+    fs::remove_all(home_);
+  }
+
+  Command CommandOf(const Words& words, int64_t timeout_ns = 3600 * kSecond) {
+    clock_ = SimulatedClock::Make(directories_->Add().value(), home_).value();
+    Command command{words, TargetEnvironment(), home_, home_ / "output", timeout_ns};
+    command.real_timeout_ns = kRealLimitNs;
+    clock_->GiveTo(command);
+    return command;
+  }
+  // What it prints, how it ends unless that is with 0, and who could not follow.
+  std::string Run(const Words& words) {
+    const Command command = CommandOf(words);
+    const Exit exit = Execute(command, kNeverStop).value();
+    return TailOf(command.output, 1 << 16) + (exit.ending == model::Ending::kPassed ? "" : "wrong: " + ToText(exit)) +
+           clock_->Refusal();
+  }
+  std::vector<double> Numbers(const Words& words, size_t count) {
+    const std::string output = Run(words);
+    std::istringstream said(output);
+    std::vector<double> numbers{std::istream_iterator<double>(said), {}};
+    EXPECT_TRUE(numbers.size() == count && said.eof()) << output;
+    numbers.resize(count, -1);
+    return numbers;
+  }
+  double Number(const std::string& name) { return Numbers({"./cases", name}, 1)[0]; }
+  std::string RefusalOf(const Words& words) {
+    std::ignore = Execute(CommandOf(words, 10 * kSecond), kNeverStop);
+    return clock_->Refusal();
+  }
+
+  model::Result<void> Start(const std::string& soak) {
+    std::ofstream(home_ / "csnake.yml") << "version: 1\nsoaks:\n  - name: s" << soak;
+    config::Sources sources;
+    sources.directory = home_;
+    config_ = config::Load(sources).value();
+    auto started =
+        StartSoak(config_, config_.soaks.at(0), {"s", {}}, *directories_, kNeverStop, model::Clock::kSimulated);
+    if (!started) return std::unexpected(started.error());
+    system_ = *std::move(started);
+    state_ = system_->Now().value();
+    return {};
+  }
+  void Watch(int64_t length_ns) {
+    for (const int64_t end_ns = state_.at_ns + length_ns; state_.at_ns < end_ns;) {
+      system_->RestUntil(state_.at_ns + kSecond / 5);
+      state_ = system_->Now().value();
+      remarks_.insert(remarks_.end(), state_.remarks.begin(), state_.remarks.end());
+    }
+  }
+  const config::SoakEvent& Event(const std::string& name) const {
+    return *std::ranges::find(config_.soaks.at(0).events, name, &config::SoakEvent::name);
+  }
+
+  fs::path home_;
+  std::unique_ptr<RunDirectories> directories_;
+  std::shared_ptr<SimulatedClock> clock_;
+  config::Config config_;
+  std::unique_ptr<Soak> system_;
+  SoakState state_;
+  Words remarks_;
+};
+
+TEST_F(Simulated, EachWaitOfAMinuteIsJumpedOverAndIsAMinuteForTheProgram) {
+  const std::string output = Run({"./waits", "waits"});
+  EXPECT_TRUE(output.contains("good: futex\n") && !output.contains("wrong") && !output.contains("real")) << output;
+  EXPECT_LT(clock_->Use().simulated_ns, 250 * kSecond);  // The longest case waits twice for two minutes.
+}
+
+TEST_F(Simulated, ClocksAndTimesThatAreLeftAreTheProgramsOwn) { EXPECT_EQ(Run({"./waits", "rest"}), ""); }
+
+TEST_F(Simulated, ItHoldsAcrossForkExecAndStop) {
+  const auto seconds =
+      Numbers({"sh", "-c",
+               "date +%s; timeout 60 sleep 600; date +%s; sleep 30 & sleep 1; kill -STOP $!; sleep 99; "
+               "kill -CONT $!; wait; date +%s"},
+              3);
+  EXPECT_NEAR(seconds[1] - seconds[0], 60, 2);
+  EXPECT_NEAR(seconds[2] - seconds[1], 100, 2);
+}
+
+TEST_F(Simulated, TheProgramsSignalsAndMasksDoNotStopIt) {
+  EXPECT_NEAR(Number("masks"), 180'000, 100);
+  EXPECT_NEAR(Number("handler"), 60'000, 100);
+}
+
+// An answer may also take what the crowd works meanwhile, and rarely what the machine's host takes from a running thread.
+TEST_F(Simulated, ItJumpsOverNoThreadThatCanRunByMoreThanItsBound) {
+  for (const std::string name : {"session", "signal", "threads", "nagle"}) {
+    const auto times = Numbers({"./cases", name}, 2);
+    EXPECT_LE(times[0], kBoundMs + 2) << name;
+    EXPECT_LE(times[1], 20 * kBoundMs) << name;
+  }
+}
+
+TEST_F(Simulated, WorkCostsItsProcessorTimeBesideBusyLoopsToo) {
+  std::vector<std::jthread> others(2 * size_t{std::min(4U, std::thread::hardware_concurrency())});
+  for (std::jthread& other : others)
+    other = std::jthread([](const std::stop_token& stop) {
+      while (!stop.stop_requested()) {
+      }
+    });
+  EXPECT_NEAR(Number("compute"), 100, 50);
+  const auto times = Numbers({"./cases", "spin"}, 2);
+  EXPECT_NEAR(times[0], 200, 50);
+  EXPECT_NEAR(times[1], 200, 50);
+}
+
+TEST_F(Simulated, AWaitForTheDiskHoldsIt) { EXPECT_LT(Number("sync"), kRealLimitNs / 1e6); }
+
+TEST_F(Simulated, ItDoesNotJumpWhileTheKernelOwesASyn) {
+  EXPECT_LT(Number("queue"), 10'000);
+  EXPECT_GT(clock_->Use().network_ns, 0);
+}
+
+TEST_F(Simulated, BackPressureStaysAndEndsWhenTheReaderComes) {
+  const auto said = Numbers({"./cases", "window"}, 2);
+  EXPECT_LT(said[0], 0.9);
+  EXPECT_LT(said[1], 10'000);
+}
+
+TEST_F(Simulated, AProgramSeesTheProcessorsThatItWouldHaveInRealTime) {
+  cpu_set_t allowed{};
+  sched_getaffinity(0, sizeof allowed, &allowed);
+  EXPECT_EQ(Number("processors"), CPU_COUNT(&allowed));
+  cpu_set_t afterwards{};
+  sched_getaffinity(0, sizeof afterwards, &afterwards);
+  EXPECT_TRUE(CPU_EQUAL(&allowed, &afterwards));
+}
+
+TEST_F(Simulated, TheTimeLimitIsOnItAndItEndsWithTheLastProcess) {
+  const Exit late = Execute(CommandOf({"sleep", "600"}, 300 * kSecond), kNeverStop).value();
+  EXPECT_EQ(late.ending, model::Ending::kTimedOut);
+  EXPECT_NEAR(static_cast<double>(late.wall_ns), 300e9, 1e9);
+  EXPECT_EQ(Run({"sleep", "100"}), "");
+  EXPECT_LT(clock_->Use().simulated_ns, 101 * kSecond);
+}
+
+TEST_F(Simulated, WhoCannotFollowIsNamedWithTheReason) {
+  EXPECT_TRUE(
+      RefusalOf({"env", "-i", "/bin/sleep", "1"})
+          .ends_with("sleep keeps real time, because LD_PRELOAD or CSNAKE_SIMULATED was taken out of its environment"));
+  EXPECT_TRUE(RefusalOf({"./cases", "own"}).contains("by a system call of its own")) << clock_->Refusal();
+#ifdef FAKE_STATIC_SYSTEM
+  EXPECT_TRUE(RefusalOf({"sh", "-c", "sleep 2; exec " FAKE_STATIC_SYSTEM}).ends_with("it is linked statically"));
+#endif
+  const Exit ring = Execute(CommandOf({"./waits", "ring"}, kSecond), kNeverStop).value();
+  EXPECT_EQ(clock_->Refusal().contains("io_uring"), ring.ending == model::Ending::kTimedOut);  // Or it is forbidden.
+}
+
+TEST_F(Simulated, AProcessThatTalksToTheOutsideIsNamed) {
+  const Descriptor listener(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+  auto* const any = reinterpret_cast<sockaddr*>(&address);
+  socklen_t bytes = sizeof address;
+  ASSERT_TRUE(bind(*listener, any, bytes) == 0 && getsockname(*listener, any, &bytes) == 0);
+  const std::string port = std::to_string(ntohs(address.sin_port));
+  EXPECT_EQ(RefusalOf({"./cases", "connect", port}), "");  // Nobody answers yet.
+  ASSERT_EQ(listen(*listener, 1), 0);
+  EXPECT_TRUE(RefusalOf({"./cases", "connect", port}).contains("it talks to port " + port + " of 127.0.0.1"));
+}
+
+TEST_F(Simulated, AllCommandsOfASoakAndItsLimitsHaveTheOneClock) {
+  const auto started = Start(R"(
+    servers:
+      - name: a
+        setup: [sleep, "100"]
+        run: [sh, -c, "trap '' TERM; sleep 20; touch {dir}/up; exec sleep 100000"]
+        ready: {run: [test, -e, "{dir}/up"]}
+    setup: [sleep, "100"]
+    run: [sh, -c, "n=0; while sleep 1; do n=$((n + 50)); echo done $n; done"]
+    health: {counter: "done {number}"}
+    timeouts: {stop: 60s}
+)");
+  ASSERT_TRUE(started) << started.error().message;
+  EXPECT_NEAR(static_cast<double>(state_.clock.simulated_ns), 220e9, 2e9);
+  Watch(10 * kSecond);
+  EXPECT_NEAR(state_.health.value_or(0), 50, 2);
+
+  ASSERT_TRUE(system_->Begin(Event("pause a")));
+  Watch(120 * kSecond);
+  ASSERT_TRUE(system_->Finish(Event("pause a")));
+  Watch(10 * kSecond);
+  EXPECT_EQ(state_.server_failure, "");
+
+  ASSERT_TRUE(system_->Begin(Event("restart a")));
+  Watch(58 * kSecond);
+  EXPECT_EQ(remarks_, Words());
+  Watch(4 * kSecond);
+  EXPECT_EQ(remarks_, Words{"server a did not end within 1m (the soak's timeouts.stop) of SIGTERM, so it was killed"});
+  EXPECT_EQ(state_.keeps_real_time, "");
+}
+
+TEST_F(Simulated, TheRuntimesStallsAndCostsAreOnIt) {
+  ASSERT_TRUE(Start("\n    run: [./waits, hooks]\n"));
+  ASSERT_TRUE(system_->Arm(
+      {.fault = {{1}, model::Kind::kDelay}, .dose = {.delay_ns = 61 * kSecond, .total_ns = 61 * kSecond}}));
+  Watch(55 * kSecond);
+  EXPECT_EQ(system_->Output(), "");
+  Watch(15 * kSecond);
+  EXPECT_EQ(system_->Output(), "the loop took a minute\n");
+  system_->SetCost({1}, 61 * kSecond);
+  Watch(70 * kSecond);
+  EXPECT_EQ(system_->Output(), "the loop took a minute\nthe loop took a minute\n");
+  EXPECT_EQ(state_.keeps_real_time, "");
+}
+
+TEST(AwaitingResend, AWatchedSocketAwaitsItsOwnTimerOrThatOfItsPeer) {
+  constexpr std::string_view kTable =
+      R"(  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
+   0: 0100007F:A001 0100007F:1F90 02 00000001:00000000 01:00000064 00000000     0        0 11 2
+   1: 0100007F:A002 0100007F:1F90 01 00000500:00000000 01:00000014 00000001     0        0 12 2
+   2: 0100007F:A003 0100007F:1F90 01 00000500:00000000 04:00000014 00000000     0        0 13 2
+   0: 0000000000000000FFFF00000100007F:1F90 0000000000000000FFFF00000100007F:A002 01 00000000:00000000 00:00000000 00000000 0 0 22 1
+   1: 0000000000000000FFFF00000100007F:1F90 0000000000000000FFFF00000100007F:A003 01 00000000:00000500 02:00000100 00000000 0 0 23 1
+)";
+  EXPECT_EQ(AwaitingResend(kTable, {11, 22, 23, 99}), (std::set<uint64_t>{11, 22}));
+}
+
+}  // namespace
+}  // namespace csnake::runner
