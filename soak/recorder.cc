@@ -296,6 +296,18 @@ class Recording {
   int64_t rising_ns_ = 0;        // The present step of a rising cost.
 };
 
+// Adds the last `count` samples. The time between two reports of health is judged, so looks that were not neighbours
+// are joined right behind a report on either side.
+void AddToRest(std::span<Sample> samples, size_t count, std::deque<Sample>& at_rest) {
+  const auto has_health = [](const Sample& sample) { return sample.look.health.has_value(); };
+  size_t begin = samples.size() - count;
+  if (begin > 0 && std::ranges::any_of(at_rest, has_health)) {
+    while (begin > 0 && !has_health(samples[begin - 1])) --begin;
+    while (!has_health(at_rest.back())) at_rest.pop_back();
+  }
+  for (Sample& sample : samples.subspan(begin)) at_rest.push_back(std::move(sample));
+}
+
 // The newest 12 s, or as many looks as hold enough values of a health that is reported seldom.
 void KeepNewest(std::deque<Sample>& samples) {
   const auto has_health = [](const Sample& sample) { return sample.look.health.has_value(); };
@@ -382,7 +394,7 @@ void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialReco
   const Measures measures(record);
   if (kHealthBack * measures.Health(last) <= measures.usual_health()) {  // Otherwise it is still catching up.
     healthy_.Add(record, last);
-    for (Sample& sample : samples.last(rest)) started->at_rest.push_back(std::move(sample));
+    AddToRest(samples, rest, started->at_rest);
     KeepNewest(started->at_rest);
   }
   started_ = std::move(started);
