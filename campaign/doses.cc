@@ -31,7 +31,10 @@ std::vector<model::Dose> DosesFor(const model::Site& site, const runner::Workloa
   const int64_t delay_ns = std::min(max_total_ns, std::clamp(profile.body_ns / 4, kDelayMinNs, kDelayMaxNs));
   const int64_t total_ns =
       std::min(max_total_ns, std::max({2 * profile.body_ns, kTotalMinNs, kIterationsMin * delay_ns}));
-  return {model::Dose{.delay_ns = delay_ns, .total_ns = total_ns}};
+  std::vector<model::Dose> doses = {{.delay_ns = delay_ns, .total_ns = total_ns}};
+  if (profile.clock == model::Clock::kSimulated && max_total_ns > total_ns)
+    doses.push_back({.delay_ns = max_total_ns, .total_ns = max_total_ns});
+  return doses;
 }
 
 }  // namespace csnake::campaign

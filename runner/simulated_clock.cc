@@ -166,6 +166,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     const pid_t thread = id < 0 && id != INT32_MIN ? -id : id;
     if (SystemThread* const known = threads_.Find(thread)) return known;
     has_lost_ |= threads_.Discover();
+    if (threads_.Find(thread) == nullptr) threads_.Consider(thread);
     SystemThread* const found = threads_.Find(thread);
     if (found == nullptr) Free(slot);
     return found;

@@ -44,6 +44,8 @@ class SystemThreads {
   void AddSupervisor(pid_t pid) { Add(pid, pid); }
   // Returns whether an id was given to something that has ended already, or is still being made.
   bool Discover();
+  // Adds it if it belongs to the system. False: there is no such thread on the machine.
+  bool Consider(pid_t id);
   // No thread of the system is making another now, so the ids that were not found belong to none.
   void NoteAllSleep() { unseen_.clear(); }
 
@@ -60,7 +62,6 @@ class SystemThreads {
  private:
   explicit SystemThreads(Descriptor last_id);
   pid_t LastId() const;
-  bool Consider(pid_t id);
   void Add(pid_t id, pid_t process);
 
   Descriptor last_id_;

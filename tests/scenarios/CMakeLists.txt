@@ -51,6 +51,7 @@ csnake_scenario(full_disk full_disk.sh RELAY SLOW TIMED)  # It needs user namesp
 foreach(name doctor slow_calls soak soak_reuse)
   csnake_scenario(${name} ${name}.sh TIMED)
 endforeach()
+csnake_scenario(clocks clocks.sh)
 csnake_scenario(soak.tipping soak.sh tipping SLOW TIMED)
 csnake_scenario(storms storms.sh SLOW TIMED TIMEOUT 3600)
 csnake_scenario(storms.healthy storms.sh healthy SLOW TIMED)

@@ -25,7 +25,10 @@ static void OnWake(int number) {
 
 /* A program that has a stack for its handlers may have too little room on the others. */
 void InstallWakeHandler(void) {
+  static int is_installed;
+  if (__atomic_load_n(&is_installed, __ATOMIC_ACQUIRE)) return;
   NEXT(sigaction)(CSNAKE_WAKE_SIGNAL, &(struct sigaction){.sa_handler = OnWake, .sa_flags = SA_ONSTACK}, NULL);
+  __atomic_store_n(&is_installed, 1, __ATOMIC_RELEASE);
 }
 
 /* Daemons reset all signals, and this one would then end them. */
@@ -37,6 +40,11 @@ int sigaction(int number, const struct sigaction* action, struct sigaction* old)
 
 sighandler_t signal(int number, sighandler_t handler) {
   return number == CSNAKE_WAKE_SIGNAL && Clock() ? SIG_DFL : NEXT(signal)(number, handler);
+}
+
+/* It is `signal` in a program that asks for strict standards. */
+sighandler_t __sysv_signal(int number, sighandler_t handler) {
+  return number == CSNAKE_WAKE_SIGNAL && Clock() ? SIG_DFL : NEXT(__sysv_signal)(number, handler);
 }
 
 const sigset_t* WithoutWake(const sigset_t* signals, sigset_t* copy) {
@@ -65,6 +73,7 @@ static Wait Begin(int64_t deadline_ns, Likely likely, const struct timespec* as_
   const int error = errno;
   Wait wait = {.limit = deadline_ns ? &limit : as_it_is, .slot = Slot(), .deadline_ns = deadline_ns};
   const uint64_t wake = UINT64_C(1) << (CSNAKE_WAKE_SIGNAL - 1);
+  InstallWakeHandler(); /* The constructor of another library may wait before ours has run. */
   if (deadline_ns) KERNEL(SYS_rt_sigprocmask, SIG_UNBLOCK, (long)&wake, 0, sizeof wake);
   /* A wait that was left by longjmp has no frame above this one. */
   const char* const here = __builtin_frame_address(0);

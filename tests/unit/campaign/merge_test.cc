@@ -66,6 +66,16 @@ TEST_F(MergeTest, ATestThatOneShardDidNotGetToStillTakesPart) {
   EXPECT_EQ(early->ReadWorkloads()->front().excluded, "");
 }
 
+TEST_F(MergeTest, RunsOfOneTestOnTwoClocksAreNeverJoined) {
+  const auto real = Open("real"), simulated = Open("simulated");
+  Add(*real, std::nullopt, 0, 5);
+  model::Run run;
+  run.workload = "T.A", run.clock = model::Clock::kSimulated;
+  ASSERT_TRUE(simulated->WriteRun(run, ""));
+  EXPECT_EQ(Merge(*simulated, "simulated", *real).value().other_clock, std::vector<std::string>{"T.A"});
+  EXPECT_EQ(CountRuns(*real), 1U);
+}
+
 TEST_F(MergeTest, KeepsEveryRunOnceHoweverOftenItIsMerged) {
   const auto one = Open("one"), two = Open("two"), all = Open("all", 0);
   Add(*one, {}, 0, 5), Add(*two, {}, 0, 6);  // Each shard runs the tests without a fault.

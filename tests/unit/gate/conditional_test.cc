@@ -342,5 +342,35 @@ TEST(Outages, AnEntryWhoseLineWasRenamedAndEditedIsComparedByItsTrigger) {
   EXPECT_EQ(First(known, now, CodeOf(Code({kAppend, kCopy, kLag}))).status, Status::kKnown);
 }
 
+TEST(Clocks, AChangeOfClockAloneNeverEndsAFinding) {
+  for (const model::Condition& condition : {model::Condition(), kSlowAppend}) {
+    for (const model::Clock seen : {model::Clock::kReal, model::Clock::kSimulated}) {
+      if (condition.IsNone() && seen == model::Clock::kSimulated) continue;
+      Confirmation outage = Outage(condition);
+      outage.clock = seen;
+      const Known known = Committed(StoriesWith({outage}));
+      for (const model::Clock clock : {model::Clock::kReal, model::Clock::kSimulated}) {
+        Trial survived = Stall(condition);
+        survived.clock = clock;
+        const Finding finding = First(known, {}, TriedWith({Capacity(10 * kMs), survived}));
+        EXPECT_EQ(finding.status, clock == seen ? Status::kFixed : Status::kNotChecked) << finding.note;
+        outage.clock = condition.IsNone() ? seen : clock;
+        EXPECT_EQ(First(known, StoriesWith({outage})).status, Status::kKnown);
+      }
+    }
+  }
+}
+
+TEST(Clocks, AGuardKeepsItsClockAndOnlyAConditionalOneMayBeSimulated) {
+  Confirmation outage = Outage(kSlowAppend);
+  outage.clock = model::Clock::kSimulated;
+  const Guard guard = GuardOf(Code(), outage, "c-1", "story");
+  EXPECT_EQ(GuardFromText(ToText(guard), "guard").value(), guard);
+  const std::string plain = ToText(GuardOf(Code(), Outage({}), "c-1", "story"));
+  EXPECT_EQ(GuardFromText(plain, "guard").value().clock, model::Clock::kReal);
+  for (const std::string more : {"clock: simulated\n", "clock: fast\n"})
+    EXPECT_FALSE(GuardFromText(plain + more, "guard"));
+}
+
 }  // namespace
 }  // namespace csnake::gate

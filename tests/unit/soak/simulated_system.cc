@@ -50,6 +50,7 @@ class SimulatedSoak final : public runner::Soak {
     state.event_runs = Age() < command_end_s_;
     if (!state.event_runs && std::exchange(command_end_s_, 0) > 0 && options_.command_fails)
       state.event_failure = "exit 7";
+    state.health_reports = options_.counts_reports ? 1 : 0;
     state.cpu_ns = age_ns / 10;
     state.pressure = {static_cast<int64_t>(options_.starved * static_cast<double>(age_ns)),
                       options_.starved > 0 ? age_ns : age_ns / 10};

@@ -46,9 +46,10 @@ struct SimulatedOptions {
   double copy_keys = 0;
   // The server takes up to so many requests at once. A batch that ends 3 s after the one before has to be made again.
   double batch = 0;
-  double command_s = 0;        // The event "command" takes so long, and does nothing; 0: there is no such event.
-  bool command_fails = false;  // At its end.
-  double tips_s = 0;           // At this age it tips over by itself; 0: never.
+  double command_s = 0;         // The event "command" takes so long, and does nothing; 0: there is no such event.
+  bool command_fails = false;   // At its end.
+  double tips_s = 0;            // At this age it tips over by itself; 0: never.
+  bool counts_reports = false;  // It tells how many reports each value of health has.
 };
 
 // Sites of the simulated program.
