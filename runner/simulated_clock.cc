@@ -253,9 +253,11 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
         Signal(slot, *thread, state, CSNAKE_WOKEN_TWICE);
         return Hold::kWork;
       }
-      if (doing == Doing::kSleeps && state == 0 && !thread->IsSupervisor() &&
-          SystemThreads::SleepsInRealTime(*thread) && NowNs() == before_ns)
+      if (doing == Doing::kSleeps && state == 0 && refusal_.empty() && !thread->IsSupervisor() &&
+          SystemThreads::SleepsInRealTime(*thread) && NowNs() == before_ns) {
+        refusal_ = RefusalOf(thread->process, true, file_, root_);
         Refuse(*thread, "it waits for a time by a system call of its own, or for a name server");
+      }
       csnake_clear_bit(page_->active, slot);
     }
     return hold;

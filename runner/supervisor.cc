@@ -117,29 +117,23 @@ bool Reap(pid_t target, std::set<pid_t>& stopped, Report& report) {
   return pid == 0;
 }
 
-// What is looked at from time to time, in real time.
+// Which processes do not follow the run is looked at from time to time.
 class Watch {
  public:
-  void Look(const Launch& launch, Report& report) {
-    if (LeftNs() > 0) return;
-    BoundOutput(launch.output);
-    BoundOutput(report.printed);
-    if (descendants::Now() >= followers_ns_) {
-      followers_.Look();
-      strncpy(report.lost_program, followers_.program().c_str(), sizeof report.lost_program - 1);
-      report.lost = followers_.lost();
-      pause_ = std::min(2 * pause_, followers_.suspects() ? kLook : kLateLook);
-      followers_ns_ = descendants::Now() + pause_;
-    }
-    next_ns_ = std::min(followers_ns_, descendants::Now() + kLook);
+  void Look(Report& report) {
+    if (Now() < next_) return;
+    followers_.Look();
+    strncpy(report.lost_program, followers_.program().c_str(), sizeof report.lost_program - 1);
+    report.lost = followers_.lost();
+    pause_ = std::min(2 * pause_, followers_.suspects() ? kLook : kLateLook);
+    next_ = Now() + pause_;
   }
-  int64_t LeftNs() const { return next_ns_ - descendants::Now(); }
+  int64_t next() const { return next_; }
 
  private:
   Followers followers_{getenv(CSNAKE_ENV_SPOOL)};
   int64_t pause_ = kFirstLook;
-  int64_t followers_ns_ = descendants::Now() + pause_;
-  int64_t next_ns_ = followers_ns_;
+  int64_t next_ = Now() + pause_;
 };
 
 // Until the target has ended or signalled its parent, its time is over, or `keeper` is gone or wants the end.
@@ -154,10 +148,12 @@ void Await(const Launch& launch, pid_t keeper, int64_t begin, pid_t target, Repo
     if ((report.timed_out = now >= end || descendants::Now() >= real_end)) return;
     stands_since = !stopped.empty() && descendants::AllStopped() ? std::min(stands_since, now) : INT64_MAX;
     report.frozen = now - stands_since >= report.frozen_ns;
-    TakeSignal(target, stopped.empty() ? end : std::min(end, now + kLook),
-               std::min(watch.LeftNs(), real_end - descendants::Now()), report);
+    TakeSignal(target, std::min({end, watch.next(), stopped.empty() ? end : now + kLook}),
+               std::min(kLook, real_end - descendants::Now()), report);
     if (getppid() != keeper || report.must_end || report.parent_signal != 0) return;
-    watch.Look(launch, report);
+    BoundOutput(launch.output);
+    BoundOutput(report.printed);
+    watch.Look(report);
   }
 }
 

@@ -8,6 +8,7 @@ file(CONFIGURE OUTPUT csnake_clocks.map CONTENT "GLIBC_2.3.2 { pthread_cond_time
 file(CONFIGURE OUTPUT csnake_simulated.map CONTENT "GLIBC_2.3.2 { pthread_cond_timedwait; pthread_cond_wait; };\n")
 foreach(target csnake_clocks csnake_simulated)
   target_compile_definitions(${target} PRIVATE _GNU_SOURCE)
+  target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
   # The kernel takes NULL for some arguments that the C library declares as never null.
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wshadow -O2 -U_FORTIFY_SOURCE -fno-sanitize=all
                          -fno-delete-null-pointer-checks -fasynchronous-unwind-tables)

@@ -52,6 +52,9 @@ def built(system: str, with_tests: bool = False, repaired: bool = False) -> path
     wanted = [one for one in programs if with_tests or not one.endswith("_test")]
     measure(["ninja", "-C", "build", "-j", str(os.cpu_count()), *(["prove"] if repaired and "prove" in wanted else wanted)],
             folder)
+    if not with_tests:
+        config = folder / "csnake.yml"
+        config.write_text(re.sub(r"^tests:\n(?: .*\n)+", "", config.read_text(), flags=re.MULTILINE))
     return folder
 
 

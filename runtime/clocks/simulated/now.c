@@ -7,7 +7,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "../clocks.h"
+#include "runtime/clocks/clocks.h"
 #include "wait.h"
 
 /* Asking the kernel for a thread's processor time is a system call. So real time stands in for it over short steps, up

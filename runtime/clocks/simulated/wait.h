@@ -10,8 +10,8 @@
 #include <errno.h>
 #include <signal.h>
 
-#include "../internal.h"
-#include "../simulated.h"
+#include "runtime/clocks/internal.h"
+#include "runtime/clocks/simulated.h"
 
 #pragma GCC visibility push(hidden)
 

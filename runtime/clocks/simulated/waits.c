@@ -16,7 +16,7 @@
 #include <threads.h>
 #include <unistd.h>
 
-#include "../clocks.h"
+#include "runtime/clocks/clocks.h"
 #include "wait.h"
 
 #define OPEN(signals) WithoutWake(signals, &(sigset_t){{0}})

@@ -49,6 +49,7 @@ class TestCampaignTest : public testing::Test {
     setenv("FAKE_STATE", root_.c_str(), 1);
     config_.root = root_.string();
     config_.timeout_min_ns = 5'000'000'000;
+    config_.clock = "real";
     config::Test test;
     test.adapter = "gtest";
     test.binary = "fake";
@@ -296,6 +297,26 @@ TEST_F(TestCampaignTest, AProgramThatDoesNotFollowItsRunIsNamed) {
   EXPECT_GT(summary->runs.losses.at("not_followed"), 0U);
   EXPECT_NE(sink_.messages.find("/fake has fault points, but does not follow Suite.Deaf"), std::string::npos)
       << sink_.messages;
+}
+
+TEST_F(TestCampaignTest, EachTestHasOneClockAndSimulatedOnesGetALongStall) {
+  config_.clock = "auto";
+  Cases("Pass,Flaky,Deaf");  // The second fails in its second run, which is its first in simulated time.
+  const auto summary = Run();
+  ASSERT_TRUE(summary) << summary.error().message;
+  EXPECT_EQ(summary->runs.simulated, 1U);
+  EXPECT_EQ(summary->runs.in_real_time.at("Suite.Flaky"), "it passes only in real time");
+  EXPECT_GT(summary->runs.losses.at("not_followed"), 0U);
+  for (const std::string name : {"Suite.Pass", "Suite.Flaky"}) {
+    std::set<model::Clock> clocks;
+    bool has_stall = false;
+    ASSERT_TRUE(campaign_->ForEachRun(name, [&](const model::Run& run) {
+      clocks.insert(run.clock);
+      has_stall = has_stall || run.dose.delay_ns == config_.delay_max_total_ns;
+    }));
+    EXPECT_EQ(clocks, std::set{name == "Suite.Pass" ? model::Clock::kSimulated : model::Clock::kReal});
+    EXPECT_EQ(has_stall, name == "Suite.Pass");
+  }
 }
 
 TEST_F(TestCampaignTest, WhatIsStoredIsNotRunAgain) {

@@ -84,7 +84,7 @@ TEST(ClockChoice, OnlyRealTimeConfirmsAnOutageAsConfigured) {
   };
   EXPECT_EQ(trials_until_confirmed(Writers(), 10), 10 + 2 * kFresh);
   EXPECT_EQ(trials_until_confirmed(Writers(kSlowed), 10), 2 * kFresh);
-  EXPECT_EQ(trials_until_confirmed(Writers(kSlowed), 4), 4 + 2 * kFresh);  // It begins anew on the other clock.
+  EXPECT_EQ(trials_until_confirmed(Writers(kSlowed), 1), 1 + 2 * kFresh);  // It begins anew on the other clock.
 }
 
 TEST(ClockChoice, AScenarioOfRealTimeIsNotAnsweredByARecoveryInSimulatedTime) {
@@ -112,7 +112,8 @@ TEST(Jobs, ASystemInSimulatedTimeHasACoreAndThoseInRealTimeShareTheRest) {
   Jobs jobs(4);
   EXPECT_EQ(jobs.AllowedOn(Clock::kSimulated), 4);
   jobs.Add({.cpu_ns = kSecond / 5, .wall_ns = kSecond});
-  EXPECT_DOUBLE_EQ(jobs.ShareOf(2, jobs.Allowed() / 2), 1);
+  EXPECT_GT(jobs.Allowed(), 4);
+  EXPECT_DOUBLE_EQ(jobs.ShareOf(2, jobs.Allowed()), 1.5);
   EXPECT_EQ(Jobs(4, 1).AllowedOn(Clock::kSimulated), 1);
   EXPECT_EQ(Jobs(0.5).AllowedOn(Clock::kSimulated), 1);
 }
