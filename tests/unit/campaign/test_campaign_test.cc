@@ -304,7 +304,7 @@ TEST_F(TestCampaignTest, EachTestHasOneClockAndSimulatedOnesGetALongStall) {
   Cases("Pass,Flaky,Deaf");  // The second fails in its second run, which is its first in simulated time.
   const auto summary = Run();
   ASSERT_TRUE(summary) << summary.error().message;
-  EXPECT_EQ(summary->runs.simulated, 1U);
+  EXPECT_EQ(summary->runs.simulated, 2U);
   EXPECT_EQ(summary->runs.in_real_time.at("Suite.Flaky"), "it passes only in real time");
   EXPECT_GT(summary->runs.losses.at("not_followed"), 0U);
   for (const std::string name : {"Suite.Pass", "Suite.Flaky"}) {
