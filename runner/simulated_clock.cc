@@ -15,7 +15,9 @@
 #include <csignal>
 #include <cstring>
 #include <filesystem>
+#include <optional>
 #include <set>
+#include <span>
 #include <system_error>
 #include <thread>
 #include <utility>
@@ -358,10 +360,10 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     inodes.erase(0);
     if (!inodes.empty() && RealNs() < sockets_ns_) return true;
     std::optional<std::set<uint64_t>> awaiting = std::set<uint64_t>();
-    if (!inodes.empty()) {
-      const auto inside = [](const auto& one) { return !one.second.IsSupervisor() && one.first == one.second.process; };
-      for (const auto& one : threads_.all())
-        if (inside(one) && (awaiting = AwaitingResend(one.first, inodes))) break;
+    for (const auto& [id, thread] : threads_.all()) {
+      if (inodes.empty() || thread.IsSupervisor() || id != thread.process) continue;
+      awaiting = AwaitingResend(id, inodes);
+      if (awaiting) break;
     }
     if (!awaiting && refusal_.empty()) refusal_ = "the system keeps real time, because /proc does not list its sockets";
     for (uint64_t& inode : std::span(page_->watched, used))

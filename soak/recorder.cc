@@ -354,6 +354,10 @@ Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup, model::Clock 
   if (!why.empty()) {
     auto real = TakeSurvey(setup, model::Clock::kReal);
     if (real) real->needs_real_time = why;
+    // The first try may have done what makes the second fail.
+    const std::string first = good ? "" : good.error().message.substr(0, good.error().message.find('\n'));
+    if (!real && real.error().code == Code::kUnavailable && !real.error().message.starts_with(first))
+      real.error().message += "\nBefore that, in simulated time: " + first;
     return real;
   }
   if (!good) return std::unexpected(Advised(good.error()));

@@ -80,11 +80,13 @@ pid_t SystemThreads::LastId() const { return static_cast<pid_t>(NumberIn(last_id
 void SystemThreads::Add(pid_t id, pid_t process) {
   SystemThread thread{.id = id, .process = process, .state = {}};
   thread.state = Open(thread, "stat");
-  if (thread.state && id != process && HasFilesToSpare()) thread.place = Open(thread, "wchan");
-  if (thread.state)
-    threads_.insert_or_assign(id, std::move(thread));
-  else if (errno != ENOENT && errno != ESRCH)
-    failure_ = "its threads cannot all be watched: " + std::generic_category().message(errno);
+  if (!thread.state) {
+    if (errno != ENOENT && errno != ESRCH)
+      failure_ = "its threads cannot all be watched: " + std::generic_category().message(errno);
+    return;
+  }
+  if (id != process && HasFilesToSpare()) thread.place = Open(thread, "wchan");
+  threads_.insert_or_assign(id, std::move(thread));
 }
 
 // A parent has the earlier id. An orphan's parent is a supervisor.

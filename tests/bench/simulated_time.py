@@ -46,12 +46,14 @@ def built(system: str, with_tests: bool = False, repaired: bool = False) -> path
     shutil.copytree(source, folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("build", ".csnake"))
     compilers = ("clang-19", "clang++-19") if repaired else ("csnake-cc", "csnake-c++")
     if not (folder / "build/build.ninja").exists():
-        measure(["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release", f"-DCMAKE_C_COMPILER={compilers[0]}",
-                 f"-DCMAKE_CXX_COMPILER={compilers[1]}", f"-D{system.upper()}_FIXED={int(repaired)}"], folder)
+        measure(["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release",
+                 f"-DCMAKE_C_COMPILER={compilers[0]}", f"-DCMAKE_CXX_COMPILER={compilers[1]}",
+                 f"-D{system.upper()}_FIXED={int(repaired)}"], folder)
     programs = re.findall(r"add_executable\(([\w-]+)", (source / "CMakeLists.txt").read_text())
     wanted = [one for one in programs if with_tests or not one.endswith("_test")]
-    measure(["ninja", "-C", "build", "-j", str(os.cpu_count()), *(["prove"] if repaired and "prove" in wanted else wanted)],
-            folder)
+    if repaired and "prove" in wanted:
+        wanted = ["prove"]
+    measure(["ninja", "-C", "build", "-j", str(os.cpu_count()), *wanted], folder)
     if not with_tests:
         config = folder / "csnake.yml"
         config.write_text(re.sub(r"^tests:\n(?: .*\n)+", "", config.read_text(), flags=re.MULTILINE))

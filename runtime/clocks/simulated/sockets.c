@@ -49,7 +49,7 @@ int IsTcp(int file) { return StateOf(file) != 0; }
 
 /* Returns its place, or NULL when all are taken: the keeper does not jump then either. */
 static uint64_t* Watch(int file) {
-  struct stat status;
+  struct stat status = {0};
   if (KERNEL(SYS_fstat, file, (long)&status) != 0) return NULL;
   for (uint32_t i = 0; i < CSNAKE_WATCHED_SOCKETS; ++i) {
     uint64_t other = 0;

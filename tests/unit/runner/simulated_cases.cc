@@ -88,7 +88,7 @@ void AskOften(const std::function<void()>& ask) {
 void AskAnotherSession() {
   const auto [own, other] = Connection();
   if (fork() == 0) {
-    Check(setsid() > 0 && nice(19) >= 0);
+    Check(other >= 0 && setsid() > 0 && nice(19) >= 0);
     for (FILE* const in = fdopen(other, "r"); in != nullptr && fgetc(in) != EOF;) Check(write(other, "a", 1) == 1);
     _exit(0);
   }

@@ -197,7 +197,7 @@ TEST_F(Simulated, AProcessThatTalksToTheOutsideIsNamed) {
   sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
   auto* const any = reinterpret_cast<sockaddr*>(&address);
   socklen_t bytes = sizeof address;
-  ASSERT_TRUE(bind(*listener, any, bytes) == 0 && getsockname(*listener, any, &bytes) == 0);
+  ASSERT_TRUE(listener && bind(*listener, any, bytes) == 0 && getsockname(*listener, any, &bytes) == 0);
   const std::string port = std::to_string(ntohs(address.sin_port));
   EXPECT_EQ(RefusalOf({"./cases", "connect", port}), "");  // Nobody answers yet.
   ASSERT_EQ(listen(*listener, 1), 0);
