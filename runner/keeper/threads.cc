@@ -78,13 +78,14 @@ SystemThreads::SystemThreads(Descriptor last_id) : last_id_(std::move(last_id)),
 pid_t SystemThreads::LastId() const { return static_cast<pid_t>(NumberIn(last_id_)); }
 
 void SystemThreads::Add(pid_t id, pid_t process) {
-  SystemThread thread{.id = id, .process = process, .state = {}};
-  thread.state = Open(thread, "stat");
-  if (!thread.state) {
+  const std::string path = fmt::format("/proc/{}/task/{}/stat", process, id);
+  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0) {
     if (errno != ENOENT && errno != ESRCH)
       failure_ = "its threads cannot all be watched: " + std::generic_category().message(errno);
     return;
   }
+  SystemThread thread{.id = id, .process = process, .state = Descriptor(file)};
   if (id != process && HasFilesToSpare()) thread.place = Open(thread, "wchan");
   threads_.insert_or_assign(id, std::move(thread));
 }

@@ -1,6 +1,7 @@
 #!/bin/bash
 # kill -9 of csnake at random moments, then resume: the same findings as an undisturbed campaign, no run made twice.
 . "$(dirname "$0")/lib.sh"
+export CSNAKE_CLOCK=real  # In simulated time the campaign is over before the kills.
 relay r
 cd "$work/r"
 csnake run -q --jobs 2 >whole.txt

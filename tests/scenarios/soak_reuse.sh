@@ -26,7 +26,7 @@ change() {
   [[ $1 != src/* && $1 != build.sh ]] || sh build.sh
 }
 
-expect 3 "--budget" csnake gate --budget 1s
+expect 3 "--budget" csnake gate --budget 1s --clock real  # A second is enough in simulated time.
 expect 0 "(3 of 3 required)" csnake gate --changed-since HEAD --budget 5m
 expect 0 "PASSED" csnake gate
 
