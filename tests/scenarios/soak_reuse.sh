@@ -44,7 +44,7 @@ for kind in "soak.sh s/exec/exec env/" "limits.conf s/=1/=6/"; do
   change "${kind%% *}" "${kind#* }"
   expect 2 "${kind%% *} changed" csnake gate
 done
-expect 5 "limits.conf changed, so its trials are forgotten" csnake soak --budget 1s
+expect 5 "limits.conf changed, so its trials are forgotten" csnake soak --budget 1s --clock real
 change csnake.yml 's/warmup: 1s/warmup: 2s/'
 expect 2 "the settings of soak customers changed" csnake gate
 echo '// Open late.' >>src/shop.cc
