@@ -17,6 +17,7 @@
 #include "fca/edges.h"
 #include "fca/evidence.h"
 #include "fca/prospects.h"
+#include "model/cause.h"
 #include "runner/session.h"
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
@@ -241,6 +242,12 @@ Result<size_t> FindFinding(const model::Findings& findings, const std::string& p
   if (found) return *found;
   for (size_t i = 0; i < findings.clusters.size(); ++i)
     if (stitcher::HadId(findings, findings.clusters[i], prefix)) return i;
+  for (size_t i = 0; i < findings.clusters.size() && !prefix.empty(); ++i) {
+    const std::optional<size_t> outage = findings.clusters[i].confirmation;
+    if (!outage || findings.confirmations[*outage].prevented_by.empty()) continue;
+    const std::string former = model::FingerprintOfLine(findings.confirmations[*outage]);
+    if (former.starts_with(prefix) || ("c-" + former).starts_with(prefix)) return i;
+  }
   return Fail(Code::kNotFound, "no finding begins with `" + prefix + "`; `csnake cycles` lists them");
 }
 

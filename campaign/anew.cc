@@ -8,8 +8,8 @@
 
 #include "campaign/basis.h"
 #include "model/configured.h"
-#include "soak/conclusions.h"
-#include "soak/confirm.h"
+#include "soak/search/conclusions.h"
+#include "soak/search/confirm.h"
 #include "store/sweeps.h"
 
 namespace csnake::campaign {

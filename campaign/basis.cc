@@ -14,10 +14,10 @@
 #include "model/configured.h"
 #include "model/shard.h"
 #include "runner/soak.h"
-#include "soak/conclusions.h"
-#include "soak/confirm.h"
-#include "soak/load_check.h"
-#include "soak/required.h"
+#include "soak/judge/load_check.h"
+#include "soak/search/conclusions.h"
+#include "soak/search/confirm.h"
+#include "soak/search/required.h"
 #include "soak/tuning.h"
 #include "store/losses.h"
 
@@ -157,7 +157,7 @@ void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenari
   }
   set.surveyed = set.surveyed && set.begun;
   for (const model::Scenario& one : scenarios) demands.scenarios.push_back(one.plan);
-  const std::vector<soak::Required> required = soak::RequiredOf(demands, soak::Family(soak.setup, trials));
+  const std::vector<soak::Required> required = soak::RequiredOf(demands, soak::Table(soak.setup, trials));
   set.trials = required.size();
   for (const soak::Required& one : required) {
     if (one.state == soak::Required::State::kOpen) ++set.open;

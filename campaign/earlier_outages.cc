@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "soak/trials.h"
+#include "soak/judge/trials.h"
 #include "stitcher/clarity.h"
 
 namespace csnake::campaign {

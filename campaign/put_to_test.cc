@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "campaign/earlier_outages.h"
-#include "soak/trials.h"
+#include "soak/judge/trials.h"
 
 namespace csnake::campaign {
 namespace {
@@ -35,8 +35,8 @@ bool CameBack(const Trial& trial, std::span<const Trial> trials) {
   return trial.outcome == Outcome::kRecovered ||
          (trial.role == TrialRole::kSweep && trial.outcome != Outcome::kDown &&
           std::ranges::any_of(trials, [&](const Trial& other) {
-            return other.role == TrialRole::kConfirm && other.outcome == Outcome::kRecovered &&
-                   other.setup == trial.setup && soak::SameTrigger(other.trigger, trial.trigger) &&
+            return model::Repeats(other.role) && other.outcome == Outcome::kRecovered && other.setup == trial.setup &&
+                   soak::SameTrigger(other.trigger, trial.trigger) &&
                    other.trigger.length_ns >= trial.trigger.length_ns;
           }));
 }

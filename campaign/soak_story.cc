@@ -10,6 +10,7 @@
 #include "campaign/earlier_outages.h"
 #include "campaign/put_to_test.h"
 #include "campaign/tuning.h"
+#include "model/cause.h"
 #include "model/ids.h"
 #include "stitcher/clarity.h"
 
@@ -38,9 +39,10 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
   std::pair<ptrdiff_t, stitcher::Clarity> least;
   for (size_t c = 0; c < findings.clusters.size(); ++c) {
     const model::Cluster& cluster = findings.clusters[c];
-    // Outages with different lines to repair must not share an id: the gate would take the second for known.
+    // Outages with different lines to repair, or two of one soak, must not share an id: the gate would take the second for known.
     if (const auto* other = cluster.confirmation ? &findings.confirmations[*cluster.confirmation] : nullptr;
-        other != nullptr && (other->prevented_by.empty() || other->prevented_by.front().fault != lead))
+        other != nullptr && (other->prevented_by.empty() || other->prevented_by.front().fault != lead ||
+                             (AsConfigured(other->setup) == AsConfigured(outage.setup))))
       continue;
     for (size_t i = 0; i < cluster.cycles.size(); ++i) {
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];
@@ -58,14 +60,11 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
   return best;
 }
 
-// A finding without a cycle is named by its line to repair. Without one, its failures name it, or else its work.
-std::string FingerprintOf(const model::Confirmation& outage) {
+// A finding without a cycle is named by its cause. Without a line to repair, its failures name it, or else its work.
+std::string FingerprintOf(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  if (!outage.prevented_by.empty()) return model::FingerprintOfCause(catalogue, outage);
   std::set<model::SiteId> sites;
-  if (!outage.prevented_by.empty())
-    sites.insert(outage.prevented_by.front().fault.site);
-  else
-    for (const model::Rate& rate : outage.failures.empty() ? outage.work : outage.failures)
-      sites.insert(rate.fault.site);
+  for (const model::Rate& rate : outage.failures.empty() ? outage.work : outage.failures) sites.insert(rate.fault.site);
   if (sites.empty()) return EarlierFingerprintOf(outage);
   uint64_t hash = model::kHashSeed;
   for (const model::SiteId site : sites) hash = model::HashMix(hash, site.value);
@@ -116,7 +115,8 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
       // The same cascade under another load: it stands there once for each.
       if (findings.clusters[place->cluster].confirmation) {
         const model::Cluster& told = findings.clusters[place->cluster];
-        if (place->cycle == 0 && findings.confirmations[*told.confirmation].setup == outage.setup) continue;
+        if (outage.earlier && place->cycle == 0 && findings.confirmations[*told.confirmation].setup == outage.setup)
+          continue;
         findings.clusters.push_back(
             {.id = told.id, .cycles = {told.cycles[place->cycle]}, .confirmation = i, .loops = told.loops});
         // A cycle has one verdict, and confirmed outages come first.
@@ -134,7 +134,7 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
       findings.cycles[cluster.cycles[0]].verdict = verdict;
       continue;
     }
-    const std::string fingerprint = FingerprintOf(outage);
+    const std::string fingerprint = FingerprintOf(catalogue, outage);
     findings.clusters.push_back(
         {.id = "c-" + fingerprint.substr(0, 12), .cycles = {findings.cycles.size()}, .confirmation = i});
     findings.cycles.push_back({.fingerprint = fingerprint, .verdict = verdict});

@@ -14,9 +14,8 @@
 #include "report/condition.h"
 #include "report/log_text.h"
 #include "runner/project.h"
-#include "soak/borne.h"
-#include "soak/clock_choice.h"
-#include "soak/real_world.h"
+#include "soak/judge/borne.h"
+#include "soak/run/real_world.h"
 
 namespace csnake::cli {
 namespace {

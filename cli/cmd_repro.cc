@@ -15,8 +15,7 @@
 #include "report/timeline.h"
 #include "runner/repro.h"
 #include "runner/run_directories.h"
-#include "soak/clock_choice.h"
-#include "soak/real_world.h"
+#include "soak/run/real_world.h"
 
 namespace csnake::cli {
 namespace {

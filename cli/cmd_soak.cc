@@ -58,7 +58,7 @@ class SoakCommand final : public Command {
     app.add_flag("--until-found", options_.session.until_found,
                  "The same, but a conditional one ends it too, once the level below which it heals is known");
     app.add_flag("--as-configured", options_.session.sweep.as_configured,
-                 "Do not search for a vulnerable state: no other rate, no added cost, no faster clocks");
+                 "Do not search for a vulnerable state: no other rate, no added cost, no stall of many minutes");
     AddClock(app, clock_);
     AddShard(app, shard_);
     executor_.Add(app);

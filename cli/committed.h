@@ -4,7 +4,7 @@
 #include "config/config.h"
 #include "gate/scenarios.h"
 #include "runner/progress.h"
-#include "soak/stages.h"
+#include "soak/search/wanted.h"
 
 namespace csnake::cli {
 

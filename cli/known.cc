@@ -10,8 +10,8 @@
 #include "cli/output.h"
 #include "input/limits.h"
 #include "input/text.h"
-#include "soak/capacity.h"
-#include "soak/trials.h"
+#include "soak/judge/trials.h"
+#include "soak/search/capacity.h"
 
 namespace csnake::cli {
 namespace {
@@ -37,7 +37,7 @@ gate::RateCapacities RateCapacitiesOf(std::span<const model::Trial> trials) {
     if (trial.setup.condition.rate > 0) setups.insert(AsConfigured(trial.setup));
   gate::RateCapacities rates;
   for (const model::SoakSetup& setup : setups)
-    if (const soak::Capacity capacity = soak::CapacityOf(soak::Family(setup, trials)); !capacity.missing)
+    if (const soak::Capacity capacity = soak::CapacityOf(soak::Table(setup, trials)); !capacity.missing)
       rates[setup] = capacity.rate;
   return rates;
 }

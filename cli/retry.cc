@@ -7,8 +7,7 @@
 
 #include "campaign/experiments.h"
 #include "cli/interrupt.h"
-#include "soak/clock_choice.h"
-#include "soak/real_world.h"
+#include "soak/run/real_world.h"
 #include "store/retries.h"
 
 namespace csnake::cli {

@@ -17,7 +17,7 @@
 #include "impact/recording.h"
 #include "runner/executor.h"
 #include "runner/progress.h"
-#include "soak/executor.h"
+#include "soak/run/executor.h"
 
 namespace csnake::cluster {
 

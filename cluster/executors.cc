@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "cluster/worker.h"
-#include "soak/real_world.h"
-#include "soak/start.h"
+#include "soak/run/real_world.h"
+#include "soak/run/start.h"
 
 namespace csnake::cluster {
 namespace {
@@ -46,7 +46,7 @@ class Runs final : public runner::Executor {
 // What differs between nodes must not pass for the effect of a trigger or of a knock-out.
 std::string GroupOf(const model::TrialPlan& plan) {
   const bool is_compared =
-      plan.role == TrialRole::kConfirm || plan.role == TrialRole::kControl || plan.role == TrialRole::kKnockOut;
+      model::Repeats(plan.role) || plan.role == TrialRole::kControl || plan.role == TrialRole::kKnockOut;
   return is_compared ? Encode(Work(TrialWork{{plan.setup}})) : "";
 }
 

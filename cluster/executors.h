@@ -6,7 +6,7 @@
 
 #include "cluster/pool.h"
 #include "runner/executor.h"
-#include "soak/executor.h"
+#include "soak/run/executor.h"
 
 namespace csnake::cluster {
 

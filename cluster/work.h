@@ -10,9 +10,9 @@
 
 #include "model/trial_record.h"
 #include "runner/execute.h"
-#include "soak/healthy.h"
-#include "soak/jobs.h"
-#include "soak/survey.h"
+#include "soak/run/healthy.h"
+#include "soak/run/jobs.h"
+#include "soak/run/survey.h"
 
 namespace csnake::cluster {
 

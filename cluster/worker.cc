@@ -7,7 +7,7 @@
 #include "config/processors.h"
 #include "runner/project.h"
 #include "runner/soak_network.h"
-#include "soak/recorder.h"
+#include "soak/run/recorder.h"
 
 namespace csnake::cluster {
 namespace {

@@ -14,7 +14,7 @@
 #include "cluster/work.h"
 #include "config/config.h"
 #include "runner/run_directories.h"
-#include "soak/real_world.h"
+#include "soak/run/real_world.h"
 
 namespace csnake::cluster {
 

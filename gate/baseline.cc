@@ -51,6 +51,8 @@ Json ConditionJson(const Condition& condition) {
 Json StoryJson(const Story& story) {
   Json json = {{"id", story.id}, {"verdict", VerdictName(story)}, {"story", story.words}};
   if (!story.prevented_by.empty()) json["prevented_by"] = PlacesJson(story.prevented_by);
+  if (!story.callers.empty()) json["callers"] = story.callers;
+  if (!story.work.empty()) json["work"] = PlacesJson(story.work);
   if (!story.loops.empty()) json["loops"] = PlacesJson(story.loops);
   if (!story.keeps.empty())
     json["keeps"] = PlacesJson(std::span(story.keeps).first(std::min(kKeeps, story.keeps.size())));
@@ -101,8 +103,9 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
 }
 
 Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(name, node,
-                       {"id", "verdict", "story", "prevented_by", "loops", "keeps", "tests", "condition", "margin"});
+  input::Fields fields(
+      name, node,
+      {"id", "verdict", "story", "prevented_by", "callers", "work", "loops", "keeps", "tests", "condition", "margin"});
   fields.Require({"id", "verdict"});
   Story story{.id = fields.Word("id"),
               .verdict = VerdictFrom(fields),
@@ -111,7 +114,9 @@ Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
               .keeps = PlacesFrom(fields, "keeps"),
               .tests = fields.Texts("tests"),
               .prevented_by = PlacesFrom(fields, "prevented_by"),
-              .damage = fields.Text("verdict") == kDamage};
+              .damage = fields.Text("verdict") == kDamage,
+              .work = PlacesFrom(fields, "work"),
+              .callers = fields.Texts("callers")};
   if (story.damage) fields.Require({"margin"});
   if (story.verdict == model::Verdict::kConditional)
     fields.Require({"condition", "margin"});

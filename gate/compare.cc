@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <map>
 #include <set>
 #include <unordered_map>
 
@@ -115,6 +116,7 @@ void ShareWithinIds(std::span<const Story> before, std::span<const Story> now,
 std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span<const Story> now, const Tried& tried) {
   std::vector<std::optional<size_t>> older(now.size());
   std::unordered_map<size_t, size_t> explained_by;  // An older outage without a line, and one of now that has one.
+  std::map<std::pair<size_t, std::string>, std::string> covered;  // An older outage and a soak: the id of its finding.
   for (const Match& match : MatchesOf(before, now, tried)) {
     if (older[match.now]) continue;
     const Story &old = before[match.before], &story = now[match.now];
@@ -122,6 +124,10 @@ std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span
       const size_t first = explained_by.try_emplace(match.before, match.now).first->second;
       if (!IsSame(now[first], story, tried.code)) continue;
     }
+    // An entry covers the one finding of a soak that fits it best, so it hides no other behind the same line.
+    if (!old.prevented_by.empty() && !story.prevented_by.empty() && story.margin && !story.damage &&
+        covered.try_emplace({match.before, story.margin->soak}, story.id).first->second != story.id)
+      continue;
     older[match.now] = match.before;
   }
   ShareWithinIds(before, now, older);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <set>
 
+#include "model/cause.h"
 #include "model/ids.h"
 
 namespace csnake::gate {
@@ -39,6 +40,15 @@ std::vector<std::string> FormerIdsOf(const model::Findings& findings, const mode
   const auto persists = [&](size_t cycle) { return Persists(findings, findings.cycles[cycle], outage); };
   for (const model::Cluster& cluster : findings.clusters)
     if (!cluster.confirmation && std::ranges::any_of(cluster.cycles, persists)) ids.push_back(cluster.id);
+  if (outage.prevented_by.empty()) return ids;
+  // The id of a line goes to the first finding behind it, so that a decision on it hides no second one.
+  const std::string line = model::FingerprintOfLine(outage);
+  const auto first = std::ranges::find_if(findings.confirmations, [&](const model::Confirmation& other) {
+    return !other.prevented_by.empty() && model::FingerprintOfLine(other) == line;
+  });
+  if (first == findings.confirmations.end() || *first == outage ||
+      AsConfigured(first->setup) != AsConfigured(outage.setup))
+    ids.push_back("c-" + line.substr(0, 12));
   return ids;
 }
 

@@ -1,4 +1,4 @@
-// gate/former_ids.h — the ids that 0ff5bf8 gave an outage. Committed files name it by them. Pure.
+// gate/former_ids.h — the ids that earlier releases gave an outage. Committed files name it by them. Pure.
 #pragma once
 
 #include <string>
@@ -8,7 +8,8 @@
 
 namespace csnake::gate {
 
-// That of the loops which persist, then that of each finding without an outage whose cycle persists as a whole.
+// That of the loops which persist, then that of each finding without an outage whose cycle persists as a whole, then
+// that of its line to repair.
 std::vector<std::string> FormerIdsOf(const model::Findings& findings, const model::Confirmation& outage);
 
 }  // namespace csnake::gate

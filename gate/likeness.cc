@@ -38,6 +38,18 @@ bool ShareLine(const Story& before, const Story& now, const Places& code) {
          WasAmong(now.prevented_by.front(), before.prevented_by, code);
 }
 
+// Of two outages behind one line: whether other code reacts to it, or other work is done again. What is gone from the
+// code, or is not in the older entry, says nothing.
+bool AreOtherLoops(const Story& before, const Story& now, const Places& code) {
+  const auto exists = [&](const std::string& name) { return std::ranges::count(code, name, &Place::function) > 0; };
+  const auto [old, fresh] = std::ranges::mismatch(before.callers, now.callers);
+  if (old != before.callers.end() && fresh != now.callers.end() && exists(*old) &&
+      std::ranges::count(now.callers, *old) == 0)
+    return true;
+  return !before.work.empty() && !now.work.empty() && code.contains(before.work.front()) &&
+         !IsAmong(before.work.front(), now.work, code) && !WasAmong(now.work.front(), before.work, code);
+}
+
 // The trigger is the same, or a loop of `before` has the extra work.
 bool ShareCause(const Story& before, const Margin& margin, const Story& now, const Places& code) {
   if (now.margin && IsSameTrigger(margin.trigger, now.margin->trigger, code)) return true;
@@ -86,9 +98,13 @@ double Likeness(const Story& before, const Story& now, const Places& code) {
   const bool same_id = before.id == now.id && !now.id.empty();
   if (before.damage || now.damage) return same_id ? kById : LikenessOfDamage(before, now, code);
   // The id of a stitched finding is that of its loops, which two outages may share.
-  if (!before.prevented_by.empty() && !now.prevented_by.empty() && !ShareLine(before, now, code)) return 0;
+  const bool have_lines = !before.prevented_by.empty() && !now.prevented_by.empty();
+  if (have_lines && !ShareLine(before, now, code)) return 0;
   if (same_id) return kById;
-  if (!before.prevented_by.empty() && !now.prevented_by.empty()) return kByLine;
+  if (have_lines && AreOtherLoops(before, now, code)) return 0;
+  if (have_lines)
+    return kByLine +
+           LikenessOfErrors(before, now, before.margin && ShareCause(before, *before.margin, now, code), code);
   if (ShareLoops(before.loops, now.loops, code)) return kByLoops;
   const bool had_id = std::ranges::count(now.former_ids, before.id) > 0;
   // No cycle is attached to an outage without a line, though one that the project knows may persist in it as a whole.

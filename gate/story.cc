@@ -8,6 +8,7 @@
 #include <set>
 
 #include "gate/former_ids.h"
+#include "model/cause.h"
 #include "model/ids.h"
 #include "report/outage.h"
 #include "report/story.h"
@@ -114,6 +115,7 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     if (outage.earlier) continue;
     story.open = outage.explanation == model::Explanation::kOpen;
     for (const model::Rate& rate : outage.work | std::views::take(kWork)) AddPlace(catalogue, rate.fault, story.work);
+    story.callers = model::CallersOf(catalogue, outage);
     story.former_ids = FormerIdsOf(findings, outage);
   }
   for (const model::Damage& damage : DamageOf(findings)) stories.push_back(StoryOf(catalogue, damage));

@@ -48,9 +48,11 @@ struct Story {
   bool damage = false;                   // It is no metastable failure. Its verdict is kConfirmed, and it has a margin.
   std::optional<Condition> condition = {};  // Of conditional ones, and of trials under a condition.
 
+  // Of an outage; both are empty in entries of earlier releases.
+  std::vector<Place> work = {};           // The loops that take most extra time.
+  std::vector<std::string> callers = {};  // Of the line to repair, the nearest first.
   // The baseline file does not hold the rest.
   bool open = false;                         // An outage that knock-outs may still show to be damage.
-  std::vector<Place> work = {};              // The loops that take most extra time.
   std::vector<std::string> former_ids = {};  // former_ids.h
 
   bool operator==(const Story&) const = default;

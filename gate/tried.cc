@@ -103,7 +103,7 @@ bool WasOnlyABacklog(const model::Trial& trial, std::span<const model::Trial> tr
   return trial.role == model::TrialRole::kSweep && std::ranges::any_of(trials, [&](const model::Trial& fresh) {
            model::Trigger as_long = fresh.trigger;
            as_long.length_ns = std::min(as_long.length_ns, trial.trigger.length_ns);
-           return fresh.role == model::TrialRole::kConfirm && fresh.outcome == model::Outcome::kRecovered &&
+           return model::Repeats(fresh.role) && fresh.outcome == model::Outcome::kRecovered &&
                   fresh.setup == trial.setup && as_long == trial.trigger;
          });
 }

@@ -21,6 +21,8 @@ Story BroughtUpToDate(const Story& before, const Story& now, const Tried& tried)
   story.margin = before.margin;
   story.condition = before.condition;
   story.prevented_by = before.prevented_by;
+  story.work = before.work;
+  story.callers = before.callers;
   return story;
 }
 

@@ -16,6 +16,8 @@ std::string_view ToName(TrialRole role) {
       return "bisect";
     case TrialRole::kCapacity:
       return "capacity";
+    case TrialRole::kLongWatch:
+      return "long watch";
   }
   return "unknown";
 }

@@ -56,8 +56,11 @@ enum class TrialRole : uint8_t {
   // It has no trigger, and asks what the system bears: the condition of its setup, or a cost that rises step by step in
   // the loop that its `trigger` names. Its outcome says nothing about an outage.
   kCapacity = 6,
+  kLongWatch = 7,  // As kConfirm, until every timer that takes part has run out.
 };
-std::string_view ToName(TrialRole role);  // "sweep", "confirm", "control", "knock-out", "bisect", "capacity".
+
+inline bool Repeats(TrialRole role) { return role == TrialRole::kConfirm || role == TrialRole::kLongWatch; }
+std::string_view ToName(TrialRole role);  // "sweep", "confirm", "control", "knock-out", and so on.
 
 // What is to be done in one trial. No two stored trials have the same plan.
 struct TrialPlan {
@@ -191,7 +194,7 @@ struct Trial {
   bool earlier = false;
   std::vector<Margin> margins = {};   // Of a sweep: the time-outs and limits that were asked, the nearest first.
   std::vector<ExtraWork> extra = {};  // Of a recovery without a cost: loops. Of a control as configured: its chores.
-  std::optional<Borne> borne = {};    // Of kCapacity.
+  std::optional<Borne> borne = {};    // Of kCapacity, and of a trial whose system was overloaded before its trigger.
   // What limits the verdict: a time-out of csnake.yml that expired, or health that is ambiguous. `note` has them too.
   std::vector<std::string> remarks = {};
   Clock clock = Clock::kReal;

@@ -51,7 +51,7 @@ struct Series {
 
 // How far one time-out or limit was from firing, in all processes together.
 struct MarginSeries {
-  Fault fault;  // With the outcome that is the failure.
+  Fault fault;  // With the outcome that is the failure. A check of time also has a series for the other value.
   // One for each look: the least and the greatest distance from firing, in the unit of its comparison. A timed wait
   // has nanoseconds: what was left of it, and its length. Both are negative where it was not asked.
   std::vector<float> least = {};

@@ -55,13 +55,25 @@ std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bo
   return TriggerPhrase(catalogue, OnSystemClocks(outage.setup, outage.trigger), with_length);
 }
 
+// A timed wait mostly lies in transport code that many share, so the finding leads with the caller that reacts to it.
+std::string Lead(const Catalogue& catalogue, const Confirmation& outage) {
+  const model::Fault& line = outage.prevented_by.front().fault;
+  const model::Site* site = catalogue.Find(line.site);
+  const auto rate = std::ranges::find(outage.failures, line, &model::Rate::fault);
+  if (site == nullptr || site->role.checks != model::Checks::kWait || rate == outage.failures.end() ||
+      rate->callers.empty())
+    return "The";
+  return "In calls from " + FunctionPhrase(catalogue, rate->callers.front()) + ", the";
+}
+
 std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool lasting) {
   if (outage.prevented_by.empty()) return "The system does not recover from " + TriggerOf(catalogue, outage, !lasting);
   const model::Prevention& line = outage.prevented_by.front();
   const Condition condition = ConditionOf(catalogue, line.fault);
   const std::string name = lasting ? fmt::format("{} in {}", condition.noun, condition.function) : condition.Name();
-  return fmt::format("The {} {}: {}{}", name, line.keeps_firing ? "keeps the outage going" : "starts the outage",
-                     condition.source, lasting ? "" : " in " + condition.function);
+  return fmt::format("{} {} {}: {}{}", Lead(catalogue, outage), name,
+                     line.keeps_firing ? "keeps the outage going" : "starts the outage", condition.source,
+                     lasting ? "" : " in " + condition.function);
 }
 
 std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
@@ -128,6 +140,8 @@ std::string Round(const Catalogue& catalogue, const Confirmation& outage) {
                                  : rate == outage.failures.end() ? "long after the trigger"
                                                                  : HowOften(*rate));
   const std::vector<std::string> callees = Callees(catalogue, outage);
+  if (const std::string callers = rate == outage.failures.end() ? "" : Callers(catalogue, *rate); !callers.empty())
+    text += callers + (callees.empty() ? "" : ",");
   for (size_t i = 0; i < callees.size(); ++i)
     text += (i == 0 ? " and is followed by calls of " : ", then ") + callees[i];
   return text + (outage.work.empty() ? "." : ". " + WorkPhrase(catalogue, outage.work.front()) + ".");

@@ -157,7 +157,7 @@ class Follower {
       if (other.setup != trial.setup) continue;
       if (other.role == TrialRole::kControl && FailsLike(other, trial))
         return {Stage::kControlsFailed, stayed + ", but so did a control"};
-      if (other.role == TrialRole::kConfirm && SameButLength(other.trigger, trial.trigger)) repeated = &other;
+      if (model::Repeats(other.role) && SameButLength(other.trigger, trial.trigger)) repeated = &other;
     }
     if (repeated != nullptr && repeated->outcome == Outcome::kRecovered)
       return {Stage::kRefuted, stayed + ", but a fresh system recovered"};
@@ -171,6 +171,7 @@ class Follower {
 };
 
 int64_t EndOf(const Trial& trial) {
+  if (trial.clock == model::Clock::kSimulated) return trial.made_ns + trial.real_ns;
   return trial.made_ns + trial.course.window_ns * trial.course.trigger_begin + trial.trigger.length_ns +
          trial.watched_ns;
 }
@@ -219,7 +220,7 @@ std::optional<Times> TimeTo(const model::Confirmation& outage, const Search& sea
   for (const Trial& trial : search.trials) {
     if (trial.earlier || trial.setup != outage.setup || !SameButLength(trial.trigger, outage.trigger)) continue;
     if (trial.role == TrialRole::kKnockOut) knocked_out_ns = std::max(knocked_out_ns, EndOf(trial));
-    if (trial.role != TrialRole::kConfirm) continue;
+    if (!model::Repeats(trial.role)) continue;
     if (!series.empty() && series.back()->trigger != trial.trigger) series.clear();  // That length was refuted.
     series.push_back(&trial);
   }

@@ -1,8 +1,11 @@
 find_package(fmt REQUIRED)
 find_package(Threads REQUIRED)
-csnake_library(soak SOURCES agenda.cc borne.cc capacity.cc clock_choice.cc speed.cc checkup.cc checkup_run.cc chores.cc conclusions.cc conditional.cc
-                            confirm.cc costly_loops.cc descent.cc describe.cc half_cost.cc healthy.cc judge.cc
-                            knock_outs.cc levels.cc load_check.cc margin_summary.cc margins.cc
-                            measures.cc outages.cc real_world.cc recorder.cc session.cc sources.cc stages.cc start.cc stored.cc survey.cc
-                            sweep_log.cc system.cc tipping_point.cc trials.cc required.cc search_notes.cc vulnerable.cc
+csnake_library(soak SOURCES checkup.cc checkup_run.cc margin_summary.cc session.cc stored.cc sweep_log.cc
+                            judge/borne.cc judge/describe.cc judge/judge.cc judge/levels.cc judge/load_check.cc
+                            judge/margins.cc judge/measures.cc judge/sources.cc judge/trials.cc run/healthy.cc
+                            run/real_world.cc run/recorder.cc run/speed.cc run/start.cc run/survey.cc run/system.cc
+                            search/agenda.cc search/bisection.cc search/capacity.cc search/conclusions.cc
+                            search/confirm.cc search/costs.cc search/follow.cc search/knock_outs.cc search/outages.cc
+                            search/required.cc search/search.cc search/shrink.cc search/stalls.cc search/table.cc
+                            search/wanted.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)

@@ -20,8 +20,8 @@
 #include "config/units.h"
 #include "runner/process.h"
 #include "runner/soak.h"
-#include "soak/clock_choice.h"
-#include "soak/signs.h"
+#include "soak/judge/signs.h"
+#include "soak/run/real_world.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

@@ -13,7 +13,7 @@
 #include "model/status.h"
 #include "runner/project.h"
 #include "soak/checkup.h"
-#include "soak/speed.h"
+#include "soak/run/speed.h"
 
 namespace csnake::soak {
 

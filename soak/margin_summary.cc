@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "model/configured.h"
-#include "soak/margins.h"
-#include "soak/signs.h"
+#include "soak/judge/margins.h"
+#include "soak/judge/signs.h"
 
 namespace csnake::soak {
 namespace {

@@ -16,11 +16,10 @@
 #include "runner/deadline.h"
 #include "runner/names.h"
 #include "runner/process.h"
-#include "soak/agenda.h"
-#include "soak/clock_choice.h"
-#include "soak/conditional.h"
-#include "soak/judge.h"
-#include "soak/recorder.h"
+#include "soak/judge/judge.h"
+#include "soak/run/recorder.h"
+#include "soak/search/agenda.h"
+#include "soak/search/shrink.h"
 #include "soak/sweep_log.h"
 
 namespace csnake::soak {
@@ -42,7 +41,7 @@ std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<
   subjects.reserve(setups.size());
   for (const SoakSetup& setup : setups) {
     const config::Soak& soak = SoakOf(config, setup);
-    subjects.push_back({setup, soak.events, {}, soak.conditions, soak.rate, !soak.servers.empty()});
+    subjects.push_back({setup, soak.events, {}, soak.conditions, soak.rate});
   }
   return subjects;
 }
@@ -80,6 +79,9 @@ class Session {
         machines_(options.machines ? options.machines->count : 1) {
     for (const SoakSetup& setup : setups) RunAloneIfNeeded(SoakOf(config, setup));
     for (const SoakSetup& setup : setups) agenda_.Require(setup, log_.AgainIn(setup));
+    for (const SoakSetup& setup : setups)
+      for (const auto& [key, row] : agenda_.SearchIn(setup).table().rows())
+        if (key.second.IsNothing()) healthy_.Learn({setup.name, setup.settings, key.first}, row);
     for (const model::Trial& trial : stored) newest_ns_ = std::max(newest_ns_, trial.made_ns);
   }
 
@@ -234,7 +236,7 @@ class Session {
 
   void SayIfLong(const model::TrialPlan& plan) {
     const int64_t length_ns = std::max(plan.trigger.length_ns, plan.setup.condition.recovery_ns);
-    const bool begins = plan.role == model::TrialRole::kSweep || plan.role == model::TrialRole::kConfirm;
+    const bool begins = plan.role == model::TrialRole::kSweep || model::Repeats(plan.role);
     if (length_ns <= kPatientNs || !begins || plan.clock != model::Clock::kReal) return;
     constexpr int64_t kMinute = 60 * kSecond;
     const std::string told = fmt::format(
@@ -260,14 +262,17 @@ class Session {
 
   // Outages are announced when their knock-outs are made.
   void Learn(const SoakSetup& setup) {
-    healthy_.Learn(setup, agenda_.TrialsIn(setup));
+    const SoakSearch& search = agenda_.SearchIn(setup);
+    healthy_.Learn(setup, search.table().Controls(setup.condition));
     int whole = 0;
-    for (const Conditioned& one : OutagesUnderConditions(*sites_.Now(), agenda_.FamilyOf(setup))) {
-      if (one.outage.state != State::kConfirmed || !one.outage.search.missing.empty()) continue;
-      const bool as_configured = one.condition.IsNone();
-      whole += one.condition == setup.condition ? 1 : 0;
-      ended_ = ended_ || (options_.until_confirmed && as_configured) ||
-               (options_.until_found && (as_configured || !one.descent || one.descent->missing.empty()));
+    for (const Distinct& one : search.outages()) {
+      const Outage& outage = *one.outage;
+      if (outage.state != State::kConfirmed || !outage.search.missing.empty()) continue;
+      const bool as_configured = outage.condition.IsNone();
+      whole += outage.condition == setup.condition ? 1 : 0;
+      ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found)) ||
+               (options_.until_found &&
+                !LevelsOf(search.table(), outage.condition, outage.trigger).value_or(Levels()).vulnerability.rough);
     }
     if (whole <= std::exchange(announced_[setup], whole)) return;
     ended_ = ended_ || (options_.is_decided && options_.is_decided());

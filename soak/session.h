@@ -14,8 +14,8 @@
 
 #include "config/config.h"
 #include "runner/progress.h"
-#include "soak/real_world.h"
-#include "soak/stages.h"
+#include "soak/run/real_world.h"
+#include "soak/search/wanted.h"
 #include "soak/stored.h"
 #include "store/campaign.h"
 

@@ -1,15 +1,17 @@
 #include "soak/stored.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 #include <utility>
 
-#include "soak/confirm.h"
-#include "soak/judge.h"
-#include "soak/load_check.h"
+#include "soak/judge/judge.h"
+#include "soak/judge/load_check.h"
 #include "soak/margin_summary.h"
-#include "soak/outages.h"
-#include "soak/search_notes.h"
+#include "soak/search/capacity.h"
+#include "soak/search/confirm.h"
+#include "soak/search/outages.h"
 
 namespace csnake::soak {
 namespace {
@@ -23,6 +25,31 @@ Result<std::vector<Trial>> ReadTrials(const std::vector<model::SoakSetup>& setup
     std::erase_if(*trials,
                   [&](const Trial& trial) { return std::ranges::count(setups, AsConfigured(trial.setup)) == 0; });
   return trials;
+}
+
+// What the search under conditions has shown of one soak, with a finding or without.
+std::vector<std::string> SearchNotes(const Table& table) {
+  constexpr std::array kEnds = {"that is the system's capacity", "the load tool gave up first, or waits for answers",
+                                "the machine gave up first, so the system may bear more", "no higher rate is tried"};
+  std::vector<std::string> notes;
+  if (const Capacity capacity = CapacityOf(table); capacity.rate > 0 && !capacity.missing)
+    notes.push_back(fmt::format("it carries a rate of {} (today {}); {}", capacity.rate, capacity.today,
+                                kEnds.at(std::to_underlying(capacity.bound))));
+  std::set<model::Fault> tried;
+  for (const auto& [key, row] : table.rows())
+    if (key.first.slowed && std::ranges::count(row, model::Outcome::kNotMade, &Trial::outcome) < std::ssize(row))
+      tried.insert(*key.first.slowed);
+  if (!tried.empty())
+    notes.push_back(
+        fmt::format("{} loop{} had an added cost and a trigger", tried.size(), tried.size() == 1 ? " has" : "s have"));
+  std::map<model::Fault, const Trial*> failed;
+  for (const auto& [key, row] : table.probes())
+    if (key.second.fault && row.back()->outcome == model::Outcome::kNotMade && !row.back()->is_void)
+      failed.emplace(*key.second.fault, row.back());
+  if (!failed.empty())
+    notes.push_back(fmt::format("no cost could be added in {} of its loops; of the first: {}", failed.size(),
+                                failed.begin()->second->note));
+  return notes;
 }
 
 }  // namespace
@@ -50,9 +77,12 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
     for (const Trial* trial : some) remarks.insert(trial->remarks.begin(), trial->remarks.end());
     for (const std::string& remark : remarks) report.notes.push_back(setup.name + ": " + remark);
     if (!OrdinaryFailures(some).empty()) report.notes.push_back(setup.name + ": " + std::string(kHasOrdinary));
-    for (const std::string& note : SearchNotes(Family(setup, *trials)))
-      report.notes.push_back(setup.name + ": " + note);
+    for (const std::string& note : SearchNotes(Table(setup, *trials))) report.notes.push_back(setup.name + ": " + note);
   }
+  for (const Trial& slow : report.conclusions.slow)
+    report.notes.push_back(
+        fmt::format("{}: a slow recovery took {} s and fails no gate; `csnake runs` lists it as a long watch",
+                    slow.setup.name, slow.recovery_ns / kSecond));
   auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
   std::erase_if(*sweeps, [&](const store::Sweep& sweep) { return std::ranges::count(setups, sweep.setup) == 0; });
@@ -65,13 +95,18 @@ Result<void> ForgetUnclear(const std::vector<model::SoakSetup>& setups, store::C
   const auto trials = ReadTrials(setups, campaign);
   if (!trials) return std::unexpected(trials.error());
   std::set<std::pair<model::SoakSetup, model::Trigger>> unclear;
-  for (const model::SoakSetup& setup : setups)
-    for (const Outage& outage : OutagesOf({}, TrialsOf(*trials, setup)))
-      if (outage.state == State::kUnclear) unclear.insert({setup, outage.trigger});
+  for (const model::SoakSetup& setup : setups) {
+    const Table table(setup, *trials);
+    Outages outages;
+    outages.AddAll(table);
+    for (const Distinct& one : outages.All({}, table, model::Clock::kReal))
+      if (one.outage->state == State::kUnclear)
+        unclear.insert({table.With(one.outage->condition), one.outage->trigger});
+  }
   if (unclear.empty()) return {};
   return campaign.ForgetTrials([&](const Trial& trial) {
     const bool spoilt = trial.role == model::TrialRole::kControl && trial.outcome != model::Outcome::kRecovered;
-    if (!spoilt) return trial.role == model::TrialRole::kConfirm && unclear.contains({trial.setup, trial.trigger});
+    if (!spoilt) return model::Repeats(trial.role) && unclear.contains({trial.setup, trial.trigger});
     // A control may be longer than its trigger (confirm.h).
     return std::ranges::any_of(unclear, [&](const auto& one) {
       return one.first == trial.setup && one.second.length_ns <= trial.trigger.length_ns;

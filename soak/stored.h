@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/margin_summary.h"
-#include "soak/conclusions.h"
+#include "soak/search/conclusions.h"
 #include "store/campaign.h"
 
 namespace csnake::soak {

@@ -42,7 +42,7 @@ model::Result<void> SweepLog::Started(const model::SoakSetup& setup, std::vector
   entry.started = entry.changed = true;
   entry.sweep.failure.clear();
   entry.sweep.notes = std::move(notes);
-  entry.sweep.stalls = agenda.StallsIn(setup);
+  entry.sweep.stalls = agenda.SearchIn(setup).stalls();
   entry.sweep.start_ns = start_ns;
   return Write(campaign);
 }
@@ -71,15 +71,15 @@ model::Result<void> SweepLog::End(const Agenda& agenda, int systems, store::Camp
     if (!entry.started || !triggers_) continue;
     const auto [left, conditional] = agenda.LeftIn(setup);
     store::Sweep& sweep = entry.sweep;
-    sweep.stalls = agenda.StallsIn(setup);  // Another loop stands in for one that the load did not reach.
+    sweep.stalls = agenda.SearchIn(setup).stalls();  // Another loop stands in for one that the load did not reach.
     sweep.systems = systems;
     std::erase_if(sweep.again, [&](const model::Trigger& trigger) {
-      return std::ranges::any_of(agenda.TrialsIn(setup), [&](const model::Trial* trial) {
+      return std::ranges::any_of(agenda.SearchIn(setup).table().Row({}, trigger), [&](const model::Trial* trial) {
         return trial->trigger == trigger && trial->role == model::TrialRole::kSweep && !trial->is_void;
       });
     });
     if (!chosen_) sweep.left = left;
-    if (!chosen_ && agenda.Searches(setup)) sweep.left_conditional = conditional;
+    if (!chosen_ && agenda.SearchIn(setup).Searches()) sweep.left_conditional = conditional;
   }
   return Write(campaign);
 }

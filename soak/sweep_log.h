@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "model/trial_record.h"
-#include "soak/agenda.h"
+#include "soak/search/agenda.h"
 #include "store/sweeps.h"
 
 namespace csnake::soak {

@@ -56,6 +56,9 @@ inline constexpr int64_t kFullWatchNs = 10 * kSecond;
 inline constexpr int64_t kFullWatchTriggers = 12;
 // A search under a cost or another rate: at the 80 % of kStrain a mere backlog takes four lengths.
 inline constexpr int64_t kStrainedWatchTriggers = 6;
+// In simulated time one system is watched for so long at least. A time-out that the trigger fired has then run out
+// twelve times, and a back-off gets twice its length.
+inline constexpr int64_t kLongWatchNs = 120 * kSecond;
 // A control counts when it falls short of a trial by no more than the looks' delays, and is planned with room for the
 // next trial, whose event may take a little longer.
 inline constexpr int64_t kControlSlackNs = 1 * kSecond;
@@ -67,20 +70,25 @@ inline constexpr int64_t kPatience = 4;  // After so many such watches a trial i
 inline constexpr std::array<int64_t, 3> kStallNs = {6 * kSecond, 2 * kSecond, 600 * kMillisecond};
 inline constexpr double kOutlasts = 1.3;  // At least, so that a backlog is behind the time-out. Lengths are rounded up.
 inline constexpr double kWideGap = 6;     // Between two lengths that are so many times apart, a third is tried.
-// A longer stall gets faster clocks, because its confirmation would take more than a quarter of an hour.
+// A longer stall comes late in real time, because its confirmation would take more than a quarter of an hour.
 inline constexpr int64_t kPatientNs = 16 * kSecond;
 inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a time-out of two minutes.
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
-inline constexpr double kSameRole = 0.75;   // Two threads have one role when they share this part of their loops.
-inline constexpr size_t kTurn = 4;          // A soak has so many trials of its sweep before another has its turn.
-inline constexpr int kFresh = 3;            // Fresh systems for a confirmation, its controls and each knock-out.
-inline constexpr int kFewFresh = 2;         // The same for a first verdict under a condition.
-inline constexpr double kSameOutage = 0.5;  // Two trials show one outage when they share this part of their failures.
+inline constexpr double kSameRole = 0.75;  // Two threads have one role when they share this part of their loops.
+inline constexpr size_t kTurn = 4;         // A soak has so many trials of its sweep before another has its turn.
+inline constexpr int kFresh = 3;           // Fresh systems for a confirmation, its controls and each knock-out.
+inline constexpr int kFewFresh = 2;        // The same for a first verdict under a condition.
 // So many suspects of each rank are knocked out alone, and the others in groups of at most kGroup. One harmful
 // knock-out spoils its group, so groups are small.
 inline constexpr size_t kAlone = 4;
 inline constexpr size_t kGroup = 8;
 inline constexpr int kKnockOutsMax = 30;  // Trials for one explanation.
+
+// --- the promise of a trial (search/wanted.h) ---
+inline constexpr double kAtOnce = 1000;   // All else builds on it.
+inline constexpr double kLikely = 10;     // A gate needs it, or the tests have pointed at it.
+inline constexpr double kLetDown = 0.3;   // Nothing speaks for it, or a trial like it has recovered at once.
+inline constexpr double kUnlikely = 0.1;  // Another trial mostly stands for it.
 
 // --- margins (margins.h) ---
 inline constexpr double kFarOff = 1000;  // A distance of so many times the usual one stands for "never".
@@ -99,38 +107,26 @@ inline constexpr std::array<double, 2> kShareOfTrigger = {0.5, 1.25};
 inline constexpr size_t kMarginsKept = 25;  // Of a trial, beside those that tell a trigger's length.
 inline constexpr size_t kUnmeasuredKept = 10;
 
-// --- the tipping point ---
-inline constexpr double kTippingRatio = 1.5;  // Between the longest survived and the shortest that was not.
-inline constexpr int kTippingTrials = 18;     // At most.
-inline constexpr int64_t kShortestNs = 20 * kMillisecond;
+// --- bisections (search/bisection.h) ---
+inline constexpr double kLeap = 4;            // From a level to the next, until one is on the other side.
+inline constexpr double kTippingRatio = 1.5;  // Between the highest that was survived and the lowest that was not.
+inline constexpr double kCapacityRatio = 1.2;
+inline constexpr int64_t kShortestNs = 20 * kMillisecond;  // Of a trigger.
+inline constexpr int64_t kDeepest = 64;     // A cost or a rate goes down to this fraction of the confirmed one,
+inline constexpr int64_t kMostRate = 5000;  // and a rate up to so many times the configured one.
 
-// --- the vulnerable state ---
-inline constexpr double kStrain = 0.8;            // A trigger comes at this share of what the system bears.
-inline constexpr double kKeepsUp = 0.9;           // Of the rate that is asked for.
-inline constexpr double kCarries = 0.97;          // Of its health. A system that steadily has less builds up a queue.
-inline constexpr double kTellingIterations = 20;  // Fewer do not tell a loop's rate.
-inline constexpr double kRateStep = 4;            // Until the soak does not carry its rate,
-inline constexpr double kMostRate = 5000;         // or has so many times its own.
-inline constexpr double kCapacityRatio = 1.2;    // Between the highest rate that is carried and the lowest that is not.
-inline constexpr double kLighter = 8;            // A light load is so many times below the configured rate.
-inline constexpr size_t kLoadTriggers = 6;       // At most, since such trials may need the machine alone.
-inline constexpr double kAloneProcessors = 0.5;  // A system that takes more is near the machine's limit when it tips.
-inline constexpr double kFirstCost = 0.25;       // Of the time from one iteration to the next.
+// --- costs (search/costs.h, judge/borne.h) ---
+inline constexpr double kStrain = 0.8;  // A trigger comes at this share of the capacity. Rungs are as far apart.
+inline constexpr int kRungs = 5;
+inline constexpr size_t kFeeders = 3;                       // Triggers for each loop.
+inline constexpr std::array<double, 2> kLighter = {6, 30};  // Light loads are so many times below the configured rate,
+inline constexpr double kLeastRate = 3;                     // and at least this high: fewer requests tell no health.
+inline constexpr double kKeepsUp = 0.9;                     // Of the health or the rate that is expected.
+inline constexpr double kTellingIterations = 20;            // Fewer do not tell a loop's rate.
 inline constexpr double kCostStep = 1.6;
-inline constexpr size_t kCostSteps = 14;
 inline constexpr int64_t kMostCostNs = 2 * kSecond;  // A step could not tell more from a stall.
 inline constexpr double kSaturated = 0.7;    // Of its rate: a loop that has lost so much at once has no time left.
-inline constexpr double kNear = 0.25;        // Of its distance at rest: a time-out or limit is about to fire.
 inline constexpr double kMostlyWaits = 0.5;  // Seconds a second in a loop of a system at rest.
-inline constexpr double kBulk = 10;          // Iterations in one recovery. Fewer do not grow with the data.
-inline constexpr size_t kRecoveryLoops = 8;  // Of these, the largest go before the loops of a healthy system.
-inline constexpr size_t kFirstLoops = 8;     // Of a healthy system: they are tried before any is confirmed.
-inline constexpr int64_t kMuchSlower = 4;    // Their last cost, as a multiple of that which just outlasts a time-out.
-inline constexpr size_t kLengthsEach = 3;    // Lengths of the trigger for one cost.
-inline constexpr int kHalvesAtOnce = 3;      // Levels of a descent that are tried side by side,
-inline constexpr double kDeepest = 64;       // down to this fraction of the confirmed one.
-// Noise of the scheduler grows with the factor, and so does periodic work.
-inline constexpr std::array<int, 3> kClockFactors = {3, 10, 30};
 
 // --- logs ---
 inline constexpr double kRepeatedLine = 3;    // A line repeats when a system writes it so often in a watch.

@@ -548,7 +548,7 @@ components:
         recovery_ms: {type: number}
         watched_ms: {type: number}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
-        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity], description: "The outcome of `capacity` says nothing about an outage, and its trigger is the loop with a rising cost."}
+        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity, long watch], description: "The outcome of `capacity` says nothing about an outage, and its trigger is the loop with a rising cost."}
         condition: {$ref: "#/components/schemas/Condition"}
         clock_factor: {type: integer}
         clock: {$ref: "#/components/schemas/Clock"}

@@ -33,6 +33,8 @@ std::string Figures(const model::Rate& rate, std::string_view counted, std::stri
                      rate.usual > 0 ? FormatRate(scale * rate.usual) : "none");
 }
 
+}  // namespace
+
 std::string Callers(const model::Catalogue& catalogue, const model::Rate& rate) {
   std::string text, last = Code(StepOf(catalogue, rate.fault).who);
   for (const model::FunctionId caller : rate.callers) {
@@ -46,8 +48,6 @@ std::string Callers(const model::Catalogue& catalogue, const model::Rate& rate) 
   }
   return text;
 }
-
-}  // namespace
 
 std::string Condition::Name() const { return place.empty() ? std::string(noun) : fmt::format("{} at {}", noun, place); }
 

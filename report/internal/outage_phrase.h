@@ -36,4 +36,7 @@ std::string HowOften(const model::Rate& rate);
 // "`Broker::Append` (src/broker.cc:40) has 5.0 times the work (2,500 iterations a second, 500 before), called by ...".
 std::string WorkPhrase(const model::Catalogue& catalogue, const model::Rate& rate);
 
+// ", called by `A` from `B`"; empty when no caller is known.
+std::string Callers(const model::Catalogue& catalogue, const model::Rate& rate);
+
 }  // namespace csnake::report

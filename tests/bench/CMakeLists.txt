@@ -64,7 +64,10 @@ add_dependencies(compile_bench csnake-cc)
 add_executable(live_counts_bench EXCLUDE_FROM_ALL live_counts_bench.cc)
 target_link_libraries(live_counts_bench PRIVATE csnake_options csnake_test_support csnake::rt csnake::store benchmark::benchmark)
 
-add_custom_target(benches DEPENDS kernels_bench compile_bench live_counts_bench)
+add_executable(search_bench EXCLUDE_FROM_ALL search_bench.cc)
+target_link_libraries(search_bench PRIVATE csnake_options csnake::soak benchmark::benchmark)
+
+add_custom_target(benches DEPENDS kernels_bench compile_bench live_counts_bench search_bench)
 
 find_package(Boost 1.74 REQUIRED)
 find_package(nlohmann_json REQUIRED)

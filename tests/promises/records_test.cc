@@ -6,7 +6,7 @@
 #include <sstream>
 #include <string>
 
-#include "soak/judge.h"
+#include "soak/judge/judge.h"
 #include "store/convert.h"
 
 namespace csnake {

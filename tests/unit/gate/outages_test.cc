@@ -8,6 +8,7 @@
 
 #include "gate/update.h"
 #include "gate/verdict.h"
+#include "model/cause.h"
 #include "report/formats.h"
 
 namespace csnake::gate {
@@ -88,6 +89,34 @@ TEST(Outages, TheLineToRepairDecidesWhateverPersists) {
   EXPECT_EQ(After(before, Campaign("b", {Outage({kTimeout}, {kBystander}, kCopy)})), Statuses{Status::kKnown});
   EXPECT_EQ(After(before, Campaign("b", {Outage({kFailed}, {kFailed})})), Statuses{Status::kKnown});
   EXPECT_EQ(After(before, Campaign("b", {Outage({kLag}, {kTimeout, kRefused, kFailed})})), Statuses{Status::kNew});
+}
+
+// The time-out keeps it going. `caller` reacts to that, and `work` is done again.
+model::Confirmation Behind(const Fault& caller, const Fault& work) {
+  model::Confirmation outage = Outage({kTimeout}, {kTimeout, work}, work);
+  outage.failures = {{.fault = kTimeout, .callers = {{caller.site.value}}}};
+  outage.work = {{.fault = work}};
+  return outage;
+}
+
+TEST(Outages, TwoLoopsBehindOneTimeOutAreTwoFindings) {
+  const model::Confirmation known = Behind(kRefused, kAppend);
+  const auto before = Campaign("a", {known});
+  EXPECT_EQ(After(before, Campaign("b", {known})), Statuses{Status::kKnown});
+  for (const model::Confirmation& other : {Behind(kFailed, kAppend), Behind(kRefused, kCopy)}) {
+    EXPECT_NE(model::FingerprintOfCause(Code(), other), model::FingerprintOfCause(Code(), known));
+    EXPECT_EQ(After(before, Campaign("b", {other})), Statuses{Status::kNew});
+    EXPECT_EQ(After(before, Campaign("b", {other, known})), (Statuses{Status::kNew, Status::kKnown}));
+  }
+}
+
+TEST(Outages, AnEntryOfAnEarlierReleaseCoversTheOneThatFitsItBest) {
+  const auto before = Campaign("a", {Outage({kTimeout}, {kTimeout}, kCopy)});
+  const auto now = Campaign("b", {Behind(kRefused, kAppend), Behind(kFailed, kCopy)});
+  EXPECT_EQ(After(before, now), (Statuses{Status::kNew, Status::kKnown}));
+  const std::string former = "c-" + model::FingerprintOfLine(Behind(kRefused, kAppend)).substr(0, 12);
+  const Judgement judged = Judge({.decisions = {{.id = former, .reason = "until 2.4"}}}, now, CodeOf(Code()), {});
+  EXPECT_EQ(std::ranges::count_if(judged.findings, &Finding::fatal), 1);
 }
 
 TEST(Outages, AnotherLineUnderTheSameIdIsNewAndUndecided) {

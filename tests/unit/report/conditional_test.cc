@@ -51,7 +51,7 @@ TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   EXPECT_EQ(words,
             "As configured, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
             "iteration (today 4 µs), the system still carries the load, but never recovers from a stall of 8.0 s in "
-            "`NameNode::ApplyReport`. It heals itself only below 17 % of its capacity: without a trigger it bears 2 "
+            "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it bears 2 "
             "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
   const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
   EXPECT_TRUE(told.starts_with(words + "\n\n  The time-out at src/name_node_monitor.cc:13")) << told;
@@ -88,7 +88,7 @@ TEST(ConditionalTest, ARateIsAConditionOnlyAboveTheConfiguredOne) {
   EXPECT_EQ(SoakIn(UnderRate())["condition"], (json{{"rate", 4000}, {"rate_today", 1000}}));
   const Sample confirmed = Changed(UnderRate(), [](auto& found) { found.today = 4000; });
   EXPECT_EQ(WordsIn(confirmed), "");
-  EXPECT_TRUE(Has(FindingsOf(confirmed.subject()).at(0).sentence, "heals itself only below 50 % of its capacity"));
+  EXPECT_TRUE(Has(FindingsOf(confirmed.subject()).at(0).sentence, "is vulnerable from 50 % of its capacity"));
   const json soak = SoakIn(confirmed);
   EXPECT_FALSE(soak.contains("condition"));
   EXPECT_EQ(soak["capacity"], 5000);

@@ -1,4 +1,4 @@
-csnake_unit_test(soak SOURCES checkup_test.cc judge_test.cc load_check_test.cc simulated_system.cc stages_test.cc tipping_point_test.cc
+csnake_unit_test(soak SOURCES checkup_test.cc judge_test.cc load_check_test.cc simulated_system.cc search_test.cc bisection_test.cc
                               actions_test.cc clock_choice_test.cc margins_test.cc sources_test.cc system_test.cc required_test.cc vulnerable_test.cc
                  LINK csnake::soak csnake_test_support GTest::gmock)
 target_compile_definitions(soak_test PRIVATE RECORDS="${CMAKE_CURRENT_SOURCE_DIR}/records")

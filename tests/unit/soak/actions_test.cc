@@ -6,9 +6,9 @@
 #include <map>
 
 #include "simulated_system.h"
-#include "soak/conclusions.h"
-#include "soak/confirm.h"
-#include "soak/judge.h"
+#include "soak/judge/judge.h"
+#include "soak/search/conclusions.h"
+#include "soak/search/confirm.h"
 
 namespace csnake::soak {
 namespace {
@@ -39,7 +39,7 @@ TEST(Event, NoSystemHasRecoveredFromACommandThatStillRuns) {
 constexpr SimulatedOptions kTipsByItself{.attempts = 5, .command_s = 12, .tips_s = 17};
 
 TEST(Control, ACommandThatDoesNothingIsNotConfirmed) {
-  const auto trials = Simulation(kTipsByItself).Sweep({}, Stage::kDamage);
+  const auto trials = Simulation(kTipsByItself).Search();
   EXPECT_GT(std::ranges::count(trials, TrialRole::kControl, &model::Trial::role), 0);
   EXPECT_THAT(Conclude(SimulatedCatalogue(), trials).confirmed, testing::IsEmpty());
 }

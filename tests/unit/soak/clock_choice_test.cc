@@ -1,17 +1,16 @@
 // Which trials are made in simulated time, and that real time has the last word.
-#include "soak/clock_choice.h"
-
 #include <gtest/gtest.h>
 
 #include <map>
 #include <set>
 #include <vector>
 
-#include "soak/agenda.h"
-#include "soak/confirm.h"
-#include "soak/jobs.h"
-#include "soak/speed.h"
-#include "soak/system.h"
+#include "soak/run/jobs.h"
+#include "soak/run/real_world.h"
+#include "soak/run/speed.h"
+#include "soak/run/system.h"
+#include "soak/search/agenda.h"
+#include "soak/search/confirm.h"
 #include "tests/unit/soak/simulated_system.h"
 
 namespace csnake::soak {
@@ -39,11 +38,6 @@ Trial Made(const TrialPlan& plan, Clock clock) {
   return trial;
 }
 
-Clock ClockOf(const TrialPlan& plan, const std::vector<Trial>& trials = {},
-              const std::vector<TrialPlan>& scenarios = {}) {
-  return ClockFor({.plan = plan}, Family(Writers(), trials), scenarios);
-}
-
 TEST(ClockChoice, AnOutageAsConfiguredIsRepeatedInRealTimeAtOnce) {
   Agenda agenda({{Writers()}}, {}, {.clock = Clock::kSimulated});
   EXPECT_EQ(agenda.Take(nullptr).value_or(Task{}).plan.clock, Clock::kSimulated);
@@ -59,19 +53,19 @@ TEST(ClockChoice, AnOutageAsConfiguredIsRepeatedInRealTimeAtOnce) {
   }
   EXPECT_EQ(clocks[TrialRole::kSweep], std::set{Clock::kSimulated});
   EXPECT_EQ(clocks[TrialRole::kConfirm], std::set{Clock::kReal});
-  EXPECT_EQ(clocks[TrialRole::kControl], std::set{Clock::kReal});
+  EXPECT_EQ(clocks[TrialRole::kLongWatch], std::set{Clock::kSimulated});
+  EXPECT_EQ(clocks[TrialRole::kControl], (std::set{Clock::kReal, Clock::kSimulated}));
   agenda.KeepRealTime(Writers(), {});
   while (const auto task = agenda.Take(nullptr)) EXPECT_EQ(task->plan.clock, Clock::kReal);
 }
 
 TEST(ClockChoice, TrialsThatAreComparedHaveOneClock) {
-  const TrialPlan knock_out{Writers(), Stall(kSecond), TrialRole::kKnockOut, {kLate}};
-  for (const Clock seen : {Clock::kReal, Clock::kSimulated}) {
-    EXPECT_EQ(ClockOf(knock_out, {Made({Writers(), Stall()}, seen)}), seen);
-    EXPECT_EQ(ClockOf({Writers(kSlowed), {}, TrialRole::kControl}, {Made({Writers(kSlowed), Stall()}, seen)}), seen);
-    EXPECT_EQ(ClockOf({Writers(), Stall()}, {}, {{.setup = Writers(), .trigger = Stall(), .clock = seen}}), seen);
+  for (const Clock clock : {Clock::kReal, Clock::kSimulated}) {
+    const auto trials = Simulation({.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4})
+                            .Search({.conditions = {"cost"}, .options = {.clock = clock}, .budget_s = 2000});
+    EXPECT_GT(std::ranges::count(trials, TrialRole::kKnockOut, &Trial::role), 0);
+    EXPECT_EQ(std::ranges::count(trials, clock, &Trial::clock), std::ssize(trials));
   }
-  EXPECT_EQ(ClockOf({Writers({.clock_factor = 10}), Stall()}), Clock::kReal);
 }
 
 TEST(ClockChoice, OnlyRealTimeConfirmsAnOutageAsConfigured) {
@@ -91,11 +85,11 @@ TEST(ClockChoice, AScenarioOfRealTimeIsNotAnsweredByARecoveryInSimulatedTime) {
   std::vector<Trial> trials = {Made({Writers(), Stall()}, Clock::kSimulated)};
   trials[0].outcome = Outcome::kRecovered;
   const Demands demands{.stalls = {Stall()}, .scenarios = {{Writers(), Stall()}}};
-  const Required open = RequiredOf(demands, Family(Writers(), trials)).back();
+  const Required open = RequiredOf(demands, Table(Writers(), trials)).back();
   EXPECT_EQ(open.state, Required::State::kOpen);
   EXPECT_NE(open.plan, model::PlanOf(trials[0]));
   trials.push_back(Made(open.plan, Clock::kReal));
-  for (const Required& one : RequiredOf(demands, Family(Writers(), trials)))
+  for (const Required& one : RequiredOf(demands, Table(Writers(), trials)))
     EXPECT_EQ(one.state, Required::State::kDone);
 }
 
@@ -103,7 +97,7 @@ TEST(ClockChoice, TheRequiredSetOutlastsATimeOutOfAMinuteInSimulatedTime) {
   std::vector<Trial> trials = {Made({Writers(), Stall()}, Clock::kSimulated)};
   trials[0].outcome = Outcome::kRecovered;
   trials[0].margins = {{.fault = kLate, .fires_after_ns = 60 * kSecond}};
-  const auto required = RequiredOf({.stalls = {Stall()}}, Family(Writers(), trials));
+  const auto required = RequiredOf({.stalls = {Stall()}}, Table(Writers(), trials));
   EXPECT_GT(required.back().plan.trigger.length_ns, 60 * kSecond);
   EXPECT_EQ(BeyondReach(required), 0U);
 }

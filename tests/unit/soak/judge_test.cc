@@ -1,5 +1,5 @@
 // One trial at a time in a simulated system, and trials that were recorded in real ones: is the service as it was?
-#include "soak/judge.h"
+#include "soak/judge/judge.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "soak/load_check.h"
+#include "soak/judge/load_check.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // From the distances and counts of a record to margins and trigger lengths, and from those of all trials to a summary.
-#include "soak/margins.h"
+#include "soak/judge/margins.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

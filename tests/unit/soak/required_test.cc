@@ -1,12 +1,12 @@
 // The trials without which no gate passes: which they are, and when the agenda hands them out.
-#include "soak/required.h"
+#include "soak/search/required.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <vector>
 
-#include "soak/agenda.h"
+#include "soak/search/agenda.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -35,21 +35,19 @@ Trial TrialOf(const Trigger& trigger, Outcome outcome = Outcome::kRecovered) {
 
 std::vector<Trigger> Open(const Demands& demands, const std::vector<Trial>& trials) {
   std::vector<Trigger> open;
-  for (const Required& one : RequiredOf(demands, Family(Writers(), trials)))
+  for (const Required& one : RequiredOf(demands, Table(Writers(), trials)))
     if (one.state == Required::State::kOpen) open.push_back(one.plan.trigger);
   return open;
 }
 
 // Two kinds of thread, of which the first has two loops.
-Agenda Surveyed(const SweepOptions& options) {
-  Agenda agenda({{Writers()}}, {}, options);
+void TakeSurvey(Agenda& agenda) {
   EXPECT_TRUE(agenda.Take(nullptr));
   agenda.Surveyed(Writers(),
                   {.reached = {{.trigger = Stall(kServe, 0), .count = 9, .roles = {0}},
                                {.trigger = Stall(kParse, 0), .count = 5, .roles = {0}},
                                {.trigger = Stall(kFlush, 0), .count = 1, .roles = {1}}}},
                   {});
-  return agenda;
 }
 
 // All that the agenda asks of a healthy system.
@@ -81,14 +79,14 @@ TEST(Required, ASecondStallOutlastsWhatTheFirstBroughtNear) {
                        {.fault = kFlush, .fires_after_ns = 60 * kSecond}};
   const Demands demands{.stalls = {Stall(kServe)}};
   EXPECT_EQ(Open(demands, trials), std::vector{Stall(kServe, 16 * kSecond)});
-  EXPECT_EQ(BeyondReach(RequiredOf(demands, Family(Writers(), trials))), 1U);
+  EXPECT_EQ(BeyondReach(RequiredOf(demands, Table(Writers(), trials))), 1U);
 }
 
 TEST(Required, AScenarioIsMadeAtItsOwnLengthOrCannotBeMade) {
   const Demands demands{.scenarios = {{Writers(), Stall(kParse, kSecond)}, {{"readers", {}}, Stall(kFlush)}}};
   EXPECT_EQ(Open(demands, {TrialOf(Stall(kParse))}), std::vector{Stall(kParse, kSecond)});
   std::vector<Trial> trials = {TrialOf(Stall(kParse, kSecond), Outcome::kNotMade)};
-  EXPECT_EQ(RequiredOf(demands, Family(Writers(), trials)).at(0).state, Required::State::kImpossible);
+  EXPECT_EQ(RequiredOf(demands, Table(Writers(), trials)).at(0).state, Required::State::kImpossible);
   trials[0].is_void = true;
   EXPECT_EQ(Open(demands, trials).size(), 1U);
 }
@@ -103,28 +101,32 @@ TEST(Required, TheSharesOfShardsAddUpToTheSet) {
 }
 
 TEST(Required, TheGateOfAChangeEndsWithTheSetAndStoredTrialsOnlyOrderIt) {
-  Agenda agenda =
-      Surveyed({.scenarios = OneScenario, .required_first = true, .required_only = true, .order = {Stall(kFlush, 0)}});
+  Agenda agenda({{Writers()}}, {},
+                {.scenarios = OneScenario, .required_first = true, .required_only = true, .order = {Stall(kFlush, 0)}});
+  TakeSurvey(agenda);
   EXPECT_EQ(Drain(agenda), (std::vector{Stall(kParse, kSecond), Stall(kFlush), Stall(kServe)}));
   EXPECT_GT(agenda.LeftIn(Writers()).as_configured, 0U);
   EXPECT_EQ(agenda.LeftInAll().as_configured, 0U);
 }
 
 TEST(Required, AnyOtherSweepMakesTheSetTooAndSearchesOn) {
-  Agenda agenda = Surveyed({.scenarios = OneScenario});
+  Agenda agenda({{Writers()}}, {}, {.scenarios = OneScenario});
+  TakeSurvey(agenda);
   const std::vector<Trigger> made = Drain(agenda);
   for (const Trigger& trigger : {Stall(kParse, kSecond), Stall(kParse), Stall(kFlush), Stall(kServe)})
     EXPECT_EQ(std::ranges::count(made, trigger), 1);
 }
 
 TEST(Required, NothingElseBeginsThatTheBudgetWouldCutOff) {
-  Agenda agenda = Surveyed({.required_first = true});
+  Agenda agenda({{Writers()}}, {}, {.required_first = true});
+  TakeSurvey(agenda);
   EXPECT_EQ(Drain(agenda, 12 * kSecond), (std::vector{Stall(kServe), Stall(kFlush)}));
 }
 
 TEST(Required, ANewOutageIsConfirmedFirstAndAKnownOneLast) {
   for (const bool known : {false, true}) {
-    Agenda agenda = Surveyed({.scenarios = known ? OneScenario : FindScenarios(), .required_first = true});
+    Agenda agenda({{Writers()}}, {}, {.scenarios = known ? OneScenario : FindScenarios(), .required_first = true});
+    TakeSurvey(agenda);
     const TrialPlan first = agenda.Take(nullptr).value_or(Task()).plan;
     agenda.Made(TrialOf(first.trigger, Outcome::kStayed), {});
     EXPECT_EQ(SameTrigger(agenda.Take(nullptr).value_or(Task()).plan.trigger, first.trigger), !known);
@@ -132,7 +134,7 @@ TEST(Required, ANewOutageIsConfirmedFirstAndAKnownOneLast) {
 }
 
 TEST(Required, EnoughTimeCoversEachOpenTrialAndEachConfirmation) {
-  const std::vector<Required> required = RequiredOf({.stalls = {Stall(kServe), Stall(kFlush)}}, Family(Writers()));
+  const std::vector<Required> required = RequiredOf({.stalls = {Stall(kServe), Stall(kFlush)}}, Table(Writers()));
   const int64_t alone_ns = EnoughNs(required, {}, kSecond, 1);
   EXPECT_GT(alone_ns, 2 * ExpectedNs({Writers(), Stall(kServe)}));
   EXPECT_GT(EnoughNs(required, std::vector{TrialOf(Stall(kServe), Outcome::kStayed)}, kSecond, 1),

@@ -6,8 +6,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "soak/judge.h"
-#include "soak/vulnerable.h"
+#include "soak/judge/judge.h"
+#include "soak/search/agenda.h"
 
 namespace csnake::soak {
 
@@ -51,6 +51,8 @@ class SimulatedSoak final : public runner::Soak {
     if (!state.event_runs && std::exchange(command_end_s_, 0) > 0 && options_.command_fails)
       state.event_failure = "exit 7";
     state.health_reports = options_.counts_reports ? 1 : 0;
+    if (const auto left = static_cast<float>(free_s_ - Age()); left > 0)
+      state.margins = {{.site = kLeaseEnded, .speaking_for = {std::nullopt, store::Distances{left, left}}}};
     state.cpu_ns = age_ns / 10;
     state.pressure = {static_cast<int64_t>(options_.starved * static_cast<double>(age_ns)),
                       options_.starved > 0 ? age_ns : age_ns / 10};
@@ -168,6 +170,8 @@ class SimulatedSoak final : public runner::Soak {
   }
 
   void Answer(bool slowed) {
+    if (slowed) free_s_ = options_.backs_off_s > 0 ? Age() + options_.backs_off_s : 0;
+    if (Age() < free_s_ && Fires(kLeaseEnded)) return Count(kJobLoop, 300 * kStepS);
     for (due_ += options_.requests * (1 + options_.drift * Age()) * kStepS; due_ >= 1; due_ -= 1) {
       if (lease_lost_ && ++asked_ % 2 == 0 && Fires(kRefused, 0))
         Count(kAskLoop, 5);
@@ -259,7 +263,7 @@ class SimulatedSoak final : public runner::Soak {
   uint64_t paid_ = 0;
   std::deque<std::shared_ptr<Request>> waiting_;  // By those who asked, in order of when they give up.
   std::deque<std::shared_ptr<Request>> queue_;
-  double capacity_ = 0, good_ = 0, due_ = 0, silent_s_ = 0, keys_left_ = 0, batch_ = 0, command_end_s_ = 0;
+  double capacity_ = 0, good_ = 0, due_ = 0, silent_s_ = 0, keys_left_ = 0, batch_ = 0, command_end_s_ = 0, free_s_ = 0;
   int64_t slept_ns_ = 0, asked_ = 0;
   bool paused_ = false, dead_ = false, lease_lost_ = false;
 };
@@ -292,37 +296,27 @@ model::TrialRecord Simulation::Record(const model::Trigger& trigger, model::Tria
   return *std::move(record);
 }
 
-std::vector<model::Trial> Simulation::Sweep(const SweepOptions& options, Stage last, std::vector<model::Trial> trials) {
-  const Subject subject{Setup(), config_.soaks.front().events,
-                        recorder_.TakeSurvey(Setup(), model::Clock::kReal).value()};
-  for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
-    const Trials known = TrialsOf(trials, Setup());
-    healthy_.Learn(Setup(), known);
-    const std::vector<Wanted> missing = Missing(catalogue, subject, known, options);
-    if (missing.empty() || missing.front().stage > last) return trials;
-    if (trials.size() > 200) throw std::runtime_error("the stages ask for trials without end");
-    model::TrialRecord record = recorder_.Record(missing.front().plan).value();
+std::vector<model::Trial> Simulation::Search(Asking asking) {
+  const model::Catalogue catalogue = SimulatedCatalogue();
+  const int64_t end_ns = now_ns_ + asking.budget_s * kSecond;
+  std::vector<model::Trial> trials = std::move(asking.stored);
+  Agenda agenda({{Setup(), config_.soaks.front().events, {}, asking.conditions, options_.requests}}, trials,
+                asking.options);
+  while (const auto task = now_ns_ < end_ns ? agenda.Take(recorder_.running(), end_ns - now_ns_) : std::nullopt) {
+    const model::SoakSetup& setup = task->plan.setup;
+    if (task->is_survey) {
+      Survey survey = recorder_.TakeSurvey(setup, task->plan.clock).value();
+      survey.speed = 1;
+      agenda.Surveyed(setup, std::move(survey), catalogue);
+      continue;
+    }
+    if (trials.size() > 500) throw std::runtime_error("the search asks for trials without end");
+    model::TrialRecord record = recorder_.Record(task->plan).value();
     record.made_ns = std::ssize(trials) + 1;
-    trials.push_back(Judge(record));
+    agenda.Made(trials.emplace_back(Judge(record)), catalogue);
+    healthy_.Learn(setup, agenda.SearchIn(setup).table().Controls(setup.condition));
   }
-}
-
-std::vector<model::Trial> Simulation::Search(const std::vector<std::string>& conditions,
-                                             std::vector<model::Trial> trials, Stage last) {
-  const Subject subject{Setup(), config_.soaks.front().events,
-                        recorder_.TakeSurvey(Setup(), model::Clock::kReal).value(), conditions, options_.requests};
-  for (const model::Catalogue catalogue = SimulatedCatalogue();;) {
-    const Family family(Setup(), trials);
-    std::vector<Wanted> missing = Missing(catalogue, subject, family.Under({}), {});
-    if (missing.empty() || missing.front().stage > Stage::kBisect)
-      missing = MissingUnderConditions(catalogue, subject, family, {});
-    if (missing.empty() || missing.front().stage > last) return trials;
-    if (trials.size() > 200) throw std::runtime_error("the stages ask for trials without end");
-    model::TrialRecord record = recorder_.Record(missing.front().plan).value();
-    record.made_ns = std::ssize(trials) + 1;
-    trials.push_back(Judge(record));
-    healthy_.Learn(record.plan.setup, TrialsOf(trials, record.plan.setup));
-  }
+  return trials;
 }
 
 model::Catalogue SimulatedCatalogue() {

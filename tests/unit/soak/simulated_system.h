@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "model/site.h"
-#include "soak/recorder.h"
-#include "soak/stages.h"
+#include "soak/run/recorder.h"
+#include "soak/search/wanted.h"
 
 namespace csnake::soak {
 
@@ -49,6 +49,7 @@ struct SimulatedOptions {
   double command_s = 0;         // The event "command" takes so long, and does nothing; 0: there is no such event.
   bool command_fails = false;   // At its end.
   double tips_s = 0;            // At this age it tips over by itself; 0: never.
+  double backs_off_s = 0;       // After a slow-down it refuses all for so long, and then serves again.
   bool counts_reports = false;  // It tells how many reports each value of health has.
 };
 
@@ -57,6 +58,13 @@ inline constexpr model::SiteId kServeLoop{11}, kAskLoop{12}, kTimeout{13}, kStra
     kTickLoop{17}, kRefused{18}, kTrimLimit{19}, kLateState{20}, kLeaseEnded{21}, kSlowReport{22}, kSyncTimeout{23},
     kUnreached{24};
 model::Catalogue SimulatedCatalogue();
+
+struct Asking {
+  std::vector<std::string> conditions = {};
+  SweepOptions options = {};
+  std::vector<model::Trial> stored = {};
+  int64_t budget_s = 100'000;  // Of virtual time.
+};
 
 // Virtual time, systems that live in it, and a recorder for them. Its soak is named "shop".
 class Simulation {
@@ -68,11 +76,8 @@ class Simulation {
 
   model::TrialRecord Record(const model::Trigger& trigger, model::TrialRole role = model::TrialRole::kSweep,
                             std::vector<model::Fault> knocked_out = {});
-  // Makes the trials that an agenda asks for, up to and with `last`. Returns them in order.
-  std::vector<model::Trial> Sweep(const SweepOptions& options, Stage last, std::vector<model::Trial> stored = {});
-  // Makes all trials as configured and under these conditions, up to and with `last`.
-  std::vector<model::Trial> Search(const std::vector<std::string>& conditions, std::vector<model::Trial> stored = {},
-                                   Stage last = Stage::kLoad);
+  // Makes the trials that an agenda hands out, until it has none or the budget is spent. Returns them in order.
+  std::vector<model::Trial> Search(Asking asking = {});
 
   Recorder& recorder() { return recorder_; }
   int started() const { return started_; }

@@ -1,12 +1,12 @@
 // Several sources of health, each of which reports once a second.
-#include "soak/sources.h"
+#include "soak/judge/sources.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <vector>
 
-#include "soak/judge.h"
+#include "soak/judge/judge.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

@@ -1,5 +1,5 @@
 // From the totals of a running system to the looks of a record, while processes and fault points come.
-#include "soak/system.h"
+#include "soak/run/system.h"
 
 #include <gtest/gtest.h>
 

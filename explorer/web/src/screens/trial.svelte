@@ -23,6 +23,7 @@
     sweep: 'it looks for an outage', confirm: 'it repeats the trigger of an outage', control: 'it watches a system without a trigger',
     'knock-out': 'it repeats the trigger while suspects cannot occur', bisect: 'it tries another length of the trigger, or another level of the condition',
     capacity: 'it measures what the system bears without a trigger',
+    'long watch': 'it repeats the trigger of an outage, and waits until its timers have run out',
   };
   useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs', { of: 'soaks' })) }]);
 </script>

@@ -1,0 +1,32 @@
+#include "model/cause.h"
+
+#include <algorithm>
+
+#include "model/ids.h"
+
+namespace csnake::model {
+
+std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmation& outage) {
+  std::vector<std::string> names;
+  if (outage.prevented_by.empty()) return names;
+  const auto rate = std::ranges::find(outage.failures, outage.prevented_by.front().fault, &Rate::fault);
+  if (rate == outage.failures.end()) return names;
+  for (const FunctionId caller : rate->callers)
+    if (const Function* function = catalogue.Find(caller)) names.push_back(function->name);
+  return names;
+}
+
+// Names stay when a function is edited, and loops that lie inside each other share theirs.
+std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage) {
+  uint64_t hash = Hash(FingerprintOfLine(outage));
+  for (const std::string& name : CallersOf(catalogue, outage)) hash = Hash(name, hash);
+  const Site* loop = outage.work.empty() ? nullptr : catalogue.Find(outage.work.front().fault.site);
+  const Function* worker = loop == nullptr ? nullptr : catalogue.Find(loop->function);
+  return ToHex(worker == nullptr ? hash : Hash(worker->name, hash));
+}
+
+std::string FingerprintOfLine(const Confirmation& outage) {
+  return ToHex(HashMix(kHashSeed, outage.prevented_by.front().fault.site.value));
+}
+
+}  // namespace csnake::model

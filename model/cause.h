@@ -1,0 +1,22 @@
+// model/cause.h — what tells two outages behind one time-out apart, and names each. Pure.
+//
+// A finding is its line to repair, the callers that react to it, and the work that is done again.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/site.h"
+#include "model/soak.h"
+
+namespace csnake::model {
+
+// The names of the nearest callers of its line to repair, the nearest first. Empty: they are not known.
+std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmation& outage);
+
+// These have 16 hexadecimal digits, and need a line to repair.
+std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage);
+// Of the line alone. Frozen: d61026f named findings by it, and committed files hold the result.
+std::string FingerprintOfLine(const Confirmation& outage);
+
+}  // namespace csnake::model

@@ -1,0 +1,265 @@
+#include "soak/judge/judge.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "soak/judge/borne.h"
+#include "soak/judge/describe.h"
+#include "soak/judge/margins.h"
+#include "soak/judge/measures.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Outcome;
+using model::Series;
+using model::TrialLook;
+using model::TrialRecord;
+using model::TrialRole;
+
+std::span<const TrialLook> LooksIn(const Measures& measures, Span span) {
+  return std::span(measures.record().looks).subspan(span.begin, span.end - span.begin);
+}
+
+template <typename Test>
+bool AnySeries(const Measures& measures, const Test& test) {
+  return std::ranges::any_of(measures.record().series, test);
+}
+
+bool LacksProcess(const Measures& measures, Span span) {
+  return std::ranges::all_of(LooksIn(measures, span), [](const TrialLook& look) { return look.missing > 0; });
+}
+
+// The second half is asked by itself, because a system that catches up can hide that it collapses next.
+bool IsAsItWas(const Measures& measures, Span span) {
+  return measures.IsHealthBack(span) && measures.IsHealthBack(span.Part(1, 2)) && !measures.Fails(span) &&
+         !measures.IsFrozen(span) && std::ranges::none_of(LooksIn(measures, span), [](const TrialLook& look) {
+           return look.missing > 0 || look.unready;
+         });
+}
+
+// Among a thousand rates some are always out of range for a moment, so a rate must be so in both halves.
+bool RatesMoved(const Measures& measures, Span span) {
+  return AnySeries(measures, [&](const Series& series) {
+    const Span first = span.Part(0, 2), second = span.Part(1, 2);
+    return (measures.IsAbove(series, first, kMoved) && measures.IsAbove(series, second, kMoved)) ||
+           (measures.IsBelow(series, first, kMoved) && measures.IsBelow(series, second, kMoved));
+  });
+}
+
+bool ReportsHealth(const Measures& measures, Span span) {
+  return measures.health_gap_ns() == 0 ||
+         std::ranges::any_of(LooksIn(measures, span), [](const TrialLook& look) { return look.health.has_value(); });
+}
+
+// The first report of each source tells partly of the time before the trigger, and a source that has fallen silent
+// shows only in the round after that.
+bool HasAllReports(const Measures& measures) {
+  const auto counted = [](const TrialLook& look) { return look.reports > 0; };
+  if (std::ranges::none_of(LooksIn(measures, measures.before()), counted)) return true;
+  const Span watch = measures.watch();
+  size_t reports = 0;
+  for (const TrialLook& look : LooksIn(measures, watch)) reports += look.reports;
+  return reports >= 2 * measures.sources().round &&
+         (!measures.sources().lacks_reports ||
+          measures.Health({watch.end - 1, watch.end}) >= kHealthBack * measures.usual_health());
+}
+
+// A restart has no length in its plan, and leaves a backlog all the same.
+int64_t TriggerNs(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  const int64_t planned_ns = record.plan.trigger.length_ns;
+  return std::max(record.plan.setup.condition.recovery_ns,
+                  planned_ns > 0 ? planned_ns : measures.Length({record.trigger_begin, record.trigger_end}));
+}
+
+// The end of `watch` that must be as before. Some outages pause between their rounds, so it grows with the
+// disturbance, and a time-out that the trigger has tripped gets the time to fire again.
+std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
+  const model::TrialPlan& plan = measures.record().plan;
+  const Span disturbed{measures.record().trigger_begin, watch.end};
+  const int64_t triggers = !measures.Fails(disturbed) ? 0 : plan.role == TrialRole::kSweep ? 1 : 2;
+  return measures.Last(std::max({kQuietNs, 2 * measures.health_gap_ns(), measures.Length(disturbed) / 3,
+                                 triggers * TriggerNs(measures)}),
+                       watch);
+}
+
+// Each third of it has two values of health at least. A knock-out has been watched in full before its release.
+int64_t WatchNs(const Measures& measures) {
+  const model::TrialPlan& plan = measures.record().plan;
+  const int64_t length_ns = TriggerNs(measures);
+  int64_t watch_ns = FullWatchNs(length_ns);
+  if (plan.role == TrialRole::kSweep || plan.role == TrialRole::kKnockOut)
+    watch_ns = std::max(kSweepWatchNs, kSweepWatchTriggers * length_ns);
+  // A slow recovery, too, may take several of its lengths: it has several steps that each pay the cost.
+  const model::Condition& condition = plan.setup.condition;
+  if ((condition.slowed || condition.rate > 0) && (plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect))
+    watch_ns = std::max(kFullWatchNs, kStrainedWatchTriggers * length_ns);
+  if (plan.role == TrialRole::kLongWatch)
+    watch_ns =
+        std::max({watch_ns, 2 * LongestBackOffNs(measures), plan.clock == model::Clock::kSimulated ? kLongWatchNs : 0});
+  return std::max(6 * measures.health_gap_ns(), watch_ns);
+}
+
+// Rates that moved may be the pause of an outage or a backlog, so they are given time to lead to a failure or to end.
+std::optional<Verdict> Recovered(const Measures& measures) {
+  const Span watch = measures.watch();
+  const auto quiet = QuietSpan(measures, watch);
+  if (!quiet || !IsAsItWas(measures, *quiet) || !ReportsHealth(measures, *quiet) || !HasAllReports(measures))
+    return std::nullopt;
+  if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
+  if (measures.Length(watch) < (measures.Fails(watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
+  return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
+}
+
+// The first third is the trigger's wake. What halves from the second to the last is on its way out.
+std::optional<Verdict> Down(const Measures& measures) {
+  const Span middle = measures.watch().Part(1, 3), last = measures.watch().Part(2, 3);
+  if (LacksProcess(measures, last))
+    return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
+  if (measures.IsFrozen(last)) return Verdict{Outcome::kDown, "the system stands still: it reaches no fault point"};
+  const auto deficit = [&](Span span) { return measures.usual_health() - measures.Health(span); };
+  if (!measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle))
+    return Verdict{Outcome::kStayed,
+                   measures.sources().lacks_reports
+                       ? "health is not back: it is reported less often, as when one of several sources is silent"
+                       : "health is not back"};
+  if (std::ranges::all_of(LooksIn(measures, last), &TrialLook::unready))
+    return Verdict{Outcome::kStayed, "a server that was started again runs, and does not get ready"};
+  if (AnySeries(measures, [&](const Series& series) {
+        return measures.IsFailure(series, last) && measures.IsFailure(series, middle) &&
+               2 * Measures::Count(series, last) >= Measures::Count(series, middle);
+      }))
+    return Verdict{Outcome::kStayed, "failures keep occurring"};
+  return std::nullopt;
+}
+
+// Its result is what the system bore. The verdict tells only whether the system can serve another trial, which is not
+// worth a long watch.
+std::optional<Verdict> AfterCapacity(const Measures& measures) {
+  const Span watch = measures.watch();
+  const auto quiet = measures.Last(StepNs(measures), watch);
+  if (!quiet) return std::nullopt;
+  if (LacksProcess(measures, *quiet))
+    return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
+  if (!IsRamp(measures.record().plan) || (IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet)))
+    return Verdict{.outcome = Outcome::kRecovered};
+  if (measures.Length(watch) < kSweepWatchNs) return std::nullopt;
+  return Verdict{Outcome::kUndecided, "it was not watched to the end of its recovery from the highest cost"};
+}
+
+std::optional<Verdict> Watched(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  if (!record.ending.empty()) return Verdict{Outcome::kDown, record.ending};
+  if (record.plan.role == TrialRole::kCapacity) return AfterCapacity(measures);
+  if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
+  const int64_t watched_ns = measures.Length(measures.watch());
+  const bool early = watched_ns < WatchNs(measures);
+  if (early && record.plan.role == TrialRole::kControl) return std::nullopt;
+  if (auto verdict = Recovered(measures)) {
+    if (record.unfinished.empty()) return verdict;
+    // The command may still act, or fail.
+    return early ? std::nullopt : std::optional(Verdict{Outcome::kNotMade, record.unfinished});
+  }
+  if (early) return std::nullopt;
+  if (auto verdict = Down(measures)) return verdict;
+  if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
+  if (std::ranges::any_of(LooksIn(measures, measures.watch().Part(2, 3)), &TrialLook::missing))
+    return Verdict{Outcome::kDown, "a process ends again and again"};
+  return Verdict{Outcome::kUndecided, "the service is neither as before nor down for good"};
+}
+
+Verdict Void(std::string why) { return {.outcome = Outcome::kNotMade, .note = std::move(why), .is_void = true}; }
+
+bool WasHeld(std::span<const TrialLook> looks) {
+  return std::ranges::any_of(looks, [](const TrialLook& look) { return look.held > 0; });
+}
+
+// Without a trigger, or with a knock-out, no recovery need come in which the loop runs.
+bool LacksCost(const TrialRecord& record) {
+  const model::TrialPlan& plan = record.plan;
+  const bool needs =
+      IsRamp(plan) || (plan.setup.condition.slowed && !plan.trigger.IsNothing() && plan.knocked_out.empty());
+  return needs && std::ranges::none_of(record.looks, [](const TrialLook& look) { return look.paid > 0; });
+}
+
+void AddRemarks(const Measures& measures, model::Trial& trial) {
+  if (trial.outcome == Outcome::kNotMade) return;
+  trial.remarks = measures.record().remarks;
+  if (const std::string& why = measures.record().needs_real_time; !why.empty())
+    trial.remarks.push_back("it was made in real time: " + why);
+  if (measures.sources().ambiguous)
+    trial.remarks.emplace_back(
+        "several lines report health at no steady pace, so a source that falls silent would go unseen: let each "
+        "print every second, or print one sum");
+  for (const std::string& remark : trial.remarks) trial.note += (trial.note.empty() ? "" : "; ") + remark;
+}
+
+}  // namespace
+
+int64_t FullWatchNs(int64_t trigger_ns) { return std::max(kFullWatchNs, kFullWatchTriggers * trigger_ns); }
+
+std::optional<Verdict> Decide(const TrialRecord& record) {
+  const Measures measures(record);
+  const Span all{record.trigger_begin, record.looks.size()};
+  if (!record.shared.empty()) return Void(record.shared);
+  if (record.plan.clock == model::Clock::kSimulated && !record.needs_real_time.empty())
+    return Void(record.needs_real_time);
+  if (record.ended_well) return Void(record.ending);
+  if (!record.not_made.empty())
+    return measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2))
+               ? Void("the soak stood still without a trigger: it ran, but reached no fault point any more")
+               : Verdict{Outcome::kNotMade, record.not_made};
+  auto verdict = Watched(measures);
+  if (!verdict) return verdict;
+  if (measures.IsStarved(all)) return Void("other processes took the processors that the system asked for");
+  if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
+    return Verdict{Outcome::kNotMade,
+                   "the knock-out changed nothing: its conditions did not arise, or an older csnake-cc built them"};
+  if (LacksCost(record)) return Verdict{Outcome::kNotMade, std::string(kCostNotPaid)};
+  return verdict;
+}
+
+model::Trial Judge(const TrialRecord& record) {
+  const Verdict verdict =
+      Decide(record).value_or(Verdict{.note = "its record ends before there is a verdict", .is_void = true});
+  const Measures measures(record);
+  model::Trial trial = Describe(measures, verdict.outcome);
+  trial.note = verdict.note;
+  trial.settled = verdict.settled;
+  trial.is_void = verdict.is_void;
+  AddRemarks(measures, trial);
+  if (verdict.outcome != Outcome::kRecovered || record.plan.role == TrialRole::kCapacity) return trial;
+  // Goes back second by second for as long as the service was as before.
+  const Span watch = measures.watch();
+  size_t since = QuietSpan(measures, watch).value_or(watch).begin;
+  while (since > watch.begin) {
+    const Span second = measures.Last(kSecond, {watch.begin, since}).value_or(Span{watch.begin, since});
+    if (!IsAsItWas(measures, second) || (!verdict.settled && RatesMoved(measures, second))) break;
+    since = second.begin;
+  }
+  trial.recovery_ns = measures.Length({watch.begin, since});
+  return trial;
+}
+
+bool IsAtRest(const TrialRecord& record) {
+  const Measures measures(record);
+  const auto quiet = QuietSpan(measures, measures.watch());
+  if (!quiet || WasHeld(LooksIn(measures, *quiet)) || !IsAsItWas(measures, *quiet)) return false;
+  // Rates also move with a system's age, and then they never come back.
+  return !RatesMoved(measures, *quiet) || 2 * measures.Length(measures.watch()) >= FullWatchNs(TriggerNs(measures));
+}
+
+bool StartsHealthy(const TrialRecord& record) {
+  if (record.healthy_ns == 0) return true;
+  const Measures measures(record);
+  const Span before = measures.before();
+  return measures.Health(before) >= kHealthLost * measures.usual_health() &&
+         !AnySeries(measures, [&](const Series& series) {
+           return measures.IsFailure(series, before.Part(0, 2)) && measures.IsFailure(series, before.Part(1, 2));
+         });
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,42 @@
+// soak/judge/judge.h — is the service as it was?
+//
+//   model::TrialRecord => Decide() => recovered, stayed, does not come back, not made, or "watch on"
+//                      => Judge()  => model::Trial, with what persists and a timeline (describe.h)
+//
+// The service is as it was when health is back, every process runs, and no explicit failure (signs.h) occurs that a
+// healthy system lacks. Other rates may have moved. The judge ranks nothing and does not tell damage from a cascade.
+// Pure: the recorder asks it only to know when to stop.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "model/trial_record.h"
+
+namespace csnake::soak {
+
+struct Verdict {
+  model::Outcome outcome = model::Outcome::kUndecided;
+  std::string note = {};
+  bool settled = false;  // As in model::Trial.
+  bool is_void = false;
+};
+
+// Absent: the record is too short to say.
+std::optional<Verdict> Decide(const model::TrialRecord& record);
+
+// A record that is too short to say is undecided, and void, so that it is made again.
+model::Trial Judge(const model::TrialRecord& record);
+
+// Of a knock-out that is still held: whether it can be released, because it changes nothing any more and all rates are
+// as before. A backlog that is left at the release would start the outage then.
+bool IsAtRest(const model::TrialRecord& record);
+
+// Of a record without a trigger so far: whether its system began as healthy as those before it.
+bool StartsHealthy(const model::TrialRecord& record);
+
+// For how long a system must be down after a trigger of this length, where the verdict counts.
+int64_t FullWatchNs(int64_t trigger_ns);
+
+}  // namespace csnake::soak

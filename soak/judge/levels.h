@@ -1,0 +1,37 @@
+// soak/judge/levels.h — the lengths of triggers and the levels of conditions that are tried. Pure.
+//
+// Measurements differ from call to call. Plans are rounded, so that a later call asks for the same trials.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "model/soak.h"
+
+namespace csnake::soak {
+
+// The longest stall that is made without further ado on this clock.
+int64_t PatientNs(model::Clock clock);
+
+// A stall of this length surely fires what fires after `fires_after_ns`.
+int64_t Outlasting(int64_t fires_after_ns);
+
+// The length that outlasts all of `margins` that a stall on this clock can; 0: there is none.
+int64_t OutlastingAll(std::span<const model::Margin> margins, model::Clock clock);
+
+// Lengths that outlast the time-outs and limits of `margins`: the longest first, each at least twice the next, and none
+// above kLongestStallNs.
+std::vector<int64_t> LengthsFor(std::span<const model::Margin> margins);
+
+// The shorter lengths that are worth a trial after this one, the longest first: those of the time-outs and limits that
+// fired in it, and one in each wide gap. Where none is known they are those of kStallNs.
+// `lasting`: only the time-outs and limits count that keep firing, and gaps stay. Short ones add the shortest stall.
+std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting);
+
+// The time-outs and limits that its trigger brought nearer, and was too short to fire.
+std::vector<model::Margin> NotFired(const model::Trial& trial);
+
+int64_t RoundLevel(double level);  // To two digits, and at least 1.
+
+}  // namespace csnake::soak

@@ -1,0 +1,33 @@
+// soak/judge/margins.h — how near each time-out and limit came to firing in one trial, and which trigger would fire it.
+//
+//   TrialRecord: counts and distances => MarginsOf() => Trial::margins => trigger lengths, margin_summary.h
+//
+// Pure. Cost: linear in the looks, for each time-out and limit.
+#pragma once
+
+#include <algorithm>
+#include <vector>
+
+#include "model/margin.h"
+#include "model/role.h"
+#include "soak/judge/measures.h"
+
+namespace csnake::soak {
+
+// The value of Margin::at_rest or Margin::under_trigger when no distance was measured in that time. It says nothing
+// about how near the fault was.
+inline constexpr double kUnmeasured = -1;
+
+inline double NearnessOf(const model::Margin& margin) { return std::max(margin.at_rest, margin.under_trigger); }
+
+// Whether `fault` is the failing outcome of a condition that checks time, a timed wait, a limit or a size.
+bool HasMargin(const model::Fault& fault, model::Role role);
+
+// The longest timer that is seen to run towards the end of a new answer, with the time that it has left; 0: none.
+int64_t LongestBackOffNs(const Measures& measures);
+
+// The nearest come first, then the unmeasured ones, then those that fire in health too. The list is cut short, but it
+// has every margin with `fires_after_ns`. It is empty unless the record is of a sweep whose trigger took place.
+std::vector<model::Margin> MarginsOf(const Measures& measures);
+
+}  // namespace csnake::soak

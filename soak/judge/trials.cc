@@ -1,0 +1,111 @@
+#include "soak/judge/trials.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <utility>
+
+#include "soak/judge/signs.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+
+using model::Fault;
+using model::Outcome;
+using model::Trial;
+
+Trials TrialsOf(std::span<const Trial> trials, const model::SoakSetup& setup) {
+  Trials some;
+  for (const Trial& trial : trials)
+    if (trial.setup == setup && trial.role != model::TrialRole::kCapacity) some.push_back(&trial);
+  std::ranges::stable_sort(some, {}, &Trial::made_ns);
+  return some;
+}
+
+bool SameTrigger(const model::Trigger& a, const model::Trigger& b) {
+  return a.fault == b.fault && a.event == b.event && a.program == b.program && a.instance == b.instance;
+}
+
+model::Trigger WithLength(model::Trigger trigger, int64_t length_ns) {
+  trigger.length_ns = length_ns;
+  return trigger;
+}
+
+bool SameOutage(const std::vector<Fault>& a, const std::vector<Fault>& b) {
+  if (a.empty() || b.empty()) return a.empty() && b.empty();
+  const auto common = std::ranges::count_if(a, [&](const Fault& fault) { return std::ranges::count(b, fault) > 0; });
+  return 2 * common >= std::min(std::ssize(a), std::ssize(b));
+}
+
+bool IsUnhealthy(const Trial& control) {
+  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
+  // An earlier release also said "does not come back" of errors alone.
+  if (control.outcome == Outcome::kDown && (!control.earlier || control.persists.empty() || !control.stopped.empty()))
+    return true;
+  return control.health ? !control.health->back : !control.earlier && HasExtraWork(control);
+}
+
+std::set<Fault> OrdinaryFailures(const Trials& trials) {
+  std::map<Fault, int> times;
+  std::set<Fault> ordinary;
+  int controls = 0;
+  for (const Trial* trial : trials) {
+    if (trial->role != model::TrialRole::kControl || trial->earlier || trial->outcome == Outcome::kNotMade) continue;
+    ++controls;
+    if (IsUnhealthy(*trial)) continue;
+    // Housekeeping comes in most systems. What only some have is the outage, begun by a hiccup of the machine. Later
+    // controls are judged without it, so it stays ordinary.
+    // Under a condition a verdict may rest on one control.
+    for (const Fault& fault : trial->failures)
+      if (++times[fault] >= (trial->setup.condition.IsNone() ? 2 : 1) && 2 * times[fault] > controls)
+        ordinary.insert(fault);
+  }
+  return ordinary;
+}
+
+std::vector<Fault> FailuresOf(const Trial& trial, const std::set<Fault>& ordinary) {
+  std::vector<Fault> failures;
+  std::ranges::copy_if(trial.failures, std::back_inserter(failures),
+                       [&](const Fault& fault) { return !ordinary.contains(fault); });
+  return failures;
+}
+
+bool Stays(const Trial& trial, const std::set<Fault>& ordinary) {
+  return trial.outcome == Outcome::kStayed &&
+         (trial.earlier || trial.failures.empty() || (trial.health && !trial.health->back) ||
+          !FailuresOf(trial, ordinary).empty());
+}
+
+bool HasExtraWork(const Trial& trial) { return std::ranges::any_of(trial.persists, IsWork); }
+
+std::vector<Fault> InMost(const Trials& trials, std::vector<Fault> Trial::* list) {
+  std::map<Fault, std::pair<size_t, size_t>> seen;  // Times, and the sum of its places.
+  for (const Trial* trial : trials)
+    for (size_t place = 0; place < (trial->*list).size(); ++place) {
+      auto& [times, places] = seen[(trial->*list)[place]];
+      ++times;
+      places += place;
+    }
+  std::vector<Fault> most;
+  for (const auto& [fault, times] : seen)
+    if (2 * times.first > trials.size()) most.push_back(fault);
+  std::ranges::stable_sort(most, {}, [&](const Fault& fault) {
+    const auto& [times, places] = seen.at(fault);
+    return static_cast<double>(places) / static_cast<double>(times);
+  });
+  return most;
+}
+
+void AddPlans(model::TrialPlan plan, int number, const Trials& trials, std::vector<model::TrialPlan>& plans) {
+  std::set<int> taken;
+  for (const Trial* trial : trials)
+    if (trial->role == plan.role && trial->trigger == plan.trigger && trial->knocked_out == plan.knocked_out)
+      taken.insert(trial->repeat);
+  for (plan.repeat = 0; number > 0; ++plan.repeat) {
+    if (taken.contains(plan.repeat)) continue;
+    plans.push_back(plan);
+    --number;
+  }
+}
+
+}  // namespace csnake::soak

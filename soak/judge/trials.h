@@ -1,0 +1,46 @@
+// soak/judge/trials.h — what the stages ask about the judged trials of one soak. Pure.
+#pragma once
+
+#include <cstddef>
+#include <set>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "model/soak.h"
+
+namespace csnake::soak {
+
+using Trials = std::vector<const model::Trial*>;  // Of one setup, the oldest first.
+
+// Without those that have the role kCapacity.
+Trials TrialsOf(std::span<const model::Trial> trials, const model::SoakSetup& setup);
+
+bool SameTrigger(const model::Trigger& a, const model::Trigger& b);  // The same but for the length.
+model::Trigger WithLength(model::Trigger trigger, int64_t length_ns);
+
+// Whether two lists of failures are of one outage: they share half of the shorter one, or both are empty.
+bool SameOutage(const std::vector<model::Fault>& a, const std::vector<model::Fault>& b);
+
+// Whether a control has lost a process or its health. Without health, failures with extra work count as that.
+bool IsUnhealthy(const model::Trial& control);
+// Failures that most controls, and two at least, have in good health. They belong to the soak, and are no sign of an outage.
+std::set<model::Fault> OrdinaryFailures(const Trials& trials);
+inline constexpr std::string_view kHasOrdinary =
+    "systems without a trigger begin to fail too, in good health, so these failures count as no sign of an outage; "
+    "`csnake runs` lists them";
+std::vector<model::Fault> FailuresOf(const model::Trial& trial, const std::set<model::Fault>& ordinary);
+
+// Whether the system stayed down, by its health or by failures that are not ordinary. A lost process is not meant.
+bool Stays(const model::Trial& trial, const std::set<model::Fault>& ordinary);
+// Whether a loop has more to do at the end of the watch.
+bool HasExtraWork(const model::Trial& trial);
+
+// What most of the trials have in a list, ordered by its mean place there.
+std::vector<model::Fault> InMost(const Trials& trials, std::vector<model::Fault> model::Trial::* list);
+
+// Adds so many plans like `plan`, with the lowest repeats that no trial has. While some of them are being made, the
+// others keep their repeats.
+void AddPlans(model::TrialPlan plan, int number, const Trials& trials, std::vector<model::TrialPlan>& plans);
+
+}  // namespace csnake::soak

@@ -1,0 +1,428 @@
+#include "soak/run/recorder.h"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <set>
+#include <span>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "config/timeouts.h"
+#include "runner/preload.h"
+#include "soak/judge/borne.h"
+#include "soak/judge/judge.h"
+#include "soak/judge/log_lines.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using config::Timeouts;
+using model::Code;
+using model::Fail;
+using model::Result;
+using model::TrialRecord;
+using model::TrialRole;
+
+constexpr size_t kLooksEachVerdict = 2;
+constexpr size_t kOutputKept = 4 << 10;  // Bytes.
+
+// An error comes at every hit. A delay is one stall: spread over many iterations it would let heartbeats and answers
+// through in between, and trip no time-out that is longer than one of its parts.
+runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t process) {
+  runner::Armed armed{.fault = fault, .dose = {}, .process = process};
+  if (fault.kind == model::Kind::kDelay)
+    armed.dose.delay_ns = armed.dose.total_ns = length_ns;
+  else
+    armed.dose.hits = std::numeric_limits<int64_t>::max();
+  return armed;
+}
+
+// One trial while it is made.
+class Recording {
+ public:
+  Recording(Started& started, TrialRecord record, const Healthy& healthy)
+      : started_(started), system_(*started.system), healthy_(healthy), record_(std::move(record)) {}
+
+  Result<TrialRecord> Run() {
+    const model::TrialPlan& plan = record_.plan;
+    const std::vector<store::LiveSlot> before = system_.soak().Slots();
+    // How long an event without a length takes is not known beforehand.
+    const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
+    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) +
+                                FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
+    if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
+      record_.not_made = kNotBorne;
+      KeepOutput();
+      return std::move(record_);
+    }
+    const int64_t real_ns = system_.state().real_ns;
+    auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
+    if (good) good = Trigger();
+    record_.trigger_end = record_.looks.size();
+    system_.soak().TakeLogs();
+    const int64_t logs_ns = now_ns();
+    if (good && !plan.knocked_out.empty()) good = HoldUntil(hold_end_ns);
+    while (good && !Decide(record_)) good = Watch();
+    if (!record_.needs_real_time.empty()) return std::move(record_);
+    if (!good) return std::unexpected(good.error());
+    if (plan.clock == model::Clock::kSimulated) record_.real_ns = system_.state().real_ns - real_ns;
+    AddCalls(before);
+    AddLog(static_cast<double>(now_ns() - logs_ns) / kSecond);
+    KeepOutput();
+    return std::move(record_);
+  }
+
+  std::vector<Sample>& samples() { return samples_; }
+
+ private:
+  int64_t now_ns() const { return system_.state().at_ns; }
+  const Timeouts& timeouts() const { return started_.soak->timeouts; }
+  bool Goes() const {
+    return record_.ending.empty() && record_.needs_real_time.empty() && record_.not_made.empty() &&
+           record_.shared.empty();
+  }
+
+  void Remark(const std::string& remark) {
+    if (std::ranges::count(record_.remarks, remark) == 0) record_.remarks.push_back(remark);
+  }
+
+  // What has become of CSnake's own actions since the last look.
+  Result<void> NoteActions() {
+    const runner::SoakState& state = system_.state();
+    if (!state.event_failure.empty()) return Fail(Code::kUnavailable, state.event_failure);
+    for (const std::string& remark : state.remarks) Remark(remark);
+    if (!state.event_runs) record_.unfinished.clear();
+    if (!state.shared_file.empty())
+      record_.shared = "systems that run at once share the file " + state.shared_file + "; put it into {dir}";
+    return {};
+  }
+
+  // A loop that cannot leave asks its condition at full speed. It would starve all other systems on the machine.
+  bool Spins() const {
+    const model::TrialLook& look = record_.looks.back();
+    const model::TrialLook& at_rest = record_.looks.front();
+    return static_cast<double>(look.held) > kSpinning * static_cast<double>(look.length_ns) / kSecond &&
+           look.cpu_ns > 2 * at_rest.cpu_ns + look.length_ns / 2;
+  }
+
+  // Only the last of the looks reads the counts.
+  Result<void> Look(size_t looks = 1) {
+    const size_t first = samples_.size();
+    for (size_t left = looks; left > 0 && record_.ending.empty(); --left) {
+      auto sample = system_.Look(left == 1);
+      NoteClocks();
+      if (!sample) return std::unexpected(sample.error());
+      if (auto good = NoteActions(); !good) return good;
+      sample->look.cost_ns = rising_ns_;
+      samples_.push_back(*std::move(sample));
+      if (system_.state().running) continue;
+      record_.ending = "the soak ended by itself (" + system_.state().ending + ")";
+      record_.ended_well = system_.state().ended_well;
+    }
+    const std::span added = std::span(samples_).subspan(first);
+    if (added.empty()) return {};
+    Spread(added);
+    std::vector<const Sample*> pointers;
+    for (const Sample& sample : added) pointers.push_back(&sample);
+    const size_t known = record_.series.size();
+    system_.Append(pointers, record_);
+    if (record_.series.size() > known) healthy_.Fill(record_);
+    record_.missing = system_.MissingProgram();
+    if (Spins()) record_.not_made = "the knock-out made the system spin, which says nothing about the outage";
+    return {};
+  }
+
+  void NoteClocks() {
+    if (const std::string& slow = system_.state().keeps_real_time; !slow.empty())
+      (record_.plan.clock == model::Clock::kSimulated ? record_.needs_real_time : record_.not_made) = slow;
+  }
+
+  // A verdict reads the whole record, and the spans that it compares grow with the watch.
+  Result<void> Watch() {
+    const size_t looks = (record_.looks.size() - record_.released.value_or(record_.trigger_end)) / kCountsEachAge;
+    if (looks >= kLooksEachVerdict) return Look(looks);
+    Result<void> good;
+    for (size_t look = 0; good && look < kLooksEachVerdict; ++look) good = Look();
+    return good;
+  }
+
+  Result<void> LookUntil(int64_t until_ns) {
+    Result<void> good;
+    do good = Look();
+    while (good && Goes() && now_ns() + kLookNs / 2 < until_ns);
+    return good;
+  }
+
+  Result<void> Trigger() {
+    const model::Trigger& trigger = record_.plan.trigger;
+    if (trigger.fault && IsRamp(record_.plan)) return RaiseCost(trigger.fault->site);
+    if (trigger.fault) return MakeFault(trigger, *trigger.fault);
+    return trigger.event.empty() ? LookUntil(now_ns() + trigger.length_ns) : MakeEvent(trigger);
+  }
+
+  Result<void> RaiseCost(model::SiteId loop) {
+    Result<void> good;
+    for (auto cost_ns = NextCostNs(Measures(record_)); good && Goes() && cost_ns;
+         cost_ns = NextCostNs(Measures(record_))) {
+      system_.soak().SetCost(loop, rising_ns_ = *cost_ns);
+      good = LookUntil(now_ns() + StepNs(Measures(record_)));
+    }
+    if (rising_ns_ == 0) record_.not_made = "the load of this soak does not reach the loop";
+    system_.soak().SetCost(loop, rising_ns_ = 0);
+    return good;
+  }
+
+  Result<void> MakeFault(const model::Trigger& trigger, const model::Fault& fault) {
+    const auto process = system_.ProcessOf(trigger);
+    if (!process) {
+      record_.not_made = "the soak has no process " + std::to_string(trigger.instance) + " of " + trigger.program;
+      return {};
+    }
+    const auto number = system_.soak().Arm(ToArm(fault, trigger.length_ns, *process));
+    if (!number) return std::unexpected(number.error());
+    Result<void> good;
+    runner::Made made;
+    size_t begin = record_.looks.size();
+    for (const int64_t end_ns = now_ns() + timeouts().reach_ns; good && Goes() && made.fired == 0;) {
+      begin = record_.looks.size();
+      good = Look();
+      made = system_.soak().MadeOf(*number);
+      if (made.fired == 0 && now_ns() >= end_ns && Goes())
+        record_.not_made =
+            "the load of this soak did not reach the fault point within " + LimitText(timeouts(), &Timeouts::reach_ns);
+    }
+    if (made.fired > 0) record_.trigger_begin = begin;
+    while (good && Goes() && now_ns() < made.first_ns + trigger.length_ns) good = Look();
+    system_.soak().Disarm(*number);
+    return good;
+  }
+
+  Result<void> MakeEvent(const model::Trigger& trigger) {
+    const std::vector<config::SoakEvent>& events = started_.soak->events;
+    const auto event = std::ranges::find(events, trigger.event, &config::SoakEvent::name);
+    if (event == events.end())
+      return Fail(Code::kNotFound, NameOf(started_.setup) + " has no event named " + trigger.event);
+    if (auto good = system_.soak().Begin(*event); !good) return good;
+    auto looked = LookUntil(now_ns() + trigger.length_ns);
+    auto finished = system_.soak().Finish(*event);
+    const runner::SoakState& state = system_.state();
+    for (const int64_t end_ns = now_ns() + timeouts().event_ns;
+         looked && finished && Goes() && now_ns() < end_ns && (state.event_runs || !state.starting_servers.empty());)
+      looked = Look();
+    if (looked && finished && Goes()) NoteLateEvent(event->name);
+    return looked ? finished : looked;
+  }
+
+  void NoteLateEvent(const std::string& name) {
+    const runner::SoakState& state = system_.state();
+    const std::string limit = LimitText(timeouts(), &Timeouts::event_ns);
+    if (!state.starting_servers.empty())
+      Remark("server " + state.starting_servers.front() + " was not ready after " + limit + ", when the watch began");
+    if (!state.event_runs) return;
+    const std::string late = "the command of the event \"" + name + "\" had not ended after " + limit;
+    Remark(late + ", when the watch began");
+    if (!state.event_has_hooks)
+      record_.unfinished = late + ", nor in the watch; raise that limit, or start what is meant to go on with &";
+  }
+
+  Result<void> HoldUntil(int64_t end_ns) {
+    Result<void> good;
+    while (good && Goes() && now_ns() < end_ns && !IsAtRest(record_)) good = Watch();
+    system_.soak().Release();
+    record_.released = record_.looks.size();
+    return good;
+  }
+
+  void AddCalls(const std::vector<store::LiveSlot>& before) {
+    struct Total {
+      std::tuple<model::SiteId, uint8_t, std::array<model::FunctionId, 2>> place;
+      uint64_t before = 0;
+      uint64_t after = 0;
+    };
+    std::vector<Total> totals;
+    std::set<uint32_t> living;
+    for (const store::LiveSlot& slot : system_.soak().Slots()) {
+      living.insert(slot.monitor.process);
+      totals.push_back({{slot.monitor.site, slot.monitor.value, slot.callers}, 0, slot.count});
+    }
+    for (const store::LiveSlot& slot : before)
+      if (living.contains(slot.monitor.process))
+        totals.push_back({{slot.monitor.site, slot.monitor.value, slot.callers}, slot.count, 0});
+    std::ranges::sort(totals, {}, &Total::place);
+    for (auto at = totals.begin(); at != totals.end();) {
+      Total sum{at->place};
+      for (; at != totals.end() && at->place == sum.place; ++at) sum.before += at->before, sum.after += at->after;
+      const auto& [site, value, callers] = sum.place;
+      if (const auto fault = sum.after > sum.before ? system_.FaultOf({0, site, value}) : std::nullopt)
+        record_.calls.push_back({*fault, callers, sum.before, sum.after - sum.before});
+    }
+  }
+
+  void KeepOutput() {
+    const std::string& failure = system_.state().server_failure;
+    const std::string output = system_.soak().Output() + (failure.empty() ? "" : "\n" + failure);
+    record_.output = output.substr(output.size() - std::min(output.size(), kOutputKept));
+  }
+
+  void AddLog(double seconds) {
+    const runner::LogCounts counts = system_.soak().TakeLogs();
+    for (const auto& [text, count] : counts)
+      if (count.times >= kRepeatedLine && seconds > 0)
+        record_.log.push_back({.text = text, .per_second = count.times / seconds});
+    std::ranges::stable_sort(record_.log, {}, [&](const model::LogLine& line) { return counts.at(line.text).order; });
+    KeepCommonest(record_.log, kLogLines);
+  }
+
+  Started& started_;
+  System& system_;
+  const Healthy& healthy_;
+  TrialRecord record_;
+  std::vector<Sample> samples_;  // Of the looks that this trial added.
+  int64_t rising_ns_ = 0;        // The present step of a rising cost.
+};
+
+// Adds the last `count` samples. The time between two reports of health is judged, so looks that were not neighbours
+// are joined right behind a report on either side.
+void AddToRest(std::span<Sample> samples, size_t count, std::deque<Sample>& at_rest) {
+  const auto has_health = [](const Sample& sample) { return sample.look.health.has_value(); };
+  size_t begin = samples.size() - count;
+  if (begin > 0 && std::ranges::any_of(at_rest, has_health)) {
+    while (begin > 0 && !has_health(samples[begin - 1])) --begin;
+    while (!has_health(at_rest.back())) at_rest.pop_back();
+  }
+  for (Sample& sample : samples.subspan(begin)) at_rest.push_back(std::move(sample));
+}
+
+// The newest 12 s, or as many looks as hold enough values of a health that is reported seldom.
+void KeepNewest(std::deque<Sample>& samples) {
+  const auto has_health = [](const Sample& sample) { return sample.look.health.has_value(); };
+  while (
+      samples.size() > 4 * kBaselineNs / kLookNs &&
+      (!has_health(samples.front()) || std::cmp_greater(std::ranges::count_if(samples, has_health), kBaselineValues)))
+    samples.pop_front();
+}
+
+model::Error Advised(model::Error error) {
+  if (runner::TellsOfRealTime(error.message)) error.message += "; --clock auto would run this soak in real time";
+  return error;
+}
+
+}  // namespace
+
+Result<void> Recorder::StartSystem(const model::SoakSetup& setup, model::Clock clock, Survey* survey) {
+  started_.reset();
+  const auto soak = std::ranges::find(config_.soaks, setup.name, &config::Soak::name);
+  if (soak == config_.soaks.end()) return Fail(Code::kNotFound, "csnake.yml has no soak named " + setup.name);
+  auto started = std::make_unique<Started>(Started{.setup = setup, .soak = &*soak, .clock = clock});
+  auto good = Start(world_, healthy_, stop_, *started, survey);
+  if (!started->system)
+    unfinished_ = "the start of " + NameOf(setup) +
+                  (good ? "" : " (" + good.error().message.substr(0, good.error().message.find('\n')) + ")");
+  else if (started->loaded)
+    unfinished_ = "the warm-up of " + NameOf(setup);
+  else
+    unfinished_ = NameOf(setup) + (soak->ReportsHealth()
+                                       ? ", which had not reported its health: " + started->system->soak().WhyNoHealth()
+                                       : ", which had reached no fault point");
+  if (!good) return good;
+  for (const Sample& sample : started->at_rest) usage_.Add(sample.look);
+  started_ = std::move(started);
+  return {};
+}
+
+Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup, model::Clock clock) {
+  Survey survey{};
+  const auto good = StartSystem(setup, clock, &survey);
+  std::string why;
+  if (clock == model::Clock::kSimulated && config_.clock != "simulated")
+    why = good ? WhyNoGain(started_->speed) : WhyRealTime(good.error());
+  if (!why.empty()) {
+    auto real = TakeSurvey(setup, model::Clock::kReal);
+    if (real) real->needs_real_time = why;
+    // The first try may have done what makes the second fail.
+    const std::string first = good ? "" : good.error().message.substr(0, good.error().message.find('\n'));
+    if (!real && real.error().code == Code::kUnavailable && !real.error().message.starts_with(first))
+      real.error().message += "\nBefore that, in simulated time: " + first;
+    return real;
+  }
+  if (!good) return std::unexpected(Advised(good.error()));
+  survey.clock = clock;
+  survey.speed = clock == model::Clock::kSimulated ? started_->speed.times : 1;
+  return survey;
+}
+
+Result<void> Recorder::Prepare(const model::TrialPlan& plan) {
+  const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect || IsRamp(plan);
+  const model::SoakSetup ground = WithoutCost(plan.setup);
+  // What an earlier cost has done to a system must not be blamed on the soak as configured.
+  const bool any_strain = IsRamp(plan) || plan.setup.condition.slowed;
+  if (started_ && (WithoutCost(started_->setup) != ground || started_->clock != plan.clock ||
+                   (started_->used && !any_system) || (started_->strained && !any_strain)))
+    started_.reset();
+  for (;;) {
+    const bool is_new = !started_;
+    if (auto good = is_new ? StartSystem(ground, plan.clock, nullptr) : Result<void>(); !good) return good;
+    unfinished_ = "a trial of " + NameOf(plan.setup);
+    auto good = started_->setup == plan.setup ? Result<void>() : ChangeCost(*started_, plan.setup.condition);
+    if (!good) started_.reset();
+    // A load that has run for a while may have come to its end.
+    if (good || is_new || good.error().code != Code::kUnavailable) return good;
+  }
+}
+
+void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialRecord& record, std::span<Sample> samples) {
+  const model::TrialPlan& plan = record.plan;
+  const Verdict verdict = Decide(record).value_or(Verdict{});
+  const bool untouched = !record.not_made.empty() && !verdict.is_void && !plan.setup.condition.slowed;
+  if (!plan.knocked_out.empty() || verdict.settled || (verdict.outcome != model::Outcome::kRecovered && !untouched))
+    return;
+  // The last quarter is part of the quiet time that the judge asked for. Without a trigger all of it is at rest.
+  const size_t looks = IsRamp(plan) ? record.looks.size() - record.trigger_end : samples.size();
+  const size_t rest = untouched || plan.trigger.IsNothing() ? looks : looks / 4;
+  const Span last{record.looks.size() - rest, record.looks.size()};
+  const Measures measures(record);
+  if (kHealthBack * measures.Health(last) <= measures.usual_health()) {  // Otherwise it is still catching up.
+    healthy_.Add(record, last);
+    AddToRest(samples, rest, started->at_rest);
+    KeepNewest(started->at_rest);
+  }
+  started_ = std::move(started);
+}
+
+Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
+  auto record = RecordOnItsClock(plan);
+  if (plan.clock == model::Clock::kReal) return record;
+  if (record && !record->needs_real_time.empty()) record = Fail(Code::kUnavailable, record->needs_real_time);
+  if (record) return record;
+  const std::string why = config_.clock == "simulated" ? "" : WhyRealTime(record.error());
+  if (why.empty()) return std::unexpected(Advised(record.error()));
+  model::TrialPlan again = plan;
+  again.clock = model::Clock::kReal;
+  record = RecordOnItsClock(again);
+  if (record) record->needs_real_time = why;
+  return record;
+}
+
+Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
+  if (const auto good = Prepare(plan); !good) {
+    const bool is_refusal = plan.clock == model::Clock::kSimulated && runner::TellsOfRealTime(good.error().message);
+    if (good.error().code != Code::kUnavailable || plan.setup.condition.IsNone() || is_refusal)
+      return std::unexpected(good.error());
+    return TrialRecord{.plan = plan, .fresh = true, .not_made = good.error().message};
+  }
+  std::unique_ptr<Started> started = std::move(started_);
+  TrialRecord begun = BeginRecord(*started, plan, healthy_);
+  begun.processors = world_.processors;
+  started->used = true;
+  started->strained = started->strained || IsRamp(plan) || plan.setup.condition.slowed;
+  Recording recording(*started, std::move(begun), healthy_);
+  auto record = recording.Run();
+  for (const Sample& sample : recording.samples()) usage_.Add(sample.look);
+  if (record) KeepIfRecovered(std::move(started), *record, recording.samples());
+  return record;
+}
+
+}  // namespace csnake::soak

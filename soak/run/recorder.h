@@ -1,0 +1,50 @@
+// soak/run/recorder.h — carries out one plan after the other, and records what happens.
+//
+//   model::TrialPlan => a system (start.h) => cost => knock-out => trigger => release => watch => model::TrialRecord
+//
+// A system that recovered serves the next trial of a sweep. Any other is ended. Threads: one at a time.
+#pragma once
+
+#include <atomic>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "config/config.h"
+#include "soak/run/executor.h"
+#include "soak/run/healthy.h"
+#include "soak/run/start.h"
+
+namespace csnake::soak {
+
+class Recorder final : public Executor {
+ public:
+  // All arguments must outlive it. `healthy` may be shared with other recorders.
+  Recorder(const config::Config& config, const World& world, Healthy& healthy, const std::atomic<int>& stop)
+      : config_(config), world_(world), healthy_(healthy), stop_(stop) {}
+
+  // It keeps the system for the next trial.
+  model::Result<Survey> TakeSurvey(const model::SoakSetup& setup, model::Clock clock) override;
+  model::Result<model::TrialRecord> Record(const model::TrialPlan& plan) override;
+  Usage TakeUsage() override { return std::exchange(usage_, {}); }
+  const std::string& unfinished() const override { return unfinished_; }
+  const model::SoakSetup* running() const override { return started_ ? &started_->setup : nullptr; }
+  void EndSystem() override { started_.reset(); }
+
+ private:
+  model::Result<void> StartSystem(const model::SoakSetup& setup, model::Clock clock, Survey* survey);
+  model::Result<model::TrialRecord> RecordOnItsClock(const model::TrialPlan& plan);
+  model::Result<void> Prepare(const model::TrialPlan& plan);
+  void KeepIfRecovered(std::unique_ptr<Started> started, const model::TrialRecord& record, std::span<Sample> samples);
+
+  const config::Config& config_;
+  const World& world_;
+  Healthy& healthy_;
+  const std::atomic<int>& stop_;
+  std::unique_ptr<Started> started_;
+  Usage usage_;
+  std::string unfinished_;
+};
+
+}  // namespace csnake::soak

@@ -1,0 +1,229 @@
+#include "soak/run/start.h"
+
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "config/timeouts.h"
+#include "model/ordinary.h"
+#include "soak/judge/judge.h"
+#include "soak/judge/signs.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Fault;
+using model::Result;
+
+std::unexpected<model::Error> Unusable(const Started& started, const std::string& why) {
+  return Fail(Code::kUnavailable,
+              NameOf(started.setup) + " " + why + "; it printed last:\n" + started.system->soak().Output());
+}
+
+std::string LoadLimit(const Started& started) { return LimitText(started.soak->timeouts, &config::Timeouts::load_ns); }
+
+Result<Sample> Look(Started& started) {
+  auto sample = started.system->Look();
+  if (const std::string& slow = started.system->state().keeps_real_time; !slow.empty())
+    return Fail(Code::kUnavailable, slow);
+  if (sample && !started.system->state().event_failure.empty())
+    return Fail(Code::kUnavailable, started.system->state().event_failure);
+  if (sample && !started.system->state().running)
+    return Fail(Code::kUnavailable, NameOf(started.setup) + " " + HowItEnded(*started.system));
+  if (sample && !started.system->state().ended_servers.empty())
+    return Fail(Code::kUnavailable, NameOf(started.setup) + " lost a server without any trigger: " +
+                                        started.system->state().server_failure);
+  return sample;
+}
+
+// Filling a database takes its time. The load has begun when the soak reports its health or, without health, when a
+// fault point is reached.
+Result<void> AwaitLoad(Started& started) {
+  const bool reports = started.soak->ReportsHealth();
+  const runner::SoakState& state = started.system->state();
+  do {
+    if (auto good = Look(started); !good) return std::unexpected(good.error());
+    if (started.begun_ns == 0) started.begun_ns = state.at_ns;
+    if (state.at_ns - started.begun_ns > started.soak->timeouts.load_ns &&
+        (reports ? !state.health : state.counts.empty()))
+      return Unusable(started, reports ? "has not reported its health within " + LoadLimit(started) + ": " +
+                                             started.system->soak().WhyNoHealth()
+                                       : "reached no loop of an instrumented program within " + LoadLimit(started) +
+                                             ": build what it starts with csnake-c++");
+  } while (reports ? !state.health : state.counts.empty());
+  started.loaded = true;
+  for (const int64_t warm_ns = state.at_ns + started.soak->warmup_ns; state.at_ns < warm_ns;)
+    if (auto good = Look(started); !good) return std::unexpected(good.error());
+  return {};
+}
+
+Result<void> LookAtRest(Started& started) {
+  auto sample = Look(started);
+  if (!sample) return std::unexpected(sample.error());
+  started.at_rest.push_back(*std::move(sample));
+  started.system->NoteProcesses();
+  return {};
+}
+
+// Guards count only their errors. To see which of them the load reaches, each is armed for a hit that never comes.
+Result<std::vector<Fault>> GuardsReached(Started& started) {
+  runner::Soak& soak = started.system->soak();
+  std::vector<Fault> guards, reached;
+  std::ranges::copy_if(started.system->faults(), std::back_inserter(guards),
+                       [](const Fault& fault) { return !IsWork(fault) && !model::HasOutcomes(fault.kind); });
+  for (size_t first = 0; first < guards.size(); first += runner::kArmedMax) {
+    std::vector<std::pair<Fault, int>> armed;
+    for (const Fault& fault : std::span(guards).subspan(first, std::min(runner::kArmedMax, guards.size() - first))) {
+      const auto number = soak.Arm({.fault = fault, .dose = {.first_hit = std::numeric_limits<int64_t>::max()}});
+      if (!number) return std::unexpected(number.error());
+      armed.emplace_back(fault, *number);
+    }
+    if (auto good = LookAtRest(started); !good) return std::unexpected(good.error());
+    for (const auto& [fault, number] : armed) {
+      if (soak.MadeOf(number).reached > 0) reached.push_back(fault);
+      soak.Disarm(number);
+    }
+  }
+  return reached;
+}
+
+Result<void> Rest(Started& started, int64_t times) {
+  for (;;) {
+    int64_t length_ns = 0;
+    size_t values = 0;
+    for (const Sample& sample : started.at_rest)
+      length_ns += sample.look.length_ns, values += sample.look.health ? 1 : 0;
+    if (length_ns >= times * kBaselineNs && (values >= kBaselineValues || !started.soak->ReportsHealth())) return {};
+    if (length_ns > times * kBaselineNs + started.soak->timeouts.load_ns)
+      return Unusable(started, "has stopped reporting its health without any trigger, for " + LoadLimit(started));
+    if (auto good = LookAtRest(started); !good) return good;
+  }
+}
+
+// Forcing what a healthy system answers often would change nothing.
+void AddErrors(const Started& started, const Measures& measures, const std::vector<Fault>& guards, Survey& survey) {
+  const runner::SoakState& state = started.system->state();
+  std::map<Fault, double> rates;
+  for (const model::Series& series : measures.record().series)
+    if (!IsWork(series.fault)) rates[series.fault] = measures.Rate(series, measures.before());
+  std::vector<Fault> errors = guards;
+  for (const auto& [fault, rate] : rates)
+    if (model::HasOutcomes(fault.kind) && rate > 0) errors.push_back({fault.site, fault.kind, fault.value == 0});
+  for (const Fault& fault : errors) {
+    const double rate = rates[fault], other = rates[{fault.site, fault.kind, fault.value == 0}];
+    if (!model::IsOrdinary(fault.kind, rate, rate + other))
+      std::ranges::move(ErrorReached(fault, state.counts, state.processes), std::back_inserter(survey.reached));
+  }
+}
+
+Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey) {
+  const System& system = *started.system;
+  const std::vector<store::LiveSlot> before = system.soak().Slots();
+  const auto guards = GuardsReached(started);
+  if (!guards) return std::unexpected(guards.error());
+  if (auto good = Rest(started, 2); !good) return good;
+  if (std::ranges::none_of(system.faults(), IsWork))
+    return Unusable(started, "reached no loop of an instrumented program. Build what it starts with csnake-c++");
+  survey = {.reached = LoopsReached(before, system.soak().Slots(), system.state().processes,
+                                    [&](const store::Monitor& monitor) { return system.FaultOf(monitor); })};
+  for (const store::LiveProcess& process : system.state().processes)
+    if (std::ranges::count(system.state().of_load, process.pid) > 0)
+      for (Reached& loop : survey.reached) loop.of_load = loop.of_load || loop.process == process.order;
+  const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+  const Measures measures(record);
+  AddErrors(started, measures, *guards, survey);
+  if (survey.reached.empty())
+    return Unusable(started,
+                    "stands still without any trigger: it runs, but reaches no fault point any more. Does it hang, or "
+                    "has its load ended?");
+  if (const std::string& lost = system.state().lost_program; !lost.empty())
+    survey.notes.push_back(lost +
+                           " has fault points, but does not follow csnake: it runs for another user, in a container, "
+                           "or with an emptied environment");
+  return {};
+}
+
+Result<void> StartOnce(const World& world, const Healthy& healthy, const std::atomic<int>& stop, Started& started,
+                       Survey* survey) {
+  started = {.setup = started.setup, .soak = started.soak, .clock = started.clock};
+  auto soak = world.start(*started.soak, started.setup, started.clock);
+  if (!soak) return std::unexpected(soak.error());
+  started.system = std::make_unique<System>(*std::move(soak), world, stop);
+  if (auto good = AwaitLoad(started); !good) return good;
+  started.system->soak().TakeLogs();
+  const int64_t rate = started.setup.condition.rate;
+  const bool is_light = rate > 0 && static_cast<double>(rate) < started.soak->rate;  // Few requests tell little.
+  const runner::SoakState warm = started.system->state();
+  if (auto good = survey != nullptr ? TakeSurvey(started, healthy, *survey) : Rest(started, is_light ? 2 : 1); !good)
+    return good;
+  started.speed = SpeedBetween(warm, started.system->state());
+  started.system->FixSeats();
+  const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+  if (const Measures measures(record); started.soak->ReportsHealth() && measures.usual_health() <= 0)
+    return Unusable(started, "reports a health of 0 without any trigger, so no trial could show an outage");
+  return {};
+}
+
+}  // namespace
+
+std::string NameOf(const model::SoakSetup& setup) {
+  std::string text = "soak " + setup.name;
+  for (const auto& [name, value] : setup.settings) text.append(" ").append(name).append("=").append(value);
+  return text;
+}
+
+std::string HowItEnded(const System& system) {
+  const std::string output = system.soak().Output();
+  return "ended by itself (" + system.state().ending + ")" +
+         (output.empty() ? ", without a word" : "\nit printed last:\n" + output);
+}
+
+model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, const Healthy& healthy) {
+  plan.clock = started.clock;
+  model::TrialRecord record{.plan = std::move(plan), .fresh = !started.used};
+  std::vector<const Sample*> at_rest;
+  at_rest.reserve(started.at_rest.size());
+  for (const Sample& sample : started.at_rest) at_rest.push_back(&sample);
+  started.system->Append(at_rest, record);
+  record.trigger_begin = record.trigger_end = record.looks.size();
+  record.rate_today = started.soak->rate;
+  record.health_is_whole = started.system->state().health_is_whole;
+  record.before_ns = started.system->state().at_ns - started.begun_ns;
+  healthy.Fill(record);
+  return record;
+}
+
+Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>& stop, Started& started,
+                   Survey* survey) {
+  model::TrialRecord known{.plan = {.setup = AsConfigured(started.setup), .clock = started.clock}};
+  healthy.Fill(known);
+  for (int attempt = 1;; ++attempt) {
+    auto good = StartOnce(world, healthy, stop, started, survey);
+    // A soak that has run before may have met a taken port: hours of trials should not end for that.
+    if (!good && good.error().code == Code::kUnavailable && known.healthy_ns > 0 && attempt < kAttempts) continue;
+    if (!good) return good;
+    const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+    const bool as_before = StartsHealthy(record);
+    if (as_before) healthy.Add(record, {0, record.looks.size()});
+    if (as_before || attempt == kAttempts) return {};
+  }
+}
+
+Result<void> ChangeCost(Started& started, const model::Condition& condition) {
+  started.setup.condition = condition;
+  started.system->soak().SetCost(condition.slowed ? condition.slowed->site : model::SiteId{},
+                                 (condition.cost_ns + condition.clock_factor - 1) / condition.clock_factor);
+  // The next value of health still tells of the time before.
+  for (const int64_t end_ns = started.system->state().at_ns + kSecond; started.system->state().at_ns < end_ns;)
+    if (auto good = Look(started); !good) return std::unexpected(good.error());
+  started.at_rest.clear();
+  return Rest(started, 2);
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,109 @@
+// soak/run/system.h — one running system, look by look.
+//
+//   runner::Soak::Now() => Look() => what was counted since the last look => a record
+//
+// Threads: one at a time.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "config/config.h"
+#include "model/site.h"
+#include "model/trial_record.h"
+#include "runner/soak.h"
+
+namespace csnake::soak {
+
+// Where systems and fault points come from. Tests put a simulation here.
+struct World {
+  std::function<model::Result<std::unique_ptr<runner::Soak>>(const config::Soak&, const model::SoakSetup&,
+                                                             model::Clock)>
+      start;
+  // The fault points of all programs that are known, and of these. Threads: any, at once.
+  std::function<model::Result<std::shared_ptr<const model::Catalogue>>(const std::vector<std::string>& modules)> sites;
+  double processors = 1;  // On which systems may run.
+};
+
+// One look, with an element for each fault that was known then.
+struct Sample {
+  model::TrialLook look;
+  std::vector<uint64_t> counts = {};
+  std::vector<uint64_t> time_us = {};
+  std::vector<std::pair<size_t, store::Distances>> margins = {};  // Of the comparisons that were made, by their number.
+};
+
+// Shares the counts of the last sample evenly among all, of which the others have none.
+void Spread(std::span<Sample> samples);
+
+class System {
+ public:
+  // `world` and `stop` must outlive it.
+  System(std::unique_ptr<runner::Soak> soak, const World& world, const std::atomic<int>& stop)
+      : soak_(std::move(soak)), world_(world), stop_(stop) {}
+
+  // Waits for the time of the next look. Errors: kInterrupted  as asked by `stop`; those of runner::Soak and World.
+  // Without `counts` the sample has none, and the next one that has them tells of the time since the last such one.
+  model::Result<Sample> Look(bool counts = true);
+  // Adds samples to a record whose other looks are of this system too.
+  void Append(std::span<const Sample* const> samples, model::TrialRecord& record) const;
+
+  // The processes that have lived since the first call are those of the healthy system. From then on each has a seat,
+  // which passes to a new process of the same program when it ends.
+  void NoteProcesses();
+  void FixSeats();
+  std::string MissingProgram() const;  // The name of a program whose seat is empty; empty when none is.
+  // The process that a trigger means, by order of start; 0: any. Absent: there is none.
+  std::optional<uint32_t> ProcessOf(const model::Trigger& trigger) const;
+
+  runner::Soak& soak() const { return *soak_; }
+  const runner::SoakState& state() const { return state_; }            // As of the last look.
+  const std::vector<model::Fault>& faults() const { return faults_; }  // Reached so far; new ones come at the end.
+  std::optional<model::Fault> FaultOf(const store::Monitor& monitor) const;
+
+ private:
+  // Into `faults_` or `margins_`. Absent: it is no fault point, or has no margin.
+  using Index = std::optional<size_t>;
+
+  model::Result<Index> LearnSite(const store::Monitor& monitor, bool& asked);
+  model::Result<void> LearnSites(const runner::SoakState& next);
+  Sample Since(const runner::SoakState& next);
+  void AddCounts(const runner::SoakState& next, Sample& sample);
+  Index LearnMargin(const store::LiveMargin& margin, bool outcome);
+  std::vector<std::pair<size_t, store::Distances>> DistancesIn(const std::vector<store::LiveMargin>& margins);
+  void AppendMargins(std::span<const Sample* const> samples, model::TrialRecord& record) const;
+  void Reseat();
+
+  std::unique_ptr<runner::Soak> soak_;
+  const World& world_;
+  const std::atomic<int>& stop_;
+  std::shared_ptr<const model::Catalogue> catalogue_;
+  runner::SoakState state_;
+  uint64_t held_ = 0;
+  uint64_t paid_ = 0;
+  std::vector<model::Fault> faults_;
+  std::vector<model::Role> roles_;
+  std::vector<uint64_t> counts_, time_us_;  // Totals at the last look.
+  std::map<std::pair<model::SiteId, uint8_t>, Index> index_;
+  std::vector<Index> of_counts_, of_times_;   // For each element of these in the newest state.
+  std::vector<model::MarginSeries> margins_;  // Measured so far, without their values.
+  // By comparison and outcome. Absent: the present catalogue was not asked yet.
+  std::unordered_map<uint64_t, std::array<std::optional<Index>, 2>> margin_numbers_;
+  std::optional<std::vector<store::LiveProcess>> seats_;  // `order` and `alive` are those of the present holder.
+  std::set<uint32_t> seen_;                               // Processes that cannot take a seat: they are no successors.
+  bool fixed_ = false;
+};
+
+}  // namespace csnake::soak

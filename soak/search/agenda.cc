@@ -1,0 +1,177 @@
+#include "soak/search/agenda.h"
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+// A scenario names its program as a committed file does, and the survey knows the whole path.
+model::TrialPlan WithProgram(model::TrialPlan plan, const Survey& survey) {
+  model::Trigger& trigger = plan.trigger;
+  if (trigger.program.empty()) return plan;
+  const std::string name = trigger.program.substr(trigger.program.rfind('/') + 1);
+  const Reached* best = nullptr;
+  for (const Reached& reached : survey.reached)
+    if (reached.trigger.program.ends_with("/" + name) && (best == nullptr || reached.trigger.fault == trigger.fault))
+      best = &reached;
+  if (best != nullptr) trigger.program = best->trigger.program;
+  return plan;
+}
+
+// What is left of the budget, in the time of the system.
+int64_t OnItsClock(const Survey& survey, int64_t left_ns) {
+  constexpr int64_t kEndlessNs = INT64_MAX / 1'000'000;
+  const double times = std::max(1.0, kSpeedInTrials * survey.speed);
+  return left_ns >= kEndlessNs ? left_ns : static_cast<int64_t>(times * static_cast<double>(left_ns));
+}
+
+}  // namespace
+
+Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options,
+               bool has_machines)
+    : options_(std::move(options)), has_machines_(has_machines) {
+  for (Subject& subject : subjects) {
+    const model::SoakSetup setup = subject.setup;
+    entries_.emplace(setup, Entry{SoakSearch(std::move(subject), options_), entries_.size()});
+  }
+  for (const model::Trial& trial : stored)
+    if (const auto entry = entries_.find(AsConfigured(trial.setup)); entry != entries_.end() && !trial.is_void)
+      entry->second.search.Add(&trials_.emplace_back(trial));
+}
+
+std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_ns, int64_t grace_ns,
+                                 const std::function<bool(model::Clock)>& has_room) {
+  if (alone_ && taken_.contains(*alone_)) return std::nullopt;
+  Entry* best = nullptr;
+  Task task;
+  std::tuple<Urgency, double, bool, size_t> least;
+  for (auto& [setup, entry] : entries_) {
+    const Subject& subject = entry.search.subject();
+    const bool is_survey = entry.progress == Progress::kNew;
+    const Wanted survey{.plan = {.setup = setup, .clock = options_.clock},
+                        .promise = kAtOnce,
+                        .urgency = options_.required_first ? Urgency::kRequired : Urgency::kByScore};
+    const Wanted* next = is_survey ? &survey : NextOf(entry, OnItsClock(subject.survey, left_ns), grace_ns);
+    if (next == nullptr) continue;
+    // An outage is brought to its end before the next one. Sweeps take turns.
+    const size_t turns =
+        next->urgency == Urgency::kConfirm || next->urgency == Urgency::kExplain ? 0 : entry.sweeps / kTurn;
+    const double score = next->urgency == Urgency::kByScore ? ScoreOf(*next) : 1;
+    const std::tuple place(next->urgency, -score / static_cast<double>(1 + turns),
+                           running == nullptr || AsConfigured(*running) != setup, entry.place);
+    if (best != nullptr && place >= least) continue;
+    best = &entry;
+    least = place;
+    task = {next->plan, is_survey};
+    const model::Condition& condition = task.plan.setup.condition;
+    if (!is_survey && (subject.survey.clock == model::Clock::kReal || condition.clock_factor > 1))
+      task.plan.clock = model::Clock::kReal;
+    // In real time a system at a higher rate may need all processors.
+    task.alone = task.plan.clock == model::Clock::kReal && static_cast<double>(condition.rate) > subject.rate;
+  }
+  const bool blocks = task.alone && !has_machines_;
+  if (best == nullptr || (blocks && !IsIdle()) || (has_room && !has_room(task.plan.clock))) return std::nullopt;
+  if (!task.is_survey) Shorten(*best, OnItsClock(best->search.subject().survey, left_ns), task.plan);
+  alone_ = blocks ? std::optional(task.plan) : std::nullopt;
+  if (task.is_survey) {
+    best->progress = Progress::kSurveying;
+    ++surveys_;
+  } else {
+    best->sweeps += task.plan.role == model::TrialRole::kSweep ? 1 : 0;
+    taken_.insert(task.plan);
+  }
+  return task;
+}
+
+const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns, int64_t grace_ns) const {
+  if (entry.progress != Progress::kSurveyed) return nullptr;
+  const auto place = [](const Wanted& one) {
+    return std::pair(one.urgency, one.urgency == Urgency::kByScore ? -ScoreOf(one) : 0);
+  };
+  const Wanted* next = nullptr;
+  for (const Wanted& one : entry.search.wanted()) {
+    if ((next != nullptr && place(one) >= place(*next)) || taken_.contains(one.plan)) continue;
+    const bool may_wait = one.urgency == Urgency::kByScore && !one.is_required && one.promise < kAtOnce &&
+                          (one.is_conditional || (!options_.only && Probes(one.plan)));
+    if (!may_wait || entry.start_ns + ExpectedNs(one.plan) - grace_ns <= left_ns) next = &one;
+  }
+  return next;
+}
+
+void Agenda::Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const {
+  if (plan.role != model::TrialRole::kSweep || plan.trigger.length_ns != kStallNs.front() || entry.search.HasSwept())
+    return;
+  for (const int64_t length_ns : kStallNs) {
+    model::TrialPlan shorter = plan;
+    shorter.trigger.length_ns = length_ns;
+    if (taken_.contains(shorter) || (length_ns + kQuietNs + kBaselineNs > left_ns && length_ns != kStallNs.back()))
+      continue;
+    plan = std::move(shorter);
+    return;
+  }
+}
+
+void Agenda::Require(const model::SoakSetup& setup, std::span<const model::Trigger> again) {
+  for (const model::Trigger& trigger : again) entries_.at(setup).search.Require({setup, trigger});
+}
+
+void Agenda::Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue,
+                      int64_t start_ns) {
+  Entry& entry = entries_.at(setup);
+  --surveys_;
+  entry.progress = Progress::kSurveyed;
+  entry.start_ns = start_ns;
+  if (options_.scenarios)
+    for (const model::Scenario& one : options_.scenarios(catalogue))
+      entry.search.Require(WithProgram(one.plan, survey));
+  entry.search.Surveyed(std::move(survey));
+  entry.search.Plan(catalogue);
+}
+
+void Agenda::Made(model::Trial trial, const model::Catalogue& catalogue) {
+  SoakSearch& search = entries_.at(AsConfigured(trial.setup)).search;
+  taken_.erase(model::PlanOf(trial));
+  search.Add(&trials_.emplace_back(std::move(trial)));
+  search.Plan(catalogue);
+}
+
+void Agenda::Dropped(const Task& task) {
+  if (task.is_survey)
+    --surveys_;
+  else
+    taken_.erase(task.plan);
+}
+
+void Agenda::KeepRealTime(const model::SoakSetup& setup, const model::Catalogue& catalogue) {
+  SoakSearch& search = entries_.at(AsConfigured(setup)).search;
+  Survey survey = search.subject().survey;
+  survey.clock = model::Clock::kReal;
+  survey.speed = 1;
+  search.Surveyed(std::move(survey));
+  search.Plan(catalogue);
+}
+
+void Agenda::LeaveOut(const model::SoakSetup& setup) { entries_.at(setup).progress = Progress::kLeftOut; }
+
+Agenda::Left Agenda::LeftIn(const model::SoakSetup& setup) const {
+  const SoakSearch& search = SearchIn(setup);
+  const auto conditional = static_cast<size_t>(std::ranges::count_if(search.wanted(), &Wanted::is_conditional));
+  return {search.wanted().size() - conditional + search.left_out(),
+          std::max<size_t>(conditional, search.Searches() && search.waits_for_stalls() ? 1 : 0)};
+}
+
+Agenda::Left Agenda::LeftInAll() const {
+  Left left;
+  for (const auto& [setup, entry] : entries_) {
+    const Left more = LeftIn(setup);
+    left = {left.as_configured + more.as_configured - entry.search.left_out(), left.conditional + more.conditional};
+  }
+  return left;
+}
+
+}  // namespace csnake::soak

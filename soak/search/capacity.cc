@@ -1,0 +1,93 @@
+#include "soak/search/capacity.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "soak/judge/levels.h"
+#include "soak/search/bisection.h"
+#include "soak/search/costs.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Bound;
+using model::Condition;
+using model::Trial;
+
+// Whether some busy loop has followed the rate. Then the requests were made, and the system did not serve them.
+bool WasOffered(const Trial& probe, double factor) {
+  return std::ranges::any_of(probe.extra, [&](const model::ExtraWork& loop) {
+    const double usual = loop.usual * static_cast<double>(probe.watched_ns) / kSecond;
+    return usual >= kTellingIterations && usual + loop.iterations >= kKeepsUp * factor * usual;
+  });
+}
+
+// Absent: the soak carries the rate of `probe`. `half` is the health at half of the configured rate.
+std::optional<Bound> BoundOf(const Trial& probe, const model::Borne& base, double half) {
+  const double factor = static_cast<double>(probe.setup.condition.rate) / base.rate_today;
+  const bool follows = half < kHealthBack * base.load;  // Health is a throughput, and no share.
+  // Requests may come at random, so the lower of two samples tells what to expect.
+  const double expected = follows ? factor * std::min(base.load, 2 * half) : base.load;
+  const bool runs = probe.outcome == model::Outcome::kRecovered && probe.borne;
+  if (runs && probe.borne->load >= kKeepsUp * expected) return std::nullopt;
+  if (probe.borne && probe.borne->bound == Bound::kMachine) return Bound::kMachine;
+  return !runs || !follows || WasOffered(probe, factor) ? Bound::kSystem : Bound::kLoadTool;
+}
+
+model::TrialPlan Probe(const Table& table, const Condition& condition) {
+  std::vector<model::TrialPlan> plans;
+  AddPlans({table.With(condition), {}, model::TrialRole::kCapacity}, 1, table.Probes(condition), plans);
+  return plans.front();
+}
+
+}  // namespace
+
+Capacity CapacityOf(const Table& table) {
+  const Trials& bases = table.Probes({});
+  if (bases.empty()) return {.missing = Probe(table, {})};
+  const model::Borne base = bases.front()->borne.value_or(model::Borne());
+  Capacity capacity{.today = std::llround(base.rate_today)};
+  if (bases.front()->outcome != model::Outcome::kRecovered || capacity.today < 2) return capacity;
+  const Condition half{.rate = capacity.today / 2};
+  if (table.Probes(half).empty()) return {Probe(table, half), capacity.today};
+  const double half_load = table.Probes(half).front()->borne.value_or(model::Borne()).load;
+
+  Bisection rates(capacity.today, kMostRate * capacity.today, kCapacityRatio);
+  std::map<int64_t, Bound> bounds{{0, Bound::kNone}};
+  for (int times = 0; times < kFewFresh; ++times) rates.Add(capacity.today, false);
+  for (const auto& [key, probes] : table.probes()) {
+    const int64_t rate = key.first.rate;
+    if (rate <= capacity.today || key != Table::Key{{.rate = rate}, {}}) continue;
+    for (const Trial* probe : probes) {
+      const auto bound = BoundOf(*probe, base, half_load);
+      rates.Add(rate, bound.has_value());
+      if (bound) bounds[rate] = *bound;
+    }
+  }
+  capacity.rate = rates.holds();
+  capacity.bound = bounds.at(rates.fails());
+  // Only a probe that failed may be chance.
+  if (const auto rate = rates.IsRough() ? rates.Next() : std::optional(rates.fails());
+      rate > 0 && table.Probes({.rate = *rate}).size() < kFewFresh)
+    capacity.missing = Probe(table, {.rate = *rate});
+  return capacity;
+}
+
+void WantRates(const Subject& subject, const Table& table, std::span<const model::Trigger> triggers,
+               std::vector<Wanted>& wanted) {
+  const auto want = [&](model::TrialPlan plan) {
+    plan.clock = subject.survey.clock;
+    wanted.push_back({.plan = std::move(plan), .promise = kUnlikely, .is_conditional = true});
+  };
+  const Capacity capacity = CapacityOf(table);
+  if (capacity.missing) return want(*capacity.missing);
+  Condition near{.rate = capacity.rate};
+  for (int rung = 0; rung < kRungs && (rung == 0 || IsOverloaded(table, near)); ++rung)
+    near.rate = RoundLevel(kStrain * static_cast<double>(near.rate));
+  if (near.rate <= capacity.today || IsOverloaded(table, near)) return;
+  for (const model::Trigger& trigger : triggers)
+    if (table.InAnyProcess(near, trigger).empty()) want({table.With(near), trigger});
+}
+
+}  // namespace csnake::soak

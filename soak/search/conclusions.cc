@@ -1,0 +1,208 @@
+#include "soak/search/conclusions.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <tuple>
+
+#include "soak/judge/log_lines.h"
+#include "soak/judge/signs.h"
+#include "soak/search/calls.h"
+#include "soak/search/outages.h"
+#include "soak/search/shrink.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::FunctionId;
+using model::Rate;
+using model::Trial;
+
+// Lines that each system with the trigger repeats, and those without it hardly write.
+std::vector<model::LogLine> LogOf(const Series& series) {
+  const auto mean = [](const Trials& trials, const std::string& text, bool in_all) {
+    double sum = 0;
+    for (const Trial* trial : trials) {
+      const auto line = std::ranges::find(trial->log, text, &model::LogLine::text);
+      if (line == trial->log.end() && in_all) return 0.0;
+      if (line != trial->log.end()) sum += line->per_second;
+    }
+    return sum / static_cast<double>(trials.size());
+  };
+  std::vector<model::LogLine> lines;
+  for (const model::LogLine& line : series.stayed.front()->log) {
+    const model::LogLine told{line.text, mean(series.stayed, line.text, true), mean(series.controls, line.text, false)};
+    if (told.per_second > kMoved * told.usual) lines.push_back(told);
+  }
+  KeepCommonest(lines, kLogLinesShown);
+  return lines;
+}
+
+// The mean over the trials that have it.
+std::optional<Rate> RateIn(const Trials& trials, const Fault& fault) {
+  Rate mean{fault};
+  double number = 0;
+  for (const Trial* trial : trials) {
+    const auto rate = std::ranges::find(trial->rates, fault, &Rate::fault);
+    if (rate == trial->rates.end()) continue;
+    number += 1;
+    mean.per_second += (rate->per_second - mean.per_second) / number;
+    mean.usual += (rate->usual - mean.usual) / number;
+    mean.more_time += (rate->more_time - mean.more_time) / number;
+    if (mean.callers.empty()) mean.callers = rate->callers;
+  }
+  return number > 0 ? std::optional(mean) : std::nullopt;
+}
+
+// What most controls show as well comes with time, not with the trigger.
+std::vector<Fault> PersistsOf(const Series& series) {
+  std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
+  const bool earlier = series.stayed.front()->earlier;
+  for (const Trial* control : series.controls)
+    for (const Fault& fault : control->persists)
+      if (earlier || !IsWork(fault)) std::erase(persists, fault);
+  return persists;
+}
+
+// Among the calls that were recorded for what persists: the shortest way from `from` to `to`, or else the longest
+// from `from`, which ends where the work is handed to another thread or process.
+std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vector<Rate>& rates, FunctionId from,
+                               FunctionId to) {
+  const auto paths = PathsFrom(catalogue, rates, from);
+  if (paths.contains(to)) return paths.at(to);
+  return std::ranges::max_element(paths, {}, [](const auto& path) { return path.second.size(); })->second;
+}
+
+void AddRates(const model::Catalogue& catalogue, const Series& series, model::Confirmation& outage) {
+  const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
+  const std::optional<Fault> lead =
+      outage.prevented_by.empty() ? std::nullopt : std::optional(outage.prevented_by.front().fault);
+  std::vector<Rate> all;
+  for (const Fault& fault : outage.persists)
+    if (const auto rate = RateIn(series.stayed, fault)) all.push_back(*rate);
+  for (const Rate& rate : all)
+    if (IsWork(rate.fault))
+      outage.work.push_back(rate);
+    else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
+      outage.failures.push_back(rate);
+  std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
+  std::ranges::stable_sort(outage.work, std::greater(),
+                           [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
+  // A cost in these has kept the outage going, which says more than the time that they take today.
+  std::ranges::stable_sort(outage.work, {}, [&](const Rate& rate) {
+    return std::pair(rate.fault != outage.setup.condition.slowed,
+                     std::ranges::count(outage.other_conditions, rate.fault, &model::Condition::slowed) == 0);
+  });
+  const auto function = [&](const Fault& fault) {
+    const model::Site* site = catalogue.Find(fault.site);
+    return site != nullptr ? site->function : FunctionId{};
+  };
+  if (lead && function(*lead))
+    outage.path = PathOf(catalogue, all, function(*lead),
+                         outage.work.empty() ? FunctionId{} : function(outage.work.front().fault));
+}
+
+// The timeline is that of the trigger which the finding names, from the longest watch.
+void AddTipping(const Table& table, const Outage& found, model::Confirmation& outage) {
+  const Bisection lengths = LengthsOf(table, found.condition, found.trigger);
+  outage.rough = lengths.Next().has_value();
+  if (lengths.fails() > 0)
+    std::tie(outage.recovered_ns, outage.trigger.length_ns) = std::pair(lengths.holds(), lengths.fails());
+  const Trial* shown = nullptr;
+  for (const Trial* trial : found.seen)
+    if (trial->trigger == outage.trigger && (shown == nullptr || trial->watched_ns > shown->watched_ns)) shown = trial;
+  if (shown == nullptr) shown = found.series.stayed.front();
+  outage.course = shown->course;
+  // A used system may still have been making up for the trial before, so a fresh one tells what is usual.
+  const std::vector<model::RateLine>& fresh = found.series.stayed.front()->course.rates;
+  for (model::RateLine& rate : outage.course.rates)
+    if (const auto usual = std::ranges::find(fresh, rate.fault, &model::RateLine::fault); usual != fresh.end())
+      std::tie(rate.usual_low, rate.usual_high) = std::pair(usual->usual_low, usual->usual_high);
+  outage.health = found.series.stayed.front()->health;
+}
+
+model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Table& table, const Distinct& one) {
+  const Outage& found = *one.outage;
+  const Series& series = found.series;
+  const Search& search = found.search;
+  const bool cascade = !search.prevented_by.empty() && search.prevented_by.front().keeps_firing;
+  model::Confirmation outage{.setup = series.stayed.front()->setup,
+                             .trigger = found.trigger,
+                             .with = static_cast<int>(series.stayed.size()),
+                             .with_of = static_cast<int>(series.with.size()),
+                             .without = series.failed_controls,
+                             .without_of = static_cast<int>(series.controls.size()),
+                             .persists = PersistsOf(series),
+                             .others = {},
+                             .course = {},
+                             .log = LogOf(series),
+                             .explanation = cascade                  ? model::Explanation::kCascade
+                                            : search.missing.empty() ? model::Explanation::kUnexplained
+                                                                     : model::Explanation::kOpen,
+                             .knock_outs = search.trials,
+                             .earlier = series.stayed.front()->earlier && search.trials == 0,
+                             .clock = series.stayed.front()->clock};
+  if (cascade) outage.prevented_by = search.prevented_by;
+  for (const Trial* other : one.others) {
+    const model::Condition& condition = other->setup.condition;
+    if (condition == found.condition)
+      outage.others.push_back(other->trigger);
+    else if (found.condition.slowed && condition.slowed && condition.slowed != found.condition.slowed &&
+             std::ranges::count(outage.other_conditions, condition.slowed, &model::Condition::slowed) == 0)
+      outage.other_conditions.push_back(condition);
+  }
+  if (auto levels = LevelsOf(table, found.condition, found.trigger)) outage.vulnerability = levels->vulnerability;
+  AddRates(catalogue, series, outage);
+  AddTipping(table, found, outage);
+  return outage;
+}
+
+void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Damage>& all) {
+  const Trial& first = *found.seen.front();
+  model::Damage damage{.setup = first.setup,
+                       .trigger = found.trigger,
+                       .why = found.why,
+                       .persists = first.persists,
+                       .prevented_by = found.search.prevented_by};
+  for (const Trial* trial : trials) {
+    if (trial->trigger != found.trigger || trial->role == model::TrialRole::kKnockOut) continue;
+    damage.with += static_cast<int>(std::ranges::count(found.seen, trial));
+    damage.with_of += trial->outcome == model::Outcome::kNotMade ? 0 : 1;
+  }
+  all.push_back(std::move(damage));
+}
+
+void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {
+  if (FailsByItself(table.Controls({}))) return;
+  Outages outages;
+  outages.AddAll(table);
+  for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
+    const Outage& outage = *one.outage;
+    if (outage.slow != nullptr && outage.condition.IsNone()) conclusions.slow.push_back(*outage.slow);
+    if (outage.state == State::kConfirmed)
+      conclusions.confirmed.push_back(ConfirmationOf(catalogue, table, one));
+    else if (outage.state == State::kDamage)
+      AddDamage(outage, table.Row({}, outage.trigger), conclusions.damage);
+    else if (outage.state == State::kRefuted)
+      ++conclusions.refuted;
+    else if (Trial& open = conclusions.unconfirmed.emplace_back(*outage.seen.front()); !outage.why.empty())
+      open.note = outage.why;
+  }
+}
+
+}  // namespace
+
+Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> trials) {
+  std::set<model::SoakSetup> setups;
+  for (const Trial& trial : trials) setups.insert(AsConfigured(trial.setup));
+  Conclusions conclusions;
+  for (const model::SoakSetup& setup : setups) AddSoak(catalogue, Table(setup, trials), conclusions);
+  // The lower the share of its capacity from which a system is vulnerable, the more the finding matters.
+  std::ranges::stable_sort(conclusions.confirmed, {}, [](const model::Confirmation& outage) {
+    return !outage.IsConditional() ? -1 : outage.vulnerability ? outage.vulnerability->Share() : 0;
+  });
+  return conclusions;
+}
+
+}  // namespace csnake::soak

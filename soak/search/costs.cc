@@ -1,0 +1,221 @@
+#include "soak/search/costs.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <set>
+
+#include "soak/judge/levels.h"
+#include "soak/search/vote.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Condition;
+using model::Fault;
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+using model::Trigger;
+using Feeder = Feeders::Feeder;
+
+double Seconds(int64_t length_ns) { return static_cast<double>(length_ns) / kSecond; }
+
+// Of two recoveries, the larger tells more, and an event needs no timing.
+double MeritOf(const Feeder& one) {
+  const Trigger& trigger = one.trial->trigger;
+  if (one.IsOfRecovery()) return one.work.iterations * (trigger.fault ? 1 : kMoved);
+  return one.Gain() / Seconds(kStallNs.front() + trigger.length_ns);
+}
+
+// What a recovery under a cost leaves of a promise. A mere backlog at kStrain takes four lengths of the trigger.
+double LeftBy(const Trial& trial) {
+  if (trial.outcome != Outcome::kRecovered) return trial.outcome == Outcome::kNotMade ? 1 : kLetDown;
+  const double lengths = Seconds(trial.recovery_ns) / Seconds(std::max(kQuietNs, trial.trigger.length_ns));
+  return std::lerp(kLetDown, kStrain, std::min(1.0, lengths * (1 - kStrain) / kStrain));
+}
+
+// The next trial of one loop.
+class Ladders {
+ public:
+  Ladders(const Subject& subject, const Table& table, const Fault& loop)
+      : subject_(subject), table_(table), loop_(loop) {}
+
+  // A batch of limited size outlasts a time-out only at a cost for which a lighter load leaves room.
+  void OfBusyLoop(const Trigger& trigger, double promise) {
+    Climb(0, trigger, promise);
+    for (const double lighter : kLighter)
+      if (subject_.May("rate") && subject_.rate >= kLeastRate * lighter)
+        Climb(RoundLevel(subject_.rate / lighter), trigger, promise *= kStrain);
+  }
+
+  // The trigger has only to begin the recovery. Any time-out of the soak may be the one that waits for its end.
+  void OfRecovery(const Feeder& feeder, std::span<const int64_t> lengths, double promise) {
+    const Trigger& trigger = feeder.trial->trigger;
+    for (const int64_t length_ns : lengths) {
+      const Condition condition{.slowed = loop_,
+                                .cost_ns = RoundLevel(static_cast<double>(length_ns) / feeder.work.iterations),
+                                .recovery_ns = length_ns};
+      // Another call counts other iterations, so the cost does not tell whether this was tried.
+      if (std::ranges::none_of(table_.Slowing(loop_, 0), [&](const auto& row) {
+            return row.first.first.recovery_ns == length_ns && SameTrigger(row.first.second, trigger);
+          }))
+        Offer({table_.With(condition), trigger}, promise * Left(0));
+    }
+  }
+
+  std::optional<Wanted>& best() { return best_; }
+
+ private:
+  double Left(int64_t rate) const {
+    double left = 1;
+    for (const auto& [key, row] : table_.Slowing(loop_, rate))
+      for (const Trial* trial : row)
+        if (trial->role == TrialRole::kSweep) left *= LeftBy(*trial);
+    return left;
+  }
+
+  void Climb(int64_t rate, const Trigger& trigger, double promise) {
+    const Trials& ramps = table_.Probes({.rate = rate}, {.fault = loop_});
+    if (ramps.empty()) {
+      // It takes about as long as the trigger that follows it.
+      const double share = Seconds(kStallNs.front()) / Seconds(kStallNs.front() + trigger.length_ns);
+      return Offer({table_.With({.rate = rate}), {.fault = loop_}, TrialRole::kCapacity}, promise * share * kStrain);
+    }
+    const std::optional<model::Borne>& borne = ramps.back()->borne;
+    if (!borne || ramps.back()->outcome == Outcome::kNotMade) return;
+    promise *= Left(rate) * (borne->bound == model::Bound::kNone ? kLetDown : 1);
+    double cost_ns = kStrain * static_cast<double>(borne->cost_ns);
+    for (int rung = 0, way = 0; rung < kRungs; ++rung) {
+      const Condition condition{.rate = rate, .slowed = loop_, .cost_ns = RoundLevel(cost_ns)};
+      const bool overloaded = IsOverloaded(table_, condition);
+      const Trial* made = SweepIn(table_.InAnyProcess(condition, trigger), trigger.length_ns);
+      if (!overloaded && made == nullptr) return Offer({table_.With(condition), trigger}, promise);
+      const int next = overloaded ? -1 : 1;
+      if (way == -next || (!overloaded && made->outcome != Outcome::kRecovered)) return;
+      way = next;
+      cost_ns /= std::pow(kStrain, way);
+    }
+  }
+
+  void Offer(model::TrialPlan plan, double promise) {
+    plan.clock = subject_.survey.clock;
+    Wanted one{.plan = std::move(plan), .promise = promise, .is_conditional = true};
+    if (!best_ || ScoreOf(one) > ScoreOf(*best_)) best_ = std::move(one);
+  }
+
+  const Subject& subject_;
+  const Table& table_;
+  Fault loop_;
+  std::optional<Wanted> best_;
+};
+
+class Chooser {
+ public:
+  Chooser(const Subject& subject, const Table& table, const SweepOptions& options,
+          std::span<const Reached* const> first)
+      : subject_(subject), table_(table), options_(options), margins_(MarginsOfFirst(first, table)) {
+    std::vector<model::Margin> all;
+    for (const auto& [role, some] : margins_) all.insert(all.end(), some.begin(), some.end());
+    // A recovery that gives a sign of life now and then, or that several processes share, has to be much slower.
+    const int64_t longest_ns = std::max(kStallNs.front(), OutlastingAll(all, subject.survey.clock));
+    recoveries_ns_ = {longest_ns, std::min(PatientNs(subject.survey.clock), static_cast<int64_t>(kLeap) * longest_ns)};
+    if (longest_ns > kPatientNs) recoveries_ns_.push_back(kPatientNs);
+    for (const Reached& reached : subject.survey.reached) roles_[reached.trigger] = &reached.roles;
+  }
+
+  std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders) const {
+    Ladders ladders(subject_, table_, loop);
+    const double weight = WeightOf(loop) * (reached.of_load ? kUnlikely : 1);
+    for (const Feeder& one : feeders)
+      ladders.OfBusyLoop(one.trial->trigger, weight * one.Gain() * (SharesThread(reached, one) ? kLeap : 1));
+    // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
+    const bool is_awaited = std::ranges::any_of(
+        reached.roles, [&](size_t role) { return margins_.contains(role) && !margins_.at(role).empty(); });
+    const double promise = weight * (is_awaited ? kLetDown : kUnlikely * kUnlikely);
+    const int64_t length_ns = BeyondTimeOutsNs(reached, margins_, subject_.survey.clock);
+    ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise);
+    if (2 * length_ns <= PatientNs(subject_.survey.clock))
+      ladders.OfBusyLoop(WithLength(reached.trigger, 2 * length_ns), promise);
+    return std::move(ladders.best());
+  }
+
+  std::optional<Wanted> OfRecovery(const Fault& loop, std::span<const Feeder> feeders) const {
+    Ladders ladders(subject_, table_, loop);
+    for (const Feeder& one : feeders)
+      if (one.IsOfRecovery() || WeightOf(loop) > 1)
+        ladders.OfRecovery(one, recoveries_ns_, WeightOf(loop) * kLetDown * std::log10(kLacks + one.work.iterations));
+    return std::move(ladders.best());
+  }
+
+ private:
+  double WeightOf(const Fault& loop) const { return std::ranges::count(options_.first, loop) > 0 ? kLikely : 1; }
+
+  bool SharesThread(const Reached& loop, const Feeder& feeder) const {
+    const auto stalled = roles_.find(WithLength(feeder.trial->trigger, 0));
+    return stalled != roles_.end() &&
+           std::ranges::any_of(*stalled->second, [&](size_t role) { return loop.roles.contains(role); });
+  }
+
+  const Subject& subject_;
+  const Table& table_;
+  const SweepOptions& options_;
+  MarginsOfThreads margins_;
+  std::vector<int64_t> recoveries_ns_;
+  std::map<Trigger, const std::set<size_t>*> roles_;
+};
+
+}  // namespace
+
+bool Feeders::Feeder::IsOfRecovery() const { return work.usual < 1 && work.iterations >= kLacks; }
+
+double Feeders::Feeder::Gain() const {
+  const double usual = work.usual * Seconds(std::max(kQuietNs, trial->trigger.length_ns));
+  return usual > 0 ? work.iterations / (work.iterations + usual) : 0;
+}
+
+void Feeders::Add(const Trial& trial) {
+  if (!trial.setup.condition.IsNone() || trial.outcome != Outcome::kRecovered || !trial.trigger.IsFromOutside() ||
+      trial.role == TrialRole::kCapacity)
+    return;
+  for (const model::ExtraWork& work : trial.extra) {
+    std::vector<Feeder>& some = all_[work.fault];
+    const Feeder now{&trial, work};
+    some.insert(std::ranges::upper_bound(some, MeritOf(now), std::greater(), MeritOf), now);
+    if (some.size() > kFeeders) some.pop_back();
+  }
+}
+
+void WantCosts(const Subject& subject, const Table& table, const SweepOptions& options, const Feeders& feeders,
+               std::span<const Reached* const> first, std::vector<Wanted>& wanted) {
+  const Chooser chooser(subject, table, options, first);
+  std::set<Fault> seen;
+  const auto is_next = [&](const Fault& loop) {
+    return seen.insert(loop).second && IsChosen({.fault = loop}, options);
+  };
+  for (const bool of_load : {false, true})
+    for (const Reached& reached : subject.survey.reached) {
+      const std::optional<Fault>& loop = reached.trigger.fault;
+      if (reached.of_load != of_load || reached.roles.empty() || !loop) continue;
+      const auto fed = feeders.all().find(*loop);
+      const auto some = fed == feeders.all().end() ? std::span<const Feeder>() : fed->second;
+      if ((!some.empty() && some.front().IsOfRecovery()) || !is_next(*loop)) continue;
+      if (auto one = chooser.OfBusyLoop(reached, *loop, some)) wanted.push_back(*std::move(one));
+    }
+  for (const auto& [loop, some] : feeders.all())
+    if (auto one = is_next(loop) ? chooser.OfRecovery(loop, some) : std::nullopt) wanted.push_back(*std::move(one));
+}
+
+bool IsOverloaded(const Table& table, const Condition& condition) {
+  Votes unhealthy;
+  for (const auto& [key, row] : table.Under(condition))
+    for (const Trial* trial : row)
+      if (trial->outcome == Outcome::kNotMade)
+        unhealthy.yes += trial->borne ? 1 : 0;
+      else if (trial->role == TrialRole::kControl)
+        ++(IsUnhealthy(*trial) ? unhealthy.yes : unhealthy.no);
+  return unhealthy.yes > unhealthy.no;
+}
+
+}  // namespace csnake::soak

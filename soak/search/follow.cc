@@ -1,0 +1,233 @@
+#include "soak/search/follow.h"
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+#include <tuple>
+
+#include "soak/judge/levels.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Clock;
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+using model::Trigger;
+
+// Damage fails no gate by itself, so one fresh system has to do. It shows whether the system was only slow.
+constexpr Rule kDamageRule{.stays = 1, .controls = 1, .lost_stays = true, .clock = Clock::kReal};
+
+std::string FirstLine(const std::string& text) { return text.substr(0, text.find('\n')); }
+
+State StateOf(Answer answer) {
+  if (answer == Answer::kOpen) return State::kUnconfirmed;
+  if (answer == Answer::kConfirmed) return State::kConfirmed;
+  return answer == Answer::kUnclear ? State::kUnclear : State::kRefuted;  // A lost process is followed up by itself.
+}
+
+class Follower {
+ public:
+  Follower(const Table& table, Trials seen, Clock fastest)
+      : table_(table),
+        first_(*seen.front()),
+        row_(table.Row(first_.setup.condition, first_.trigger)),
+        trials_(table.WithControls(first_.setup.condition, first_.trigger)),
+        fastest_(fastest),
+        outage_{.condition = first_.setup.condition, .seen = std::move(seen), .trigger = first_.trigger} {}
+
+  Outage Run(const model::Catalogue& catalogue, const Leads& leads) {
+    const bool works = std::ranges::any_of(outage_.seen, [](const Trial* one) { return HasExtraWork(*one); });
+    if (first_.outcome == Outcome::kDown) {
+      Damaged(FirstLine(first_.note));
+    } else if (!first_.trigger.IsFromOutside()) {
+      outage_.state = State::kDamage;
+      outage_.why = "it stays down, but only after a forced internal error, which may be an impossible state";
+    } else if (!works && !IsAsConfigured()) {
+      outage_.state = State::kDamage;
+    } else if (IsBegun(row_) || !(IsAsConfigured() ? AskShorter() : AskHalfCost())) {
+      works ? ConfirmAtSomeLength() : Damaged(FirstLine(first_.note) + ", and no loop has more to do than before");
+    }
+    if (outage_.state == State::kConfirmed) Explain(catalogue, leads);
+    return std::move(outage_);
+  }
+
+ private:
+  bool IsAsConfigured() const { return outage_.condition.IsNone(); }
+
+  bool Has(const auto& test) const {
+    return std::ranges::any_of(row_, [&](const Trial* one) { return test(*one); });
+  }
+
+  bool IsSeenInRealTime() const { return std::ranges::count(outage_.seen, Clock::kReal, &Trial::clock) > 0; }
+
+  // Under a condition damage is not followed up: the condition may be its cause.
+  void Damaged(std::string why) {
+    outage_.state = State::kDamage;
+    outage_.why = std::move(why);
+    if (!IsAsConfigured()) return;
+    const bool lost = first_.outcome == Outcome::kDown;
+    if (!lost && WatchLong() != Answer::kConfirmed) return;
+    const Series& series = outage_.series = Confirm(first_.setup, outage_.trigger, trials_, kDamageRule);
+    outage_.missing = series.missing;
+    if (series.answer == Answer::kConfirmed) return;
+    // A lost process is never excused by a system that keeps it. Anything else may have come with the system's age.
+    if (series.failed_controls == 0 && (lost || !series.stayed.empty())) return;
+    outage_.state = StateOf(series.answer);
+    outage_.why = series.why;
+  }
+
+  // Each second of a trigger costs a confirmation minutes, so the shorter lengths that fire its time-outs come first.
+  bool AskShorter() {
+    for (const int64_t length_ns : ShorterLengths(*outage_.seen.back(), true) | std::views::reverse) {
+      if (length_ns >= first_.trigger.length_ns) break;
+      if (SweepIn(row_, length_ns) != nullptr) continue;
+      outage_.missing = {{.setup = first_.setup, .trigger = WithLength(first_.trigger, length_ns), .clock = fastest_}};
+      return true;
+    }
+    return false;
+  }
+
+  // Near its capacity a system catches up so slowly that a backlog passes for an outage, and no knock-out brings it to
+  // rest. If it stays down at half the cost too, that outage is followed up in the place of this one.
+  bool AskHalfCost() {
+    model::Condition half = outage_.condition;
+    const Trials& ramps = table_.Probes({.rate = half.rate}, {.fault = half.slowed});
+    if (!half.slowed || ramps.empty() || 2 * half.cost_ns <= ramps.back()->borne.value_or(model::Borne()).cost_ns)
+      return false;
+    half.cost_ns = RoundLevel(static_cast<double>(half.cost_ns) / 2);
+    if (SweepIn(table_.Row(half, first_.trigger), first_.trigger.length_ns) != nullptr) return false;
+    outage_.missing = {{.setup = table_.With(half), .trigger = first_.trigger, .clock = fastest_}};
+    return true;
+  }
+
+  // Whether the system healed only after the watch in which it seemed to stay down.
+  bool FindSlowRecovery() {
+    const auto slow = std::ranges::find_if(row_, [&](const Trial* one) {
+      return one->role == TrialRole::kLongWatch && one->trigger == outage_.trigger &&
+             one->outcome == Outcome::kRecovered && 2 * one->recovery_ns >= first_.watched_ns;
+    });
+    outage_.slow = slow == row_.end() ? nullptr : *slow;
+    return outage_.slow != nullptr;
+  }
+
+  // Of the soak as configured, in simulated time. kConfirmed: real time is next, and has the last word. A campaign that
+  // has its fresh systems from a release without this step goes on without it.
+  Answer WatchLong() {
+    const bool is_due =
+        fastest_ == Clock::kSimulated && !Has([&](const Trial& one) {
+          return one.trigger == outage_.trigger && model::Repeats(one.role) && one.clock == Clock::kReal;
+        });
+    const Series watch = Confirm(first_.setup, outage_.trigger, trials_,
+                                 {.stays = 1, .controls = 1, .clock = Clock::kSimulated, .watches_long = true});
+    outage_.missing = is_due ? watch.missing : std::vector<model::TrialPlan>();
+    // A quick recovery says nothing against what was seen in real time.
+    const bool is_refuted = FindSlowRecovery() || (watch.answer == Answer::kRefuted && !IsSeenInRealTime());
+    if (is_refuted) outage_.missing.clear();
+    const Answer answer = is_refuted ? Answer::kRefuted : outage_.missing.empty() ? Answer::kConfirmed : Answer::kOpen;
+    if (answer != Answer::kConfirmed) outage_.state = StateOf(answer);
+    return answer;
+  }
+
+  // A search meets many outages under conditions, and none fails a gate by itself, so fewer systems confirm them. A
+  // series begins anew when its soak has turned out to need real time.
+  Answer ConfirmAt(int64_t length_ns) {
+    outage_.trigger.length_ns = length_ns;
+    outage_.series = {};
+    outage_.further.clear();
+    if (const Answer watched = IsAsConfigured() ? WatchLong() : Answer::kConfirmed; watched != Answer::kConfirmed)
+      return outage_.series.answer = watched;
+    const bool is_real = IsAsConfigured() || outage_.condition.clock_factor > 1 ||
+                         Has([](const Trial& one) { return model::Repeats(one.role) && one.clock == Clock::kReal; });
+    Rule rule{.clock = is_real ? Clock::kReal : Clock::kSimulated,
+              .watches_long = !IsAsConfigured() || fastest_ == Clock::kReal};
+    outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);
+    if (!IsAsConfigured() && outage_.series.answer == Answer::kOpen) {
+      outage_.further = std::move(outage_.series.missing);
+      rule.stays = kFewFresh;
+      rule.controls = 1;
+      outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);
+    }
+    outage_.missing = outage_.series.missing;
+    FindSlowRecovery();
+    return outage_.series.answer;
+  }
+
+  // Near the tipping point chance decides, so a short trigger is doubled at first, and any after a refutation that may
+  // be chance. A confirmed series comes first, then an open one, then the longest.
+  void ConfirmAtSomeLength() {
+    const int64_t shortest_ns = first_.trigger.length_ns;
+    std::set<int64_t> lengths;
+    for (const Trial* trial : row_)
+      if (model::Repeats(trial->role)) lengths.insert(trial->trigger.length_ns);
+    const size_t tried = lengths.size();
+    const bool doubles = shortest_ns < kStallNs[1] && !lengths.contains(2 * shortest_ns);
+    std::erase_if(lengths, [&](int64_t one_ns) { return one_ns > shortest_ns && ConfirmAt(one_ns) == Answer::kLost; });
+    if (lengths.empty()) lengths.insert(doubles ? 2 * shortest_ns : shortest_ns);
+    const int64_t length_ns = std::ranges::max(lengths, {}, [&](int64_t one_ns) {
+      const Answer answer = ConfirmAt(one_ns);
+      return std::tuple(answer == Answer::kConfirmed, answer == Answer::kOpen, one_ns);
+    });
+    if (ConfirmAt(length_ns) == Answer::kRefuted) {
+      const int64_t longest_ns = outage_.seen.back()->trigger.length_ns;
+      if (longest_ns > length_ns)
+        ConfirmAt(longest_ns);
+      else if (length_ns > 0 && tried < kFresh && (length_ns < kStallNs[0] || !outage_.series.stayed.empty()) &&
+               !lengths.contains(2 * length_ns))
+        ConfirmAt(2 * length_ns);
+    }
+    outage_.state = StateOf(outage_.series.answer);
+    outage_.why = outage_.series.why;
+  }
+
+  void Explain(const model::Catalogue& catalogue, const Leads& leads) {
+    const Trials& stayed = outage_.series.stayed;
+    if (2 * std::ranges::count_if(stayed, [](const Trial* one) { return HasExtraWork(*one); }) <= std::ssize(stayed)) {
+      outage_.state = State::kDamage;
+      outage_.why = FirstLine(stayed.front()->note) + ", and no loop has more to do than before";
+      return;
+    }
+    // A knock-out is compared with trials on its own clock, so that the clock cannot pass for its effect.
+    const bool shows_simulated = Has([&](const Trial& one) {
+      return one.clock == Clock::kSimulated && one.outcome == Outcome::kStayed && one.knocked_out.empty();
+    });
+    outage_.clock = !IsAsConfigured() ? stayed.front()->clock : shows_simulated ? Clock::kSimulated : Clock::kReal;
+    const Search& search = outage_.search = KnockOuts(catalogue, outage_.series, trials_, leads, outage_.clock);
+    outage_.missing = search.missing;
+    outage_.further.insert(outage_.further.end(), search.again.begin(), search.again.end());
+    if (search.nothing_sustains && !search.prevented_by.empty()) {
+      outage_.state = State::kDamage;
+      outage_.why = "nothing sustains it: all that is necessary to it happens only during the trigger or soon after";
+    } else if (NeedsLine() && (search.prevented_by.empty() || !search.prevented_by.front().keeps_firing)) {
+      outage_.state = search.missing.empty() ? State::kRefuted : State::kUnconfirmed;
+    }
+  }
+
+  // At full health an outage is work that is thrown away and done again, so a knock-out has to end it. Releases without
+  // the long watch asked that only under a condition.
+  bool NeedsLine() const {
+    return (!IsAsConfigured() || std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0) &&
+           std::ranges::all_of(outage_.series.stayed,
+                               [](const Trial* one) { return one->health && one->health->back; });
+  }
+
+  const Table& table_;
+  const Trial& first_;
+  const Trials& row_;
+  Trials trials_;  // The row, and its controls.
+  Clock fastest_;
+  Outage outage_;
+};
+
+}  // namespace
+
+bool IsBegun(const Trials& row) {
+  return std::ranges::any_of(row, [](const Trial* one) { return model::Repeats(one->role); });
+}
+
+Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads, Clock fastest) {
+  return Follower(table, std::move(seen), fastest).Run(catalogue, leads);
+}
+
+}  // namespace csnake::soak

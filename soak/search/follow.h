@@ -1,0 +1,49 @@
+// soak/search/follow.h — follows up one trigger after which a system did not come back, under one condition.
+//
+//   a shorter trigger or half the cost => the long watch => confirm.h => knock_outs.h
+//     => a cascade, an unexplained outage, damage, a slow recovery, or nothing
+//
+// All follows from the trials alone, so it is the same after a restart, after a merge and in every command. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/site.h"
+#include "soak/search/confirm.h"
+#include "soak/search/knock_outs.h"
+#include "soak/search/table.h"
+
+namespace csnake::soak {
+
+enum class State : uint8_t {
+  kUnconfirmed,  // Fresh systems have not decided yet.
+  kUnclear,      // They could not decide.
+  kRefuted,
+  kDamage,
+  kConfirmed,
+};
+
+// Its pointers lead into the trials that it was made from.
+struct Outage {
+  model::Condition condition = {};
+  Trials seen = {};  // With its trigger, the shortest first: those that did not come back.
+  State state = State::kUnconfirmed;
+  model::Trigger trigger = {};                 // With the length of `series`.
+  Series series = {};                          // The last that was begun, or the one that confirms it.
+  Search search = {};                          // Of kConfirmed, and of damage that knock-outs showed.
+  const model::Trial* slow = nullptr;          // Of kRefuted: the long watch in which it healed.
+  std::string why = {};                        // Of kDamage and kUnclear.
+  model::Clock clock = model::Clock::kReal;    // Of its knock-outs, and of the trials that shrink it.
+  std::vector<model::TrialPlan> missing = {};  // For its confirmation, or else for its explanation.
+  std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
+};
+
+// Whether fresh systems have repeated the trigger of this row.
+bool IsBegun(const Trials& row);
+
+// `seen` is not empty. `fastest`: the clock that the soak has for its sweep; it changes only which trials are asked for.
+Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads,
+              model::Clock fastest);
+
+}  // namespace csnake::soak

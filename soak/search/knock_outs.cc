@@ -1,0 +1,281 @@
+#include "soak/search/knock_outs.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <ranges>
+#include <tuple>
+
+#include "model/knock_out.h"
+#include "soak/judge/signs.h"
+#include "soak/search/calls.h"
+#include "soak/search/vote.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Trial;
+
+// An engineer can change a time-out or a limit. Of other conditions many prevent an outage only by doing less work.
+// An outage runs much code that a healthy system never does. Most conditions there are its effects, so those come first
+// that a healthy system asks too, or that end in an error.
+enum class Rank : uint8_t {
+  kTimeOut,
+  kLimit,
+  kInNewCode,  // Time-outs and limits that a healthy system never asks.
+  kError,      // Other errors, and other conditions whose answer is reversed.
+  kOther,
+  kEnded,  // A failure that does not keep firing.
+};
+
+enum class State : uint8_t {
+  kUntried,
+  kPromising,  // Alone it has prevented the outage, and not yet often enough.
+  kNecessary,
+  kCleared,
+  kSilent,  // Its knock-out crashed the system or changed nothing, which says nothing.
+};
+
+struct Suspect {
+  Fault fault;
+  Rank rank = Rank::kOther;
+  State state = State::kUntried;
+  int prevented = 0;
+  int stayed = 0;
+  const model::Site* site = nullptr;
+};
+
+bool HasSetting(const model::Catalogue& catalogue, const model::Formula& formula) {
+  if (formula.op == model::Op::kTerm) return formula.stable && catalogue.IsStable(formula.name);
+  return std::ranges::any_of(formula.arguments, [&](const auto& part) { return HasSetting(catalogue, part); });
+}
+
+// Whether its condition compares with a value that is fixed when the program starts.
+bool HasSetting(const model::Catalogue& catalogue, const model::Site& site) {
+  const model::Function* function = catalogue.Find(site.function);
+  if (function == nullptr) return false;
+  const auto branch =
+      std::ranges::find(function->branches, site.guard >= 0 ? site.guard : site.branch, &model::Branch::number);
+  return branch != function->branches.end() && HasSetting(catalogue, branch->condition);
+}
+
+// Of a suspect that keeps firing.
+Rank RankOf(const Fault& fault, const model::Role& role, const Trial& trial, bool is_failure) {
+  const auto rate = std::ranges::find(trial.rates, fault, &model::Rate::fault);
+  const bool reversed = rate != trial.rates.end() && rate->reversed;
+  const bool known = reversed || trial.earlier || !model::HasOutcomes(fault.kind);
+  // Either outcome of a limit may be the one that matters: "full", or "there are attempts left".
+  if (ChecksLimit(role) && (is_failure || reversed)) return known ? Rank::kLimit : Rank::kInNewCode;
+  if (ChecksTime(role) && is_failure) return known ? Rank::kTimeOut : Rank::kInNewCode;
+  return is_failure || reversed ? Rank::kError : Rank::kOther;
+}
+
+// Without a condition that only paces, the system is faster, which prevents any outage and explains none.
+bool IsSuspect(const model::Site& site) {
+  return model::CanBeKnockedOut(site) &&
+         (site.role.reaction != model::Reaction::kWaits || site.role.checks == model::Checks::kWait);
+}
+
+// Whether a time-out or a library error keeps occurring that no knock-out can reach. It may sustain the outage.
+bool HasUntouchable(const model::Catalogue& catalogue, const Series& series) {
+  return std::ranges::any_of(InMost(series.stayed, &Trial::failures), [&](const Fault& fault) {
+    const model::Site* site = catalogue.Find(fault.site);
+    return site != nullptr && !IsSuspect(*site) && (fault.kind == model::Kind::kLibraryError || ChecksTime(site->role));
+  });
+}
+
+// In the order in which they arose: a cause comes before its effects.
+std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& series) {
+  const std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
+  const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
+  std::vector<Fault> arose = InMost(series.stayed, &Trial::rose);
+  arose.insert(arose.end(), persists.begin(), persists.end());
+  // A control may have a time-out once that keeps firing in the outage.
+  std::set<Fault> left_out;
+  for (const Fault& fault : InMost(series.controls, &Trial::rose))
+    if (std::ranges::count(failures, fault) == 0) left_out.insert(fault);
+  for (const Fault& fault : InMost(series.controls, &Trial::failures)) left_out.insert(fault);
+  std::vector<Suspect> suspects;
+  for (const Fault& fault : arose) {
+    const model::Site* site = catalogue.Find(fault.site);
+    if (IsWork(fault) || site == nullptr || !IsSuspect(*site) || !left_out.insert(fault).second) continue;
+    const Rank rank = RankOf(fault, site->role, *series.stayed.front(), std::ranges::count(failures, fault) > 0);
+    const bool keeps_firing = std::ranges::count(persists, fault) > 0;
+    if (keeps_firing || IsExplicit(fault, site->role))
+      suspects.push_back({.fault = fault, .rank = keeps_firing ? rank : Rank::kEnded, .site = site});
+  }
+  return suspects;
+}
+
+// By rank. Within one, a time-out comes before the callers that only pass it on, and a setting before other values.
+std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series) {
+  const std::vector<Suspect> all = Arisen(catalogue, series);
+  std::vector<Suspect> suspects;
+  std::map<Fault, std::tuple<Rank, bool, bool>> places;
+  for (const Suspect& one : all) {
+    const auto any = [&](const auto& test) {
+      return std::ranges::any_of(all,
+                                 [&](const Suspect& other) { return other.rank == one.rank && test(*other.site); });
+    };
+    const model::Site& site = *one.site;
+    // `if (!Wait(deadline)) return kTimedOut;` has two fault points, and one knock-out will do.
+    if (site.kind == model::Kind::kNegation && any([&](const model::Site& other) {
+          return !model::HasOutcomes(other.kind) && other.function == site.function && other.line == site.line;
+        }))
+      continue;
+    const auto callees = PathsFrom(catalogue, series.stayed.front()->rates, site.function);
+    const bool passes_on = site.role.checks == model::Checks::kWait && any([&](const model::Site& other) {
+                             return other.function != site.function && callees.contains(other.function);
+                           });
+    places[one.fault] = {one.rank, passes_on, !HasSetting(catalogue, site)};
+    suspects.push_back(one);
+  }
+  std::ranges::stable_sort(suspects, {}, [&](const Suspect& one) { return places.at(one.fault); });
+  return suspects;
+}
+
+class Searching {
+ public:
+  Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials, model::Clock clock)
+      : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut, {}, 0, clock},
+        needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
+        trials_(trials),
+        suspects_(SuspectsOf(catalogue, series)),
+        has_untouchable_(HasUntouchable(catalogue, series)) {
+    const std::set<Fault> ordinary = OrdinaryFailures(trials);
+    for (const Trial* trial : trials)
+      if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
+    for (Suspect& suspect : suspects_) suspect.state = StateOf(suspect);
+  }
+
+  Search Run(const Leads& leads) {
+    Search search{.trials = made_};
+    for (const Suspect& suspect : suspects_)
+      if (suspect.state == State::kNecessary)
+        search.prevented_by.push_back(
+            {suspect.fault, suspect.stayed, suspect.stayed + suspect.prevented, suspect.rank != Rank::kEnded});
+    search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Suspect& suspect) {
+      return suspect.rank == Rank::kEnded || suspect.state == State::kCleared ||
+             (suspect.rank == Rank::kOther && suspect.state == State::kSilent);
+    });
+    std::ranges::stable_sort(suspects_, {}, [&](const Suspect& suspect) {
+      return std::tuple(suspect.rank, !leads.proven.contains(suspect.fault),
+                        std::ranges::count(leads.stitched, suspect.fault) == 0);
+    });
+    for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
+      // What has ended matters only to tell damage from an outage without an explanation.
+      if (rank == Rank::kEnded && !search.nothing_sustains) break;
+      for (const Suspect& suspect : suspects_)
+        if (suspect.rank == rank && suspect.state == State::kPromising)
+          Ask({suspect.fault}, needed_ - suspect.prevented, search);
+      if (!search.missing.empty() || Has(rank, State::kNecessary)) break;
+      if (made_ < kKnockOutsMax) AskUntried(rank, leads, search);
+      if (!search.missing.empty()) break;
+    }
+    if (search.missing.empty() && search.prevented_by.empty()) AskAgain(search);
+    return search;
+  }
+
+ private:
+  // Yes: the outage was prevented.
+  void Count(const Trial& trial, const std::set<Fault>& ordinary) {
+    Votes& votes = results_[trial.knocked_out];
+    const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed;
+    ++(!decided ? votes.unknown : Stays(trial, ordinary) ? votes.no : votes.yes);
+    ++made_;
+  }
+
+  State StateOf(Suspect& suspect) const {
+    if (const auto alone = results_.find({suspect.fault}); alone != results_.end()) {
+      const Votes& votes = alone->second;
+      const Votes::Result result = votes.By({needed_, kFewFresh});
+      suspect.prevented = votes.yes;
+      suspect.stayed = votes.no;
+      if (result == Votes::Result::kYes) return State::kNecessary;
+      if (result == Votes::Result::kOpen && votes.yes > 0) return State::kPromising;
+      return votes.no > 0 ? State::kCleared : State::kSilent;
+    }
+    const bool cleared = std::ranges::any_of(results_, [&](const auto& group) {
+      return group.second.no > 0 && std::ranges::count(group.first, suspect.fault) > 0;
+    });
+    return cleared ? State::kCleared : State::kUntried;
+  }
+
+  void AskAgain(Search& search) const {
+    Search asked;
+    for (const Suspect& suspect : suspects_ | std::views::take(kAlone))
+      if (const auto alone = results_.find({suspect.fault});
+          alone == results_.end() || alone->second.By({needed_, kFewFresh}) == Votes::Result::kOpen)
+        Ask({suspect.fault}, 1, asked);
+    search.again = std::move(asked.missing);
+  }
+
+  bool Has(Rank rank, State state) const {
+    return std::ranges::any_of(suspects_, [&](const Suspect& one) { return one.rank == rank && one.state == state; });
+  }
+
+  void Ask(std::vector<Fault> group, int number, Search& search) const {
+    model::TrialPlan plan = plan_;
+    std::ranges::sort(group);
+    plan.knocked_out = std::move(group);
+    AddPlans(std::move(plan), number, trials_, search.missing);
+  }
+
+  // The smallest group with this suspect that prevented the outage or said nothing; null when there is none.
+  const std::vector<Fault>* GroupOf(const Fault& fault) const {
+    const std::vector<Fault>* smallest = nullptr;
+    for (const auto& [group, results] : results_)
+      if (std::ranges::count(group, fault) > 0 && (smallest == nullptr || group.size() < smallest->size()))
+        smallest = &group;
+    return smallest;
+  }
+
+  // Takes up to `most` untried suspects that have been in the same group as the first. A site has one knock-out.
+  std::vector<Fault> Take(std::vector<Fault>& untried, size_t most) const {
+    const std::vector<Fault>* before = GroupOf(untried.front());
+    std::vector<Fault> group;
+    std::erase_if(untried, [&](const Fault& fault) {
+      const bool takes =
+          group.size() < most && GroupOf(fault) == before && std::ranges::count(group, fault.site, &Fault::site) == 0;
+      if (takes) group.push_back(fault);
+      return takes;
+    });
+    return group;
+  }
+
+  // Two trials at a time: more would seldom be needed.
+  void AskUntried(Rank rank, const Leads& leads, Search& search) const {
+    std::vector<Fault> untried;
+    size_t alone = 0;
+    for (const Suspect& suspect : suspects_) {
+      if (suspect.rank == rank && suspect.state == State::kUntried) untried.push_back(suspect.fault);
+      if (suspect.rank == rank && results_.contains({suspect.fault})) ++alone;
+    }
+    if (!untried.empty() && leads.proven.contains(untried.front())) return Ask({untried.front()}, needed_, search);
+    for (int trials = 0; trials < kFewFresh && !untried.empty(); ++trials) {
+      const std::vector<Fault>* before = GroupOf(untried.front());
+      const size_t half = ((before != nullptr ? before->size() : untried.size()) + 1) / 2;
+      Ask(Take(untried,
+               (rank <= Rank::kLimit || rank == Rank::kEnded) && alone++ < kAlone ? 1 : std::min(half, kGroup)),
+          1, search);
+    }
+  }
+
+  model::TrialPlan plan_;
+  int needed_;  // Times that a suspect has to prevent the outage.
+  const Trials& trials_;
+  std::vector<Suspect> suspects_;
+  bool has_untouchable_;
+  std::map<std::vector<Fault>, Votes> results_;  // By what was knocked out.
+  int made_ = 0;
+};
+
+}  // namespace
+
+Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials, const Leads& leads,
+                 model::Clock clock) {
+  return Searching(catalogue, series, trials, clock).Run(leads);
+}
+
+}  // namespace csnake::soak

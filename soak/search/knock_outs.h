@@ -1,0 +1,39 @@
+// soak/search/knock_outs.h — which condition is necessary to a confirmed outage?
+//
+//   the trials that confirm it => suspects, by rank => alone or in groups that are halved => what prevents it
+//
+// A suspect is a condition that a healthy system lacks, that arose after the trigger, and that can be knocked out. The
+// search ends with the first rank that has a necessary suspect which keeps firing. A bad order costs time, not truth.
+// Pure.
+#pragma once
+
+#include <set>
+#include <span>
+#include <vector>
+
+#include "model/site.h"
+#include "soak/search/confirm.h"
+
+namespace csnake::soak {
+
+struct Search {
+  std::vector<model::TrialPlan> missing = {};        // Empty: the search is over.
+  std::vector<model::Prevention> prevented_by = {};  // The line to repair comes first.
+  // Nothing is necessary, but one trial may have cleared a time-out or limit by chance. These try each once more.
+  std::vector<model::TrialPlan> again = {};
+  int trials = 0;
+  // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.
+  bool nothing_sustains = false;
+};
+
+// Suspects that go before others of their rank. They change only the order in which trials are asked for.
+struct Leads {
+  std::vector<model::Fault> stitched = {};  // The faults of stitched cycles.
+  std::set<model::Fault> proven = {};       // Each has prevented an outage of this soak.
+};
+
+// `series` is confirmed.
+Search KnockOuts(const model::Catalogue& catalogue, const Series& series, const Trials& trials, const Leads& leads,
+                 model::Clock clock);
+
+}  // namespace csnake::soak

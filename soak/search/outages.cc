@@ -1,0 +1,204 @@
+#include "soak/search/outages.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "soak/judge/signs.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+
+bool Has(const std::vector<Fault>& faults, const std::optional<Fault>& fault) {
+  return std::ranges::find(faults, fault) != faults.end();
+}
+
+bool AnyHas(const Trials& trials, std::vector<Fault> Trial::* list, const std::optional<Fault>& fault) {
+  return std::ranges::any_of(trials, [&](const Trial* one) { return Has(one->*list, fault); });
+}
+
+// The loop whose work is done again: the slowed one, or else the one with most extra time.
+std::optional<Fault> WorkOf(const Trial& trial) {
+  if (Has(trial.persists, trial.setup.condition.slowed)) return trial.setup.condition.slowed;
+  const auto work = std::ranges::find_if(trial.persists, IsWork);
+  return work == trial.persists.end() ? std::nullopt : std::optional(*work);
+}
+
+// Two bugs may lie behind one time-out. They are one when the work of each is done again in the other too.
+bool HaveSameWork(const Trials& seen, const Outage& other) {
+  const model::Condition& condition = seen.front()->setup.condition;
+  if (condition.slowed && condition.slowed == other.condition.slowed) return true;
+  const auto shows = [](const Trials& trials, const Trials& of) {
+    return std::ranges::any_of(of, [&](const Trial* one) {
+      const auto work = WorkOf(*one);
+      return !work || AnyHas(trials, &Trial::persists, work);
+    });
+  };
+  return shows(other.seen, seen) && shows(seen, other.seen);
+}
+
+// Whether the same code reacts to `fault` in both, where both know it.
+bool HaveSameCallers(const Fault& fault, const Trials& seen, const Outage& other) {
+  std::set<std::vector<model::FunctionId>> mine, theirs;
+  for (const auto& [trials, callers] : {std::pair(&seen, &mine), {&other.seen, &theirs}})
+    for (const Trial* trial : *trials)
+      if (const auto rate = std::ranges::find(trial->rates, fault, &model::Rate::fault); rate != trial->rates.end())
+        callers->insert(rate->callers);
+  return mine.empty() || theirs.empty() || std::ranges::find_first_of(mine, theirs) != mine.end();
+}
+
+const Fault* LineOf(const Outage& outage) {
+  return outage.search.prevented_by.empty() ? nullptr : &outage.search.prevented_by.front().fault;
+}
+
+// Sorts one candidate after the other among the outages before it.
+class Sorter {
+ public:
+  explicit Sorter(const Table& table) : table_(table) {}
+
+  // Whether an outage stands for these trials, as far as their failures tell.
+  bool Covers(const Trials& seen) {
+    const Trial& trial = *seen.front();
+    const std::vector<Fault> failures = FailuresOf(trial, table_.Ordinary(trial.setup.condition));
+    int refuted = 0;
+    for (Distinct& one : all_) {
+      const Outage& outage = *one.outage;
+      const Trial& known = *outage.seen.front();
+      const bool is_live = outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
+      if (known.outcome != trial.outcome || HasExtraWork(known) != HasExtraWork(trial) ||
+          (!is_live && outage.condition != trial.setup.condition) || failures.empty() != known.failures.empty())
+        continue;
+      const auto count = [&](std::vector<Fault> Trial::* list) {
+        return std::ranges::count_if(failures, [&](const Fault& fault) { return AnyHas(outage.seen, list, fault); });
+      };
+      if (2 * count(&Trial::failures) < std::ssize(failures)) continue;
+      // A further failure may be that of a cascade, which must not pass for what fails no gate.
+      const bool no_more = count(&Trial::rose) == std::ssize(failures);
+      if (outage.state == State::kDamage && !no_more) continue;
+      if (outage.state == State::kRefuted && !(no_more && ++refuted == kFewFresh)) continue;
+      if (const Fault* line = LineOf(outage); is_live && line != nullptr && !HaveSameCallers(*line, seen, outage))
+        continue;
+      if (is_live && (!HaveSameWork(seen, outage) || (!no_more && OutlivesLine(trial, one)))) continue;
+      one.others.push_back(&trial);
+      return true;
+    }
+    return false;
+  }
+
+  // Confirmed outages are one when they have the same line to repair, the same callers and the same work.
+  void Add(const Outage& outage) {
+    const Fault* line = LineOf(outage);
+    for (Distinct& one : all_) {
+      const Outage& other = *one.outage;
+      if (outage.state != State::kConfirmed || other.state != State::kConfirmed || line == nullptr ||
+          LineOf(other) == nullptr || *LineOf(other) != *line || !HaveSameWork(outage.seen, other) ||
+          !HaveSameCallers(*line, outage.seen, other))
+        continue;
+      one.others.push_back(outage.seen.front());
+      return;
+    }
+    all_.push_back({&outage});
+  }
+
+  std::vector<Distinct> Take() { return std::move(all_); }
+
+ private:
+  // Whether the system stayed down although the line of `known` was knocked out. Asks for that trial if there is none.
+  bool OutlivesLine(const Trial& trial, Distinct& known) const {
+    const Fault* line = LineOf(*known.outage);
+    if (line == nullptr || !trial.setup.condition.IsNone()) return false;
+    const model::TrialPlan plan{trial.setup, trial.trigger, TrialRole::kKnockOut, {*line}, 0, trial.clock};
+    for (const Trial* made : table_.Row({}, trial.trigger))
+      if (model::PlanOf(*made) == plan) return Stays(*made, table_.Ordinary({}));
+    known.checks.push_back(plan);
+    return false;
+  }
+
+  const Table& table_;
+  std::vector<Distinct> all_;
+};
+
+}  // namespace
+
+int SignsOf(const Trial& trial) {
+  const auto& slowed = trial.setup.condition.slowed;
+  return (trial.health && trial.health->back ? 0 : 1) + (!slowed || Has(trial.persists, slowed) ? 1 : 0);
+}
+
+void Outages::Renew(const Table& table, const Table::Key& key) {
+  const Trials& row = table.Row(key.first, key.second);
+  // Trials that shrink an outage at other levels stand for none of their own.
+  const bool is_searched = std::ranges::any_of(row, [](const Trial* one) { return one->role != TrialRole::kBisect; });
+  for (const bool lost : {false, true}) {
+    Candidate candidate{.is_begun = IsBegun(row)};
+    for (const Trial* trial : row) {
+      const bool open = trial->outcome == Outcome::kUndecided && trial->role == TrialRole::kSweep && !trial->earlier &&
+                        trial->trigger.IsFromOutside();
+      if (is_searched && trial->role != TrialRole::kKnockOut &&
+          (lost ? trial->outcome == Outcome::kDown : open || Stays(*trial, table.Ordinary(key.first))))
+        candidate.seen.push_back(trial);
+    }
+    std::ranges::stable_sort(candidate.seen, {}, [](const Trial* one) { return one->trigger.length_ns; });
+    if (candidate.seen.empty())
+      candidates_.erase({key, lost});
+    else
+      candidates_[{key, lost}] = std::move(candidate);
+  }
+}
+
+void Outages::Add(const Table& table, const Trial& trial) {
+  const model::Condition& condition = trial.setup.condition;
+  if (trial.knocked_out.size() == 1 && trial.outcome == Outcome::kRecovered) leads_.proven.insert(trial.knocked_out[0]);
+  if (trial.role == TrialRole::kCapacity) return;
+  if (!trial.trigger.IsNothing()) Renew(table, {condition, WithLength(trial.trigger, 0)});
+  // A control bears on all outages of its condition, and a trial with a cost on those with other costs in its loop.
+  std::vector<Table::Key> keys;
+  for (const auto& [key, candidate] : candidates_)
+    if (condition.slowed ? key.first.first.slowed == condition.slowed
+                         : trial.role == TrialRole::kControl && key.first.first == condition)
+      keys.push_back(key.first);
+  for (const Table::Key& key : keys) Renew(table, key);
+}
+
+void Outages::AddAll(const Table& table) {
+  for (const auto& [key, row] : table.rows())
+    if (!key.second.IsNothing()) Renew(table, key);
+}
+
+void Outages::Forget() {
+  for (auto& [key, candidate] : candidates_) candidate.outage.reset();
+}
+
+std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Table& table, model::Clock fastest) {
+  // What was begun is finished first. Then comes what is most likely to come true, and the quickest to confirm.
+  using Place = std::tuple<bool, bool, bool, int, int64_t, int64_t, int64_t>;
+  std::vector<std::pair<Place, Candidate*>> sorted;
+  for (auto& [key, one] : candidates_) {
+    const Trial& trial = *one.seen.front();
+    const model::Condition& condition = trial.setup.condition;
+    const bool changed = !condition.IsNone();
+    sorted.emplace_back(
+        Place{changed, !trial.trigger.IsFromOutside(), !one.is_begun, changed ? -SignsOf(trial) : 0,
+              changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns, trial.made_ns},
+        &one);
+  }
+  std::ranges::stable_sort(sorted, {}, &std::pair<Place, Candidate*>::first);
+  Sorter sorter(table);
+  for (const auto& [place, one] : sorted) {
+    const Trial& trial = *one->seen.front();
+    if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen)) continue;
+    if (!one->outage) one->outage = Follow(catalogue, table, one->seen, leads_, fastest);
+    const Outage& outage = *one->outage;
+    if (outage.state == State::kDamage && !outage.condition.IsNone()) continue;
+    const bool lacks_line = outage.state == State::kConfirmed && LineOf(outage) == nullptr;
+    if (!lacks_line || !sorter.Covers(one->seen)) sorter.Add(outage);
+  }
+  return sorter.Take();
+}
+
+}  // namespace csnake::soak

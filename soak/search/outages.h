@@ -1,0 +1,51 @@
+// soak/search/outages.h — the outages that the trials of one soak show, each once.
+//
+//   rows in which a system did not come back => those that no other stands for => follow.h
+//
+// A row is followed up anew only when it or its controls have a further trial. Pure.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "soak/search/follow.h"
+
+namespace csnake::soak {
+
+struct Distinct {
+  const Outage* outage = nullptr;
+  Trials others = {};  // One trial for each other row that shows the same.
+  // Some of these have further failures. A knock-out of this outage's line tells whether they hide another one.
+  std::vector<model::TrialPlan> checks = {};
+};
+
+class Outages {
+ public:
+  // `stitched`: the faults of stitched cycles.
+  explicit Outages(std::vector<model::Fault> stitched = {}) : leads_{std::move(stitched)} {}
+  void Add(const Table& table, const model::Trial& trial);  // The table has it already.
+  void AddAll(const Table& table);
+  void Forget();  // What was concluded with another catalogue or clock.
+
+  // Those of the soak as configured come first. The result is valid until the next call of any function.
+  std::vector<Distinct> All(const model::Catalogue& catalogue, const Table& table, model::Clock fastest);
+
+ private:
+  struct Candidate {
+    Trials seen = {};
+    bool is_begun = false;
+    std::optional<Outage> outage = {};
+  };
+
+  void Renew(const Table& table, const Table::Key& key);
+
+  Leads leads_;
+  // A lost process is a candidate of its own: a long stall may kill what a short one only overloads.
+  std::map<std::pair<Table::Key, bool>, Candidate> candidates_;
+};
+
+// Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2.
+int SignsOf(const model::Trial& trial);
+
+}  // namespace csnake::soak

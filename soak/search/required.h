@@ -1,0 +1,54 @@
+// soak/search/required.h — the trials without which no gate passes.
+//
+//   the events, a stall for each kind of thread, the scenarios + judged trials => RequiredOf() => agenda.h: what to make
+//                                                                                               => campaign/basis.h: gaps
+//
+// The set grows once: a first stall shows the time-outs that wait for it, and a second one outlasts them. Pure.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "config/config.h"
+#include "model/shard.h"
+#include "soak/search/table.h"
+
+namespace csnake::soak {
+
+// What the set of one soak is made of.
+struct Demands {
+  std::span<const config::SoakEvent> events = {};
+  std::vector<model::Trigger> stalls = {};       // The first stall of each kind of thread.
+  std::vector<model::TrialPlan> scenarios = {};  // Of this soak; others are left out.
+  model::Shard shard = {};                       // Of the events and scenarios.
+};
+
+struct Required {
+  enum class State : uint8_t {
+    kOpen,
+    kDone,        // The system recovered, or it did not and outages.h follows that up.
+    kImpossible,  // A scenario whose fault point the load no longer reaches.
+  };
+  model::TrialPlan plan;
+  State state = State::kOpen;
+  const model::Trial* trial = nullptr;  // That decided the state, or the one that was not made.
+  bool is_scenario = false;
+};
+
+// Of one soak, each plan once.
+std::vector<Required> RequiredOf(const Demands& demands, const Table& table);
+
+// The time-outs and limits that the trials of the set brought nearer, and that need a longer stall than kPatientNs.
+size_t BeyondReach(std::span<const Required> required);
+
+// The time that a sweep takes once its system has started, if its outcome is plain.
+int64_t ExpectedNs(const model::TrialPlan& plan);
+
+// The time in which the whole set would surely be made anew, with the confirmation of the `unconfirmed` outages.
+// `start_ns`: of a system. `systems` run at once.
+int64_t EnoughNs(std::span<const Required> required, std::span<const model::Trial> unconfirmed, int64_t start_ns,
+                 int systems);
+
+}  // namespace csnake::soak

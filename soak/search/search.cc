@@ -1,0 +1,216 @@
+#include "soak/search/search.h"
+
+#include <algorithm>
+#include <set>
+
+#include "soak/search/capacity.h"
+#include "soak/search/shrink.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+
+using model::Outcome;
+using model::Trial;
+using model::TrialPlan;
+using model::TrialRole;
+using model::Trigger;
+
+SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
+    : subject_(std::move(subject)),
+      options_(options),
+      table_(subject_.setup),
+      outages_(options.first),
+      demands_{.events = subject_.events, .shard = options.shard} {}
+
+void SoakSearch::Add(const Trial* trial) {
+  table_.Add(trial);
+  outages_.Add(table_, *trial);
+  feeders_.Add(*trial);
+  if (!trial->setup.condition.IsNone() || trial->role == TrialRole::kCapacity || trial->trigger.IsNothing()) return;
+  // Another loop stands in for one that the load did not reach.
+  if (trial->outcome == Outcome::kNotMade)
+    ChooseFirstLoops();
+  else
+    has_swept_ = has_swept_ || IsChosen(trial->trigger, options_);
+}
+
+void SoakSearch::Surveyed(Survey survey) {
+  subject_.survey = std::move(survey);
+  outages_.Forget();
+  ChooseFirstLoops();
+}
+
+void SoakSearch::ChooseFirstLoops() {
+  first_ = FirstLoops(subject_, table_, options_);
+  demands_.stalls.clear();
+  for (const Reached* loop : FirstLoops(subject_, table_, {.first = options_.first, .shard = options_.shard}))
+    demands_.stalls.push_back(WithLength(loop->trigger, kStallNs.front()));
+}
+
+bool SoakSearch::Searches() const {
+  return !subject_.conditions.empty() && !options_.as_configured && options_.untriggered == 0;
+}
+
+// The search for the capacity is one piece of work, which goes to one shard.
+bool SoakSearch::VariesRate() const {
+  return Searches() && subject_.May("rate") && subject_.rate > 0 && IsChosen({.event = "{rate}"}, options_);
+}
+
+void SoakSearch::WantUntriggered() {
+  const Trials& made = table_.Controls({});
+  std::vector<TrialPlan> plans;
+  AddPlans({.setup = subject_.setup, .trigger = {.length_ns = kStallNs.back()}, .clock = subject_.survey.clock},
+           options_.untriggered - static_cast<int>(std::ranges::count(made, TrialRole::kSweep, &Trial::role)), made,
+           plans);
+  for (TrialPlan& plan : plans) wanted_.push_back({std::move(plan), kAtOnce});
+}
+
+void SoakSearch::WantRequired() {
+  std::vector<Required> required = RequiredOf(demands_, table_);
+  std::ranges::stable_sort(required, {}, [&](const Required& one) {
+    return std::pair(!one.is_scenario, std::ranges::find(options_.order, WithLength(one.plan.trigger, 0)));
+  });
+  // An outage that the project knows fails no gate, so the required set must not wait for its confirmation.
+  const bool known = std::ranges::any_of(required, [](const Required& one) {
+    return one.is_scenario && one.trial != nullptr && one.trial->outcome == Outcome::kStayed;
+  });
+  for (Wanted& one : wanted_)
+    if (known && options_.required_first && one.urgency == Urgency::kConfirm) one.urgency = Urgency::kExplain;
+  for (Required& one : required) {
+    if (one.state != Required::State::kOpen || one.trial != nullptr || !IsChosen(SubjectOf(one.plan), options_) ||
+        (options_.as_configured && !one.plan.setup.condition.IsNone()))
+      continue;
+    if (!one.is_scenario) one.plan.clock = subject_.survey.clock;
+    const Urgency urgency = options_.required_first ? Urgency::kRequired : Urgency::kByScore;
+    wanted_.push_back({.plan = one.plan, .promise = kLikely, .urgency = urgency, .is_required = true});
+  }
+}
+
+void SoakSearch::WantShrunk(const Outage& outage) {
+  const bool as_configured = outage.condition.IsNone();
+  const auto want = [&](const model::Condition& condition, const Trigger& trigger, double promise) {
+    std::vector<TrialPlan> plans;
+    AddPlans({table_.With(condition), trigger, TrialRole::kBisect, {}, 0, outage.clock}, 1,
+             table_.Row(condition, trigger), plans);
+    wanted_.push_back({.plan = plans.front(), .promise = promise, .is_conditional = !condition.IsNone()});
+  };
+  const Bisection lengths = LengthsOf(table_, outage.condition, outage.trigger);
+  if (const auto length_ns = lengths.Next())
+    want(outage.condition, WithLength(outage.trigger, *length_ns), as_configured ? kLikely : kUnlikely * kUnlikely);
+  if (!Searches()) return;
+  if (auto probe = !outage.condition.slowed && VariesRate() ? CapacityOf(table_).missing : std::nullopt) {
+    probe->clock = subject_.survey.clock;
+    wanted_.push_back({.plan = *probe, .promise = 1, .is_conditional = true});
+  } else if (const auto levels = LevelsOf(table_, outage.condition, outage.trigger); levels && levels->next) {
+    want(*levels->next, outage.trigger, levels->vulnerability.rough ? kLetDown : kUnlikely);
+  }
+}
+
+void SoakSearch::WantFollowUps(const Distinct& one) {
+  const Outage& outage = *one.outage;
+  const Trial& seen = *outage.seen.front();
+  const bool as_configured = outage.condition.IsNone();
+  const auto is_chosen = [&](const Trial* trial) { return IsChosen(SubjectOf(model::PlanOf(*trial)), options_); };
+  if ((!as_configured && !Searches()) || (!is_chosen(&seen) && std::ranges::none_of(one.others, is_chosen))) return;
+  // What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
+  const double promise =
+      !outage.series.stayed.empty() ? kAtOnce : std::array{kUnlikely, 1.0, kAtOnce}.at(SignsOf(seen));
+  const Urgency urgency = !as_configured                        ? Urgency::kByScore
+                          : outage.state == State::kUnconfirmed ? Urgency::kConfirm
+                                                                : Urgency::kExplain;
+  for (const TrialPlan& plan : outage.missing) wanted_.push_back({plan, promise, urgency, !as_configured});
+  if (outage.state != State::kConfirmed) return;
+  for (const TrialPlan& plan : one.checks) wanted_.push_back({plan, promise, urgency, !as_configured});
+  for (const TrialPlan& plan : outage.further)
+    wanted_.push_back({.plan = plan, .promise = kUnlikely * kUnlikely, .is_conditional = !as_configured});
+  if (outage.missing.empty()) WantShrunk(outage);
+}
+
+void SoakSearch::WantConditions() {
+  const size_t before = wanted_.size();
+  if (subject_.May("cost")) WantCosts(subject_, table_, options_, feeders_, first_, wanted_);
+  if (VariesRate()) {
+    std::vector<Trigger> triggers;  // Those that brought a failure or more work at the configured rate.
+    for (const Required& one : RequiredOf(demands_, table_))
+      if (!one.is_scenario && one.trial != nullptr && one.trial->outcome == Outcome::kRecovered &&
+          !one.trial->rose.empty())
+        triggers.push_back(one.plan.trigger);
+    WantRates(subject_, table_, triggers, wanted_);
+  }
+  // A loop that has an outage needs no second one. At another rate, one that has only repeated it may have its own.
+  std::map<std::optional<model::Fault>, std::set<int64_t>> settled;
+  for (const Distinct& one : distinct_) {
+    const Outage& outage = *one.outage;
+    if (outage.state != State::kConfirmed && (outage.state != State::kUnconfirmed || outage.series.stayed.empty()))
+      continue;
+    settled[outage.condition.slowed].insert(outage.condition.rate);
+    for (const Trial* other : one.others) settled[other->setup.condition.slowed].insert(other->setup.condition.rate);
+  }
+  for (Wanted& one : std::span(wanted_).subspan(before)) {
+    const model::Condition& condition = one.plan.setup.condition;
+    const auto known = settled.find(one.plan.role == TrialRole::kCapacity ? one.plan.trigger.fault : condition.slowed);
+    if (known != settled.end())
+      one.promise *= known->second.contains(condition.rate) ? kUnlikely * kUnlikely : kLetDown;
+    // Most conditions would only lead to an outage that the soak has without a cost.
+    if (settled.contains(std::nullopt)) one.promise *= kUnlikely * kUnlikely;
+  }
+  // The search watches systems for minutes. What they do by themselves at that age must not pass for a failure.
+  const Trigger wait{.length_ns = kPatientNs / 2};
+  const auto waits = std::ranges::count(table_.Controls({}), wait, &Trial::trigger);
+  std::vector<TrialPlan> plans;
+  AddPlans({subject_.setup, wait, TrialRole::kControl, {}, 0, subject_.survey.clock},
+           wanted_.size() > before ? kFewFresh - static_cast<int>(waits) : 0, table_.Controls({}), plans);
+  for (TrialPlan& plan : plans)
+    wanted_.push_back({.plan = std::move(plan), .promise = kLikely * kLikely, .is_conditional = true});
+}
+
+void SoakSearch::Plan(const model::Catalogue& catalogue) {
+  if (std::exchange(sites_, catalogue.sites.size()) != sites_) outages_.Forget();
+  wanted_.clear();
+  distinct_.clear();
+  waits_ = false;
+  if (options_.untriggered > 0) return WantUntriggered();
+  if (FailsByItself(table_.Controls({}))) return;
+
+  distinct_ = outages_.All(catalogue, table_, subject_.survey.clock);
+  std::set<Trigger> settled;  // Another length of these would tell nothing new.
+  for (const Distinct& one : distinct_) {
+    WantFollowUps(one);
+    const Outage& outage = *one.outage;
+    if (!outage.condition.IsNone() || (outage.state != State::kConfirmed && outage.state != State::kUnconfirmed))
+      continue;
+    settled.insert(WithLength(outage.trigger, 0));
+    for (const Trial* other : one.others)
+      if (other->setup.condition.IsNone()) settled.insert(WithLength(other->trigger, 0));
+  }
+  WantRequired();
+
+  std::vector<Wanted> stalls;
+  WantStalls(subject_, table_, options_, first_, stalls);
+  for (Wanted& one : stalls) {
+    if (settled.contains(WithLength(one.plan.trigger, 0))) continue;
+    waits_ = waits_ || one.promise == kAtOnce;
+    // Most triggers lead to an outage that is known already, so other soaks come first.
+    if (!settled.empty()) one.promise = std::min(one.promise, 1.0);
+    wanted_.push_back(std::move(one));
+  }
+  waits_ = waits_ || std::ranges::count(wanted_, Urgency::kRequired, &Wanted::urgency) > 0;
+  if (Searches() && !waits_) WantConditions();
+
+  // Of two wishes for one trial the first stays, with the higher promise.
+  std::map<TrialPlan, size_t> places;
+  std::vector<Wanted> once;
+  for (Wanted& one : wanted_)
+    if (const auto [at, is_new] = places.try_emplace(one.plan, once.size()); is_new) {
+      once.push_back(std::move(one));
+    } else {
+      once[at->second].promise = std::max(once[at->second].promise, one.promise);
+      once[at->second].is_required |= one.is_required;
+    }
+  wanted_ = std::move(once);
+  left_out_ = std::erase_if(wanted_, [&](const Wanted& one) {
+    return options_.required_only && !one.is_required && !one.is_conditional && one.urgency == Urgency::kByScore;
+  });
+}
+
+}  // namespace csnake::soak

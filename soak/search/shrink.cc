@@ -1,0 +1,107 @@
+#include "soak/search/shrink.h"
+
+#include <algorithm>
+#include <map>
+
+#include "soak/search/capacity.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Condition;
+using model::Outcome;
+using model::Trial;
+using model::Vulnerability;
+
+// Absent: it has no verdict on an outage.
+std::optional<bool> StayedDown(const Table& table, const Trial& trial) {
+  if (trial.outcome != Outcome::kStayed && trial.outcome != Outcome::kRecovered) return std::nullopt;
+  return Stays(trial, table.Ordinary(trial.setup.condition));
+}
+
+// The cost of a condition that has one, and otherwise its rate.
+class Knob {
+ public:
+  Knob(const Condition& top, int64_t rate_today) : top_(top), today_(top.slowed ? 0 : rate_today) {}
+  int64_t Of(const Condition& one) const { return top_.slowed ? one.cost_ns : one.rate > 0 ? one.rate : today_; }
+  Condition At(int64_t value) const {
+    Condition condition = top_;
+    (top_.slowed ? condition.cost_ns : condition.rate) = value == today_ ? 0 : value;
+    return condition;
+  }
+
+ private:
+  Condition top_;
+  int64_t today_;
+};
+
+// What trials without this cost have shown of the slowed loop. One that runs only in a recovery has no capacity.
+Vulnerability OfCost(const Table& table, const Condition& condition, const model::Trigger& trigger) {
+  Vulnerability cost{.knob = Vulnerability::Knob::kCost, .bound = model::Bound::kNone};
+  for (const Trial* trial : table.Row({}, trigger))
+    if (const auto loop = std::ranges::find(trial->extra, condition.slowed, &model::ExtraWork::fault);
+        loop != trial->extra.end() && cost.today == 0)
+      cost.today = static_cast<double>(loop->each_ns);
+  for (const Trial* ramp :
+       table.Probes({.rate = condition.rate, .clock_factor = condition.clock_factor}, {.fault = condition.slowed})) {
+    if (!ramp->borne || condition.recovery_ns > 0) continue;
+    cost.today = static_cast<double>(ramp->borne->today_ns);
+    // The system has borne the cost of its outage, whatever the ramp said.
+    cost.capacity = cost.today + static_cast<double>(std::max(ramp->borne->cost_ns, condition.cost_ns));
+    cost.bound = ramp->borne->bound;
+  }
+  return cost;
+}
+
+}  // namespace
+
+Bisection LengthsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {
+  Bisection lengths(kShortestNs, trigger.length_ns, kTippingRatio);
+  for (const Trial* trial : table.Row(condition, trigger))
+    if (trial->knocked_out.empty() && trigger.length_ns > 0)
+      lengths.Add(trial->trigger.length_ns, StayedDown(table, *trial));
+  return lengths;
+}
+
+std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {
+  const Capacity capacity = condition.slowed ? Capacity() : CapacityOf(table);
+  if (!condition.slowed && condition.rate == 0 && (capacity.rate == 0 || condition.clock_factor > 1))
+    return std::nullopt;
+  Vulnerability found = condition.slowed ? OfCost(table, condition, trigger)
+                                         : Vulnerability{.today = static_cast<double>(capacity.today),
+                                                         .capacity = static_cast<double>(capacity.rate),
+                                                         .bound = capacity.bound};
+  const double offset = condition.slowed ? found.today : 0;
+  const Knob knob(condition, capacity.today);
+  const int64_t top = knob.Of(condition);
+  Bisection levels(std::max<int64_t>(1, top / kDeepest), top, kTippingRatio);
+  std::map<std::pair<int64_t, int64_t>, model::TriedPoint> points;
+  for (const auto& [key, row] :
+       condition.slowed ? table.Slowing(*condition.slowed, condition.rate) : Table::Range(table.rows())) {
+    const int64_t value = knob.Of(key.first);
+    if (key.first.slowed != condition.slowed || !SameTrigger(key.second, trigger) || knob.At(value) != key.first)
+      continue;
+    for (const Trial* trial : row) {
+      const std::optional<bool> stayed = StayedDown(table, *trial);
+      // A sweep as configured is watched too briefly to tell an outage from a backlog.
+      if (!trial->knocked_out.empty() ||
+          (stayed == true && key.first.IsNone() && trial->role == model::TrialRole::kSweep))
+        continue;
+      if (trial->trigger == trigger) levels.Add(value, stayed);
+      if (!stayed) continue;
+      model::TriedPoint& point = points[{value, trial->trigger.length_ns}];
+      point.level = offset + static_cast<double>(value);
+      point.length_ns = trial->trigger.length_ns * condition.clock_factor;
+      ++(*stayed ? point.stayed : point.recovered);
+    }
+  }
+  for (const auto& [place, point] : points) found.points.push_back(point);
+  found.stays_from = offset + static_cast<double>(levels.fails() > 0 ? levels.fails() : top);
+  if (levels.holds() > 0 && levels.holds() < top) found.heals_below = offset + static_cast<double>(levels.holds());
+  found.rough = levels.IsRough() || capacity.missing;
+  const auto next = levels.Next();
+  return Levels{std::move(found), next ? std::optional(knob.At(*next)) : std::nullopt};
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,26 @@
+// soak/search/shrink.h — how little does a confirmed outage take: which length of its trigger, which cost or rate?
+//
+//   the trials with its trigger at other lengths and levels => bisection.h => what is known, and the next trial
+//
+// Pure.
+#pragma once
+
+#include <optional>
+
+#include "soak/search/bisection.h"
+#include "soak/search/table.h"
+
+namespace csnake::soak {
+
+// In both functions `trigger` has the length that confirms the outage.
+Bisection LengthsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
+
+struct Levels {
+  model::Vulnerability vulnerability = {};
+  std::optional<model::Condition> next = {};
+};
+
+// Absent: the outage has no cost, and no trial has varied the rate.
+std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
+
+}  // namespace csnake::soak

@@ -1,0 +1,119 @@
+#include "soak/search/stalls.h"
+
+#include <algorithm>
+#include <set>
+
+#include "soak/judge/levels.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Trial;
+using model::Trigger;
+
+bool IsUnreached(const Trials& row) {
+  return std::ranges::any_of(row, [](const Trial* trial) {
+    return trial->role == model::TrialRole::kSweep && trial->outcome == model::Outcome::kNotMade && !trial->is_void;
+  });
+}
+
+// Counts differ from survey to survey, so a loop that has had a first stall stands for its thread in the next call too.
+std::vector<const Reached*> LoopsOf(const Subject& subject, const Table& table, const SweepOptions& options) {
+  std::vector<const Reached*> loops;
+  std::map<const Reached*, int64_t> first_ns;
+  for (const Reached& loop : subject.survey.reached) {
+    const Trials& row = table.Row({}, loop.trigger);
+    if (loop.roles.empty() || IsUnreached(row) || !IsChosen(loop.trigger, options)) continue;
+    const Trial* first = SweepIn(row, kStallNs.front());
+    first_ns[loops.emplace_back(&loop)] = first != nullptr ? first->made_ns : INT64_MAX;
+  }
+  std::ranges::stable_sort(loops, {}, [&](const Reached* loop) { return first_ns.at(loop); });
+  return loops;
+}
+
+}  // namespace
+
+Trigger FirstTrigger(const config::SoakEvent& event) {
+  return {.event = event.name, .length_ns = event.pause.empty() ? 0 : kStallNs.front()};
+}
+
+// The loops of findings in their busiest process; then, for each kind of thread, the busiest loop that fewest others
+// run. A stall in code that clients share would stop them too, and so take the load away.
+std::vector<const Reached*> FirstLoops(const Subject& subject, const Table& table, const SweepOptions& options) {
+  std::vector<const Reached*> loops = LoopsOf(subject, table, options), chosen;
+  std::set<size_t> roles;
+  for (const model::Fault& fault : options.first) {
+    const auto loop = std::ranges::find_if(loops, [&](const Reached* one) { return one->trigger.fault == fault; });
+    if (loop == loops.end() || std::ranges::any_of(chosen, [&](auto* one) { return one->roles == (*loop)->roles; }))
+      continue;
+    chosen.push_back(*loop);
+    if ((*loop)->roles.size() == 1) roles.insert(*(*loop)->roles.begin());
+  }
+  std::ranges::stable_sort(loops, {}, [](const Reached* loop) { return loop->roles.size(); });
+  for (const Reached* loop : loops) {
+    if (std::ranges::includes(roles, loop->roles) || std::ranges::count(chosen, loop) > 0) continue;
+    chosen.push_back(loop);
+    roles.insert(loop->roles.begin(), loop->roles.end());
+  }
+  return chosen;
+}
+
+MarginsOfThreads MarginsOfFirst(std::span<const Reached* const> first, const Table& table) {
+  MarginsOfThreads margins;
+  for (const Reached* loop : first)
+    if (const Trial* stall = SweepIn(table.Row({}, loop->trigger), kStallNs.front()))
+      for (const size_t role : loop->roles)
+        std::ranges::copy_if(stall->margins, std::back_inserter(margins[role]),
+                             [](const model::Margin& margin) { return margin.fires_after_ns > 0; });
+  return margins;
+}
+
+int64_t BeyondTimeOutsNs(const Reached& loop, const MarginsOfThreads& margins, model::Clock clock) {
+  int64_t length_ns = kStallNs.front();
+  for (const size_t role : loop.roles)
+    if (const auto some = margins.find(role); some != margins.end())
+      length_ns = std::max(length_ns, OutlastingAll(some->second, clock));
+  return length_ns;
+}
+
+void WantStalls(const Subject& subject, const Table& table, const SweepOptions& options,
+                std::span<const Reached* const> first, std::vector<Wanted>& wanted) {
+  const auto want = [&](double promise, const Trigger& trigger, int64_t length_ns) {
+    const Trials& row = table.Row({}, trigger);
+    if (!IsUnreached(row) && SweepIn(row, length_ns) == nullptr)
+      wanted.push_back(
+          {{.setup = subject.setup, .trigger = WithLength(trigger, length_ns), .clock = subject.survey.clock},
+           promise});
+  };
+
+  std::vector<Trigger> triggers;
+  for (const config::SoakEvent& event : subject.events)
+    if (IsChosen({.event = event.name}, options)) triggers.push_back(FirstTrigger(event));
+  for (const Reached* loop : first) triggers.push_back(WithLength(loop->trigger, kStallNs.front()));
+  for (const Trigger& trigger : triggers) {
+    want(kAtOnce, trigger, trigger.length_ns);
+    const Trial* made = SweepIn(table.Row({}, trigger), trigger.length_ns);
+    if (made == nullptr || trigger.length_ns == 0) continue;
+    // A longer stall is not always worse: it may end in a clean restart where a short one tips the system over.
+    for (const int64_t length_ns : ShorterLengths(*made, false)) want(1, trigger, length_ns);
+    for (const int64_t length_ns : LengthsFor(NotFired(*made)))
+      if (length_ns <= PatientNs(made->clock))
+        want(kLikely, trigger, length_ns);
+      else if (!subject.conditions.empty() && !options.as_configured)
+        want(kUnlikely, trigger, length_ns);
+  }
+
+  const MarginsOfThreads margins = MarginsOfFirst(first, table);
+  const auto is_long = [](const Trial* trial) { return trial->trigger.length_ns >= kStallNs.front(); };
+  for (const Reached& one : subject.survey.reached) {
+    if (!IsChosen(one.trigger, options) || std::ranges::any_of(table.Row({}, one.trigger), is_long)) continue;
+    // An error that the code decides on without its reason confirms nothing.
+    if (one.roles.empty())
+      want(one.trigger.IsFromOutside() ? kUnlikely : kUnlikely * kUnlikely, one.trigger, kStallNs.back());
+    else if (std::ranges::count(first, &one) == 0)
+      want(kUnlikely, one.trigger, BeyondTimeOutsNs(one, margins, subject.survey.clock));
+  }
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,82 @@
+#include "soak/search/table.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace csnake::soak {
+namespace {
+
+using model::Condition;
+using model::Trial;
+using model::Trigger;
+
+template <typename Map>
+const typename Map::mapped_type& AtOrEmpty(const Map& map, const typename Map::key_type& key) {
+  static const typename Map::mapped_type kEmpty;
+  const auto found = map.find(key);
+  return found == map.end() ? kEmpty : found->second;
+}
+
+}  // namespace
+
+Table::Table(model::SoakSetup configured, std::span<const Trial> trials) : setup_(std::move(configured)) {
+  for (const Trial& trial : trials)
+    if (trial.setup.name == setup_.name && trial.setup.settings == setup_.settings) Add(&trial);
+}
+
+void Table::Add(const Trial* trial) {
+  const Condition& condition = trial->setup.condition;
+  Trials& row =
+      (trial->role == model::TrialRole::kCapacity ? probes_ : rows_)[{condition, WithLength(trial->trigger, 0)}];
+  row.insert(std::ranges::upper_bound(row, trial->made_ns, {}, &Trial::made_ns), trial);
+  if (trial->role == model::TrialRole::kControl) ordinary_[condition] = OrdinaryFailures(row);
+}
+
+const Trials& Table::Row(const Condition& condition, const Trigger& trigger) const {
+  return AtOrEmpty(rows_, {condition, WithLength(trigger, 0)});
+}
+
+Trials Table::WithControls(const Condition& condition, const Trigger& trigger) const {
+  Trials both;
+  std::ranges::merge(Row(condition, trigger), Controls(condition), std::back_inserter(both), {}, &Trial::made_ns,
+                     &Trial::made_ns);
+  return both;
+}
+
+Trials Table::InAnyProcess(const Condition& condition, const Trigger& trigger) const {
+  Trials all;
+  for (auto at = rows_.lower_bound({condition, {.fault = trigger.fault, .event = trigger.event}});
+       at != rows_.end() && at->first.first == condition && at->first.second.fault == trigger.fault &&
+       at->first.second.event == trigger.event;
+       ++at)
+    all.insert(all.end(), at->second.begin(), at->second.end());
+  return all;
+}
+
+Table::Range Table::Under(const Condition& condition) const {
+  Condition next = condition;
+  ++next.recovery_ns;
+  return {rows_.lower_bound({condition, {}}), rows_.lower_bound({next, {}})};
+}
+
+Table::Range Table::Slowing(const model::Fault& loop, int64_t rate) const {
+  return {rows_.lower_bound({{.rate = rate, .slowed = loop}, {}}),
+          rows_.lower_bound({{.rate = rate, .slowed = loop, .cost_ns = INT64_MAX}, {}})};
+}
+
+const Trials& Table::Probes(const Condition& condition, const Trigger& ramp) const {
+  return AtOrEmpty(probes_, {condition, ramp});
+}
+
+const std::set<model::Fault>& Table::Ordinary(const Condition& condition) const {
+  return AtOrEmpty(ordinary_, condition);
+}
+
+const Trial* SweepIn(const Trials& row, int64_t length_ns) {
+  const auto found = std::ranges::find_if(row, [&](const Trial* trial) {
+    return trial->role == model::TrialRole::kSweep && trial->trigger.length_ns == length_ns;
+  });
+  return found == row.end() ? nullptr : *found;
+}
+
+}  // namespace csnake::soak

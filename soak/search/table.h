@@ -1,0 +1,56 @@
+// soak/search/table.h — the judged trials of one soak, by scenario.
+//
+//   one trial at a time => Add() => the steps of the search ask for rows
+//
+// A row has one condition and one trigger, at any length and with any knock-out. The controls of a condition are its
+// row without a trigger. The table points to the trials that were added. Pure.
+#pragma once
+
+#include <map>
+#include <ranges>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "soak/judge/trials.h"
+
+namespace csnake::soak {
+
+class Table {
+ public:
+  using Key = std::pair<model::Condition, model::Trigger>;  // The trigger has no length.
+  using Rows = std::map<Key, Trials>;
+  using Range = std::ranges::subrange<Rows::const_iterator>;
+
+  // It takes those of `trials` that belong to the soak.
+  explicit Table(model::SoakSetup configured = {}, std::span<const model::Trial> trials = {});
+  void Add(const model::Trial* trial);
+
+  model::SoakSetup With(const model::Condition& condition) const { return {setup_.name, setup_.settings, condition}; }
+  const Trials& Row(const model::Condition& condition, const model::Trigger& trigger) const;
+  const Trials& Controls(const model::Condition& condition) const { return Row(condition, {}); }
+  Trials WithControls(const model::Condition& condition, const model::Trigger& trigger) const;
+  Trials InAnyProcess(const model::Condition& condition, const model::Trigger& trigger) const;
+  Range Under(const model::Condition& condition) const;
+  // The rows with any cost in `loop` at this rate.
+  Range Slowing(const model::Fault& loop, int64_t rate) const;
+  const Rows& rows() const { return rows_; }
+
+  // Trials with the role kCapacity stand apart, because their outcome says nothing about an outage.
+  const Trials& Probes(const model::Condition& condition, const model::Trigger& ramp = {}) const;
+  const Rows& probes() const { return probes_; }
+
+  const std::set<model::Fault>& Ordinary(
+      const model::Condition& condition) const;  // OrdinaryFailures() of its controls.
+
+ private:
+  model::SoakSetup setup_;
+  Rows rows_;
+  Rows probes_;
+  std::map<model::Condition, std::set<model::Fault>> ordinary_;
+};
+
+// The trial of a row that first tried this length; null when there is none.
+const model::Trial* SweepIn(const Trials& row, int64_t length_ns);
+
+}  // namespace csnake::soak

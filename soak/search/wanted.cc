@@ -1,0 +1,28 @@
+#include "soak/search/wanted.h"
+
+#include <algorithm>
+
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+
+bool IsChosen(const model::Trigger& trigger, const SweepOptions& options) {
+  const bool all = !options.only;
+  if (!trigger.fault)
+    return (all || options.events.contains(trigger.event)) && options.shard.Takes(model::Hash(trigger.event));
+  return (all || options.only->contains(trigger.fault->site)) && options.shard.Takes(trigger.fault->site.value);
+}
+
+model::Trigger SubjectOf(const model::TrialPlan& plan) {
+  return plan.setup.condition.slowed ? model::Trigger{.fault = plan.setup.condition.slowed} : plan.trigger;
+}
+
+bool Subject::May(std::string_view condition) const { return std::ranges::count(conditions, condition) > 0; }
+
+double ScoreOf(const Wanted& wanted) {
+  if (wanted.promise >= kAtOnce) return kAtOnce;
+  const int64_t length_ns = std::max(wanted.plan.trigger.length_ns, wanted.plan.setup.condition.recovery_ns);
+  return wanted.promise * kSecond / static_cast<double>(kStallNs.front() + length_ns);
+}
+
+}  // namespace csnake::soak

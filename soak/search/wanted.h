@@ -1,0 +1,67 @@
+// soak/search/wanted.h — what the steps of the search are given, and how they ask for a trial.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "config/config.h"
+#include "model/basis.h"
+#include "model/shard.h"
+#include "model/site.h"
+#include "soak/run/survey.h"
+
+namespace csnake::soak {
+
+// The catalogue is whole only after a survey: a soak may start programs that csnake.yml does not name.
+using FindScenarios = std::function<std::vector<model::Scenario>(const model::Catalogue&)>;
+
+struct SweepOptions {
+  std::vector<model::Fault> first = {};              // Faults of findings, best first: they are tried before others.
+  std::optional<std::set<model::SiteId>> only = {};  // Absent: all.
+  std::set<std::string> events = {};                 // With `only`: these events as well.
+  model::Shard shard = {};                           // Of these, and of the events.
+  // So many trials without a trigger in each setup, and nothing else: counts false alarms.
+  int untriggered = 0;
+  bool as_configured = false;  // No trial is made under a condition.
+  FindScenarios scenarios = {};
+  bool required_first = false;  // The required set (required.h) goes before all but the confirmation of a new outage.
+  bool required_only = false;   // As configured, nothing else is tried, but its outages are confirmed and explained.
+  std::vector<model::Trigger> order = {};    // Of the required set, without lengths. The others follow.
+  model::Clock clock = model::Clock::kReal;  // That each soak tries first.
+};
+
+bool IsChosen(const model::Trigger& trigger, const SweepOptions& options);
+// What decides whether a plan is chosen: its slowed loop, or else its trigger.
+model::Trigger SubjectOf(const model::TrialPlan& plan);
+
+// What the search needs to know of a soak, besides its trials.
+struct Subject {
+  model::SoakSetup setup;
+  std::span<const config::SoakEvent> events = {};
+  Survey survey = {};
+  std::span<const std::string> conditions = {};  // As config::Soak.
+  double rate = 0;                               // 0: it has no `{rate}`.
+
+  bool May(std::string_view condition) const;
+};
+
+// An outage of the soak as configured decides a gate, so it does not compete with the rest of the search.
+enum class Urgency : uint8_t { kConfirm, kRequired, kExplain, kByScore };
+
+struct Wanted {
+  model::TrialPlan plan;  // Its clock is real where nothing else will do, and otherwise the fastest that the soak has.
+  double promise = 0;     // 1 is the promise of a cost in a loop whose work a failure has doubled.
+  Urgency urgency = Urgency::kByScore;
+  bool is_conditional = false;  // It belongs to the search for a vulnerable state.
+  bool is_required = false;
+};
+
+// The promise for each second that the trial takes. The trial with the highest score is made next.
+double ScoreOf(const Wanted& wanted);
+
+}  // namespace csnake::soak

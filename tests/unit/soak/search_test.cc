@@ -1,0 +1,340 @@
+// Whole sweeps of a simulated system, and the steps of the search on trials that are written down.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <functional>
+#include <random>
+
+#include "simulated_system.h"
+#include "soak/search/agenda.h"
+#include "soak/search/conclusions.h"
+#include "soak/search/outages.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Kind;
+using model::Outcome;
+using model::Trial;
+using model::TrialPlan;
+using model::TrialRole;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+constexpr Fault kLate{kTimeout, Kind::kDetector, 1};
+
+Conclusions Found(const std::vector<Trial>& trials) { return Conclude(SimulatedCatalogue(), trials); }
+Conclusions Found(const SimulatedOptions& options, model::Clock clock = model::Clock::kReal) {
+  return Found(Simulation(options).Search({.options = {.clock = clock}}));
+}
+
+TEST(Sweep, ARetryStormIsConfirmedOnceWithItsTimeOutAndItsTippingPoint) {
+  const Conclusions found = Found(SimulatedOptions{.attempts = 5});
+  ASSERT_EQ(found.confirmed.size(), 1U);
+  const model::Confirmation& outage = found.confirmed.front();
+  EXPECT_EQ(outage.explanation, model::Explanation::kCascade);
+  EXPECT_THAT(outage.prevented_by, ElementsAre(model::Prevention{{kTimeout, Kind::kDetector, 1}, 0, 3, true}));
+  EXPECT_EQ(outage.knock_outs, 3);
+  EXPECT_EQ(std::tuple(outage.with, outage.with_of, outage.without, outage.without_of), std::tuple(3, 3, 0, 3));
+  EXPECT_EQ(outage.work.at(0).fault.site, kServeLoop);
+  EXPECT_THAT(outage.path, ElementsAre(model::FunctionId{1}, model::FunctionId{2}));
+  EXPECT_EQ(outage.log.at(0).text, "request # timed out");
+  EXPECT_EQ(outage.others.size(), 1U) << "the pause and the stall of the server";
+  EXPECT_FALSE(outage.rough);
+  EXPECT_GT(outage.recovered_ns, 0);
+  EXPECT_LE(static_cast<double>(outage.trigger.length_ns), kTippingRatio * static_cast<double>(outage.recovered_ns));
+  EXPECT_THAT(found.damage, IsEmpty());
+}
+
+TEST(Sweep, NothingIsConfirmedInASystemThatRecoversHoweverSlowly) {
+  for (const SimulatedOptions& options : {SimulatedOptions{}, {.requests = 780}, {.moves = true}}) {
+    const Conclusions found = Found(options);
+    EXPECT_EQ(found.confirmed.size() + found.unconfirmed.size() + found.damage.size(), 0U) << options.requests;
+  }
+}
+
+TEST(Sweep, ALimitThatControlsReachTooIsNoOutage) {
+  const Conclusions found = Found(SimulatedOptions{.trims_s = 9});
+  EXPECT_EQ(found.confirmed.size() + found.unconfirmed.size() + found.damage.size(), 0U);
+}
+
+TEST(Sweep, ASystemThatDegradesByItselfConfirmsNothing) {
+  const auto trials = Simulation({.attempts = 5, .drift = 0.06}).Search();
+  EXPECT_TRUE(FailsByItself(TrialsOf(trials, Simulation::Setup())));
+  EXPECT_THAT(Conclude(SimulatedCatalogue(), trials).confirmed, IsEmpty());
+}
+
+TEST(Sweep, ACrashADeadlockAndALostLeaseAreDamage) {
+  for (const auto& [options, why] : {std::pair(SimulatedOptions{.dies = true}, "ended"),
+                                     {{.breaks = true}, "no loop has more to do"},
+                                     {{.loses_lease = true}, "nothing sustains it"}}) {
+    const Conclusions found = Found(options);
+    EXPECT_EQ(found.confirmed.size() + found.unconfirmed.size(), 0U) << why;
+    ASSERT_FALSE(found.damage.empty()) << why;
+    EXPECT_THAT(found.damage.front().why, HasSubstr(why));
+  }
+}
+
+TEST(Sweep, AnOutageThatNoKnockOutReachesIsUnexplainedAndNoDamage) {
+  const Conclusions swept = Found(SimulatedOptions{.attempts = 5, .can_be_held = false});
+  ASSERT_EQ(swept.confirmed.size(), 1U);
+  EXPECT_EQ(swept.confirmed.front().explanation, model::Explanation::kUnexplained);
+}
+
+TEST(Sweep, EachRoleHasOneLongStallFirst) {
+  const auto trials = Simulation({}).Search();
+  std::vector<model::Trigger> triggers;
+  for (const Trial& trial : std::span(trials).first(3)) triggers.push_back(trial.trigger);
+  EXPECT_THAT(triggers, testing::UnorderedElementsAre(model::Trigger{.event = "pause", .length_ns = 6 * kSecond},
+                                                      Simulation::Stall(6), Simulation::Stall(6, kAskLoop)));
+  const auto aimed = Simulation({}).Search({.options = {.first = {{kTickLoop, Kind::kDelay}}}});
+  EXPECT_EQ(aimed.at(1).trigger, Simulation::Stall(6, kTickLoop)) << "the loop of a finding stands for its thread";
+}
+
+TEST(Sweep, ItGoesOnFromAnyBeginningWithoutMakingATrialTwice) {
+  const auto whole = Simulation({.attempts = 5}).Search();
+  for (size_t made = 0; made <= whole.size(); made += 4) {
+    const auto trials = Simulation({.attempts = 5}, made)
+                            .Search({.stored = {whole.begin(), whole.begin() + static_cast<ptrdiff_t>(made)}});
+    std::set<TrialPlan> plans;
+    for (const Trial& trial : trials) EXPECT_TRUE(plans.insert(model::PlanOf(trial)).second) << made;
+    EXPECT_EQ(Found(trials).confirmed.size(), 1U) << made;
+  }
+  auto shuffled = whole;
+  std::ranges::shuffle(shuffled, std::mt19937(whole.size()));
+  EXPECT_EQ(Conclude(SimulatedCatalogue(), shuffled).confirmed, Conclude(SimulatedCatalogue(), whole).confirmed);
+}
+
+TEST(Sweep, ThreeShardsTryEachFaultAndEventOnce) {
+  const auto triggers = [](model::Shard shard) {
+    std::set<model::Trigger> all;
+    for (const Trial& trial : Simulation({}).Search({.options = {.shard = shard}}))
+      all.insert(WithLength(trial.trigger, 0));
+    return all;
+  };
+  std::multiset<model::Trigger> parts;
+  for (const uint64_t number : {1U, 2U, 3U}) parts.merge(triggers({number, 3}));
+  EXPECT_THAT(parts, testing::ElementsAreArray(triggers({})));
+}
+
+TEST(Sweep, UntriggeredTrialsAreCountedAndConfirmNothing) {
+  const auto trials = Simulation({.attempts = 5, .drift = 0.06}).Search({.options = {.untriggered = 7}});
+  EXPECT_EQ(trials.size(), 7U);
+  EXPECT_THAT(Found(trials).unconfirmed, IsEmpty());
+}
+
+TEST(Agenda, HandsEachPlanOutOnceAndLetsSoaksTakeTurns) {
+  std::vector<config::SoakEvent> events(kTurn + 1);
+  for (size_t i = 0; i < events.size(); ++i) events[i].name = std::to_string(i);
+  const model::SoakSetup one{"one", {}}, two{"two", {}};
+  Agenda agenda({{one, events}, {two, events}}, {}, {});
+  std::string order;
+  std::set<TrialPlan> plans;
+  while (const auto task = agenda.Take(&one)) {
+    order += task->is_survey ? 's' : task->plan.setup.name[0];
+    if (task->is_survey)
+      agenda.Surveyed(task->plan.setup, {}, {});
+    else
+      plans.insert(task->plan);
+  }
+  EXPECT_EQ(order, "soooosttttot");
+  EXPECT_EQ(plans.size(), agenda.LeftInAll().as_configured);
+  EXPECT_FALSE(agenda.IsIdle());
+}
+
+// Trials of a system that is described by what it does with a plan.
+Trial TrialOf(const TrialPlan& plan, Outcome outcome, const std::vector<Fault>& failures) {
+  Trial trial{.setup = plan.setup, .trigger = plan.trigger, .repeat = plan.repeat, .outcome = outcome};
+  trial.role = plan.role;
+  trial.knocked_out = plan.knocked_out;
+  trial.health = {100, outcome == Outcome::kStayed ? 0.0 : 100.0, outcome != Outcome::kStayed};
+  if (outcome != Outcome::kStayed) return trial;
+  trial.rose = trial.persists = trial.failures = failures;
+  trial.persists.push_back({kServeLoop, Kind::kDelay});
+  return trial;
+}
+
+Asked Answered(const Rule& rule, const std::string& with, const std::string& without, int& made) {
+  const auto outcome = [](char c) {
+    return c == 's'   ? Outcome::kStayed
+           : c == 'r' ? Outcome::kRecovered
+           : c == 'd' ? Outcome::kDown
+                      : Outcome::kUndecided;
+  };
+  made = 0;
+  return Ask({}, Simulation::Stall(1), rule,
+             [&](const TrialPlan& plan) {
+               ++made;
+               const std::string& outcomes = plan.role == TrialRole::kControl ? without : with;
+               return TrialOf(plan, outcome(outcomes.at(static_cast<size_t>(plan.repeat))), {{kRefused, Kind::kThrow}});
+             })
+      .value();
+}
+
+TEST(Confirm, AsksForWhatItsRuleNeedsAndNoMore) {
+  const Rule gate{.stays = 1, .recoveries = 3, .controls = 1, .excused = 0},
+      guard{.stays = 2, .recoveries = 1, .controls = 1, .excused = 0};
+  const Rule damage{.stays = 1, .controls = 1, .excused = 0, .lost_stays = true};
+  for (const auto& [rule, with, without, answer] : {std::tuple(Rule{}, "sss", "rrr", Answer::kConfirmed),
+                                                    {{}, "ssr", "", Answer::kRefuted},
+                                                    {{}, "suss", "rrr", Answer::kConfirmed},
+                                                    {{}, "uu", "", Answer::kUnclear},
+                                                    {{}, "sss", "rsrrrr", Answer::kConfirmed},
+                                                    {{}, "sss", "drd", Answer::kUnclear},
+                                                    {gate, "rrs", "r", Answer::kConfirmed},
+                                                    {gate, "rrr", "", Answer::kRefuted},
+                                                    {gate, "s", "s", Answer::kUnclear},
+                                                    {guard, "sr", "", Answer::kRefuted},
+                                                    {guard, "ss", "r", Answer::kConfirmed},
+                                                    {guard, "d", "", Answer::kLost},
+                                                    {damage, "d", "r", Answer::kConfirmed}}) {
+    int made = 0;
+    EXPECT_EQ(Answered(rule, with, without, made).answer, answer) << with << " " << without;
+    EXPECT_EQ(made, std::ssize(std::string(with) + without)) << with << " " << without;
+  }
+}
+
+TEST(Confirm, ControlsOfAnOlderSeriesDoNotCount) {
+  std::vector<Trial> trials;
+  for (int i = 0; i < 2 * kFresh; ++i) {
+    const bool control = i < kFresh;
+    const TrialPlan plan{{},
+                         control ? model::Trigger{.length_ns = kSecond} : Simulation::Stall(1),
+                         control ? TrialRole::kControl : TrialRole::kConfirm,
+                         {},
+                         i};
+    trials.push_back(TrialOf(plan, control ? Outcome::kRecovered : Outcome::kStayed, {{kRefused, Kind::kThrow}}));
+    trials.back().made_ns = i;
+  }
+  EXPECT_EQ(Confirm({}, Simulation::Stall(1), TrialsOf(trials, {}), {}).missing.size(), 3U);
+}
+
+// What the outages of these trials ask for, with what only adds evidence.
+std::vector<TrialPlan> MissingOf(const model::Catalogue& catalogue, const std::vector<Trial>& trials,
+                                 bool further = false) {
+  const Table table(AsConfigured(trials.front().setup), trials);
+  Outages outages;
+  outages.AddAll(table);
+  std::vector<TrialPlan> missing;
+  for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
+    const std::vector<TrialPlan>& plans = further ? one.outage->further : one.outage->missing;
+    missing.insert(missing.end(), plans.begin(), plans.end());
+    missing.insert(missing.end(), one.checks.begin(), one.checks.end());
+  }
+  return missing;
+}
+
+TEST(LongWatch, ABackOffThatEndsIsASlowRecoveryHoweverLongItLasts) {
+  for (const model::Clock clock : {model::Clock::kReal, model::Clock::kSimulated})
+    for (const double seconds : {25, 300}) {
+      const Conclusions found = Found({.requests = 50, .backs_off_s = seconds}, clock);
+      EXPECT_EQ(found.confirmed.size() + found.unconfirmed.size() + found.damage.size(), 0U) << seconds;
+      ASSERT_FALSE(found.slow.empty()) << seconds;
+      EXPECT_NEAR(static_cast<double>(found.slow.front().recovery_ns) / kSecond, seconds, 10);
+    }
+}
+
+TEST(LongWatch, ItLastsTwoMinutesInSimulatedTimeAndSoDoesItsControl) {
+  const auto trials = Simulation({.attempts = 5}).Search({.options = {.clock = model::Clock::kSimulated}});
+  ASSERT_EQ(Found(trials).confirmed.size(), 1U);
+  for (const TrialRole role : {TrialRole::kLongWatch, TrialRole::kControl})
+    EXPECT_TRUE(std::ranges::any_of(
+        trials, [&](const Trial& trial) { return trial.role == role && trial.simulated_ns >= kLongWatchNs; }));
+}
+
+// A confirmed and explained retry storm, in which one trial is then changed.
+class OneOddTrial : public testing::Test {
+ protected:
+  Trial& First(TrialRole role) { return *std::ranges::find(trials_, role, &Trial::role); }
+  Trial& Copy(Trial trial) {
+    trial.repeat += static_cast<int>(trials_.size());
+    trial.made_ns = std::ssize(trials_) + 1;
+    return trials_.emplace_back(std::move(trial));
+  }
+  std::vector<Trial>& trials() { return trials_; }
+  std::vector<TrialPlan> Missing(bool further = false) const {
+    return MissingOf(SimulatedCatalogue(), trials_, further);
+  }
+
+ private:
+  std::vector<Trial> trials_ = Simulation({.attempts = 5}).Search();
+};
+
+TEST_F(OneOddTrial, AStrayTimeOutInControlsStrikesNoSuspect) {
+  for (Trial& trial : trials())
+    if (trial.role == TrialRole::kControl) trial.rose.push_back(kLate);
+  EXPECT_EQ(Found(trials()).confirmed.at(0).prevented_by.at(0).fault, kLate);
+}
+
+TEST_F(OneOddTrial, AKnockOutThatStaysDownOrHasNoVerdictIsMadeAgain) {
+  for (const Outcome outcome : {Outcome::kStayed, Outcome::kUndecided}) {
+    Trial odd = First(TrialRole::kKnockOut);
+    std::erase_if(trials(), [](const Trial& trial) { return trial.role == TrialRole::kKnockOut; });
+    odd.outcome = outcome;
+    odd.health = {100, 0, false};
+    trials().push_back(odd);
+    while (!Missing().empty()) trials().push_back(TrialOf(Missing().front(), Outcome::kStayed, {kLate}));
+    EXPECT_EQ(std::ranges::count(Missing(true), std::vector{kLate}, &TrialPlan::knocked_out), 1);
+  }
+}
+
+TEST_F(OneOddTrial, AnOutageWithManyMoreFailuresHidesBehindNoOther) {
+  Trial& other = Copy(First(TrialRole::kConfirm));
+  other.role = TrialRole::kSweep;
+  other.trigger = {.event = "restart"};
+  for (uint64_t site = 100; site < 104; ++site) other.failures.push_back({{site}, Kind::kThrow});
+  EXPECT_EQ(Found(trials()).unconfirmed.size(), 1U);
+}
+
+TEST_F(OneOddTrial, OneMoreFailureIsAnotherOutageIfTheKnownLineDoesNotEndIt) {
+  Trial& other = Copy(First(TrialRole::kConfirm));
+  other.role = TrialRole::kSweep;
+  other.trigger = {.event = "restart"};
+  other.failures.push_back({{100}, Kind::kThrow});
+  ASSERT_EQ(Missing().size(), 1U);
+  EXPECT_THAT(Missing().front().knocked_out, ElementsAre(kLate));
+  trials().push_back(TrialOf(Missing().front(), Outcome::kRecovered, {}));
+  EXPECT_THAT(Found(trials()).unconfirmed, IsEmpty());
+  trials().back() = TrialOf(model::PlanOf(trials().back()), Outcome::kStayed, {});
+  EXPECT_EQ(Found(trials()).unconfirmed.size(), 1U);
+}
+
+TEST_F(OneOddTrial, TwoBadControlsAmongAHundredRemoveNoFinding) {
+  for (int i = 0; i < 100; ++i) {
+    Trial& control = Copy(First(TrialRole::kControl));
+    if (i < 2)
+      std::tie(control.outcome, control.health) = std::pair(Outcome::kStayed, model::HealthChange{100, 0, false});
+  }
+  EXPECT_EQ(Found(trials()).confirmed.size(), 1U);
+}
+
+// Of 20 errors one is necessary, and up to two crash the system when they are knocked out.
+TEST(KnockOuts, HalvingFindsTheNecessarySuspectWhereverItStands) {
+  model::Catalogue catalogue;
+  std::vector<Fault> errors;
+  for (uint64_t site = 100; site < 120; ++site) {
+    errors.push_back({{site}, Kind::kThrow});
+    catalogue.sites[{site}].guard = 0;
+  }
+  for (uint32_t seed = 0; seed < 40; ++seed) {
+    std::vector<Fault> drawn = errors;
+    std::ranges::shuffle(drawn, std::mt19937(seed));
+    const auto outcome = [&](const TrialPlan& plan) {
+      const auto has = [&](const Fault& fault) { return std::ranges::count(plan.knocked_out, fault) > 0; };
+      if (std::ranges::any_of(std::span(drawn).subspan(1, seed % 3), has)) return Outcome::kDown;
+      return plan.trigger.IsNothing() || has(drawn[0]) ? Outcome::kRecovered : Outcome::kStayed;
+    };
+    std::vector<Trial> trials{TrialOf({{}, {.event = "restart"}}, Outcome::kStayed, errors)};
+    for (std::vector<TrialPlan> missing; !(missing = MissingOf(catalogue, trials)).empty();)
+      trials.push_back(TrialOf(missing.front(), outcome(missing.front()), errors));
+    const model::Confirmation outage = Conclude(catalogue, trials).confirmed.at(0);
+    ASSERT_THAT(outage.prevented_by, ElementsAre(model::Prevention{drawn[0], 0, 3, true})) << "seed " << seed;
+    EXPECT_LE(outage.knock_outs, seed % 3 == 0 ? 14 : kKnockOutsMax) << "seed " << seed;
+  }
+}
+
+}  // namespace
+}  // namespace csnake::soak
