@@ -5,7 +5,6 @@
 
 #include "soak/judge/levels.h"
 #include "soak/search/bisection.h"
-#include "soak/search/costs.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -83,9 +82,9 @@ void WantRates(const Subject& subject, const Table& table, std::span<const model
   const Capacity capacity = CapacityOf(table);
   if (capacity.missing) return want(*capacity.missing);
   Condition near{.rate = capacity.rate};
-  for (int rung = 0; rung < kRungs && (rung == 0 || IsOverloaded(table, near)); ++rung)
+  for (int rung = 0; rung < kRungs && (rung == 0 || table.IsOverloaded(near)); ++rung)
     near.rate = RoundLevel(kStrain * static_cast<double>(near.rate));
-  if (near.rate <= capacity.today || IsOverloaded(table, near)) return;
+  if (near.rate <= capacity.today || table.IsOverloaded(near)) return;
   for (const model::Trigger& trigger : triggers)
     if (table.InAnyProcess(near, trigger).empty()) want({table.With(near), trigger});
 }

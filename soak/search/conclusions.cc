@@ -92,7 +92,7 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, model::Co
   // A cost in these has kept the outage going, which says more than the time that they take today.
   std::ranges::stable_sort(outage.work, {}, [&](const Rate& rate) {
     return std::pair(rate.fault != outage.setup.condition.slowed,
-                     std::ranges::count(outage.other_conditions, rate.fault, &model::Condition::slowed) == 0);
+                     std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
   });
   const auto function = [&](const Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);

@@ -5,8 +5,8 @@
 #include <optional>
 #include <set>
 
+#include "model/work.h"
 #include "soak/judge/levels.h"
-#include "soak/search/vote.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -89,13 +89,12 @@ class Ladders {
     double cost_ns = kStrain * static_cast<double>(borne->cost_ns);
     for (int rung = 0, way = 0; rung < kRungs; ++rung) {
       const Condition condition{.rate = rate, .slowed = loop_, .cost_ns = RoundLevel(cost_ns)};
-      const bool overloaded = IsOverloaded(table_, condition);
+      const bool overloaded = table_.IsOverloaded(condition);
       const Trial* made = SweepIn(table_.InAnyProcess(condition, trigger), trigger.length_ns);
       if (!overloaded && made == nullptr) return Offer({table_.With(condition), trigger}, promise);
-      const int next = overloaded ? -1 : 1;
-      if (way == -next || (!overloaded && made->outcome != Outcome::kRecovered)) return;
-      way = next;
-      cost_ns /= std::pow(kStrain, way);
+      if (overloaded ? way > 0 : way < 0 || made->outcome != Outcome::kRecovered) return;
+      way = overloaded ? -1 : 1;
+      cost_ns *= overloaded ? kStrain * kStrain : 1 / kStrain;
     }
   }
 
@@ -113,9 +112,13 @@ class Ladders {
 
 class Chooser {
  public:
-  Chooser(const Subject& subject, const Table& table, const SweepOptions& options,
+  Chooser(const model::Catalogue& catalogue, const Subject& subject, const Table& table, const SweepOptions& options,
           std::span<const Reached* const> first)
-      : subject_(subject), table_(table), options_(options), margins_(MarginsOfFirst(first, table)) {
+      : catalogue_(catalogue),
+        subject_(subject),
+        table_(table),
+        options_(options),
+        margins_(MarginsOfFirst(first, table)) {
     std::vector<model::Margin> all;
     for (const auto& [role, some] : margins_) all.insert(all.end(), some.begin(), some.end());
     // A recovery that gives a sign of life now and then, or that several processes share, has to be much slower.
@@ -129,7 +132,7 @@ class Chooser {
     Ladders ladders(subject_, table_, loop);
     const double weight = WeightOf(loop) * (reached.of_load ? kUnlikely : 1);
     for (const Feeder& one : feeders)
-      ladders.OfBusyLoop(one.trial->trigger, weight * one.Gain() * (SharesThread(reached, one) ? kLeap : 1));
+      ladders.OfBusyLoop(one.trial->trigger, weight * one.Gain() * (SharesThread(reached, one) ? kMoved : 1));
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::any_of(
         reached.roles, [&](size_t role) { return margins_.contains(role) && !margins_.at(role).empty(); });
@@ -150,7 +153,12 @@ class Chooser {
   }
 
  private:
-  double WeightOf(const Fault& loop) const { return std::ranges::count(options_.first, loop) > 0 ? kLikely : 1; }
+  // A loop grows with the data, and a call with a slower device. A handler mostly leads to one of them.
+  double WeightOf(const Fault& loop) const {
+    const model::Site* site = catalogue_.Find(loop.site);
+    if (std::ranges::count(options_.first, loop) > 0) return kLikely;
+    return site != nullptr && model::IsHandler(*site) ? kLetDown : 1;
+  }
 
   bool SharesThread(const Reached& loop, const Feeder& feeder) const {
     const auto stalled = roles_.find(WithLength(feeder.trial->trigger, 0));
@@ -158,6 +166,7 @@ class Chooser {
            std::ranges::any_of(*stalled->second, [&](size_t role) { return loop.roles.contains(role); });
   }
 
+  const model::Catalogue& catalogue_;
   const Subject& subject_;
   const Table& table_;
   const SweepOptions& options_;
@@ -172,7 +181,7 @@ bool Feeders::Feeder::IsOfRecovery() const { return work.usual < 1 && work.itera
 
 double Feeders::Feeder::Gain() const {
   const double usual = work.usual * Seconds(std::max(kQuietNs, trial->trigger.length_ns));
-  return usual > 0 ? work.iterations / (work.iterations + usual) : 0;
+  return usual > 0 ? std::min(kLeap, std::log2(1 + work.iterations / usual)) : 0;
 }
 
 void Feeders::Add(const Trial& trial) {
@@ -187,9 +196,10 @@ void Feeders::Add(const Trial& trial) {
   }
 }
 
-void WantCosts(const Subject& subject, const Table& table, const SweepOptions& options, const Feeders& feeders,
-               std::span<const Reached* const> first, std::vector<Wanted>& wanted) {
-  const Chooser chooser(subject, table, options, first);
+void WantCosts(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
+               const SweepOptions& options, const Feeders& feeders, std::span<const Reached* const> first,
+               std::vector<Wanted>& wanted) {
+  const Chooser chooser(catalogue, subject, table, options, first);
   std::set<Fault> seen;
   const auto is_next = [&](const Fault& loop) {
     return seen.insert(loop).second && IsChosen({.fault = loop}, options);
@@ -205,17 +215,6 @@ void WantCosts(const Subject& subject, const Table& table, const SweepOptions& o
     }
   for (const auto& [loop, some] : feeders.all())
     if (auto one = is_next(loop) ? chooser.OfRecovery(loop, some) : std::nullopt) wanted.push_back(*std::move(one));
-}
-
-bool IsOverloaded(const Table& table, const Condition& condition) {
-  Votes unhealthy;
-  for (const auto& [key, row] : table.Under(condition))
-    for (const Trial* trial : row)
-      if (trial->outcome == Outcome::kNotMade)
-        unhealthy.yes += trial->borne ? 1 : 0;
-      else if (trial->role == TrialRole::kControl)
-        ++(IsUnhealthy(*trial) ? unhealthy.yes : unhealthy.no);
-  return unhealthy.yes > unhealthy.no;
 }
 
 }  // namespace csnake::soak

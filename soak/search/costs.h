@@ -22,7 +22,7 @@ class Feeders {
     model::ExtraWork work;
     // It hardly runs in health, so no ramp could tell a capacity. Few iterations do not grow with the data.
     bool IsOfRecovery() const;
-    // Of a loop that runs in health: the share of the extra work, beside its usual work during the trigger.
+    // Of a loop that runs in health: how often the trigger has doubled the work that it has in that time.
     double Gain() const;
   };
 
@@ -34,10 +34,8 @@ class Feeders {
 };
 
 // Adds the next trial of each loop. `first`: FirstLoops().
-void WantCosts(const Subject& subject, const Table& table, const SweepOptions& options, const Feeders& feeders,
-               std::span<const Reached* const> first, std::vector<Wanted>& wanted);
-
-// Whether systems under this condition are unhealthy without a trigger.
-bool IsOverloaded(const Table& table, const model::Condition& condition);
+void WantCosts(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
+               const SweepOptions& options, const Feeders& feeders, std::span<const Reached* const> first,
+               std::vector<Wanted>& wanted);
 
 }  // namespace csnake::soak

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "soak/judge/levels.h"
+#include "soak/search/shrink.h"
 
 namespace csnake::soak {
 namespace {
@@ -46,8 +47,12 @@ class Follower {
       outage_.why = "it stays down, but only after a forced internal error, which may be an impossible state";
     } else if (!works && !IsAsConfigured()) {
       outage_.state = State::kDamage;
-    } else if (IsBegun(row_) || !(IsAsConfigured() ? AskShorter() : AskHalfCost())) {
+    } else if (IsBegun(row_) || !(IsAsConfigured() ? AskShorter() : AskLowerCost())) {
       works ? ConfirmAtSomeLength() : Damaged(FirstLine(first_.note) + ", and no loop has more to do than before");
+    }
+    if (outage_.state != State::kConfirmed && !IsAsConfigured() && table_.IsOverloaded(outage_.condition)) {
+      outage_.state = State::kRefuted;
+      outage_.missing.clear();
     }
     if (outage_.state == State::kConfirmed) Explain(catalogue, leads);
     return std::move(outage_);
@@ -89,16 +94,16 @@ class Follower {
     return false;
   }
 
-  // Near its capacity a system catches up so slowly that a backlog passes for an outage, and no knock-out brings it to
-  // rest. If it stays down at half the cost too, that outage is followed up in the place of this one.
-  bool AskHalfCost() {
-    model::Condition half = outage_.condition;
-    const Trials& ramps = table_.Probes({.rate = half.rate}, {.fault = half.slowed});
-    if (!half.slowed || ramps.empty() || 2 * half.cost_ns <= ramps.back()->borne.value_or(model::Borne()).cost_ns)
-      return false;
-    half.cost_ns = RoundLevel(static_cast<double>(half.cost_ns) / 2);
-    if (SweepIn(table_.Row(half, first_.trigger), first_.trigger.length_ns) != nullptr) return false;
-    outage_.missing = {{.setup = table_.With(half), .trigger = first_.trigger, .clock = fastest_}};
+  // Near its capacity a backlog passes for an outage, a system tips over by itself, and each of several time-outs keeps
+  // it down alone. At the very edge any small help ends it. So the least cost at which it stays down is found only
+  // roughly first, and followed up in the place of this one.
+  bool AskLowerCost() {
+    if (!outage_.condition.slowed || outage_.condition.recovery_ns > 0) return false;
+    const Levels levels =
+        LevelsOf(table_, outage_.condition, first_.trigger, kTippingRatio * kTippingRatio).value_or(Levels());
+    if (!levels.vulnerability.rough || !levels.next) return false;
+    AddPlans({.setup = table_.With(*levels.next), .trigger = first_.trigger, .clock = fastest_}, 1,
+             table_.Row(*levels.next, first_.trigger), outage_.missing);
     return true;
   }
 
@@ -147,7 +152,10 @@ class Follower {
       outage_.further = std::move(outage_.series.missing);
       rule.stays = kFewFresh;
       rule.controls = 1;
+      rule.excused = 0;
       outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);
+      // A system under strain often fails by itself, so its control goes first.
+      std::ranges::stable_partition(outage_.series.missing, &Trigger::IsNothing, &model::TrialPlan::trigger);
     }
     outage_.missing = outage_.series.missing;
     FindSlowRecovery();
@@ -199,17 +207,25 @@ class Follower {
     if (search.nothing_sustains && !search.prevented_by.empty()) {
       outage_.state = State::kDamage;
       outage_.why = "nothing sustains it: all that is necessary to it happens only during the trigger or soon after";
-    } else if (NeedsLine() && (search.prevented_by.empty() || !search.prevented_by.front().keeps_firing)) {
+    } else if (NeedsLine() && (search.prevented_by.empty() || !IsRenewed(search.prevented_by.front()))) {
       outage_.state = search.missing.empty() ? State::kRefuted : State::kUnconfirmed;
     }
   }
 
+  // A limit that only cuts work into batches prevents any backlog when it is knocked out, and throws nothing away.
+  bool IsRenewed(const model::Prevention& line) const {
+    return line.keeps_firing &&
+           (!IsWatchedLong() || std::ranges::count(InMost(outage_.series.stayed, &Trial::failures), line.fault) > 0);
+  }
+
+  bool IsWatchedLong() const { return std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0; }
+
   // At full health an outage is work that is thrown away and done again, so a knock-out has to end it. Releases without
   // the long watch asked that only under a condition.
   bool NeedsLine() const {
-    return (!IsAsConfigured() || std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0) &&
-           std::ranges::all_of(outage_.series.stayed,
-                               [](const Trial* one) { return one->health && one->health->back; });
+    return (!IsAsConfigured() || IsWatchedLong()) && std::ranges::all_of(outage_.series.stayed, [](const Trial* one) {
+             return one->health && one->health->back;
+           });
   }
 
   const Table& table_;

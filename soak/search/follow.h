@@ -1,6 +1,6 @@
 // soak/search/follow.h — follows up one trigger after which a system did not come back, under one condition.
 //
-//   a shorter trigger or half the cost => the long watch => confirm.h => knock_outs.h
+//   a shorter trigger or a lower cost => the long watch => confirm.h => knock_outs.h
 //     => a cascade, an unexplained outage, damage, a slow recovery, or nothing
 //
 // All follows from the trials alone, so it is the same after a restart, after a merge and in every command. Pure.

@@ -168,7 +168,7 @@ class Searching {
       if (rank == Rank::kEnded && !search.nothing_sustains) break;
       for (const Suspect& suspect : suspects_)
         if (suspect.rank == rank && suspect.state == State::kPromising)
-          Ask({suspect.fault}, needed_ - suspect.prevented, search);
+          Ask({suspect.fault}, std::max(1, needed_ - suspect.prevented), search);
       if (!search.missing.empty() || Has(rank, State::kNecessary)) break;
       if (made_ < kKnockOutsMax) AskUntried(rank, leads, search);
       if (!search.missing.empty()) break;
@@ -186,10 +186,12 @@ class Searching {
     ++made_;
   }
 
+  Votes::Result ResultOf(const Votes& votes) const { return votes.By({votes.no > 0 ? kFresh : needed_, kFewFresh}); }
+
   State StateOf(Suspect& suspect) const {
     if (const auto alone = results_.find({suspect.fault}); alone != results_.end()) {
       const Votes& votes = alone->second;
-      const Votes::Result result = votes.By({needed_, kFewFresh});
+      const Votes::Result result = ResultOf(votes);
       suspect.prevented = votes.yes;
       suspect.stayed = votes.no;
       if (result == Votes::Result::kYes) return State::kNecessary;
@@ -206,7 +208,7 @@ class Searching {
     Search asked;
     for (const Suspect& suspect : suspects_ | std::views::take(kAlone))
       if (const auto alone = results_.find({suspect.fault});
-          alone == results_.end() || alone->second.By({needed_, kFewFresh}) == Votes::Result::kOpen)
+          alone == results_.end() || ResultOf(alone->second) == Votes::Result::kOpen)
         Ask({suspect.fault}, 1, asked);
     search.again = std::move(asked.missing);
   }

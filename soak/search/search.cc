@@ -126,9 +126,9 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   if (outage.missing.empty()) WantShrunk(outage);
 }
 
-void SoakSearch::WantConditions() {
+void SoakSearch::WantConditions(const model::Catalogue& catalogue) {
   const size_t before = wanted_.size();
-  if (subject_.May("cost")) WantCosts(subject_, table_, options_, feeders_, first_, wanted_);
+  if (subject_.May("cost")) WantCosts(catalogue, subject_, table_, options_, feeders_, first_, wanted_);
   if (VariesRate()) {
     std::vector<Trigger> triggers;  // Those that brought a failure or more work at the configured rate.
     for (const Required& one : RequiredOf(demands_, table_))
@@ -150,13 +150,14 @@ void SoakSearch::WantConditions() {
     const model::Condition& condition = one.plan.setup.condition;
     const auto known = settled.find(one.plan.role == TrialRole::kCapacity ? one.plan.trigger.fault : condition.slowed);
     if (known != settled.end())
-      one.promise *= known->second.contains(condition.rate) ? kUnlikely * kUnlikely : kLetDown;
+      one.promise *= known->second.contains(condition.rate) ? kUnlikely * kUnlikely : kUnlikely;
     // Most conditions would only lead to an outage that the soak has without a cost.
     if (settled.contains(std::nullopt)) one.promise *= kUnlikely * kUnlikely;
   }
   // The search watches systems for minutes. What they do by themselves at that age must not pass for a failure.
   const Trigger wait{.length_ns = kPatientNs / 2};
-  const auto waits = std::ranges::count(table_.Controls({}), wait, &Trial::trigger);
+  const auto waits = std::ranges::count_if(table_.Controls({}),
+                                           [&](const Trial* one) { return one->trigger.length_ns >= wait.length_ns; });
   std::vector<TrialPlan> plans;
   AddPlans({subject_.setup, wait, TrialRole::kControl, {}, 0, subject_.survey.clock},
            wanted_.size() > before ? kFewFresh - static_cast<int>(waits) : 0, table_.Controls({}), plans);
@@ -195,7 +196,7 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
     wanted_.push_back(std::move(one));
   }
   waits_ = waits_ || std::ranges::count(wanted_, Urgency::kRequired, &Wanted::urgency) > 0;
-  if (Searches() && !waits_) WantConditions();
+  if (Searches() && !waits_) WantConditions(catalogue);
 
   // Of two wishes for one trial the first stays, with the higher promise.
   std::map<TrialPlan, size_t> places;

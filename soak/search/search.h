@@ -40,7 +40,7 @@ class SoakSearch {
   void WantRequired();
   void WantFollowUps(const Distinct& one);
   void WantShrunk(const Outage& outage);
-  void WantConditions();
+  void WantConditions(const model::Catalogue& catalogue);
   bool VariesRate() const;
 
   Subject subject_;

@@ -17,7 +17,9 @@ using model::Vulnerability;
 // Absent: it has no verdict on an outage.
 std::optional<bool> StayedDown(const Table& table, const Trial& trial) {
   if (trial.outcome != Outcome::kStayed && trial.outcome != Outcome::kRecovered) return std::nullopt;
-  return Stays(trial, table.Ordinary(trial.setup.condition));
+  // A failure in good health and without extra work is not the outage whose edge is sought.
+  const bool is_harmless = !trial.earlier && trial.health && trial.health->back && !HasExtraWork(trial);
+  return !is_harmless && Stays(trial, table.Ordinary(trial.setup.condition));
 }
 
 // The cost of a condition that has one, and otherwise its rate.
@@ -64,7 +66,8 @@ Bisection LengthsOf(const Table& table, const Condition& condition, const model:
   return lengths;
 }
 
-std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {
+std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, const model::Trigger& trigger,
+                               double ratio) {
   const Capacity capacity = condition.slowed ? Capacity() : CapacityOf(table);
   if (!condition.slowed && condition.rate == 0 && (capacity.rate == 0 || condition.clock_factor > 1))
     return std::nullopt;
@@ -75,7 +78,7 @@ std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, c
   const double offset = condition.slowed ? found.today : 0;
   const Knob knob(condition, capacity.today);
   const int64_t top = knob.Of(condition);
-  Bisection levels(std::max<int64_t>(1, top / kDeepest), top, kTippingRatio);
+  Bisection levels(std::max<int64_t>(1, top / kDeepest), top, ratio);
   std::map<std::pair<int64_t, int64_t>, model::TriedPoint> points;
   for (const auto& [key, row] :
        condition.slowed ? table.Slowing(*condition.slowed, condition.rate) : Table::Range(table.rows())) {

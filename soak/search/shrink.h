@@ -9,6 +9,7 @@
 
 #include "soak/search/bisection.h"
 #include "soak/search/table.h"
+#include "soak/tuning.h"
 
 namespace csnake::soak {
 
@@ -20,7 +21,8 @@ struct Levels {
   std::optional<model::Condition> next = {};
 };
 
-// Absent: the outage has no cost, and no trial has varied the rate.
-std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
+// `ratio`: as in Bisection. Absent: the outage has no cost, and no trial has varied the rate.
+std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger,
+                               double ratio = kTippingRatio);
 
 }  // namespace csnake::soak

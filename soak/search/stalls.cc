@@ -96,7 +96,8 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
     const Trial* made = SweepIn(table.Row({}, trigger), trigger.length_ns);
     if (made == nullptr || trigger.length_ns == 0) continue;
     // A longer stall is not always worse: it may end in a clean restart where a short one tips the system over.
-    for (const int64_t length_ns : ShorterLengths(*made, false)) want(1, trigger, length_ns);
+    for (const int64_t length_ns : ShorterLengths(*made, false))
+      want(made->rose.empty() ? kLetDown : 1, trigger, length_ns);
     for (const int64_t length_ns : LengthsFor(NotFired(*made)))
       if (length_ns <= PatientNs(made->clock))
         want(kLikely, trigger, length_ns);

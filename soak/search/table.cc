@@ -29,7 +29,11 @@ void Table::Add(const Trial* trial) {
   Trials& row =
       (trial->role == model::TrialRole::kCapacity ? probes_ : rows_)[{condition, WithLength(trial->trigger, 0)}];
   row.insert(std::ranges::upper_bound(row, trial->made_ns, {}, &Trial::made_ns), trial);
+  if (trial->role == model::TrialRole::kCapacity) return;
   if (trial->role == model::TrialRole::kControl) ordinary_[condition] = OrdinaryFailures(row);
+  if (trial->outcome == model::Outcome::kNotMade && trial->borne) ++unhealthy_[condition].yes;
+  if (trial->outcome != model::Outcome::kNotMade && trial->role == model::TrialRole::kControl)
+    ++(IsUnhealthy(*trial) ? unhealthy_[condition].yes : unhealthy_[condition].no);
 }
 
 const Trials& Table::Row(const Condition& condition, const Trigger& trigger) const {
@@ -53,10 +57,12 @@ Trials Table::InAnyProcess(const Condition& condition, const Trigger& trigger) c
   return all;
 }
 
-Table::Range Table::Under(const Condition& condition) const {
-  Condition next = condition;
-  ++next.recovery_ns;
-  return {rows_.lower_bound({condition, {}}), rows_.lower_bound({next, {}})};
+bool Table::IsOverloaded(const Condition& condition) const {
+  Condition least = condition;
+  if (condition.recovery_ns == 0) least.cost_ns = 0;
+  return std::any_of(unhealthy_.lower_bound(least), unhealthy_.upper_bound(condition), [&](const auto& one) {
+    return one.first.recovery_ns == condition.recovery_ns && one.second.yes > one.second.no;
+  });
 }
 
 Table::Range Table::Slowing(const model::Fault& loop, int64_t rate) const {

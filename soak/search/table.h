@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "soak/judge/trials.h"
+#include "soak/search/vote.h"
 
 namespace csnake::soak {
 
@@ -31,9 +32,10 @@ class Table {
   const Trials& Controls(const model::Condition& condition) const { return Row(condition, {}); }
   Trials WithControls(const model::Condition& condition, const model::Trigger& trigger) const;
   Trials InAnyProcess(const model::Condition& condition, const model::Trigger& trigger) const;
-  Range Under(const model::Condition& condition) const;
   // The rows with any cost in `loop` at this rate.
   Range Slowing(const model::Fault& loop, int64_t rate) const;
+  // Whether systems are unhealthy without a trigger under this condition, or with a lower cost in its loop.
+  bool IsOverloaded(const model::Condition& condition) const;
   const Rows& rows() const { return rows_; }
 
   // Trials with the role kCapacity stand apart, because their outcome says nothing about an outage.
@@ -47,6 +49,7 @@ class Table {
   model::SoakSetup setup_;
   Rows rows_;
   Rows probes_;
+  std::map<model::Condition, Votes> unhealthy_;
   std::map<model::Condition, std::set<model::Fault>> ordinary_;
 };
 
