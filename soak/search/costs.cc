@@ -18,7 +18,6 @@ using model::Outcome;
 using model::Trial;
 using model::TrialRole;
 using model::Trigger;
-using Feeder = Feeders::Feeder;
 
 double Seconds(int64_t length_ns) { return static_cast<double>(length_ns) / kSecond; }
 
@@ -125,7 +124,6 @@ class Chooser {
     const int64_t longest_ns = std::max(kStallNs.front(), OutlastingAll(all, subject.survey.clock));
     recoveries_ns_ = {longest_ns, std::min(PatientNs(subject.survey.clock), static_cast<int64_t>(kLeap) * longest_ns)};
     if (longest_ns > kPatientNs) recoveries_ns_.push_back(kPatientNs);
-    for (const Reached& reached : subject.survey.reached) roles_[reached.trigger] = &reached.roles;
   }
 
   std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders) const {
@@ -161,9 +159,9 @@ class Chooser {
   }
 
   bool SharesThread(const Reached& loop, const Feeder& feeder) const {
-    const auto stalled = roles_.find(WithLength(feeder.trial->trigger, 0));
-    return stalled != roles_.end() &&
-           std::ranges::any_of(*stalled->second, [&](size_t role) { return loop.roles.contains(role); });
+    const std::vector<Reached>& all = subject_.survey.reached;
+    const auto stalled = std::ranges::find(all, WithLength(feeder.trial->trigger, 0), &Reached::trigger);
+    return stalled != all.end() && std::ranges::find_first_of(stalled->roles, loop.roles) != stalled->roles.end();
   }
 
   const model::Catalogue& catalogue_;
@@ -172,49 +170,51 @@ class Chooser {
   const SweepOptions& options_;
   MarginsOfThreads margins_;
   std::vector<int64_t> recoveries_ns_;
-  std::map<Trigger, const std::set<size_t>*> roles_;
 };
 
 }  // namespace
 
-bool Feeders::Feeder::IsOfRecovery() const { return work.usual < 1 && work.iterations >= kLacks; }
+bool Feeder::IsOfRecovery() const { return work.usual < 1 && work.iterations >= kLacks; }
 
-double Feeders::Feeder::Gain() const {
+double Feeder::Gain() const {
   const double usual = work.usual * Seconds(std::max(kQuietNs, trial->trigger.length_ns));
   return usual > 0 ? std::min(kLeap, std::log2(1 + work.iterations / usual)) : 0;
 }
 
-void Feeders::Add(const Trial& trial) {
+void Costs::Add(const Trial& trial) {
+  if (const auto loop = trial.role == TrialRole::kCapacity ? trial.trigger.fault : trial.setup.condition.slowed)
+    next_.erase(*loop);
   if (!trial.setup.condition.IsNone() || trial.outcome != Outcome::kRecovered || !trial.trigger.IsFromOutside() ||
       trial.role == TrialRole::kCapacity)
     return;
   for (const model::ExtraWork& work : trial.extra) {
-    std::vector<Feeder>& some = all_[work.fault];
+    std::vector<Feeder>& some = feeders_[work.fault];
+    next_.erase(work.fault);
     const Feeder now{&trial, work};
     some.insert(std::ranges::upper_bound(some, MeritOf(now), std::greater(), MeritOf), now);
     if (some.size() > kFeeders) some.pop_back();
   }
 }
 
-void WantCosts(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
-               const SweepOptions& options, const Feeders& feeders, std::span<const Reached* const> first,
-               std::vector<Wanted>& wanted) {
+void Costs::Want(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
+                 const SweepOptions& options, std::span<const Reached* const> first, std::vector<Wanted>& wanted) {
   const Chooser chooser(catalogue, subject, table, options, first);
   std::set<Fault> seen;
-  const auto is_next = [&](const Fault& loop) {
-    return seen.insert(loop).second && IsChosen({.fault = loop}, options);
+  const auto want = [&](const Fault& loop, const auto& choose) {
+    if (!seen.insert(loop).second || !IsChosen({.fault = loop}, options)) return;
+    const auto [next, is_new] = next_.try_emplace(loop);
+    if (is_new) next->second = choose();
+    if (const std::optional<Wanted>& one = next->second) wanted.push_back(*one);
   };
   for (const bool of_load : {false, true})
     for (const Reached& reached : subject.survey.reached) {
-      const std::optional<Fault>& loop = reached.trigger.fault;
-      if (reached.of_load != of_load || reached.roles.empty() || !loop) continue;
-      const auto fed = feeders.all().find(*loop);
-      const auto some = fed == feeders.all().end() ? std::span<const Feeder>() : fed->second;
-      if ((!some.empty() && some.front().IsOfRecovery()) || !is_next(*loop)) continue;
-      if (auto one = chooser.OfBusyLoop(reached, *loop, some)) wanted.push_back(*std::move(one));
+      if (reached.of_load != of_load || reached.roles.empty()) continue;
+      const Fault loop = reached.trigger.fault.value_or(Fault());
+      const std::vector<Feeder>& some = feeders_[loop];
+      if (some.empty() || !some.front().IsOfRecovery())
+        want(loop, [&] { return chooser.OfBusyLoop(reached, loop, some); });
     }
-  for (const auto& [loop, some] : feeders.all())
-    if (auto one = is_next(loop) ? chooser.OfRecovery(loop, some) : std::nullopt) wanted.push_back(*std::move(one));
+  for (const auto& [loop, some] : feeders_) want(loop, [&] { return chooser.OfRecovery(loop, some); });
 }
 
 }  // namespace csnake::soak

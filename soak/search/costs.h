@@ -8,34 +8,35 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "soak/search/stalls.h"
 
 namespace csnake::soak {
 
-// The trials as configured that gave each loop most work for their length.
-class Feeders {
- public:
-  struct Feeder {
-    const model::Trial* trial = nullptr;
-    model::ExtraWork work;
-    // It hardly runs in health, so no ramp could tell a capacity. Few iterations do not grow with the data.
-    bool IsOfRecovery() const;
-    // Of a loop that runs in health: how often the trigger has doubled the work that it has in that time.
-    double Gain() const;
-  };
+// A trial as configured, and the extra work that it gave one loop.
+struct Feeder {
+  const model::Trial* trial = nullptr;
+  model::ExtraWork work;
 
-  void Add(const model::Trial& trial);                                             // It must outlive this.
-  const std::map<model::Fault, std::vector<Feeder>>& all() const { return all_; }  // The best come first.
-
- private:
-  std::map<model::Fault, std::vector<Feeder>> all_;
+  // The loop hardly runs in health, so no ramp could tell a capacity. Few iterations do not grow with the data.
+  bool IsOfRecovery() const;
+  double Gain() const;  // Of a loop that runs in health: how often the trigger has doubled its work in that time.
 };
 
-// Adds the next trial of each loop. `first`: FirstLoops().
-void WantCosts(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
-               const SweepOptions& options, const Feeders& feeders, std::span<const Reached* const> first,
-               std::vector<Wanted>& wanted);
+class Costs {
+ public:
+  void Add(const model::Trial& trial);  // It must outlive this.
+  void Forget() { next_.clear(); }      // After a change of the catalogue, the survey or the first stalls.
+
+  // Adds the next trial of each loop. `first`: FirstLoops().
+  void Want(const model::Catalogue& catalogue, const Subject& subject, const Table& table, const SweepOptions& options,
+            std::span<const Reached* const> first, std::vector<Wanted>& wanted);
+
+ private:
+  std::map<model::Fault, std::vector<Feeder>> feeders_;  // The best few of each loop.
+  std::map<model::Fault, std::optional<Wanted>> next_;   // Of the loops that have had no trial since.
+};
 
 }  // namespace csnake::soak

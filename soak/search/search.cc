@@ -25,7 +25,11 @@ SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
 void SoakSearch::Add(const Trial* trial) {
   table_.Add(trial);
   outages_.Add(table_, *trial);
-  feeders_.Add(*trial);
+  costs_.Add(*trial);
+  if (std::ranges::any_of(
+          first_, [&](const Reached* loop) { return WithLength(loop->trigger, kStallNs.front()) == trial->trigger; }) &&
+      trial->setup.condition.IsNone())
+    costs_.Forget();
   if (!trial->setup.condition.IsNone() || trial->role == TrialRole::kCapacity || trial->trigger.IsNothing()) return;
   // Another loop stands in for one that the load did not reach.
   if (trial->outcome == Outcome::kNotMade)
@@ -41,6 +45,7 @@ void SoakSearch::Surveyed(Survey survey) {
 }
 
 void SoakSearch::ChooseFirstLoops() {
+  costs_.Forget();
   first_ = FirstLoops(subject_, table_, options_);
   demands_.stalls.clear();
   for (const Reached* loop : FirstLoops(subject_, table_, {.first = options_.first, .shard = options_.shard}))
@@ -128,7 +133,7 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
 
 void SoakSearch::WantConditions(const model::Catalogue& catalogue) {
   const size_t before = wanted_.size();
-  if (subject_.May("cost")) WantCosts(catalogue, subject_, table_, options_, feeders_, first_, wanted_);
+  if (subject_.May("cost")) costs_.Want(catalogue, subject_, table_, options_, first_, wanted_);
   if (VariesRate()) {
     std::vector<Trigger> triggers;  // Those that brought a failure or more work at the configured rate.
     for (const Required& one : RequiredOf(demands_, table_))
@@ -166,7 +171,11 @@ void SoakSearch::WantConditions(const model::Catalogue& catalogue) {
 }
 
 void SoakSearch::Plan(const model::Catalogue& catalogue) {
-  if (std::exchange(sites_, catalogue.sites.size()) != sites_) outages_.Forget();
+  if (sites_ != catalogue.sites.size()) {
+    sites_ = catalogue.sites.size();
+    outages_.Forget();
+    costs_.Forget();
+  }
   wanted_.clear();
   distinct_.clear();
   waits_ = false;

@@ -47,7 +47,7 @@ class SoakSearch {
   const SweepOptions& options_;
   Table table_;
   Outages outages_;
-  Feeders feeders_;
+  Costs costs_;
   Demands demands_;
   std::vector<const Reached*> first_;
   std::vector<Distinct> distinct_;

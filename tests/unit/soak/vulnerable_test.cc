@@ -231,7 +231,7 @@ class Ladder : public testing::Test {
   // Makes the next trial with a cost, and returns that cost in microseconds; 0: there is none.
   int64_t Next(model::Outcome outcome, bool overloaded = false) {
     std::vector<Wanted> wanted;
-    WantCosts({}, subject_, table_, {}, {}, {}, wanted);
+    Costs().Want({}, subject_, table_, {}, {}, wanted);
     const model::TrialPlan plan = wanted.at(0).plan;
     Trial& trial = trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = outcome});
     trial.recovery_ns = 4 * plan.trigger.length_ns;
