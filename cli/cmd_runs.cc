@@ -104,6 +104,7 @@ class RunsCommand final : public Command {
                                                                   : trial.outcome == model::Outcome::kRecovered;
       return !std::regex_search(trial.setup.name, pattern_) || (failed_ && well);
     });
+    std::ranges::stable_sort(*trials, {}, &model::Trial::made_ns);
     if (globals.json()) {
       for (const model::Trial& trial : *trials) Print(ToJson(*catalogue, trial));
       return {};

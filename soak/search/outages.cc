@@ -62,21 +62,20 @@ class Sorter {
   explicit Sorter(const Table& table) : table_(table) {}
 
   // Whether an outage stands for these trials, as far as their failures tell.
-  bool Covers(const Trials& seen) {
+  bool Covers(const Trials& seen, const std::vector<Fault>& failures) {
     const Trial& trial = *seen.front();
-    const std::vector<Fault> failures = FailuresOf(trial, table_.Ordinary(trial.setup.condition));
     int refuted = 0;
     for (Distinct& one : all_) {
       const Outage& outage = *one.outage;
       const Trial& known = *outage.seen.front();
       const bool is_live = outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
-      if (known.outcome != trial.outcome || HasExtraWork(known) != HasExtraWork(trial) ||
-          (!is_live && outage.condition != trial.setup.condition) || failures.empty() != known.failures.empty())
+      if (known.outcome != trial.outcome || (!is_live && outage.condition != trial.setup.condition) ||
+          failures.empty() != known.failures.empty())
         continue;
       const auto count = [&](std::vector<Fault> Trial::* list) {
         return std::ranges::count_if(failures, [&](const Fault& fault) { return AnyHas(outage.seen, list, fault); });
       };
-      if (2 * count(&Trial::failures) < std::ssize(failures)) continue;
+      if (2 * count(&Trial::failures) < std::ssize(failures) || HasExtraWork(known) != HasExtraWork(trial)) continue;
       // A further failure may be that of a cascade, which must not pass for what fails no gate.
       const bool no_more = count(&Trial::rose) == std::ssize(failures);
       if (outage.state == State::kDamage && !no_more) continue;
@@ -125,9 +124,9 @@ class Sorter {
 
 }  // namespace
 
-int SignsOf(const Trial& trial) {
+size_t SignsOf(const Trial& trial) {
   const auto& slowed = trial.setup.condition.slowed;
-  return (trial.health && trial.health->back ? 0 : 1) + (!slowed || Has(trial.persists, slowed) ? 1 : 0);
+  return (trial.health && trial.health->back ? 0U : 1U) + (!slowed || Has(trial.persists, slowed) ? 1U : 0U);
 }
 
 void Outages::Renew(const Table& table, const Table::Key& key) {
@@ -144,10 +143,10 @@ void Outages::Renew(const Table& table, const Table::Key& key) {
         candidate.seen.push_back(trial);
     }
     std::ranges::stable_sort(candidate.seen, {}, [](const Trial* one) { return one->trigger.length_ns; });
-    if (candidate.seen.empty())
-      candidates_.erase({key, lost});
-    else
-      candidates_[{key, lost}] = std::move(candidate);
+    candidates_.erase({key, lost});
+    if (candidate.seen.empty()) continue;
+    candidate.failures = FailuresOf(*candidate.seen.front(), table.Ordinary(key.first));
+    candidates_[{key, lost}] = std::move(candidate);
   }
 }
 
@@ -183,7 +182,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const model::Condition& condition = trial.setup.condition;
     const bool changed = !condition.IsNone();
     sorted.emplace_back(
-        Place{changed, !trial.trigger.IsFromOutside(), !one.is_begun, changed ? -SignsOf(trial) : 0,
+        Place{changed, !trial.trigger.IsFromOutside(), !one.is_begun, changed ? -static_cast<int>(SignsOf(trial)) : 0,
               changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns, trial.made_ns},
         &one);
   }
@@ -191,12 +190,12 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
   Sorter sorter(table);
   for (const auto& [place, one] : sorted) {
     const Trial& trial = *one->seen.front();
-    if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen)) continue;
+    if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen, one->failures)) continue;
     if (!one->outage) one->outage = Follow(catalogue, table, one->seen, leads_, fastest);
     const Outage& outage = *one->outage;
     if (outage.state == State::kDamage && !outage.condition.IsNone()) continue;
     const bool lacks_line = outage.state == State::kConfirmed && LineOf(outage) == nullptr;
-    if (!lacks_line || !sorter.Covers(one->seen)) sorter.Add(outage);
+    if (!lacks_line || !sorter.Covers(one->seen, one->failures)) sorter.Add(outage);
   }
   return sorter.Take();
 }

@@ -34,6 +34,7 @@ class Outages {
  private:
   struct Candidate {
     Trials seen = {};
+    std::vector<model::Fault> failures = {};  // Of the first of them, without the ordinary ones.
     bool is_begun = false;
     std::optional<Outage> outage = {};
   };
@@ -46,6 +47,6 @@ class Outages {
 };
 
 // Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2.
-int SignsOf(const model::Trial& trial);
+size_t SignsOf(const model::Trial& trial);
 
 }  // namespace csnake::soak

@@ -48,7 +48,7 @@ def built(system: str, with_tests: bool = False, repaired: bool = False) -> path
     if not (folder / "build/build.ninja").exists():
         measure(["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release",
                  f"-DCMAKE_C_COMPILER={compilers[0]}", f"-DCMAKE_CXX_COMPILER={compilers[1]}",
-                 f"-D{system.upper()}_FIXED={int(repaired)}"], folder)
+                 f"-D{system.upper()}_FIXED={'ON' if repaired else 'OFF'}"], folder)
     programs = re.findall(r"add_executable\(([\w-]+)", (source / "CMakeLists.txt").read_text())
     wanted = [one for one in programs if with_tests or not one.endswith("_test")]
     if repaired and "prove" in wanted:
