@@ -129,8 +129,13 @@ class Chooser {
   std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders) const {
     Ladders ladders(subject_, table_, loop);
     const double weight = WeightOf(loop) * (reached.of_load ? kUnlikely : 1);
-    for (const Feeder& one : feeders)
-      ladders.OfBusyLoop(one.trial->trigger, weight * one.Gain() * (SharesThread(reached, one) ? kMoved : 1));
+    for (const Feeder& one : feeders) {
+      // Any stall of its thread is the same trigger, and its own keeps the finding to one place.
+      const Trigger& trigger = one.trial->trigger;
+      const bool is_own = SharesThread(reached, one);
+      ladders.OfBusyLoop(is_own ? WithLength(reached.trigger, trigger.length_ns) : trigger,
+                         weight * one.Gain() * (is_own ? kMoved : 1));
+    }
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::any_of(
         reached.roles, [&](size_t role) { return margins_.contains(role) && !margins_.at(role).empty(); });

@@ -32,6 +32,6 @@ expect 0 "1 fixed" csnake gate --budget 10m
 
 # An outage as configured that took a far shorter stall than any of the sweep: only a gate with a budget can call it fixed.
 sed -i 's/"conditional"/"confirmed"/; s/"condition":{.*"margin"/"margin"/; s/"stayed_ms":[0-9]*/"stayed_ms":20/' csnake-baseline.json
-expect 3 "a longer one is not always worse" csnake gate
+expect 3 "repeated only in simulated time" csnake gate
 expect 0 "1 fixed" csnake gate --budget 10m
 expect 0 "1 fixed" csnake diff csnake-baseline.json .
