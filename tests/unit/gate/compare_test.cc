@@ -118,6 +118,8 @@ TEST(Compare, WhatWasNotLookedForIsNotFixed) {
   EXPECT_EQ(StatusesOf(compared), (std::vector{Status::kNotChecked, Status::kNotChecked}));
   EXPECT_NE(compared[0].why.find("kv::Resend"), std::string::npos) << compared[0].why;
   EXPECT_NE(compared[1].why.find("100 ms only"), std::string::npos) << compared[1].why;
+  tried.survived.front().trigger_ms = 60'000;
+  EXPECT_TRUE(WhyNotChecked(confirmed, tried).contains("a longer one is not always worse"));
   tried.tests.erase("Kv.Slow");  // Renamed or deleted: any test will do.
   tried.survived.front().trigger_ms = 600;
   EXPECT_EQ(StatusesOf(Compare(std::vector{plausible, confirmed}, std::vector<Story>{}, tried)),
