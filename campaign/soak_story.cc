@@ -115,8 +115,7 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
       // The same cascade under another load: it stands there once for each.
       if (findings.clusters[place->cluster].confirmation) {
         const model::Cluster& told = findings.clusters[place->cluster];
-        if (outage.earlier && place->cycle == 0 && findings.confirmations[*told.confirmation].setup == outage.setup)
-          continue;
+        if (place->cycle == 0 && findings.confirmations[*told.confirmation].setup == outage.setup) continue;
         findings.clusters.push_back(
             {.id = told.id, .cycles = {told.cycles[place->cycle]}, .confirmation = i, .loops = told.loops});
         // A cycle has one verdict, and confirmed outages come first.

@@ -6,11 +6,16 @@
 
 namespace csnake::model {
 
+const Rate* RateOfLine(const Confirmation& outage) {
+  if (outage.prevented_by.empty()) return nullptr;
+  const auto rate = std::ranges::find(outage.failures, outage.prevented_by.front().fault, &Rate::fault);
+  return rate == outage.failures.end() ? nullptr : &*rate;
+}
+
 std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmation& outage) {
   std::vector<std::string> names;
-  if (outage.prevented_by.empty()) return names;
-  const auto rate = std::ranges::find(outage.failures, outage.prevented_by.front().fault, &Rate::fault);
-  if (rate == outage.failures.end()) return names;
+  const Rate* rate = RateOfLine(outage);
+  if (rate == nullptr) return names;
   for (const FunctionId caller : rate->callers)
     if (const Function* function = catalogue.Find(caller)) names.push_back(function->name);
   return names;

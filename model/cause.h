@@ -11,6 +11,9 @@
 
 namespace csnake::model {
 
+// How often its line to repair fires in the outage, and from where. Null: it has none, or that is not known.
+const Rate* RateOfLine(const Confirmation& outage);
+
 // The names of the nearest callers of its line to repair, the nearest first. Empty: they are not known.
 std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmation& outage);
 

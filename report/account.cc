@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <string_view>
 
+#include "model/cause.h"
 #include "report/condition.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
@@ -57,11 +58,9 @@ std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bo
 
 // A timed wait mostly lies in transport code that many share, so the finding leads with the caller that reacts to it.
 std::string Lead(const Catalogue& catalogue, const Confirmation& outage) {
-  const model::Fault& line = outage.prevented_by.front().fault;
-  const model::Site* site = catalogue.Find(line.site);
-  const auto rate = std::ranges::find(outage.failures, line, &model::Rate::fault);
-  if (site == nullptr || site->role.checks != model::Checks::kWait || rate == outage.failures.end() ||
-      rate->callers.empty())
+  const model::Site* site = catalogue.Find(outage.prevented_by.front().fault.site);
+  const model::Rate* rate = model::RateOfLine(outage);
+  if (site == nullptr || site->role.checks != model::Checks::kWait || rate == nullptr || rate->callers.empty())
     return "The";
   return "In calls from " + FunctionPhrase(catalogue, rate->callers.front()) + ", the";
 }
@@ -134,13 +133,13 @@ std::vector<std::string> Callees(const Catalogue& catalogue, const Confirmation&
 std::string Round(const Catalogue& catalogue, const Confirmation& outage) {
   const model::Prevention& line = outage.prevented_by.front();
   const Condition condition = ConditionOf(catalogue, line.fault);
-  const auto rate = std::ranges::find(outage.failures, line.fault, &model::Rate::fault);
+  const model::Rate* rate = model::RateOfLine(outage);
   std::string text = fmt::format("The {} {} {}", condition.noun, condition.occurs,
-                                 !line.keeps_firing              ? "only around the trigger"
-                                 : rate == outage.failures.end() ? "long after the trigger"
-                                                                 : HowOften(*rate));
+                                 !line.keeps_firing ? "only around the trigger"
+                                 : rate == nullptr  ? "long after the trigger"
+                                                    : HowOften(*rate));
   const std::vector<std::string> callees = Callees(catalogue, outage);
-  if (const std::string callers = rate == outage.failures.end() ? "" : Callers(catalogue, *rate); !callers.empty())
+  if (const std::string callers = rate == nullptr ? "" : Callers(catalogue, *rate); !callers.empty())
     text += callers + (callees.empty() ? "" : ",");
   for (size_t i = 0; i < callees.size(); ++i)
     text += (i == 0 ? " and is followed by calls of " : ", then ") + callees[i];

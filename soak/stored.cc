@@ -27,7 +27,8 @@ Result<std::vector<Trial>> ReadTrials(const std::vector<model::SoakSetup>& setup
   return trials;
 }
 
-// What the search under conditions has shown of one soak, with a finding or without.
+}  // namespace
+
 std::vector<std::string> SearchNotes(const Table& table) {
   constexpr std::array kEnds = {"that is the system's capacity", "the load tool gave up first, or waits for answers",
                                 "the machine gave up first, so the system may bear more", "no higher rate is tried"};
@@ -51,8 +52,6 @@ std::vector<std::string> SearchNotes(const Table& table) {
                                 failed.begin()->second->note));
   return notes;
 }
-
-}  // namespace
 
 Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,
                         const store::Campaign& campaign) {
@@ -97,8 +96,7 @@ Result<void> ForgetUnclear(const std::vector<model::SoakSetup>& setups, store::C
   std::set<std::pair<model::SoakSetup, model::Trigger>> unclear;
   for (const model::SoakSetup& setup : setups) {
     const Table table(setup, *trials);
-    Outages outages;
-    outages.AddAll(table);
+    Outages outages(table);
     for (const Distinct& one : outages.All({}, table, model::Clock::kReal))
       if (one.outage->state == State::kUnclear)
         unclear.insert({table.With(one.outage->condition), one.outage->trigger});

@@ -8,6 +8,7 @@
 
 #include "model/margin_summary.h"
 #include "soak/search/conclusions.h"
+#include "soak/search/table.h"
 #include "store/campaign.h"
 
 namespace csnake::soak {
@@ -24,6 +25,9 @@ struct Report {
   int64_t elapsed_ns = 0;
   bool interrupted = false;
 };
+
+// What the search under conditions has shown of one soak, with a finding or without.
+std::vector<std::string> SearchNotes(const Table& table);
 
 // Errors: those of the store.
 model::Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,

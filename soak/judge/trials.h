@@ -1,4 +1,4 @@
-// soak/judge/trials.h — what the stages ask about the judged trials of one soak. Pure.
+// soak/judge/trials.h — what the steps of the search ask about the judged trials of one soak. Pure.
 #pragma once
 
 #include <cstddef>

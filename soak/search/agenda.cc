@@ -1,7 +1,6 @@
 #include "soak/search/agenda.h"
 
 #include <algorithm>
-#include <iterator>
 #include <tuple>
 #include <utility>
 

@@ -35,9 +35,7 @@ std::optional<Bound> BoundOf(const Trial& probe, const model::Borne& base, doubl
 }
 
 model::TrialPlan Probe(const Table& table, const Condition& condition) {
-  std::vector<model::TrialPlan> plans;
-  AddPlans({table.With(condition), {}, model::TrialRole::kCapacity}, 1, table.Probes(condition), plans);
-  return plans.front();
+  return table.Next({table.With(condition), {}, model::TrialRole::kCapacity});
 }
 
 }  // namespace
@@ -54,7 +52,7 @@ Capacity CapacityOf(const Table& table) {
 
   Bisection rates(capacity.today, kMostRate * capacity.today, kCapacityRatio);
   std::map<int64_t, Bound> bounds{{0, Bound::kNone}};
-  for (int times = 0; times < kFewFresh; ++times) rates.Add(capacity.today, false);
+  rates.Add(capacity.today, false);
   for (const auto& [key, probes] : table.probes()) {
     const int64_t rate = key.first.rate;
     if (rate <= capacity.today || key != Table::Key{{.rate = rate}, {}}) continue;

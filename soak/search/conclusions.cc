@@ -175,8 +175,7 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
 
 void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {
   if (FailsByItself(table.Controls({}))) return;
-  Outages outages;
-  outages.AddAll(table);
+  Outages outages(table);
   for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
     const Outage& outage = *one.outage;
     if (outage.slow != nullptr && outage.condition.IsNone()) conclusions.slow.push_back(*outage.slow);

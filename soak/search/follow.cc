@@ -102,8 +102,7 @@ class Follower {
     const Levels levels =
         LevelsOf(table_, outage_.condition, first_.trigger, kTippingRatio * kTippingRatio).value_or(Levels());
     if (!levels.vulnerability.rough || !levels.next) return false;
-    AddPlans({.setup = table_.With(*levels.next), .trigger = first_.trigger, .clock = fastest_}, 1,
-             table_.Row(*levels.next, first_.trigger), outage_.missing);
+    outage_.missing = {table_.Next({.setup = table_.With(*levels.next), .trigger = first_.trigger, .clock = fastest_})};
     return true;
   }
 

@@ -39,6 +39,11 @@ struct Outage {
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
 };
 
+// It is confirmed, or may still be.
+inline bool IsLive(const Outage& outage) {
+  return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
+}
+
 // Whether fresh systems have repeated the trigger of this row.
 bool IsBegun(const Trials& row);
 

@@ -68,7 +68,7 @@ class Sorter {
     for (Distinct& one : all_) {
       const Outage& outage = *one.outage;
       const Trial& known = *outage.seen.front();
-      const bool is_live = outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
+      const bool is_live = IsLive(outage);
       if (known.outcome != trial.outcome || (!is_live && outage.condition != trial.setup.condition) ||
           failures.empty() != known.failures.empty())
         continue;
@@ -156,15 +156,15 @@ void Outages::Add(const Table& table, const Trial& trial) {
   if (trial.role == TrialRole::kCapacity) return;
   if (!trial.trigger.IsNothing()) Renew(table, {condition, WithLength(trial.trigger, 0)});
   // A control bears on all outages of its condition, and a trial with a cost on those with other costs in its loop.
+  if (!condition.slowed && trial.role != TrialRole::kControl) return;
   std::vector<Table::Key> keys;
   for (const auto& [key, candidate] : candidates_)
-    if (condition.slowed ? key.first.first.slowed == condition.slowed
-                         : trial.role == TrialRole::kControl && key.first.first == condition)
+    if (condition.slowed ? key.first.first.slowed == condition.slowed : key.first.first == condition)
       keys.push_back(key.first);
   for (const Table::Key& key : keys) Renew(table, key);
 }
 
-void Outages::AddAll(const Table& table) {
+Outages::Outages(const Table& table) {
   for (const auto& [key, row] : table.rows())
     if (!key.second.IsNothing()) Renew(table, key);
 }

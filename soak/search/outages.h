@@ -23,10 +23,10 @@ struct Distinct {
 class Outages {
  public:
   // `stitched`: the faults of stitched cycles.
-  explicit Outages(std::vector<model::Fault> stitched = {}) : leads_{std::move(stitched)} {}
+  explicit Outages(std::vector<model::Fault> stitched) : leads_{std::move(stitched)} {}
+  explicit Outages(const Table& table);                     // With all of its trials.
   void Add(const Table& table, const model::Trial& trial);  // The table has it already.
-  void AddAll(const Table& table);
-  void Forget();  // What was concluded with another catalogue or clock.
+  void Forget();                                            // What was concluded with another catalogue or clock.
 
   // Those of the soak as configured come first. The result is valid until the next call of any function.
   std::vector<Distinct> All(const model::Catalogue& catalogue, const Table& table, model::Clock fastest);

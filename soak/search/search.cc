@@ -26,11 +26,11 @@ void SoakSearch::Add(const Trial* trial) {
   table_.Add(trial);
   outages_.Add(table_, *trial);
   costs_.Add(*trial);
-  if (std::ranges::any_of(
-          first_, [&](const Reached* loop) { return WithLength(loop->trigger, kStallNs.front()) == trial->trigger; }) &&
-      trial->setup.condition.IsNone())
-    costs_.Forget();
   if (!trial->setup.condition.IsNone() || trial->role == TrialRole::kCapacity || trial->trigger.IsNothing()) return;
+  const auto is_its = [&](const Reached* loop) {
+    return WithLength(loop->trigger, kStallNs.front()) == trial->trigger;
+  };
+  if (std::ranges::any_of(first_, is_its)) costs_.Forget();
   // Another loop stands in for one that the load did not reach.
   if (trial->outcome == Outcome::kNotMade)
     ChooseFirstLoops();
@@ -70,8 +70,7 @@ void SoakSearch::WantUntriggered() {
   for (TrialPlan& plan : plans) wanted_.push_back({std::move(plan), kAtOnce});
 }
 
-void SoakSearch::WantRequired() {
-  std::vector<Required> required = RequiredOf(demands_, table_);
+void SoakSearch::WantRequired(std::vector<Required> required) {
   std::ranges::stable_sort(required, {}, [&](const Required& one) {
     return std::pair(!one.is_scenario, std::ranges::find(options_.order, WithLength(one.plan.trigger, 0)));
   });
@@ -94,10 +93,9 @@ void SoakSearch::WantRequired() {
 void SoakSearch::WantShrunk(const Outage& outage) {
   const bool as_configured = outage.condition.IsNone();
   const auto want = [&](const model::Condition& condition, const Trigger& trigger, double promise) {
-    std::vector<TrialPlan> plans;
-    AddPlans({table_.With(condition), trigger, TrialRole::kBisect, {}, 0, outage.clock}, 1,
-             table_.Row(condition, trigger), plans);
-    wanted_.push_back({.plan = plans.front(), .promise = promise, .is_conditional = !condition.IsNone()});
+    wanted_.push_back({.plan = table_.Next({table_.With(condition), trigger, TrialRole::kBisect, {}, 0, outage.clock}),
+                       .promise = promise,
+                       .is_conditional = !condition.IsNone()});
   };
   const Bisection lengths = LengthsOf(table_, outage.condition, outage.trigger);
   if (const auto length_ns = lengths.Next())
@@ -131,12 +129,12 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   if (outage.missing.empty()) WantShrunk(outage);
 }
 
-void SoakSearch::WantConditions(const model::Catalogue& catalogue) {
+void SoakSearch::WantConditions(const model::Catalogue& catalogue, std::span<const Required> required) {
   const size_t before = wanted_.size();
   if (subject_.May("cost")) costs_.Want(catalogue, subject_, table_, options_, first_, wanted_);
   if (VariesRate()) {
     std::vector<Trigger> triggers;  // Those that brought a failure or more work at the configured rate.
-    for (const Required& one : RequiredOf(demands_, table_))
+    for (const Required& one : required)
       if (!one.is_scenario && one.trial != nullptr && one.trial->outcome == Outcome::kRecovered &&
           !one.trial->rose.empty())
         triggers.push_back(one.plan.trigger);
@@ -146,8 +144,7 @@ void SoakSearch::WantConditions(const model::Catalogue& catalogue) {
   std::map<std::optional<model::Fault>, std::set<int64_t>> settled;
   for (const Distinct& one : distinct_) {
     const Outage& outage = *one.outage;
-    if (outage.state != State::kConfirmed && (outage.state != State::kUnconfirmed || outage.series.stayed.empty()))
-      continue;
+    if (!IsLive(outage) || outage.series.stayed.empty()) continue;
     settled[outage.condition.slowed].insert(outage.condition.rate);
     for (const Trial* other : one.others) settled[other->setup.condition.slowed].insert(other->setup.condition.rate);
   }
@@ -187,13 +184,13 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
   for (const Distinct& one : distinct_) {
     WantFollowUps(one);
     const Outage& outage = *one.outage;
-    if (!outage.condition.IsNone() || (outage.state != State::kConfirmed && outage.state != State::kUnconfirmed))
-      continue;
+    if (!outage.condition.IsNone() || !IsLive(outage)) continue;
     settled.insert(WithLength(outage.trigger, 0));
     for (const Trial* other : one.others)
       if (other->setup.condition.IsNone()) settled.insert(WithLength(other->trigger, 0));
   }
-  WantRequired();
+  const std::vector<Required> required = RequiredOf(demands_, table_);
+  WantRequired(required);
 
   std::vector<Wanted> stalls;
   WantStalls(subject_, table_, options_, first_, stalls);
@@ -205,7 +202,7 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
     wanted_.push_back(std::move(one));
   }
   waits_ = waits_ || std::ranges::count(wanted_, Urgency::kRequired, &Wanted::urgency) > 0;
-  if (Searches() && !waits_) WantConditions(catalogue);
+  if (Searches() && !waits_) WantConditions(catalogue, required);
 
   // Of two wishes for one trial the first stays, with the higher promise.
   std::map<TrialPlan, size_t> places;

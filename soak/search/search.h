@@ -37,10 +37,10 @@ class SoakSearch {
  private:
   void ChooseFirstLoops();
   void WantUntriggered();
-  void WantRequired();
+  void WantRequired(std::vector<Required> required);
   void WantFollowUps(const Distinct& one);
   void WantShrunk(const Outage& outage);
-  void WantConditions(const model::Catalogue& catalogue);
+  void WantConditions(const model::Catalogue& catalogue, std::span<const Required> required);
   bool VariesRate() const;
 
   Subject subject_;

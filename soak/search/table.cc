@@ -78,6 +78,14 @@ const std::set<model::Fault>& Table::Ordinary(const Condition& condition) const 
   return AtOrEmpty(ordinary_, condition);
 }
 
+model::TrialPlan Table::Next(const model::TrialPlan& plan) const {
+  const Condition& condition = plan.setup.condition;
+  const bool is_probe = plan.role == model::TrialRole::kCapacity;
+  std::vector<model::TrialPlan> plans;
+  AddPlans(plan, 1, is_probe ? Probes(condition, plan.trigger) : Row(condition, plan.trigger), plans);
+  return plans.front();
+}
+
 const Trial* SweepIn(const Trials& row, int64_t length_ns) {
   const auto found = std::ranges::find_if(row, [&](const Trial* trial) {
     return trial->role == model::TrialRole::kSweep && trial->trigger.length_ns == length_ns;

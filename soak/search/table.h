@@ -42,8 +42,10 @@ class Table {
   const Trials& Probes(const model::Condition& condition, const model::Trigger& ramp = {}) const;
   const Rows& probes() const { return probes_; }
 
-  const std::set<model::Fault>& Ordinary(
-      const model::Condition& condition) const;  // OrdinaryFailures() of its controls.
+  // OrdinaryFailures() of its controls.
+  const std::set<model::Fault>& Ordinary(const model::Condition& condition) const;
+  // `plan` with the lowest repeat that no trial has.
+  model::TrialPlan Next(const model::TrialPlan& plan) const;
 
  private:
   model::SoakSetup setup_;

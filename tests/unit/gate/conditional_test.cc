@@ -308,7 +308,7 @@ TEST(Outages, AMuchLongerTriggerThatWasSurvivedIsNoRepair) {
 
 TEST(Scenarios, AnOutageOfTheBaselineIsRepeatedInRenamedCodeAndAConditionalOneOnlyOnRequest) {
   Confirmation outage = Outage({});
-  outage.trigger = {.fault = kAppend, .program = "/work/db", .instance = 2, .length_ns = 600 * kMs};
+  outage.trigger = {.fault = kAppend, .program = "/srv/db", .instance = 2, .length_ns = 600 * kMs};
   gate::Committed committed{
       .stories = Committed(StoriesWith({outage, Outage(kSlowAppend, 0.6, kLag)})).baseline.stories,
       .soaks = {{.setup = {"writers", {}}}}};

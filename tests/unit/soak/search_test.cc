@@ -99,6 +99,7 @@ TEST(Sweep, ItGoesOnFromAnyBeginningWithoutMakingATrialTwice) {
   for (size_t made = 0; made <= whole.size(); made += 4) {
     const auto trials = Simulation({.attempts = 5}, made)
                             .Search({.stored = {whole.begin(), whole.begin() + static_cast<ptrdiff_t>(made)}});
+    EXPECT_EQ(trials.size(), whole.size()) << made;
     std::set<TrialPlan> plans;
     for (const Trial& trial : trials) EXPECT_TRUE(plans.insert(model::PlanOf(trial)).second) << made;
     EXPECT_EQ(Found(trials).confirmed.size(), 1U) << made;
@@ -216,8 +217,7 @@ TEST(Confirm, ControlsOfAnOlderSeriesDoNotCount) {
 std::vector<TrialPlan> MissingOf(const model::Catalogue& catalogue, const std::vector<Trial>& trials,
                                  bool further = false) {
   const Table table(AsConfigured(trials.front().setup), trials);
-  Outages outages;
-  outages.AddAll(table);
+  Outages outages(table);
   std::vector<TrialPlan> missing;
   for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
     const std::vector<TrialPlan>& plans = further ? one.outage->further : one.outage->missing;

@@ -12,6 +12,7 @@
 #include "soak/search/agenda.h"
 #include "soak/search/capacity.h"
 #include "soak/search/conclusions.h"
+#include "soak/stored.h"
 
 namespace csnake::soak {
 namespace {
@@ -175,6 +176,7 @@ TEST(VulnerableState, ALoadToolThatGivesUpFirstIsNotTakenForTheSystemsCapacity) 
   const Capacity capacity = CapacityOf(Table(Simulation::Setup(), trials));
   EXPECT_EQ(capacity.bound, model::Bound::kLoadTool);
   EXPECT_NEAR(static_cast<double>(capacity.rate), 300, 50);
+  EXPECT_THAT(SearchNotes(Table(Simulation::Setup(), trials)), ElementsAre(HasSubstr("the load tool gave up first")));
 }
 
 TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {
@@ -194,9 +196,11 @@ TEST(VulnerableState, AnOlderBuildThatIgnoresTheCostGivesNoRecoveryUnderIt) {
   old.can_be_held = false;
   const auto trials = Simulation(old).Search({.conditions = {"cost"}});
   EXPECT_THAT(std::ranges::find(trials, TrialRole::kCapacity, &Trial::role)->note, HasSubstr("an older csnake-cc"));
+  EXPECT_THAT(SearchNotes(Table(Simulation::Setup(), trials)), ElementsAre(HasSubstr("an older csnake-cc")));
   for (const Trial& trial : trials) {
     EXPECT_TRUE(trial.setup.condition.IsNone());
-    EXPECT_TRUE(trial.outcome == model::Outcome::kNotMade || trial.role != TrialRole::kCapacity);
+    if (trial.trigger.fault && model::IsError(trial.trigger.fault->kind)) continue;  // The simulation forces none.
+    EXPECT_EQ(trial.outcome == model::Outcome::kNotMade, trial.role == TrialRole::kCapacity) << trial.note;
   }
 }
 
