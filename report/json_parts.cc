@@ -234,7 +234,7 @@ Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& tri
                                             ? trial.real_ns
                                             : trial.trigger.length_ns + trial.watched_ns)}};
   json.update(ConditionFields(catalogue, trial.setup.condition));
-  if (trial.borne) json["borne"] = BorneJson(*trial.borne);
+  if (trial.borne && trial.role == model::TrialRole::kCapacity) json["borne"] = BorneJson(*trial.borne);
   return WithHealth(trial.health, std::move(json));
 }
 

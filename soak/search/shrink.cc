@@ -38,16 +38,27 @@ class Knob {
   int64_t today_;
 };
 
+// A stored outage that was repeated in real time has only the ramp that faster clocks showed.
+const Trials& RampsOf(const Table& table, const Condition& condition) {
+  const Trials& own =
+      table.Probes({.rate = condition.rate, .clock_factor = condition.clock_factor}, {.fault = condition.slowed});
+  if (!own.empty()) return own;
+  const auto other = std::ranges::find_if(table.probes(), [&](const auto& row) {
+    return row.first.first.rate == condition.rate && row.first.second.fault == condition.slowed;
+  });
+  return other == table.probes().end() ? own : other->second;
+}
+
 // What trials without this cost have shown of the slowed loop. One that runs only in a recovery has no capacity.
 Vulnerability OfCost(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   Vulnerability cost{.knob = Vulnerability::Knob::kCost, .bound = model::Bound::kNone};
-  for (const Trial* trial : table.Row({}, trigger))
+  for (const Trial* trial : table.Row({.clock_factor = condition.clock_factor}, trigger))
     if (const auto loop = std::ranges::find(trial->extra, condition.slowed, &model::ExtraWork::fault);
         loop != trial->extra.end() && cost.today == 0)
       cost.today = static_cast<double>(loop->each_ns);
-  for (const Trial* ramp :
-       table.Probes({.rate = condition.rate, .clock_factor = condition.clock_factor}, {.fault = condition.slowed})) {
-    if (!ramp->borne || condition.recovery_ns > 0) continue;
+  if (condition.recovery_ns > 0) return cost;
+  for (const Trial* ramp : RampsOf(table, condition)) {
+    if (!ramp->borne) continue;
     cost.today = static_cast<double>(ramp->borne->today_ns);
     // The system has borne the cost of its outage, whatever the ramp said.
     cost.capacity = cost.today + static_cast<double>(std::max(ramp->borne->cost_ns, condition.cost_ns));
@@ -80,25 +91,25 @@ std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, c
   const int64_t top = knob.Of(condition);
   Bisection levels(std::max<int64_t>(1, top / kDeepest), top, ratio);
   std::map<std::pair<int64_t, int64_t>, model::TriedPoint> points;
-  for (const auto& [key, row] :
-       condition.slowed ? table.Slowing(*condition.slowed, condition.rate) : Table::Range(table.rows())) {
-    const int64_t value = knob.Of(key.first);
-    if (key.first.slowed != condition.slowed || !SameTrigger(key.second, trigger) || knob.At(value) != key.first)
-      continue;
+  const auto add = [&](int64_t value, const Trials& row) {
     for (const Trial* trial : row) {
       const std::optional<bool> stayed = StayedDown(table, *trial);
       // A sweep as configured is watched too briefly to tell an outage from a backlog.
       if (!trial->knocked_out.empty() ||
-          (stayed == true && key.first.IsNone() && trial->role == model::TrialRole::kSweep))
+          (stayed == true && trial->setup.condition.IsNone() && trial->role == model::TrialRole::kSweep))
         continue;
-      if (trial->trigger == trigger) levels.Add(value, stayed);
+      if (value > 0 && trial->trigger == trigger) levels.Add(value, stayed);
       if (!stayed) continue;
       model::TriedPoint& point = points[{value, trial->trigger.length_ns}];
       point.level = offset + static_cast<double>(value);
       point.length_ns = trial->trigger.length_ns * condition.clock_factor;
       ++(*stayed ? point.stayed : point.recovered);
     }
-  }
+  };
+  if (condition.slowed) add(0, table.Row({.rate = condition.rate, .clock_factor = condition.clock_factor}, trigger));
+  for (const auto& [key, row] :
+       condition.slowed ? table.Slowing(*condition.slowed, condition.rate) : Table::Range(table.rows()))
+    if (SameTrigger(key.second, trigger) && knob.At(knob.Of(key.first)) == key.first) add(knob.Of(key.first), row);
   for (const auto& [place, point] : points) found.points.push_back(point);
   found.stays_from = offset + static_cast<double>(levels.fails() > 0 ? levels.fails() : top);
   if (levels.holds() > 0 && levels.holds() < top) found.heals_below = offset + static_cast<double>(levels.holds());

@@ -198,6 +198,9 @@ TEST(TrialsTest, IdsDifferByConditionAndACapacityTrialSaysWhatItBore) {
   EXPECT_TRUE(Has(text, "with clocks 2 times faster: a rising cost in the loop in blockstore::NameNode::Replicate"));
   EXPECT_TRUE(Has(text, "bore: a load of 500 with an added cost of 2 ms (today 4 µs)"));
   EXPECT_EQ(TrialDetailsJson(sample.catalogue, trial)["borne"]["cost_ns"], 2'000'000);
+  model::Trial overloaded = trial;
+  overloaded.role = model::TrialRole::kSweep;
+  EXPECT_FALSE(TrialDetailsJson(sample.catalogue, overloaded).contains("borne"));
 }
 
 TEST(SoakVerdictTest, OnlyOutagesAsConfiguredAreConfirmed) {

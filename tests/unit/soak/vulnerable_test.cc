@@ -48,7 +48,7 @@ TEST(VulnerableState, ACostInTheServersLoopShowsTheStormAndTheShareOfCapacityAtW
   EXPECT_GT(state.Share(), 0.2);
   EXPECT_LE(state.stays_from, kTippingRatio * state.heals_below);
   EXPECT_FALSE(state.rough);
-  EXPECT_EQ(state.points.front().stayed, 0);
+  EXPECT_EQ(std::pair(state.points.front().level, state.points.front().stayed), std::pair(state.today, 0));
 }
 
 // The costs of the trials with this role, as shares of the 10 ms that 100 requests a second leave for each.
