@@ -39,7 +39,7 @@ std::vector<std::string> WaysIn(const BuildFacts& build) {
       "CMake, Meson and configure keep their first compiler: configure a new build folder with `csnake build`."};
   if (tool == "cmake" || tool == "meson" || tool == "ninja")
     ways.emplace_back(
-        "If the project names its compiler by a path, docs/compilers.md shows how to put the wrapper in front.");
+        "If the project names its compiler by a path, docs/building.md shows how to put the wrapper in front.");
   else
     ways.push_back(fmt::format("If a makefile names its compiler by a path, run: csnake build -- {} CC={} CXX={}",
                                make ? runner::ShellWords(build.command) : "make",
