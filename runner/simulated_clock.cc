@@ -41,6 +41,8 @@ constexpr int64_t kSlackNs = 50'000;  // A wait ends so much late, as with the k
 // Asking the kernel about a thread takes less than a hundredth of this, so the jumps between two checks may add up to so much for
 // each thread.
 constexpr int64_t kUncheckedEachNs = 500'000;
+constexpr int64_t kUncheckedMaxNs = 10 * kJumpErrorMaxNs;
+constexpr int kChecksToTrust = 50;           // In a row, without a thread that the yields had passed over.
 constexpr int64_t kPatienceNs = 200'000;     // Real time: until the keeper asks about threads that have not come back.
 constexpr int64_t kObserveNs = 5'000'000;    // Between two calls of the observers in a system that never sleeps.
 constexpr int64_t kSocketsNs = 20'000'000;   // Real time: between two readings of the kernel's table of sockets.
@@ -127,7 +129,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       if (has_yielded && NowNs() != now_ns) {
         LookIfLong();
       } else if (!any_active) {
-        Jump(now_ns, std::min(next_ns + kSlackNs, end_ns));
+        Jump(now_ns, std::min(next_ns + kSlackNs, end_ns), has_yielded && clean_checks_ >= kChecksToTrust);
       } else if (!has_yielded || Pace(AskActive()) != Hold::kNothing) {
         Sleep(true);
         LookIfLong();
@@ -287,10 +289,16 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     return hold;
   }
 
-  void Jump(int64_t now_ns, int64_t to_ns) {
-    const int64_t bound_ns = std::min(kJumpErrorMaxNs, std::ssize(threads_.all()) * kUncheckedEachNs);
+  // To ask hundreds of threads takes longer than their work. Where yields have proved to let them run, each short step
+  // has a yield of its own, and the kernel is asked less often.
+  void Jump(int64_t now_ns, int64_t to_ns, bool trusts_yields) {
+    const int64_t bound_ns =
+        std::min(trusts_yields ? kUncheckedMaxNs : kJumpErrorMaxNs, std::ssize(threads_.all()) * kUncheckedEachNs);
+    if (bound_ns > kJumpErrorMaxNs && unchecked_ns_ + (to_ns - now_ns) <= bound_ns)
+      to_ns = std::min(to_ns, now_ns + kJumpErrorMaxNs);
     const bool checks = unchecked_ns_ + (to_ns - now_ns) > bound_ns || Load(page_->watched_used) != 0;
     if (const Hold hold = checks ? Check(now_ns) : Hold::kNothing; hold != Hold::kNothing) {
+      if (unchecked_ns_ < kNever && NowNs() == now_ns) clean_checks_ = 0;
       unchecked_ns_ = kNever;
       Pace(hold);
       if (NowNs() < to_ns) Sleep(false);
@@ -299,6 +307,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     if (!Replace(page_->now_ns, now_ns, to_ns)) return;  // A thread has run.
     unchecked_ns_ = checks ? 0 : unchecked_ns_ + (to_ns - now_ns);
     jumped_ns_ += to_ns - now_ns;
+    clean_checks_ += checks ? 1 : 0;
     ++use_.jumps;
     Mark();
   }
@@ -400,6 +409,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     int64_t real_ns, simulated_ns;
   } mark_{};                  // The last jump or look.
   int64_t unchecked_ns_ = 0;  // The sum of the jumps since the kernel said that all threads sleep.
+  int64_t clean_checks_ = 0;
   int64_t observed_ns_ = 0;
   int64_t sockets_ns_ = 0;
   int64_t shared_until_ns_ = 0;

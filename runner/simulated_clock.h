@@ -21,7 +21,8 @@
 
 namespace csnake::runner {
 
-// The jumps that are made while a thread could run add up to no more than this. They are shorter in a small system.
+// The jumps that are made while a thread could run add up to no more than this. They are shorter in a small system. In a
+// large one they reach ten times as much if the kernel passes over that thread in ten yields in a row.
 inline constexpr int64_t kJumpErrorMaxNs = 10'000'000;
 
 // Where the time of a system went, since its start.
