@@ -214,6 +214,7 @@ struct Prevention {
   Fault fault;
   int with = 0, with_of = 0;  // Fresh systems with the trigger and the knock-out: stayed down, of so many.
   bool keeps_firing = false;  // In the outage it occurs long after the trigger.
+  bool jointly = false;       // Each of the others sustains the outage too, so all were knocked out together.
 
   bool operator==(const Prevention&) const = default;
 };

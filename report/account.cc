@@ -103,13 +103,24 @@ std::string StayedDown(const model::Prevention& line) {
   return fmt::format("{} of {} stayed down", line.with, Counted(static_cast<size_t>(line.with_of), "system"));
 }
 
+// Lines that prevent an outage only together are not each necessary to it, so they stand here and in no list.
+std::string Together(const Catalogue& catalogue, const Confirmation& outage) {
+  std::string text;
+  for (const model::Prevention& line : std::span(outage.prevented_by).subspan(1)) {
+    const Condition condition = ConditionOf(catalogue, line.fault);
+    text += fmt::format(", and the {} {}", condition.Name(), condition.cannot);
+  }
+  return text + "; one of these changes alone is not enough";
+}
+
 std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   const bool open = outage.explanation == model::Explanation::kOpen;
   if (!outage.prevented_by.empty()) {
     const model::Prevention& line = outage.prevented_by.front();
     const Condition condition = ConditionOf(catalogue, line.fault);
-    return fmt::format("It {} when this {} {} ({}).{}", line.with == 0 ? "does not happen" : "happens less often",
-                       condition.noun, condition.cannot, StayedDown(line),
+    return fmt::format("It {} when this {} {}{} ({}).{}", line.with == 0 ? "does not happen" : "happens less often",
+                       condition.noun, condition.cannot, line.jointly ? Together(catalogue, outage) : "",
+                       StayedDown(line),
                        open ? " Further knock-outs are still to be made; `csnake soak` makes them." : "");
   }
   if (open) return "The knock-outs that name the line to repair are still to be made; `csnake soak` makes them.";
@@ -174,7 +185,7 @@ std::string TippingPoint(const Confirmation& outage) {
 }
 
 void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& account) {
-  for (size_t i = 1; i < outage.prevented_by.size(); ++i) {
+  for (size_t i = 1; i < outage.prevented_by.size() && !outage.prevented_by[i].jointly; ++i) {
     const model::Prevention& line = outage.prevented_by[i];
     account.also_necessary.push_back(
         {line.fault, fmt::format("{} ({})", ConditionOf(catalogue, line.fault).Whole(), StayedDown(line))});

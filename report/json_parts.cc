@@ -54,6 +54,7 @@ Json PreventionsJson(const model::Catalogue& catalogue, const std::vector<model:
     Json one = FaultJson(catalogue, prevention.fault);
     one["with"] = fmt::format("{}/{}", prevention.with, prevention.with_of);
     one["keeps_firing"] = prevention.keeps_firing;
+    if (prevention.jointly) one["jointly"] = true;
     json.push_back(std::move(one));
   }
   return json;

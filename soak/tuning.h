@@ -82,7 +82,8 @@ inline constexpr int kFewFresh = 2;        // The same for a first verdict under
 // knock-out spoils its group, so groups are small.
 inline constexpr size_t kAlone = 4;
 inline constexpr size_t kGroup = 8;
-inline constexpr int kKnockOutsMax = 30;  // Trials for one explanation.
+inline constexpr size_t kJointMax = 3 * kGroup;  // But all time-outs and limits are knocked out together once.
+inline constexpr int kKnockOutsMax = 30;         // Trials for one explanation.
 
 // --- the promise of a trial (search/wanted.h) ---
 inline constexpr double kAtOnce = 1000;   // All else builds on it.

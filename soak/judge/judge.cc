@@ -150,6 +150,29 @@ std::optional<Verdict> AfterCapacity(const Measures& measures) {
   return Verdict{Outcome::kUndecided, "it was not watched to the end of its recovery from the highest cost"};
 }
 
+// Whether the loop with a cost has more to do than in health; absent without a cost.
+std::optional<bool> IsStrained(const Measures& measures, Span span) {
+  const TrialRecord& record = measures.record();
+  const auto loop = std::ranges::find(record.series, record.plan.setup.condition.slowed, &Series::fault);
+  return loop == record.series.end() ? std::nullopt : std::optional(HasMoreWork(measures, *loop, span));
+}
+
+// A system that was still catching up when its knock-out ended, and collapses without that help, has shown its effect. One
+// that had nothing to catch up is damaged.
+bool Relapsed(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  if (!record.released || measures.IsHealthBack(measures.watch().Part(2, 3))) return false;
+  const Span held = Span{record.trigger_end, *record.released}.Part(2, 3);
+  return measures.Health(held) >= measures.usual_health() && IsStrained(measures, held) == true;
+}
+
+// A cost that overloads the system needs no long control. Work that comes in bursts passes within kFullWatchNs.
+bool IsOverloaded(const Measures& measures) {
+  const auto late = measures.Last(2 * kFullWatchNs, {measures.record().trigger_begin, measures.record().looks.size()});
+  return measures.record().plan.setup.condition.slowed && late && !measures.IsHealthBack(late->Part(0, 2)) &&
+         !measures.IsHealthBack(late->Part(1, 2)) && !measures.IsHealthBack(measures.watch().Part(2, 3));
+}
+
 std::optional<Verdict> Watched(const Measures& measures) {
   const TrialRecord& record = measures.record();
   if (!record.ending.empty()) return Verdict{Outcome::kDown, record.ending};
@@ -157,13 +180,16 @@ std::optional<Verdict> Watched(const Measures& measures) {
   if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
   const int64_t watched_ns = measures.Length(measures.watch());
   const bool early = watched_ns < WatchNs(measures);
-  if (early && record.plan.role == TrialRole::kControl) return std::nullopt;
+  if (early && record.plan.role == TrialRole::kControl)
+    return IsOverloaded(measures) ? std::optional(Verdict{Outcome::kStayed, "health is not back"}) : std::nullopt;
   if (auto verdict = Recovered(measures)) {
     if (record.unfinished.empty()) return verdict;
     // The command may still act, or fail.
     return early ? std::nullopt : std::optional(Verdict{Outcome::kNotMade, record.unfinished});
   }
   if (early) return std::nullopt;
+  if (Relapsed(measures))
+    return Verdict{.outcome = Outcome::kRecovered, .note = "it fell back when the knock-out ended", .settled = true};
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
   if (std::ranges::any_of(LooksIn(measures, measures.watch().Part(2, 3)), &TrialLook::missing))
@@ -247,6 +273,11 @@ model::Trial Judge(const TrialRecord& record) {
 bool IsAtRest(const TrialRecord& record) {
   const Measures measures(record);
   const auto quiet = QuietSpan(measures, measures.watch());
+  // Under a cost soft time-outs fire at rest too, so only the backlog tells.
+  if (quiet && measures.health_gap_ns() > 0 && record.plan.setup.condition.recovery_ns == 0)
+    if (const auto strained = IsStrained(measures, *quiet))
+      return !*strained && measures.IsHealthBack(*quiet) && measures.IsHealthBack(quiet->Part(1, 2)) &&
+             measures.Length(*quiet) >= TriggerNs(measures);
   if (!quiet || WasHeld(LooksIn(measures, *quiet)) || !IsAsItWas(measures, *quiet)) return false;
   // Rates also move with a system's age, and then they never come back.
   return !RatesMoved(measures, *quiet) || 2 * measures.Length(measures.watch()) >= FullWatchNs(TriggerNs(measures));

@@ -72,8 +72,7 @@ std::vector<Fault> FailuresOf(const Trial& trial, const std::set<Fault>& ordinar
 
 bool Stays(const Trial& trial, const std::set<Fault>& ordinary) {
   return trial.outcome == Outcome::kStayed &&
-         (trial.earlier || trial.failures.empty() || (trial.health && !trial.health->back) ||
-          !FailuresOf(trial, ordinary).empty());
+         (trial.earlier || trial.failures.empty() || HasLostHealth(trial) || !FailuresOf(trial, ordinary).empty());
 }
 
 bool HasExtraWork(const Trial& trial) { return std::ranges::any_of(trial.persists, IsWork); }

@@ -33,6 +33,7 @@ std::vector<model::Fault> FailuresOf(const model::Trial& trial, const std::set<m
 
 // Whether the system stayed down, by its health or by failures that are not ordinary. A lost process is not meant.
 bool Stays(const model::Trial& trial, const std::set<model::Fault>& ordinary);
+inline bool HasLostHealth(const model::Trial& trial) { return trial.health && !trial.health->back; }
 // Whether a loop has more to do at the end of the watch.
 bool HasExtraWork(const model::Trial& trial);
 

@@ -51,8 +51,11 @@ class Recording {
     const std::vector<store::LiveSlot> before = system_.soak().Slots();
     // How long an event without a length takes is not known beforehand.
     const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
-    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) +
-                                FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
+    int64_t hold_ns = FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
+    // A cost leaves little room to catch up, and a recovery may go back far beyond the trigger.
+    if (plan.setup.condition.slowed && plan.clock == model::Clock::kSimulated)
+      hold_ns = std::max(hold_ns, kLongWatchNs);
+    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + hold_ns;
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
       record_.not_made = kNotBorne;
       KeepOutput();

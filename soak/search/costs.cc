@@ -4,6 +4,7 @@
 #include <cmath>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "model/work.h"
 #include "soak/judge/levels.h"
@@ -28,11 +29,12 @@ double MeritOf(const Feeder& one) {
   return one.Gain() / Seconds(kStallNs.front() + trigger.length_ns);
 }
 
-// What a recovery under a cost leaves of a promise. A mere backlog at kStrain takes four lengths of the trigger.
+// What a trial under a cost leaves of a promise. A slow recovery is a near miss: a mere backlog at kStrain takes four
+// lengths of the trigger.
 double LeftBy(const Trial& trial) {
-  if (trial.outcome != Outcome::kRecovered) return trial.outcome == Outcome::kNotMade ? 1 : kLetDown;
+  if (trial.outcome != Outcome::kRecovered) return trial.outcome == Outcome::kNotMade ? 1 : 1 / kMoved;
   const double lengths = Seconds(trial.recovery_ns) / Seconds(std::max(kQuietNs, trial.trigger.length_ns));
-  return std::lerp(kLetDown, kStrain, std::min(1.0, lengths * (1 - kStrain) / kStrain));
+  return std::lerp(1 / kMoved, kKeepsUp, std::min(1.0, lengths * (1 - kStrain) / kStrain));
 }
 
 // The next trial of one loop.
@@ -43,10 +45,13 @@ class Ladders {
 
   // A batch of limited size outlasts a time-out only at a cost for which a lighter load leaves room.
   void OfBusyLoop(const Trigger& trigger, double promise) {
-    Climb(0, trigger, promise);
+    std::vector<int64_t> rates = {0};
     for (const double lighter : kLighter)
       if (subject_.May("rate") && subject_.rate >= kLeastRate * lighter)
-        Climb(RoundLevel(subject_.rate / lighter), trigger, promise *= kStrain);
+        rates.push_back(RoundLevel(subject_.rate / lighter));
+    // What one rate has shown says something about the others.
+    for (const int64_t rate : rates) promise *= std::cbrt(Left(rate));
+    for (const int64_t rate : rates) Climb(rate, trigger, std::exchange(promise, promise * kStrain));
   }
 
   // The trigger has only to begin the recovery. Any time-out of the soak may be the one that waits for its end.
@@ -84,17 +89,37 @@ class Ladders {
     }
     const std::optional<model::Borne>& borne = ramps.back()->borne;
     if (!borne || ramps.back()->outcome == Outcome::kNotMade) return;
-    promise *= Left(rate) * (borne->bound == model::Bound::kNone ? kLetDown : 1);
-    double cost_ns = kStrain * static_cast<double>(borne->cost_ns);
-    for (int rung = 0, way = 0; rung < kRungs; ++rung) {
-      const Condition condition{.rate = rate, .slowed = loop_, .cost_ns = RoundLevel(cost_ns)};
-      const bool overloaded = table_.IsOverloaded(condition);
-      const Trial* made = SweepIn(table_.InAnyProcess(condition, trigger), trigger.length_ns);
-      if (!overloaded && made == nullptr) return Offer({table_.With(condition), trigger}, promise);
-      if (overloaded ? way > 0 : way < 0 || made->outcome != Outcome::kRecovered) return;
-      way = overloaded ? -1 : 1;
-      cost_ns *= overloaded ? kStrain * kStrain : 1 / kStrain;
+    if (const auto cost_ns = NextRung(rate, trigger, static_cast<double>(borne->cost_ns)))
+      Offer({table_.With({.rate = rate, .slowed = loop_, .cost_ns = *cost_ns}), trigger},
+            promise * std::pow(Left(rate), 2.0 / 3) * (borne->bound == model::Bound::kNone ? kLetDown : 1));
+  }
+
+  // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
+  std::optional<int64_t> NextRung(int64_t rate, const Trigger& trigger, double borne_ns) const {
+    double holds_ns = 0, fails_ns = INFINITY;
+    int rungs = 0;
+    for (const auto& [key, row] : table_.Slowing(loop_, rate)) {
+      const auto cost_ns = static_cast<double>(key.first.cost_ns);
+      const bool is_own = key.second.fault == trigger.fault && key.second.event == trigger.event;
+      const Trial* made = is_own ? SweepIn(row, trigger.length_ns) : nullptr;
+      rungs += made != nullptr ? 1 : 0;
+      if (table_.IsOverloaded(key.first)) fails_ns = std::min(fails_ns, cost_ns);
+      if (made == nullptr || cost_ns >= fails_ns) continue;
+      const bool has_healed = std::ranges::any_of(row, [&](const Trial* one) {
+        return one->trigger == made->trigger && one->knocked_out.empty() && one->outcome == Outcome::kRecovered;
+      });
+      if (has_healed || (made->outcome == Outcome::kStayed && !HasLostHealth(*made)))
+        holds_ns = cost_ns;
+      else if (made->outcome == Outcome::kStayed && !HasExtraWork(*made))
+        fails_ns = cost_ns;
+      else
+        return std::nullopt;
     }
+    const double next_ns = holds_ns == 0           ? kStrain * std::min(borne_ns, kStrain * fails_ns)
+                           : !std::isinf(fails_ns) ? std::sqrt(holds_ns * fails_ns)
+                                                   : holds_ns * (rungs > 1 ? kCostStep : 1 / kStrain);
+    if (rungs >= kRungs || next_ns > kMostCostNs || fails_ns <= kTippingRatio * holds_ns) return std::nullopt;
+    return RoundLevel(next_ns);
   }
 
   void Offer(model::TrialPlan plan, double promise) {
@@ -128,18 +153,20 @@ class Chooser {
 
   std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders) const {
     Ladders ladders(subject_, table_, loop);
-    const double weight = WeightOf(loop) * (reached.of_load ? kUnlikely : 1);
+    // The busier a loop is, the lower is the cost that saturates it, and the nearer to what a slower device brings.
+    const double busy = std::log10(1 + static_cast<double>(reached.count) / Seconds(2 * kBaselineNs)) / 2;
+    const double weight = WeightOf(loop) * std::min(1.0, busy * busy) * (reached.of_load ? kUnlikely : 1);
     for (const Feeder& one : feeders) {
       // Any stall of its thread is the same trigger, and its own keeps the finding to one place.
       const Trigger& trigger = one.trial->trigger;
       const bool is_own = SharesThread(reached, one);
       ladders.OfBusyLoop(is_own ? WithLength(reached.trigger, trigger.length_ns) : trigger,
-                         weight * one.Gain() * (is_own ? kMoved : 1));
+                         weight * std::sqrt(one.Gain()) * (is_own ? kMoved : 1));
     }
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::any_of(
         reached.roles, [&](size_t role) { return margins_.contains(role) && !margins_.at(role).empty(); });
-    const double promise = weight * (is_awaited ? kLetDown : kUnlikely * kUnlikely);
+    const double promise = weight * (is_awaited ? 1 : kUnlikely);
     const int64_t length_ns = BeyondTimeOutsNs(reached, margins_, subject_.survey.clock);
     ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise);
     if (2 * length_ns <= PatientNs(subject_.survey.clock))

@@ -1,12 +1,13 @@
 #include "soak/search/follow.h"
 
 #include <algorithm>
+#include <numbers>
+#include <numeric>
 #include <ranges>
 #include <set>
 #include <tuple>
 
 #include "soak/judge/levels.h"
-#include "soak/search/shrink.h"
 
 namespace csnake::soak {
 namespace {
@@ -95,14 +96,21 @@ class Follower {
   }
 
   // Near its capacity a backlog passes for an outage, a system tips over by itself, and each of several time-outs keeps
-  // it down alone. At the very edge any small help ends it. So the least cost at which it stays down is found only
-  // roughly first, and followed up in the place of this one.
+  // it down alone. At the very edge any small help ends it. So the cost goes down by two steps at most, and the last at
+  // which the system stays down is followed up instead.
   bool AskLowerCost() {
-    if (!outage_.condition.slowed || outage_.condition.recovery_ns > 0) return false;
-    const Levels levels =
-        LevelsOf(table_, outage_.condition, first_.trigger, kTippingRatio * kTippingRatio).value_or(Levels());
-    if (!levels.vulnerability.rough || !levels.next) return false;
-    outage_.missing = {table_.Next({.setup = table_.With(*levels.next), .trigger = first_.trigger, .clock = fastest_})};
+    const model::Condition& own = outage_.condition;
+    if (!own.slowed || own.recovery_ns > 0) return false;
+    model::Condition lower = own;
+    lower.cost_ns = RoundLevel(static_cast<double>(own.cost_ns) / std::midpoint(kTippingRatio, std::numbers::sqrt2));
+    int higher = 0;
+    for (const auto& [key, row] : table_.Slowing(*own.slowed, own.rate)) {
+      if (!SameTrigger(key.second, first_.trigger) || SweepIn(row, first_.trigger.length_ns) == nullptr) continue;
+      if (key.first.cost_ns >= lower.cost_ns && key.first.cost_ns < own.cost_ns) return false;
+      higher += key.first.cost_ns > own.cost_ns ? 1 : 0;
+    }
+    if (higher >= kFewFresh || lower == own) return false;
+    outage_.missing = {table_.Next({.setup = table_.With(lower), .trigger = first_.trigger, .clock = fastest_})};
     return true;
   }
 
@@ -149,7 +157,8 @@ class Follower {
     outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);
     if (!IsAsConfigured() && outage_.series.answer == Answer::kOpen) {
       outage_.further = std::move(outage_.series.missing);
-      rule.stays = kFewFresh;
+      // The system that first stayed down has been another one.
+      rule.stays = IsWatchedLong() && first_.role == TrialRole::kSweep ? 1 : kFewFresh;
       rule.controls = 1;
       rule.excused = 0;
       outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);

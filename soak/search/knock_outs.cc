@@ -142,7 +142,8 @@ class Searching {
         needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
         trials_(trials),
         suspects_(SuspectsOf(catalogue, series)),
-        has_untouchable_(HasUntouchable(catalogue, series)) {
+        has_untouchable_(HasUntouchable(catalogue, series)),
+        lost_health_(std::ranges::all_of(series.stayed, [](const Trial* one) { return HasLostHealth(*one); })) {
     const std::set<Fault> ordinary = OrdinaryFailures(trials);
     for (const Trial* trial : trials)
       if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
@@ -169,8 +170,10 @@ class Searching {
       for (const Suspect& suspect : suspects_)
         if (suspect.rank == rank && suspect.state == State::kPromising)
           Ask({suspect.fault}, std::max(1, needed_ - suspect.prevented), search);
-      if (!search.missing.empty() || Has(rank, State::kNecessary)) break;
-      if (made_ < kKnockOutsMax) AskUntried(rank, leads, search);
+      if (!search.missing.empty() || !search.prevented_by.empty() || Narrow(search)) break;
+      if (made_ >= kKnockOutsMax) continue;
+      search.is_hopeful = made_ == 0 || AskAllAtOnce(search);
+      if (search.missing.empty()) AskUntried(rank, leads, search);
       if (!search.missing.empty()) break;
     }
     if (search.missing.empty() && search.prevented_by.empty()) AskAgain(search);
@@ -182,7 +185,9 @@ class Searching {
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {
     Votes& votes = results_[trial.knocked_out];
     const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed;
-    ++(!decided ? votes.unknown : Stays(trial, ordinary) ? votes.no : votes.yes);
+    // A lesser failure may go on when the collapse is gone.
+    const bool stays = Stays(trial, ordinary) && (!lost_health_ || HasLostHealth(trial));
+    ++(!decided ? votes.unknown : stays ? votes.no : votes.yes);
     ++made_;
   }
 
@@ -199,9 +204,79 @@ class Searching {
       return votes.no > 0 ? State::kCleared : State::kSilent;
     }
     const bool cleared = std::ranges::any_of(results_, [&](const auto& group) {
-      return group.second.no > 0 && std::ranges::count(group.first, suspect.fault) > 0;
+      return group.second.no > 0 && std::ranges::count(group.first, suspect.fault) > 0 && IsOfOneRank(group.first);
     });
     return cleared ? State::kCleared : State::kUntried;
+  }
+
+  // In their order.
+  std::vector<const Suspect*> SuspectsIn(const std::vector<Fault>& group) const {
+    std::vector<const Suspect*> some;
+    for (const Suspect& suspect : suspects_)
+      if (std::ranges::count(group, suspect.fault) > 0) some.push_back(&suspect);
+    return some;
+  }
+
+  bool IsOfOneRank(const std::vector<Fault>& group) const {
+    const std::vector<const Suspect*> some = SuspectsIn(group);
+    return std::ranges::all_of(some, [&](const Suspect* one) { return one->rank == some.front()->rank; });
+  }
+
+  // Retries at several layers each sustain an outage, so no single knock-out ends it. False: that has been tried.
+  bool AskAllAtOnce(Search& search) const {
+    std::vector<Fault> all;
+    for (const Suspect& one : suspects_)
+      if (one.rank <= Rank::kInNewCode && one.state != State::kSilent && all.size() < kJointMax &&
+          std::ranges::count(all, one.fault.site, &Fault::site) == 0)
+        all.push_back(one.fault);
+    const auto has_all = [&](const auto& one) { return SuspectsIn(one.first).size() >= all.size(); };
+    if (std::ranges::any_of(results_, has_all)) return false;
+    Ask(std::move(all), 1, search);
+    return true;
+  }
+
+  // Whether this group, or a group of `whole` that holds it, has been tried and did not prevent the outage.
+  bool HasFailed(std::vector<Fault> group, const std::vector<Fault>& whole) const {
+    std::ranges::sort(group);
+    return std::ranges::any_of(results_, [&](const auto& other) {
+      const auto& [faults, votes] = other;
+      const bool is_part = group.size() > 1 && votes.no > 0 && std::ranges::includes(faults, group) &&
+                           !std::ranges::includes(faults, whole);
+      return (faults == group || is_part) && !Prevents(votes);
+    });
+  }
+
+  bool Prevents(const Votes& votes) const {
+    const Votes::Result result = ResultOf(votes);
+    return result == Votes::Result::kYes || (result == Votes::Result::kOpen && votes.yes > 0);
+  }
+
+  // Leaves out ever smaller parts of the smallest group that has prevented the outage, the least likely first. What is left
+  // is necessary together. Returns whether there is such a group.
+  bool Narrow(Search& search) const {
+    const std::pair<const std::vector<Fault>, Votes>* smallest = nullptr;
+    for (const auto& one : results_)
+      if (one.first.size() > 1 && Prevents(one.second) && SuspectsIn(one.first).size() == one.first.size() &&
+          (smallest == nullptr || one.first.size() < smallest->first.size()))
+        smallest = &one;
+    if (smallest == nullptr) return false;
+    const auto& [whole, votes] = *smallest;
+    const std::vector<const Suspect*> members = SuspectsIn(whole);
+    for (size_t part = (members.size() + 1) / 2;; part = (part + 1) / 2) {
+      for (size_t end = members.size(); end > 0; end -= std::min(end, part)) {
+        std::vector<Fault> rest;
+        for (size_t i = 0; i < members.size(); ++i)
+          if (i >= end || i + part < end) rest.push_back(members[i]->fault);
+        if (HasFailed(rest, whole)) continue;
+        Ask(std::move(rest), 1, search);
+        return true;
+      }
+      if (part == 1) break;
+    }
+    if (ResultOf(votes) == Votes::Result::kOpen) Ask(whole, std::max(1, needed_ - votes.yes), search);
+    for (const Suspect* one : search.missing.empty() ? members : std::vector<const Suspect*>())
+      search.prevented_by.push_back({one->fault, votes.no, votes.no + votes.yes, one->rank != Rank::kEnded, true});
+    return true;
   }
 
   void AskAgain(Search& search) const {
@@ -213,10 +288,6 @@ class Searching {
     search.again = std::move(asked.missing);
   }
 
-  bool Has(Rank rank, State state) const {
-    return std::ranges::any_of(suspects_, [&](const Suspect& one) { return one.rank == rank && one.state == state; });
-  }
-
   void Ask(std::vector<Fault> group, int number, Search& search) const {
     model::TrialPlan plan = plan_;
     std::ranges::sort(group);
@@ -224,11 +295,12 @@ class Searching {
     AddPlans(std::move(plan), number, trials_, search.missing);
   }
 
-  // The smallest group with this suspect that prevented the outage or said nothing; null when there is none.
+  // The smallest group with this suspect that said nothing; null when there is none.
   const std::vector<Fault>* GroupOf(const Fault& fault) const {
     const std::vector<Fault>* smallest = nullptr;
     for (const auto& [group, results] : results_)
-      if (std::ranges::count(group, fault) > 0 && (smallest == nullptr || group.size() < smallest->size()))
+      if (std::ranges::count(group, fault) > 0 && IsOfOneRank(group) &&
+          (smallest == nullptr || group.size() < smallest->size()))
         smallest = &group;
     return smallest;
   }
@@ -269,6 +341,7 @@ class Searching {
   const Trials& trials_;
   std::vector<Suspect> suspects_;
   bool has_untouchable_;
+  bool lost_health_;
   std::map<std::vector<Fault>, Votes> results_;  // By what was knocked out.
   int made_ = 0;
 };

@@ -1,6 +1,6 @@
 // soak/search/knock_outs.h — which condition is necessary to a confirmed outage?
 //
-//   the trials that confirm it => suspects, by rank => alone or in groups that are halved => what prevents it
+//   the trials that confirm it => suspects, by rank => alone or in groups => a group that prevents it is narrowed
 //
 // A suspect is a condition that a healthy system lacks, that arose after the trigger, and that can be knocked out. The
 // search ends with the first rank that has a necessary suspect which keeps firing. A bad order costs time, not truth.
@@ -22,6 +22,7 @@ struct Search {
   // Nothing is necessary, but one trial may have cleared a time-out or limit by chance. These try each once more.
   std::vector<model::TrialPlan> again = {};
   int trials = 0;
+  bool is_hopeful = true;  // False: it stays down even without all of its time-outs and limits.
   // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.
   bool nothing_sustains = false;
 };

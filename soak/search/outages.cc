@@ -39,7 +39,8 @@ bool HaveSameWork(const Trials& seen, const Outage& other) {
       return !work || AnyHas(trials, &Trial::persists, work);
     });
   };
-  return shows(other.seen, seen) && shows(seen, other.seen);
+  // Code that handles failures runs in any outage, and a cost there only adds weight to the other's work.
+  return shows(seen, other.seen) && (condition.recovery_ns > 0 || shows(other.seen, seen));
 }
 
 // Whether the same code reacts to `fault` in both, where both know it.
@@ -62,7 +63,7 @@ class Sorter {
   explicit Sorter(const Table& table) : table_(table) {}
 
   // Whether an outage stands for these trials, as far as their failures tell.
-  bool Covers(const Trials& seen, const std::vector<Fault>& failures) {
+  bool Covers(const Trials& seen, const std::vector<Fault>& failures, bool may_explain) {
     const Trial& trial = *seen.front();
     int refuted = 0;
     for (Distinct& one : all_) {
@@ -72,6 +73,7 @@ class Sorter {
       if (known.outcome != trial.outcome || (!is_live && outage.condition != trial.setup.condition) ||
           failures.empty() != known.failures.empty())
         continue;
+      if (may_explain && ResistsKnockOuts(outage) && outage.condition.rate != trial.setup.condition.rate) continue;
       const auto count = [&](std::vector<Fault> Trial::* list) {
         return std::ranges::count_if(failures, [&](const Fault& fault) { return AnyHas(outage.seen, list, fault); });
       };
@@ -82,7 +84,7 @@ class Sorter {
       if (outage.state == State::kRefuted && !(no_more && ++refuted == kFewFresh)) continue;
       if (const Fault* line = LineOf(outage); is_live && line != nullptr && !HaveSameCallers(*line, seen, outage))
         continue;
-      if (is_live && (!HaveSameWork(seen, outage) || (!no_more && OutlivesLine(trial, one)))) continue;
+      if (is_live && (!HaveSameWork(seen, outage) || OutlivesLine(trial, one, no_more))) continue;
       one.others.push_back(&trial);
       return true;
     }
@@ -107,13 +109,20 @@ class Sorter {
   std::vector<Distinct> Take() { return std::move(all_); }
 
  private:
-  // Whether the system stayed down although the line of `known` was knocked out. Asks for that trial if there is none.
-  bool OutlivesLine(const Trial& trial, Distinct& known) const {
-    const Fault* line = LineOf(*known.outage);
-    if (line == nullptr || !trial.setup.condition.IsNone()) return false;
-    const model::TrialPlan plan{trial.setup, trial.trigger, TrialRole::kKnockOut, {*line}, 0, trial.clock};
-    for (const Trial* made : table_.Row({}, trial.trigger))
-      if (model::PlanOf(*made) == plan) return Stays(*made, table_.Ordinary({}));
+  // Whether the system stayed down although the line of `known` was knocked out. Asks for that trial where a further
+  // failure, or a cost in another loop, may hide a second outage.
+  bool OutlivesLine(const Trial& trial, Distinct& known, bool no_more) const {
+    const model::Condition& condition = trial.setup.condition;
+    const bool may_hide =
+        condition.IsNone() ? !no_more : condition.slowed != known.outage->condition.slowed && HasLostHealth(trial);
+    model::TrialPlan plan{trial.setup, trial.trigger, TrialRole::kKnockOut, {}, 0, trial.clock};
+    for (const model::Prevention& line : known.outage->search.prevented_by)
+      if (plan.knocked_out.empty() || line.jointly) plan.knocked_out.push_back(line.fault);
+    if (!may_hide || plan.knocked_out.empty()) return false;
+    std::ranges::sort(plan.knocked_out);
+    for (const Trial* made : table_.Row(condition, trial.trigger))
+      if (model::PlanOf(*made) == plan)
+        return Stays(*made, table_.Ordinary(condition)) && (condition.IsNone() || HasLostHealth(*made));
     known.checks.push_back(plan);
     return false;
   }
@@ -174,15 +183,18 @@ void Outages::Forget() {
 }
 
 std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Table& table, model::Clock fastest) {
-  // What was begun is finished first. Then comes what is most likely to come true, and the quickest to confirm.
-  using Place = std::tuple<bool, bool, bool, int, int64_t, int64_t, int64_t>;
+  // What was begun is finished first, and the furthest leads. Then comes what is most likely to come true, and the quickest to confirm.
+  using Place = std::tuple<bool, bool, int, int, int64_t, int64_t, int64_t>;
   std::vector<std::pair<Place, Candidate*>> sorted;
   for (auto& [key, one] : candidates_) {
     const Trial& trial = *one.seen.front();
     const model::Condition& condition = trial.setup.condition;
     const bool changed = !condition.IsNone();
+    if (one.is_begun && !one.outage) one.outage = Follow(catalogue, table, one.seen, leads_, fastest);
+    const bool is_confirmed = changed && one.is_begun && one.outage->state == State::kConfirmed;
+    const int progress = is_confirmed ? (LineOf(*one.outage) != nullptr ? 3 : 2) : one.is_begun ? 1 : 0;
     sorted.emplace_back(
-        Place{changed, !trial.trigger.IsFromOutside(), !one.is_begun, changed ? -static_cast<int>(SignsOf(trial)) : 0,
+        Place{changed, !trial.trigger.IsFromOutside(), -progress, changed ? -static_cast<int>(SignsOf(trial)) : 0,
               changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns, trial.made_ns},
         &one);
   }
@@ -190,12 +202,12 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
   Sorter sorter(table);
   for (const auto& [place, one] : sorted) {
     const Trial& trial = *one->seen.front();
-    if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen, one->failures)) continue;
+    if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen, one->failures, true)) continue;
     if (!one->outage) one->outage = Follow(catalogue, table, one->seen, leads_, fastest);
     const Outage& outage = *one->outage;
     if (outage.state == State::kDamage && !outage.condition.IsNone()) continue;
     const bool lacks_line = outage.state == State::kConfirmed && LineOf(outage) == nullptr;
-    if (!lacks_line || !sorter.Covers(one->seen, one->failures)) sorter.Add(outage);
+    if (!lacks_line || !sorter.Covers(one->seen, one->failures, !ResistsKnockOuts(outage))) sorter.Add(outage);
   }
   return sorter.Take();
 }

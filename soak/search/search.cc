@@ -86,7 +86,10 @@ void SoakSearch::WantRequired(std::vector<Required> required) {
       continue;
     if (!one.is_scenario) one.plan.clock = subject_.survey.clock;
     const Urgency urgency = options_.required_first ? Urgency::kRequired : Urgency::kByScore;
-    wanted_.push_back({.plan = one.plan, .promise = kLikely, .urgency = urgency, .is_required = true});
+    wanted_.push_back({.plan = one.plan,
+                       .promise = PromiseOfStall(one.plan.trigger.length_ns, Searches()),
+                       .urgency = urgency,
+                       .is_required = true});
   }
 }
 
@@ -116,14 +119,20 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   const auto is_chosen = [&](const Trial* trial) { return IsChosen(SubjectOf(model::PlanOf(*trial)), options_); };
   if ((!as_configured && !Searches()) || (!is_chosen(&seen) && std::ranges::none_of(one.others, is_chosen))) return;
   // What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
-  const double promise =
-      !outage.series.stayed.empty() ? kAtOnce : std::array{kUnlikely, 1.0, kAtOnce}.at(SignsOf(seen));
+  const double promise = !as_configured && !outage.search.is_hopeful ? kLetDown
+                         : !outage.series.stayed.empty()             ? kAtOnce
+                                                         : std::array{kUnlikely, 1.0, kAtOnce}.at(SignsOf(seen));
   const Urgency urgency = !as_configured                        ? Urgency::kByScore
                           : outage.state == State::kUnconfirmed ? Urgency::kConfirm
                                                                 : Urgency::kExplain;
   for (const TrialPlan& plan : outage.missing) wanted_.push_back({plan, promise, urgency, !as_configured});
   if (outage.state != State::kConfirmed) return;
-  for (const TrialPlan& plan : one.checks) wanted_.push_back({plan, promise, urgency, !as_configured});
+  for (const TrialPlan& plan : one.checks)
+    if (plan.setup.condition.IsNone())
+      wanted_.push_back({plan, promise, urgency});
+    else if (Searches())
+      wanted_.push_back(
+          {.plan = plan, .promise = as_configured ? kUnlikely * kUnlikely : kLetDown, .is_conditional = true});
   for (const TrialPlan& plan : outage.further)
     wanted_.push_back({.plan = plan, .promise = kUnlikely * kUnlikely, .is_conditional = !as_configured});
   if (outage.missing.empty()) WantShrunk(outage);
@@ -144,7 +153,7 @@ void SoakSearch::WantConditions(const model::Catalogue& catalogue, std::span<con
   std::map<std::optional<model::Fault>, std::set<int64_t>> settled;
   for (const Distinct& one : distinct_) {
     const Outage& outage = *one.outage;
-    if (!IsLive(outage) || outage.series.stayed.empty()) continue;
+    if (!IsLive(outage) || outage.series.stayed.empty() || ResistsKnockOuts(outage)) continue;
     settled[outage.condition.slowed].insert(outage.condition.rate);
     for (const Trial* other : one.others) settled[other->setup.condition.slowed].insert(other->setup.condition.rate);
   }

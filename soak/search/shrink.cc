@@ -77,8 +77,7 @@ Bisection LengthsOf(const Table& table, const Condition& condition, const model:
   return lengths;
 }
 
-std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, const model::Trigger& trigger,
-                               double ratio) {
+std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   const Capacity capacity = condition.slowed ? Capacity() : CapacityOf(table);
   if (!condition.slowed && condition.rate == 0 && (capacity.rate == 0 || condition.clock_factor > 1))
     return std::nullopt;
@@ -89,7 +88,7 @@ std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, c
   const double offset = condition.slowed ? found.today : 0;
   const Knob knob(condition, capacity.today);
   const int64_t top = knob.Of(condition);
-  Bisection levels(std::max<int64_t>(1, top / kDeepest), top, ratio);
+  Bisection levels(std::max<int64_t>(1, top / kDeepest), top, kTippingRatio);
   std::map<std::pair<int64_t, int64_t>, model::TriedPoint> points;
   const auto add = [&](int64_t value, const Trials& row) {
     for (const Trial* trial : row) {

@@ -21,8 +21,7 @@ struct Levels {
   std::optional<model::Condition> next = {};
 };
 
-// `ratio`: as in Bisection. Absent: the outage has no cost, and no trial has varied the rate.
-std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger,
-                               double ratio = kTippingRatio);
+// Absent: the outage has no cost, and no trial has varied the rate.
+std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
 
 }  // namespace csnake::soak

@@ -100,7 +100,7 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
       want(made->rose.empty() ? kLetDown : 1, trigger, length_ns);
     for (const int64_t length_ns : LengthsFor(NotFired(*made)))
       if (length_ns <= PatientNs(made->clock))
-        want(kLikely, trigger, length_ns);
+        want(PromiseOfStall(length_ns, !subject.conditions.empty() && !options.as_configured), trigger, length_ns);
       else if (!subject.conditions.empty() && !options.as_configured)
         want(kUnlikely, trigger, length_ns);
   }

@@ -19,6 +19,8 @@ model::Trigger SubjectOf(const model::TrialPlan& plan) {
 
 bool Subject::May(std::string_view condition) const { return std::ranges::count(conditions, condition) > 0; }
 
+double PromiseOfStall(int64_t length_ns, bool searches) { return searches && length_ns > 2 * kPatientNs ? 1 : kLikely; }
+
 double ScoreOf(const Wanted& wanted) {
   if (wanted.promise >= kAtOnce) return kAtOnce;
   const int64_t length_ns = std::max(wanted.plan.trigger.length_ns, wanted.plan.setup.condition.recovery_ns);

@@ -61,6 +61,9 @@ struct Wanted {
   bool is_required = false;
 };
 
+// Of a stall that outlasts a time-out. One of minutes takes as long as several ladders of costs, where those are searched.
+double PromiseOfStall(int64_t length_ns, bool searches);
+
 // The promise for each second that the trial takes. The trial with the highest score is made next.
 double ScoreOf(const Wanted& wanted);
 

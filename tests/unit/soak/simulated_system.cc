@@ -136,6 +136,7 @@ class SimulatedSoak final : public runner::Soak {
 
   void Housekeeping(bool slowed) {
     for (const model::SiteId asked : {kTimeout, kSlowReport, kLeaseEnded}) ++counts_[{.process = 1, .site = asked}];
+    if (options_.hedges > 0) ++counts_[{.process = 1, .site = kSyncTimeout}];
     if (slowed) Fires(kSlowReport);
     if (slowed && options_.loses_lease && !lease_lost_) lease_lost_ = Fires(kLeaseEnded);
     if (options_.trims_s > 0 && Age() > options_.trims_s) Fires(kTrimLimit);
@@ -220,7 +221,14 @@ class SimulatedSoak final : public runner::Soak {
     for (; !waiting_.empty() && waiting_.front()->until_ns <= at_ns_; waiting_.pop_front()) {
       Request& late = *waiting_.front();
       if (late.answered) continue;
-      if (!(options_.counts_waste ? Fires(kRefused, 0) : Fires(kTimeout))) return;
+      if (options_.hedges > 0 && (late.attempt > 1 || Fires(kSyncTimeout))) {
+        late.given_up = true;
+        for (int hedge = 0; late.attempt == 1 && hedge < options_.hedges; ++hedge) Ask(options_.attempts);
+      }
+      if (!(options_.counts_waste ? Fires(kRefused, 0) : Fires(kTimeout))) {
+        if (options_.hedges > 0) continue;
+        return;
+      }
       late.given_up = true;
       ++log_["request # timed out"].times;
       Fires(kLateState);

@@ -23,6 +23,7 @@ struct SimulatedOptions {
   double served = 900;    // A second, at most.
   double timeout_s = 0.2;
   int attempts = 1;           // Of a client, one after the other.
+  int hedges = 0;             // A layer below sends a late request so many times more, by a time-out of its own.
   double stray_errors = 0;    // A second, of a kind that means nothing.
   double bursts = 0;          // A second: a job that turns its loop 200 times at once.
   double drift = 0;           // Share by which the load grows each second of a system.

@@ -66,11 +66,25 @@ TEST(VulnerableState, AnOutageThatStaysAtHalfTheCostIsConfirmedAndExplainedThere
     EXPECT_THAT(StrainsOf(trials, role), ElementsAre(testing::DoubleNear(0.4, 0.06)));
 }
 
-TEST(VulnerableState, AnOutageThatHealsAtHalfTheCostIsConfirmedNearTheCapacity) {
+TEST(VulnerableState, RetriesAtTwoLayersAreKnockedOutTogether) {
+  SimulatedOptions hedged = kIdle;
+  hedged.hedges = 3;
+  const auto found = Found(Simulation(hedged).Search({.conditions = {"cost"}}));
+  ASSERT_EQ(found.size(), 1U);
+  std::set<model::SiteId> lines;
+  for (const model::Prevention& line : found.front().prevented_by) {
+    EXPECT_TRUE(line.jointly);
+    EXPECT_EQ(std::pair(line.with, line.with_of), std::pair(0, 2));
+    lines.insert(line.fault.site);
+  }
+  EXPECT_THAT(lines, ElementsAre(kTimeout, kSyncTimeout));
+}
+
+TEST(VulnerableState, AnOutageThatHealsAtHalfTheCostIsConfirmedAboveThat) {
   SimulatedOptions twice = kIdle;
   twice.attempts = 2;
   const auto trials = Simulation(twice).Search({.conditions = {"cost"}});
-  EXPECT_THAT(StrainsOf(trials, TrialRole::kConfirm), ElementsAre(testing::DoubleNear(0.8, 0.1)));
+  EXPECT_THAT(StrainsOf(trials, TrialRole::kConfirm), ElementsAre(testing::DoubleNear(0.55, 0.05)));
   EXPECT_NEAR(Found(trials).at(0).vulnerability.value_or(model::Vulnerability()).Share(), 0.6, 0.15);
 }
 
