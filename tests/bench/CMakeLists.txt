@@ -80,6 +80,9 @@ find_package(fmt REQUIRED)
 add_executable(simulate EXCLUDE_FROM_ALL simulate.cc)
 target_link_libraries(simulate PRIVATE csnake_options csnake::runner fmt::fmt)
 add_dependencies(benches simulate)
+add_executable(soak_map EXCLUDE_FROM_ALL soak_map.cc)
+target_link_libraries(soak_map PRIVATE csnake_options csnake::soak csnake::score fmt::fmt)
+add_dependencies(benches soak_map)
 # simulated_time.py builds it with the wrappers; this gives the lint its flags.
 add_executable(servers_load EXCLUDE_FROM_ALL servers/load.c)
 
