@@ -296,7 +296,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
         std::min(trusts_yields ? kUncheckedMaxNs : kJumpErrorMaxNs, std::ssize(threads_.all()) * kUncheckedEachNs);
     if (bound_ns > kJumpErrorMaxNs && unchecked_ns_ + (to_ns - now_ns) <= bound_ns)
       to_ns = std::min(to_ns, now_ns + kJumpErrorMaxNs);
-    const bool checks = unchecked_ns_ + (to_ns - now_ns) > bound_ns || Load(page_->watched_used) != 0;
+    const bool checks = unchecked_ns_ + (to_ns - now_ns) > bound_ns || WatchesSocket();
     if (const Hold hold = checks ? Check(now_ns) : Hold::kNothing; hold != Hold::kNothing) {
       if (unchecked_ns_ < kNever && NowNs() == now_ns) clean_checks_ = 0;
       unchecked_ns_ = kNever;
@@ -361,6 +361,12 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       refusal_ = std::move(refusal);
     else
       process.check_ns = 0;
+  }
+
+  // Each connect takes a place, and mostly gives it back at once.
+  bool WatchesSocket() const {
+    const std::span used(page_->watched, std::min<uint32_t>(Load(page_->watched_used), CSNAKE_WATCHED_SOCKETS));
+    return std::ranges::any_of(used, [](const uint64_t& inode) { return Load(inode) != 0; });
   }
 
   bool AwaitsPackets() {

@@ -51,7 +51,16 @@ class Ladders {
         rates.push_back(RoundLevel(subject_.rate / lighter));
     // What one rate has shown says something about the others.
     for (const int64_t rate : rates) promise *= std::cbrt(Left(rate));
-    for (const int64_t rate : rates) Climb(rate, trigger, std::exchange(promise, promise * kStrain));
+    int64_t before_ns = 0;
+    for (const int64_t rate : rates) {
+      const Trials& ramps = table_.Probes({.rate = rate}, {.fault = loop_});
+      const model::Borne borne = ramps.empty() ? model::Borne() : ramps.back()->borne.value_or(model::Borne());
+      // A loop that bears any cost, or no more under a lighter load, does not work for the requests.
+      const bool is_same = borne.cost_ns > 0 && borne.cost_ns < static_cast<int64_t>(kMoved) * before_ns;
+      if (borne.bound == model::Bound::kNone || is_same) promise *= kLetDown;
+      before_ns = borne.cost_ns;
+      Climb(rate, trigger, std::exchange(promise, promise * kStrain));
+    }
   }
 
   // The trigger has only to begin the recovery. Any time-out of the soak may be the one that waits for its end.
@@ -89,9 +98,10 @@ class Ladders {
     }
     const std::optional<model::Borne>& borne = ramps.back()->borne;
     if (!borne || ramps.back()->outcome == Outcome::kNotMade) return;
+    // At its capacity a system never catches up, so a longer trigger at a lower cost tells more.
     if (const auto cost_ns = NextRung(rate, trigger, static_cast<double>(borne->cost_ns)))
       Offer({table_.With({.rate = rate, .slowed = loop_, .cost_ns = *cost_ns}), trigger},
-            promise * std::pow(Left(rate), 2.0 / 3) * (borne->bound == model::Bound::kNone ? kLetDown : 1));
+            promise * std::pow(Left(rate), 2.0 / 3) * (*cost_ns >= borne->cost_ns ? kLetDown : 1));
   }
 
   // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
@@ -155,7 +165,7 @@ class Chooser {
     Ladders ladders(subject_, table_, loop);
     // The busier a loop is, the lower is the cost that saturates it, and the nearer to what a slower device brings.
     const double busy = std::log10(1 + static_cast<double>(reached.count) / Seconds(2 * kBaselineNs)) / 2;
-    const double weight = WeightOf(loop) * std::min(1.0, busy * busy) * (reached.of_load ? kUnlikely : 1);
+    const double weight = WeightOf(loop) * std::min(1.0, busy) * (reached.of_load ? kUnlikely : 1);
     for (const Feeder& one : feeders) {
       // Any stall of its thread is the same trigger, and its own keeps the finding to one place.
       const Trigger& trigger = one.trial->trigger;

@@ -5,6 +5,7 @@
 #include <map>
 #include <ranges>
 #include <tuple>
+#include <utility>
 
 #include "model/knock_out.h"
 #include "soak/judge/signs.h"
@@ -172,7 +173,7 @@ class Searching {
           Ask({suspect.fault}, std::max(1, needed_ - suspect.prevented), search);
       if (!search.missing.empty() || !search.prevented_by.empty() || Narrow(search)) break;
       if (made_ >= kKnockOutsMax) continue;
-      search.is_hopeful = made_ == 0 || AskAllAtOnce(search);
+      search.is_hopeful = (rank == Rank::kTimeOut && std::cmp_less(made_, kAlone)) || AskAllAtOnce(search);
       if (search.missing.empty()) AskUntried(rank, leads, search);
       if (!search.missing.empty()) break;
     }
@@ -260,6 +261,7 @@ class Searching {
           (smallest == nullptr || one.first.size() < smallest->first.size()))
         smallest = &one;
     if (smallest == nullptr) return false;
+    search.is_hopeful = 2 * made_ < kKnockOutsMax;
     const auto& [whole, votes] = *smallest;
     const std::vector<const Suspect*> members = SuspectsIn(whole);
     for (size_t part = (members.size() + 1) / 2;; part = (part + 1) / 2) {

@@ -22,7 +22,7 @@ struct Search {
   // Nothing is necessary, but one trial may have cleared a time-out or limit by chance. These try each once more.
   std::vector<model::TrialPlan> again = {};
   int trials = 0;
-  bool is_hopeful = true;  // False: it stays down even without all of its time-outs and limits.
+  bool is_hopeful = true;  // False: it stays down even without all time-outs and limits, or needs many of them.
   // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.
   bool nothing_sustains = false;
 };
