@@ -81,16 +81,6 @@ bool Covers(int64_t length_ns, const Trial& stayed) {
          LastedNs(stayed);
 }
 
-// It changes only when a later trial needs more, so that the controls which are being made stay wanted.
-int64_t ControlNs(int64_t length_ns, const Trials& stayed) {
-  for (const Trial* trial : stayed) {
-    if (Covers(length_ns, *trial)) continue;
-    const auto needed_ns = static_cast<int64_t>(kControlRoom * static_cast<double>(LastedNs(*trial)));
-    length_ns = ((needed_ns / (1 + kFullWatchTriggers) / kLookNs) + 1) * kLookNs;
-  }
-  return length_ns;
-}
-
 bool IsAsLong(const Trial& control, const Trials& stayed) {
   return std::ranges::all_of(stayed, [&](const Trial* one) {
     return Covers(control.trigger.length_ns, *one) || LastedNs(control) + kControlSlackNs >= LastedNs(*one);
@@ -104,7 +94,7 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
   Votes healthy;
   for (const Trial* trial : trials) {
     if (trial->role != TrialRole::kControl || trial->trigger.length_ns < trigger.length_ns ||
-        trial->made_ns < series.with.front()->made_ns)
+        (trial->made_ns < series.with.front()->made_ns && !trial->setup.condition.slowed))
       continue;
     if (trial->outcome == Outcome::kNotMade || (trial->outcome == Outcome::kUndecided && !trial->earlier)) {
       ++healthy.unknown;
@@ -128,6 +118,16 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
 }
 
 }  // namespace
+
+// It changes only when a later trial needs more, so that the controls which are being made stay wanted.
+int64_t ControlNs(int64_t length_ns, const Trials& stayed) {
+  for (const Trial* trial : stayed) {
+    if (Covers(length_ns, *trial)) continue;
+    const auto needed_ns = static_cast<int64_t>(kControlRoom * static_cast<double>(LastedNs(*trial)));
+    length_ns = ((needed_ns / (1 + kFullWatchTriggers) / kLookNs) + 1) * kLookNs;
+  }
+  return length_ns;
+}
 
 Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, const Trials& trials, const Rule& rule) {
   Series series;

@@ -41,12 +41,15 @@ struct Series {
   std::vector<model::TrialPlan> missing = {};
   Trials with = {};      // Fresh systems with the trigger,
   Trials stayed = {};    // and those of them that stayed down.
-  Trials controls = {};  // Those that count: as long as all of `stayed`, and not older than the first of `with`.
+  Trials controls = {};  // Those that count: as long as all of `stayed`; without a cost, not older than `with`.
   int failed_controls = 0;
   std::string why = {};  // Of kLost and kUnclear.
 };
 
 Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, const Trials& trials, const Rule& rule);
+
+// The length, `length_ns` at least, of a control that lasts as long as all of `stayed`.
+int64_t ControlNs(int64_t length_ns, const Trials& stayed);
 
 // Whether two controls, and half of them, have lost their health or a process. Such a soak confirms nothing.
 bool FailsByItself(const Trials& trials);

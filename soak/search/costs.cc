@@ -165,7 +165,12 @@ class Chooser {
     Ladders ladders(subject_, table_, loop);
     // The busier a loop is, the lower is the cost that saturates it, and the nearer to what a slower device brings.
     const double busy = std::log10(1 + static_cast<double>(reached.count) / Seconds(2 * kBaselineNs)) / 2;
-    const double weight = WeightOf(loop) * std::min(1.0, busy) * (reached.of_load ? kUnlikely : 1);
+    // Code that many kinds of thread share mostly carries the work of others.
+    size_t roles = 0;
+    for (const Reached& one : subject_.survey.reached)
+      if (one.trigger.fault == loop) roles = std::max(roles, one.roles.size()) + (&one == &reached ? 0 : 1);
+    const double weight = WeightOf(loop) * std::min(1.0, busy) / std::sqrt(static_cast<double>(roles)) *
+                          (reached.of_load ? kUnlikely : 1);
     for (const Feeder& one : feeders) {
       // Any stall of its thread is the same trigger, and its own keeps the finding to one place.
       const Trigger& trigger = one.trial->trigger;

@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
 
 namespace csnake::soak {
@@ -48,7 +49,7 @@ class Follower {
       outage_.why = "it stays down, but only after a forced internal error, which may be an impossible state";
     } else if (!works && !IsAsConfigured()) {
       outage_.state = State::kDamage;
-    } else if (IsBegun(row_) || !(IsAsConfigured() ? AskShorter() : AskLowerCost())) {
+    } else if (IsBegun(row_) || !(IsAsConfigured() ? AskShorter() : AskLowerCost() || AskControl())) {
       works ? ConfirmAtSomeLength() : Damaged(FirstLine(first_.note) + ", and no loop has more to do than before");
     }
     if (outage_.state != State::kConfirmed && !IsAsConfigured() && table_.IsOverloaded(outage_.condition)) {
@@ -111,6 +112,19 @@ class Follower {
     }
     if (higher >= kFewFresh || lower == own) return false;
     outage_.missing = {table_.Next({.setup = table_.With(lower), .trigger = first_.trigger, .clock = fastest_})};
+    return true;
+  }
+
+  // A system under strain often fails by itself, which a control shows much sooner than a long watch ends. It is as long
+  // as that watch will be.
+  bool AskControl() {
+    if (!outage_.condition.slowed || outage_.condition.recovery_ns > 0 || !table_.Controls(outage_.condition).empty())
+      return false;
+    Trial watch = first_;
+    watch.watched_ns =
+        std::max(FullWatchNs(first_.trigger.length_ns), fastest_ == Clock::kSimulated ? kLongWatchNs : 0);
+    const Trigger wait{.length_ns = ControlNs(first_.trigger.length_ns, {&watch})};
+    outage_.missing = {{.setup = first_.setup, .trigger = wait, .role = TrialRole::kControl, .clock = fastest_}};
     return true;
   }
 

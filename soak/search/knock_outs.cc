@@ -185,9 +185,11 @@ class Searching {
   // Yes: the outage was prevented.
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {
     Votes& votes = results_[trial.knocked_out];
-    const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed;
-    // A lesser failure may go on when the collapse is gone.
-    const bool stays = Stays(trial, ordinary) && (!lost_health_ || HasLostHealth(trial));
+    // A lesser failure may come and go when the collapse is gone.
+    const bool is_cured = lost_health_ && trial.health && trial.health->back;
+    const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed ||
+                         (is_cured && trial.outcome == model::Outcome::kUndecided);
+    const bool stays = !is_cured && Stays(trial, ordinary);
     ++(!decided ? votes.unknown : stays ? votes.no : votes.yes);
     ++made_;
   }
