@@ -171,21 +171,20 @@ class Chooser {
       if (one.trigger.fault == loop) roles = std::max(roles, one.roles.size()) + (&one == &reached ? 0 : 1);
     const double weight = WeightOf(loop) * std::min(1.0, busy) / std::sqrt(static_cast<double>(roles)) *
                           (reached.of_load ? kUnlikely : 1);
-    for (const Feeder& one : feeders) {
-      // Any stall of its thread is the same trigger, and its own keeps the finding to one place.
-      const Trigger& trigger = one.trial->trigger;
-      const bool is_own = SharesThread(reached, one);
-      ladders.OfBusyLoop(is_own ? WithLength(reached.trigger, trigger.length_ns) : trigger,
-                         weight * std::sqrt(one.Gain()) * (is_own ? kMoved : 1));
-    }
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::any_of(
         reached.roles, [&](size_t role) { return margins_.contains(role) && !margins_.at(role).empty(); });
-    const double promise = weight * (is_awaited ? 1 : kUnlikely);
-    const int64_t length_ns = BeyondTimeOutsNs(reached, margins_, subject_.survey.clock);
-    ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise);
-    if (2 * length_ns <= PatientNs(subject_.survey.clock))
-      ladders.OfBusyLoop(WithLength(reached.trigger, 2 * length_ns), promise);
+    double gain = 0;
+    for (const Feeder& one : feeders) gain = std::max(gain, std::sqrt(one.Gain()));
+    // Its own stall comes first: another trigger mostly sets off several sustaining loops, which no knock-out separates.
+    const double promise = weight * ((is_awaited ? 1 : kUnlikely) + gain);
+    const int64_t beyond_ns = BeyondTimeOutsNs(reached, margins_, subject_.survey.clock);
+    for (const int64_t length_ns : std::set{kStallNs.front(), beyond_ns, 2 * beyond_ns})
+      if (length_ns <= PatientNs(subject_.survey.clock))
+        ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise);
+    for (const Feeder& one : feeders)
+      if (!SharesThread(reached, one))
+        ladders.OfBusyLoop(one.trial->trigger, weight * std::sqrt(one.Gain()) * kLetDown);
     return std::move(ladders.best());
   }
 
@@ -193,7 +192,8 @@ class Chooser {
     Ladders ladders(subject_, table_, loop);
     for (const Feeder& one : feeders)
       if (one.IsOfRecovery() || WeightOf(loop) > 1)
-        ladders.OfRecovery(one, recoveries_ns_, WeightOf(loop) * kLetDown * std::log10(kLacks + one.work.iterations));
+        ladders.OfRecovery(one, recoveries_ns_,
+                           WeightOf(loop) * kLetDown * kMoved * std::log10(kLacks + one.work.iterations));
     return std::move(ladders.best());
   }
 

@@ -44,7 +44,7 @@ inline bool IsLive(const Outage& outage) {
   return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
 }
 
-// It is confirmed under a cost, and no time-out or limit explains it. Another rate may leave a knock-out more room.
+// It is confirmed under a cost, and no time-out or limit explains it. Another scenario may show one of its loops alone.
 inline bool ResistsKnockOuts(const Outage& outage) {
   return outage.state == State::kConfirmed && outage.condition.slowed && outage.search.prevented_by.empty() &&
          (outage.search.missing.empty() || !outage.search.is_hopeful);

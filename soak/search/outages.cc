@@ -73,7 +73,11 @@ class Sorter {
       if (known.outcome != trial.outcome || (!is_live && outage.condition != trial.setup.condition) ||
           failures.empty() != known.failures.empty())
         continue;
-      if (may_explain && ResistsKnockOuts(outage) && outage.condition.rate != trial.setup.condition.rate) continue;
+      const model::Condition& condition = trial.setup.condition;
+      if (may_explain && ResistsKnockOuts(outage) &&
+          (outage.condition.rate != condition.rate || outage.condition.slowed != condition.slowed ||
+           !SameTrigger(outage.trigger, trial.trigger)))
+        continue;
       const auto count = [&](std::vector<Fault> Trial::* list) {
         return std::ranges::count_if(failures, [&](const Fault& fault) { return AnyHas(outage.seen, list, fault); });
       };

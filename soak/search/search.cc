@@ -119,7 +119,7 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   const auto is_chosen = [&](const Trial* trial) { return IsChosen(SubjectOf(model::PlanOf(*trial)), options_); };
   if ((!as_configured && !Searches()) || (!is_chosen(&seen) && std::ranges::none_of(one.others, is_chosen))) return;
   // What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
-  const double promise = !as_configured && !outage.search.is_hopeful ? kLetDown
+  const double promise = !as_configured && !outage.search.is_hopeful ? kUnlikely * kUnlikely
                          : !outage.series.stayed.empty()             ? kAtOnce
                                                          : std::array{kUnlikely, 1.0, kAtOnce}.at(SignsOf(seen));
   const Urgency urgency = !as_configured                        ? Urgency::kByScore
