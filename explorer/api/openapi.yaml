@@ -385,7 +385,7 @@ components:
         - $ref: "#/components/schemas/Fault"
         - type: object
           required: [with, keeps_firing]
-          properties: {with: {$ref: "#/components/schemas/Share"}, keeps_firing: {type: boolean}}
+          properties: {with: {$ref: "#/components/schemas/Share"}, keeps_firing: {type: boolean}, jointly: {type: boolean}}
     Rate:
       allOf:
         - $ref: "#/components/schemas/Fault"

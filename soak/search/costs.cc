@@ -29,10 +29,11 @@ double MeritOf(const Feeder& one) {
   return one.Gain() / Seconds(kStallNs.front() + trigger.length_ns);
 }
 
-// What a trial under a cost leaves of a promise. A slow recovery is a near miss: a mere backlog at kStrain takes four
-// lengths of the trigger.
+// What a trial under a cost leaves of a promise. An outage at too high a cost is a near miss, and so is a slow recovery:
+// a mere backlog at kStrain takes four lengths of the trigger.
 double LeftBy(const Trial& trial) {
-  if (trial.outcome != Outcome::kRecovered) return trial.outcome == Outcome::kNotMade ? 1 : 1 / kMoved;
+  if (trial.outcome == Outcome::kNotMade || (HasLostHealth(trial) && HasExtraWork(trial))) return 1;
+  if (trial.outcome != Outcome::kRecovered) return 1 / kMoved;
   const double lengths = Seconds(trial.recovery_ns) / Seconds(std::max(kQuietNs, trial.trigger.length_ns));
   return std::lerp(1 / kMoved, kKeepsUp, std::min(1.0, lengths * (1 - kStrain) / kStrain));
 }

@@ -132,7 +132,7 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
       wanted_.push_back({plan, promise, urgency});
     else if (Searches())
       wanted_.push_back(
-          {.plan = plan, .promise = as_configured ? kUnlikely * kUnlikely : kLetDown, .is_conditional = true});
+          {.plan = plan, .promise = as_configured ? kUnlikely * kUnlikely : kLikely, .is_conditional = true});
   for (const TrialPlan& plan : outage.further)
     wanted_.push_back({.plan = plan, .promise = kUnlikely * kUnlikely, .is_conditional = !as_configured});
   if (outage.missing.empty()) WantShrunk(outage);

@@ -45,6 +45,19 @@ Sample Changed(Sample sample, Change change) {
   return sample;
 }
 
+TEST(ConditionalTest, LinesThatPreventItOnlyTogetherAreToldTogether) {
+  Sample sample = UnderCost();
+  std::vector<model::Prevention>& lines = OutageIn(sample).prevented_by;
+  lines.resize(2, lines.at(0));
+  EXPECT_FALSE(SoakIn(sample)["prevented_by"][0].contains("jointly"));
+  for (model::Prevention& line : lines) line.jointly = true;
+  const Account account = AccountOf(sample.catalogue, OutageIn(sample));
+  EXPECT_TRUE(Has(account.cause, ", and the "));
+  EXPECT_TRUE(Has(account.cause, "one of these changes alone is not enough"));
+  EXPECT_TRUE(account.also_necessary.empty());
+  EXPECT_EQ(SoakIn(sample)["prevented_by"][1]["jointly"], true);
+}
+
 TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   Sample sample = UnderCost();
   const std::string words = WordsIn(sample);

@@ -66,6 +66,29 @@ TEST(VulnerableState, AnOutageThatStaysAtHalfTheCostIsConfirmedAndExplainedThere
     EXPECT_THAT(StrainsOf(trials, role), ElementsAre(testing::DoubleNear(0.4, 0.06)));
 }
 
+TEST(VulnerableState, AControlEndsAsSoonAsItsCostHasOverloadedTheSystem) {
+  SimulatedOptions tips = kIdle;
+  tips.tips_s = 20;
+  const model::TrialPlan plan{
+      {"shop", {}, {.slowed = kServe, .cost_ns = 6 * kMillisecond}}, {.length_ns = 10 * kSecond}, TrialRole::kControl};
+  const Trial overloaded = Judge(Simulation(tips).recorder().Record(plan).value());
+  EXPECT_TRUE(IsUnhealthy(overloaded));
+  EXPECT_LT(overloaded.watched_ns, 40 * kSecond);
+  EXPECT_GE(Judge(Simulation(kIdle).recorder().Record(plan).value()).watched_ns, 120 * kSecond);
+}
+
+// At 94 % of its capacity the backlog of a stall outlasts the knock-out.
+TEST(VulnerableState, AKnockOutCountsWhenTheSystemWasStillCatchingUpAtItsEnd) {
+  const model::SoakSetup setup{"shop", {}, {.slowed = kServe, .cost_ns = 9'400'000}};
+  const auto with = [&](model::SiteId site) {
+    const model::TrialPlan plan{setup, Simulation::Stall(6), TrialRole::kKnockOut, {{site, Kind::kDetector, 1}}};
+    return Judge(Simulation(kIdle).recorder().Record(plan).value());
+  };
+  EXPECT_EQ(with(kTimeout).outcome, model::Outcome::kRecovered);
+  EXPECT_THAT(with(kTimeout).note, HasSubstr("fell back"));
+  EXPECT_EQ(with(kSlowReport).outcome, model::Outcome::kStayed);
+}
+
 TEST(VulnerableState, RetriesAtTwoLayersAreKnockedOutTogether) {
   SimulatedOptions hedged = kIdle;
   hedged.hedges = 3;
