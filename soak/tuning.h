@@ -32,6 +32,7 @@ inline constexpr double kSilentGaps = 3;    // Health is 0 after so many of its 
 inline constexpr double kLacks = 10;
 inline constexpr double kDeviations = 4;         // A count is significant so many standard deviations from its mean.
 inline constexpr double kMoreWork = 1.2;         // A server at 80 % utilisation cannot show much more.
+inline constexpr double kCatchesUp = 1.05;       // One at 95 % shows so much while it works off a backlog.
 inline constexpr double kMoved = 2;              // A rate has moved when it is so many times higher or lower.
 inline constexpr double kWaitingSeconds = 0.01;  // An iteration that takes longer in an outage mostly waits.
 inline constexpr double kLeastTime = 0.01;       // Less extra time in a loop, in seconds a second, is noise.

@@ -40,6 +40,14 @@ std::vector<model::FunctionId> CallersOf(const Measures& measures, const model::
   return callers;
 }
 
+// A loop with a cost that takes kStrain of its time cannot do much more. It is not one among thousands, so its extra work
+// need not stand out from all chance.
+bool HasMoreWork(const Measures& measures, const Series& loop, Span span) {
+  if (loop.fault != measures.record().plan.setup.condition.slowed || measures.Usual(loop) == 0)
+    return measures.IsAbove(loop, span, kMoreWork);
+  return measures.Rate(loop, span) > std::midpoint(1.0, kMoreWork) * measures.Usual(loop);
+}
+
 // Time in a loop may be work or waiting. Where an iteration has become long, as in a client that waits for its time-out,
 // the extra iterations count with what one took in health.
 double ExtraTime(const Measures& measures, const Series& loop, Span late) {
@@ -181,12 +189,6 @@ std::vector<model::ExtraWork> ExtraIn(const Measures& measures, Outcome outcome)
 }
 
 }  // namespace
-
-bool HasMoreWork(const Measures& measures, const Series& loop, Span span) {
-  if (loop.fault != measures.record().plan.setup.condition.slowed || measures.Usual(loop) == 0)
-    return measures.IsAbove(loop, span, kMoreWork);
-  return measures.Rate(loop, span) > std::midpoint(1.0, kMoreWork) * measures.Usual(loop);
-}
 
 model::Trial Describe(const Measures& measures, Outcome outcome) {
   const TrialRecord& record = measures.record();

@@ -154,7 +154,8 @@ std::optional<Verdict> AfterCapacity(const Measures& measures) {
 std::optional<bool> IsStrained(const Measures& measures, Span span) {
   const TrialRecord& record = measures.record();
   const auto loop = std::ranges::find(record.series, record.plan.setup.condition.slowed, &Series::fault);
-  return loop == record.series.end() ? std::nullopt : std::optional(HasMoreWork(measures, *loop, span));
+  if (loop == record.series.end()) return std::nullopt;
+  return kCatchesUp * measures.Usual(*loop) < measures.Rate(*loop, span);
 }
 
 // A system that was still catching up when its knock-out ended, and collapses without that help, has shown its effect. One

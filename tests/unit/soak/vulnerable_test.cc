@@ -77,9 +77,9 @@ TEST(VulnerableState, AControlEndsAsSoonAsItsCostHasOverloadedTheSystem) {
   EXPECT_GE(Judge(Simulation(kIdle).recorder().Record(plan).value()).watched_ns, 120 * kSecond);
 }
 
-// At 94 % of its capacity the backlog of a stall outlasts the knock-out.
+// At 93 % of its capacity the backlog of a stall outlasts the knock-out.
 TEST(VulnerableState, AKnockOutCountsWhenTheSystemWasStillCatchingUpAtItsEnd) {
-  const model::SoakSetup setup{"shop", {}, {.slowed = kServe, .cost_ns = 9'400'000}};
+  const model::SoakSetup setup{"shop", {}, {.slowed = kServe, .cost_ns = 9'100'000}};
   const auto with = [&](model::SiteId site) {
     const model::TrialPlan plan{setup, Simulation::Stall(6), TrialRole::kKnockOut, {{site, Kind::kDetector, 1}}};
     return Judge(Simulation(kIdle).recorder().Record(plan).value());
