@@ -204,10 +204,10 @@ class Mapper {
       const auto work = std::ranges::find(plain.extra, loop, &model::ExtraWork::fault);
       if (work == plain.extra.end()) continue;
       for (const int64_t length_ns : {kLengthsNs[0], kLengthsNs[1], 4 * kLengthsNs[1]}) {
-        const Trial trial = build_.Make({.slowed = loop,
-                                         .cost_ns = RoundLevel(static_cast<double>(length_ns) / work->iterations),
-                                         .recovery_ns = std::min(length_ns, kLengthsNs[1])},
-                                        trigger);
+        Trial trial = build_.Make({.slowed = loop,
+                                   .cost_ns = RoundLevel(static_cast<double>(length_ns) / work->iterations),
+                                   .recovery_ns = std::min(length_ns, kLengthsNs[1])},
+                                  trigger);
         if (Shows(trial) && NeedsTrigger(trial)) return trial;
       }
     }
