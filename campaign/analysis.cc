@@ -19,6 +19,7 @@
 #include "fca/prospects.h"
 #include "model/cause.h"
 #include "runner/session.h"
+#include "soak/survival.h"
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
 #include "stitcher/join.h"
@@ -133,14 +134,18 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
     store::WriteAnalysis(config.root, key, *known);
   }
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(known);
-  const auto trials = campaign.ReadTrials();
+  auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
-  analysis->trials = trials->size();
+  analysis->trials = static_cast<size_t>(std::ssize(*trials) -
+                                         std::ranges::count(*trials, model::Outcome::kNotMade, &model::Trial::outcome));
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
-  AddSoaks(analysis->catalogue, soak::Conclude(analysis->catalogue, *trials), *trials, analysis->findings, *sweeps);
+  soak::Conclusions conclusions = soak::Conclude(analysis->catalogue, *trials);
+  analysis->findings.survival = soak::SurvivalOf(config.soaks, analysis->catalogue, *trials, conclusions.slow, *sweeps);
+  AddSoaks(analysis->catalogue, std::move(conclusions), *trials, analysis->findings, *sweeps);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
   AddUnreached(*trials, *sweeps, analysis->findings);
+  analysis->soak_trials = *std::move(trials);
   return analysis;
 }
 

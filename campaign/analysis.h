@@ -12,6 +12,7 @@
 #include "config/config.h"
 #include "model/outcomes.h"
 #include "model/site.h"
+#include "model/soak.h"
 #include "store/analysis_cache.h"
 #include "store/campaign.h"
 
@@ -27,7 +28,9 @@ struct Analysis : store::StoredAnalysis {
   model::Catalogue catalogue;
   std::string campaign;  // Identifies the runs: project, seed and time of creation.
   double wall_s = 0;     // That its runs took.
-  size_t trials = 0;     // Soak trials.
+  size_t trials = 0;     // Soak trials that were made.
+  // All stored trials, also the skipped ones. Readers of the findings take these, so that both agree.
+  std::vector<model::Trial> soak_trials = {};
 };
 
 // Analyses what is stored. Nothing is computed when the same program did so last, with the same options and runs.

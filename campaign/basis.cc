@@ -84,7 +84,7 @@ Result<void> AddExperiments(const config::Config& config, const store::Campaign&
   return {};
 }
 
-void AddTrials(std::span<const Trial> trials, model::SoakBasis& soak) {
+void AddTrials(const model::Catalogue& catalogue, std::span<const Trial> trials, model::SoakBasis& soak) {
   for (const Trial& trial : trials) {
     if (trial.trigger.IsNothing() || !trial.knocked_out.empty()) continue;
     if (trial.outcome == Outcome::kNotMade)
@@ -93,14 +93,13 @@ void AddTrials(std::span<const Trial> trials, model::SoakBasis& soak) {
       ++(trial.outcome == Outcome::kUndecided ? soak.undecided : soak.trials);
   }
   soak.fails_by_itself = soak::FailsByItself(soak::TrialsOf(trials, soak.setup));
-  // Whether an outage is confirmed does not depend on its fault points, only its explanation does.
-  soak.unconfirmed = soak::Conclude({}, trials).unconfirmed;
+  soak.unconfirmed = soak::Conclude(catalogue, trials).unconfirmed;
   if (!soak::OrdinaryFailures(soak::TrialsOf(trials, soak.setup)).empty()) soak.notes.emplace_back(soak::kHasOrdinary);
   if (soak::FollowsAnswers(trials, soak.setup)) soak.notes.emplace_back(soak::kFollowsAnswers);
 }
 
 // `trials` are all of the soak: an outage that it has as configured is none that needs a condition.
-void AddConditional(std::span<const Trial> trials, model::SoakBasis& soak) {
+void AddConditional(const model::Catalogue& catalogue, std::span<const Trial> trials, model::SoakBasis& soak) {
   size_t voids = 0;
   for (const Trial& trial : trials) {
     if (IsAsConfigured(trial)) continue;
@@ -113,7 +112,7 @@ void AddConditional(std::span<const Trial> trials, model::SoakBasis& soak) {
   // That nothing is left may speak of trials that were forgotten since.
   if (soak.conditional_trials == 0 && soak.conditional_left == 0U) soak.conditional_left.reset();
   if (std::ranges::all_of(trials, model::IsAsConfigured)) return;
-  soak.conditional_unconfirmed = soak::Conclude({}, trials).unconfirmed;
+  soak.conditional_unconfirmed = soak::Conclude(catalogue, trials).unconfirmed;
   std::erase_if(soak.conditional_unconfirmed, [](const Trial& trial) {
     return trial.setup.condition.IsNone() || trial.role == model::TrialRole::kCapacity;
   });
@@ -151,7 +150,8 @@ void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenari
     set.begun = true;
     set.surveyed = set.surveyed && sweep.stalls;
     if (sweep.stalls) demands.stalls.insert(demands.stalls.end(), sweep.stalls->begin(), sweep.stalls->end());
-    for (const model::Trigger& trigger : sweep.again) demands.scenarios.push_back({soak.setup, trigger});
+    for (const model::Trigger& trigger : sweep.again)
+      demands.scenarios.push_back(soak::PlanToTryAgain(soak.setup, trigger));
     start_ns = std::max(start_ns, sweep.start_ns);
     systems = std::max(systems, sweep.systems);
   }
@@ -187,7 +187,7 @@ std::vector<model::SoakSetup> SetupsOf(const config::Config& config) {
 }
 
 std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setups, std::span<const Trial> trials,
-                                          std::span<const store::Sweep> sweeps) {
+                                          std::span<const store::Sweep> sweeps, const model::Catalogue& catalogue) {
   std::map<model::SoakSetup, std::vector<Trial>> trials_of;
   for (const Trial& trial : trials) trials_of[AsConfigured(trial.setup)].push_back(trial);
   std::map<model::SoakSetup, std::vector<const store::Sweep*>> sweeps_of;
@@ -197,17 +197,17 @@ std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setu
     model::SoakBasis soak{.setup = setup};
     for (const store::Sweep* sweep : sweeps_of[setup]) AddSweep(*sweep, soak);
     std::vector<Trial>& own = trials_of[setup];
-    AddConditional(own, soak);
+    AddConditional(catalogue, own, soak);
     std::erase_if(own, std::not_fn(model::IsAsConfigured));
-    AddTrials(own, soak);
+    AddTrials(catalogue, own, soak);
     soaks.push_back(std::move(soak));
   }
   return soaks;
 }
 
 std::vector<model::SoakBasis> SoakBasesOf(const config::Config& config, std::span<const Trial> trials,
-                                          std::span<const store::Sweep> sweeps) {
-  std::vector<model::SoakBasis> soaks = SoakBasesOf(SetupsOf(config), trials, sweeps);
+                                          std::span<const store::Sweep> sweeps, const model::Catalogue& catalogue) {
+  std::vector<model::SoakBasis> soaks = SoakBasesOf(SetupsOf(config), trials, sweeps, catalogue);
   for (model::SoakBasis& soak : soaks) {
     if (!std::ranges::find(config.soaks, soak.setup.name, &config::Soak::name)->conditions.empty()) continue;
     soak.conditional_left = 0;
@@ -225,7 +225,9 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
   if (!trials) return std::unexpected(trials.error());
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
-  basis.soaks = SoakBasesOf(config, *trials, *sweeps);
+  const auto catalogue = campaign.ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  basis.soaks = SoakBasesOf(config, *trials, *sweeps, *catalogue);
   for (model::SoakBasis& soak : basis.soaks) {
     const auto entry = std::ranges::find(config.soaks, soak.setup.name, &config::Soak::name);
     AddRequired({.events = entry->events, .shard = shard}, scenarios, *trials, *sweeps, soak);

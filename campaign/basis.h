@@ -26,10 +26,11 @@ std::vector<model::SoakSetup> SetupsOf(const config::Config& config);
 
 // One for each of `setups`. Trials and sweeps of other setups do not count. Pure.
 std::vector<model::SoakBasis> SoakBasesOf(std::span<const model::SoakSetup> setups,
-                                          std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps);
+                                          std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps,
+                                          const model::Catalogue& catalogue = {});
 // The same of all soaks of csnake.yml. One without `conditions` has nothing left under them.
 std::vector<model::SoakBasis> SoakBasesOf(const config::Config& config, std::span<const model::Trial> trials,
-                                          std::span<const store::Sweep> sweeps);
+                                          std::span<const store::Sweep> sweeps, const model::Catalogue& catalogue = {});
 
 // Whether gate.fail_on asks for the trials under conditions.
 inline bool GatesConditions(const config::Config& config) {

@@ -49,7 +49,7 @@ Result<runner::Project> ReadProject(const config::Config& config, const store::C
   runner::Project project;
   if (auto good = runner::AddPrograms(config, project, sink); !good) return std::unexpected(good.error());
   if (auto good = runner::AddStoredModules(campaign, config.root, project); !good) return std::unexpected(good.error());
-  if (auto good = runner::CheckInstrumented(project); !good) return std::unexpected(good.error());
+  if (auto good = runner::CheckSoakable(config, project); !good) return std::unexpected(good.error());
   return project;
 }
 

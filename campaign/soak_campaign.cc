@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "campaign/analysis.h"
-#include "cluster/cluster.h"
 #include "impact/recording.h"
 #include "runner/origin.h"
 #include "runner/soak.h"
+#include "slurm/cluster.h"
 
 namespace csnake::campaign {
 namespace {
@@ -74,8 +74,8 @@ Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options,
     const auto written = runner::WriteOrigin(config, grown, std::nullopt, campaign);
     return written ? Result<void>() : std::unexpected(written.error());
   });
-  options.session.machines = cluster::ForTrials(options.cluster);
-  if (auto good = (*recording)->Watch(cluster::OpenedIn(options.cluster)); !good) return std::unexpected(good.error());
+  options.session.machines = slurm::ForTrials(options.cluster);
+  if (auto good = (*recording)->Watch(slurm::OpenedIn(options.cluster)); !good) return std::unexpected(good.error());
   auto report = soak::RunSession(config, *setups, options.session, sites, campaign, sink, stop);
   if (const auto good = (*recording)->End(); !good && report) return std::unexpected(good.error());
   return report;

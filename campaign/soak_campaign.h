@@ -16,7 +16,7 @@
 #include "soak/session.h"
 #include "store/campaign.h"
 
-namespace csnake::cluster {
+namespace csnake::slurm {
 class Cluster;
 }
 
@@ -25,9 +25,9 @@ namespace csnake::campaign {
 struct SoakOptions {
   std::string soaks = {};  // Regular expression over the names of soaks; empty: all.
   soak::SessionOptions session = {};
-  std::optional<uint64_t> seed = {};    // Of the campaign; absent: as stored, or 1.
-  bool fresh = false;                   // All stored trials are forgotten, once it is clear that new ones can be made.
-  cluster::Cluster* cluster = nullptr;  // It makes the trials; null: this machine does.
+  std::optional<uint64_t> seed = {};  // Of the campaign; absent: as stored, or 1.
+  bool fresh = false;                 // All stored trials are forgotten, once it is clear that new ones can be made.
+  slurm::Cluster* cluster = nullptr;  // It makes the trials; null: this machine does.
 };
 
 // The setups of the soaks whose name matches; all when `expression` is empty.

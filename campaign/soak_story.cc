@@ -10,6 +10,7 @@
 #include "campaign/earlier_outages.h"
 #include "campaign/put_to_test.h"
 #include "campaign/tuning.h"
+#include "model/activity.h"
 #include "model/cause.h"
 #include "model/ids.h"
 #include "stitcher/clarity.h"
@@ -64,7 +65,12 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
 std::string FingerprintOf(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   if (!outage.prevented_by.empty()) return model::FingerprintOfCause(catalogue, outage);
   std::set<model::SiteId> sites;
-  for (const model::Rate& rate : outage.failures.empty() ? outage.work : outage.failures) sites.insert(rate.fault.site);
+  for (const model::Rate& rate : outage.failures.empty() ? outage.work : outage.failures) {
+    // Chance decides which signs of a server show, so its name and the cost stand for them.
+    const bool is_activity = model::IsActivity(rate.fault);
+    sites.insert(is_activity ? model::SiblingOf(rate.fault.site, model::Activity::kConnect).site : rate.fault.site);
+    if (is_activity && outage.setup.condition.slowed) sites.insert(outage.setup.condition.slowed->site);
+  }
   if (sites.empty()) return EarlierFingerprintOf(outage);
   uint64_t hash = model::kHashSeed;
   for (const model::SiteId site : sites) hash = model::HashMix(hash, site.value);

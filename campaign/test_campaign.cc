@@ -5,8 +5,8 @@
 
 #include "campaign/possible.h"
 #include "campaign/tuning.h"
-#include "cluster/cluster.h"
 #include "impact/recording.h"
+#include "slurm/cluster.h"
 
 namespace csnake::campaign {
 namespace {
@@ -180,8 +180,8 @@ auto Recorded(const config::Config& config, TestOptions options, store::Campaign
               const Work& work) -> decltype(work(options)) {
   const auto recording = impact::Recording::Begin(config, impact::User::kTests, campaign, sink);
   if (!recording) return std::unexpected(recording.error());
-  options.run.machines = cluster::ForRuns(options.cluster);
-  options.run.listed = [&] { return (*recording)->Watch(cluster::OpenedIn(options.cluster)); };
+  options.run.machines = slurm::ForRuns(options.cluster);
+  options.run.listed = [&] { return (*recording)->Watch(slurm::OpenedIn(options.cluster)); };
   auto result = work(options);
   if (const auto good = (*recording)->End(); !good && result) return std::unexpected(good.error());
   return result;

@@ -16,7 +16,7 @@
 #include "runner/session.h"
 #include "store/campaign.h"
 
-namespace csnake::cluster {
+namespace csnake::slurm {
 class Cluster;
 }
 
@@ -37,7 +37,7 @@ struct TestOptions {
   std::function<void(const Outlook&)> planned = {};  // Called before the first experiment.
   OnFinding found = {};
   Explorer::Order order = Explorer::Order::kPromise;
-  cluster::Cluster* cluster = nullptr;  // It makes the runs and trials; null: this machine does.
+  slurm::Cluster* cluster = nullptr;  // It makes the runs and trials; null: this machine does.
 };
 
 struct TestReport {

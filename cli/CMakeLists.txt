@@ -21,11 +21,11 @@ target_sources(csnake PRIVATE cmd_baseline.cc cmd_gate.cc cmd_guard.cc cmd_merge
 target_sources(csnake PRIVATE cmd_export.cc cmd_report.cc files.cc open_campaign.cc output.cc standard_streams.cc)
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca
-                      csnake::solver csnake::stitcher csnake::campaign csnake::cluster csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)
+                      csnake::solver csnake::stitcher csnake::campaign csnake::doctor csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)
 target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc cmd_task.cc executor.cc tests.cc)
 target_sources(csnake PRIVATE assess.cc committed.cc log.cc reports.cc retry.cc)
 target_sources(csnake PRIVATE exit_codes.cc reference.cc)
-target_sources(csnake PRIVATE own_compilers.cc unhooked_code.cc unhooked_limits.cc)
+target_sources(csnake PRIVATE own_compilers.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc)
 target_sources(csnake PRIVATE bazel_build.cc bazel_scan.cc build_verdict.cc foreground.cc)
 install(TARGETS csnake RUNTIME)
 csnake_precompile(csnake program)

@@ -14,6 +14,7 @@
 #include "cli/progress.h"
 #include "cli/tests.h"
 #include "cli/unhooked_code.h"
+#include "cli/unknown_clocks.h"
 #include "config/processors.h"
 #include "runner/adapters.h"
 #include "runner/programs.h"
@@ -87,24 +88,6 @@ std::optional<Check> CheckProgram(const runner::NamedProgram& program) {
           without == 0 ? "" : fmt::format("; {} of the units could not be hooked: csnake sites list --why", without))};
 }
 
-// A clock outside `project.include` makes every time-out look like a count, and no other check shows that.
-std::optional<Check> CheckClocks(const config::Config& config) {
-  const auto catalogue = ReadCatalogues(config, {});
-  if (!catalogue) return std::nullopt;
-  bool detectors = false;
-  for (const auto& [id, site] : catalogue->sites) {
-    if (site.role.checks == model::Checks::kTime) return std::nullopt;
-    detectors |= site.kind == model::Kind::kDetector && site.excluded.empty();
-  }
-  if (!detectors) return std::nullopt;
-  return Check{.name = "clocks",
-               .good = true,
-               .detail =
-                   "no comparison with a clock was found. If the programs have time-outs, name the function that "
-                   "returns the time in `faults.clocks`, or add its file to `project.include` and rebuild",
-               .warns = true};
-}
-
 // What is wrong with the commands and programs that a soak needs; empty when they are all there.
 std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
   const std::string directory = runner::AbsolutePath(config, soak.dir);
@@ -154,8 +137,7 @@ Check CheckSoak(const config::Config& config, const config::Soak& soak, bool tri
   const auto modules = ModulesOf(config, soak);
   if (const auto old = std::ranges::find(modules, true, &store::Module::old_wrappers); old != modules.end())
     return {name, false, fmt::format("{} {}", old->path, store::kOldWrappersInSoak)};
-  if (modules.empty() && !tried && !soak.servers.empty()) return {name, false, AdviceOnServers(soak), kNothing};
-  if (modules.empty() && !tried)
+  if (modules.empty() && !tried && soak.servers.empty())
     return {name, false,
             soak.run[0] +
                 " has no hooks, and csnake.yml names no program with hooks that it starts: list the servers under "
@@ -211,7 +193,9 @@ class DoctorCommand final : public Command {
     if (const auto code = config ? FindUnhookedCode(*config) : std::nullopt)
       checks.push_back(
           {.name = "unhooked code", .good = true, .detail = code->text, .fields = code->fields, .warns = true});
-    if (auto clocks = config ? CheckClocks(*config) : std::nullopt) checks.push_back(*std::move(clocks));
+    if (const auto clocks = config ? FindUnknownClocks(*config) : std::nullopt)
+      checks.push_back(
+          {.name = "clocks", .good = true, .detail = clocks->text, .fields = clocks->fields, .warns = true});
     if (config && !executor_.is_local()) checks.push_back(CheckCluster(globals, *config, executor_));
     const auto answers = config ? tries_.Run(*config, startable, globals.verbosity < 0) : std::vector<SoakAnswer>();
     if (!answers) return Report(answers.error());
@@ -276,7 +260,8 @@ class DoctorCommand final : public Command {
     }
     const char* const well = std::ranges::any_of(checks, &Check::skipped)
                                  ? "nothing is wrong, but the soaks marked SKIP were not checked"
-                                 : "all is well";
+                             : std::ranges::any_of(checks, &Check::warns) ? "ready, but see the lines marked WARN"
+                                                                          : "all is well";
     Print(json
               ? nlohmann::ordered_json{{"schema", 1}, {"ok", exit == kPass}, {"checks", list}, {"soaks", soaks}}.dump(
                     1, ' ', false, nlohmann::json::error_handler_t::replace) +

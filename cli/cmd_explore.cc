@@ -69,7 +69,7 @@ Result<void> CompareWithBaseline(const config::Config& config, const store::Camp
   if (text->empty()) return {};
   const auto baseline = gate::BaselineFromText(*text, config.gate.baseline);
   if (!baseline) return std::unexpected(baseline.error());
-  const auto tried = gate::ReadTried(campaign);
+  const auto tried = gate::ReadTried(campaign, analysis.soak_trials);
   if (!tried) return std::unexpected(tried.error());
   const auto stories = gate::StoriesOf(analysis.catalogue, analysis.findings);
   for (const gate::Compared& one : gate::Compare(baseline->stories, stories, *tried)) {

@@ -19,6 +19,7 @@
 #include "report/log_text.h"
 #include "report/outage.h"
 #include "report/story.h"
+#include "report/survival.h"
 #include "report/tested.h"
 #include "report/verdict.h"
 #include "score/score.h"
@@ -41,6 +42,9 @@ void PrintFolded(const std::string& text) { Print(isatty(STDOUT_FILENO) ? report
 
 std::string Summary(const campaign::Analysis& analysis) {
   const auto& findings = analysis.findings;
+  if (analysis.experiments == 0 && analysis.trials > 0)
+    return fmt::format("{} from {}\n", report::Counted(findings.ReportedClusters(), "finding"),
+                       report::Counted(analysis.trials, "soak trial"));
   return fmt::format(
       "{}, and {} more that are doubtful, damped or recover; {} among {}, from {} experiments ({} "
       "statistical tests){}\n",
@@ -210,6 +214,7 @@ class CyclesCommand final : public Command {
     return WithAnalysis(globals, options_, [&](const config::Config&, campaign::Analysis& analysis) -> int {
       const std::string summary = Summary(analysis);
       if (const auto good = KeepChosen(analysis); !good) return Report(good.error());
+      if (!globals.json()) Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival));
       if (globals.json())
         Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign));
       else if (analysis.findings.clusters.empty())
@@ -357,9 +362,10 @@ class ScoreCommand final : public Command {
     return campaign::AnalyzeSome(**campaign, **campaign, config, options_);
   }
 
-  static model::Result<score::Search> SearchOf(const config::Config& config, const std::regex& soaks) {
+  static model::Result<score::Search> SearchOf(const config::Config& config, const campaign::Analysis& analysis,
+                                               const std::regex& soaks) {
     const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
-    return campaign ? score::ReadSearch(**campaign, soaks) : std::unexpected(campaign.error());
+    return campaign ? score::ReadSearch(**campaign, analysis.soak_trials, soaks) : std::unexpected(campaign.error());
   }
 
   int Score(const Globals& globals, const config::Config& config, const campaign::Analysis& analysis,
@@ -391,7 +397,7 @@ class ScoreCommand final : public Command {
       cluster.confirmation.reset();
       if (kept != findings.confirmations.end()) cluster.confirmation = kept - findings.confirmations.begin();
     }
-    const auto search = analysis.trials > 0 ? SearchOf(config, *chosen) : score::Search();
+    const auto search = analysis.trials > 0 ? SearchOf(config, analysis, *chosen) : score::Search();
     if (!search) return Report(search.error());
     auto scored = score::ScoreAgainst(truth_, config.root, analysis.catalogue, findings, rule, ask, *search);
     if (!scored) return Report(scored.error());

@@ -158,13 +158,13 @@ class GuardCommand final : public Command {
     ProgressLine progress(globals.verbosity);
     runner::Project project;
     if (const auto good = runner::AddPrograms(config, project, progress); !good) return Report(good.error());
-    const auto hooked = runner::CheckInstrumented(project);
+    const auto hooked = runner::CheckSoakable(config, project);
     soak::Sites sites(config.root, std::move(project));
     // A fault point may be in a program that only the soak's script names.
     if (!hooked || !PlanOf(config, *guard, *sites.Now()) || !HasAllOrdinary(*guard, *sites.Now())) {
       const auto started = soak::LearnPrograms(config, AsConfigured(guard->setup), sites, Interrupted());
       if (!started && started.error().code == model::Code::kInterrupted) return Report(started.error());
-      if (!hooked && sites.Now()->sites.empty()) return Report(hooked.error());
+      if (!hooked && sites.Modules().empty()) return Report(hooked.error());
     }
     const auto catalogue = sites.Now();
     const auto plan = PlanOf(config, *guard, *catalogue);

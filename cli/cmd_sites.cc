@@ -31,7 +31,7 @@ Result<std::vector<runner::NamedProgram>> ProgramsOf(const config::Config& confi
 
 }  // namespace
 
-Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std::vector<std::string>& binaries) {
+Result<HookedCode> ReadHookedCode(const config::Config& config, const std::vector<std::string>& binaries) {
   std::vector<runner::NamedProgram> programs;
   for (const std::string& binary : binaries) programs.push_back({binary, binary});
   if (binaries.empty()) {
@@ -54,9 +54,15 @@ Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std:
     }
   }
   model::Decide(across, all);
-  if (any) return all;
+  if (any) return HookedCode{std::move(all), std::move(across)};
   return Fail(Code::kNothingToTest,
               "csnake.yml names no program with hooks: list them under `programs`, or as `binary` of a test");
+}
+
+Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std::vector<std::string>& binaries) {
+  auto code = ReadHookedCode(config, binaries);
+  if (!code) return std::unexpected(code.error());
+  return std::move(code->catalogue);
 }
 
 namespace {
@@ -114,6 +120,7 @@ class SitesCommand final : public Command {
     for (const auto& [id, site] : catalogue.sites)
       if (Wanted(catalogue, site)) sites.push_back(&site);
     std::ranges::sort(sites, {}, [](const model::Site* s) { return std::tuple(s->file, s->line, s->column, s->id); });
+    if (unhooked_limits_) SortByThreshold(catalogue, sites);
     std::string text;
     size_t hooked = 0;
     for (const model::Site* site : sites) {

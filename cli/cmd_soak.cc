@@ -54,11 +54,11 @@ class SoakCommand final : public Command {
                    "Only run this many controls (trials without a trigger) in each soak, to measure false alarms")
         ->check(CLI::Range(1, 100'000));
     app.add_flag("--until-confirmed", options_.session.until_confirmed,
-                 "End when the first metastable failure is confirmed and its knock-outs are made");
+                 "End when the first metastable failure is confirmed and its ablations are made");
     app.add_flag("--until-found", options_.session.until_found,
                  "The same, but a conditional one ends it too, once the level below which it heals is known");
     app.add_flag("--as-configured", options_.session.sweep.as_configured,
-                 "Do not search for a vulnerable state: no other rate, no added cost, no stall of many minutes");
+                 "Do not search for a vulnerable state: no other rate, no injected latency, no stall of many minutes");
     AddClock(app, clock_);
     AddShard(app, shard_);
     executor_.Add(app);
@@ -116,7 +116,7 @@ class SoakCommand final : public Command {
       return Report({model::Code::kNothingToTest, "no stored trial has a record; `csnake soak` makes some"});
     const auto catalogue = campaign.ReadCatalogue();
     if (!catalogue) return Report(catalogue.error());
-    auto report = soak::ReportOf(*catalogue, *setups, campaign);
+    auto report = soak::ReportOf(config, *catalogue, *setups, campaign);
     if (!report) return Report(report.error());
     report->notes.push_back(fmt::format("{} trials were judged again, and {} of them have another outcome",
                                         judged->trials, judged->changed));

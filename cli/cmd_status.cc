@@ -13,6 +13,7 @@
 #include "cli/progress.h"
 #include "cli/sizes.h"
 #include "impact/stale.h"
+#include "report/survival.h"
 #include "stitcher/single_run.h"
 #include "store/folder.h"
 
@@ -68,6 +69,11 @@ std::string Next(const config::Config& config, const Status& status) {
   if (!config.soaks.empty() && analysis.trials == 0) return "csnake soak: tries to confirm the findings";
   if (!analysis.findings.clusters.empty())
     return "csnake show " + analysis.findings.clusters.front().id + ": the first finding";
+  if (std::ranges::any_of(analysis.findings.survival,
+                          [](const model::Survival& one) { return one.left != 0U || one.left_conditional > 0U; }))
+    return "csnake soak: continues where it was";
+  if (config.tests.empty() && analysis.trials > 0)
+    return "no finding: a soak with more data, another load or further events would show more";
   return "no finding: tests with more load, several nodes or a failure on the way would show more";
 }
 
@@ -83,12 +89,14 @@ class StatusCommand final : public Command {
     nlohmann::ordered_json answer{{"schema", 1}, {"project", config->name}, {"config", config->file}};
     std::string text = fmt::format("{:<12} {}\n", config->name, config->file);
     std::string next = "csnake doctor, then csnake run: nothing is stored yet";
+    std::string survival;
     const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
     if (!campaign && campaign.error().code != model::Code::kNotFound) return Report(campaign.error());
     if (campaign) {
       const auto status = Look(*config, **campaign);
       if (!status) return Report(status.error());
       text += Tell(*status, answer);
+      survival = report::SurvivalText(status->analysis.catalogue, status->analysis.findings.survival);
       next = Next(*config, *status);
     }
     uint64_t bytes = 0;
@@ -97,7 +105,8 @@ class StatusCommand final : public Command {
       next = "wait: process " + writer + " works on the campaign";
     answer.update({{"bytes", bytes}, {"next", next}});
     Print(globals.json() ? answer.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"
-                         : text + fmt::format("{:<12} {}\nnext: {}\n", "disk", FormatSize(bytes), next));
+                         : text + fmt::format("{:<12} {}\n{}next: {}\n", "disk", FormatSize(bytes),
+                                              survival.empty() ? "" : "\n" + survival, next));
     return kPass;
   }
 
@@ -111,7 +120,8 @@ class StatusCommand final : public Command {
                    {"runs", analysis.runs},
                    {"wall_s", analysis.wall_s},
                    {"trials", analysis.trials},
-                   {"findings", status.findings}});
+                   {"findings", status.findings},
+                   {"survival", report::SurvivalJson(analysis.catalogue, analysis.findings.survival)}});
     std::string findings;
     for (const char* verdict : kStatuses)
       if (const auto count = status.findings.find(verdict); count != status.findings.end())

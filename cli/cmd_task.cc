@@ -4,7 +4,7 @@
 
 #include "cli/command.h"
 #include "cli/interrupt.h"
-#include "cluster/task.h"
+#include "slurm/task.h"
 
 namespace csnake::cli {
 namespace {
@@ -31,7 +31,7 @@ class TaskCommand final : public Command {
     if (!config) return Report(config.error());
     CatchInterrupts();
     CatchSuspensions();
-    const auto good = cluster::ServeTask(*config, {folder_, std::string(job) + "_" + index, node}, Interrupted());
+    const auto good = slurm::ServeTask(*config, {folder_, std::string(job) + "_" + index, node}, Interrupted());
     return good ? kPass : Report(good.error());
   }
 

@@ -15,10 +15,10 @@
 #include "cli/log.h"
 #include "config/processors.h"
 #include "config/units.h"
+#include "doctor/checkup_run.h"
 #include "report/outage.h"
 #include "runner/programs.h"
 #include "runner/soak.h"
-#include "soak/checkup_run.h"
 #include "soak/tuning.h"
 
 namespace csnake::cli {
@@ -64,35 +64,35 @@ std::string LastLines(std::string output) {
   return text;
 }
 
-void AddHealth(const config::Soak& soak, const soak::Checkup& checkup, SoakAnswer& answer) {
+void AddHealth(const config::Soak& soak, const doctor::Checkup& checkup, SoakAnswer& answer) {
   const auto& health = checkup.health;
   answer.json["health"] = nullptr;
   if (health.empty()) {
-    answer.lines += Line(soak.ReportsHealth() ? "health: it was reported at first, but not while the system was at rest"
+    answer.lines += Line(soak.ReportsHealth() ? "health: it was reported at first, but not in the steady state"
                                               : "health: none; without `health`, trials see only errors and work");
     return;
   }
-  const auto [low, high] = std::ranges::minmax(health, {}, &soak::HealthValue::value);
+  const auto [low, high] = std::ranges::minmax(health, {}, &doctor::HealthValue::value);
   answer.json["health"] = {
-      {"mean", soak::MeanOf(health)}, {"low", low.value}, {"high", high.value}, {"values", health.size()}};
-  answer.lines += Line(fmt::format("health: {} ({} to {} in {} reports)", Number(soak::MeanOf(health)),
+      {"mean", doctor::MeanOf(health)}, {"low", low.value}, {"high", high.value}, {"values", health.size()}};
+  answer.lines += Line(fmt::format("health: {} ({} to {} in {} reports)", Number(doctor::MeanOf(health)),
                                    Number(low.value), Number(high.value), health.size()));
 }
 
-void AddLoad(const soak::Checkup& checkup, SoakAnswer& answer) {
+void AddLoad(const doctor::Checkup& checkup, SoakAnswer& answer) {
   constexpr std::array kNames = {"not known", "open-loop", "closed-loop"};
-  const soak::LoadVerdict load = soak::JudgeLoad(checkup);
+  const doctor::LoadVerdict load = doctor::JudgeLoad(checkup);
   const char* const name = kNames.at(std::to_underlying(load.pacing));
   answer.json["load"] = {{"kind", name}, {"evidence", load.evidence}};
   answer.lines += Line(fmt::format("load: {}: {}", name, load.evidence));
-  if (load.pacing == soak::Pacing::kClosedLoop)
+  if (load.pacing == doctor::Pacing::kClosedLoop)
     answer.lines += Line(
         "Such load falls when the system is slow, which hides tipping points. Send requests at a fixed\n"
         "rate that is below the system's capacity.",
         9);
 }
 
-void AddProcessors(const soak::Checkup& checkup, SoakAnswer& answer) {
+void AddProcessors(const doctor::Checkup& checkup, SoakAnswer& answer) {
   const double usable = config::UsableProcessors().count;
   answer.json["processors"] = checkup.processors;
   answer.lines += Line(fmt::format("processors: {:.2f} of {:.4g}{}", checkup.processors, usable,
@@ -101,7 +101,7 @@ void AddProcessors(const soak::Checkup& checkup, SoakAnswer& answer) {
                                        : ""));
 }
 
-void AddClock(const soak::Tried& tried, SoakAnswer& answer) {
+void AddClock(const doctor::Tried& tried, SoakAnswer& answer) {
   answer.json["clock"] = model::ToName(tried.speed ? model::Clock::kSimulated : model::Clock::kReal);
   if (tried.speed) {
     answer.json["speed"] = tried.speed->times;
@@ -116,7 +116,7 @@ void AddClock(const soak::Tried& tried, SoakAnswer& answer) {
   answer.lines += Line("clock: real; " + why);
 }
 
-std::string PartText(const soak::UnreachedPart& part) {
+std::string PartText(const doctor::UnreachedPart& part) {
   std::string functions, events;
   for (const auto& function : std::span(part.functions).first(std::min(kFunctionsShown, part.functions.size())))
     functions += fmt::format("{}{} {}", functions.empty() ? ": " : ", ", function.name, function.unreached);
@@ -125,7 +125,7 @@ std::string PartText(const soak::UnreachedPart& part) {
   return Line(fmt::format("{:>4} of {:<4} {}{}", part.unreached, part.points, part.file, functions)) + Line(events, 20);
 }
 
-Json PartJson(const soak::UnreachedPart& part) {
+Json PartJson(const doctor::UnreachedPart& part) {
   Json functions = Json::array(), events = Json::array();
   for (const auto& [name, count] : part.functions) functions.push_back({{"name", name}, {"unreached", count}});
   for (const auto& [name, count] : part.by_events) events.push_back({{"name", name}, {"reached", count}});
@@ -136,26 +136,27 @@ Json PartJson(const soak::UnreachedPart& part) {
           {"events", events}};
 }
 
-void AddReach(const model::Catalogue& catalogue, const soak::Checkup& checkup, SoakAnswer& answer) {
-  const soak::Reach reach = soak::ReachOf(catalogue, checkup);
+void AddReach(const model::Catalogue& catalogue, const doctor::Checkup& checkup, SoakAnswer& answer) {
+  const doctor::Reach reach = doctor::ReachOf(catalogue, checkup);
   answer.summary = fmt::format("it runs, and reached {} of {} fault points in its start and {:.0f} s of load",
                                reach.reached, reach.points, static_cast<double>(checkup.rested_ns) / soak::kSecond);
+  if (reach.points == 0) answer.summary = "it runs without hooks, so its findings will name a program and no line";
   if (reach.by_events > 0) answer.summary += fmt::format(", and {} more when disturbed", reach.by_events);
   answer.json["fault_points"] = {{"all", reach.points}, {"reached", reach.reached}, {"by_events", reach.by_events}};
   answer.json["unreached"] = Json::array();
-  for (const soak::UnreachedPart& part : reach.parts) answer.json["unreached"].push_back(PartJson(part));
+  for (const doctor::UnreachedPart& part : reach.parts) answer.json["unreached"].push_back(PartJson(part));
   if (reach.parts.empty()) return;
   answer.lines += Line("fault points that the load did not reach (no trial finds anything in code that never runs):");
-  for (const soak::UnreachedPart& part : std::span(reach.parts).first(std::min(kPartsShown, reach.parts.size())))
+  for (const doctor::UnreachedPart& part : std::span(reach.parts).first(std::min(kPartsShown, reach.parts.size())))
     answer.lines += PartText(part);
   if (reach.parts.size() > kPartsShown)
     answer.lines += Line(fmt::format("and in {} more files, which --json lists", reach.parts.size() - kPartsShown), 9);
 }
 
-void AddEvents(const config::Soak& soak, const soak::Checkup& checkup, SoakAnswer& answer) {
+void AddEvents(const config::Soak& soak, const doctor::Checkup& checkup, SoakAnswer& answer) {
   answer.json["events"] = Json::array();
   std::string made, left;
-  for (const soak::EventReach& event : checkup.events) {
+  for (const doctor::EventReach& event : checkup.events) {
     answer.json["events"].push_back({{"name", event.name}, {"tried", event.tried}, {"problem", event.problem}});
     std::string& names = event.tried ? made : left;
     if (event.problem.empty())
@@ -163,7 +164,7 @@ void AddEvents(const config::Soak& soak, const soak::Checkup& checkup, SoakAnswe
     else
       answer.lines += Line(fmt::format("the event \"{}\" failed: {}", event.name, event.problem));
   }
-  const auto fails = [](const soak::EventReach& event) { return !event.problem.empty(); };
+  const auto fails = [](const doctor::EventReach& event) { return !event.problem.empty(); };
   if (const auto failed = std::ranges::find_if(checkup.events, fails); failed != checkup.events.end()) {
     answer.exit = kInconclusive;
     answer.summary = fmt::format("the event \"{}\" failed; otherwise {}", failed->name, answer.summary);
@@ -179,17 +180,15 @@ SoakAnswer Begin(const model::SoakSetup& setup) {
           .json = {{"name", setup.name}, {"settings", setup.settings}, {"tried", false}}};
 }
 
-SoakAnswer AnswerOf(const Choice& choice, const soak::Tried& tried, const model::Catalogue& catalogue) {
+SoakAnswer AnswerOf(const Choice& choice, const doctor::Tried& tried, const model::Catalogue& catalogue) {
   SoakAnswer answer = Begin(choice.setup);
-  if (tried.end != soak::Tried::End::kMeasured) {
-    const bool failed = tried.end != soak::Tried::End::kStillStarting;
+  if (tried.end != doctor::Tried::End::kMeasured) {
+    const bool failed = tried.end != doctor::Tried::End::kStillStarting;
     const size_t line_end = std::min(tried.problem.find('\n'), tried.problem.size());
     answer.skipped = !failed;
-    if (failed) answer.exit = tried.end == soak::Tried::End::kNoHooks ? kNothing : kInconclusive;
+    if (failed) answer.exit = tried.end == doctor::Tried::End::kNoHooks ? kNothing : kInconclusive;
     answer.summary = (failed ? "" : "it is busy and may still be starting: ") + tried.problem.substr(0, line_end);
     answer.lines = Line(tried.problem.substr(line_end));
-    if (tried.end == soak::Tried::End::kNoHooks && !choice.soak->servers.empty())
-      answer.lines += Line(AdviceOnServers(*choice.soak));
     if (!tried.output.empty()) answer.lines += Line("it printed last:") + LastLines(tried.output);
     answer.json["problem"] = tried.problem;
     answer.json["output"] = tried.output;
@@ -222,7 +221,7 @@ model::Result<SoakAnswer> Try(const config::Config& config, const Choice& choice
   for (const std::string& program : config.programs)
     if (auto added = runner::AddModule(runner::AbsolutePath(config, program), config.root, true, project); !added)
       return std::unexpected(added.error());
-  const auto tried = soak::TrySoak(config, *choice.soak, choice.setup, wait_ns, project, Interrupted());
+  const auto tried = doctor::TrySoak(config, *choice.soak, choice.setup, wait_ns, project, Interrupted());
   if (!tried) return std::unexpected(tried.error());
   return AnswerOf(choice, *tried, project.catalogue);
 }
@@ -249,20 +248,6 @@ model::Result<int64_t> TimeOf(const std::string& flag, const std::string& text) 
 }
 
 }  // namespace
-
-std::string AdviceOnServers(const config::Soak& soak) {
-  std::vector<std::string> programs;
-  std::string named;
-  for (const config::Server& server : soak.servers) {
-    if (std::ranges::find(programs, server.run[0]) != programs.end()) continue;
-    programs.push_back(server.run[0]);
-    named += fmt::format("{}{} (server {})", named.empty() ? "" : ", ", server.run[0], server.name);
-  }
-  return fmt::format(
-      "{} {} no hooks: build {} with the wrappers (csnake build -- CMD). If a script starts a server, "
-      "name the server's program under `programs`",
-      named, programs.size() == 1 ? "has" : "have", programs.size() == 1 ? "it" : "them");
-}
 
 void SoakTries::AddFlags(CLI::App& app) {
   auto* skip = app.add_flag("--no-try", skip_, "Do not start the soaks; only check that their programs are there");
@@ -299,7 +284,7 @@ model::Result<std::vector<SoakAnswer>> SoakTries::Run(const config::Config& conf
   if (skip_ || choices.empty()) return answers;
   CatchInterrupts();
   int64_t longest_ns = 0;
-  for (const Choice& choice : choices) longest_ns = std::max(longest_ns, soak::LongestTryNs(*choice.soak));
+  for (const Choice& choice : choices) longest_ns = std::max(longest_ns, doctor::LongestTryNs(*choice.soak));
   if (!quiet)
     PrintToLog(fmt::format("trying {} for about 20 s{}, and {} s at most{}; --no-try skips this\n",
                            choices.size() == 1 ? "one soak" : fmt::format("{} soaks", choices.size()),

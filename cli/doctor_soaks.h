@@ -29,7 +29,7 @@ class SoakTries {
   bool MayTry() const { return !skip_; }
 
   // Tries those of `soaks` that the flags choose, one after the other. Interrupts are caught from here on.
-  // Errors: kInterrupted; kNothingToTest  --soak matches no soak of `config`; those of soak::TrySoak().
+  // Errors: kInterrupted; kNothingToTest  --soak matches no soak of `config`; those of doctor::TrySoak().
   model::Result<std::vector<SoakAnswer>> Run(const config::Config& config,
                                              const std::vector<const config::Soak*>& soaks, bool quiet) const;
 
@@ -39,8 +39,5 @@ class SoakTries {
   std::regex chosen_;
   int64_t wait_ns_ = 0, budget_ns_ = 0;
 };
-
-// What to do when none of the soak's `servers` has hooks. It names their programs.
-std::string AdviceOnServers(const config::Soak& soak);
 
 }  // namespace csnake::cli

@@ -64,14 +64,13 @@ model::Result<void> ExecutorFlags::Check() const {
   return {};
 }
 
-model::Result<std::unique_ptr<cluster::Cluster>> ExecutorFlags::Open(const Globals& globals,
-                                                                     const config::Config& config,
-                                                                     runner::ProgressSink& sink,
-                                                                     bool holds_campaign) const {
+model::Result<std::unique_ptr<slurm::Cluster>> ExecutorFlags::Open(const Globals& globals, const config::Config& config,
+                                                                   runner::ProgressSink& sink,
+                                                                   bool holds_campaign) const {
   if (auto good = Check(); !good) return std::unexpected(good.error());
   if (is_local()) return nullptr;
   std::error_code ignored;
-  cluster::Settings settings{
+  slurm::Settings settings{
       .folder = folder_.empty() ? fs::path(config.root) / ".csnake/slurm"
                                 : fs::absolute(fs::path(globals.directory) / folder_, ignored).lexically_normal(),
       .tasks = tasks_ > 0 ? tasks_ : kTasks,
@@ -85,7 +84,7 @@ model::Result<std::unique_ptr<cluster::Cluster>> ExecutorFlags::Open(const Globa
     sink.OnMessage(runner::Severity::kNote, "run.jobs is 1, so there is one Slurm task; --slurm-tasks allows more");
   }
   if (!partition_.empty()) settings.arguments.push_back("--partition=" + partition_);
-  return cluster::Cluster::Open(config, std::move(settings), Interrupted());
+  return slurm::Cluster::Open(config, std::move(settings), Interrupted());
 }
 
 }  // namespace csnake::cli

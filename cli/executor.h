@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/command.h"
-#include "cluster/cluster.h"
+#include "slurm/cluster.h"
 
 namespace csnake::cli {
 
@@ -16,9 +16,9 @@ class ExecutorFlags {
   // Errors: kInvalidArgument  a flag of Slurm is given without its executor.
   model::Result<void> Check() const;
   // Null: this machine. `sink` must outlive it, and take messages from any thread.
-  // `holds_campaign`: as cluster::Settings::clears. Errors: those of Check() and of cluster::Cluster::Open().
-  model::Result<std::unique_ptr<cluster::Cluster>> Open(const Globals& globals, const config::Config& config,
-                                                        runner::ProgressSink& sink, bool holds_campaign = true) const;
+  // `holds_campaign`: as slurm::Settings::clears. Errors: those of Check() and of slurm::Cluster::Open().
+  model::Result<std::unique_ptr<slurm::Cluster>> Open(const Globals& globals, const config::Config& config,
+                                                      runner::ProgressSink& sink, bool holds_campaign = true) const;
   bool is_local() const { return executor_ == "local"; }
 
  private:

@@ -84,13 +84,12 @@ Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& confi
   auto analysis = campaign::Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   now.analysis = *std::move(analysis);
-  const auto trials = campaign.ReadTrials();
-  if (!trials) return std::unexpected(trials.error());
-  auto tried = gate::ReadTried(campaign, RateCapacitiesOf(*trials));
+  const std::vector<model::Trial>& trials = now.analysis.soak_trials;
+  auto tried = gate::ReadTried(campaign, trials, RateCapacitiesOf(trials));
   if (!tried) return std::unexpected(tried.error());
   now.tried = *std::move(tried);
   if (auto good = CheckTried(campaign, now.tried); !good) return std::unexpected(good.error());
-  now.slowest = gate::SlowestRecoveries(now.analysis.catalogue, *trials);
+  now.slowest = gate::SlowestRecoveries(now.analysis.catalogue, trials);
   now.stories = gate::StoriesOf(now.analysis.catalogue, now.analysis.findings);
   return now;
 }

@@ -5,7 +5,10 @@
 
 #include <cstdio>
 
+#include "cli/command.h"
 #include "cli/log.h"
+#include "report/fold.h"
+#include "report/log_text.h"
 #include "store/activity.h"
 
 namespace csnake::cli {
@@ -27,6 +30,17 @@ const char* ToWord(runner::Phase phase) {
       return "soak trials";
   }
   return "";
+}
+
+// The number of planned trials grows with what the others show, so there is no share.
+std::string SoakLine(const runner::Progress& p) {
+  return fmt::format("{}: {} made{}, {} planned, {}{} elapsed{}; now {}", ToWord(p.phase), p.done,
+                     p.skipped > 0 ? fmt::format(", {} skipped", p.skipped) : "", p.total - p.done,
+                     p.speed > 0 ? fmt::format("speed {:.3g}, ", p.speed) : "", FormatTime(p.elapsed_ns),
+                     p.remaining_ns > 0
+                         ? fmt::format(", at {} {} left", p.has_budget ? "most" : "least", FormatTime(p.remaining_ns))
+                         : "",
+                     report::OneLine(p.doing));
 }
 
 }  // namespace
@@ -72,12 +86,17 @@ void ProgressLine::OnProgress(const runner::Progress& p) {
   if (now - last_ < pause && !(changed && terminal_) && p.phase == phase_) return;
   phase_ = p.phase;
   last_ = now;
-  const std::string line =
-      fmt::format("{}: {} of {} ({:.0f} %), {:.1f}/s, {}{} elapsed{}", ToWord(p.phase), p.done, p.total,
-                  100.0 * static_cast<double>(p.done) / static_cast<double>(p.total), p.runs_per_second,
-                  findings_ > 0 ? fmt::format("{} new finding{}, ", findings_, findings_ == 1 ? "" : "s") : "",
-                  FormatTime(p.elapsed_ns), p.remaining_ns > 0 ? ", " + FormatTime(p.remaining_ns) + " left" : "");
+  std::string line =
+      p.phase == runner::Phase::kSoak
+          ? SoakLine(p)
+          : fmt::format("{}: {} of {} ({:.0f} %), {:.1f}/s, {}{} elapsed{}", ToWord(p.phase), p.done, p.total,
+                        100.0 * static_cast<double>(p.done) / static_cast<double>(p.total), p.runs_per_second,
+                        findings_ > 0 ? fmt::format("{} new finding{}, ", findings_, findings_ == 1 ? "" : "s") : "",
+                        FormatTime(p.elapsed_ns),
+                        p.remaining_ns > 0 ? ", " + FormatTime(p.remaining_ns) + " left" : "");
   if (terminal_) {
+    line = report::Fold(line, TerminalWidth() - 1);  // A line that wraps cannot be erased.
+    line.erase(std::min(line.size(), line.find('\n')));
     std::fprintf(stderr, "\r\033[K%s", line.c_str());
     std::fflush(stderr);
     drawn_ = true;

@@ -30,7 +30,7 @@ Result<soak::MakeTrial> MakerFor(const Workplace& place, const model::SoakSetup&
   auto ordinary = ReadOrdinary(place.campaign, setup);
   if (!ordinary) return std::unexpected(ordinary.error());
   return soak::TrialMaker(place.config, sites, soak::ClockToRepeat(place.config, seen), Interrupted(),
-                          *std::move(ordinary), cluster::ForTrials(place.cluster));
+                          *std::move(ordinary), slurm::ForTrials(place.cluster));
 }
 
 // The setup brings its condition along, also for the control.
@@ -53,7 +53,7 @@ Result<Retry> InjectAgain(const Workplace& place, const Now& now, const model::C
   const model::Findings& findings = now.analysis.findings;
   const auto experiments = campaign::ExperimentsOf(findings, findings.cycles[cluster.cycles.front()]);
   runner::RunOptions options;
-  options.machines = cluster::ForRuns(place.cluster);
+  options.machines = slurm::ForRuns(place.cluster);
   const auto made = campaign::RunAgain(place.config, experiments, place.config.repeat_min, place.campaign, place.sink,
                                        Interrupted(), options);
   if (!made) return std::unexpected(made.error());

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "cli/assess.h"
-#include "cluster/cluster.h"
 #include "config/config.h"
 #include "runner/progress.h"
+#include "slurm/cluster.h"
 #include "store/campaign.h"
 
 namespace csnake::cli {
@@ -15,7 +15,7 @@ struct Workplace {
   const config::Config& config;
   store::Campaign& campaign;
   runner::ProgressSink& sink;
-  cluster::Cluster* cluster;  // Null: this machine.
+  slurm::Cluster* cluster;  // Null: this machine.
 };
 
 // Tries each fatal finding again, and stores what came of it. `one_is_enough`: once one has happened again, the trials

@@ -12,6 +12,7 @@
 #include "report/margins.h"
 #include "report/outage.h"
 #include "report/story.h"
+#include "report/survival.h"
 #include "report/timeline.h"
 #include "report/verdict.h"
 
@@ -33,7 +34,7 @@ std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup&
 std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial> trials) {
   std::erase_if(trials, [](const model::Trial& trial) {
     return trial.outcome != model::Outcome::kRecovered || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
-           !trial.knocked_out.empty() || IsCapacity(trial);
+           !trial.knocked_out.empty() || IsCapacity(trial) || !IsAsConfigured(trial);
   });
   const auto recovery_ns = [](const model::Trial& trial) {
     return report::OnSystemClocks(trial.setup, trial.recovery_ns);
@@ -47,7 +48,7 @@ std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial>
 }
 
 std::string Damage(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
-  std::string text = all.empty() ? "" : "does not come back (damage, not a metastable failure):\n";
+  std::string text = all.empty() ? "" : "permanent failures (damage), which nothing sustains:\n";
   for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
     text += fmt::format("  after {}, {} of {}: {}\n", TriggerIn(catalogue, damage.setup, damage.trigger), damage.with,
                         damage.with_of, damage.why);
@@ -70,9 +71,10 @@ std::string VerdictWithoutOutage(const soak::Report& report) {
     return std::ranges::any_of(report.trials, IsCapacity) ? "No trial with a trigger was made." : "No trial was made.";
   if (made == recovered && missing == 0) return "The system came back each time.";
   return fmt::format(
-      "No outage is confirmed; the system came back in {} of {} trials{}.{}", recovered, made,
+      "No outage is confirmed; the system came back in {} of {} trials{}{}.{}", recovered, made,
+      std::ranges::any_of(report.trials, IsCapacity) ? " beside those for its capacity" : "",
       missing == 0 ? "" : fmt::format(", and {} more {} not made", missing, missing == 1 ? "was" : "were"),
-      report.conclusions.damage.empty() ? "" : " Some triggers damage it for good.");
+      report.conclusions.damage.empty() ? "" : " Some triggers cause a permanent failure.");
 }
 
 std::string VerdictOf(const soak::Report& report) {
@@ -106,6 +108,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
                     TriggerIn(catalogue, outage.setup, outage.trigger), outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
+  text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival);
   const double minutes = static_cast<double>(report.elapsed_ns) / 60e9;
   text += fmt::format(
       "{} trials made now in {:.1f} minutes, {:.0f} a minute; {} stayed once and were refuted; {} left{}\n",
@@ -133,6 +136,7 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
                      {"interrupted", report.interrupted},
                      {"trials",
                       {{"made", report.made},
+                       {"skipped", report.skipped},
                        {"stored", report.trials.size()},
                        {"left", report.left},
                        {"left_conditional", report.left_conditional}}},
@@ -141,6 +145,7 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
                      {"unconfirmed_conditional", std::ssize(report.conclusions.unconfirmed) - unconfirmed},
                      {"notes", report.notes},
                      {"margins", report::MarginsJson(catalogue, report.margins)},
+                     {"survival", report::SurvivalJson(catalogue, report.survival)},
                      {"damage", std::move(damage)},
                      {"confirmed", std::move(confirmed)},
                      {"conditional", std::move(conditional)}};

@@ -7,6 +7,7 @@
 #include "cli/catalogue.h"
 #include "model/failure_switches.h"
 #include "report/json.h"
+#include "soak/thresholds.h"
 
 namespace csnake::cli {
 namespace {
@@ -14,14 +15,13 @@ namespace {
 constexpr size_t kShown = 5;
 constexpr const char* kListAll = "csnake sites list --unhooked-limits";
 
-// Time-outs come first, because a missing one is the likeliest reason for a missing finding.
 std::vector<const model::Site*> SortedIn(const model::Catalogue& catalogue) {
   std::vector<const model::Site*> sites;
   for (const auto& [id, site] : catalogue.sites)
     if (IsUnhookedLimit(site)) sites.push_back(&site);
-  std::ranges::sort(sites, {}, [](const model::Site* site) {
-    return std::tuple(site->role.checks == model::Checks::kLimit, site->file, site->line, site->column, site->id);
-  });
+  std::ranges::sort(sites, {},
+                    [](const model::Site* site) { return std::tie(site->file, site->line, site->column, site->id); });
+  SortByThreshold(catalogue, sites);
   return sites;
 }
 
@@ -31,6 +31,10 @@ bool IsUnhookedLimit(const model::Site& site) {
   const model::Checks checks = site.role.checks;
   return !site.excluded.empty() && site.excluded != model::kOwnSwitch &&
          (checks == model::Checks::kTime || checks == model::Checks::kWait || checks == model::Checks::kLimit);
+}
+
+void SortByThreshold(const model::Catalogue& catalogue, std::vector<const model::Site*>& sites) {
+  soak::SortByThreshold(catalogue, sites, [](const model::Site* site) { return site->id; });
 }
 
 std::optional<UnhookedLimits> FindUnhookedLimits(const config::Config& config) {

@@ -5,4 +5,4 @@ add_custom_command(OUTPUT ${schema} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURR
 csnake_library(config SOURCES commands.cc config.cc entry.cc glob.cc library.cc lists.cc load.cc nearest.cc paths.cc placeholders.cc schema.cc
                servers.cc settings.cc soak_texts.cc soaks.cc ${schema}
                tests.cc units.cc PUBLIC csnake::model PRIVATE csnake::input)
-target_sources(csnake_config PRIVATE health.cc load_tools.cc processors.cc timeouts.cc)
+target_sources(csnake_config PRIVATE health.cc load_tools.cc processors.cc server_files.cc signals.cc timeouts.cc)

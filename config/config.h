@@ -75,8 +75,21 @@ struct Server {
   std::vector<std::string> after = {};               // Servers that are ready before it starts.
   std::vector<std::vector<std::string>> setup = {};  // Commands that prepare its empty {dir}, such as initdb.
   Ready ready = {};
+  std::string user = {};                          // As whom root runs its commands.
+  std::map<std::string, std::string> files = {};  // By path in its {dir}: the text, with placeholders.
 
   bool operator==(const Server&) const = default;
+};
+
+// One entry of a soak's `signals`: a further number that belongs to its health. At least one bound is set.
+struct Signal {
+  std::string name;
+  std::vector<std::string> run = {};  // A command that prints it; empty: the load does.
+  std::string line = {};              // "lag: {number}"; empty: any number that the command prints.
+  std::optional<double> at_least = {};
+  std::optional<double> at_most = {};
+
+  bool operator==(const Signal&) const = default;
 };
 
 // A soak's `timeouts`: how long CSnake waits for its programs, on the trial's clock. timeouts.h has their keys.
@@ -116,6 +129,7 @@ struct Soak {
   // What CSnake may change in search of a vulnerable state.
   std::vector<std::string> conditions = {"rate", "cost", "clocks"};
   Timeouts timeouts = {};
+  std::vector<Signal> signals = {};
 
   bool ReportsHealth() const {
     return !health.empty() || !health_run.empty() || !health_tool.empty() || !health_counter.empty();

@@ -13,11 +13,6 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kKeys = {"run", "tool", "counter"};
 
-bool HasOneNumber(std::string_view pattern) {
-  constexpr std::string_view kNumber = "{number}";
-  return pattern.contains(kNumber) && pattern.find(kNumber) == pattern.rfind(kNumber);
-}
-
 void ReadTool(Entry& health, Soak& soak) {
   std::string name;
   health.Text("tool", name);
@@ -55,6 +50,11 @@ void ReadSource(Entry& health, Soak& soak) {
 }
 
 }  // namespace
+
+bool HasOneNumber(std::string_view pattern) {
+  constexpr std::string_view kNumber = "{number}";
+  return pattern.contains(kNumber) && pattern.find(kNumber) == pattern.rfind(kNumber);
+}
 
 void ReadHealth(const Config& config, Entry& entry, Soak& soak) {
   if (!entry.Has("health")) return;

@@ -19,7 +19,8 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-constexpr std::array<std::string_view, 7> kKeys = {"name", "run", "env", "after", "setup", "ready", "auto_events"};
+constexpr std::array<std::string_view, 9> kKeys = {"name",  "run",         "env",  "after", "setup",
+                                                   "ready", "auto_events", "user", "files"};
 constexpr std::array<std::string_view, 3> kReadyKeys = {"port", "log", "run"};
 constexpr std::array<std::string_view, 3> kAutomatic = {"pause", "restart", "join"};
 
@@ -71,6 +72,8 @@ model::Result<ServerEntry> ReadServer(const Config& config, const input::Node& n
   entry.Variables("env", server.env);
   entry.Texts("after", server.after);
   entry.Commands("setup", server.setup);
+  entry.Text("user", server.user);
+  ReadFiles(config, entry, server);
   ReadReady(config, entry, server.ready);
   server.automatic = ReadAutomatic(entry);
   if (server.name.empty())

@@ -12,6 +12,7 @@ namespace csnake::config {
 std::vector<SoakCommand> CommandsOf(const Soak& soak) {
   std::vector<SoakCommand> all = {{"run", nullptr, &soak.run}, {"health", nullptr, &soak.health_run}};
   for (const SoakEvent& event : soak.events) all.push_back({"events", nullptr, &event.run});
+  for (const Signal& signal : soak.signals) all.push_back({"signals", nullptr, &signal.run});
   for (const auto& words : soak.setup) all.push_back({"setup", nullptr, &words});
   for (const Server& server : soak.servers) {
     all.push_back({"servers", &server, &server.run});
@@ -29,6 +30,7 @@ std::vector<SoakText> TextsOf(const Soak& soak) {
   for (const auto& [name, value] : soak.env) all.push_back({"env", nullptr, &value});
   for (const Server& server : soak.servers) {
     for (const auto& [name, value] : server.env) all.push_back({"servers", &server, &value});
+    for (const auto& [name, text] : server.files) all.push_back({"servers", &server, &text});
     if (!server.ready.log.empty()) all.push_back({"servers", &server, &server.ready.log});
   }
   return all;

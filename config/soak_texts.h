@@ -12,7 +12,7 @@ namespace csnake::config {
 
 // The pointers of these two point into the soak.
 struct SoakCommand {
-  const char* key;       // The soak's key that holds it: "run", "setup", "servers", "health", "events".
+  const char* key;       // The soak's key that holds it: "run", "setup", "servers", "health", "signals", "events".
   const Server* server;  // Null outside of `servers`.
   const std::vector<std::string>* words;
 };
@@ -24,7 +24,7 @@ struct SoakText {
 
 // None is empty. The soak's own `run` comes first.
 std::vector<SoakCommand> CommandsOf(const Soak& soak);
-// The words of those commands, and the values of variables.
+// The words of those commands, the values of variables, and the texts of files.
 std::vector<SoakText> TextsOf(const Soak& soak);
 
 // The names of the {port:NAME} that its servers are given. In a soak without servers such text stands for itself.

@@ -14,9 +14,9 @@
 namespace csnake::config {
 namespace {
 
-constexpr std::array<std::string_view, 15> kKeys = {"name",   "run",    "dir",         "env",        "vary",
-                                                    "warmup", "health", "events",      "cpus",       "servers",
-                                                    "setup",  "rate",   "auto_events", "conditions", "timeouts"};
+constexpr std::array<std::string_view, 16> kKeys = {
+    "name", "run",     "dir",   "env",  "vary",        "warmup",     "health",   "events",
+    "cpus", "servers", "setup", "rate", "auto_events", "conditions", "timeouts", "signals"};
 constexpr std::array<std::string_view, 7> kEventKeys = {"name", "run", "pause", "kill", "restart", "match", "join"};
 
 model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
@@ -152,6 +152,7 @@ model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
   entry.Commands("setup", soak.setup);
   const std::vector<SoakEvent> automatic = ReadServers(config, entry, soak);
   ReadHealth(config, entry, soak);
+  ReadSignals(config, entry, soak);
   if (entry.Has("events"))
     if (auto good = ReadEntries(config, entry.At("events"), "events", ReadEvent, soak.events); !good)
       return std::unexpected(good.error());

@@ -102,7 +102,7 @@ std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, co
     };
     if (std::ranges::any_of(tried.unconfirmed, is_open))
       gaps.push_back(fmt::format(
-          "{} stayed down, and fresh systems have neither confirmed nor refuted that; {}. The trigger was {}",
+          "{} stayed down, and new instances have neither confirmed nor refuted that; {}. The trigger was {}",
           down.soak, MoreTime(tried.basis.value_or(model::Basis())), TriggerText(down)));
   }
   return gaps;
@@ -121,7 +121,7 @@ std::vector<std::string> ConditionalGaps(std::span<const Finding> findings, cons
   for (const Story& outage : tried.unconfirmed_conditional)
     if (outage.margin && outage.condition && !IsKnown(outage, known, tried, rules))
       gaps.push_back(
-          fmt::format("{} stayed down with {}, and fresh systems have neither confirmed nor refuted that; `csnake "
+          fmt::format("{} stayed down with {}, and new instances have neither confirmed nor refuted that; `csnake "
                       "soak` or a larger "
                       "budget goes on with it. The trigger was {}",
                       outage.margin->soak, KindText(*outage.condition), TriggerText(*outage.margin)));

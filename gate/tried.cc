@@ -122,13 +122,12 @@ bool WasMade(const Place& before, const std::vector<std::string>& tests, const T
 
 }  // namespace
 
-model::Result<Tried> ReadTried(const store::Campaign& campaign, const RateCapacities& rates) {
+model::Result<Tried> ReadTried(const store::Campaign& campaign, std::span<const model::Trial> trials,
+                               const RateCapacities& rates) {
   const auto catalogue = campaign.ReadCatalogue();
   if (!catalogue) return std::unexpected(catalogue.error());
   const auto workloads = campaign.ReadWorkloads();
   if (!workloads) return std::unexpected(workloads.error());
-  const auto trials = campaign.ReadTrials();
-  if (!trials) return std::unexpected(trials.error());
   Tried tried = CodeOf(*catalogue);
   for (const store::Workload& workload : *workloads) {
     if (!workload.excluded.empty()) continue;
@@ -138,7 +137,7 @@ model::Result<Tried> ReadTried(const store::Campaign& campaign, const RateCapaci
     for (const store::RunHead& run : *runs)
       if (run.fault && run.fired) tried.made[PlaceOf(*catalogue, run.fault->site)].insert(workload.name);
   }
-  AddTrials(*catalogue, *trials, tried, rates);
+  AddTrials(*catalogue, trials, tried, rates);
   return tried;
 }
 

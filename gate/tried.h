@@ -39,7 +39,8 @@ inline Tried CodeOf(const model::Catalogue& catalogue) {
 }
 
 // Time: reads every run once. Errors: those of the store.
-model::Result<Tried> ReadTried(const store::Campaign& campaign, const RateCapacities& rates = {});
+model::Result<Tried> ReadTried(const store::Campaign& campaign, std::span<const model::Trial> trials,
+                               const RateCapacities& rates = {});
 
 // Of one campaign. A trial with a knock-out adds nothing: it is not one of the code as it is.
 void AddTrials(const model::Catalogue& catalogue, std::span<const model::Trial> trials, Tried& tried,

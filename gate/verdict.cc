@@ -23,8 +23,8 @@ std::string ShrunkMargin(const Story& before, const Story& now) {
     return "";
   if (kClearly * static_cast<double>(now.margin->stayed_ms) > static_cast<double>(before.margin->survived_ms))
     return "";
-  return fmt::format("its margin shrank: {} of {} was survived before, now {} is not", Span(before.margin->survived_ms),
-                     before.margin->trigger, Span(now.margin->stayed_ms));
+  return fmt::format("its tipping point fell: {} of {} was survived before, now {} is not",
+                     Span(before.margin->survived_ms), before.margin->trigger, Span(now.margin->stayed_ms));
 }
 
 // An id stands there once for each soak and slowed loop, and only shares of the same one compare.

@@ -38,7 +38,7 @@ struct Finding {
   bool lost_condition = false;  // It is new because the baseline has it only under a condition.
   bool fatal = false;           // It fails the build, unless it does not happen again.
   Again again = Again::kNotTried;
-  std::string note = {};  // What came of that; how its margin shrank; why it was not checked.
+  std::string note = {};  // What came of that; how its tipping point fell; why it was not checked.
 
   bool fails() const { return fatal && (again == Again::kHappened || again == Again::kStored); }
 };

@@ -45,6 +45,8 @@ uint64_t HashOf(const std::vector<config::Test>& tests) {
 uint64_t HashOf(const config::Server& server, uint64_t hash) {
   hash = HashOf(server.ready.run, HashOf(Words{server.name, server.ready.port, server.ready.log}, hash));
   for (const Words& command : server.setup) hash = HashOf(command, hash);
+  if (!server.user.empty()) hash = HashOf(Words{"user", server.user}, hash);
+  hash = HashOf(server.files, hash);
   return HashOf(server.env, HashOf(server.after, HashOf(server.run, hash)));
 }
 
@@ -63,6 +65,10 @@ uint64_t HashOf(const config::Soak& soak) {
   for (const config::TimeoutKey& key : config::TimeoutKeys())
     if (soak.timeouts.*key.limit != config::Timeouts().*key.limit)
       hash = HashOf(Words{key.name, std::to_string(soak.timeouts.*key.limit)}, hash);
+  for (const config::Signal& signal : soak.signals)
+    hash = HashOf(signal.run, HashOf(Words{signal.name, signal.line, config::FormatRate(signal.at_least.value_or(-1)),
+                                           config::FormatRate(signal.at_most.value_or(-1))},
+                                     hash));
   if (soak.rate > 0) hash = HashOf(Words{"rate", config::FormatRate(soak.rate)}, hash);
   return hash;
 }

@@ -80,7 +80,9 @@ bool IsComputed(const Expr* value, int depth = 0) {
 }
 
 // An enumerator without a value of its own is a step in an order of states. A negative number is an error code.
+// A character sorts letters, although its type in C is int.
 bool IsCode(const Expr* bound, bool negative) {
+  if (llvm::isa<clang::CharacterLiteral>(Strip(bound))) return true;
   const auto* use = llvm::dyn_cast<clang::DeclRefExpr>(Strip(bound));
   const auto* enumerator = use ? llvm::dyn_cast<clang::EnumConstantDecl>(use->getDecl()) : nullptr;
   return (enumerator && !enumerator->getInitExpr()) || negative;

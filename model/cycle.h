@@ -10,6 +10,7 @@
 #include "model/run.h"
 #include "model/soak.h"
 #include "model/states.h"
+#include "model/survival.h"
 
 namespace csnake::model {
 
@@ -177,7 +178,8 @@ struct Findings {
   std::vector<Cycle> cycles;      // Ranked.
   std::vector<Cluster> clusters;  // Ranked by their representative.
   std::vector<Confirmation> confirmations;
-  std::vector<Damage> damage = {};  // No findings: the gate fails on them only when it is told to.
+  std::vector<Damage> damage = {};      // No findings: the gate fails on them only when it is told to.
+  std::vector<Survival> survival = {};  // Of each soak that has trials.
 
   // Of which IsReported(). They come first.
   size_t ReportedClusters() const;

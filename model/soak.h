@@ -33,7 +33,7 @@ struct Trigger {
   std::optional<Fault> fault = {};
   std::string event = {};    // Name of an event; empty for a fault.
   std::string program = {};  // Only in this program, where several reach the fault; empty: the first process that does.
-  int instance = 0;          // Its how manyth process, by order of start, from 1; 0: any.
+  int instance = 0;          // Its how manyth process, by order of start, from 1; 0: `program` says (process_name.h).
   // On the trial's clock, as all its lengths. The system's own clocks show Condition::clock_factor times as much.
   int64_t length_ns = 0;
 
@@ -250,6 +250,7 @@ struct Vulnerability {
   double heals_below = 0;               // The highest below that at which it recovered; 0: none that was tried.
   bool rough = false;                   // The search for these two was cut short.
   std::vector<TriedPoint> points = {};  // Sorted by level and length.
+  bool is_bandwidth = false;            // An iteration is kActivityBytes of a disk (activity.h).
 
   // The share of its capacity from which the system is vulnerable; 0: at any load. Findings are ranked by it.
   double Share() const { return capacity > 0 ? stays_from / capacity : 0; }

@@ -8,8 +8,10 @@
 #include <span>
 #include <string_view>
 
+#include "model/activity.h"
 #include "model/cause.h"
 #include "report/condition.h"
+#include "report/internal/activity_phrase.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/internal/vulnerability_phrase.h"
@@ -87,6 +89,10 @@ std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
 
 std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
   const std::string after = "After " + TriggerOf(catalogue, outage, true);
+  for (const model::Rate& rate : outage.failures)
+    if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal && outage.health)
+      return fmt::format("{}, {}, with health at {} ({} before).", after, ActivityRate(catalogue, rate),
+                         FormatRate(outage.health->after), FormatRate(outage.health->before));
   if (outage.health)
     return outage.health->back ? fmt::format("{}, failures keep occurring, though health is back at {} ({} before).",
                                              after, FormatRate(outage.health->after), FormatRate(outage.health->before))
@@ -101,7 +107,7 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
 }
 
 std::string StayedDown(const model::Prevention& line) {
-  return fmt::format("{} of {} stayed down", line.with, Counted(static_cast<size_t>(line.with_of), "system"));
+  return fmt::format("{} of {} stayed down", line.with, Counted(static_cast<size_t>(line.with_of), "instance"));
 }
 
 // Lines that prevent an outage only together are not each necessary to it, so they stand here and in no list.
@@ -122,13 +128,15 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
     return fmt::format("It {} when this {} {}{} ({}).{}", line.with == 0 ? "does not happen" : "happens less often",
                        condition.noun, condition.cannot, line.jointly ? Together(catalogue, outage) : "",
                        StayedDown(line),
-                       open ? " Further knock-outs are still to be made; `csnake soak` makes them." : "");
+                       open ? " Further ablations are still to be made; `csnake soak` makes them." : "");
   }
-  if (open) return "The knock-outs that name the line to repair are still to be made; `csnake soak` makes them.";
-  if (outage.earlier) return "Its trials are from a release that made no knock-outs, so its cause is not known.";
-  if (outage.knock_outs == 0) return "No suspect could be knocked out, so its cause is not known.";
-  return Counted(static_cast<size_t>(outage.knock_outs), "knock-out") +
-         " did not prevent it, so its cause is not known.";
+  if (open) return "The ablations that name the line to repair are still to be made; `csnake soak` makes them.";
+  if (outage.earlier) return "Its trials are from a release that made no ablations, so its cause is not known.";
+  const std::string advice = RebuildAdvice(catalogue, outage);
+  if (outage.knock_outs == 0)
+    return advice.empty() ? "No suspect could be disabled, so its cause is not known." : advice;
+  return Counted(static_cast<size_t>(outage.knock_outs), "ablation") +
+         " did not prevent it, so its cause is not known." + (advice.empty() ? "" : " " + advice);
 }
 
 // Lambdas go by the name of the function around them, so neighbours of the path may have one name.
@@ -161,7 +169,8 @@ std::string Round(const Catalogue& catalogue, const Confirmation& outage) {
 std::vector<std::string> FunctionsOf(const Catalogue& catalogue, const std::vector<FaultInWords>& faults) {
   std::vector<std::string> names;
   for (const FaultInWords& one : faults)
-    if (const std::string name = Code(StepOf(catalogue, one.fault).who); std::ranges::count(names, name) == 0)
+    if (const std::string name = Code(StepOf(catalogue, one.fault).who);
+        !model::IsActivity(one.fault) && std::ranges::count(names, name) == 0)
       names.push_back(name);
   return names;
 }
@@ -169,6 +178,10 @@ std::vector<std::string> FunctionsOf(const Catalogue& catalogue, const std::vect
 std::string Persisting(const Catalogue& catalogue, const Account& account) {
   const auto failing = FunctionsOf(catalogue, account.failures), working = FunctionsOf(catalogue, account.work);
   std::string failures = failing.empty() ? "" : "The failures are in " + Enumerate(failing) + ".";
+  for (const auto* faults : {&account.failures, &account.work})
+    if (const auto first = std::ranges::find_if(*faults, model::IsActivity, &FaultInWords::fault);
+        first != faults->end())
+      failures += (failures.empty() ? "" : " ") + Capital(first->words) + ".";
   if (working.empty()) return failures;
   return fmt::format("{}{}{} {} more to do.", failures, failures.empty() ? "" : " ", Enumerate(working),
                      working.size() == 1 ? "has" : "have");
@@ -182,7 +195,7 @@ std::string TippingPoint(const Confirmation& outage) {
     return outage.recovered_ns > 0 ? fmt::format("The tipping point lies between {} and {}.", survived, stayed)
                                    : "The tipping point is not known yet.";
   return outage.recovered_ns > 0 ? fmt::format("A trigger of {} would have been survived.", survived)
-                                 : "No shorter trigger that was tried is survived.";
+                                 : "The system survived none of the shorter triggers that were tried.";
 }
 
 void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& account) {
@@ -192,8 +205,10 @@ void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& a
         {line.fault, fmt::format("{} ({})", ConditionOf(catalogue, line.fault).Whole(), StayedDown(line))});
   }
   for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, true) : outage.failures)
-    account.failures.push_back(
-        {rate.fault, ConditionOf(catalogue, rate.fault).Whole() + (rate.per_second > 0 ? ", " + HowOften(rate) : "")});
+    account.failures.push_back({rate.fault, model::IsActivity(rate.fault)
+                                                ? ActivityRate(catalogue, rate)
+                                                : ConditionOf(catalogue, rate.fault).Whole() +
+                                                      (rate.per_second > 0 ? ", " + HowOften(rate) : "")});
   for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, false) : outage.work)
     account.work.push_back({rate.fault, WorkPhrase(catalogue, rate)});
   for (const model::Trigger& trigger : outage.others)
@@ -218,7 +233,7 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
       .headline = Headline(catalogue, outage),
       .symptom = Symptom(catalogue, outage),
       .cause = Cause(catalogue, outage),
-      .systems = fmt::format("In {}: {} of {} fresh systems stayed down with the trigger{}, and {} of {} without it.",
+      .systems = fmt::format("In {}: {} of {} instances stayed down with the trigger{}, and {} of {} without it.",
                              PhraseOf(catalogue, outage.setup), outage.with, outage.with_of,
                              TriggerPlace(catalogue, outage.trigger), outage.without, outage.without_of),
       .tipping_point = TippingPoint(outage)};

@@ -5,7 +5,9 @@
 
 #include <vector>
 
+#include "model/activity.h"
 #include "model/cycle.h"
+#include "report/internal/activity_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/outage.h"
 #include "report/timeline.h"
@@ -23,7 +25,12 @@ std::string Figure(double value) {
 std::string Parts(const model::Catalogue& catalogue, const model::Condition& condition, bool with_place) {
   std::vector<std::string> parts;
   if (condition.rate > 0) parts.push_back("a rate of " + Figure(static_cast<double>(condition.rate)));
-  if (condition.slowed) {
+  if (condition.slowed && model::IsActivity(*condition.slowed)) {
+    const auto cost_ns = static_cast<double>(condition.cost_ns);
+    parts.push_back(ActivityName(catalogue, *condition.slowed) + (IsBandwidth(*condition.slowed)
+                                                                      ? " at " + FormatBandwidth(cost_ns)
+                                                                      : " " + FormatCost(cost_ns) + " slower"));
+  } else if (condition.slowed) {
     const Step step = StepOf(catalogue, *condition.slowed);
     parts.push_back(fmt::format("{}{} {} slower", Code(step.who),
                                 with_place && !step.place.empty() ? " (" + Words(step.place) + ")" : "",
@@ -49,6 +56,7 @@ std::string FormatCost(double cost_ns) {
 std::string FormatShare(double share) { return Figure(100 * share) + " %"; }
 
 std::string FormatLevel(const model::Vulnerability& vulnerability, double level) {
+  if (vulnerability.is_bandwidth && level > 0) return FormatBandwidth(level);
   return vulnerability.knob == model::Vulnerability::Knob::kCost ? FormatCost(level) : Figure(level);
 }
 

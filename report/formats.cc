@@ -6,6 +6,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "model/activity.h"
 #include "model/ids.h"
 #include "report/condition.h"
 #include "report/internal/characters.h"
@@ -75,7 +76,7 @@ Place PlaceOf(const Subject& subject, const Finding& finding) {
       faults.insert(faults.begin(), finding.outage->prevented_by.front().fault);
   }
   for (const model::Fault& fault : faults)
-    if (const model::Site* site = subject.catalogue.Find(fault.site))
+    if (const model::Site* site = subject.catalogue.Find(fault.site); site != nullptr && !model::IsActivity(fault))
       return {site->file, std::max(1, site->line), std::max(1, site->column)};
   return {subject.config_file};  // It names the event that begins the outage.
 }

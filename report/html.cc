@@ -6,6 +6,7 @@
 #include "report/formats.h"
 #include "report/internal/page.h"
 #include "report/internal/phrase.h"
+#include "report/survival.h"
 
 namespace csnake::report {
 namespace {
@@ -72,6 +73,21 @@ void AddSections(Node main, const Verdict& verdict) {
   }
 }
 
+void AddSurvival(Node main, const SurvivalTable& table) {
+  Add(main, "h3", {}, table.title);
+  Node rows = Add(main, "table", {{"class", "survival"}});
+  for (const auto& row : table.rows) {
+    Node cells = Add(rows, "tr");
+    for (const std::string& cell : row)
+      Add(cells, &row == &table.rows.front() || &cell == &row.front() ? "th" : "td", {}, cell);
+  }
+  for (const auto& [label, text] : table.lines) {
+    Node cells = Add(rows, "tr");
+    Add(cells, "th", {}, label);
+    Add(cells, "td", {{"colspan", std::to_string(table.rows.empty() ? 1 : table.rows.front().size() - 1)}}, text);
+  }
+}
+
 void AddFooter(Node main, const Subject& subject, size_t left_out) {
   Node footer = Add(main, "footer");
   if (left_out > 0)
@@ -104,6 +120,7 @@ std::string ToHtml(const Subject& subject) {
     if (!findings.empty()) AddList(main, findings);
     AddGone(main, subject);
     if (subject.verdict) AddSections(main, *subject.verdict);
+    for (const model::Survival& one : subject.findings.survival) AddSurvival(main, TableOf(subject.catalogue, one));
   }
   for (const Finding& finding : findings) AddArticle(main, subject, finding);
   AddFooter(main, subject, left_out);

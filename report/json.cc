@@ -9,6 +9,7 @@
 
 #include "report/json_parts.h"
 #include "report/story.h"
+#include "report/survival.h"
 
 namespace csnake::report {
 namespace {
@@ -86,8 +87,11 @@ std::string ToJson(const model::Catalogue& catalogue, const model::Findings& fin
                    const model::Cycle* only) {
   const auto text_of = [](const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); };
   // As values all findings of a large campaign would take ten times the memory of their text.
-  std::string text =
-      text_of({{"schema", 1}, {"campaign", campaign}, {"complete", findings.complete}, {"clusters", Json::array()}});
+  std::string text = text_of({{"schema", 1},
+                              {"campaign", campaign},
+                              {"complete", findings.complete},
+                              {"survival", SurvivalJson(catalogue, findings.survival)},
+                              {"clusters", Json::array()}});
   const size_t empty = text.size() - std::string_view("]}").size();
   text.resize(empty);
   for (size_t rank = 0; rank < findings.clusters.size(); ++rank) {

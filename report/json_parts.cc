@@ -6,6 +6,8 @@
 #include <optional>
 #include <vector>
 
+#include "model/activity.h"
+#include "model/process_name.h"
 #include "model/work.h"
 #include "report/condition.h"
 #include "report/internal/characters.h"
@@ -83,6 +85,7 @@ Json VulnerabilityJson(const model::Vulnerability& found) {
           {"heals_below", found.heals_below},
           {"share", found.Share()},
           {"rough", found.rough},
+          {"bytes", found.is_bandwidth ? Json(model::kActivityBytes) : Json()},
           {"points", std::move(points)}};
 }
 
@@ -124,6 +127,10 @@ Json SiteJson(const model::Catalogue& catalogue, const model::Site& site) {
                {"function", function ? function->name : ""},
                {"text", site.text}};
   if (site.kind == model::Kind::kDelay) json["work"] = model::WorkOf(site);
+  if (const auto activity = model::ActivityOf(site.id)) {
+    json["activity"] = model::ToName(*activity);
+    json[activity == model::Activity::kSignal ? "signal" : "server"] = model::OwnerOf(catalogue, site.id).name;
+  }
   return json;
 }
 
@@ -143,7 +150,9 @@ Json TriggerJson(const model::Trigger& trigger) {
   } else {
     json["event"] = trigger.event;
   }
-  if (!trigger.program.empty()) json["process"] = {{"program", trigger.program}, {"instance", trigger.instance}};
+  const model::ProcessName name = model::ProcessNameFromText(trigger.program);
+  if (!name.program.empty()) json["process"] = {{"program", name.program}, {"instance", trigger.instance}};
+  if (!name.server.empty()) json["process"].update({{"server", name.server}, {"kind", name.kind}});
   return json;
 }
 

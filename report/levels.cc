@@ -9,6 +9,7 @@
 #include <optional>
 #include <set>
 
+#include "model/activity.h"
 #include "report/condition.h"
 #include "report/internal/characters.h"
 #include "report/internal/log_axis.h"
@@ -65,7 +66,11 @@ class Plot {
     if (is_capacity) marks += "  capacity";
     if (is_today) marks += is_capacity ? ", today" : "  today";
     marks.erase(marks.find_last_not_of(' ') + 1);
-    return fmt::format("{:>{}} |{}\n", level > 0 ? FormatLevel(*found_, level) : "+0", kLabel, marks);
+    return fmt::format("{:>{}} |{}\n",
+                       level > 0              ? FormatLevel(*found_, level)
+                       : found_->is_bandwidth ? "any"
+                                              : "+0",
+                       kLabel, marks);
   }
 
   // From the longest on, each length that has room is named.
@@ -116,8 +121,10 @@ std::set<int64_t, std::greater<>> TriedLengths(const Vulnerability& found) {
 std::string TitleOfLevels(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   constexpr size_t kNameMost = 48;
   const std::optional<model::Fault>& slowed = outage.setup.condition.slowed;
+  if (slowed && model::IsActivity(*slowed))
+    return "Speed of " + StepOf(catalogue, *slowed).who + " against the length of the trigger";
   const bool timed = outage.vulnerability && outage.vulnerability->today > 0;
-  const std::string what = slowed ? fmt::format("{} of {}", timed ? "Cost" : "Added cost",
+  const std::string what = slowed ? fmt::format("{} of {}", timed ? "Cost" : "Injected latency",
                                                 ToPlain(Code(StepOf(catalogue, *slowed).who, kNameMost)))
                                   : "Rate";
   return what + " against the length of the trigger";
@@ -128,7 +135,7 @@ std::string DescribeLevels(const Vulnerability& found) {
   for (const double level : TriedLevels(found)) text += DescribeLevel(found, level);
   if (found.capacity > 0) text += fmt::format("Its capacity is {}. ", FormatLevel(found, found.capacity));
   return text + (found.today > 0 ? fmt::format("Today the soak runs at {}.", FormatLevel(found, found.today))
-                                 : "Today the soak runs without an added cost.");
+                                 : "Today the soak runs without injected latency.");
 }
 
 std::string DrawLevels(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width) {

@@ -2,9 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cmath>
-#include <span>
 #include <vector>
 
 #include "report/json_parts.h"
@@ -19,14 +17,28 @@ using Json = nlohmann::ordered_json;
 using model::SeenMargin;
 
 constexpr size_t kListed = 5;
+constexpr size_t kLimitsListed = 2;  // At least, since time-outs come first and could hide a limit that is far nearer.
 constexpr int64_t kMillisecond = 1'000'000;
 
+model::SiteId SiteOf(model::SiteId id) { return id; }
+model::SiteId SiteOf(const model::Fault& fault) { return fault.site; }
+model::SiteId SiteOf(const SeenMargin& seen) { return seen.margin.fault.site; }
+
 template <typename Item>
-std::string List(const std::string& heading, const std::vector<Item>& items, const auto& line) {
+std::string List(const model::Catalogue& catalogue, const std::string& heading, const std::vector<Item>& items,
+                 const auto& line) {
   if (items.empty()) return "";
   std::string text = heading + ":\n";
-  for (const Item& item : std::span(items).first(std::min(kListed, items.size()))) text += "  " + line(item) + "\n";
-  return items.size() > kListed ? text + fmt::format("  and {} more\n", items.size() - kListed) : text;
+  size_t listed = 0, limits = 0;
+  for (const Item& item : items) {
+    const model::Site* site = catalogue.Find(SiteOf(item));
+    const bool is_first_limit =
+        site != nullptr && site->role.checks == model::Checks::kLimit && limits++ < kLimitsListed;
+    if (listed >= kListed && !is_first_limit) continue;
+    text += "  " + line(item) + "\n";
+    ++listed;
+  }
+  return items.size() > listed ? text + fmt::format("  and {} more\n", items.size() - listed) : text;
 }
 
 std::string Share(double share) { return share < 0 ? "not measured" : fmt::format("{:.0f} %", 100 * share); }
@@ -41,8 +53,8 @@ std::string WithWait(const model::Margin& margin, const NameOfFault& name) {
 
 std::string NearestLines(const SeenMargin& seen, const NameOfFault& name) {
   const model::Margin& margin = seen.margin;
-  std::string text = fmt::format("{}\n    {} at rest, {} under {}", WithWait(margin, name), Share(margin.at_rest),
-                                 Share(margin.under_trigger), Where(seen, name));
+  std::string text = fmt::format("{}\n    {} in the steady state, {} under {}", WithWait(margin, name),
+                                 Share(margin.at_rest), Share(margin.under_trigger), Where(seen, name));
   if (margin.fires_after_ns > 0) text += "; about " + FormatSpan(margin.fires_after_ns) + " of that would fire it";
   return text;
 }
@@ -51,7 +63,7 @@ std::string UnreachedText(const model::Catalogue& catalogue, const model::Margin
   if (!summary.unreached) return "";
   const std::string heading =
       fmt::format("time-outs and limits that no soak reached, {} of {}", summary.unreached->size(), summary.known);
-  return List(heading, *summary.unreached, [&](model::SiteId id) {
+  return List(catalogue, heading, *summary.unreached, [&](model::SiteId id) {
     const model::Site& site = catalogue.sites.at(id);
     const model::Function* function = catalogue.Find(site.function);
     return fmt::format("`{}`{} ({}:{})", site.text, function != nullptr ? " in " + function->name : "", site.file,
@@ -87,10 +99,10 @@ std::string MarginsText(const model::Catalogue& catalogue, const model::MarginSu
     return fmt::format("{}\n    within {}, under {}", WithWait(seen.margin, name),
                        FormatSpan(seen.margin.fires_after_ns), Where(seen, name));
   };
-  return List("time-outs and limits that a trigger fired", summary.fired, fired) +
-         List("nearest time-outs and limits that did not fire", summary.nearest,
+  return List(catalogue, "time-outs and limits that a trigger fired", summary.fired, fired) +
+         List(catalogue, "nearest time-outs and limits that did not fire", summary.nearest,
               [&](const SeenMargin& seen) { return NearestLines(seen, name); }) +
-         List("time-outs and limits whose margin was not measured", summary.unmeasured, name) +
+         List(catalogue, "time-outs and limits whose headroom was not measured", summary.unmeasured, name) +
          UnreachedText(catalogue, summary);
 }
 

@@ -9,6 +9,7 @@
 #include "report/internal/markdown_text.h"
 #include "report/internal/phrase.h"
 #include "report/story.h"
+#include "report/survival.h"
 #include "report/timeline.h"
 
 namespace csnake::report {
@@ -143,7 +144,7 @@ std::string ToSummary(const Subject& subject) {
     text += fmt::format("- {}: {} {}{}\n", judged->status == Status::kFixed ? "Fixed" : "Not checked",
                         ToMarkdown(Code(id)), PlainToMarkdown(ToPlain(judged->story)),
                         judged->reason.empty() ? "" : "; " + PlainToMarkdown(judged->reason));
-  return text;
+  return subject.only.empty() ? text + SurvivalMarkdown(subject.catalogue, subject.findings.survival) : text;
 }
 
 std::string ToIssue(const Subject& subject) {

@@ -6,9 +6,13 @@
 #include <cstdint>
 #include <vector>
 
+#include "model/activity.h"
+#include "model/process_name.h"
 #include "report/account.h"
 #include "report/condition.h"
+#include "report/internal/activity_phrase.h"
 #include "report/internal/outage_phrase.h"
+#include "report/internal/phrase.h"
 #include "report/levels.h"
 #include "report/log_text.h"
 #include "report/story.h"
@@ -45,6 +49,8 @@ std::string Log(const model::Confirmation& outage, bool whole) {
 std::string Timeline(const model::Catalogue& catalogue, const model::Confirmation& outage, size_t width, bool whole) {
   const auto name = [&](const model::RateLine& rate) {
     if (!rate.fault) return std::string("health");
+    if (model::IsActivity(*rate.fault))
+      return ToPlain(ActivityName(catalogue, *rate.fault)) + (IsBandwidth(*rate.fault) ? ", in KiB" : "");
     if (!model::IsError(rate.fault->kind)) return OneLine(DescribeEffect(catalogue, *rate.fault));
     return "the " + ConditionOf(catalogue, *rate.fault).Name();
   };
@@ -65,13 +71,19 @@ std::string ProcessOf(const model::Trigger& trigger) {
   return fmt::format("{} of {}", trigger.instance, trigger.program.substr(trigger.program.rfind('/') + 1));
 }
 
+std::string ProcessPhrase(const model::Trigger& trigger) {
+  const model::ProcessName name = model::ProcessNameFromText(trigger.program);
+  if (name.server.empty()) return "process " + ProcessOf(trigger);
+  return (name.kind == model::kMainProcess ? "" : "the " + name.kind + " process of ") + "server " + name.server;
+}
+
 std::string NameOf(const model::Trigger& trigger, const NameOfFault& name) {
   if (!trigger.event.empty())
     return trigger.length_ns > 0 ? fmt::format("{} of {}", trigger.event, FormatSpan(trigger.length_ns))
                                  : "event " + trigger.event;
   if (!trigger.fault) return "nothing";
   std::string text = fmt::format("{} of {}", FormatSpan(trigger.length_ns), name(*trigger.fault));
-  if (!trigger.program.empty()) text += " in process " + ProcessOf(trigger);
+  if (!trigger.program.empty()) text += " in " + ProcessPhrase(trigger);
   return text;
 }
 

@@ -31,5 +31,7 @@ std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& o
 // "2 of server"; empty when the trigger names no program. Without a folder: it stands in baselines, which are read in
 // other checkouts.
 std::string ProcessOf(const model::Trigger& trigger);
+// For people: "server replica", "the walreceiver process of server standby", "process 2 of server".
+std::string ProcessPhrase(const model::Trigger& trigger);
 
 }  // namespace csnake::report

@@ -8,8 +8,10 @@
 #include <set>
 #include <span>
 
+#include "model/activity.h"
 #include "model/work.h"
 #include "report/account.h"
+#include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/outage.h"
@@ -126,6 +128,7 @@ model::Dose ShortestDose(const model::Findings& findings, size_t edge) {
 }
 
 std::string Describe(const model::Catalogue& catalogue, const model::Fault& fault) {
+  if (model::IsActivity(fault)) return ToPlain(ActivityName(catalogue, fault));
   const model::Site* site = catalogue.Find(fault.site);
   const std::string place = site ? fmt::format(" ({}:{})", site->file, site->line) : "";
   if (fault.kind == model::Kind::kNegation && site)
@@ -141,7 +144,7 @@ std::string Describe(const model::Catalogue& catalogue, const model::Fault& faul
 
 std::string DescribeEffect(const model::Catalogue& catalogue, const model::Fault& effect) {
   const model::Site* site = catalogue.Find(effect.site);
-  if (effect.kind != model::Kind::kDelay || !site) return Describe(catalogue, effect);
+  if (effect.kind != model::Kind::kDelay || !site || model::IsActivity(effect)) return Describe(catalogue, effect);
   return fmt::format("the {} in {} ({}:{})", model::WorkOf(*site), FunctionName(catalogue, effect), site->file,
                      site->line);
 }

@@ -61,7 +61,7 @@ std::string Findings(const model::Catalogue& catalogue, const model::Trial& tria
   if (trial.is_void) text += Detail("void", "it says nothing about the system, and is made again");
   if (trial.clock == model::Clock::kSimulated)
     text += Detail("simulated time", FormatSpan(trial.simulated_ns) + " in " + FormatSpan(trial.real_ns));
-  if (IsCapacity(trial)) return text + (trial.borne ? Detail("bore", WordsOf(*trial.borne)) : "");
+  if (IsCapacity(trial)) return text + (trial.borne ? Detail("sustained", WordsOf(*trial.borne)) : "");
   if (trial.health)
     text +=
         Detail("health", fmt::format("{} before, {} after{}", FormatRate(trial.health->before),
@@ -105,7 +105,7 @@ std::string IdOf(const model::Trial& trial) {
 
 std::string WordsOf(const model::Borne& borne) {
   std::string text = "a load of " + FormatRate(borne.load);
-  if (borne.cost_ns > 0) text += " with an added cost of " + FormatCost(static_cast<double>(borne.cost_ns));
+  if (borne.cost_ns > 0) text += " with an injected latency of " + FormatCost(static_cast<double>(borne.cost_ns));
   if (borne.today_ns > 0) text += " (today " + FormatCost(static_cast<double>(borne.today_ns)) + ")";
   text += fmt::format(", on {:.2f} processors", borne.processors);
   const bool gave_up = borne.bound == model::Bound::kLoadTool || borne.bound == model::Bound::kMachine;
@@ -115,7 +115,7 @@ std::string WordsOf(const model::Borne& borne) {
 std::string TrialList(const model::Catalogue& catalogue, const std::vector<model::Trial>& trials, bool whole) {
   std::string text;
   for (const model::Trial& trial : trials)
-    text += Heading(catalogue, trial) + Faults(catalogue, "knocked out", trial.knocked_out, whole) +
+    text += Heading(catalogue, trial) + Faults(catalogue, "disabled", trial.knocked_out, whole) +
             Findings(catalogue, trial, whole) + Remarks(trial, whole);
   return text;
 }

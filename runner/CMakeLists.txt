@@ -13,6 +13,7 @@ target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_to
 target_sources(csnake_runner PRIVATE keeper/core.cc keeper/packets.cc keeper/refusals.cc keeper/threads.cc preload.cc
                                      simulated_clock.cc)
 
+target_sources(csnake_runner PRIVATE server_folder.cc shared_memory.cc soak_activity.cc soak_signals.cc)
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor descendants.cc followers.cc namespaces.cc supervisor.cc system_time.cc)
 target_link_libraries(csnake-supervisor PRIVATE csnake_options)
@@ -21,4 +22,4 @@ if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_options(csnake-supervisor PRIVATE -static)
 endif()
 install(TARGETS csnake-supervisor RUNTIME)
-add_dependencies(csnake_runner csnake-supervisor csnake_clocks csnake_simulated)
+add_dependencies(csnake_runner csnake-supervisor csnake_activity csnake_clocks csnake_simulated)

@@ -1,4 +1,4 @@
-// runner/executor.h — where runs are made: in processes of this machine, or on other machines (cluster/).
+// runner/executor.h — where runs are made: in processes of this machine, or on other machines (slurm/).
 //
 //   Add() => execute.h, somewhere => Take()
 //

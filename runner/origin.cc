@@ -43,7 +43,7 @@ Result<Project> JoinCampaign(const config::Config& config, std::optional<uint64_
   Project project;
   if (auto good = AddPrograms(config, project, sink); !good) return std::unexpected(good.error());
   if (auto good = AddStoredModules(campaign, config.root, project); !good) return std::unexpected(good.error());
-  if (auto good = CheckInstrumented(project); !good) return std::unexpected(good.error());
+  if (auto good = CheckSoakable(config, project); !good) return std::unexpected(good.error());
   if (auto good = WriteOrigin(config, project, seed, campaign); !good) return std::unexpected(good.error());
   return project;
 }

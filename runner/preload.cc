@@ -3,7 +3,9 @@
 #include <elf.h>
 #include <fmt/format.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/xattr.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -12,6 +14,7 @@
 #include <vector>
 
 #include "runner/process_tree.h"
+#include "runtime/activity/page.h"
 
 namespace csnake::runner {
 namespace {
@@ -25,6 +28,20 @@ constexpr std::string_view kPreload = "LD_PRELOAD=";
 
 // The dynamic loader splits LD_PRELOAD at blanks and colons, and expands names after a dollar sign.
 bool CanPreload(const std::string& path) { return path.find_first_of(" :$") == std::string::npos; }
+
+bool IsOpenToAll(fs::path path) {
+  std::error_code error;
+  for (fs::perms needed = fs::perms::others_read; path.has_relative_path(); needed = fs::perms::others_exec) {
+    if ((fs::status(path, error).permissions() & needed) == fs::perms::none) return false;
+    path = path.parent_path();
+  }
+  return true;
+}
+
+bool IsNoExec(const fs::path& path) {
+  struct statvfs space{};
+  return statvfs(path.c_str(), &space) == 0 && (space.f_flag & ST_NOEXEC) != 0;
+}
 
 // Empty for a program that can load the library, and for a file that cannot be read.
 std::string WhatItsFileForbids(const std::string& program) {
@@ -69,9 +86,14 @@ Result<std::string> FindLibrary(std::string_view name, std::string_view needs, c
   if (!fs::exists(library, error))
     return Fail(Code::kUnavailable,
                 fmt::format("{} {}, which is missing: build or install CSnake again", needs, library.string()));
-  if (CanPreload(library)) return library.string();
-  const fs::path link = fs::path(directory) / name;
-  fs::create_symlink(library, link, error);
+  const bool is_hidden = geteuid() == 0 && !IsOpenToAll(library);  // A process of root may become another user.
+  if (CanPreload(library) && !is_hidden) return library.string();
+  const fs::path link = fs::weakly_canonical(directory, error) / name;
+  if (!is_hidden)
+    fs::create_symlink(library, link, error);
+  else if (fs::copy_file(library, link, error))
+    fs::permissions(link, fs::perms::others_read, fs::perm_options::add, error);
+  if (is_hidden && CanPreload(library) && (error || !CanPreload(link) || IsNoExec(link))) return library.string();
   if (!error && CanPreload(link)) return link.string();
   return Fail(Code::kUnavailable, fmt::format("{} {}, but LD_PRELOAD cannot hold a path with a blank, a colon or a "
                                               "dollar sign; set TMPDIR to a folder without them",
@@ -81,7 +103,15 @@ Result<std::string> FindLibrary(std::string_view name, std::string_view needs, c
 void Preload(const std::string& library, Command& command) {
   const auto own =
       std::ranges::find_if(command.environment, [](const std::string& entry) { return entry.starts_with(kPreload); });
-  SetVariable(command.environment, (own == command.environment.end() ? std::string(kPreload) : *own + ":") + library);
+  std::string all = own == command.environment.end() ? std::string(kPreload) : *own;
+  // The libraries of the clocks call their own functions directly, so nothing behind them would see those calls.
+  const size_t clocks = all.find("libcsnake_");
+  const size_t before = clocks == std::string::npos ? clocks : all.find_last_of("=: ", clocks);
+  if (before != std::string::npos && library.ends_with(CSNAKE_ACTIVITY_LIBRARY))
+    all.insert(before + 1, library + ":");
+  else
+    all += (all == kPreload ? "" : ":") + library;
+  SetVariable(command.environment, all);
   // A shared runtime of AddressSanitizer, as GCC links it, refuses to start behind a preloaded library. Of two values
   // the later counts, so the user's own options stay in force.
   constexpr std::string_view kAsan = "ASAN_OPTIONS=";

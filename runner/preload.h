@@ -1,4 +1,4 @@
-// runner/preload.h — gives a library of runtime/clocks/ to a command, and tells why a process has not loaded it.
+// runner/preload.h — gives a library of runtime/ to a command, and tells why a process has not loaded it.
 #pragma once
 
 #include <sys/types.h>
@@ -11,7 +11,7 @@
 
 namespace csnake::runner {
 
-// Returns a path that LD_PRELOAD can hold; that may be a new link in `directory`. `needs` begins a message, as "faster
+// Returns a path that LD_PRELOAD can hold; that may be a new link or a copy in `directory`. `needs` begins a message, as "faster
 // clocks need". Errors: kUnavailable  the library is missing, or has no such path.
 model::Result<std::string> FindLibrary(std::string_view name, std::string_view needs, const std::string& directory);
 

@@ -73,6 +73,8 @@ class SharedReport {
     report.frozen_ns = command.frozen_ns;
     report.real_timeout_ns = command.real_timeout_ns;
     report.core = command.clock ? command.clock->core() : -1;
+    report.user = command.user.id;
+    report.group = command.user.group;
     report.files_max = FirstFileLimit().rlim_cur;
   }
   const Report& operator*() const { return *static_cast<Report*>(memory_); }

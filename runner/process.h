@@ -26,6 +26,12 @@ class SimulatedClock;
 
 inline constexpr int64_t kNoTimeout = int64_t{1} << 60;
 
+// As whom a program runs. Only root can be another.
+struct User {
+  int64_t id = -1;  // -1: as csnake.
+  int64_t group = -1;
+};
+
 struct Command {
   std::vector<std::string> arguments;    // The first is the program; without a slash it is looked up in PATH.
   std::vector<std::string> environment;  // All of it, "NAME=value".
@@ -43,6 +49,7 @@ struct Command {
   // Null: real time. Its limits and its length are on this clock, which runs whenever somebody waits for the Process.
   std::shared_ptr<SimulatedClock> clock = {};
   int64_t real_timeout_ns = kNoTimeout;  // A second limit, on the machine's clock.
+  User user = {};
 };
 
 // How long a program may still seem frozen after it was continued. Its supervisor may be late to hear of that.

@@ -21,6 +21,8 @@
 #include <system_error>
 #include <utility>
 
+#include "model/process_name.h"
+
 namespace csnake::runner {
 namespace {
 
@@ -254,6 +256,20 @@ std::string ProgramOf(pid_t pid) {
 
 std::string DirectoryOf(pid_t pid) { return LinkOf(pid, "cwd"); }
 std::vector<std::string> ArgumentsOf(pid_t pid) { return TextsOf(pid, "cmdline"); }
+
+std::string KindOf(pid_t pid) {
+  const pid_t parent = ParentOf(pid);
+  if (ProgramOf(parent) != ProgramOf(pid)) return std::string(model::kMainProcess);
+  const std::vector<std::string> title = ArgumentsOf(pid);
+  if (title.empty() || title == ArgumentsOf(parent)) return "child";
+  std::istringstream words(title.front());
+  std::string word;
+  while (words >> word && word.ends_with(':')) {
+  }
+  std::erase_if(word, [](unsigned char c) { return std::isalpha(c) == 0 && c != '-' && c != '_'; });
+  return word.empty() ? "child" : word;
+}
+
 std::vector<std::string> EnvironmentOf(pid_t pid) { return TextsOf(pid, "environ"); }
 
 }  // namespace csnake::runner

@@ -74,6 +74,9 @@ void KillStrays(pid_t supervisor, const std::string& variable);
 pid_t ParentOf(pid_t pid);  // 0 when there is no such process.
 // Absolute path of what it runs, wherever that file is now; empty when it has ended.
 std::string ProgramOf(pid_t pid);
+// One word that tells the processes of a server apart: model::kMainProcess, or for one that its program has forked the
+// beginning of its title ("walreceiver" of "postgres: walreceiver streaming"), or "child" where it has set none.
+std::string KindOf(pid_t pid);
 std::string DirectoryOf(pid_t pid);
 std::vector<std::string> ArgumentsOf(pid_t pid);
 std::vector<std::string> EnvironmentOf(pid_t pid);

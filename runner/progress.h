@@ -28,6 +28,12 @@ struct Progress {
   int64_t elapsed_ns = 0;    // Of this phase, in this session.
   int64_t remaining_ns = 0;  // Estimated; 0: unknown.
   Attempt latest = {};
+
+  // Of soak trials, whose `total` grows with what they show.
+  size_t skipped = 0;       // They are none of `done`.
+  double speed = 0;         // Seconds of a system in a real one, in the trials so far; 0: unknown.
+  bool has_budget = false;  // Then `remaining_ns` is what is left of it, and otherwise the least that is needed.
+  std::string doing = {};   // The trial that began last, in words.
 };
 
 enum class Severity { kNote, kWarning };

@@ -7,7 +7,9 @@
 #include <utility>
 
 #include "config/paths.h"
+#include "model/activity.h"
 #include "runner/programs.h"
+#include "runner/soak_signals.h"
 #include "store/binary_catalogue.h"
 
 namespace csnake::runner {
@@ -89,6 +91,14 @@ Result<void> AddProgram(const config::Config& config, const NamedProgram& progra
   return {};
 }
 
+void AddActivities(const config::Config& config, model::Catalogue& catalogue) {
+  for (const config::Soak& soak : config.soaks) {
+    for (const config::Server& server : soak.servers)
+      model::AddServer(server.name, fs::path(server.run.front()).filename().string(), catalogue);
+    for (const config::Signal& signal : soak.signals) model::AddSignal(signal.name, OutOfBoundsText(signal), catalogue);
+  }
+}
+
 }  // namespace
 
 std::vector<NamedProgram> ProgramsOf(const config::Config& config, std::span<const Target> targets) {
@@ -108,6 +118,7 @@ Result<Project> Discover(const config::Config& config, RunDirectories& directori
   Project project;
   project.targets = *std::move(targets);
   project.across.clocks.insert(config.clocks.begin(), config.clocks.end());
+  AddActivities(config, project.catalogue);
   for (const NamedProgram& program : ProgramsOf(config, project.targets))
     if (auto good = AddProgram(config, program, project, sink); !good) return std::unexpected(good.error());
   // What a command starts or loads is known when it has run.
@@ -119,15 +130,24 @@ Result<Project> Discover(const config::Config& config, RunDirectories& directori
 
 Result<void> AddPrograms(const config::Config& config, Project& project, ProgressSink& sink) {
   project.across.clocks.insert(config.clocks.begin(), config.clocks.end());
+  AddActivities(config, project.catalogue);
   for (const NamedProgram& program : ProgramsOf(config))
     if (auto good = AddProgram(config, program, project, sink); !good) return good;
   return {};
 }
 
 Result<void> CheckInstrumented(const Project& project) {
-  if (!project.catalogue.sites.empty()) return {};
+  if (std::ranges::any_of(project.catalogue.sites, [](const auto& site) { return !model::ActivityOf(site.first); }))
+    return {};
   return Fail(Code::kNothingToTest,
               "no configured test program has an instrumented site; build them with csnake-c++: csnake build -- CMD");
+}
+
+Result<void> CheckSoakable(const config::Config& config, const Project& project) {
+  if (std::ranges::any_of(config.soaks, [](const config::Soak& soak) { return !soak.servers.empty(); })) return {};
+  auto hooked = CheckInstrumented(project);
+  if (!hooked && !config.soaks.empty()) hooked.error().message += ". A soak that names its `servers` needs no hooks";
+  return hooked;
 }
 
 Result<bool> AddModule(const std::string& path, const std::string& root, bool soaks_only, Project& project) {

@@ -42,6 +42,8 @@ model::Result<bool> AddModule(const std::string& path, const std::string& root, 
 
 // Errors: kNothingToTest  nothing that is known has a site.
 model::Result<void> CheckInstrumented(const Project& project);
+// The same, unless a soak has `servers`, whose activities are seen without hooks (model/activity.h).
+model::Result<void> CheckSoakable(const config::Config& config, const Project& project);
 
 // Keeps the targets whose name contains a match of the regular expression; empty: all.
 // Errors: kInvalidArgument  not a regular expression;  kNothingToTest  nothing matches.

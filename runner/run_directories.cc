@@ -15,6 +15,7 @@
 #include <system_error>
 
 #include "config/paths.h"
+#include "runner/shared_memory.h"
 #include "runtime/spool.h"
 
 namespace csnake::runner {
@@ -56,11 +57,17 @@ bool IsStale(const fs::path& directory) {
   return stale;
 }
 
+void RemoveAllOf(const fs::path& stale) {
+  std::error_code error;
+  for (fs::directory_iterator it(stale, error), end; !error && it != end; it.increment(error))
+    RemoveSharedMemory(it->path());
+  RunDirectories::Remove(stale);
+}
+
 void RemoveStale(const std::string& base) {
   std::error_code error;
   for (fs::directory_iterator it(base, error), end; !error && it != end; it.increment(error))
-    if (it->path().filename().string().starts_with("csnake-") && IsStale(it->path()))
-      RunDirectories::Remove(it->path());
+    if (it->path().filename().string().starts_with("csnake-") && IsStale(it->path())) RemoveAllOf(it->path());
 }
 
 bool MakeFolder(const std::string& path, mode_t mode) {

@@ -29,6 +29,7 @@
 #include "runner/keeper/threads.h"
 #include "runner/preload.h"
 #include "runner/process_tree.h"
+#include "runner/shared_page.h"
 #include "runtime/clocks/simulated.h"
 
 namespace csnake::runner {
@@ -74,18 +75,7 @@ int64_t Preemptions() {
   return used.ru_nivcsw;
 }
 
-using Page = std::unique_ptr<csnake_simulated, decltype([](csnake_simulated* page) { munmap(page, sizeof *page); })>;
-
-// The folder keeps strangers out. Its space is taken now, since a full disk would end a process with SIGBUS later.
-Result<Page> MakePage(const std::string& path) {
-  const Descriptor file(open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0666));
-  int error = file && fchmod(*file, 0666) == 0 ? posix_fallocate(*file, 0, sizeof(csnake_simulated)) : errno;
-  void* const memory =
-      error != 0 ? MAP_FAILED : mmap(nullptr, sizeof(csnake_simulated), PROT_READ | PROT_WRITE, MAP_SHARED, *file, 0);
-  if (memory != MAP_FAILED) return Page(static_cast<csnake_simulated*>(memory));
-  if (error == 0) error = errno;
-  return model::Fail(model::Code::kUnavailable, "cannot make " + path + ": " + std::generic_category().message(error));
-}
+using Page = std::shared_ptr<csnake_simulated>;
 
 // What holds the clock.
 enum class Hold : uint8_t { kNothing, kWork, kDisk, kNetwork };
@@ -437,7 +427,7 @@ Result<std::shared_ptr<SimulatedClock>> SimulatedClock::Make(const std::string& 
   if (!threads) return std::unexpected(threads.error());
   std::error_code error;  // The memory map of a process has the path without links.
   const std::string file = std::filesystem::weakly_canonical(directory, error) / "clock";
-  auto page = MakePage(error ? directory + "/clock" : file);
+  auto page = MakeSharedPage<csnake_simulated>(error ? directory + "/clock" : file);
   if (!page) return std::unexpected(page.error());
   return std::make_shared<Keeper>(file, *std::move(library), root, *std::move(page), *std::move(threads));
 }

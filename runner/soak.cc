@@ -6,12 +6,15 @@
 #include "runner/process.h"
 #include "runner/process_tree.h"
 #include "runner/shared_files.h"
+#include "runner/shared_memory.h"
+#include "runner/soak_activity.h"
 #include "runner/soak_clocks.h"
 #include "runner/soak_commands.h"
 #include "runner/soak_events.h"
 #include "runner/soak_health.h"
 #include "runner/soak_load.h"
 #include "runner/soak_servers.h"
+#include "runner/soak_signals.h"
 #include "store/spool_reader.h"
 
 namespace csnake::runner {
@@ -27,7 +30,10 @@ constexpr unsigned kFilesEvery = 8;  // Of these readings, once a system is no l
 class OwnDirectory {
  public:
   explicit OwnDirectory(std::string path) : path_(std::move(path)) {}
-  ~OwnDirectory() { RunDirectories::Remove(path_); }
+  ~OwnDirectory() {
+    RemoveSharedMemory(path_);
+    RunDirectories::Remove(path_);
+  }
   OwnDirectory(const OwnDirectory&) = delete;
   OwnDirectory& operator=(const OwnDirectory&) = delete;
   const std::string& path() const { return path_; }
@@ -43,6 +49,7 @@ struct Parts {
   store::LiveMargins margins;
   Command command;  // Of the soak's `run`.
   Command health;
+  SoakActivity activity;
 };
 
 std::string Section(const std::string& title, const std::string& file, size_t bytes_max) {
@@ -57,10 +64,11 @@ class RunningSoak : public Soak {
       : parts_(std::move(parts)),
         counts_(parts_.directory->path() + "/spool", store::LiveCounts::Ended::kDelete),
         starts_(parts_.directory->path() + "/spool"),
-        servers_(parts_.commands, tree_),
+        servers_(parts_.commands, parts_.activity, tree_),
         events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), soak.timeouts, tree_, starts_),
         load_(parts_.command, parts_.commands, tree_),
         health_(soak, parts_.command.output, parts_.health, parts_.commands.load_clock_factor()),
+        signals_(parts_.commands, parts_.command.output),
         clocks_(parts_.commands.clocks().factor(), config.root, tree_,
                 [this](pid_t pid) { return parts_.commands.load_clock_factor() == 1 && load_.Owns(pid); }) {}
   ~RunningSoak() override { servers_.ContinueAll(); }  // The load may need them to end.
@@ -78,6 +86,7 @@ class RunningSoak : public Soak {
     auto counts = counts_.Read();
     if (!counts) return std::unexpected(counts.error());
     state.counts = *std::move(counts);
+    AddActivities(state.counts);
     state.times = counts_.times();
     state.margins = parts_.margins.Take();
     return WithTheRest(std::move(state));
@@ -96,9 +105,17 @@ class RunningSoak : public Soak {
   }
   uint64_t Held() const override { return parts_.page.Held(); }
   void Release() override { parts_.page.Release(); }
-  void SetCost(model::SiteId loop, int64_t each_ns) override { parts_.page.SetCost(loop, each_ns); }
-  uint64_t Paid() const override { return parts_.page.Paid(); }
+  void SetCost(model::SiteId loop, int64_t each_ns) override {
+    parts_.page.SetCost(loop, each_ns);
+    parts_.activity.SetCost(loop, each_ns);
+  }
+  uint64_t Paid() const override { return parts_.page.Paid() + parts_.activity.Paid(); }
   std::vector<store::LiveSlot> Slots() const override { return counts_.Slots(); }
+  model::ProcessName NameOf(const store::LiveProcess& process) const override {
+    const SoakServer* server = servers_.OwnerOf(process.pid);
+    if (server == nullptr) return {process.program};
+    return {process.program, server->config().name, KindOf(process.pid)};
+  }
   std::vector<std::string> Modules() const override {
     return store::ReadModuleNames(parts_.directory->path() + "/spool");
   }
@@ -144,6 +161,18 @@ class RunningSoak : public Soak {
   }
 
  private:
+  void AddActivities(store::Counts& counts) {
+    for (const store::LiveProcess& process : counts_.processes())
+      if (process.order < store::kCannotFollow &&
+          process.order > std::exchange(newest_process_, std::max(newest_process_, process.order)))
+        if (const SoakServer* server = servers_.OwnerOf(process.pid)) parts_.activity.NoteHooks(server->config().name);
+    const auto of_hooks = std::ssize(counts);
+    parts_.activity.AddTo(counts);
+    signals_.AddTo(counts);
+    std::sort(counts.begin() + of_hooks, counts.end());
+    std::ranges::inplace_merge(counts, counts.begin() + of_hooks);
+  }
+
   Result<SoakState> WithTheRest(SoakState state) {
     state.processes = counts_.processes();
     LookAtMachine(state);
@@ -154,6 +183,9 @@ class RunningSoak : public Soak {
       state.health_at_ns = health->at_ns;
       state.health_reports = health->reports;
     }
+    auto failure = signals_.Look(state.at_ns);
+    if (!failure) return std::unexpected(failure.error());
+    state.signal_failure = *std::move(failure);
     state.health_is_whole = health_.IsWhole();
     if (std::string remark = health_.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
     if (state.at_ns >= unpaused_ns_) {
@@ -193,9 +225,11 @@ class RunningSoak : public Soak {
   SoakEvents events_;
   SoakLoad load_;
   SoakHealth health_;
+  SoakSignals signals_;
   ClockWatch clocks_;
   SoakLogs logs_;
   FileClaims files_;
+  uint32_t newest_process_ = 0;  // Of those with hooks.
   unsigned readings_ = 0;
   PressureMeter meter_;
   Pressure pressure_;
@@ -224,8 +258,10 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   if (!page) return std::unexpected(page.error());
   auto margins = store::LiveMargins::Make(path + "/spool");
   if (!margins) return std::unexpected(margins.error());
-  return Parts{std::move(directory), *std::move(commands), *std::move(page),
-               *std::move(margins),  std::move(command),   std::move(asking)};
+  auto activity = SoakActivity::Make(soak, path);
+  if (!activity) return std::unexpected(activity.error());
+  return Parts{std::move(directory), *std::move(commands), *std::move(page),    *std::move(margins),
+               std::move(command),   std::move(asking),    *std::move(activity)};
 }
 
 }  // namespace

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "config/config.h"
+#include "model/process_name.h"
 #include "model/soak.h"
 #include "model/status.h"
 #include "runner/pressure.h"
@@ -30,7 +31,7 @@ namespace csnake::runner {
 // The state of the system at one moment.
 struct SoakState {
   int64_t at_ns = 0;          // CLOCK_MONOTONIC, real or simulated, as all times of this header.
-  store::Counts counts = {};  // Since the processes began.
+  store::Counts counts = {};  // Since the processes began. Activities (model/activity.h) are of process 0.
   store::LoopTimes times = {};
   std::vector<store::LiveMargin> margins = {};  // Since the last Now().
   std::vector<store::LiveProcess> processes = {};
@@ -67,6 +68,7 @@ struct SoakState {
   std::vector<std::string> remarks = {};  // As model::Trial::remarks, since the last Now().
   std::string shared_file = {};           // A path that another running system has used too (shared_files.h). It stays.
   int64_t real_ns = 0;                    // The machine's CLOCK_MONOTONIC.
+  std::string signal_failure = {};        // Of the first of the soak's `signals` that is out of its bounds: how.
   ClockUse clock = {};                    // Of simulated time.
 };
 
@@ -93,6 +95,8 @@ class Soak {
   virtual uint64_t Paid() const = 0;
   // The counts of the living processes by thread and callers.
   virtual std::vector<store::LiveSlot> Slots() const = 0;
+  // The server and the kind of a living process. Its `server` is empty for a process that belongs to none.
+  virtual model::ProcessName NameOf(const store::LiveProcess& process) const { return {process.program}; }
   // The paths of the programs and libraries with hooks that its processes have loaded so far.
   virtual std::vector<std::string> Modules() const = 0;
   // Begins an event of config::Soak; Finish() ends a pause. Errors: as SoakEvents (soak_events.h), such as

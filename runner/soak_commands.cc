@@ -36,7 +36,12 @@ Result<SoakCommands> SoakCommands::Make(const config::Config& config, const conf
   if (soak.rate > 0) made.values_.emplace("rate", config::FormatRate(soak.rate));
   for (const config::SoakText& one : config::TextsOf(soak))
     if (const auto good = made.Check(*one.text); !good) return std::unexpected(good.error());
-  for (const config::Server& server : soak.servers) made.values_["dir:" + server.name] = made.FolderOf(&server);
+  for (const config::Server& server : soak.servers) {
+    made.values_["dir:" + server.name] = made.FolderOf(&server);
+    auto account = AccountOf(server);
+    if (!account) return std::unexpected(account.error());
+    made.accounts_[server.name] = *std::move(account);
+  }
   for (const std::string& name : config::PortNamesOf(soak)) {
     auto port = ReservedPort::Make();
     if (!port) return std::unexpected(port.error());
@@ -62,6 +67,18 @@ Result<void> SoakCommands::Check(const std::string& text) const {
   return {};
 }
 
+Result<void> SoakCommands::EmptyFolderOf(const config::Server& server) const {
+  const auto made = MakeEmptyFolder(FolderOf(&server));
+  return made ? GiveFolder(FolderOf(&server), accounts_.at(server.name).user) : made;
+}
+
+Result<void> SoakCommands::WriteFilesOf(const config::Server& server) const {
+  for (const auto& [name, text] : server.files)
+    if (auto good = WriteInFolder(FolderOf(&server), name, Fill(text, &server), accounts_.at(server.name).user); !good)
+      return good;
+  return {};
+}
+
 std::string SoakCommands::FolderOf(const config::Server* server) const {
   return directory_ + (server != nullptr ? "/servers/" + server->name : "/load");
 }
@@ -83,6 +100,11 @@ Command SoakCommands::AtUsualSpeed(const Words& words, const config::Server* ser
   const auto set = [&](const std::string& name, const std::string& value) {
     SetVariable(command.environment, name + "=" + value);
   };
+  if (server != nullptr) {
+    const Account& account = accounts_.at(server->name);
+    command.user = account.user;
+    for (const auto& [name, value] : account.variables) set(name, value);
+  }
   for (const auto& [name, text] : VariablesOf(soak_, server)) set(name, Fill(text, server));
   for (const auto& [name, value] : RuntimeVariables({.body = Body::kProcess}, directory_ + "/spool")) set(name, value);
   for (const char* name : {"TMPDIR", "TEST_TMPDIR"}) set(name, directory_ + "/tmp");

@@ -13,6 +13,7 @@
 #include "model/status.h"
 #include "runner/ports.h"
 #include "runner/process.h"
+#include "runner/server_folder.h"
 #include "runner/simulated_clock.h"
 #include "runner/soak_clocks.h"
 #include "runner/soak_network.h"
@@ -39,6 +40,9 @@ class SoakCommands {
   Command OfHelper(const Words& words, const config::Server* server, const std::string& output,
                    int64_t timeout_ns) const;
   std::string Fill(const std::string& text, const config::Server* server) const;
+  // Empties the server's {dir}, and gives it to its user. Errors: kUnavailable.
+  model::Result<void> EmptyFolderOf(const config::Server& server) const;
+  model::Result<void> WriteFilesOf(const config::Server& server) const;  // Errors: kUnavailable.
   std::string FolderOf(const config::Server* server) const;
   int PortOf(const std::string& name_or_number) const;
 
@@ -66,7 +70,8 @@ class SoakCommands {
   std::string directory_;
   std::string working_directory_;
   Settings settings_;
-  Settings values_;  // The settings, {rate}, and every {port:NAME} and {dir:NAME}.
+  Settings values_;                          // The settings, {rate}, and every {port:NAME} and {dir:NAME}.
+  std::map<std::string, Account> accounts_;  // By server.
   std::vector<ReservedPort> ports_;
   SoakNetwork network_;
   FastClocks clocks_;

@@ -77,7 +77,8 @@ std::string WhyNoMatch(const std::string& pattern, const std::vector<std::string
 }  // namespace
 
 void UnbufferLoad(const config::Soak& soak, Command& load) {
-  load.terminal = !PatternIn(soak).empty() && soak.health_run.empty();
+  load.terminal = (!PatternIn(soak).empty() && soak.health_run.empty()) ||
+                  std::ranges::any_of(soak.signals, [](const config::Signal& signal) { return signal.run.empty(); });
   if (!load.terminal) return;
   // Programs should draw and page no more than they do in a file.
   if (!soak.env.contains("TERM")) SetVariable(load.environment, "TERM=dumb");
@@ -126,7 +127,7 @@ model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
 
 // A warning on stderr may hold a number too, so that is read only of a command that has never answered on stdout.
 model::Result<void> SoakHealth::ReadAnswer(const Exit& exit, int64_t now_ns) {
-  HealthPattern pattern(soak_.health_counter.empty() ? "{number}" : soak_.health_counter);
+  HealthPattern pattern(PatternIn(soak_).empty() ? "{number}" : PatternIn(soak_));
   const auto matches = [&](const std::string& text) {
     return std::ranges::count_if(PlainLines(text),
                                  [&](const auto& line) { return pattern.Read(line).value.has_value(); });
@@ -135,7 +136,7 @@ model::Result<void> SoakHealth::ReadAnswer(const Exit& exit, int64_t now_ns) {
   const std::vector<std::string> lines = PlainLines(printed + "\n" + errors);
   const std::string ending = EndingOf(exit, soak_.timeouts, &config::Timeouts::health_command_ns);
   answer_ = fmt::format("ended with {} and printed {}", ending,
-                        lines.empty() ? "nothing" : QuotedLine(NearestLine(lines, soak_.health_counter)));
+                        lines.empty() ? "nothing" : QuotedLine(NearestLine(lines, PatternIn(soak_))));
   if (exit.ending == model::Ending::kTimedOut) remark_ = "the health command ended with " + ending;
   grown_ns_ = asked_ns_ + exit.wall_ns;
   if (exit.ending != model::Ending::kPassed) return {};  // No answer is no number: the last one grows old.
@@ -180,7 +181,7 @@ std::string SoakHealth::WhyNone() const {
   if (!command_.arguments.empty())
     return fmt::format("The health command {} {}. It must print {} and end with 0.", QuotedLine(command_.arguments[0]),
                        answer_.empty() ? "has not ended yet" : answer_,
-                       soak_.health_counter.empty() ? "a number" : "a line like " + QuotedLine(soak_.health_counter));
+                       PatternIn(soak_).empty() ? "a number" : "a line like " + QuotedLine(PatternIn(soak_)));
   const std::vector<std::string> lines = PlainLines(TailOf(output_, kAnswerMax));
   if (const config::LoadTool* tool = config::FindLoadTool(soak_.health_tool)) return WhyNoProgress(*tool, lines);
   return WhyNoMatch(PatternIn(soak_), lines, output_);

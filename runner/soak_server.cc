@@ -62,13 +62,15 @@ Result<bool> SetupSteps::Advance() {
   return false;
 }
 
-SoakServer::SoakServer(const config::Server& server, const SoakCommands& commands, ProcessTree& system)
+SoakServer::SoakServer(const config::Server& server, const SoakCommands& commands, SoakActivity& activity,
+                       ProcessTree& system)
     : server_(server),
       commands_(commands),
       system_(system),
       command_(commands.OfSystem(server.run, &server, "output." + server.name)),
       ready_command_(commands.OfHelper(server.ready.run, &server, "ready." + server.name,
                                        commands.soak().timeouts.ready_command_ns)) {
+  activity.GiveTo(server.name, command_);
   command_.leaves_running = true;
   command_.terminal = !server.ready.log.empty();  // Into a file, C's stdout would hold the awaited line back.
 }
@@ -119,7 +121,7 @@ Result<void> SoakServer::Step() {
     phase_ = Phase::kPreparing;
     if (joins_) setup_.emplace(commands_, &server_);
     if (joins_ && starts_ > 0)
-      if (auto made = MakeEmptyFolder(commands_.FolderOf(&server_)); !made) return made;
+      if (auto made = commands_.EmptyFolderOf(server_); !made) return made;
   }
   if (phase_ == Phase::kPreparing) {
     const auto prepared = setup_ ? setup_->Advance() : true;
@@ -138,6 +140,7 @@ Result<void> SoakServer::Step() {
 }
 
 Result<void> SoakServer::Launch() {
+  if (auto written = joins_ ? commands_.WriteFilesOf(server_) : Result<void>(); !written) return written;
   joins_ = false;
   setup_.reset();
   read_to_ = SizeOf(command_.output);  // An earlier start may have printed that it is ready.

@@ -18,6 +18,7 @@
 #include "model/status.h"
 #include "runner/process.h"
 #include "runner/process_tree.h"
+#include "runner/soak_activity.h"
 #include "runner/soak_commands.h"
 
 namespace csnake::runner {
@@ -45,8 +46,8 @@ class SoakServer {
  public:
   enum class Phase : uint8_t { kUnstarted, kEnding, kPreparing, kStarting, kReady, kEnded };
 
-  // Its processes become part of `system`. All three outlive it.
-  SoakServer(const config::Server& server, const SoakCommands& commands, ProcessTree& system);
+  // Its processes become part of `system`. All four outlive it.
+  SoakServer(const config::Server& server, const SoakCommands& commands, SoakActivity& activity, ProcessTree& system);
 
   void Join();
   void Restart();

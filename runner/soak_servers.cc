@@ -24,8 +24,10 @@ std::string ServerOf(const config::SoakEvent& event) { return event.pause + even
 
 }  // namespace
 
-SoakServers::SoakServers(const SoakCommands& commands, ProcessTree& system) : commands_(commands) {
-  for (const config::Server& server : commands.soak().servers) servers_.emplace_back(server, commands, system);
+SoakServers::SoakServers(const SoakCommands& commands, SoakActivity& activity, ProcessTree& system)
+    : commands_(commands) {
+  for (const config::Server& server : commands.soak().servers)
+    servers_.emplace_back(server, commands, activity, system);
 }
 
 SoakServers::~SoakServers() {
@@ -57,7 +59,7 @@ Result<bool> SoakServers::AdvanceStart() {
 
 Result<void> SoakServers::Start(const std::atomic<int>& stop) {
   for (const SoakServer& server : servers_)  // A command may write into the {dir:NAME} of one that starts later.
-    if (auto made = MakeEmptyFolder(commands_.FolderOf(&server.config())); !made) return made;
+    if (auto made = commands_.EmptyFolderOf(server.config()); !made) return made;
   SetupSteps setup(commands_, nullptr);
   for (const int64_t begin_ns = commands_.NowNs();; Nap(commands_, begin_ns)) {
     if (std::string refusal = commands_.simulated() ? commands_.simulated()->Refusal() : ""; !refusal.empty())
@@ -116,6 +118,11 @@ bool SoakServers::RestartOwnersOf(const std::vector<HeldProcess>& processes) {
     any = true;
   }
   return any;
+}
+
+const SoakServer* SoakServers::OwnerOf(pid_t pid) const {
+  const auto owner = std::ranges::find_if(servers_, [&](const SoakServer& one) { return one.Owns(pid); });
+  return owner == servers_.end() ? nullptr : &*owner;
 }
 
 void SoakServers::EndFrozenOnes() {

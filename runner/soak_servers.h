@@ -18,8 +18,8 @@ namespace csnake::runner {
 // Threads: one at a time.
 class SoakServers {
  public:
-  // Both outlive it.
-  SoakServers(const SoakCommands& commands, ProcessTree& system);
+  // All three outlive it.
+  SoakServers(const SoakCommands& commands, SoakActivity& activity, ProcessTree& system);
   ~SoakServers();  // Ends them in the reverse order of their start.
   SoakServers(const SoakServers&) = delete;
   SoakServers& operator=(const SoakServers&) = delete;
@@ -39,6 +39,7 @@ class SoakServers {
   void ContinueAll();
   void EndFrozenOnes();  // As Process::EndIfFrozen().
 
+  const SoakServer* OwnerOf(pid_t pid) const;  // Null when it belongs to none.
   const std::deque<SoakServer>& all() const { return servers_; }
 
  private:

@@ -55,6 +55,12 @@ void CloseAllFrom(unsigned first) {
   for (int file = static_cast<int>(first); file < 1024; ++file) close(file);
 }
 
+// The kernel forgets the signal of a parent's death when the user changes.
+bool BecomeUser(const Report& report) {
+  return syscall(SYS_setgroups, 0, nullptr) == 0 && syscall(SYS_setgid, report.group) == 0 &&
+         syscall(SYS_setuid, report.user) == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0;
+}
+
 [[noreturn]] void BecomeTarget(const Launch& launch, Report& report) {
   report.target = getpid();
   setpgid(0, 0);  // So that a target that signals its own group does not hit the supervisor.
@@ -74,6 +80,10 @@ void CloseAllFrom(unsigned first) {
   }
   if (chdir(launch.directory) != 0) {
     report.no_directory = true;
+    report.start_error = errno;
+    _exit(127);
+  }
+  if (report.user >= 0 && !BecomeUser(report)) {
     report.start_error = errno;
     _exit(127);
   }

@@ -46,6 +46,8 @@ struct Report {
   int64_t frozen_ns;              // From csnake: Command::frozen_ns.
   int64_t real_timeout_ns;        // From csnake: Command::real_timeout_ns.
   int core;                       // From csnake: the processor of a simulated clock; -1 in real time.
+  int64_t user;                   // From csnake: Command::user,
+  int64_t group;                  // and its group.
   uint64_t files_max;             // From csnake: the target's limit of open files.
   char printed[kPrintedMax + 1];  // From csnake: the path of a terminal or a file for stdout, or empty.
 };

@@ -19,3 +19,4 @@ set_target_properties(csnake_rt_shared PROPERTIES OUTPUT_NAME csnake_rt NO_SONAM
 target_link_options(csnake_rt_shared PRIVATE -Wl,-z,nodelete)
 add_library(csnake::rt ALIAS csnake_rt)
 add_subdirectory(clocks)
+add_subdirectory(activity)

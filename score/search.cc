@@ -160,7 +160,7 @@ class Follower {
       if (model::Repeats(other.role) && SameButLength(other.trigger, trial.trigger)) repeated = &other;
     }
     if (repeated != nullptr && repeated->outcome == Outcome::kRecovered)
-      return {Stage::kRefuted, stayed + ", but a fresh system recovered"};
+      return {Stage::kRefuted, stayed + ", but a new instance recovered"};
     return {Stage::kUnconfirmed, stayed + ", and that is not confirmed yet"};
   }
 
@@ -189,12 +189,10 @@ int64_t EndOfControls(const model::Confirmation& outage, int64_t since_ns, const
 
 }  // namespace
 
-model::Result<Search> ReadSearch(const store::Campaign& campaign, const std::regex& soaks) {
-  auto trials = campaign.ReadTrials();
-  if (!trials) return std::unexpected(trials.error());
+model::Result<Search> ReadSearch(const store::Campaign& campaign, std::vector<Trial> trials, const std::regex& soaks) {
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
-  Search search{.trials = *std::move(trials)};
+  Search search{.trials = std::move(trials)};
   std::erase_if(search.trials, [&](const Trial& trial) { return !std::regex_search(trial.setup.name, soaks); });
   std::ranges::stable_sort(search.trials, {}, &Trial::made_ns);
   for (const store::Sweep& sweep : *sweeps)

@@ -27,7 +27,8 @@ struct Search {
 };
 
 // Of the soaks whose name matches. Errors: those of the store.
-model::Result<Search> ReadSearch(const store::Campaign& campaign, const std::regex& soaks);
+model::Result<Search> ReadSearch(const store::Campaign& campaign, std::vector<model::Trial> trials,
+                                 const std::regex& soaks);
 
 // A later one is further.
 enum class Stage : uint8_t {

@@ -11,6 +11,7 @@
 #include "model/configured.h"
 #include "soak/judge/margins.h"
 #include "soak/judge/signs.h"
+#include "soak/thresholds.h"
 
 namespace csnake::soak {
 namespace {
@@ -61,6 +62,7 @@ void AddUnreached(const model::Catalogue& catalogue, std::span<const store::Swee
     const model::Site& site = catalogue.sites.at(id);
     return std::tie(site.file, site.line);
   });
+  SortByThreshold(catalogue, unreached, std::identity());
   if (!reached.empty()) summary.unreached = std::move(unreached);
 }
 
@@ -79,6 +81,9 @@ model::MarginSummary SummariseMargins(const model::Catalogue& catalogue, std::sp
   for (auto& [fault, seen] : by_fault) Add(std::move(seen), summary);
   std::ranges::stable_sort(summary.nearest, std::greater(), Nearness);
   std::ranges::stable_sort(summary.fired, {}, [](const SeenMargin& seen) { return seen.margin.fires_after_ns; });
+  for (Seen* list : {&summary.nearest, &summary.fired})
+    SortByThreshold(catalogue, *list, [](const SeenMargin& seen) { return seen.margin.fault.site; });
+  SortByThreshold(catalogue, summary.unmeasured, [](const model::Fault& fault) { return fault.site; });
   AddUnreached(catalogue, sweeps, summary);
   return summary;
 }

@@ -14,6 +14,7 @@
 namespace csnake::soak {
 
 // Trials under a condition do not count, because their margins are those of a system that nobody runs.
+// Each list is ordered by threshold (thresholds.h) first; the orders that MarginSummary names hold within one threshold.
 model::MarginSummary SummariseMargins(const model::Catalogue& catalogue, std::span<const model::Trial> trials,
                                       std::span<const store::Sweep> sweeps);
 

@@ -12,11 +12,13 @@
 #include <utility>
 
 #include "config/processors.h"
+#include "config/units.h"
 #include "model/configured.h"
 #include "runner/deadline.h"
 #include "runner/names.h"
 #include "runner/process.h"
 #include "soak/judge/judge.h"
+#include "soak/judge/signs.h"
 #include "soak/run/recorder.h"
 #include "soak/search/agenda.h"
 #include "soak/search/shrink.h"
@@ -58,6 +60,23 @@ SweepOptions SweepOf(const config::Config& config, const SessionOptions& options
   SweepOptions sweep = options.sweep;
   sweep.clock = FirstClock(config);
   return sweep;
+}
+
+// "a confirm trial of soak writers: restart replica, with a cost".
+std::string WordsFor(const Task& task) {
+  const model::TrialPlan& plan = task.plan;
+  if (task.is_survey) return "the start of " + NameOf(plan.setup);
+  const model::Trigger& trigger = plan.trigger;
+  const model::Condition& condition = plan.setup.condition;
+  std::string text = fmt::format("a {} trial of {}", ToName(plan.role), NameOf(plan.setup));
+  if (!trigger.IsNothing() && plan.role != model::TrialRole::kCapacity)
+    text += ", " +
+            (!trigger.fault           ? trigger.event
+             : IsWork(*trigger.fault) ? "a stall"
+                                      : "an error") +
+            (trigger.length_ns > 0 ? " of " + config::FormatDuration(trigger.length_ns) : "");
+  if (condition.rate > 0) text += fmt::format(", rate {}", condition.rate);
+  return condition.slowed ? text + ", with a cost" : text;
 }
 
 // What the threads share: each runs a system of its own, and takes the next task when it is done with one.
@@ -103,10 +122,11 @@ class Session {
     if (!cut_off_.empty() && !Stopped() && OutOfTime())
       sink_.OnMessage(Severity::kWarning, "the budget cut off " + runner::Names(cut_off_));
     if (failed_) return std::unexpected(*failed_);
-    auto report = ReportOf(*sites_.Now(), setups_, campaign_);
+    auto report = ReportOf(config_, *sites_.Now(), setups_, campaign_);
     if (!report) return report;
     report->notes.insert(report->notes.begin(), notes_.begin(), notes_.end());
     report->made = made_;
+    report->skipped = skipped_;
     report->left = std::max(report->left, agenda_.LeftInAll().as_configured);
     report->left_conditional = std::max(report->left_conditional, agenda_.LeftInAll().conditional);
     report->elapsed_ns = ElapsedNs();
@@ -168,6 +188,7 @@ class Session {
       recorder.ShareAmong(task->alone ? 1 : jobs_.AllowedOn(task->plan.clock));
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
+      doing_ = WordsFor(*task);
       const auto good = task->is_survey ? Survey(task->plan, recorder, lock) : Try(*task, recorder, lock);
       if (!good) Drop(*task, good.error(), recorder);
       if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(usage);
@@ -220,7 +241,9 @@ class Session {
       Fails(good.error());
       return good;
     }
-    ++made_;
+    ++(trial.outcome == model::Outcome::kNotMade ? skipped_ : made_);
+    system_ns_ += trial.clock == model::Clock::kSimulated ? trial.simulated_ns : trial.real_ns;
+    real_ns_ += trial.real_ns;
     log_.Reached(*record);
     agenda_.Made(std::move(trial), *sites_.Now());
     Learn(task.plan.setup);
@@ -251,7 +274,7 @@ class Session {
   bool IsRepeated(const Task& task, const model::TrialRecord& record, const model::Trial& trial) {
     if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()}))
       jobs_.Starved(machines_ > 1 ? jobs_.Allowed() : working_ + simulated_ * jobs_.Allowed());
-    const std::string note = "trials were void and made again: " + trial.note;
+    const std::string note = "trials were invalid and made again: " + trial.note;
     if (const std::string told = task.plan.setup.name + ": " + note; warned_.insert(told).second) {
       sink_.OnMessage(Severity::kWarning, told);
     }
@@ -313,12 +336,16 @@ class Session {
     progress.elapsed_ns = ElapsedNs();
     progress.runs_per_second =
         static_cast<double>(made_) / std::max(1.0, static_cast<double>(progress.elapsed_ns) / kSecond);
-    if (made_ > 0)
+    progress.skipped = skipped_;
+    progress.speed = real_ns_ > 0 ? static_cast<double>(system_ns_) / static_cast<double>(real_ns_) : 0;
+    progress.has_budget = options_.budget_ns > 0;
+    progress.doing = doing_;
+    // Each trial may plan further ones, so only a budget bounds the time.
+    if (progress.has_budget)
+      progress.remaining_ns = std::max<int64_t>(0, options_.budget_ns - progress.elapsed_ns);
+    else if (made_ > 0)
       progress.remaining_ns =
-          static_cast<int64_t>(static_cast<double>(progress.total - made_) / progress.runs_per_second * kSecond);
-    if (options_.budget_ns > 0)
-      progress.remaining_ns =
-          std::min(progress.remaining_ns, std::max<int64_t>(0, options_.budget_ns - progress.elapsed_ns));
+          progress.elapsed_ns / static_cast<int64_t>(made_ + skipped_) * static_cast<int64_t>(progress.total - made_);
     sink_.OnProgress(progress);
   }
 
@@ -354,6 +381,10 @@ class Session {
   int kept_free_ = 0;  // Places beside the systems that have a machine alone.
   int systems_ = 0;    // The most that worked at once.
   size_t made_ = 0;
+  size_t skipped_ = 0;
+  int64_t system_ns_ = 0;  // Of their triggers and watches, on the systems' clocks
+  int64_t real_ns_ = 0;    // and on the machine's.
+  std::string doing_;
   bool ended_ = false;  // Nothing is left to do.
 };
 

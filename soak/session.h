@@ -26,7 +26,7 @@ struct SessionOptions {
   // Nothing starts after it, and what runs has runner::GraceOf() more; 0: until no trial is missing.
   int64_t budget_ns = 0;
   int jobs = 0;                  // Systems that run at once; 0: what the processors can take, up to run.jobs.
-  bool until_confirmed = false;  // Ends when one outage is confirmed and its knock-outs are made.
+  bool until_confirmed = false;  // Ends when one outage is confirmed and its ablations are made.
   // The same of a confirmed or a conditional outage, once the level below which it heals is known too.
   bool until_found = false;
   std::optional<Machines> machines = {};  // Absent: this one. `jobs` is that of each.

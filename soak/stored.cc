@@ -12,6 +12,7 @@
 #include "soak/search/capacity.h"
 #include "soak/search/confirm.h"
 #include "soak/search/outages.h"
+#include "soak/survival.h"
 
 namespace csnake::soak {
 namespace {
@@ -30,19 +31,15 @@ Result<std::vector<Trial>> ReadTrials(const std::vector<model::SoakSetup>& setup
 }  // namespace
 
 std::vector<std::string> SearchNotes(const Table& table) {
-  constexpr std::array kEnds = {"that is the system's capacity", "the load tool gave up first, or waits for answers",
-                                "the machine gave up first, so the system may bear more", "no higher rate is tried"};
   std::vector<std::string> notes;
-  if (const Capacity capacity = CapacityOf(table); capacity.rate > 0 && !capacity.missing)
-    notes.push_back(fmt::format("it carries a rate of {} (today {}); {}", capacity.rate, capacity.today,
-                                kEnds.at(std::to_underlying(capacity.bound))));
   std::set<model::Fault> tried;
   for (const auto& [key, row] : table.rows())
     if (key.first.slowed && std::ranges::count(row, model::Outcome::kNotMade, &Trial::outcome) < std::ssize(row))
       tried.insert(*key.first.slowed);
   if (!tried.empty())
-    notes.push_back(
-        fmt::format("{} loop{} had an added cost and a trigger", tried.size(), tried.size() == 1 ? " has" : "s have"));
+    notes.push_back(fmt::format(
+        "{} had injected latency and a trigger",
+        tried.size() == 1 ? "1 loop or activity has" : fmt::format("{} loops or activities have", tried.size())));
   std::map<model::Fault, const Trial*> failed;
   for (const auto& [key, row] : table.probes())
     if (key.second.fault && row.back()->outcome == model::Outcome::kNotMade && !row.back()->is_void)
@@ -53,8 +50,8 @@ std::vector<std::string> SearchNotes(const Table& table) {
   return notes;
 }
 
-Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,
-                        const store::Campaign& campaign) {
+Result<Report> ReportOf(const config::Config& config, const model::Catalogue& catalogue,
+                        const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign) {
   auto trials = ReadTrials(setups, campaign);
   if (!trials) return std::unexpected(trials.error());
   Report report{.conclusions = Conclude(catalogue, *trials)};
@@ -70,7 +67,7 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
     report.left += static_cast<size_t>(lost);
     if (lost > 0)
       report.notes.push_back(setup.name + ": " + std::to_string(lost) +
-                             " trials are void, so an outage may have been missed; `csnake runs` shows "
+                             " trials are invalid, so an outage may have been missed; `csnake runs` shows "
                              "their health, and the next call makes them again");
     std::set<std::string> remarks;
     for (const Trial* trial : some) remarks.insert(trial->remarks.begin(), trial->remarks.end());
@@ -78,14 +75,11 @@ Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<mod
     if (!OrdinaryFailures(some).empty()) report.notes.push_back(setup.name + ": " + std::string(kHasOrdinary));
     for (const std::string& note : SearchNotes(Table(setup, *trials))) report.notes.push_back(setup.name + ": " + note);
   }
-  for (const Trial& slow : report.conclusions.slow)
-    report.notes.push_back(
-        fmt::format("{}: a slow recovery took {} s and fails no gate; `csnake runs` lists it as a long watch",
-                    slow.setup.name, slow.recovery_ns / kSecond));
   auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
   std::erase_if(*sweeps, [&](const store::Sweep& sweep) { return std::ranges::count(setups, sweep.setup) == 0; });
   report.margins = SummariseMargins(catalogue, *trials, *sweeps);
+  report.survival = SurvivalOf(config.soaks, catalogue, *trials, report.conclusions.slow, *sweeps);
   report.trials = *std::move(trials);
   return report;
 }

@@ -6,7 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "config/config.h"
 #include "model/margin_summary.h"
+#include "model/survival.h"
 #include "soak/search/conclusions.h"
 #include "soak/search/table.h"
 #include "store/campaign.h"
@@ -18,8 +20,10 @@ struct Report {
   std::vector<model::Trial> trials = {};  // All that are stored, of the chosen soaks.
   std::vector<std::string> notes = {};    // About soaks: one does not start, its load is closed-loop, and so on.
   model::MarginSummary margins = {};
+  std::vector<model::Survival> survival = {};
   // These are of the call that made trials.
   size_t made = 0;
+  size_t skipped = 0;
   size_t left = 0;              // Planned trials that the budget left, or that were void.
   size_t left_conditional = 0;  // The same of the search for a vulnerable state, which `left` does not count.
   int64_t elapsed_ns = 0;
@@ -30,8 +34,8 @@ struct Report {
 std::vector<std::string> SearchNotes(const Table& table);
 
 // Errors: those of the store.
-model::Result<Report> ReportOf(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,
-                               const store::Campaign& campaign);
+model::Result<Report> ReportOf(const config::Config& config, const model::Catalogue& catalogue,
+                               const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign);
 
 // A series that could not decide asks for no further trial. This forgets it, so that it is made again.
 // Errors: those of the store.

@@ -75,6 +75,8 @@ inline constexpr double kWideGap = 6;     // Between two lengths that are so man
 inline constexpr int64_t kPatientNs = 16 * kSecond;
 inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a time-out of two minutes.
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
+// Nothing tells the time-outs of a server without hooks. Pauses and recoveries of these lengths outlast the usual ones.
+inline constexpr std::array<int64_t, 2> kBlindNs = {16 * kSecond, 96 * kSecond};
 inline constexpr double kSameRole = 0.75;  // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;         // A soak has so many trials of its sweep before another has its turn.
 inline constexpr int kFresh = 3;           // Fresh systems for a confirmation, its controls and each knock-out.
@@ -106,7 +108,7 @@ inline constexpr std::array<double, 2> kMadeInHalf = {0.25, 0.8};
 // A sudden one counts within so many looks of the trigger's end, and of a time-out between these shares of its length.
 inline constexpr size_t kLooksAtEnd = 5;
 inline constexpr std::array<double, 2> kShareOfTrigger = {0.5, 1.25};
-inline constexpr size_t kMarginsKept = 25;  // Of a trial, beside those that tell a trigger's length.
+inline constexpr size_t kMarginsKept = 25;  // Of a trial's sizes, and its checks that fire in health.
 inline constexpr size_t kUnmeasuredKept = 10;
 
 // --- bisections (search/bisection.h) ---
@@ -141,22 +143,6 @@ inline constexpr double kMissing = 0.3;
 // A load by the clock makes up for nearly all of it, one that waits for nothing.
 inline constexpr double kMadeUp = 0.3;
 inline constexpr size_t kTellingTrials = 3;  // In which health fell.
-
-// --- the short try of `csnake doctor` (checkup.h) ---
-inline constexpr int64_t kTryLookNs = 50 * kMillisecond;  // Reports of health are timed more finely than in trials.
-inline constexpr int64_t kTryWarmupNs = 10 * kSecond;     // A longer `warmup` is cut to this.
-inline constexpr int64_t kTryRestNs = 1 * kSecond;        // At rest: at least so long, and for so many reports,
-inline constexpr size_t kTryValues = 4;
-inline constexpr int64_t kTryRestMaxNs = 10 * kSecond;  // but no longer than this.
-inline constexpr int64_t kTryStallsNs = 15 * kSecond;   // No stall begins after so much time for stalls,
-inline constexpr int64_t kTryEventsNs = 12 * kSecond;   // and no event after so much for events.
-inline constexpr size_t kTryStalls = 3;
-// A stall lasts one and a half intervals of the health, so that a whole interval falls into it, within these bounds.
-inline constexpr int64_t kTryStallMinNs = 400 * kMillisecond;
-inline constexpr int64_t kTryStallMaxNs = 3 * kSecond;
-inline constexpr double kMostlyMadeUp = 0.5;  // Between kMadeUp and this share, one stall decides nothing.
-inline constexpr double kFewFailures = 0.05;  // Of the missing answers: so few errors cannot account for them.
-inline constexpr double kFilling = 0.5;       // A system that takes so many processors may be filling its data.
 
 // --- simulated time ---
 // Of a core, at rest. A busier system would gain little, and have no room to catch up after a trigger.

@@ -1,4 +1,4 @@
-// store/convert.h — model values to and from their stored bytes. Outside store/, only cluster/ sends them.
+// store/convert.h — model values to and from their stored bytes. Outside store/, only slurm/ sends them.
 #pragma once
 
 #include <memory>

@@ -112,6 +112,7 @@ components:
             trials: {type: integer}
             wall_ms: {type: number}
         damage: {type: array, description: "Triggers after which a system does not come back, though nothing sustains its failure", items: {$ref: "#/components/schemas/Damage"}}
+        survival: {type: array, description: What the system of each soak survives, items: {$ref: "#/components/schemas/Survival"}}
         notices:
           type: array
           description: "What a reader must know before trusting the rest, worst first."
@@ -132,6 +133,19 @@ components:
         severity: {type: string, enum: [note, warning, error]}
         text: {type: string}
         count: {type: integer, description: How often}
+    Survival:
+      type: object
+      description: "docs/formats.md#survival has its other fields."
+      required: [name, table]
+      properties:
+        name: {type: string}
+        table:
+          type: object
+          required: [title, rows, lines]
+          properties:
+            title: {type: string}
+            rows: {type: array, description: The first has the servers, items: {type: array, items: {type: string}}}
+            lines: {type: array, items: {type: object, required: [label, text], properties: {label: {type: string}, text: {type: string}}}}
     Fault:
       type: object
       required: [site, kind]
@@ -145,6 +159,9 @@ components:
         function: {type: string}
         text: {type: string, description: Normalised source text}
         work: {type: string, enum: [loop, call, handler], description: Of a delay what is slow}
+        activity: {type: string, description: "Of what is no code, such as a server's reads: its kind"}
+        server: {type: string, description: Whose activity it is}
+        signal: {type: string, description: Of the activity `signal` its name}
     FindingList:
       type: object
       required: [findings]
@@ -352,7 +369,7 @@ components:
         site: {$ref: "#/components/schemas/SiteId"}
         kind: {$ref: "#/components/schemas/Kind"}
         event: {type: string}
-        process: {type: object, properties: {program: {type: string}, instance: {type: integer}}}
+        process: {type: object, properties: {program: {type: string}, instance: {type: integer}, server: {type: string}, kind: {type: string}}}
     Soak:
       type: object
       required: [name, settings, trigger, recovered_ms, stayed_ms, with, without, persists, timeline]

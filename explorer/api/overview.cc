@@ -3,10 +3,12 @@
 #include <set>
 
 #include "explorer/api/answers.h"
+#include "model/activity.h"
 #include "model/cycle.h"
 #include "report/account.h"
 #include "report/condition.h"
 #include "report/json_parts.h"
+#include "report/survival.h"
 #include "store/losses.h"
 
 namespace csnake::explorer {
@@ -14,7 +16,9 @@ namespace {
 
 constexpr size_t kExamples = 20;
 
-bool IsHooked(const model::Site& site) { return site.excluded.empty() && site.kind != model::Kind::kBranch; }
+bool IsHooked(const model::Site& site) {
+  return site.excluded.empty() && site.kind != model::Kind::kBranch && !model::ActivityOf(site.id);
+}
 
 std::string_view ToName(store::Severity severity) {
   constexpr std::string_view kNames[] = {"note", "warning", "error"};
@@ -93,15 +97,17 @@ Value OverviewAnswer(const Snapshot& snapshot, bool read_only) {
       std::ranges::count_if(snapshot.workloads, [](const store::Workload& one) { return !one.excluded.empty(); });
   const auto sites =
       std::ranges::count_if(snapshot.catalogue.sites, [](const auto& entry) { return IsHooked(entry.second); });
-  const Value done = {{"workloads", snapshot.workloads.size()},
-                      {"workloads_excluded", excluded},
-                      {"sites", sites},
-                      {"sites_reached", reached.size()},
-                      {"experiments", snapshot.experiments},
-                      {"edges", snapshot.findings.edges.size()},
-                      {"runs", snapshot.runs.size()},
-                      {"trials", snapshot.trials.size()},
-                      {"wall_ms", snapshot.meta.wall_ms}};
+  const Value done = {
+      {"workloads", snapshot.workloads.size()},
+      {"workloads_excluded", excluded},
+      {"sites", sites},
+      {"sites_reached", reached.size()},
+      {"experiments", snapshot.experiments},
+      {"edges", snapshot.findings.edges.size()},
+      {"runs", snapshot.runs.size()},
+      {"trials", std::ssize(snapshot.trials) -
+                     std::ranges::count(snapshot.trials, model::Outcome::kNotMade, &model::Trial::outcome)},
+      {"wall_ms", snapshot.meta.wall_ms}};
   return {{"project", snapshot.meta.project},
           {"campaign", snapshot.campaign},
           {"created_s", snapshot.meta.created_s},
@@ -110,6 +116,7 @@ Value OverviewAnswer(const Snapshot& snapshot, bool read_only) {
           {"verdicts", VerdictsOf(snapshot.findings)},
           {"done", done},
           {"damage", DamageOf(snapshot)},
+          {"survival", Value(report::SurvivalJson(snapshot.catalogue, snapshot.findings.survival))},
           {"notices", Notices(snapshot)}};
 }
 

@@ -96,7 +96,7 @@ void AddVulnerability(Node parent, const Subject& subject, const Finding& findin
   if (PicturedOf(outage) != nullptr) DrawLevelsAlone(parent, subject.catalogue, outage);
   if (const auto& slowed = outage.setup.condition.slowed) {
     Step step = StepOf(subject.catalogue, *slowed);
-    step.does = "has the added cost";
+    step.does = "has the injected latency";
     AddSource(Add(parent, "section", {{"class", "hop"}}), subject, *slowed, step);
   }
   if (finding.account.other_conditions.empty()) return;

@@ -4,7 +4,10 @@
 
 #include <cstddef>
 
+#include "model/activity.h"
+#include "model/process_name.h"
 #include "model/work.h"
+#include "report/internal/activity_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/outage.h"
 #include "report/timeline.h"
@@ -82,13 +85,14 @@ std::string TriggerPhrase(const model::Catalogue& catalogue, const model::Trigge
 
 std::string TriggerPlace(const model::Catalogue& catalogue, const model::Trigger& trigger) {
   std::string text = trigger.fault ? StepOf(catalogue, *trigger.fault).place : "";
-  if (!trigger.program.empty()) text += (text.empty() ? "process " : ", process ") + ProcessOf(trigger);
+  if (!trigger.program.empty()) text += (text.empty() ? "" : ", ") + ProcessPhrase(trigger);
   return text.empty() ? "" : " (" + Words(text) + ")";
 }
 
 std::string HowOften(const model::Rate& rate) { return Figures(rate, "times", " (") + ")"; }
 
 std::string WorkPhrase(const model::Catalogue& catalogue, const model::Rate& rate) {
+  if (model::IsActivity(rate.fault)) return ActivityRate(catalogue, rate);
   const model::Site* site = catalogue.Find(rate.fault.site);
   const Step step = StepOf(catalogue, rate.fault);
   const std::string who = Code(step.who) + (step.place.empty() ? "" : " at " + Words(step.place));

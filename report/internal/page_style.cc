@@ -22,6 +22,9 @@ code,pre{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,'Liberation Mono
 code{font-size:.9em;overflow-wrap:anywhere}
 p code,li code,dd code{background:var(--soft);border-radius:4px;padding:.12em .35em}
 .dim{color:var(--dim)}
+.survival{border-collapse:collapse}
+.survival th,.survival td{padding:3px 18px 3px 0;text-align:left;vertical-align:top;border-bottom:1px solid var(--line)}
+.survival td{overflow-wrap:anywhere}
 .small{font-size:14px}
 .badges{display:flex;flex-wrap:wrap;gap:8px;align-items:center;font-size:13px;color:var(--dim)}
 .badge{border:1px solid var(--line);border-radius:99px;padding:1px 11px;font-weight:600}

@@ -6,7 +6,9 @@
 #include <cctype>
 #include <vector>
 
+#include "model/activity.h"
 #include "model/work.h"
+#include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
 #include "report/story.h"
 
@@ -104,6 +106,10 @@ std::string NameWithClass(std::string_view function) {
 }
 
 Step StepOf(const model::Catalogue& catalogue, const model::Fault& fault) {
+  if (model::IsActivity(fault))
+    return {.who = ToPlain(ActivityName(catalogue, fault)),
+            .does = model::IsError(fault.kind) ? "go on" : "are slow",
+            .place = ""};
   const model::Site* site = catalogue.Find(fault.site);
   const model::Function* function = site ? catalogue.Find(site->function) : nullptr;
   return {.who = function ? NameWithClass(function->name) : "site " + model::ToHex(fault.site.value),

@@ -5,6 +5,7 @@
 #include <functional>
 #include <span>
 
+#include "model/activity.h"
 #include "soak/judge/levels.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
@@ -66,7 +67,10 @@ bool IsHeld(const Measures& measures, const Step& step) {
 std::optional<Knee> KneeOf(const Measures& measures, std::span<const Step> steps) {
   const Step& step = steps.back();
   const Span late = step.span.Part(1, 2);
-  if (IsSaturated(steps)) return Knee{step.cost_ns * std::max(step.turns, 1 / (kCostStep * kCostStep))};
+  // A disk that moves less than the server needs falls behind for good, however gradually that began.
+  const auto activity = model::ActivityOf(measures.record().plan.trigger.fault.value_or(model::Fault()).site);
+  if (IsSaturated(steps) || (activity && model::CountsBytes(*activity) && step.turns < kSaturated))
+    return Knee{step.cost_ns * std::max(step.turns, 1 / (kCostStep * kCostStep))};
   // Health may collapse when time-outs begin to fire, while the loop goes on as fast as it can.
   const double share = step.turns < 1 ? step.turns : measures.Health(late) / measures.usual_health();
   if (!measures.IsHealthBack(late)) return Knee{step.cost_ns * std::max(share, 1 / kCostStep)};
@@ -136,7 +140,8 @@ bool Bears(const Measures& measures) {
   const model::TrialPlan& plan = measures.record().plan;
   const double share =
       plan.role == model::TrialRole::kSweep && plan.setup.condition.recovery_ns == 0 ? kKeepsUp : kHealthBack;
-  return measures.Health(late) >= std::clamp(usual - measures.HealthNoise(late), kHealthLost * usual, share * usual);
+  return measures.IsHealthBack(late) &&
+         measures.Health(late) >= std::clamp(usual - measures.HealthNoise(late), kHealthLost * usual, share * usual);
 }
 
 std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span) {

@@ -79,6 +79,7 @@ Some Risen(const Measures& measures) {
   const Span all{record.trigger_begin, record.looks.size()};
   Some risen;
   for (const Series& series : record.series) {
+    if (!measures.Tells(series)) continue;
     const auto rose = [&](Span span) {
       return IsWork(series.fault) ? HasMoreWork(measures, series, span) : measures.IsNew(series, span);
     };

@@ -43,6 +43,7 @@ bool IsAsItWas(const Measures& measures, Span span) {
 // Among a thousand rates some are always out of range for a moment, so a rate must be so in both halves.
 bool RatesMoved(const Measures& measures, Span span) {
   return AnySeries(measures, [&](const Series& series) {
+    if (!measures.Tells(series)) return false;
     const Span first = span.Part(0, 2), second = span.Part(1, 2);
     return (measures.IsAbove(series, first, kMoved) && measures.IsAbove(series, second, kMoved)) ||
            (measures.IsBelow(series, first, kMoved) && measures.IsBelow(series, second, kMoved));
@@ -98,8 +99,7 @@ int64_t WatchNs(const Measures& measures) {
   if ((condition.slowed || condition.rate > 0) && (plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect))
     watch_ns = std::max(kFullWatchNs, kStrainedWatchTriggers * length_ns);
   if (plan.role == TrialRole::kLongWatch)
-    watch_ns =
-        std::max({watch_ns, 2 * LongestBackOffNs(measures), plan.clock == model::Clock::kSimulated ? kLongWatchNs : 0});
+    watch_ns = std::max(LongWatchNs(length_ns, plan.clock), 2 * LongestBackOffNs(measures));
   return std::max(6 * measures.health_gap_ns(), watch_ns);
 }
 
@@ -128,9 +128,11 @@ std::optional<Verdict> Down(const Measures& measures) {
                        : "health is not back"};
   if (std::ranges::all_of(LooksIn(measures, last), &TrialLook::unready))
     return Verdict{Outcome::kStayed, "a server that was started again runs, and does not get ready"};
+  // The end of a slow recovery may fall into both thirds, so a long watch goes on until a failure has just come again.
+  const Span end = measures.record().plan.role == TrialRole::kLongWatch ? last.Part(1, 2) : last;
   if (AnySeries(measures, [&](const Series& series) {
         return measures.IsFailure(series, last) && measures.IsFailure(series, middle) &&
-               2 * Measures::Count(series, last) >= Measures::Count(series, middle);
+               Measures::Count(series, end) > 0 && 2 * Measures::Count(series, last) >= Measures::Count(series, middle);
       }))
     return Verdict{Outcome::kStayed, "failures keep occurring"};
   return std::nullopt;
@@ -147,7 +149,7 @@ std::optional<Verdict> AfterCapacity(const Measures& measures) {
   if (!IsRamp(measures.record().plan) || (IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet)))
     return Verdict{.outcome = Outcome::kRecovered};
   if (measures.Length(watch) < kSweepWatchNs) return std::nullopt;
-  return Verdict{Outcome::kUndecided, "it was not watched to the end of its recovery from the highest cost"};
+  return Verdict{Outcome::kUndecided, "it was not observed to the end of its recovery from the highest cost"};
 }
 
 // Whether the loop with a cost has more to do than in health; absent without a cost.
@@ -158,13 +160,14 @@ std::optional<bool> IsStrained(const Measures& measures, Span span) {
   return kCatchesUp * measures.Usual(*loop) < measures.Rate(*loop, span);
 }
 
-// A system that was still catching up when its knock-out ended, and collapses without that help, has shown its effect. One
-// that had nothing to catch up is damaged.
+// Under a cost a system has little room, and its health is back long before its backlog is gone. One that collapses again
+// without the knock-out has shown its effect.
 bool Relapsed(const Measures& measures) {
   const TrialRecord& record = measures.record();
-  if (!record.released || measures.IsHealthBack(measures.watch().Part(2, 3))) return false;
+  if (!record.released || !record.plan.setup.condition.slowed || measures.IsHealthBack(measures.watch().Part(2, 3)))
+    return false;
   const Span held = Span{record.trigger_end, *record.released}.Part(2, 3);
-  return measures.Health(held) >= measures.usual_health() && IsStrained(measures, held) == true;
+  return measures.IsHealthBack(held.Part(0, 2)) && measures.IsHealthBack(held.Part(1, 2));
 }
 
 // A cost that overloads the system needs no long control. Work that comes in bursts passes within kFullWatchNs.
@@ -190,7 +193,7 @@ std::optional<Verdict> Watched(const Measures& measures) {
   }
   if (early) return std::nullopt;
   if (Relapsed(measures))
-    return Verdict{.outcome = Outcome::kRecovered, .note = "it fell back when the knock-out ended", .settled = true};
+    return Verdict{.outcome = Outcome::kRecovered, .note = "it fell back when the ablation ended", .settled = true};
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
   if (std::ranges::any_of(LooksIn(measures, measures.watch().Part(2, 3)), &TrialLook::missing))
@@ -228,6 +231,10 @@ void AddRemarks(const Measures& measures, model::Trial& trial) {
 
 int64_t FullWatchNs(int64_t trigger_ns) { return std::max(kFullWatchNs, kFullWatchTriggers * trigger_ns); }
 
+int64_t LongWatchNs(int64_t trigger_ns, model::Clock clock) {
+  return std::max(FullWatchNs(trigger_ns), clock == model::Clock::kSimulated ? kLongWatchNs : 0);
+}
+
 std::optional<Verdict> Decide(const TrialRecord& record) {
   const Measures measures(record);
   const Span all{record.trigger_begin, record.looks.size()};
@@ -244,7 +251,7 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
   if (measures.IsStarved(all)) return Void("other processes took the processors that the system asked for");
   if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
     return Verdict{Outcome::kNotMade,
-                   "the knock-out changed nothing: its conditions did not arise, or an older csnake-cc built them"};
+                   "the ablation changed nothing: its conditions did not arise, or an older csnake-cc built them"};
   if (LacksCost(record)) return Verdict{Outcome::kNotMade, std::string(kCostNotPaid)};
   return verdict;
 }

@@ -38,5 +38,7 @@ bool StartsHealthy(const model::TrialRecord& record);
 
 // For how long a system must be down after a trigger of this length, where the verdict counts.
 int64_t FullWatchNs(int64_t trigger_ns);
+// The same, and in simulated time kLongWatchNs at least.
+int64_t LongWatchNs(int64_t trigger_ns, model::Clock clock);
 
 }  // namespace csnake::soak

@@ -221,15 +221,20 @@ int64_t TimerNs(const Measures& measures, const MarginSeries& series, Span since
   return longest_ns > kLongestStallNs ? 0 : std::llround(longest_ns);
 }
 
-void KeepNearest(std::vector<Margin>& margins) {
-  std::ranges::stable_sort(margins, {}, [](const Margin& margin) {
+// A record cannot tell a setting from a constant, and a large program has many constants that are nearer than any
+// setting. So no measured time-out or limit is cut, unless it fires in health. Unmeasured time-outs go before limits.
+void KeepNearest(std::vector<Margin>& margins, const std::map<model::Fault, Evidence>& evidence) {
+  std::ranges::stable_sort(margins, {}, [&](const Margin& margin) {
     return std::tuple(margin.at_rest == 1 && margin.fires_after_ns == 0, -NearnessOf(margin),
-                      margin.fires_after_ns == 0, margin.fires_after_ns);
+                      margin.fires_after_ns == 0, margin.fires_after_ns, !ChecksTime(evidence.at(margin.fault).role));
   });
   std::vector<Margin> kept;
-  size_t measured = 0, unmeasured = 0;
+  size_t others = 0, unmeasured = 0;
   for (const Margin& margin : margins) {
-    const bool has_room = NearnessOf(margin) < 0 ? unmeasured++ < kUnmeasuredKept : measured++ < kMarginsKept;
+    const model::Role& role = evidence.at(margin.fault).role;
+    const bool is_listed = (ChecksTime(role) || ChecksLimit(role)) && margin.at_rest < 1;
+    const bool has_room =
+        NearnessOf(margin) < 0 ? unmeasured++ < kUnmeasuredKept : is_listed || others++ < kMarginsKept;
     if (has_room || margin.fires_after_ns > 0) kept.push_back(margin);
   }
   margins = std::move(kept);
@@ -262,9 +267,10 @@ std::vector<Margin> MarginsOf(const Measures& measures) {
   if (record.plan.role != model::TrialRole::kSweep || !record.not_made.empty()) return {};
   const Times times = TimesOf(measures);
   std::vector<Margin> margins;
-  for (const auto& [fault, evidence] : EvidenceIn(record))
+  const std::map<model::Fault, Evidence> all = EvidenceIn(record);
+  for (const auto& [fault, evidence] : all)
     if (const auto margin = MarginOf(measures, fault, evidence, times)) margins.push_back(*margin);
-  KeepNearest(margins);
+  KeepNearest(margins, all);
   return margins;
 }
 

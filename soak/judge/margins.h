@@ -27,7 +27,8 @@ bool HasMargin(const model::Fault& fault, model::Role role);
 int64_t LongestBackOffNs(const Measures& measures);
 
 // The nearest come first, then the unmeasured ones, then those that fire in health too. The list is cut short, but it
-// has every margin with `fires_after_ns`. It is empty unless the record is of a sweep whose trigger took place.
+// has every margin with `fires_after_ns`, and every measured time-out and limit that does not fire in health. It is
+// empty unless the record is of a sweep whose trigger took place.
 std::vector<model::Margin> MarginsOf(const Measures& measures);
 
 }  // namespace csnake::soak

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <span>
 
+#include "model/activity.h"
 #include "model/ordinary.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
@@ -29,6 +30,16 @@ double ToSeconds(int64_t length_ns) { return static_cast<double>(length_ns) / kS
 Measures::Measures(const model::TrialRecord& record) : record_(record), sources_(SourcesOf(record)), ends_ns_{0} {
   for (const model::TrialLook& look : record.looks) ends_ns_.push_back(ends_ns_.back() + look.length_ns);
   ReadHealth();
+  for (const Series& series : record.series)
+    if (model::ActivityOf(series.fault.site) == model::Activity::kSignal) signals_.push_back(&series);
+}
+
+// Only a server without hooks has signs.
+bool Measures::Tells(const Series& series) const {
+  if (!model::IsActivity(series.fault) || !IsWork(series.fault) || series.fault == record_.plan.setup.condition.slowed)
+    return true;
+  const model::Fault sign = model::SiblingOf(series.fault.site, model::Activity::kConnect);
+  return std::ranges::count(record_.series, sign, &Series::fault) > 0;
 }
 
 void Measures::ReadHealth() {
@@ -90,6 +101,11 @@ double Measures::UsualAnswers(const Series& series) const {
 
 bool Measures::IsFailure(const Series& series, Span span) const {
   if (!IsExplicit(series.fault, series.role) || !IsNew(series, span)) return false;
+  // Any server logs and forks now and then. Controls tell how often (healthy.h), and only much more is a sign.
+  const auto activity = model::ActivityOf(series.fault.site);
+  if (activity && activity != model::Activity::kSignal && record_.plan.role == model::TrialRole::kControl &&
+      record_.plan.setup.condition.IsNone())
+    return false;
   // Another healthy state runs other code, with its own "not found" and "is it due?". An exception is never that, nor is
   // a time-out that ends in an error, nor a time-out or limit that a healthy system asks without its firing.
   const bool gives_up = model::HasOutcomes(series.fault.kind) ? IsReversed(series) : ChecksTime(series.role);
@@ -131,7 +147,9 @@ bool Measures::IsBelow(const Series& series, Span span, double factor) const {
 }
 
 bool Measures::IsFrozen(Span span) const {
-  const auto counts = [](Span part) { return [part](const Series& series) { return Count(series, part) > 0; }; };
+  const auto counts = [](Span part) {
+    return [part](const Series& series) { return !model::IsActivity(series.fault) && Count(series, part) > 0; };
+  };
   return std::ranges::none_of(record_.series, counts(span)) && std::ranges::any_of(record_.series, counts(before()));
 }
 
@@ -149,6 +167,8 @@ double Measures::HealthNoise(Span span) const {
 
 bool Measures::IsHealthBack(Span span) const {
   if (health_.empty()) return true;
+  for (const Series* signal : signals_)
+    if (2 * Count(*signal, span) * model::kSignalTickNs > static_cast<double>(Length(span))) return false;
   const double noisy = usual_health_ - HealthNoise(span);
   return Health(span) >= std::max(kHealthLost * usual_health_, std::min(kHealthBack * usual_health_, noisy));
 }

@@ -43,6 +43,8 @@ class Measures {
   // Of a loop: the seconds a second that threads spent in it.
   double Occupancy(const model::Series& series, Span span) const;
 
+  // False for an activity of a server with hooks, unless it has the cost: loops tell better what that server does.
+  bool Tells(const model::Series& series) const;
   // Whether it occurs in the span, and a healthy system has it hardly or never. False for loops.
   bool IsNew(const model::Series& series, Span span) const;
   // New, and explicit (signs.h). What a system in good health answers many times a second is no failure either.
@@ -55,7 +57,7 @@ class Measures {
   bool IsAbove(const model::Series& series, Span span, double factor) const;
   // Whether it occurred in every second of health, and has significantly less than that divided by `factor`.
   bool IsBelow(const model::Series& series, Span span, double factor) const;
-  bool IsFrozen(Span span) const;  // Nothing at all was counted, where a healthy system counts.
+  bool IsFrozen(Span span) const;  // No hook has counted, where those of a healthy system do.
 
   const Sources& sources() const { return sources_; }
   // These are 0 when the soak reports no health.
@@ -63,7 +65,7 @@ class Measures {
   double usual_health() const { return usual_health_; }
   double Health(Span span) const;
   double HealthNoise(Span span) const;  // By so much its mean in the span may differ by chance.
-  bool IsHealthBack(Span span) const;   // True when the soak reports no health.
+  bool IsHealthBack(Span span) const;   // With its signals. True when the soak reports no health.
 
   // Whether other processes kept the system from getting the processor time that it asked for.
   bool IsStarved(Span span) const;
@@ -76,6 +78,7 @@ class Measures {
   Sources sources_;
   std::vector<int64_t> ends_ns_;  // Element i is the length of the first i looks.
   std::vector<double> health_;    // For each look: the newest value, or 0 after a silence.
+  std::vector<const model::Series*> signals_;
   int64_t health_gap_ns_ = 0;
   double usual_health_ = 0;
   double health_deviation_ = 0;  // Of one value.

@@ -1,5 +1,5 @@
 // soak/run/executor.h — where surveys and trials are made: in systems of this machine (recorder.h), or on other machines
-// (cluster/).
+// (slurm/).
 #pragma once
 
 #include <atomic>

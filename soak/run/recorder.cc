@@ -51,10 +51,9 @@ class Recording {
     const std::vector<store::LiveSlot> before = system_.soak().Slots();
     // How long an event without a length takes is not known beforehand.
     const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
-    int64_t hold_ns = FullWatchNs(std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]));
+    const int64_t trigger_ns = std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]);
     // A cost leaves little room to catch up, and a recovery may go back far beyond the trigger.
-    if (plan.setup.condition.slowed && plan.clock == model::Clock::kSimulated)
-      hold_ns = std::max(hold_ns, kLongWatchNs);
+    const int64_t hold_ns = plan.setup.condition.slowed ? LongWatchNs(trigger_ns, plan.clock) : FullWatchNs(trigger_ns);
     const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + hold_ns;
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
       record_.not_made = kNotBorne;
@@ -134,7 +133,7 @@ class Recording {
     system_.Append(pointers, record_);
     if (record_.series.size() > known) healthy_.Fill(record_);
     record_.missing = system_.MissingProgram();
-    if (Spins()) record_.not_made = "the knock-out made the system spin, which says nothing about the outage";
+    if (Spins()) record_.not_made = "the ablation made the system spin, which says nothing about the outage";
     return {};
   }
 
@@ -181,7 +180,8 @@ class Recording {
   Result<void> MakeFault(const model::Trigger& trigger, const model::Fault& fault) {
     const auto process = system_.ProcessOf(trigger);
     if (!process) {
-      record_.not_made = "the soak has no process " + std::to_string(trigger.instance) + " of " + trigger.program;
+      record_.not_made = "the soak has no process " +
+                         (trigger.instance > 0 ? std::to_string(trigger.instance) + " " : "") + "of " + trigger.program;
       return {};
     }
     const auto number = system_.soak().Arm(ToArm(fault, trigger.length_ns, *process));
@@ -223,12 +223,13 @@ class Recording {
     const runner::SoakState& state = system_.state();
     const std::string limit = LimitText(timeouts(), &Timeouts::event_ns);
     if (!state.starting_servers.empty())
-      Remark("server " + state.starting_servers.front() + " was not ready after " + limit + ", when the watch began");
+      Remark("server " + state.starting_servers.front() + " was not ready after " + limit +
+             ", when the observation window began");
     if (!state.event_runs) return;
     const std::string late = "the command of the event \"" + name + "\" had not ended after " + limit;
-    Remark(late + ", when the watch began");
+    Remark(late + ", when the observation window began");
     if (!state.event_has_hooks)
-      record_.unfinished = late + ", nor in the watch; raise that limit, or start what is meant to go on with &";
+      record_.unfinished = late + ", nor in that window; raise that limit, or start what is meant to go on with &";
   }
 
   Result<void> HoldUntil(int64_t end_ns) {

@@ -8,7 +8,9 @@
 #include <vector>
 
 #include "config/timeouts.h"
+#include "model/activity.h"
 #include "model/ordinary.h"
+#include "model/process_name.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
@@ -75,8 +77,9 @@ Result<void> LookAtRest(Started& started) {
 Result<std::vector<Fault>> GuardsReached(Started& started) {
   runner::Soak& soak = started.system->soak();
   std::vector<Fault> guards, reached;
-  std::ranges::copy_if(started.system->faults(), std::back_inserter(guards),
-                       [](const Fault& fault) { return !IsWork(fault) && !model::HasOutcomes(fault.kind); });
+  std::ranges::copy_if(started.system->faults(), std::back_inserter(guards), [](const Fault& fault) {
+    return !IsWork(fault) && !model::HasOutcomes(fault.kind) && !model::IsActivity(fault);
+  });
   for (size_t first = 0; first < guards.size(); first += runner::kArmedMax) {
     std::vector<std::pair<Fault, int>> armed;
     for (const Fault& fault : std::span(guards).subspan(first, std::min(runner::kArmedMax, guards.size() - first))) {
@@ -107,7 +110,8 @@ Result<void> Rest(Started& started, int64_t times) {
 }
 
 // Forcing what a healthy system answers often would change nothing.
-void AddErrors(const Started& started, const Measures& measures, const std::vector<Fault>& guards, Survey& survey) {
+void AddErrors(const Started& started, const Measures& measures, const std::vector<Fault>& guards,
+               std::span<const store::LiveProcess> processes, Survey& survey) {
   const runner::SoakState& state = started.system->state();
   std::map<Fault, double> rates;
   for (const model::Series& series : measures.record().series)
@@ -118,7 +122,40 @@ void AddErrors(const Started& started, const Measures& measures, const std::vect
   for (const Fault& fault : errors) {
     const double rate = rates[fault], other = rates[{fault.site, fault.kind, fault.value == 0}];
     if (!model::IsOrdinary(fault.kind, rate, rate + other))
-      std::ranges::move(ErrorReached(fault, state.counts, state.processes), std::back_inserter(survey.reached));
+      std::ranges::move(ErrorReached(fault, state.counts, processes), std::back_inserter(survey.reached));
+  }
+}
+
+// Several main processes of one server and program keep their numbers, which alone tell them apart.
+std::vector<store::LiveProcess> NamedProcesses(const System& system) {
+  std::vector<store::LiveProcess> processes = system.state().processes;
+  std::vector<model::ProcessName> names;
+  std::map<std::string, int> mains;
+  for (const store::LiveProcess& process : processes) {
+    const auto& name = names.emplace_back(process.alive ? system.soak().NameOf(process) : model::ProcessName());
+    if (name.kind == model::kMainProcess) ++mains[ToText(name)];
+  }
+  for (size_t i = 0; i < processes.size(); ++i)
+    if (!names[i].server.empty() && mains[ToText(names[i])] <= 1)
+      std::tie(processes[i].program, processes[i].instance) = std::pair(ToText(names[i]), 0);
+  return processes;
+}
+
+void AddActivities(const Started& started, const Measures& measures, Survey& survey) {
+  for (const model::Series& series : measures.record().series)
+    if (const auto count = static_cast<uint64_t>(Measures::Count(series, measures.before()));
+        model::IsActivity(series.fault) && IsWork(series.fault) && count > 0)
+      survey.reached.push_back({.trigger = {.fault = series.fault}, .count = count});
+  const auto is_counted = [&](model::Activity activity, const config::Server& server) {
+    return CountOf(started.system->state().counts, {0, model::FaultOf(activity, server.name).site, 0}).has_value();
+  };
+  for (const config::Server& server : started.soak->servers) {
+    if (!is_counted(model::Activity::kConnect, server)) continue;
+    survey.reached.push_back({.trigger = {.fault = model::FaultOf(model::Activity::kConnect, server.name)}});
+    if (!is_counted(model::Activity::kMessage, server))
+      survey.notes.push_back("server " + server.name +
+                             " has no hooks, and none of its messages is seen, so it gets no cost there: it is idle, "
+                             "or does not call a shared C library");
   }
 }
 
@@ -128,17 +165,24 @@ Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey
   const auto guards = GuardsReached(started);
   if (!guards) return std::unexpected(guards.error());
   if (auto good = Rest(started, 2); !good) return good;
-  if (std::ranges::none_of(system.faults(), IsWork))
-    return Unusable(started, "reached no loop of an instrumented program. Build what it starts with csnake-c++");
-  survey = {.reached = LoopsReached(before, system.soak().Slots(), system.state().processes,
+  if (started.soak->servers.empty() && std::ranges::none_of(system.faults(), IsWork))
+    return Unusable(started,
+                    "reached no loop of an instrumented program. Build what it starts with csnake-c++, or name its "
+                    "`servers`, which need no hooks");
+  const std::vector<store::LiveProcess> processes = NamedProcesses(system);
+  survey = {.reached = LoopsReached(before, system.soak().Slots(), processes,
                                     [&](const store::Monitor& monitor) { return system.FaultOf(monitor); })};
   for (const store::LiveProcess& process : system.state().processes)
     if (std::ranges::count(system.state().of_load, process.pid) > 0)
       for (Reached& loop : survey.reached) loop.of_load = loop.of_load || loop.process == process.order;
   const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
   const Measures measures(record);
-  AddErrors(started, measures, *guards, survey);
-  if (survey.reached.empty())
+  AddErrors(started, measures, *guards, processes, survey);
+  const size_t of_code = survey.reached.size();
+  AddActivities(started, measures, survey);
+  const bool lacks_hooks = std::ranges::any_of(std::span(survey.reached).subspan(of_code),
+                                               [](const Reached& one) { return one.count == 0; });
+  if (of_code == 0 && !lacks_hooks)
     return Unusable(started,
                     "stands still without any trigger: it runs, but reaches no fault point any more. Does it hang, or "
                     "has its load ended?");
@@ -167,6 +211,8 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
   const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
   if (const Measures measures(record); started.soak->ReportsHealth() && measures.usual_health() <= 0)
     return Unusable(started, "reports a health of 0 without any trigger, so no trial could show an outage");
+  if (const std::string& failure = started.system->state().signal_failure; survey != nullptr && !failure.empty())
+    return Unusable(started, "is not healthy without any trigger: " + failure);
   return {};
 }
 

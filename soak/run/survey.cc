@@ -39,13 +39,15 @@ bool HaveOneRole(const Loops& a, const Loops& b) {
 // Where one process alone reaches a fault, the trigger names none, and so also fits a system that starts in another
 // order.
 void AddProcesses(const std::vector<std::pair<const LiveProcess*, Reached>>& places, std::vector<Reached>& all) {
+  const auto first = std::ssize(all);
   for (auto [process, reached] : places) {
-    if (places.size() > 1) {
-      reached.trigger.program = process->program;
-      reached.trigger.instance = process->instance;
-    }
-    all.push_back(std::move(reached));
+    reached.trigger.program = process->program;
+    reached.trigger.instance = process->instance;
+    // The oldest stands for all processes of one name.
+    if (std::ranges::find(all.begin() + first, all.end(), reached.trigger, &Reached::trigger) == all.end())
+      all.push_back(std::move(reached));
   }
+  if (std::ssize(all) == first + 1) all.back().trigger = {.fault = all.back().trigger.fault};
 }
 
 }  // namespace

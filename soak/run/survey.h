@@ -29,7 +29,9 @@ struct Reached {
 };
 
 struct Survey {
-  std::vector<Reached> reached = {};    // The loops, the busiest first; then the errors.
+  // The loops, the busiest first; then the errors. Then the activities (model/activity.h) that can have a cost, and
+  // kConnect for each server without hooks.
+  std::vector<Reached> reached = {};
   std::vector<std::string> notes = {};  // What speaks against trials in this soak.
   model::Clock clock = model::Clock::kReal;
   double speed = 1;                  // Seconds on that clock in a real one, at rest.

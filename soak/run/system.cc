@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "model/process_name.h"
 #include "runner/process.h"
 #include "soak/judge/margins.h"
 #include "soak/judge/signs.h"
@@ -264,6 +265,12 @@ std::string System::MissingProgram() const {
 
 std::optional<uint32_t> System::ProcessOf(const model::Trigger& trigger) const {
   if (trigger.program.empty()) return 0;
+  if (!model::ProcessNameFromText(trigger.program).server.empty()) {
+    const auto oldest = std::ranges::find_if(state_.processes, [&](const LiveProcess& process) {
+      return process.alive && ToText(soak_->NameOf(process)) == trigger.program;
+    });
+    return oldest == state_.processes.end() ? std::nullopt : std::optional(oldest->order);
+  }
   for (const auto& processes : {seats_.value_or(std::vector<LiveProcess>()), state_.processes})
     for (const LiveProcess& process : processes)
       if (process.alive && process.program == trigger.program && process.instance == trigger.instance)

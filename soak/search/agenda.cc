@@ -116,7 +116,7 @@ void Agenda::Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan
 }
 
 void Agenda::Require(const model::SoakSetup& setup, std::span<const model::Trigger> again) {
-  for (const model::Trigger& trigger : again) entries_.at(setup).search.Require({setup, trigger});
+  for (const model::Trigger& trigger : again) entries_.at(setup).search.Require(PlanToTryAgain(setup, trigger));
 }
 
 void Agenda::Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue,

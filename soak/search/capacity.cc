@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "model/activity.h"
 #include "soak/judge/levels.h"
 #include "soak/search/bisection.h"
 #include "soak/tuning.h"
@@ -73,9 +74,14 @@ Capacity CapacityOf(const Table& table) {
 
 void WantRates(const Subject& subject, const Table& table, std::span<const model::Trigger> triggers,
                std::vector<Wanted>& wanted) {
+  // Without hooks there are few other trials, and the capacity is much of what can be told.
+  const bool is_blind = std::ranges::all_of(subject.survey.reached, [](const Reached& one) {
+    return one.trigger.fault && model::IsActivity(*one.trigger.fault);
+  });
   const auto want = [&](model::TrialPlan plan) {
+    const double promise = is_blind && plan.role == model::TrialRole::kCapacity ? kLetDown : kUnlikely;
     plan.clock = subject.survey.clock;
-    wanted.push_back({.plan = std::move(plan), .promise = kUnlikely, .is_conditional = true});
+    wanted.push_back({.plan = std::move(plan), .promise = promise, .is_conditional = true});
   };
   const Capacity capacity = CapacityOf(table);
   if (capacity.missing) return want(*capacity.missing);

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
 
+#include "model/activity.h"
 #include "model/work.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
@@ -29,11 +31,12 @@ double MeritOf(const Feeder& one) {
   return one.Gain() / Seconds(kStallNs.front() + trigger.length_ns);
 }
 
-// What a trial under a cost leaves of a promise. An outage at too high a cost is a near miss, and so is a slow recovery:
-// a mere backlog at kStrain takes four lengths of the trigger.
+// What a trial under a cost leaves of a promise. An outage at too high a cost is a near miss, and so are a state in which
+// the system settled and a slow recovery: a mere backlog at kStrain takes four lengths of the trigger.
 double LeftBy(const Trial& trial) {
   if (trial.outcome == Outcome::kNotMade || (HasLostHealth(trial) && HasExtraWork(trial))) return 1;
   if (trial.outcome != Outcome::kRecovered) return 1 / kMoved;
+  if (trial.settled) return kKeepsUp;
   const double lengths = Seconds(trial.recovery_ns) / Seconds(std::max(kQuietNs, trial.trigger.length_ns));
   return std::lerp(1 / kMoved, kKeepsUp, std::min(1.0, lengths * (1 - kStrain) / kStrain));
 }
@@ -51,7 +54,8 @@ class Ladders {
       if (subject_.May("rate") && subject_.rate >= kLeastRate * lighter)
         rates.push_back(RoundLevel(subject_.rate / lighter));
     // What one rate has shown says something about the others.
-    for (const int64_t rate : rates) promise *= std::cbrt(Left(rate));
+    std::map<int64_t, double> left;
+    for (const int64_t rate : rates) promise *= std::cbrt(left[rate] = Left(rate));
     int64_t before_ns = 0;
     for (const int64_t rate : rates) {
       const Trials& ramps = table_.Probes({.rate = rate}, {.fault = loop_});
@@ -60,7 +64,8 @@ class Ladders {
       const bool is_same = borne.cost_ns > 0 && borne.cost_ns < static_cast<int64_t>(kMoved) * before_ns;
       if (borne.bound == model::Bound::kNone || is_same) promise *= kLetDown;
       before_ns = borne.cost_ns;
-      Climb(rate, trigger, std::exchange(promise, promise * kStrain));
+      Climb(rate, trigger, promise, left.at(rate));
+      promise *= kStrain;
     }
   }
 
@@ -79,6 +84,12 @@ class Ladders {
     }
   }
 
+  // It tells the slowest device that the soak as configured bears, whatever else may follow from it.
+  void OfRamp(double promise) {
+    if (table_.Probes({}, {.fault = loop_}).empty())
+      Offer({table_.With({}), {.fault = loop_}, TrialRole::kCapacity}, promise);
+  }
+
   std::optional<Wanted>& best() { return best_; }
 
  private:
@@ -90,7 +101,7 @@ class Ladders {
     return left;
   }
 
-  void Climb(int64_t rate, const Trigger& trigger, double promise) {
+  void Climb(int64_t rate, const Trigger& trigger, double promise, double left) {
     const Trials& ramps = table_.Probes({.rate = rate}, {.fault = loop_});
     if (ramps.empty()) {
       // It takes about as long as the trigger that follows it.
@@ -102,7 +113,7 @@ class Ladders {
     // At its capacity a system never catches up, so a longer trigger at a lower cost tells more.
     if (const auto cost_ns = NextRung(rate, trigger, static_cast<double>(borne->cost_ns)))
       Offer({table_.With({.rate = rate, .slowed = loop_, .cost_ns = *cost_ns}), trigger},
-            promise * std::pow(Left(rate), 2.0 / 3) * (*cost_ns >= borne->cost_ns ? kLetDown : 1));
+            promise * std::pow(left, 2.0 / 3) * (*cost_ns >= borne->cost_ns ? kLetDown : 1));
   }
 
   // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
@@ -191,10 +202,39 @@ class Chooser {
 
   std::optional<Wanted> OfRecovery(const Fault& loop, std::span<const Feeder> feeders) const {
     Ladders ladders(subject_, table_, loop);
+    // What runs after a stall mostly passes its errors on, and what runs after an event mostly copies data.
     for (const Feeder& one : feeders)
       if (one.IsOfRecovery() || WeightOf(loop) > 1)
-        ladders.OfRecovery(one, recoveries_ns_,
-                           WeightOf(loop) * kLetDown * kMoved * std::log10(kLacks + one.work.iterations));
+        ladders.OfRecovery(
+            one, recoveries_ns_,
+            WeightOf(loop) * (one.trial->trigger.fault ? kUnlikely : 1) * std::log10(kLacks + one.work.iterations));
+    return std::move(ladders.best());
+  }
+
+  // In a server with hooks a cost in a loop tells more: it names the work. No activity can be stalled, so the pause of its
+  // server stands in for that.
+  std::optional<Wanted> OfActivity(const Fault& activity, bool is_busy, std::span<const Feeder> feeders) const {
+    Ladders ladders(subject_, table_, activity);
+    const std::string_view server = model::OwnerOf(catalogue_, activity.site).name;
+    const bool is_blind = subject_.LacksHooks(server);
+    const double weight = is_blind ? 1 : kUnlikely;
+    std::vector<int64_t> lengths = is_blind ? std::vector(kBlindNs.begin(), kBlindNs.end()) : recoveries_ns_;
+    std::erase_if(lengths, [&](int64_t length_ns) { return length_ns > PatientNs(subject_.survey.clock); });
+    // A shorter recovery is hardly worse. One that does its work several times takes less for each of them, and comes later.
+    double most = 0;
+    for (const Feeder& one : feeders) most = std::max(most, one.IsOfRecovery() ? 1 / one.work.iterations : 0);
+    for (const Feeder& one : feeders)
+      if (one.IsOfRecovery() && !lengths.empty())
+        ladders.OfRecovery(one, {{std::ranges::max(lengths)}}, weight * kLikely * kMoved / one.work.iterations / most);
+    if (!is_busy) return std::move(ladders.best());
+    ladders.OfRamp(weight * kLikely);
+    lengths.push_back(kStallNs.front());
+    for (const config::SoakEvent& event : subject_.events)
+      if (event.of_server && event.pause == server)
+        for (const int64_t length_ns : lengths)
+          ladders.OfBusyLoop({.event = event.name, .length_ns = length_ns}, weight * kLetDown);
+    for (const Feeder& one : feeders)
+      if (one.trial->trigger.length_ns == 0) ladders.OfBusyLoop(one.trial->trigger, weight * kUnlikely);
     return std::move(ladders.best());
   }
 
@@ -262,7 +302,14 @@ void Costs::Want(const model::Catalogue& catalogue, const Subject& subject, cons
       if (some.empty() || !some.front().IsOfRecovery())
         want(loop, [&] { return chooser.OfBusyLoop(reached, loop, some); });
     }
-  for (const auto& [loop, some] : feeders_) want(loop, [&] { return chooser.OfRecovery(loop, some); });
+  for (const Reached& reached : subject.survey.reached)
+    if (const Fault activity = reached.trigger.fault.value_or(Fault());
+        model::IsActivity(activity) && reached.count > 0)
+      want(activity, [&] { return chooser.OfActivity(activity, true, feeders_[activity]); });
+  for (const auto& [loop, some] : feeders_)
+    want(loop, [&] {
+      return model::IsActivity(loop) ? chooser.OfActivity(loop, false, some) : chooser.OfRecovery(loop, some);
+    });
 }
 
 }  // namespace csnake::soak

@@ -7,8 +7,10 @@
 #include <set>
 #include <tuple>
 
+#include "model/activity.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
+#include "soak/search/shrink.h"
 
 namespace csnake::soak {
 namespace {
@@ -121,8 +123,7 @@ class Follower {
     if (!outage_.condition.slowed || outage_.condition.recovery_ns > 0 || !table_.Controls(outage_.condition).empty())
       return false;
     Trial watch = first_;
-    watch.watched_ns =
-        std::max(FullWatchNs(first_.trigger.length_ns), fastest_ == Clock::kSimulated ? kLongWatchNs : 0);
+    watch.watched_ns = LongWatchNs(first_.trigger.length_ns, fastest_);
     const Trigger wait{.length_ns = ControlNs(first_.trigger.length_ns, {&watch})};
     outage_.missing = {{.setup = first_.setup, .trigger = wait, .role = TrialRole::kControl, .clock = fastest_}};
     return true;
@@ -231,6 +232,23 @@ class Follower {
       outage_.why = "nothing sustains it: all that is necessary to it happens only during the trigger or soon after";
     } else if (NeedsLine() && (search.prevented_by.empty() || !IsRenewed(search.prevented_by.front()))) {
       outage_.state = search.missing.empty() ? State::kRefuted : State::kUnconfirmed;
+    } else if (search.prevented_by.empty() && search.missing.empty()) {
+      RuleOutCatchingUp();
+    }
+  }
+
+  // No knock-out shows that work is done again. The backlog of a stall is gone within its watch, but a restart or a join
+  // leaves work of any size. So a lower cost has to recover first, and much sooner than this one was watched.
+  void RuleOutCatchingUp() {
+    if (!outage_.condition.slowed || outage_.trigger.length_ns > 0) return;
+    const auto watched_ns = std::ranges::max(outage_.series.stayed, {}, &Trial::watched_ns)->watched_ns;
+    const Levels levels = LevelsOf(table_, outage_.condition, outage_.trigger).value_or(Levels());
+    if (2 * CatchUpNs(table_, outage_.condition, outage_.trigger) > watched_ns) {
+      outage_.state = State::kRefuted;
+    } else if (levels.vulnerability.heals_below == 0 && levels.next) {
+      outage_.state = State::kUnconfirmed;
+      outage_.missing = {
+          table_.Next({table_.With(*levels.next), outage_.trigger, TrialRole::kBisect, {}, 0, outage_.clock})};
     }
   }
 
@@ -243,8 +261,9 @@ class Follower {
   bool IsWatchedLong() const { return std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0; }
 
   // At full health an outage is work that is thrown away and done again, so a knock-out has to end it. Releases without
-  // the long watch asked that only under a condition.
+  // the long watch asked that only under a condition. Without hooks, its signs have to do.
   bool NeedsLine() const {
+    if (std::ranges::any_of(InMost(outage_.series.stayed, &Trial::failures), model::IsActivity)) return false;
     return (!IsAsConfigured() || IsWatchedLong()) && std::ranges::all_of(outage_.series.stayed, [](const Trial* one) {
              return one->health && one->health->back;
            });

@@ -47,6 +47,7 @@ inline bool IsLive(const Outage& outage) {
 // It is confirmed under a cost, and no time-out or limit explains it. Another scenario may show one of its loops alone.
 inline bool ResistsKnockOuts(const Outage& outage) {
   return outage.state == State::kConfirmed && outage.condition.slowed && outage.search.prevented_by.empty() &&
+         (outage.search.trials > 0 || !outage.search.missing.empty()) &&
          (outage.search.missing.empty() || !outage.search.is_hopeful);
 }
 

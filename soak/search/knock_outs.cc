@@ -203,7 +203,7 @@ class Searching {
       suspect.prevented = votes.yes;
       suspect.stayed = votes.no;
       if (result == Votes::Result::kYes) return State::kNecessary;
-      if (result == Votes::Result::kOpen && votes.yes > 0) return State::kPromising;
+      if (Prevents(votes)) return State::kPromising;
       return votes.no > 0 ? State::kCleared : State::kSilent;
     }
     const bool cleared = std::ranges::any_of(results_, [&](const auto& group) {
@@ -225,7 +225,7 @@ class Searching {
     return std::ranges::all_of(some, [&](const Suspect* one) { return one->rank == some.front()->rank; });
   }
 
-  // Retries at several layers each sustain an outage, so no single knock-out ends it. False: that has been tried.
+  // Retries at several layers each sustain an outage, so no single knock-out ends it. False: none is left to try.
   bool AskAllAtOnce(Search& search) const {
     std::vector<Fault> all;
     for (const Suspect& one : suspects_)
@@ -233,7 +233,7 @@ class Searching {
           std::ranges::count(all, one.fault.site, &Fault::site) == 0)
         all.push_back(one.fault);
     const auto has_all = [&](const auto& one) { return SuspectsIn(one.first).size() >= all.size(); };
-    if (std::ranges::any_of(results_, has_all)) return false;
+    if (all.empty() || std::ranges::any_of(results_, has_all)) return false;
     Ask(std::move(all), 1, search);
     return true;
   }

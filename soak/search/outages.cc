@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "model/activity.h"
 #include "soak/judge/signs.h"
 
 namespace csnake::soak {
@@ -139,7 +140,8 @@ class Sorter {
 
 size_t SignsOf(const Trial& trial) {
   const auto& slowed = trial.setup.condition.slowed;
-  return (trial.health && trial.health->back ? 0U : 1U) + (!slowed || Has(trial.persists, slowed) ? 1U : 0U);
+  const bool is_well = trial.health && trial.health->back && std::ranges::none_of(trial.failures, model::IsActivity);
+  return (is_well ? 0U : 1U) + (!slowed || Has(trial.persists, slowed) ? 1U : 0U);
 }
 
 void Outages::Renew(const Table& table, const Table::Key& key) {

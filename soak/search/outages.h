@@ -46,7 +46,8 @@ class Outages {
   std::map<std::pair<Table::Key, bool>, Candidate> candidates_;
 };
 
-// Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2.
+// Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2. The signs of a server
+// without hooks count as health: they are far above all that it does by itself.
 size_t SignsOf(const model::Trial& trial);
 
 }  // namespace csnake::soak

@@ -84,6 +84,12 @@ std::vector<Required> RequiredOf(const Demands& demands, const Table& table) {
   return required;
 }
 
+TrialPlan PlanToTryAgain(const model::SoakSetup& setup, const Trigger& trigger) {
+  return {.setup = setup,
+          .trigger = trigger,
+          .clock = trigger.length_ns > kPatientNs ? model::Clock::kSimulated : model::Clock::kReal};
+}
+
 size_t BeyondReach(std::span<const Required> required) {
   std::set<model::Fault> beyond;
   for (const Required& one : required)

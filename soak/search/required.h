@@ -51,4 +51,7 @@ int64_t ExpectedNs(const model::TrialPlan& plan);
 int64_t EnoughNs(std::span<const Required> required, std::span<const model::Trial> unconfirmed, int64_t start_ns,
                  int systems);
 
+// The scenario for a trigger of store::Sweep::again. One of minutes was tried in simulated time, and stays there.
+model::TrialPlan PlanToTryAgain(const model::SoakSetup& setup, const model::Trigger& trigger);
+
 }  // namespace csnake::soak

@@ -108,7 +108,10 @@ void SoakSearch::WantShrunk(const Outage& outage) {
     probe->clock = subject_.survey.clock;
     wanted_.push_back({.plan = *probe, .promise = 1, .is_conditional = true});
   } else if (const auto levels = LevelsOf(table_, outage.condition, outage.trigger); levels && levels->next) {
-    want(*levels->next, outage.trigger, levels->vulnerability.rough ? kLetDown : kUnlikely);
+    want(*levels->next, outage.trigger,
+         !levels->vulnerability.rough ? kUnlikely
+         : ResistsKnockOuts(outage)   ? kLetDown
+                                      : kLikely * kLikely);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "model/activity.h"
 #include "soak/search/capacity.h"
 #include "soak/tuning.h"
 
@@ -52,6 +53,8 @@ const Trials& RampsOf(const Table& table, const Condition& condition) {
 // What trials without this cost have shown of the slowed loop. One that runs only in a recovery has no capacity.
 Vulnerability OfCost(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   Vulnerability cost{.knob = Vulnerability::Knob::kCost, .bound = model::Bound::kNone};
+  cost.is_bandwidth =
+      model::ActivityOf(condition.slowed.value_or(model::Fault()).site).transform(model::CountsBytes) == true;
   for (const Trial* trial : table.Row({.clock_factor = condition.clock_factor}, trigger))
     if (const auto loop = std::ranges::find(trial->extra, condition.slowed, &model::ExtraWork::fault);
         loop != trial->extra.end() && cost.today == 0)
@@ -75,6 +78,20 @@ Bisection LengthsOf(const Table& table, const Condition& condition, const model:
     if (trial->knocked_out.empty() && trigger.length_ns > 0)
       lengths.Add(trial->trigger.length_ns, StayedDown(table, *trial));
   return lengths;
+}
+
+int64_t CatchUpNs(const Table& table, const Condition& condition, const model::Trigger& trigger) {
+  double iterations = 0;
+  for (const auto& [key, row] : table.Slowing(condition.slowed.value_or(model::Fault()), condition.rate)) {
+    if (!SameTrigger(key.second, trigger) || key.first.cost_ns >= condition.cost_ns) continue;
+    for (const Trial* trial : row)
+      if (trial->outcome == Outcome::kRecovered && trial->knocked_out.empty())
+        iterations = static_cast<double>(trial->recovery_ns) / static_cast<double>(key.first.cost_ns);
+  }
+  for (const Trial* trial : table.Row({}, trigger))
+    for (const model::ExtraWork& work : trial->extra)
+      if (work.fault == condition.slowed) iterations = std::max(iterations, work.iterations);
+  return static_cast<int64_t>(iterations * static_cast<double>(condition.cost_ns));
 }
 
 std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {

@@ -24,4 +24,8 @@ struct Levels {
 // Absent: the outage has no cost, and no trial has varied the rate.
 std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
 
+// For how long mere catching up may keep a system down under this cost. It is the longer of two times: that of the extra
+// work which the trigger brings without the cost, and the recovery at the next lower cost, in proportion.
+int64_t CatchUpNs(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
+
 }  // namespace csnake::soak

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "model/activity.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
 
@@ -105,10 +106,16 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
         want(kUnlikely, trigger, length_ns);
   }
 
+  for (const config::SoakEvent& event : subject.events)
+    if (event.of_server && subject.LacksHooks(event.pause) && IsChosen({.event = event.name}, options))
+      for (const int64_t length_ns : kBlindNs)
+        if (length_ns <= PatientNs(subject.survey.clock)) want(kLikely * kMoved, {.event = event.name}, length_ns);
   const MarginsOfThreads margins = MarginsOfFirst(first, table);
   const auto is_long = [](const Trial* trial) { return trial->trigger.length_ns >= kStallNs.front(); };
   for (const Reached& one : subject.survey.reached) {
-    if (!IsChosen(one.trigger, options) || std::ranges::any_of(table.Row({}, one.trigger), is_long)) continue;
+    if (model::IsActivity(one.trigger.fault.value_or(model::Fault())) || !IsChosen(one.trigger, options) ||
+        std::ranges::any_of(table.Row({}, one.trigger), is_long))
+      continue;
     // An error that the code decides on without its reason confirms nothing.
     if (one.roles.empty())
       want(one.trigger.IsFromOutside() ? kUnlikely : kUnlikely * kUnlikely, one.trigger, kStallNs.back());

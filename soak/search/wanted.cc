@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/activity.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -15,6 +16,11 @@ bool IsChosen(const model::Trigger& trigger, const SweepOptions& options) {
 
 model::Trigger SubjectOf(const model::TrialPlan& plan) {
   return plan.setup.condition.slowed ? model::Trigger{.fault = plan.setup.condition.slowed} : plan.trigger;
+}
+
+bool Subject::LacksHooks(std::string_view server) const {
+  const model::Trigger mark{.fault = model::FaultOf(model::Activity::kConnect, server)};
+  return std::ranges::count(survey.reached, mark, &Reached::trigger) > 0;
 }
 
 bool Subject::May(std::string_view condition) const { return std::ranges::count(conditions, condition) > 0; }

@@ -48,6 +48,7 @@ struct Subject {
   double rate = 0;                               // 0: it has no `{rate}`.
 
   bool May(std::string_view condition) const;
+  bool LacksHooks(std::string_view server) const;
 };
 
 // An outage of the soak as configured decides a gate, so it does not compete with the rest of the search.

@@ -83,8 +83,6 @@ add_dependencies(benches simulate)
 add_executable(soak_map EXCLUDE_FROM_ALL soak_map.cc)
 target_link_libraries(soak_map PRIVATE csnake_options csnake::soak csnake::score fmt::fmt)
 add_dependencies(benches soak_map)
-# simulated_time.py builds it with the wrappers; this gives the lint its flags.
-add_executable(servers_load EXCLUDE_FROM_ALL servers/load.c)
 
 include(CsnakeCheckRegisteredTests)
 csnake_check_registered_tests(${CMAKE_CURRENT_SOURCE_DIR})

@@ -3,7 +3,7 @@
 
 Usage: tests/bench/simulated_time.py BIN [PART...] [SYSTEM...], where BIN is the folder of the programs.
 
-  speed    of each target's `ordinary`, of Redis and of PostgreSQL, in trials without a trigger
+  speed    of each target's `ordinary`, in trials without a trigger
   trials   a minute of `csnake soak` on each clock
   truth    each target's `prove`, plain and repaired, on each clock
   alarms   300 trials without a trigger, half of them beside two busy loops
@@ -14,7 +14,6 @@ that does nothing else.
 """
 import concurrent.futures
 import contextlib
-import glob
 import json
 import math
 import os
@@ -23,7 +22,6 @@ import re
 import shutil
 import subprocess
 import sys
-import tempfile
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -31,11 +29,9 @@ from usage import measure, printed
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 TARGETS = sorted(path.parent.name for path in ROOT.glob("targets/*/truth.yml"))
-SERVERS = ["redis", "postgresql"]
 COMPARED = ["frontcache", "logbroker", "shardmeta"]
 CLOCKS = ["real", "simulated"]
 ALARMS = 300
-NOBODY = 65534
 
 Json = dict[str, Any]
 
@@ -60,46 +56,28 @@ def built(system: str, with_tests: bool = False, repaired: bool = False) -> path
     return folder
 
 
-def stored(folder: pathlib.Path, key: str, user: list[str]) -> list[Json]:
+def stored(folder: pathlib.Path, key: str) -> list[Json]:
     """The trials if `key` is "soak", and the runs if it is "test"."""
-    lines = map(json.loads, printed([*user, "csnake", "runs", "--json"], folder).splitlines())
+    lines = map(json.loads, printed(["csnake", "runs", "--json"], folder).splitlines())
     return [line for line in lines if key in line]
 
 
-def soak(folder: pathlib.Path, words: list[str], user: list[str]) -> tuple[list[Json], float]:
+def soak(folder: pathlib.Path, words: list[str]) -> tuple[list[Json], float]:
     """The trials of a new campaign, and its seconds."""
     shutil.rmtree(folder / ".csnake", ignore_errors=True)
-    seconds = measure([*user, "csnake", "soak", *words], folder).wall
-    return stored(folder, "soak", user), seconds
+    seconds = measure(["csnake", "soak", *words], folder).wall
+    return stored(folder, "soak"), seconds
 
 
 def speed_of(trials: list[Json]) -> float:
     return float(sum(trial["simulated_ms"] for trial in trials) / sum(trial["real_ms"] for trial in trials))
 
 
-@contextlib.contextmanager
-def servers() -> Iterator[tuple[pathlib.Path, list[str]]]:
-    """A project with both servers, and the words that run a command there. PostgreSQL refuses root."""
-    with tempfile.TemporaryDirectory() as name:
-        folder = pathlib.Path(name)
-        shutil.copytree(ROOT / "tests/bench/servers", folder, dirs_exist_ok=True)
-        measure(["csnake-cc", "-O2", "load.c", "-o", "load"], folder)
-        (folder / "redis-server").symlink_to("/usr/bin/redis-check-rdb")  # It is the server under another name.
-        postgresql = glob.glob(str(ROOT / "build/postgresql/usr/lib/postgresql/*/bin"))
-        user = ["env", "PATH=" + os.pathsep.join([name, *postgresql, os.environ["PATH"]])]
-        if os.geteuid() == 0:
-            os.chown(folder, NOBODY, NOBODY)
-            user += ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups"]
-        yield folder, user
-
-
 def speed(systems: list[str]) -> None:
     print("| system | speed |\n|---|---|")
-    for system in systems or TARGETS + SERVERS:
-        place = servers() if system in SERVERS else contextlib.nullcontext((built(system), list[str]()))
-        with place as (folder, user):
-            chosen = ["--soak", f"^{system if system in SERVERS else 'ordinary'}$", "--clock", "simulated"]
-            trials, _ = soak(folder, [*chosen, "--untriggered", "20", "--jobs", "1"], user)
+    for system in systems or TARGETS:
+        trials, _ = soak(built(system),
+                         ["--soak", "^ordinary$", "--clock", "simulated", "--untriggered", "20", "--jobs", "1"])
         print(f"| {system} | {speed_of(trials):.1f} |")
 
 
@@ -109,7 +87,7 @@ def trials_a_minute(systems: list[str]) -> None:
     for system in systems or COMPARED:
         folder, rates, watched = built(system), [], []
         for clock in CLOCKS:
-            trials, seconds = soak(folder, ["--soak", "^ordinary$", "--clock", clock, "--budget", "1m"], [])
+            trials, seconds = soak(folder, ["--soak", "^ordinary$", "--clock", clock, "--budget", "1m"])
             rates.append(60 * len(trials) / seconds)
             watched.append(sum(trial["simulated_ms"] or trial["real_ms"] for trial in trials) / seconds)
         print(f"| {system} | {rates[0]:.0f} | {rates[1]:.0f} | {rates[1] / rates[0]:.1f} | "
@@ -159,7 +137,7 @@ def alarms(systems: list[str]) -> None:
     speeds = []
     for count in (0, 2):
         with busy_loops(count):
-            trials = [trial for folder in folders for trial in soak(folder, words, [])[0]]
+            trials = [trial for folder in folders for trial in soak(folder, words)[0]]
         speeds.append(speed_of(trials))
         down = sum(trial["outcome"] != "recovered" for trial in trials)
         print(f"| {count} | {len(trials)} | {down} | {speeds[-1] / speeds[0]:.2f} |")
@@ -173,7 +151,7 @@ def tests(systems: list[str]) -> None:
         for clock in CLOCKS:
             choice = ["--clock", "real" if clock == "real" else "auto"]
             seconds = measure(["csnake", "run", "--fresh", "--no-soak", "--budget", "1m", *choice], folder).wall
-            runs = stored(folder, "test", [])
+            runs = stored(folder, "test")
             score = json.loads(printed(["csnake", "score", "--truth", "truth.yml", "--json"], folder))
             on_it = {run["test"] for run in runs if run["clock"] == clock}
             print(f"| {system} | {clock} | {len(on_it)} of {len({run['test'] for run in runs})} | "
@@ -188,7 +166,7 @@ PARTS: dict[str, Callable[[list[str]], None]] = {
 def main() -> None:
     words = sys.argv[2:]
     if len(sys.argv) < 2 or not (pathlib.Path(sys.argv[1]) / "csnake").is_file() or (
-            set(words) - {*PARTS, *TARGETS, *SERVERS}):
+            set(words) - {*PARTS, *TARGETS}):
         sys.exit(__doc__)
     os.environ["PATH"] = os.path.abspath(sys.argv[1]) + os.pathsep + os.environ["PATH"]
     for name in [word for word in words if word in PARTS] or PARTS:

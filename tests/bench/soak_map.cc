@@ -14,6 +14,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -135,9 +136,8 @@ class Mapper {
     for (const Fault& loop : loops_) {
       const auto reached = std::ranges::find(build_.survey().reached, std::optional(loop),
                                              [](const Reached& one) { return one.trigger.fault; });
-      if (auto found = reached != build_.survey().reached.end() ? OfBusyLoop(reached->trigger) : std::nullopt)
+      if (auto found = reached == build_.survey().reached.end() ? OfRecovery(loop) : OfBusyLoop(reached->trigger))
         return found;
-      if (auto found = reached == build_.survey().reached.end() ? OfRecovery(loop) : std::nullopt) return found;
     }
     return std::nullopt;
   }
@@ -220,10 +220,16 @@ class Mapper {
 };
 
 int Map(const std::vector<std::string>& words) {
+  const std::vector<score::Entry> truth = Must(score::ReadTruth(words[0] + "/truth.yml", words[0]));
+  for (const std::string& id : std::span(words).subspan(2))
+    if (std::ranges::count(truth, id, &score::Entry::id) == 0) {
+      fmt::print(stderr, "soak_map: {}/truth.yml has no cycle named {}\n", words[0], id);
+      return 2;
+    }
   Build plain(words[0]);
   plain.EndSystem();
   Build repaired(words[1]);
-  for (const score::Entry& cycle : Must(score::ReadTruth(words[0] + "/truth.yml", words[0]))) {
+  for (const score::Entry& cycle : truth) {
     if (cycle.role != score::Role::kPlanted || (words.size() > 2 && std::ranges::count(words, cycle.id) == 0)) continue;
     fmt::print(stderr, "{}\n", cycle.id);
     repaired.EndSystem();
@@ -231,8 +237,11 @@ int Map(const std::vector<std::string>& words) {
     if (const std::optional<Trial> found = mapper.Search()) {
       const model::Condition& condition = found->setup.condition;
       const Trial fixed = repaired.Make(condition, found->trigger, TrialRole::kConfirm);
+      const bool has_verdict = fixed.outcome == Outcome::kRecovered || fixed.outcome == Outcome::kStayed;
       fmt::print("{}: {{{}, repaired: {}}}\n", cycle.id, plain.Told(condition, found->trigger),
-                 mapper.Shows(fixed) || HasLostHealth(fixed) ? "stays down" : "recovers");
+                 !has_verdict                                  ? ToName(fixed.outcome)
+                 : mapper.Shows(fixed) || HasLostHealth(fixed) ? "stays down"
+                                                               : "recovers");
     } else {
       fmt::print("{}: not reached\n", cycle.id);
     }

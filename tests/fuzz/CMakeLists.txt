@@ -4,7 +4,7 @@ add_library(fuzz_targets STATIC targets.cc files.cc health.cc letters.cc sources
 target_sources(fuzz_targets PRIVATE preprocessed.cc ${PROJECT_SOURCE_DIR}/instrument/diagnostics.cc
                ${PROJECT_SOURCE_DIR}/instrument/gcc_text.cc ${PROJECT_SOURCE_DIR}/instrument/line_repair.cc)
 target_sources(fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/cli/project_text.cc ${PROJECT_SOURCE_DIR}/instrument/inclusions.cc)
-target_link_libraries(fuzz_targets PRIVATE csnake_options PUBLIC csnake::cluster csnake::impact csnake::input csnake::store csnake::config csnake::runner csnake::explorer csnake::gate csnake_test_support)
+target_link_libraries(fuzz_targets PRIVATE csnake_options PUBLIC csnake::slurm csnake::impact csnake::input csnake::store csnake::config csnake::runner csnake::explorer csnake::gate csnake_test_support)
 foreach(name Preprocessed Spool Program Catalogue Formula Run Seal Config Listing Cgroups Target Request Triage Input GateFiles ProjectText Source BuildRecord Health Letters)
   add_executable(fuzz_${name} main.cc)
   target_compile_definitions(fuzz_${name} PRIVATE FUZZED=${name})

@@ -1,4 +1,4 @@
-#include "cluster/letters.h"
+#include "slurm/letters.h"
 
 #include <string>
 #include <vector>
@@ -10,12 +10,12 @@ namespace csnake::fuzz {
 
 void Letters(std::string_view bytes) {
   std::string_view rest = bytes;
-  const std::vector<cluster::Letter> taken = cluster::TakeLetters(rest);
-  Require(cluster::Encode(taken) + std::string(rest) == bytes, "letters and the rest are all of the bytes");
-  const std::vector<cluster::Letter> sent = {{cluster::Letter::Kind::kWork, bytes.size(), std::string(bytes)}};
-  const std::string file = cluster::Encode(sent) + std::string(bytes);
+  const std::vector<slurm::Letter> taken = slurm::TakeLetters(rest);
+  Require(slurm::Encode(taken) + std::string(rest) == bytes, "letters and the rest are all of the bytes");
+  const std::vector<slurm::Letter> sent = {{slurm::Letter::Kind::kWork, bytes.size(), std::string(bytes)}};
+  const std::string file = slurm::Encode(sent) + std::string(bytes);
   rest = file;
-  Require(cluster::TakeLetters(rest).at(0) == sent.front(), "a letter arrives whatever follows it");
+  Require(slurm::TakeLetters(rest).at(0) == sent.front(), "a letter arrives whatever follows it");
 }
 
 }  // namespace csnake::fuzz

@@ -3,9 +3,10 @@
 # and the stages of the tests.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/frontcache,build/release/{bin,lib}}}
+mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/logbroker,build/release/{bin,lib}}}
 cd "$work/tree"
 cp "$here/../../dev" "$here/../../CMakePresets.json" .
+cp "$here/../../targets/logbroker/csnake.yml" targets/logbroker
 touch -d yesterday CMakePresets.json explorer/api/openapi.yaml
 export CALLS=$work/calls PATH=$work/stand-ins:$PATH
 
@@ -30,7 +31,8 @@ stand_in ../stand-ins/node <<<'[[ -e ../has-node ]]'
 stand_in lint/run </dev/null
 stand_in build/release/bin/csnake <<'END'
 case $3 in
-  run) echo "a page of statistics"; exit "${RUN_EXIT:-0}";;
+  soak) echo "a page of statistics"; exit "${SOAK_EXIT:-0}";;
+  guard) [[ $4 != --run ]] || { echo "PASSED in $2"; exit "${GUARD_EXIT:-0}"; };;
   cycles) [[ -n ${NO_FINDING:-} ]] || printf '%s  conditional  a story\n' c-0123456789ab c-ba9876543210;;
   show) echo "finding $4";;
 esac
@@ -41,14 +43,17 @@ called 'apt-get .* install .*clang-19 .*libgtest-dev'
 not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^npm|^csnake .* score'
 called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
 called 'cmake --build build/release .*--target csnake csnake-cc'
-called 'cmake --build targets/frontcache/build .*--target frontcache_test soak frontcache_db frontcache_cache frontcache_front_end$'
+called 'cmake -S build/demo/logbroker .*FIXED=OFF'
+called 'cmake -S build/demo/logbroker-repaired .*FIXED=ON'
 called '^csnake .* soak --soak ordinary --until-found'
 not_called '^csnake .* --(fault|file|function|tests)'  # The demo is not told where the failure is.
 [[ $(grep -c '^finding ' said) == 1 && $(<said) != *statistics* ]] || die "not one finding alone: $(<said)"
-[[ $(tail -n 2 said) == *"repro c-0123456789ab"*$'\n'*" init "* ]] || die "not the next two commands: $(<said)"
+[[ $(tail -n 2 said) == *"repro c-0123456789ab"*$'\n'*" soak "* ]] || die "not the next two commands: $(<said)"
+[[ $(<said) == *"PASSED in build/demo/logbroker-repaired"*"logbroker/csnake-report.html"* ]] || die "no repair or no report: $(<said)"
 
 expect 1 "no failure was confirmed" env NO_FINDING=1 ./dev demo
-expect 4 "doctor" env RUN_EXIT=4 ./dev demo
+expect 3 "doctor" env SOAK_EXIT=3 ./dev demo
+expect 1 "FAILED: repair" env GUARD_EXIT=1 ./dev demo
 
 # The lint of one file takes the build as it is, though it installs packages.
 touch ../has-node
@@ -101,6 +106,6 @@ fails unit 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
 fails "no unit" 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
 fails "rules|unit|timed|slow" 8 "3 passed, 1 failed" '-L timed'
 fails lint 1 $'FAILED: lint\n4 passed, 1 failed' '-L timed'
-mkdir -p build/{postgresql/usr,daemons,asan,tsan,fuzz} && touch build/daemons/unpacked
+mkdir -p build/{postgresql/usr/sbin,daemons,asan,tsan,fuzz} && touch build/daemons/unpacked build/postgresql/usr/sbin/pgbouncer
 expect 0 "10 passed, 0 failed" ./dev test --all
 called '^seed [0-9]'

@@ -114,7 +114,8 @@ with 's|run: \[./server|run: [./sever|'
 expect 2 "server s: $work/p/sever does not exist" csnake --config other.yml doctor
 cp "$(type -P true)" plain
 with 's|run: \[./server|run: [./plain|'
-expect 5 "./plain (server s) has no hooks: build it with the wrappers" csnake --config other.yml doctor --no-try
+expect 0 "all is well" csnake --config other.yml doctor --no-try # A server needs no hooks.
+expect 3 "server s ended with exit 0 before it was ready" csnake --config other.yml doctor
 with 's|, "{dir}/log"||'
 expect 3 "load closed: not tried: the --budget is spent" csnake --config other.yml doctor --soak echo --budget 1ns
 expect 5 "no soak of csnake.yml matches" csnake doctor --soak other

@@ -107,7 +107,7 @@ expect 0 "failures keep occurring" csnake runs
 
 if [[ ${1:-} == tipping ]]; then
   csnake soak --soak hasty --fault "$serve" --jobs 5 --until-confirmed >said
-  grep -q "3 of 3 fresh systems stayed down" said || die "not confirmed: $(<said)"
+  grep -q "3 of 3 instances stayed down" said || die "not confirmed: $(<said)"
   grep -q "^confirmed: The .* at src/shop.cc:.* in .\(GiveUp\|Await\)" said || die "the retry is not named: $(<said)"
   expect 0 "and 0 of them have another outcome" csnake soak --judge-again
   expect 0 "survived" csnake soak --as-configured --soak hasty --fault "$serve"

@@ -37,20 +37,18 @@ assert [(s["file"], s["line"]) for s in check["sites"]] == [("server.c", n) for 
 assert all("smaller or larger" in s["excluded"] for s in check["sites"]), check'
 if csnake doctor | grep WARN; then die "the clock is known"; fi
 
-# A clock outside project.include is not seen until faults.clocks names it.
-mkdir lib src
-echo 'project: {include: ["src/**"]}' >>csnake.yml
-echo 'long long ticks(void);' >lib/ticks.h
-printf '#include <time.h>\nlong long ticks(void) { return time(NULL); }\n' >lib/ticks.c
-cat >src/server.c <<'CODE'
-#include "../lib/ticks.h"
-struct peer { long long deadline; int late; };
-void sweep(struct peer* peer) { if (ticks() >= peer->deadline) peer->late = 1; }
-int main(void) { struct peer peer = {0, 0}; sweep(&peer); return 0; }
+# Time-outs lead both lists, then settings, then constants. A character is no limit.
+cat >server.c <<'CODE'
+#include <stdio.h>
+#include <time.h>
+int queued, max_queued;
+void scan(const char* cp) { cp++; if (*cp >= 'a') puts("letter"); }
+void add(void) { queued++; if (queued > 8) puts("many"); }
+void warn(void) { if (queued > max_queued) puts("full"); }
+time_t earlier(time_t at, time_t end) { if (at > end) at = end; return at; }
+int main(void) { return 0; }
 CODE
-csnake-cc src/server.c lib/ticks.c -o server
-expect 0 "WARN clocks: no comparison with a clock was found" csnake doctor
-expect 0 "\`faults.clocks\`, or add its file to \`project.include\`" csnake doctor
-echo 'faults: {clocks: [ticks]}' >>csnake.yml
-expect 0 "looks at time" csnake sites list --why
-if csnake doctor | grep WARN; then die "faults.clocks names the clock"; fi
+csnake-cc server.c -o server
+lines() { grep -o 'server.c:[0-9]*' | cut -d : -f 2 | xargs; }
+[[ $(csnake doctor | lines) == "7 6 5" ]] || die "doctor has another order: $(csnake doctor)"
+[[ $(csnake sites list --unhooked-limits | lines) == "7 6 5" ]] || die "sites has another order"

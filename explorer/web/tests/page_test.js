@@ -13,7 +13,7 @@ import { pathToFileURL } from 'node:url';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'The line to repair', 'findings/c-000000000002': 'No soak reaches', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
-  'trials/0000000a': 'Knocked out', 'sites/0000000000000001': 'Reached by', health: 'left out or lost', compare: 'another campaign' };
+  'trials/0000000a': 'Disabled', 'sites/0000000000000001': 'Reached by', health: 'left out or lost', compare: 'another campaign' };
 
 for (const colorScheme of ['light', 'dark'])
   test(`every screen shows its answer and is accessible, ${colorScheme}`, () => withPage(async (page) => {
@@ -30,7 +30,7 @@ for (const colorScheme of ['light', 'dark'])
   }, story(), { colorScheme, bypassCSP: true }));
 
 test('an outage leads with the line to repair, and blames none that no knock-out named', () => withPage(async (page, server) => {
-  await see(page, 'name_node is gone');
+  await see(page, /Permanent failures.*name_node is gone/s);
   await visit(page, `findings/${confirmed}`);
   await read(page, 'The error at src/name_node_stub.cc:9 keeps the outage going');
   assert.match(await page.locator('article').innerText(), /cannot occur.*The line to repair.*The extra work.*also needs.*In the logs.*Reproduced in soak trials.*Evidence from the tests/s);
@@ -42,14 +42,33 @@ test('an outage leads with the line to repair, and blames none that no knock-out
 
 test('a trial shows what its verdict rests on', () => withPage(async (page) => {
   await visit(page, 'runs?of=soaks');
-  for (const text of ['knock-out', 'without src/name_node.cc:40', '100 → 6', 'settled']) await see(page, text);
+  for (const text of ['did not recover', 'ablation', 'without src/name_node.cc:40', '100 → 6', 'settled']) await see(page, text);
   await visit(page, 'trials/0000000a');
-  for (const text of ['IsStale(node)', '100 before, 6 after; it is not back', 'The log was cut.', 'ops/s: 6']) await see(page, text);
+  for (const text of ['IsStale(node)', '100 before, 6 after; it did not recover', 'The log was cut.', 'ops/s: 6']) await see(page, text);
 }));
+
+test('trials are told in the words of the manual, and a search finds those and the values of the JSON', () => {
+  const answers = story(), [first] = answers['/api/trials'].trials;
+  const kinds = [['stayed', 'did not recover', {}], ['does not come back', 'crashed or hung', { outcome: 'does not come back' }],
+    ['not made', 'skipped', { outcome: 'not made' }], ['void', 'invalid', { outcome: 'undecided', void: true }]];
+  answers['/api/trials'].trials = kinds.map(([, , fields], i) => ({ ...first, ...fields, id: `0000000${i}` }));
+  return withPage(async (page) => {
+    for (const [i, [value, words]] of kinds.entries()) {
+      for (const query of [value, words]) {
+        await visit(page, `trials/0000000${i}`);
+        await read(page, words);
+        assert.doesNotMatch(await page.locator('article').innerText(), new RegExp(`${value}|knock|Watched`, 'i'));
+        await visit(page, `runs?of=soaks&q=${encodeURIComponent(`"${query}"`)}`);
+        await see(page, '1 trial');
+        assert.match(await page.locator('a.row').innerText(), new RegExp(`^${words}\\s+ablation`));
+      }
+    }
+  }, answers);
+});
 
 test('a trial and a finding name simulated time, and only if that was their clock', () => withPage(async (page, server) => {
   await visit(page, 'trials/0000000a');
-  await see(page, 'It was made in simulated time: 13 s took 0.7 s.');
+  await see(page, 'It ran in simulated time: 13 s took 0.7 s.');
   for (const [path, text] of [['trials/0000000b', 'settled in another state'], [`findings/${confirmed}`, 'Reproduced in soak trials']]) {
     await visit(page, path);
     await see(page, text);

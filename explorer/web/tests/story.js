@@ -11,7 +11,7 @@ const many = 'PromptReports.ASlowAndTwoFastWritersAreReportedSoon', throttled = 
 const account = {
   title: 'The error at src/name_node_stub.cc:9 keeps the outage going: `throw RpcError("no answer")` in `NameNodeStub::ReportBlocks`',
   symptom: 'After a stall of 300 ms in `NameNode::ApplyReport`, health stays at 6 (100 before).',
-  cause: 'It does not happen when this error cannot occur (0 of 3 systems stayed down).',
+  cause: 'It does not happen when this error cannot occur (0 of 3 instances stayed down).',
   round: 'The error occurs 46 times a second (none before). `NameNode::ApplyReport` has 4.9 times the work.',
   also_necessary: [{ site: stale.site, words: 'the condition at src/name_node.cc:40: `IsStale(node)` is true' }],
   failures: [{ site: error.site, words: 'the error at src/name_node_stub.cc:9, 46 times a second' }],

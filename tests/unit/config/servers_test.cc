@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <fstream>
 #include <string>
 #include <utility>
 #include <vector>
@@ -53,6 +54,44 @@ TEST_F(ServersTest, EventsComeByThemselvesAfterTheUsers) {
   EXPECT_EQ(EventsOf(File(two, "run: [l]\n  auto_events: [join]")), Words{"join b"});
   EXPECT_EQ(EventsOf(File("{name: a, run: db, auto_events: [join]}, {name: b, run: db, after: a}")),
             (Words{"pause b", "restart b", "join a"}));
+}
+
+TEST_F(ServersTest, UsersFilesAndSignalsAreRead) {
+  std::ofstream(directory_ / "db.in") << "events { port {port:a}; }";
+  const auto config =
+      LoadText(File("{name: a, run: db, user: nobody, files: {./etc/db.conf: {template: db.in}, id: 7}}",
+                    "run: [load, '{port:a}']\n  health: 'ops {number}'\n"
+                    "  signals: [{name: lag, run: ask, at_most: 2.5}, {name: up, line: 'up {number}', at_least: 1}]"));
+  ASSERT_TRUE(config) << config.error().message;
+  const Soak& soak = config->soaks[0];
+  EXPECT_EQ(soak.servers[0], (Server{.name = "a",
+                                     .run = {"db"},
+                                     .user = "nobody",
+                                     .files = {{"etc/db.conf", "events { port {port:a}; }"}, {"id", "7"}}}));
+  EXPECT_EQ(soak.signals, (std::vector<Signal>{{.name = "lag", .run = {"ask"}, .at_most = 2.5},
+                                               {.name = "up", .line = "up {number}", .at_least = 1}}));
+}
+
+TEST_F(ServersTest, MistakesInFilesAndSignalsAreNamed) {
+  const auto files = [](const std::string& map) { return File("{name: a, run: db, files: " + map + "}"); };
+  const auto signal = [](const std::string& keys) {
+    return File("{name: a, run: db}", "run: [l]\n  health: '{number}'\n  signals: [{" + keys + "}]");
+  };
+  const std::vector<std::pair<std::string, std::string>> cases = {
+      {files("{a/../../b: x}"), "is no path of a file within"},
+      {files("{/etc/b: x}"), "is no path of a file within"},
+      {files("{b: [x]}"), "expected the file's text"},
+      {files("{b: {template: gone}}"), "gone is no file"},
+      {files("{b: '{size}'}"), "{size} is no setting"},
+      {signal("name: lag, run: ask"), "needs at_most or at_least"},
+      {signal("name: lag, at_most: 1"), "needs run"},
+      {signal("run: ask, at_most: 1"), "needs a name"},
+      {signal("name: lag, run: ask, at_most: 5s"), "without a unit"},
+      {signal("name: lag, line: lag, at_most: 5"), "{number} once"},
+      {signal("name: lag, run: ask, at_least: 2, at_most: 1"), "no system could be healthy"},
+      {File("{name: a, run: db}", "run: [l]\n  signals: [{name: lag, run: ask, at_most: 1}]"),
+       "which this soak lacks"}};
+  for (const auto& [file, expected] : cases) EXPECT_TRUE(ErrorOf(file).contains(expected)) << file << ErrorOf(file);
 }
 
 TEST_F(ServersTest, MistakesAreNamed) {

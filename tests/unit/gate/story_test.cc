@@ -91,8 +91,7 @@ TEST(Tried, KnowsTestsThatTookPartAndFaultsThatWereMade) {
                      .trigger = {.event = "restart"},
                      .outcome = model::Outcome::kRecovered,
                      .recovery_ns = 5'000'000};
-  ASSERT_TRUE((*campaign)->WriteTrial(trial));
-  const auto tried = ReadTried(**campaign);
+  const auto tried = ReadTried(**campaign, {&trial, 1});
   ASSERT_TRUE(tried) << tried.error().message;
   EXPECT_EQ(tried->tests, std::set<std::string>{"T.Slow"});
   EXPECT_EQ(tried->made, (std::map<Place, std::set<std::string>>{{{"relay::Drain", "src/a.cc", "Drain"}, {"T.Slow"}}}));

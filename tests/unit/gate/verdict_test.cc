@@ -106,7 +106,7 @@ TEST(Verdict, AShrunkMarginIsTold) {
   now.margin->stayed_ms = 1'900;  // Within what a tipping point varies by.
   EXPECT_EQ(JudgeAll({.baseline = {.stories = {before}}}, {now}).findings.front().note, "");
   now.margin->stayed_ms = 600;
-  EXPECT_NE(JudgeAll({.baseline = {.stories = {before}}}, {now}).findings.front().note.find("margin shrank"),
+  EXPECT_NE(JudgeAll({.baseline = {.stories = {before}}}, {now}).findings.front().note.find("tipping point fell"),
             std::string::npos);
 }
 

@@ -31,7 +31,7 @@ class RandomFindings : public RandomValues {
 
   Findings SomeFindings() {
     Findings findings;
-    auto& [edges, cycles, clusters, confirmations, damage, complete] = findings;  // Trials give those two anew.
+    auto& [edges, cycles, clusters, confirmations, damage, survival, complete] = findings;  // Trials give three anew.
     for (size_t i = 1 + Below(4); i > 0; --i) edges.push_back(SomeEdge());
     for (size_t i = Below(4); i > 0; --i) cycles.push_back(SomeCycle(edges.size()));
     for (size_t i = 0; i < cycles.size(); ++i) {

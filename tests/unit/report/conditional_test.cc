@@ -63,8 +63,8 @@ TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   const std::string words = WordsIn(sample);
   EXPECT_EQ(words,
             "As configured, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
-            "iteration (today 4 µs), the system still carries the load, but never recovers from a stall of 8.0 s in "
-            "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it bears 2 "
+            "iteration (today 4 µs), the system still sustains the load, but never recovers from a stall of 8.0 s in "
+            "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it sustains 2 "
             "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
   const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
   EXPECT_TRUE(told.starts_with(words + "\n\n  The time-out at src/name_node_monitor.cc:13")) << told;
@@ -96,7 +96,7 @@ TEST(ConditionalTest, ALoopOfTheRecoveryHasNoCapacityAndMayNotBeTimed) {
 }
 
 TEST(ConditionalTest, ARateIsAConditionOnlyAboveTheConfiguredOne) {
-  EXPECT_TRUE(Has(WordsIn(UnderRate()), "At a rate of 4,000 (today 1,000), the system still carries the load"));
+  EXPECT_TRUE(Has(WordsIn(UnderRate()), "At a rate of 4,000 (today 1,000), the system still sustains the load"));
   EXPECT_TRUE(Has(WordsIn(UnderRate()), "the load tool gave up before the system did"));
   EXPECT_EQ(SoakIn(UnderRate())["condition"], (json{{"rate", 4000}, {"rate_today", 1000}}));
   const Sample confirmed = Changed(UnderRate(), [](auto& found) { found.today = 4000; });
@@ -209,7 +209,7 @@ TEST(TrialsTest, IdsDifferByConditionAndACapacityTrialSaysWhatItBore) {
   const std::string text = TrialList(sample.catalogue, {trial});
   EXPECT_TRUE(text.starts_with("measured")) << text;
   EXPECT_TRUE(Has(text, "with clocks 2 times faster: a rising cost in the loop in blockstore::NameNode::Replicate"));
-  EXPECT_TRUE(Has(text, "bore: a load of 500 with an added cost of 2 ms (today 4 µs)"));
+  EXPECT_TRUE(Has(text, "sustained: a load of 500 with an injected latency of 2 ms (today 4 µs)"));
   EXPECT_EQ(TrialDetailsJson(sample.catalogue, trial)["borne"]["cost_ns"], 2'000'000);
   model::Trial overloaded = trial;
   overloaded.role = model::TrialRole::kSweep;
@@ -242,7 +242,7 @@ TEST(SoakVerdictTest, CapacityTrialsAreNeitherRecoveriesNorOutages) {
   report.trials.push_back({.setup = {}, .trigger = {.event = "restart"}, .outcome = model::Outcome::kRecovered});
   EXPECT_EQ(verdict(), "The system came back each time.");
   report.left_conditional = 4;
-  EXPECT_TRUE(Has(verdict(), "came back in 1 of 1 trials, and 4 more were not made"));
+  EXPECT_TRUE(Has(verdict(), "came back in 1 of 1 trials beside those for its capacity, and 4 more were not made"));
 }
 
 }  // namespace

@@ -40,11 +40,23 @@ model::MarginSummary Summary() {
 TEST(MarginsReport, TellsWhatFiredWhatIsNearestAndWhatWasNeverReached) {
   const std::string text = MarginsText(Code(), Summary());
   for (const char* part :
-       {"(a.cc:2), a wait of 1.0 s\n    within 1.0 s, under ", "not measured at rest, 19 % under ",
+       {"(a.cc:2), a wait of 1.0 s\n    within 1.0 s, under ", "not measured in the steady state, 19 % under ",
         "(soak shop); about 32 s of that would fire it\n", "was not measured:\n  error return in Serve (a.cc:3)\n",
         "no soak reached, 7 of 10:\n  `return kLate` in Serve (a.cc:4)\n", "  and 2 more\n"})
     EXPECT_TRUE(text.contains(part)) << "looked for \"" << part << "\" in:\n" << text;
   EXPECT_EQ(MarginsText(Code(), {}), "");
+}
+
+TEST(MarginsReport, TimeOutsDoNotHideTheFirstLimits) {
+  model::Catalogue catalogue = Code();
+  model::MarginSummary summary;
+  for (auto& [id, site] : catalogue.sites) {
+    site.role.checks = id.value <= 7 ? model::Checks::kTime : model::Checks::kLimit;
+    summary.nearest.push_back({{Error(id.value), 0, 0.5}, {"shop", {}}, {.event = "pause"}});
+  }
+  const std::string text = MarginsText(catalogue, summary);
+  for (const int line : {1, 5, 8, 9}) EXPECT_TRUE(text.contains("(a.cc:" + std::to_string(line) + ")")) << text;
+  EXPECT_TRUE(text.ends_with("  and 3 more\n")) << text;
 }
 
 TEST(MarginsReport, WhatIsUnknownIsNullForPrograms) {

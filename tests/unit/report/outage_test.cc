@@ -46,7 +46,7 @@ TEST_F(OutageTest, TheLineToRepairLeadsToTheExtraWork) {
                                  "`NameNode::NodeMonitorLoop`");
   EXPECT_EQ(account().Paragraph(),
             "After a stall of 300 ms in `NameNode::ApplyReport`, health stays at 60 (500 before). It does not happen "
-            "when this time-out cannot fire (0 of 3 systems stayed down). The time-out fires 48 times a second (none "
+            "when this time-out cannot fire (0 of 3 instances stayed down). The time-out fires 48 times a second (none "
             "before) and is followed by calls of `NameNode::MarkDead`, then `NameNode::Replicate`. "
             "`NameNode::Replicate` at src/name_node.cc:240 has 5.0 times the work (2,500 iterations a second, 500 "
             "before), called by `NameNode::MarkDead`.");
@@ -58,7 +58,7 @@ TEST_F(OutageTest, TheTerminalGetsFewLinesAndNoBystander) {
   EXPECT_LE(std::ranges::count(text, '\n'), 20) << text;
   EXPECT_FALSE(Has(text, kBystander));
   EXPECT_LT(text.find("is followed by"), text.find("node # is dead"));
-  EXPECT_LT(text.find("node # is dead"), text.find("3 of 3 fresh systems"));
+  EXPECT_LT(text.find("node # is dead"), text.find("3 of 3 instances"));
   EXPECT_TRUE(Has(text, "also needs:\n    the limit at src/nodes.cc:20"));
   EXPECT_TRUE(Has(Told(true), kBystander));
   EXPECT_TRUE(Has(Told(true), "12 times a minute (0.6 before)"));
@@ -106,7 +106,7 @@ TEST_F(OutageTest, WithoutAKnockOutThatPreventsItNoLineIsBlamed) {
   EXPECT_TRUE(Has(Told(), "still to be made; `csnake soak` makes them"));
   sample() = WithoutCause(model::Explanation::kUnexplained);
   EXPECT_EQ(account().title, "The system does not recover from a stall of 300 ms in `NameNode::ApplyReport`");
-  for (const char* part : {"9 knock-outs did not prevent it", "the time-out at", "the limit at", "5.0 times the work"})
+  for (const char* part : {"9 ablations did not prevent it", "the time-out at", "the limit at", "5.0 times the work"})
     EXPECT_TRUE(Has(Told(), part));
 }
 
@@ -169,7 +169,7 @@ TEST_F(OutageTest, ATrialShowsWhatItsVerdictRestsOn) {
   trial.output = "\x1b[1mfirst\r\nlast\n\n";
   EXPECT_NE(IdOf(trial), sweep);
   const std::string text = TrialList(sample().catalogue, {trial});
-  for (const char* part : {"knock-out", "knocked out: the case `now - node", "health: 500 before, 490 after\n",
+  for (const char* part : {"knock-out", "disabled: the case `now - node", "health: 500 before, 490 after\n",
                            "settled in another state", "void", "note: starved", "| last\n"})
     EXPECT_TRUE(Has(text, part));
   EXPECT_FALSE(Has(text, "first"));

@@ -1,5 +1,6 @@
 // Soaks with `servers`, from csnake.yml to their processes.
 #include <gtest/gtest.h>
+#include <sys/shm.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -12,11 +13,13 @@
 #include <functional>
 #include <iterator>
 #include <memory>
+#include <regex>
 #include <set>
 #include <string>
 #include <thread>
 #include <vector>
 
+#include "model/activity.h"
 #include "runner/ports.h"
 #include "runner/process.h"
 #include "runner/process_tree.h"
@@ -452,6 +455,103 @@ TEST_F(FixedPorts, WhatTalksToTheOutsideIsNotCutOff) {
     run: [sleep, "99"])"));
   Configure(Soak(", '--registry=localhost:" + Said().at(0) + "'"));
   EXPECT_TRUE(WhyAlone().contains("it talks to port " + Said().at(0))) << WhyAlone();
+}
+
+uint64_t Counted(const SoakState& state, model::Activity activity, const std::string& name) {
+  return store::CountOf(state.counts, {0, model::FaultOf(activity, name).site, 0}).value_or(0);
+}
+
+// md5sum reads through stdio.
+TEST_F(Servers, EachHasItsOwnActivitiesWithoutHooks) {
+  ASSERT_TRUE(Start(R"(
+    servers:
+      - name: a
+        run: [sh, -c, 'dd if=/dev/zero of=$0/f bs=1k count=700 conv=fsync status=none; md5sum $0/f; exec sleep 99', '{dir}']
+      - {name: b, run: [sleep, '99']}
+    run: [sleep, '99'])"));
+  ASSERT_TRUE(Await([&] { return Counted(state_, model::Activity::kLogLine, "a") == 1; }));
+  ASSERT_TRUE(Await([] { return true; }));
+  EXPECT_EQ(Counted(state_, model::Activity::kWrite, "a"), 700) << "its output is no file";
+  EXPECT_NEAR(static_cast<double>(Counted(state_, model::Activity::kRead, "a")), 700, 20) << "/dev/zero is none either";
+  EXPECT_EQ(Counted(state_, model::Activity::kSync, "a"), 1);
+  EXPECT_GE(Counted(state_, model::Activity::kProcess, "a"), 3);
+  EXPECT_EQ(Counted(state_, model::Activity::kProcess, "b"), 1);
+  EXPECT_EQ(Counted(state_, model::Activity::kWrite, "b"), 0);
+  EXPECT_TRUE(std::ranges::is_sorted(state_.counts));
+}
+
+TEST_F(Servers, ACostHoldsOneOfThemUntilItIsTakenAway) {
+  const std::string writes =
+      "run: [sh, -c, 'while :; do dd if=/dev/zero of=$0/f bs=1k count=1 status=none; done', '{dir}']";
+  ASSERT_TRUE(Start("\n    servers: [{name: a, " + writes + "}, {name: b, " + writes + "}]\n    run: [sleep, '99']"));
+  const auto written = [&](const char* name) { return Counted(state_, model::Activity::kWrite, name); };
+  system_->SetCost(model::FaultOf(model::Activity::kWrite, "a").site, 3'600'000'000'000);
+  ASSERT_TRUE(Await([&] { return system_->Paid() > 0; }));
+  ASSERT_TRUE(Await([] { return true; }));
+  const uint64_t of_a = written("a"), of_b = written("b");
+  ASSERT_TRUE(Await([&] { return written("b") > of_b + 20; }));
+  EXPECT_EQ(written("a"), of_a);
+  system_->SetCost({}, 0);
+  EXPECT_TRUE(Await([&] { return written("a") > of_a; }));
+}
+
+TEST_F(Servers, OneGetsItsFilesAndItsUserAlsoWhenItJoins) {
+  ASSERT_TRUE(Start(R"(
+    servers:
+      - name: a
+        user: nobody
+        files: {etc/conf: "port {port:a}\n"}
+        setup: [touch, '{dir}/made']
+        run: [sh, -c, 'cd $0; echo $(id -u) $(stat -c %u made) $(cat etc/conf) ready; exec sleep 99', '{dir}']
+        ready: {log: ready}
+        auto_events: [join]
+    run: [sleep, '99'])"));
+  ASSERT_TRUE(Make("join a"));
+  const std::string id = std::to_string(geteuid() == 0 ? 65534 : geteuid());
+  const std::regex twice("(" + id + " " + id + " port [0-9]+ ready\\s+){2}");
+  EXPECT_TRUE(std::regex_search(system_->Output(), twice)) << system_->Output();
+  EXPECT_EQ(ErrorOf("\n    servers: [{name: a, user: no-such, run: [sleep, '9']}]\n    run: [sleep, '9']")
+                .contains("no user"),
+            geteuid() == 0);
+}
+
+TEST_F(Servers, TheirSharedMemoryEndsWithThem) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: a, run: [sh, -c, 'ipcmk -M 99 | tr -dc 0-9 >said; echo made; exec sleep 99'], ready: {log: made}}]
+    run: [sleep, '99'])"));
+  const int id = std::stoi(Said().at(0));
+  shmid_ds segment{};
+  EXPECT_EQ(shmctl(id, IPC_STAT, &segment), 0);
+  system_.reset();
+  EXPECT_EQ(shmctl(id, IPC_STAT, &segment), -1);
+}
+
+TEST_F(Servers, ASignalCountsWhileItIsOutOfItsBounds) {
+  std::ofstream(home_ / "lag") << "lag: 3\n";
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: a, run: [sleep, '99']}]
+    run: [sh, -c, 'while :; do echo ops: 5; cat lag; sleep 0.05; done']
+    health: "ops: {number}"
+    signals: [{name: lag, line: "lag: {number}", at_most: 4}])"));
+  ASSERT_TRUE(Await([&] { return state_.health && state_.signal_failure.empty(); }));
+  const uint64_t before = Counted(state_, model::Activity::kSignal, "lag");
+  std::ofstream(home_ / "lag") << "lag: 50\n";
+  ASSERT_TRUE(Await([&] { return Counted(state_, model::Activity::kSignal, "lag") > before + 2; }));
+  EXPECT_EQ(state_.signal_failure, "the signal lag is above 4, at 50");
+  EXPECT_EQ(state_.health, 5);
+}
+
+TEST_F(Servers, AProcessIsNamedByItsServerAndItsKind) {
+  ASSERT_TRUE(Start(R"(
+    servers: [{name: a, run: [sh, -c, '(echo $$ >said; sh -c "echo \$PPID" >>said; echo go; sleep 99; :); :'], ready: {log: go}}]
+    run: [sleep, '99'])"));
+  const auto name = [&](const std::string& pid) {
+    return ToText(system_->NameOf({.pid = std::stoi(pid), .program = "/bin/sh"}));
+  };
+  EXPECT_EQ(name(Said().at(0)), "/bin/sh (a: main)");
+  EXPECT_EQ(name(Said().at(1)), "/bin/sh (a: child)");
+  EXPECT_EQ(name(std::to_string(getpid())), "/bin/sh");
+  EXPECT_EQ(model::ProcessNameFromText("/my (old)/sh (a: child)").program, "/my (old)/sh");
 }
 
 }  // namespace

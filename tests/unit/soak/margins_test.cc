@@ -172,19 +172,40 @@ TEST(Margins, WithoutADistanceItIsUnmeasuredAndOnlySweepsHaveAny) {
   EXPECT_THAT(trial.Margins(), IsEmpty());
 }
 
-TEST(Margins, TheNearestAreKeptAndAllThatTellALength) {
-  Trial trial;
+// Sites 1 to 100, of which the first is the nearest.
+Trial Crowd(Checks checks) {
+  Trial trial(checks);
   trial.record().series.clear();
   for (uint64_t site = 1; site <= 100; ++site) {
     const Fault error{{site}, Kind::kErrorReturn};
     trial.Counts(error, [](double) { return 0; });
-    const auto steady = [=](double) { return static_cast<double>(site); };
-    trial.Distance(site == 100 ? Course([](double at_s) { return 200 - Stalled(at_s); }) : steady, 200, error);
+    trial.Distance([=](double) { return static_cast<double>(site); }, 200, error);
   }
+  return trial;
+}
+
+TEST(Margins, NearerLimitsCrowdOutNoTimeOutAndNoLimit) {
+  Trial trial = Crowd(Checks::kLimit);
+  trial.record().series.back().role.checks = Checks::kTime;
   const std::vector<Margin> margins = trial.Margins();
-  ASSERT_EQ(margins.size(), kMarginsKept + 1);
+  ASSERT_EQ(margins.size(), 100U);
   EXPECT_EQ(margins.front().fault.site.value, 1U);
-  EXPECT_EQ(margins.back().fires_after_ns, 200 * kSecond);
+  EXPECT_EQ(margins.back().fault.site.value, 100U);
+}
+
+TEST(Margins, OfSizesTheNearestAreKept) {
+  const std::vector<Margin> margins = Crowd(Checks::kSize).Margins();
+  ASSERT_EQ(margins.size(), kMarginsKept);
+  EXPECT_EQ(margins.front().fault.site.value, 1U);
+}
+
+TEST(Margins, AnUnmeasuredTimeOutIsKeptBeforeUnmeasuredLimits) {
+  Trial trial = Crowd(Checks::kLimit);
+  trial.record().margins.clear();
+  trial.record().series.back().role.checks = Checks::kTime;
+  const std::vector<Margin> margins = trial.Margins();
+  ASSERT_EQ(margins.size(), kUnmeasuredKept);
+  EXPECT_EQ(margins.front().fault.site.value, 100U);
 }
 
 Fault Error(uint64_t site) { return {{site}, Kind::kErrorReturn}; }
@@ -222,6 +243,33 @@ TEST(MarginSummary, EachTimeOutIsToldByItsMostTellingTrialAsConfigured) {
   EXPECT_THAT(summary.fired, ElementsAre(seen(soon, 1)));
   EXPECT_THAT(summary.unmeasured, ElementsAre(Error(4)));
   EXPECT_FALSE(summary.unreached) << "no sweep tells what it reached";
+}
+
+TEST(MarginSummary, EveryListLeadsWithTimesAndSettingsHoweverNearTheOthersAre) {
+  const std::vector<const char*> texts = {"*cp >= 'a'", "bits >= 8", "queued > max_queued", "now > deadline"};
+  model::Catalogue catalogue;
+  std::vector<Margin> near, fired, unmeasured;
+  for (uint64_t id = 1; id <= texts.size(); ++id) {
+    model::Site& site = catalogue.sites[{id}];
+    site.id = {id};
+    site.kind = Kind::kDetector;
+    site.line = static_cast<int>(id);
+    site.text = texts[id - 1];
+    site.role = {id == texts.size() ? Checks::kTime : Checks::kLimit, model::Reaction::kGivesUp};
+    const Fault fault{{id}, Kind::kDetector, 1};
+    near.push_back({fault, 0, 0.9 / static_cast<double>(id)});
+    fired.push_back({fault, 0, 1, static_cast<int64_t>(id) * kSecond});
+    unmeasured.push_back({fault, kUnmeasured, kUnmeasured});
+  }
+  const std::vector<store::Sweep> sweeps = {{.setup = {"a", {}}, .reached = {{900}}}};
+  const auto summary = [&](const std::vector<Margin>& margins) {
+    return SummariseMargins(catalogue, std::vector{With(6, margins)}, sweeps);
+  };
+  const auto seen = [](const Margin& margin) { return testing::Field(&model::SeenMargin::margin, margin); };
+  EXPECT_THAT(summary(near).nearest, ElementsAre(seen(near[3]), seen(near[2]), seen(near[1]), seen(near[0])));
+  EXPECT_THAT(summary(fired).fired, ElementsAre(seen(fired[3]), seen(fired[2]), seen(fired[1]), seen(fired[0])));
+  EXPECT_THAT(summary(unmeasured).unmeasured, ElementsAre(near[3].fault, near[2].fault, near[1].fault, near[0].fault));
+  EXPECT_EQ(summary({}).unreached, (std::vector<model::SiteId>{{4}, {3}, {2}, {1}}));
 }
 
 TEST(MarginSummary, WhatNoSweepReachedIsListedByLine) {

@@ -269,6 +269,15 @@ TEST_F(OneOddTrial, AStrayTimeOutInControlsStrikesNoSuspect) {
   EXPECT_EQ(Found(trials()).confirmed.at(0).prevented_by.at(0).fault, kLate);
 }
 
+TEST_F(OneOddTrial, WithoutATimeOutOrLimitNoEmptyGroupIsKnockedOut) {
+  std::erase_if(trials(), [](const Trial& trial) { return trial.role == TrialRole::kKnockOut; });
+  model::Catalogue catalogue = SimulatedCatalogue();
+  for (auto& [id, site] : catalogue.sites) site.role = {};
+  const std::vector<TrialPlan> missing = MissingOf(catalogue, trials());
+  ASSERT_FALSE(missing.empty());
+  for (const TrialPlan& plan : missing) EXPECT_EQ(plan.role == TrialRole::kKnockOut, !plan.knocked_out.empty());
+}
+
 TEST_F(OneOddTrial, AKnockOutThatStaysDownOrHasNoVerdictIsMadeAgain) {
   for (const Outcome outcome : {Outcome::kStayed, Outcome::kUndecided}) {
     Trial odd = First(TrialRole::kKnockOut);

@@ -213,7 +213,6 @@ TEST(VulnerableState, ALoadToolThatGivesUpFirstIsNotTakenForTheSystemsCapacity) 
   const Capacity capacity = CapacityOf(Table(Simulation::Setup(), trials));
   EXPECT_EQ(capacity.bound, model::Bound::kLoadTool);
   EXPECT_NEAR(static_cast<double>(capacity.rate), 300, 50);
-  EXPECT_THAT(SearchNotes(Table(Simulation::Setup(), trials)), ElementsAre(HasSubstr("the load tool gave up first")));
 }
 
 TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {

@@ -18,7 +18,7 @@
   const structural = $derived(isStructural(edge.type));
   const grows = $derived(edge.type.startsWith('S+'));
   const done: Record<Kind, string> = {
-    delay: 'made slow', throw: 'made to throw', error_return: 'made to return this', library_error: 'made to fail', negation: 'made to answer otherwise', detector: 'made to fire',
+    delay: 'made slow', throw: 'made to throw', error_return: 'made to return this', library_error: 'made to fail', negation: 'flipped', detector: 'made to fire',
   };
   const followed: Record<Kind, string> = {
     delay: 'runs more often', throw: 'throws', error_return: 'is returned', library_error: 'fails', negation: 'answers otherwise', detector: 'fires',
@@ -50,7 +50,7 @@
       {#if grows || (edge.plain_mean ?? 0) > 0}
         <span>{mean(edge.injected_mean)} {grows ? 'iterations' : 'times'} a run instead of {mean(edge.plain_mean)}</span>
       {/if}
-      {#if dose}<span class="muted">{edge.dose?.delay_ms ? 'Delay:' : 'Made'} {dose}{enough && enough !== dose ? `; ${enough} is enough` : ''}</span>{/if}
+      {#if dose}<span class="muted">{edge.dose?.delay_ms ? 'Delay:' : 'Injected'} {dose}{enough && enough !== dose ? `; ${enough} is enough` : ''}</span>{/if}
       {#if gain}<span class="muted" title="What one unit of the cause makes of the effect: seconds of delay, times of an error. The range is over the runs.">{gain}</span>{/if}
       {#if edge.q !== undefined}<span class="muted" title="Share of false ones that must be expected among all effects at least as clear as this one">q {edge.q.toPrecision(2)}</span>{/if}
     </p>

@@ -44,7 +44,7 @@
     <span class="trigger" style:left="{(begin / windows) * 100}%">
       <Phrase phrase={triggerPhrase(trigger, trigger.site ? faultOf(trigger.site) : undefined)} />
     </span>
-    <span class="after">nothing is injected any more</span>
+    <span class="after">observation window (the trigger is over)</span>
   </div>
   <div class="now muted">at the end</div>
   {#each timeline.rates as one, i (i)}

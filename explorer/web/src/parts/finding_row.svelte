@@ -21,12 +21,12 @@
     <span class="path cut">{finding.soak ? `soak ${finding.soak.name}: ${plain(triggerPhrase(finding.soak.trigger, finding.soak.fault))}` : `${path.join(' → ')} → again`}</span>
   </a>
   <span class="state">{note !== undefined ? note : live.now?.running && live.now.finding === finding.id ? 'Tried now' : finding.triage && finding.triage.state !== 'open' ? finding.triage.state.replace('-', ' ') : finding.status ? statuses[finding.status] : ''}</span>
-  <span class="tipping">{#if finding.verdict === 'conditional' && finding.soak?.share}{percent(finding.soak.share)} of capacity{:else if finding.soak && finding.soak.recovered_ms > 0}{span(finding.soak.recovered_ms)} is survived{:else if !finding.soak}{plural(finding.workloads.length, 'test')}{/if}</span>
+  <span class="tipping">{#if finding.verdict === 'conditional' && finding.soak?.share}{percent(finding.soak.share)} of capacity{:else if finding.soak && finding.soak.recovered_ms > 0}recovers from {span(finding.soak.recovered_ms)}{:else if !finding.soak}{plural(finding.workloads.length, 'test')}{/if}</span>
 </div>
 
 <style>
-  .row { display: grid; grid-template-columns: auto auto minmax(0, 1fr) auto 112px; align-items: center; gap: 12px; height: 100%; padding: 0 14px 0 12px; border-bottom: 1px solid var(--line); }
-  .row:not(:has(input)) { grid-template-columns: auto minmax(0, 1fr) auto 112px; }
+  .row { display: grid; grid-template-columns: auto auto minmax(0, 1fr) auto 144px; align-items: center; gap: 12px; height: 100%; padding: 0 14px 0 12px; border-bottom: 1px solid var(--line); }
+  .row:not(:has(input)) { grid-template-columns: auto minmax(0, 1fr) auto 144px; }
   .row:hover { background: var(--hover); }
   .current { background: var(--hover); box-shadow: inset 3px 0 var(--text); }
   a { display: flex; flex-direction: column; justify-content: center; align-self: stretch; min-width: 0; text-decoration: none; }

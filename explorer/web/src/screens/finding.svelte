@@ -85,7 +85,7 @@
       <div class="story">
         <p class="facts">
           <VerdictMark verdict={standingOf(finding)} word />
-          <span class="muted">{soak ? `happened in ${share(soak.with).join(' of ')} fresh systems with this trigger, in ${share(soak.without).join(' of ')} without it` : standingOf(finding) === 'doubtful' ? verdictMeanings.doubtful : finding.explanation || verdictMeanings[finding.verdict]}</span>
+          <span class="muted">{soak ? `happened in ${share(soak.with).join(' of ')} new instances with this trigger, in ${share(soak.without).join(' of ')} without it` : standingOf(finding) === 'doubtful' ? verdictMeanings.doubtful : finding.explanation || verdictMeanings[finding.verdict]}</span>
           {#if finding.status}<span class="status">{statuses[finding.status]}</span>{/if}
           {#if live.now?.running && live.now.finding === id}<span class="status">Tried right now</span>{/if}
         </p>
@@ -123,7 +123,7 @@
           <TippingPoint {soak} />
           <FaultList faults={soak.persists.filter((site) => !drawn.some((one) => one.site === site)).map(siteFor)} skip={0} />
           {#if soak.other_triggers?.length}
-            <details><summary>{plural(soak.other_triggers.length, 'other trigger')} with the same end</summary>
+            <details><summary>{plural(soak.other_triggers.length, 'other trigger')} with the same outcome</summary>
               <ul>{#each soak.other_triggers as other, i (i)}<li><Phrase phrase={capital(triggerPhrase(other, other.site ? siteFor(other.site) : undefined))} /></li>{/each}</ul></details>
           {/if}
         </div>
@@ -131,7 +131,7 @@
       </section>
     {/if}
     {#if namesakes.length > 0}
-      <section><h2>The same in other soaks, or under other conditions</h2><FindingCard rows={namesakes.map((other) => ({ finding: other }))} /></section>
+      <section><h2>The same in other soaks, or under other stress settings</h2><FindingCard rows={namesakes.map((other) => ({ finding: other }))} /></section>
     {/if}
 
     {#if hops.length > 0}

@@ -5,6 +5,7 @@
   import FindingCard from '../parts/finding_card.svelte';
   import Notices from '../parts/notices.svelte';
   import Running from '../parts/running.svelte';
+  import Survival from '../parts/survival.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
@@ -31,8 +32,8 @@
   const damage = $derived(overview?.damage ?? []);
   const verdict = $derived(
     confirmed > 0 ? `${plural(confirmed, 'short trigger')} ${confirmed === 1 ? 'keeps' : 'keep'} ${overview?.project} down long after ${confirmed === 1 ? 'it is' : 'they are'} over`
-    : conditional > 0 ? `${overview?.project} stays down after a short trigger, under ${conditional === 1 ? 'one condition' : `each of ${count(conditional)} conditions`}`
-    : damage.length > 0 ? `${overview?.project} does not come back after ${plural(damage.length, 'trigger')}; no metastable failure is confirmed`
+    : conditional > 0 ? `${overview?.project} does not recover from a short trigger, under ${conditional === 1 ? 'one stress setting' : `each of ${count(conditional)} stress settings`}`
+    : damage.length > 0 ? `${overview?.project} fails permanently after ${plural(damage.length, 'trigger')}; no metastable failure is confirmed`
     : plausible > 0 ? `${plural(plausible, 'cycle')} may keep ${overview?.project} down; none is confirmed yet`
     : `No metastable failure was found in ${overview?.project}`);
   const basis = $derived(overview ? [
@@ -59,11 +60,12 @@
     {#if groups.length > 0}<p class="all"><a href={href('findings')}>All {plural(list.value?.findings.length ?? 0, 'finding')}</a></p>{/if}
     {#if damage.length > 0}
       <section>
-        <header><h2>Damage</h2><span class="muted">the system does not come back, though nothing sustains its failure</span></header>
+        <header><h2>Permanent failures</h2><span class="muted">the system does not recover, although no loop sustains the outage</span></header>
         <ul class="card">{#each damage as one, i (i)}<li><Phrase phrase={marked(one.words)} /></li>{/each}</ul>
         <p class="all"><a href={href('runs', { of: 'soaks' })}>The soak trials, with their output</a></p>
       </section>
     {/if}
+    {#each overview.survival ?? [] as one, i (i)}<section><Survival table={one.table} /></section>{/each}
     <div class="two">
       <section>
         <h2>What this rests on</h2>

@@ -24,7 +24,7 @@
     <h1><code>{detail.run.workload}</code> {detail.run.ending}</h1>
     <p class="lead">{#if detail.run.fault}<a href={href(`sites/${detail.run.fault}`)}><Phrase phrase={faultPhrase(detail.run, detail.sites)} /></a>, {doseText(detail.run)}.{:else}Without a fault.{/if}
       Took {span(detail.run.ms)}{detail.run.status ? `, ended with ${detail.run.ending === 'crashed' ? 'signal' : 'code'} ${detail.run.status}` : ''}.
-      {#if detail.injection}The fault was reached {plural(detail.injection.hits ?? 0, 'time')} and made {plural(detail.injection.fired ?? 0, 'time')}{detail.injection.slept_ms ? `, ${span(detail.injection.slept_ms)} of sleep in all` : ''}.{/if}</p>
+      {#if detail.injection}The fault was reached {plural(detail.injection.hits ?? 0, 'time')} and injected {plural(detail.injection.fired ?? 0, 'time')}{detail.injection.slept_ms ? `, ${span(detail.injection.slept_ms)} of sleep in all` : ''}.{/if}</p>
     <section>
       <h2>Command</h2>
       <Command text={shellLine(detail.environment ?? [], detail.command)} />
@@ -35,7 +35,7 @@
     <section>
       <h2>What happened, the most unusual first</h2>
       <table>
-        <thead><tr><th>Fault</th><th>Times</th><th>Usually</th><th>First after</th><th>Last after</th></tr></thead>
+        <thead><tr><th>Fault</th><th>Times</th><th>In baseline runs</th><th>First after</th><th>Last after</th></tr></thead>
         <tbody>
           {#each detail.events as event, i (i)}
             {@const fault = detail.sites[event.site]}

@@ -8,7 +8,7 @@
   import { href, route } from '../state/route.svelte';
   import { filterOf } from '../words/filter';
   import { placeOf, plain } from '../words/phrases';
-  import { conditionOf, doseText, faultPhrase, healthText, outcomeOf, settingsText, triggerOf } from '../words/runs';
+  import { conditionOf, doseText, faultPhrase, healthText, outcomeOf, outcomeText, phaseText, settingsText, triggerOf } from '../words/runs';
   import { count, plural, span } from '../words/units';
 
   const runs = answerOf(api.runs);
@@ -26,7 +26,7 @@
   const interesting = ['stayed', 'does not come back', 'undecided', 'recovered', 'measured', 'not made'];
   const endOf = (trial: Trial) => (outcomeOf(trial) === 'measured' ? 'measured' : trial.outcome);
   const sortedTrials = $derived([...(trials.value?.trials ?? [])].sort((a, b) => interesting.indexOf(endOf(a)) - interesting.indexOf(endOf(b)) || (b.recovery_ms ?? 0) - (a.recovery_ms ?? 0)));
-  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.under ?? ''} ${endOf(trial)} ${outcomeOf(trial)} ${trial.role} ${trial.id} ${knockedOut(trial)} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
+  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.under ?? ''} ${endOf(trial)} ${outcomeOf(trial)} ${outcomeText(trial)} ${trial.role} ${phaseText(trial)} ${trial.id} ${knockedOut(trial)} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
   const length = $derived(soaking ? shownTrials.length : shownRuns.length);
   const runLink = (run: Run) => href(`runs/${run.id}`);
   const trialLink = (trial: Trial) => href(`trials/${trial.id}`);
@@ -58,13 +58,13 @@
   </header>
   {#if soaking ? trials.problem : runs.problem}<p class="problem">{soaking ? trials.problem : runs.problem}</p>
   {:else if soaking && trials.value}
-    <div class="row trial head"><span>Outcome</span><span>Role</span><span>Trigger</span><span>Soak</span><span class="number">Health</span><span class="number">Back after</span></div>
+    <div class="row trial head"><span>Outcome</span><span>Phase</span><span>Trigger</span><span>Soak</span><span class="number">Health</span><span class="number">Recovery time</span></div>
     <VirtualList items={shownTrials} heightOf={() => 32} label="Soak trials" {cursor}>
       {#snippet row(trial: Trial, i: number)}
         <a class="row trial" class:current={i === cursor} href={trialLink(trial)}>
-          <span class:accent={endOf(trial) === 'stayed'} class:muted={!unusual(endOf(trial))}>{outcomeOf(trial)}</span>
-          <span class="muted">{trial.role}</span>
-          <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /><span class="muted"><Phrase phrase={conditionOf(trial)} />{trial.bore ? `: it bore ${trial.bore}` : ''}</span>{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
+          <span class:accent={endOf(trial) === 'stayed'} class:muted={!unusual(endOf(trial))}>{outcomeText(trial)}</span>
+          <span class="muted">{phaseText(trial)}</span>
+          <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /><span class="muted"><Phrase phrase={conditionOf(trial)} />{trial.bore ? `: it sustained ${trial.bore}` : ''}</span>{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
           <span class="cut muted">{trial.soak} {settingsText(trial.settings)}</span>
           <span class="number" class:accent={trial.health?.back === false && trial.role !== 'capacity'}>{healthText(trial)}</span>
           <span class="number">{trial.role === 'capacity' ? '' : trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
@@ -72,7 +72,7 @@
       {/snippet}
     </VirtualList>
   {:else if runs.value}
-    <div class="row head"><span>Outcome</span><span>Test</span><span>Fault</span><span>Dose</span><span class="number">Time</span></div>
+    <div class="row head"><span>Outcome</span><span>Test</span><span>Fault</span><span>Duration or count</span><span class="number">Time</span></div>
     <VirtualList items={shownRuns} heightOf={() => 32} label="Runs" {cursor}>
       {#snippet row(run: Run, i: number)}
         <a class="row" class:current={i === cursor} href={runLink(run)}>
@@ -97,7 +97,7 @@
   nav a { padding: 3px 10px; border-radius: 6px; text-decoration: none; white-space: nowrap; }
   nav a[aria-current='true'] { background: var(--hover); font-weight: 550; }
   .row { display: grid; grid-template-columns: 96px minmax(0, 3fr) minmax(0, 4fr) 210px 70px; align-items: center; gap: 16px; height: 32px; padding: 0 24px; border-bottom: 1px solid var(--line); text-decoration: none; }
-  .trial { grid-template-columns: 150px 70px minmax(0, 5fr) minmax(0, 2fr) 120px 100px; }
+  .trial { grid-template-columns: 130px 90px minmax(0, 5fr) minmax(0, 2fr) 120px 100px; }
   a.row:hover, .current { background: var(--hover); }
   .current { box-shadow: inset 3px 0 var(--text); }
   .head { flex: none; color: var(--muted); overflow: hidden; scrollbar-gutter: stable; }  /* As wide as the rows, which have a scroll bar beside them. */

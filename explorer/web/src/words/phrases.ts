@@ -5,14 +5,14 @@ import { capitalised, span } from './units';
 export type Part = string | { code: string; title?: string };
 export type Phrase = Part[];
 
-// As in report/story.h.
+// As in docs/fault-points.md.
 export const nouns: Record<Kind, string> = {
-  delay: 'delay', throw: 'exception', error_return: 'error return', library_error: 'failed library call', negation: 'unusual answer', detector: 'detector',
+  delay: 'delay', throw: 'exception', error_return: 'error return', library_error: 'failed library call', negation: 'unusual answer', detector: 'threshold check',
 };
 // What a trigger of some length is made of.
 const during: Record<Kind, string> = {
   delay: 'delay in', throw: 'exceptions in', error_return: 'error returns from', library_error: 'failed library calls in',
-  negation: 'unusual answers in', detector: 'a detector that fires in',
+  negation: 'a flipped predicate in', detector: 'a threshold check that fires in',
 };
 // A verdict, or a plausible one that `csnake cycles` sets apart.
 export type Standing = Verdict | 'doubtful';
@@ -26,14 +26,14 @@ export const verdicts: Record<Standing, string> = {
 };
 export const verdictMeanings: Record<Standing, string> = {
   confirmed: 'a metastable failure: soak trials reproduced it, and the system did not recover',
-  conditional: 'soak trials reproduced it with a higher rate, a slower loop or a slower machine',
+  conditional: 'soak trials reproduced it with a higher rate, injected latency or a slower machine',
   plausible: 'tests showed each edge of its cycle; no soak trial has reproduced it yet',
   doubtful: 'an edge rests on a single run, or two edges were never seen one after the other',
   damped: 'each round is weaker than the one before',
   recovers: 'soak trials met its conditions, and the system recovered',
   expected: 'marked as expected',
 };
-export const tests: Record<NonNullable<FindingRow['test']>, string> = { survived: 'The system recovered', unreached: 'No soak reaches it', open: 'Not put to the test' };
+export const tests: Record<NonNullable<FindingRow['test']>, string> = { survived: 'The system recovered', unreached: 'No soak reaches it', open: 'Not tried yet' };
 export const statuses: Record<Status, string> = { new: 'New', known: 'Known', fixed: 'Repaired', 'not-checked': 'Not checked' };
 export const decisions: Record<Triage['state'], string> = { open: 'Open', accepted: 'Accepted', expected: 'Expected', 'false-positive': 'Not real' };
 export const effects: Record<EdgeType, string> = {
@@ -59,8 +59,15 @@ export function shortName(name: string): string {
   return parts.slice(-2).join('::') || name;
 }
 
-export const nameOf = (fault: Fault): string => (fault.function ? shortName(fault.function) : `site ${fault.site}`);
-export const placeOf = (fault: Fault): string => (fault.file ? `${fault.file}:${fault.line ?? '?'}` : '');
+// As in report/internal/activity_phrase.cc.
+const activities: Record<string, string> = {
+  read: 'the disk reads of', write: 'the disk writes of', sync: 'the syncs of', message: 'the messages of', connect: 'new connections from',
+  accept: 'new connections to', process: 'new processes of', 'log line': 'the log lines of', signal: 'the signal',
+};
+const activityOf = (fault: Fault): Phrase => [`${activities[fault.activity ?? '']} `, { code: fault.server ?? fault.signal ?? '' }];
+
+export const nameOf = (fault: Fault): string => (fault.activity ? plain(activityOf(fault)) : fault.function ? shortName(fault.function) : `site ${fault.site}`);
+export const placeOf = (fault: Fault): string => (fault.file && !fault.activity ? `${fault.file}:${fault.line ?? '?'}` : '');
 
 const code = (fault: Fault): Part => ({ code: nameOf(fault), title: `${fault.function ?? fault.site} ${placeOf(fault)}` });
 
@@ -69,6 +76,7 @@ const called = (fault: Fault): Part => ({ code: (fault.text ?? '').replace(/^::/
 
 // "delay in `NameNode::Apply`", "slow `fsync` in `Log::Sync`".
 export function phraseOf(fault: Fault): Phrase {
+  if (fault.activity) return activityOf(fault);
   if (fault.kind === 'negation' && fault.text)
     return [{ code: fault.text }, ` answers ${fault.value ? 'true' : 'false'} in `, code(fault)];
   return isCall(fault) ? ['slow ', called(fault), ' in ', code(fault)] : [`${nouns[fault.kind]} in `, code(fault)];

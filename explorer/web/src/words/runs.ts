@@ -17,8 +17,8 @@ export function doseText(run: Run): string {
 
 export function triggerOf(trial: Trial, sites: Record<string, Fault>): Phrase {
   const fault = sites[trial.trigger.site ?? ''];
-  if (trial.role === 'capacity') return fault ? ['A rising cost in ', { code: functionOf(fault), title: placeOf(fault) }] : ['No trigger'];
-  return trial.trigger.event || trial.trigger.site ? capital(triggerPhrase(trial.trigger, fault)) : ['Nothing, to compare with'];
+  if (trial.role === 'capacity') return fault ? ['Rising injected latency in ', { code: functionOf(fault), title: placeOf(fault) }] : ['No trigger'];
+  return trial.trigger.event || trial.trigger.site ? capital(triggerPhrase(trial.trigger, fault)) : ['No trigger (a control)'];
 }
 
 export const conditionOf = (trial: Trial): Phrase => (trial.under ? marked(`, with ${trial.under}`) : []);
@@ -28,6 +28,12 @@ export const settingsText = (settings: Record<string, string>): string => Object
 // "void" and "settled" say more than the outcomes that they belong to. A search for the capacity has no outage and no recovery.
 export const outcomeOf = (trial: Trial): string =>
   (trial.void ? 'void' : trial.role === 'capacity' && trial.outcome !== 'not made' ? 'measured' : trial.settled ? 'settled' : trial.outcome);
+
+// The values of the JSON in the words of the manual. Other values are their own words.
+const outcomeWords: Record<string, string> = { stayed: 'did not recover', 'does not come back': 'crashed or hung', 'not made': 'skipped', void: 'invalid' };
+const phaseWords: Record<string, string> = { 'knock-out': 'ablation', 'long watch': 'long window' };
+export const outcomeText = (trial: Trial): string => outcomeWords[outcomeOf(trial)] ?? outcomeOf(trial);
+export const phaseText = (trial: Trial): string => phaseWords[trial.role] ?? trial.role;
 
 export const healthText = ({ health }: Trial): string => (health ? `${rate(health.before)} → ${rate(health.after)}` : '');
 

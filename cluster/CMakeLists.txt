@@ -1,6 +1,0 @@
-find_package(fmt REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(Threads REQUIRED)
-csnake_library(cluster SOURCES cluster.cc dispatch.cc executors.cc letters.cc pool.cc slurm.cc supply.cc task.cc work.cc worker.cc
-               PUBLIC csnake::model csnake::config csnake::impact csnake::runner csnake::soak csnake::store
-               PRIVATE fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)

@@ -1,0 +1,52 @@
+// The key `files` of a server.
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "config/entry.h"
+
+namespace csnake::config {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::array<std::string_view, 1> kKeys = {"template"};
+constexpr uintmax_t kTemplateMax = 1 << 20;
+
+std::string ReadTemplate(const Config& config, Entry& server, const input::Node& node) {
+  Entry entry(config, node, "servers: files", kKeys);
+  std::string name;
+  entry.Text("template", name);
+  const fs::path path = fs::path(config.file).parent_path() / name;
+  std::error_code error;
+  std::ifstream in;
+  if (fs::is_regular_file(path, error) && fs::file_size(path, error) <= kTemplateMax) in.open(path, std::ios::binary);
+  std::ostringstream text;
+  if (name.empty())
+    entry.Complain("expected the file's text, or {template: PATH}");
+  else if (!in.is_open())
+    entry.Complain("template", path.string() + " is no file of at most 1 MiB that can be read");
+  else
+    text << in.rdbuf();
+  server.Take(entry);
+  return std::move(text).str();
+}
+
+}  // namespace
+
+void ReadFiles(const Config& config, Entry& entry, Server& server) {
+  for (const auto& [name, node] : entry.Members("files", "{server.conf: {template: server.conf.in}}")) {
+    const fs::path path = fs::path(name).lexically_normal();
+    if (path.is_absolute() || !path.has_filename() || path == "." || *path.begin() == "..")
+      return entry.Complain(node,
+                            "files: \"" + input::Excerpt(name) + "\" is no path of a file within the server's {dir}");
+    if (!node.IsScalar() && !node.IsMap())
+      return entry.Complain(node, "files: " + input::Excerpt(name) + ": expected the file's text, or {template: PATH}");
+    server.files[path.string()] = node.IsMap() ? ReadTemplate(config, entry, node) : node.Scalar();
+    if (!entry.End()) return;
+  }
+}
+
+}  // namespace csnake::config

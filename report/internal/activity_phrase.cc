@@ -1,0 +1,102 @@
+#include "report/internal/activity_phrase.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "model/activity.h"
+#include "report/condition.h"
+#include "report/internal/outage_phrase.h"
+#include "report/internal/phrase.h"
+#include "report/timeline.h"
+
+namespace csnake::report {
+namespace {
+
+using model::Activity;
+
+struct Wording {
+  std::string_view name;
+  std::string_view verb;
+};
+
+// By Activity.
+constexpr std::array<Wording, 9> kWordings = {{{"the disk reads of", "reads"},
+                                               {"the disk writes of", "writes"},
+                                               {"the syncs of", "syncs"},
+                                               {"the messages of", "sends or receives"},
+                                               {"new connections from", "connects"},
+                                               {"new connections to", "accepts a connection"},
+                                               {"new processes of", "starts a process"},
+                                               {"the log lines of", "logs a line"},
+                                               {"the signal", ""}}};
+
+Activity KindOf(const model::Fault& fault) { return model::ActivityOf(fault.site).value_or(Activity::kMessage); }
+const Wording& WordingOf(const model::Fault& fault) { return kWordings.at(std::to_underlying(KindOf(fault))); }
+
+// A server may have left csnake.yml since its trials.
+std::string Owner(const model::Catalogue& catalogue, const model::Fault& fault) {
+  const std::string_view name = model::OwnerOf(catalogue, fault.site).name;
+  return name.empty() ? "a former server" : Code(name);
+}
+
+std::string BytesASecond(double bytes) {
+  constexpr double kNextUnit = 999.5;  // It would be rounded to 1,000.
+  for (const char* unit : {"B/s", "kB/s", "MB/s"}) {
+    if (bytes < kNextUnit) return FormatRate(bytes) + " " + unit;
+    bytes /= 1000;
+  }
+  return FormatRate(bytes) + " GB/s";
+}
+
+}  // namespace
+
+bool IsBandwidth(const model::Fault& fault) { return model::CountsBytes(KindOf(fault)); }
+
+std::string FormatBandwidth(double cost_ns) { return BytesASecond(1e9 * model::kActivityBytes / cost_ns); }
+
+std::string ActivityName(const model::Catalogue& catalogue, const model::Fault& fault) {
+  return fmt::format("{} {}", WordingOf(fault).name, Owner(catalogue, fault));
+}
+
+std::string ActivityCost(const model::Catalogue& catalogue, const model::Fault& fault, double cost_ns) {
+  if (IsBandwidth(fault))
+    return fmt::format("the disk of {} {} only {}", Owner(catalogue, fault), WordingOf(fault).verb,
+                       FormatBandwidth(cost_ns));
+  return fmt::format("each {} of {} takes {} more", model::ToName(KindOf(fault)), Owner(catalogue, fault),
+                     FormatCost(cost_ns));
+}
+
+std::string ActivityRate(const model::Catalogue& catalogue, const model::Rate& rate) {
+  const model::Fault& fault = rate.fault;
+  if (KindOf(fault) == Activity::kSignal)
+    return fmt::format("{} {} for {} of the time", ActivityName(catalogue, fault),
+                       Words(model::OwnerOf(catalogue, fault.site).detail),
+                       FormatShare(std::min(1.0, rate.per_second * model::kSignalTickNs / 1e9)));
+  const std::string figures =
+      IsBandwidth(fault) ? fmt::format("{} ({} before)", BytesASecond(rate.per_second * model::kActivityBytes),
+                                       rate.usual > 0 ? BytesASecond(rate.usual * model::kActivityBytes) : "none")
+                         : HowOften(rate);
+  return fmt::format("{} {} {}", Owner(catalogue, fault), WordingOf(fault).verb, figures);
+}
+
+// Of a server with hooks only the slowed activity persists, beside its loops.
+std::string RebuildAdvice(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  const bool has_code = !std::ranges::all_of(outage.persists, model::IsActivity);
+  std::set<std::string> programs;
+  for (const model::Fault& fault : outage.persists)
+    if (const std::string_view program = model::OwnerOf(catalogue, fault.site).detail;
+        model::IsActivity(fault) && KindOf(fault) != Activity::kSignal && !program.empty() &&
+        (!has_code || fault != outage.setup.condition.slowed))
+      programs.insert(Code(program));
+  if (programs.empty()) return "";
+  return fmt::format("To learn the line to repair, rebuild {} with the wrappers: {}.", fmt::join(programs, " and "),
+                     Code("csnake build -- CMD"));
+}
+
+}  // namespace csnake::report

@@ -1,0 +1,32 @@
+// report/survival.h — what the system of each soak survives, as one table that every command and report shows.
+//
+//   model::Survival => TableOf() => a terminal, Markdown, HTML, JSON and the explorer
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "model/site.h"
+#include "model/survival.h"
+
+namespace csnake::report {
+
+// All of it is plain text on one line.
+struct SurvivalTable {
+  std::string title = {};
+  std::vector<std::vector<std::string>> rows = {};  // The first has the servers. Empty for a soak that names none.
+  std::vector<std::pair<std::string, std::string>> lines = {};  // About the whole system, each with its label.
+};
+
+SurvivalTable TableOf(const model::Catalogue& catalogue, const model::Survival& survival);
+
+// Each table ends with an empty line.
+std::string SurvivalText(const model::Catalogue& catalogue, std::span<const model::Survival> all);
+std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const model::Survival> all);
+// docs/formats.md#survival
+nlohmann::ordered_json SurvivalJson(const model::Catalogue& catalogue, std::span<const model::Survival> all);
+
+}  // namespace csnake::report

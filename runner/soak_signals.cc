@@ -1,0 +1,69 @@
+#include "runner/soak_signals.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "model/activity.h"
+
+namespace csnake::runner {
+namespace {
+
+config::Soak AsHealth(const config::Signal& signal, config::Soak soak) {
+  soak.health = signal.line;
+  soak.health_run = signal.run;
+  soak.warmup_ns = kNoTimeout;  // A number that only rises is no mistaken total here.
+  soak.health_tool = soak.health_counter = "";
+  return soak;
+}
+
+}  // namespace
+
+std::string OutOfBoundsText(const config::Signal& signal) {
+  const std::string below = signal.at_least ? fmt::format("below {}", *signal.at_least) : "",
+                    above = signal.at_most ? fmt::format("above {}", *signal.at_most) : "";
+  return "is " + below + (signal.at_least && signal.at_most ? " or " : "") + above;
+}
+
+SoakSignals::Watched::Watched(const config::Signal& of, const SoakCommands& commands, const std::string& output)
+    : signal(of),
+      health(AsHealth(of, commands.soak()), output,
+             commands.OfHelper(of.run, nullptr, "signal." + of.name, commands.soak().timeouts.health_command_ns)) {}
+
+SoakSignals::SoakSignals(const SoakCommands& commands, const std::string& output) : commands_(commands) {
+  for (const config::Signal& signal : commands.soak().signals) all_.emplace_back(signal, commands, output);
+}
+
+std::string SoakSignals::FailureOf(const Watched& one, int64_t now_ns) const {
+  const std::optional<Health>& newest = one.health.newest();
+  const config::Signal& signal = one.signal;
+  if (!newest) return "has no value. " + one.health.WhyNone();
+  if (now_ns - newest->at_ns > commands_.soak().timeouts.health_command_ns)
+    return "has had no value for " + commands_.Limit(&config::Timeouts::health_command_ns);
+  if (newest->value >= signal.at_least.value_or(newest->value) &&
+      newest->value <= signal.at_most.value_or(newest->value))
+    return "";
+  return fmt::format("{}, at {}", OutOfBoundsText(signal), newest->value);
+}
+
+model::Result<std::string> SoakSignals::Look(int64_t now_ns) {
+  const int64_t since_ns = std::exchange(looked_ns_, now_ns);
+  std::string first;
+  for (Watched& one : all_) {
+    if (const auto looked = one.health.Look(now_ns); !looked)
+      return model::Fail(looked.error().code, "the signal " + one.signal.name + ": " + looked.error().message);
+    const std::string failure = FailureOf(one, now_ns);
+    if (!failure.empty() && since_ns != 0) one.out_ns += now_ns - since_ns;
+    if (!failure.empty() && first.empty()) first = "the signal " + one.signal.name + " " + failure;
+  }
+  return first;
+}
+
+void SoakSignals::AddTo(store::Counts& counts) const {
+  for (const Watched& one : all_)
+    counts.push_back(
+        {{.process = 0, .site = model::FaultOf(model::Activity::kSignal, one.signal.name).site, .value = 0},
+         static_cast<uint64_t>(one.out_ns / model::kSignalTickNs)});
+}
+
+}  // namespace csnake::runner

@@ -1,0 +1,23 @@
+// soak/survival.h — what the stored trials say that each system survives.
+//
+//   trials and sweeps of all soaks => SurvivalOf() => model::Survival => report/survival.h
+//
+// Pure.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "config/config.h"
+#include "model/site.h"
+#include "model/survival.h"
+#include "store/sweeps.h"
+
+namespace csnake::soak {
+
+// One for each setup that has trials, in the order of `soaks`. `slow`: as Conclusions::slow.
+std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, const model::Catalogue& catalogue,
+                                        std::span<const model::Trial> trials, std::span<const model::Trial> slow,
+                                        std::span<const store::Sweep> sweeps);
+
+}  // namespace csnake::soak

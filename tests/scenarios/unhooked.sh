@@ -1,0 +1,55 @@
+#!/bin/bash
+# Servers without hooks, from the first trial to a finding, its guard and the table of what they survive.
+# shellcheck source=tests/scenarios/lib.sh
+source "$(dirname "$0")/lib.sh"
+cd "$work"
+clang-19 -O1 "$here/unhooked/mirror.c" -o mirror
+describe() { # describe PATIENCE
+  cat >csnake.yml <<END
+version: 1
+soaks:
+  - name: mirrored
+    servers:
+      - {name: primary, run: [./mirror, primary, "{port:primary}", "$1"], ready: {port: primary}, auto_events: []}
+      - name: copy
+        after: primary
+        setup: [dd, if=/dev/zero, "of={dir}/data", bs=1024, count=500]
+        run: [./mirror, follow, "{port:primary}", "{dir}/data"]
+        auto_events: [restart]
+    run: [./mirror, load]
+    health: "ops/s: {number}"
+END
+}
+table() { sed -n '/^What soak mirrored survives:$/,/^$/p'; }
+
+describe 30
+expect 0 "it runs without hooks" csnake doctor
+csnake soak --until-found --budget 10m >said
+for part in "If the disk of copy reads only" "kB/s" "never recovers from the event restart copy" "copy connects" \
+  "rebuild mirror with the wrappers" "1 conditional outage found"; do
+  grep -qF "$part" <(tr -d '`' <said) || die "the finding lacks '$part': $(cat said)"
+done
+
+# One value stands behind every command and report.
+table <said | grep -q "recovery from a restart  *-  *under 1 s" || die "no table in: $(cat said)"
+for command in status cycles; do
+  diff <(table <said) <(csnake "$command" | table) || die "$command has another table than soak"
+done
+expect 0 "| recovery from a restart |" csnake report --md=-
+expect 0 "<th>recovery from a restart</th>" csnake report --html=-
+csnake cycles --json | /usr/bin/python3 -c '
+import json, jsonschema, sys
+answer = json.load(sys.stdin)
+jsonschema.validate(answer, json.load(open(sys.argv[1])))
+soak = answer["clusters"][0]["soak"]
+assert (soak["condition"]["activity"], soak["condition"]["server"]) == ("read", "copy"), soak["condition"]
+level = soak["vulnerability"]
+assert level["heals_below"] < 30e9 / 500 < level["stays_from"] and level["bytes"] == 1024, level
+assert answer["survival"][0]["servers"][1]["restart"]["failed"] is None
+' "$here/../../docs/formats/findings.schema.json"
+
+id=$(csnake cycles | grep -o '^c-[0-9a-f]*')
+csnake guard "$id" >/dev/null
+expect 1 "with the disk reads of copy at" csnake guard --run "csnake-guards/$id.yml"
+describe 3000
+expect 0 "with the disk reads of copy at" csnake guard --run "csnake-guards/$id.yml"

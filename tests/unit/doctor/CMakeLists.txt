@@ -1,0 +1,1 @@
+csnake_unit_test(doctor SOURCES checkup_test.cc LINK csnake::doctor)

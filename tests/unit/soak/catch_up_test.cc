@@ -1,0 +1,88 @@
+// A slow disk makes any recovery long. Without a line to repair, only measurements tell that from an endless one.
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <functional>
+
+#include "model/activity.h"
+#include "soak/judge/judge.h"
+#include "soak/search/follow.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Activity;
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+
+constexpr int64_t kCostNs = 8 * kMillisecond;
+
+// Follows up a restart under a cost. `recovery_s` gets the milliseconds of a cost; `work` is measured without one.
+State Followed(double work, const std::function<double(double)>& recovery_s) {
+  const model::Fault read = model::FaultOf(Activity::kRead, "db");
+  const model::Trigger restart{.event = "restart db"};
+  std::deque<Trial> trials = {
+      {.setup = {}, .trigger = restart, .outcome = Outcome::kRecovered},
+  };
+  trials.front().extra = {{read, work}};
+  Table table;
+  table.Add(&trials.front());
+  const auto make = [&](const model::TrialPlan& plan) {
+    Trial& trial = trials.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .repeat = plan.repeat});
+    const double length_s = plan.trigger.IsNothing() ? 0 : recovery_s(1e-6 * double(plan.setup.condition.cost_ns));
+    const bool stays = length_s * kSecond > kLongWatchNs;
+    trial.role = plan.role;
+    trial.clock = plan.clock;
+    trial.made_ns = std::ssize(trials);
+    trial.watched_ns = kLongWatchNs;
+    trial.outcome = stays ? Outcome::kStayed : Outcome::kRecovered;
+    trial.recovery_ns = stays ? 0 : static_cast<int64_t>(length_s * kSecond);
+    trial.health = {100, stays ? 0.0 : 100.0, !stays};
+    if (stays) trial.rose = trial.persists = {read};
+    table.Add(&trial);
+    return &trial;
+  };
+  const Trial* first = make({.setup = table.With({.slowed = read, .cost_ns = kCostNs, .recovery_ns = kSecond}),
+                             .trigger = restart,
+                             .clock = model::Clock::kSimulated});
+  for (;;) {
+    const Outage outage = Follow({}, table, {first}, {}, model::Clock::kSimulated);
+    if (outage.missing.empty()) return outage.state;
+    EXPECT_EQ(outage.state, State::kUnconfirmed) << "it is no finding meanwhile";
+    make(outage.missing.front());
+  }
+}
+
+TEST(CatchingUp, ARecoveryThatIsQuickBelowSomeCostAndEndlessAboveIsAnOutage) {
+  EXPECT_EQ(Followed(1000, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }), State::kConfirmed);
+}
+
+TEST(CatchingUp, WorkThatTakesAsLongAsTheWatchAnywayIsNone) {
+  EXPECT_EQ(Followed(16'000, [](double cost_ms) { return cost_ms < 5 ? 0 : 16 * cost_ms; }), State::kRefuted);
+}
+
+// A stop that the cost makes too slow ends in a crash recovery, which has far more to do.
+TEST(CatchingUp, ARecoveryThatGrowsInProportionToTheCostIsNone) {
+  EXPECT_EQ(Followed(100, [](double cost_ms) { return 20 * cost_ms; }), State::kRefuted);
+}
+
+TEST(CatchingUp, ALongWatchGoesOnWhenTheLastFailuresEndedARecovery) {
+  constexpr size_t kBefore = 20, kWatched = kLongWatchNs / kLookNs;
+  model::TrialRecord record{.plan = {.setup = {},
+                                     .trigger = {.event = "join"},
+                                     .role = TrialRole::kLongWatch,
+                                     .clock = model::Clock::kSimulated},
+                            .looks = std::vector<model::TrialLook>(kBefore + kWatched, {.length_ns = kLookNs}),
+                            .trigger_begin = kBefore,
+                            .trigger_end = kBefore};
+  auto& counts = record.series.emplace_back(model::FaultOf(Activity::kConnect, "db")).counts;
+  counts.resize(record.looks.size());
+  counts[kBefore + (kWatched * 2 / 3) - 5] = counts[kBefore + (kWatched * 2 / 3) + 5] = 1;
+  EXPECT_FALSE(Decide(record));
+  counts.back() = 1;
+  EXPECT_EQ(Decide(record).value_or(Verdict()).outcome, Outcome::kStayed);
+}
+
+}  // namespace
+}  // namespace csnake::soak
