@@ -1,0 +1,37 @@
+#!/bin/bash
+# real_servers.sh redis|postgresql: an example for Debian's own programs, as its README tells.
+# shellcheck source=tests/scenarios/lib.sh
+source "$(dirname "$0")/lib.sh"
+cp -r "$here/../../examples/$1" "$work/p"
+cd "$work/p"
+rm -rf .csnake
+# Installing the packages would start their servers, so ./dev only unpacks them. They lie where another user can run them.
+chmod 755 "$work"
+mkdir "$work/bin"
+ln -s /usr/bin/redis-check-rdb "$work/bin/redis-server" # It is the server under another name.
+PATH=$PATH:$work/bin
+if [[ $1 == postgresql ]]; then
+  cp -r "$here/../../build/postgresql/usr" "$work/usr"
+  sed -i "s|PATH: \"|&$work/usr/lib/postgresql/15/bin:$work/usr/sbin:|; s/user: postgres/user: nobody/" csnake.yml
+fi
+expect 0 "all is well" csnake doctor
+
+if [[ $1 == redis ]]; then
+  csnake soak --until-found --budget 20m >said
+  for part in "the disk of .replica. (reads|writes) only" "replica. connects" "rebuild .redis-server."; do
+    grep -qE "$part" said || die "the finding lacks '$part': $(cat said)"
+  done
+  exit
+fi
+
+csnake soak --budget 20m --format json | /usr/bin/python3 -c '
+import json, sys
+answer = json.load(sys.stdin)
+assert answer["confirmed"] == [], answer["confirmed"]
+assert [table["name"] for table in answer["survival"]] == ["standby", "pgbouncer"]
+for table in answer["survival"]:
+    assert table["capacity"]["rate"] > table["capacity"]["rate_today"], table
+    assert "write" in table["servers"][0]["slowest"] or "read" in table["servers"][0]["slowest"], table
+    for server in table["servers"]:
+        assert server["pause"]["survived"] and server["restart"]["survived"], server
+'
