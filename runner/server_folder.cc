@@ -53,17 +53,19 @@ Result<void> WriteInFolder(const std::string& folder, const std::string& name, c
                            const User& user) {
   constexpr int kFolderFlags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
   const std::filesystem::path path(name);
+  const std::string task = "write " + folder + "/" + name;
   Descriptor within(open(folder.c_str(), kFolderFlags));
+  if (!within) return Failed(task);
   for (const std::filesystem::path& part : path.parent_path()) {
     const bool is_new = mkdirat(*within, part.c_str(), S_IRWXU) == 0;
     within = Descriptor(openat(*within, part.c_str(), kFolderFlags));
-    if (!within || (is_new && !Give(*within, user))) return Failed("write " + folder + "/" + name);
+    if (!within || (is_new && !Give(*within, user))) return Failed(task);
   }
   unlinkat(*within, path.filename().c_str(), 0);
   const Descriptor file(
       openat(*within, path.filename().c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR));
   if (file && Give(*file, user) && write(*file, text.data(), text.size()) == std::ssize(text)) return {};
-  return Failed("write " + folder + "/" + name);
+  return Failed(task);
 }
 
 }  // namespace csnake::runner

@@ -14,6 +14,7 @@ enum { kBeatUs = 500000, kMsPerSecond = 1000, kBlock = 100 };
 
 static int Serve(const struct sockaddr_in* address, int patience_s) {
   const int listener = socket(AF_INET, SOCK_STREAM, 0), yes = 1;
+  if (listener < 0) return 1;
   setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
   if (bind(listener, (const struct sockaddr*)address, sizeof *address) != 0 || listen(listener, 1) != 0) return 1;
   for (;;) {
@@ -28,6 +29,7 @@ static int Serve(const struct sockaddr_in* address, int patience_s) {
 static int Follow(const struct sockaddr_in* address, const char* path) {
   for (;; usleep(kBeatUs)) {
     const int primary = socket(AF_INET, SOCK_STREAM, 0);
+    if (primary < 0) return 1;
     FILE* const file =
         connect(primary, (const struct sockaddr*)address, sizeof *address) == 0 ? fopen(path, "re") : NULL;
     if (file) {
