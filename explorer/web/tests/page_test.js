@@ -33,7 +33,7 @@ test('an outage leads with the line to repair, and blames none that no knock-out
   await see(page, /Permanent failures.*name_node is gone/s);
   await visit(page, `findings/${confirmed}`);
   await read(page, 'The error at src/name_node_stub.cc:9 keeps the outage going');
-  assert.match(await page.locator('article').innerText(), /cannot occur.*The line to repair.*The extra work.*also needs.*In the logs.*Reproduced in soak trials.*Evidence from the tests/s);
+  assert.match(await page.locator('article').innerText(), /observation window.*cannot occur.*The line to repair.*The extra work.*also needs.*In the logs.*Reproduced in soak trials.*Evidence from the tests/s);
   server.answers[`/api/findings/${confirmed}`].soak.prevented_by = [];
   await page.reload();
   await see(page, 'These keep occurring');

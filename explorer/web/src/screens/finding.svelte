@@ -1,4 +1,4 @@
-<!-- One finding, in the order in which one judges it: sentence, the line to repair or the loop, proof, steps, conditions, decision. -->
+<!-- One finding, in the order in which one judges it: sentence, timeline, the line to repair or the loop, proof, steps, conditions, decision. -->
 <script lang="ts">
   import { api, type Fault, type Site } from '../api/answers';
   import Decision from '../finding/decision.svelte';
@@ -90,6 +90,11 @@
           {#if live.now?.running && live.now.finding === id}<span class="status">Tried right now</span>{/if}
         </p>
         <h1><Phrase phrase={title} /></h1>
+        {#if soak}
+          <div class="timeline">
+            <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor} />
+          </div>
+        {/if}
         {#if soak && finding.account}
           {#if soak.condition}
             <Vulnerability account={finding.account} picture={finding.picture} slowed={siteFor(soak.condition.site ?? '')} />
@@ -118,7 +123,6 @@
       {#if soak.log?.length}<LogLines lines={soak.log} />{/if}
       <section>
         <header><h2>Reproduced in soak trials</h2><span class="muted">Soak <code>{soak.name}</code>{settings && `, ${settings}`}{soak.clock === 'simulated' ? ', in simulated time' : ''}</span></header>
-        <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor} />
         <div class="proof">
           <TippingPoint {soak} />
           <FaultList faults={soak.persists.filter((site) => !drawn.some((one) => one.site === site)).map(siteFor)} skip={0} />
@@ -176,6 +180,7 @@
   .facts { display: flex; align-items: center; gap: 10px; margin-bottom: 6px; }
   .status { padding: 0 7px; border: 1px solid var(--edge); border-radius: 10px; font-size: 12px; }
   .why { margin-top: 8px; max-width: 110ch; text-wrap: pretty; font-size: 14px; line-height: 1.6; }
+  .timeline { margin: 16px 0; }
   .loop { margin-top: 20px; }
   section > .loop { max-width: 940px; margin-bottom: 20px; }
   h1 { overflow-wrap: anywhere; }
