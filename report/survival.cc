@@ -83,7 +83,7 @@ std::vector<std::vector<std::string>> RowsOf(const std::vector<ServerSurvival>& 
 
 std::string CapacityOf(const Survival& survival) {
   constexpr std::array kEnds = {"", " or more: the load tool gave up first, or waits for answers",
-                                " or more: the machine gave up first", " or more: no higher rate is tried"};
+                                " or more: it used all the cores that it had", " or more: no higher rate is tried"};
   if (survival.capacity == 0) return "not measured";
   return fmt::format(
       "a rate of {} (today {}){}", FormatRate(static_cast<double>(survival.capacity)),

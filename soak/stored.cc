@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "model/activity.h"
+#include "soak/judge/borne.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/load_check.h"
 #include "soak/margin_summary.h"
@@ -44,6 +46,9 @@ std::vector<std::string> SearchNotes(const Table& table) {
   for (const auto& [key, row] : table.probes())
     if (key.second.fault && row.back()->outcome == model::Outcome::kNotMade && !row.back()->is_void)
       failed.emplace(*key.second.fault, row.back());
+  // A server may be done with an activity, as with its disk once all is cached. Then there is nothing to slow.
+  std::erase_if(failed,
+                [](const auto& one) { return model::IsActivity(one.first) && one.second->note == kCostNotPaid; });
   if (!failed.empty())
     notes.push_back(fmt::format("no cost could be added in {} of its loops; of the first: {}", failed.size(),
                                 failed.begin()->second->note));

@@ -32,7 +32,10 @@ std::optional<Bound> BoundOf(const Trial& probe, const model::Borne& base, doubl
   const bool runs = probe.outcome == model::Outcome::kRecovered && probe.borne;
   if (runs && probe.borne->load >= kKeepsUp * expected) return std::nullopt;
   if (probe.borne && probe.borne->bound == Bound::kMachine) return Bound::kMachine;
-  return !runs || !follows || WasOffered(probe, factor) ? Bound::kSystem : Bound::kLoadTool;
+  if (!runs || !follows || WasOffered(probe, factor)) return Bound::kSystem;
+  // In simulated time the servers and the load share one core.
+  const bool is_full = probe.clock == model::Clock::kSimulated && probe.borne->processors > kStarvedBusy;
+  return is_full ? Bound::kMachine : Bound::kLoadTool;
 }
 
 model::TrialPlan Probe(const Table& table, const Condition& condition) {

@@ -106,8 +106,9 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
     if (fails || IsAsLong(*trial, series.stayed)) series.controls.push_back(trial);
     if (!fails) continue;
     ++series.failed_controls;
-    series.why = "the system gets into trouble without the trigger, too (" + Told(*trial) +
-                 "): is this machine too busy for its load?";
+    series.why = trial->setup.condition.IsNone() ? "the system gets into trouble without the trigger, too (" +
+                                                       Told(*trial) + "): is this machine too busy for its load?"
+                                                 : "under this stress setting a control has the same failures";
   }
   healthy.no = series.failed_controls;
   healthy.yes = static_cast<int>(series.controls.size()) - healthy.no;

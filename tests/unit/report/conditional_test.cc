@@ -95,6 +95,19 @@ TEST(ConditionalTest, ALoopOfTheRecoveryHasNoCapacityAndMayNotBeTimed) {
   EXPECT_FALSE(Has(words, "capacity"));
 }
 
+TEST(ConditionalTest, ADiskIsWorseTheLessItMoves) {
+  const Sample disk = Changed(UnderCost(), [](model::Vulnerability& found) {
+    found.is_bandwidth = true;
+    found.capacity = 0;
+  });
+  EXPECT_TRUE(Has(WordsIn(disk), "B/s downward: it recovered at"));
+  const std::string rough = WordsIn(Changed(disk, [](model::Vulnerability& found) {
+    found.points.erase(found.points.begin());
+    found.heals_below = 0;
+  }));
+  EXPECT_TRUE(Has(rough, "and perhaps above: no trial with a faster disk recovered"));
+}
+
 TEST(ConditionalTest, ARateIsAConditionOnlyAboveTheConfiguredOne) {
   EXPECT_TRUE(Has(WordsIn(UnderRate()), "At a rate of 4,000 (today 1,000), the system still sustains the load"));
   EXPECT_TRUE(Has(WordsIn(UnderRate()), "the load tool gave up before the system did"));

@@ -215,6 +215,15 @@ TEST(VulnerableState, ALoadToolThatGivesUpFirstIsNotTakenForTheSystemsCapacity) 
   EXPECT_NEAR(static_cast<double>(capacity.rate), 300, 50);
 }
 
+TEST(VulnerableState, AFullCoreInSimulatedTimeIsNotBlamedOnTheLoadTool) {
+  auto trials = Simulation({.requests = 50, .served = 5000, .tool_most = 300}).Search({.conditions = {"rate"}});
+  for (Trial& trial : trials) {
+    trial.clock = model::Clock::kSimulated;
+    if (trial.borne) trial.borne->processors = 1;
+  }
+  EXPECT_EQ(CapacityOf(Table(Simulation::Setup(), trials)).bound, model::Bound::kMachine);
+}
+
 TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {
   const auto found =
       Found(Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}}));
