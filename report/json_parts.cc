@@ -198,8 +198,8 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
     others.push_back(TriggerJson(OnSystemClocks(outage.setup, trigger)));
   for (const model::LogLine& line : outage.log)
     log.push_back({{"text", CleanText(line.text)},
-                   {"before", std::round(line.usual * 10) / 10},
-                   {"after", std::round(line.per_second * 10) / 10}});
+                   {"before", std::round(line.usual * 1000) / 1000},
+                   {"after", std::round(line.per_second * 1000) / 1000}});
   Json json = {{"name", outage.setup.name},
                {"settings", outage.setup.settings},
                {"trigger", TriggerJson(OnSystemClocks(outage.setup, outage.trigger))},

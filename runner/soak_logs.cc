@@ -26,6 +26,12 @@ bool IsHexadecimal(std::string_view word) {
                                           [](unsigned char c) { return std::isxdigit(c) != 0; });
 }
 
+// The hooks append to their spool as a server does to its log.
+bool IsSpool(const std::filesystem::path& descriptor) {
+  std::error_code error;
+  return std::filesystem::read_symlink(descriptor, error).extension() == ".spool";
+}
+
 // Adds the lines from `read_to` on, and moves it.
 void Count(const std::string& path, int64_t& read_to, LogCounts& counts) {
   const int64_t before = read_to;
@@ -91,7 +97,7 @@ LogCounts SoakLogs::Take(std::span<const pid_t> processes, const std::string& ou
     for (std::filesystem::directory_iterator it(process / "fd", error), end; !error && it != end; it.increment(error)) {
       struct stat status{};
       if (stat(it->path().c_str(), &status) != 0 || !S_ISREG(status.st_mode) ||
-          !IsLog(process, it->path().filename().string()))
+          !IsLog(process, it->path().filename().string()) || IsSpool(it->path()))
         continue;
       if (const File file{status.st_dev, status.st_ino}; seen.insert(file).second)
         Count(it->path(), read_to_[file], counts);

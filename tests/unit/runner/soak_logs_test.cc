@@ -56,6 +56,13 @@ TEST(SoakLogs, TakeWhatIsNewAndWhole) {
   EXPECT_EQ(logs.Take(self)["new #"].times, 1);
 }
 
+TEST(SoakLogs, ASpoolIsNoLog) {
+  const support::Scratch scratch;
+  const Log spool(scratch.path() / "7-0.spool");
+  spool.Write("bytes that pass for a line\n");
+  EXPECT_FALSE(SoakLogs().Take(std::array{getpid()}).contains("bytes that pass for a line"));
+}
+
 TEST(SoakLogs, LinesKnowInWhichOrderTheyFirstCame) {
   const support::Scratch scratch;
   const Log log(scratch.path() / "log");
