@@ -3,10 +3,10 @@
 # and the stages of the tests.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/logbroker,build/release/{bin,lib}}}
+mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/frontcache,build/release/{bin,lib}}}
 cd "$work/tree"
 cp "$here/../../dev" "$here/../../CMakePresets.json" .
-cp "$here/../../targets/logbroker/csnake.yml" targets/logbroker
+cp "$here/../../targets/frontcache/csnake.yml" targets/frontcache
 touch -d yesterday CMakePresets.json explorer/api/openapi.yaml
 export CALLS=$work/calls PATH=$work/stand-ins:$PATH
 
@@ -43,13 +43,13 @@ called 'apt-get .* install .*clang-19 .*libgtest-dev'
 not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^npm|^csnake .* score'
 called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
 called 'cmake --build build/release .*--target csnake csnake-cc'
-called 'cmake -S build/demo/logbroker .*FIXED=OFF'
-called 'cmake -S build/demo/logbroker-repaired .*FIXED=ON'
+called 'cmake -S build/demo/frontcache .*FIXED=OFF'
+called 'cmake -S build/demo/frontcache-repaired .*FIXED=ON'
 called '^csnake .* soak --soak ordinary --until-found'
 not_called '^csnake .* --(fault|file|function|tests)'  # The demo is not told where the failure is.
 [[ $(grep -c '^finding ' said) == 1 && $(<said) != *statistics* ]] || die "not one finding alone: $(<said)"
 [[ $(tail -n 2 said) == *"repro c-0123456789ab"*$'\n'*" soak "* ]] || die "not the next two commands: $(<said)"
-[[ $(<said) == *"PASSED in build/demo/logbroker-repaired"*"logbroker/csnake-report.html"* ]] || die "no repair or no report: $(<said)"
+[[ $(<said) == *"PASSED in build/demo/frontcache-repaired"*"frontcache/csnake-report.html"* ]] || die "no repair or no report: $(<said)"
 
 expect 1 "no failure was confirmed" env NO_FINDING=1 ./dev demo
 expect 3 "doctor" env SOAK_EXIT=3 ./dev demo
