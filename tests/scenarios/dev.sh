@@ -46,6 +46,7 @@ called 'cmake --build build/release .*--target csnake csnake-cc'
 called 'cmake -S build/demo/frontcache .*FIXED=OFF'
 called 'cmake -S build/demo/frontcache-repaired .*FIXED=ON'
 called '^csnake .* soak --soak ordinary --until-found'
+called '^csnake .* report --html=/.*/build/demo/frontcache/csnake-report.html$'
 not_called '^csnake .* --(fault|file|function|tests)'  # The demo is not told where the failure is.
 [[ $(grep -c '^finding ' said) == 1 && $(<said) != *statistics* ]] || die "not one finding alone: $(<said)"
 [[ $(tail -n 2 said) == *"repro c-0123456789ab"*$'\n'*" soak "* ]] || die "not the next two commands: $(<said)"
