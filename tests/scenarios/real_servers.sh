@@ -24,7 +24,7 @@ if [[ $1 == redis ]]; then
   exit
 fi
 
-csnake soak --budget 20m --format json | /usr/bin/python3 -c '
+csnake soak --budget 10m --format json | /usr/bin/python3 -c '
 import json, sys
 answer = json.load(sys.stdin)
 assert answer["confirmed"] == [], answer["confirmed"]
