@@ -7,10 +7,12 @@
 #include <utility>
 #include <vector>
 
+#include "gate/condition.h"
 #include "gate/guard.h"
 #include "gate/scenarios.h"
 #include "gate/update.h"
 #include "gate/verdict.h"
+#include "model/activity.h"
 
 namespace csnake::gate {
 namespace {
@@ -370,6 +372,17 @@ TEST(Clocks, AGuardKeepsItsClockAndOnlyAConditionalOneMayBeSimulated) {
   EXPECT_EQ(GuardFromText(plain, "guard").value().clock, model::Clock::kReal);
   for (const std::string more : {"clock: simulated\n", "clock: fast\n"})
     EXPECT_FALSE(GuardFromText(plain + more, "guard"));
+}
+
+TEST(GateCondition, AnActivityIsToldInAnOperatorsUnits) {
+  const auto of = [](model::Activity activity) {
+    model::Catalogue catalogue;
+    model::AddServer("replica", "db", catalogue);
+    return Condition{.slowed = PlaceOf(catalogue, model::FaultOf(activity, "replica").site), .level = 3'400'000};
+  };
+  EXPECT_EQ(KindText(of(model::Activity::kRead)), "slower reads in server replica");
+  EXPECT_EQ(LevelText(of(model::Activity::kRead)), "301 kB/s");
+  EXPECT_EQ(LevelText(of(model::Activity::kSync)), "3.4 ms more");
 }
 
 }  // namespace
