@@ -104,7 +104,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
     text += fmt::format("\n{}: {}\n", report::VerdictNameOf(outage), report::Tell(catalogue, outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
     text +=
-        fmt::format("stayed down, not confirmed yet: after {}: {}\n",
+        fmt::format("stayed down, not {} yet: after {}: {}\n", IsAsConfigured(outage) ? "confirmed" : "repeated",
                     TriggerIn(catalogue, outage.setup, outage.trigger), outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
