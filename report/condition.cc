@@ -9,6 +9,7 @@
 #include "model/cycle.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/phrase.h"
+#include "report/internal/scaled.h"
 #include "report/outage.h"
 #include "report/timeline.h"
 
@@ -44,14 +45,7 @@ std::string With(const std::string& condition) { return condition.empty() ? "" :
 
 }  // namespace
 
-std::string FormatCost(double cost_ns) {
-  constexpr double kNextUnit = 999.5;  // It would be rounded to 1,000.
-  for (const char* unit : {"ns", "µs", "ms"}) {
-    if (cost_ns < kNextUnit) return Figure(cost_ns) + " " + unit;
-    cost_ns /= 1000;
-  }
-  return Figure(cost_ns) + " s";
-}
+std::string FormatCost(double cost_ns) { return Scaled(cost_ns, {"ns", "µs", "ms", "s"}, Figure); }
 
 std::string FormatShare(double share) { return Figure(100 * share) + " %"; }
 

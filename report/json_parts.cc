@@ -36,14 +36,15 @@ Json FunctionsJson(const model::Catalogue& catalogue, const std::vector<model::F
   return json;
 }
 
+double Rounded(double rate) { return std::round(rate * 1000) / 1000; }
+
 Json RatesJson(const model::Catalogue& catalogue, const std::vector<model::Rate>& rates) {
-  const auto rounded = [](double value) { return std::round(value * 1000) / 1000; };
   Json json = Json::array();
   for (const model::Rate& rate : rates) {
     Json one = FaultJson(catalogue, rate.fault);
-    one["before"] = rounded(rate.usual);
-    one["after"] = rounded(rate.per_second);
-    if (rate.fault.kind == model::Kind::kDelay) one["more_time"] = rounded(rate.more_time);
+    one["before"] = Rounded(rate.usual);
+    one["after"] = Rounded(rate.per_second);
+    if (rate.fault.kind == model::Kind::kDelay) one["more_time"] = Rounded(rate.more_time);
     one["callers"] = FunctionsJson(catalogue, rate.callers);
     json.push_back(std::move(one));
   }
@@ -197,9 +198,8 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
   for (const model::Trigger& trigger : outage.others)
     others.push_back(TriggerJson(OnSystemClocks(outage.setup, trigger)));
   for (const model::LogLine& line : outage.log)
-    log.push_back({{"text", CleanText(line.text)},
-                   {"before", std::round(line.usual * 1000) / 1000},
-                   {"after", std::round(line.per_second * 1000) / 1000}});
+    log.push_back(
+        {{"text", CleanText(line.text)}, {"before", Rounded(line.usual)}, {"after", Rounded(line.per_second)}});
   Json json = {{"name", outage.setup.name},
                {"settings", outage.setup.settings},
                {"trigger", TriggerJson(OnSystemClocks(outage.setup, outage.trigger))},

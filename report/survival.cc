@@ -12,6 +12,7 @@
 #include "model/activity.h"
 #include "report/condition.h"
 #include "report/internal/activity_phrase.h"
+#include "report/internal/characters.h"
 #include "report/internal/markdown_text.h"
 #include "report/internal/phrase.h"
 #include "report/json_parts.h"
@@ -110,12 +111,6 @@ std::string RestOf(const Survival& survival) {
              : text + "; that takes " + FormatSpan(std::max(kSecondNs, survival.left_ns)) + " or more";
 }
 
-size_t Width(const std::string& text) {
-  constexpr unsigned kTopBits = 0xc0, kContinuation = 0x80;
-  return static_cast<size_t>(
-      std::ranges::count_if(text, [](unsigned char byte) { return (byte & kTopBits) != kContinuation; }));
-}
-
 Json AftermathJson(const model::Aftermath& one, const char* key) {
   return {{"trigger", TriggerJson(one.trigger)}, {key, static_cast<double>(one.lasted_ns) / 1e6}};
 }
@@ -196,15 +191,15 @@ std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Surv
     SurvivalTable table = TableOf(catalogue, survival);
     std::vector<size_t> widths(survival.servers.size() + 2);
     for (const auto& row : table.rows)
-      for (size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], Width(row[i]));
+      for (size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], Columns(row[i]));
     for (const auto& [label, line] : table.lines) {
-      widths[0] = std::max(widths[0], Width(label));
+      widths[0] = std::max(widths[0], Columns(label));
       table.rows.push_back({label, line});
     }
     text += table.title + ":\n";
     for (const auto& row : table.rows) {
       for (size_t i = 0; i < row.size(); ++i)
-        text += "  " + row[i] + (i + 1 < row.size() ? std::string(widths[i] - Width(row[i]), ' ') : "\n");
+        text += "  " + row[i] + (i + 1 < row.size() ? std::string(widths[i] - Columns(row[i]), ' ') : "\n");
     }
     text += "\n";
   }

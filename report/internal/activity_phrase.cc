@@ -13,6 +13,7 @@
 #include "report/condition.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
+#include "report/internal/scaled.h"
 #include "report/timeline.h"
 
 namespace csnake::report {
@@ -45,14 +46,7 @@ std::string Owner(const model::Catalogue& catalogue, const model::Fault& fault) 
   return name.empty() ? "a former server" : Code(name);
 }
 
-std::string BytesASecond(double bytes) {
-  constexpr double kNextUnit = 999.5;  // It would be rounded to 1,000.
-  for (const char* unit : {"B/s", "kB/s", "MB/s"}) {
-    if (bytes < kNextUnit) return FormatRate(bytes) + " " + unit;
-    bytes /= 1000;
-  }
-  return FormatRate(bytes) + " GB/s";
-}
+std::string BytesASecond(double bytes) { return Scaled(bytes, {"B/s", "kB/s", "MB/s", "GB/s"}, FormatRate); }
 
 }  // namespace
 
