@@ -105,7 +105,9 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   int core() const override { return core_.number(); }
   void AddSupervisor(pid_t pid) override { threads_.AddSupervisor(pid); }
   int64_t NowNs() const override { return Load(page_->now_ns); }
-  void Observe(std::weak_ptr<Observer> observer) override { observers_.push_back(std::move(observer)); }
+  void Observe(std::weak_ptr<Observer> observer) override {
+    observers_.insert(observers_.begin(), std::move(observer));
+  }
 
   void RunUntil(int64_t end_ns) override {
     const OnCore on_core(core_);

@@ -52,6 +52,7 @@ class SimulatedClock {
 
   virtual int64_t NowNs() const = 0;  // CLOCK_MONOTONIC of the system.
   virtual void RunUntil(int64_t end_ns) = 0;
+  // The newest observer is called first, so one that watches a file sees what a later terminal has just put there.
   virtual void Observe(std::weak_ptr<Observer> observer) = 0;
 
   // The first process that cannot follow, as "bin/server keeps real time, because it is linked statically". Nothing that

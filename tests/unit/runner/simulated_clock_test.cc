@@ -8,6 +8,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -233,6 +234,22 @@ TEST_F(Simulated, AllCommandsOfASoakAndItsLimitsHaveTheOneClock) {
   Watch(4 * kSecond);
   EXPECT_EQ(remarks_, Words{"server a did not end within 1m (the soak's timeouts.stop) of SIGTERM, so it was killed"});
   EXPECT_EQ(state_.keeps_real_time, "");
+}
+
+// The load sleeps at once after each line, so the keeper has one chance to note the line before it jumps.
+TEST_F(Simulated, ATotalIsTimedWhenItIsPrintedAndNotWhenItIsRead) {
+  const auto started = Start(R"yaml(
+    run: [perl, -e, 'for ($n = 0;; $n += 107) { print "done $n\n"; select(undef, undef, undef, 1.07) }']
+    health: {counter: "done {number}"}
+)yaml");
+  ASSERT_TRUE(started) << started.error().message;
+  Watch(5 * kSecond);
+  int mistimed = 0;  // A line that is timed by a look is off by up to a fifth of its interval.
+  for (int second = 0; second < 40; ++second) {
+    Watch(kSecond);
+    mistimed += std::abs(state_.health.value_or(0) - 100) > 3 ? 1 : 0;
+  }
+  EXPECT_LE(mistimed, 4);
 }
 
 TEST_F(Simulated, TheRuntimesStallsAndCostsAreOnIt) {
