@@ -52,8 +52,11 @@ class Recording {
     // How long an event without a length takes is not known beforehand.
     const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
     const int64_t trigger_ns = std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]);
-    // A cost leaves little room to catch up, and a recovery may go back far beyond the trigger.
-    const int64_t hold_ns = plan.setup.condition.slowed ? LongWatchNs(trigger_ns, plan.clock) : FullWatchNs(trigger_ns);
+    // A cost leaves little room to catch up, and a recovery may go back far beyond the trigger. One whose length the cost
+    // sets gets as long as in the sweep.
+    const int64_t hold_ns = recovery_ns > 0 ? std::max(kStrainedWatchTriggers * trigger_ns, LongWatchNs(0, plan.clock))
+                            : plan.setup.condition.slowed ? LongWatchNs(trigger_ns, plan.clock)
+                                                          : FullWatchNs(trigger_ns);
     const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + hold_ns;
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
       record_.not_made = kNotBorne;

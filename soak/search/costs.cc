@@ -211,21 +211,22 @@ class Chooser {
     return std::move(ladders.best());
   }
 
-  // In a server with hooks a cost in a loop tells more: it names the work. No activity can be stalled, so the pause of its
-  // server stands in for that.
+  // A recovery has many loops and few activities, so those show soonest whether it can outlast a time-out. Otherwise a cost
+  // in a loop tells more: it names the work. No activity can be stalled, so the pause of its server stands in for that.
   std::optional<Wanted> OfActivity(const Fault& activity, bool is_busy, std::span<const Feeder> feeders) const {
     Ladders ladders(subject_, table_, activity);
     const std::string_view server = model::OwnerOf(catalogue_, activity.site).name;
     const bool is_blind = subject_.LacksHooks(server);
     const double weight = is_blind ? 1 : kUnlikely;
-    std::vector<int64_t> lengths = is_blind ? std::vector(kBlindNs.begin(), kBlindNs.end()) : recoveries_ns_;
+    std::vector<int64_t> lengths =
+        is_blind ? std::vector(kBlindNs.begin(), kBlindNs.end()) : std::vector{recoveries_ns_.front()};
     std::erase_if(lengths, [&](int64_t length_ns) { return length_ns > PatientNs(subject_.survey.clock); });
     // A shorter recovery is hardly worse. One that does its work several times takes less for each of them, and comes later.
     double most = 0;
     for (const Feeder& one : feeders) most = std::max(most, one.IsOfRecovery() ? 1 / one.work.iterations : 0);
     for (const Feeder& one : feeders)
       if (one.IsOfRecovery() && !lengths.empty())
-        ladders.OfRecovery(one, {{std::ranges::max(lengths)}}, weight * kLikely * kMoved / one.work.iterations / most);
+        ladders.OfRecovery(one, {{std::ranges::max(lengths)}}, kLikely * kMoved / one.work.iterations / most);
     if (!is_busy) return std::move(ladders.best());
     ladders.OfRamp(weight * kLikely);
     lengths.push_back(kStallNs.front());

@@ -108,7 +108,12 @@ class Sorter {
       one.others.push_back(outage.seen.front());
       return;
     }
-    all_.push_back({&outage});
+    const auto is_part = [&](const Distinct& known) {
+      const Fault* its_line = LineOf(*known.outage);
+      return its_line != nullptr && AnyHas(outage.seen, &Trial::persists, *its_line) &&
+             AnyHas(outage.seen, &Trial::persists, WorkOf(*known.outage->seen.front()));
+    };
+    all_.push_back({.outage = &outage, .has_known = std::ranges::any_of(all_, is_part)});
   }
 
   std::vector<Distinct> Take() { return std::move(all_); }
@@ -140,8 +145,10 @@ class Sorter {
 
 size_t SignsOf(const Trial& trial) {
   const auto& slowed = trial.setup.condition.slowed;
-  const bool is_well = trial.health && trial.health->back && std::ranges::none_of(trial.failures, model::IsActivity);
-  return (is_well ? 0U : 1U) + (!slowed || Has(trial.persists, slowed) ? 1U : 0U);
+  const bool works = !slowed || Has(trial.persists, slowed);
+  const bool is_well = trial.health && trial.health->back && std::ranges::none_of(trial.failures, model::IsActivity) &&
+                       !(works && trial.setup.condition.recovery_ns > 0);
+  return (is_well ? 0U : 1U) + (works ? 1U : 0U);
 }
 
 void Outages::Renew(const Table& table, const Table::Key& key) {

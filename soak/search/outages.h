@@ -18,6 +18,8 @@ struct Distinct {
   Trials others = {};  // One trial for each other row that shows the same.
   // Some of these have further failures. A knock-out of this outage's line tells whether they hide another one.
   std::vector<model::TrialPlan> checks = {};
+  // The line and the work of an earlier outage go on in it, too. A cost in shared code sets off all loops that use it.
+  bool has_known = false;
 };
 
 class Outages {
@@ -47,7 +49,7 @@ class Outages {
 };
 
 // Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2. The signs of a server
-// without hooks count as health: they are far above all that it does by itself.
+// without hooks count as health, and so does a recovery that never ends: both are far above all that it does by itself.
 size_t SignsOf(const model::Trial& trial);
 
 }  // namespace csnake::soak

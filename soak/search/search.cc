@@ -124,7 +124,8 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   // What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
   const double promise = !as_configured && !outage.search.is_hopeful ? kUnlikely * kUnlikely
                          : !outage.series.stayed.empty()             ? kAtOnce
-                                                         : std::array{kUnlikely, 1.0, kAtOnce}.at(SignsOf(seen));
+                         : !as_configured && one.has_known           ? kLetDown
+                                                           : std::array{kUnlikely, kLikely, kAtOnce}.at(SignsOf(seen));
   const Urgency urgency = !as_configured                        ? Urgency::kByScore
                           : outage.state == State::kUnconfirmed ? Urgency::kConfirm
                                                                 : Urgency::kExplain;
@@ -156,7 +157,7 @@ void SoakSearch::WantConditions(const model::Catalogue& catalogue, std::span<con
   std::map<std::optional<model::Fault>, std::set<int64_t>> settled;
   for (const Distinct& one : distinct_) {
     const Outage& outage = *one.outage;
-    if (!IsLive(outage) || outage.series.stayed.empty() || ResistsKnockOuts(outage)) continue;
+    if (!IsLive(outage) || (outage.series.stayed.empty() && !one.has_known) || ResistsKnockOuts(outage)) continue;
     settled[outage.condition.slowed].insert(outage.condition.rate);
     for (const Trial* other : one.others) settled[other->setup.condition.slowed].insert(other->setup.condition.rate);
   }

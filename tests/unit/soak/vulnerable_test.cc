@@ -12,6 +12,7 @@
 #include "soak/search/agenda.h"
 #include "soak/search/capacity.h"
 #include "soak/search/conclusions.h"
+#include "soak/search/outages.h"
 #include "soak/stored.h"
 
 namespace csnake::soak {
@@ -234,6 +235,35 @@ TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {
   EXPECT_EQ(state.capacity, 0);
   EXPECT_LE(state.heals_below, 3e6) << "1,000 keys within 3 s";
   EXPECT_GT(state.stays_from, 2.8e6);
+}
+
+TEST(VulnerableState, ARecoveryThatNeverEndsIsFollowedUpAtOnceInFullHealth) {
+  Trial trial{.setup = {}, .trigger = {}, .persists = {kServe}};
+  trial.setup.condition = {.slowed = kServe, .cost_ns = kMillisecond};
+  trial.health = {100, 100, true};
+  EXPECT_EQ(SignsOf(trial), 1U);
+  trial.setup.condition.recovery_ns = 16 * kSecond;
+  EXPECT_EQ(SignsOf(trial), 2U);
+  trial.persists.clear();
+  EXPECT_EQ(SignsOf(trial), 0U);
+}
+
+TEST(VulnerableState, AnOutageUnderAnotherCostWaitsWhenAKnownOneGoesOnInIt) {
+  std::vector<Trial> trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  Trial other = *std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role);
+  other.role = TrialRole::kSweep;
+  other.setup.condition.slowed = Fault{kJobLoop, Kind::kDelay};
+  other.persists.push_back(Fault{kJobLoop, Kind::kDelay});
+  trials.push_back(other);
+  const auto has_known = [&] {
+    const Table table(Simulation::Setup(), trials);
+    Outages outages(table);
+    const std::vector<Distinct> all = outages.All(SimulatedCatalogue(), table, model::Clock::kReal);
+    return std::pair(all.size(), all.at(1).has_known);
+  };
+  EXPECT_EQ(has_known(), std::pair(size_t{2}, true));
+  std::erase(trials.back().persists, kServe);
+  EXPECT_EQ(has_known(), std::pair(size_t{2}, false));
 }
 
 TEST(VulnerableState, AnOlderBuildThatIgnoresTheCostGivesNoRecoveryUnderIt) {
