@@ -196,6 +196,8 @@ class GuardCommand final : public Command {
       return kInconclusive;
     }
     if (!gate::HadItsLoad(guard, answer->last)) return ReportLowLoad(guard, answer->last);
+    if (answer->last.outcome == model::Outcome::kStayed)
+      Print("The failures that stayed are those of background tasks: they also occur without the trigger.\n");
     Print(fmt::format("PASSED: the system recovers: {} is not back\n", guard.id));
     return kPass;
   }

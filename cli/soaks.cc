@@ -61,20 +61,21 @@ std::string Damage(const model::Catalogue& catalogue, std::span<const model::Dam
 }
 
 std::string VerdictWithoutOutage(const soak::Report& report) {
-  size_t made = 0, recovered = 0, missing = report.left + report.left_conditional;
+  size_t made = 0, recovered = 0, skipped = 0;
+  const size_t left = report.left + report.left_conditional;
   for (const model::Trial& trial : report.trials) {
     if (IsCapacity(trial)) continue;
-    ++(trial.outcome == model::Outcome::kNotMade ? missing : made);
+    ++(trial.outcome == model::Outcome::kNotMade ? skipped : made);
     recovered += trial.outcome == model::Outcome::kRecovered ? 1 : 0;
   }
   if (made == 0)
     return std::ranges::any_of(report.trials, IsCapacity) ? "No trial with a trigger was made." : "No trial was made.";
-  if (made == recovered && missing == 0) return "The system came back each time.";
-  return fmt::format(
-      "No outage is confirmed; the system came back in {} of {} trials{}{}.{}", recovered, made,
-      std::ranges::any_of(report.trials, IsCapacity) ? " beside those for its capacity" : "",
-      missing == 0 ? "" : fmt::format(", and {} more {} not made", missing, missing == 1 ? "was" : "were"),
-      report.conclusions.damage.empty() ? "" : " Some triggers cause a permanent failure.");
+  if (made == recovered && skipped + left == 0) return "The system came back each time.";
+  return fmt::format("No outage is confirmed; the system came back in {} of {} trials{}.{}{}{}", recovered, made,
+                     std::ranges::any_of(report.trials, IsCapacity) ? " beside those for its capacity" : "",
+                     skipped == 0 ? "" : fmt::format(" CSnake skipped {} more.", skipped),
+                     left == 0 ? "" : fmt::format(" The search has {} more planned.", left),
+                     report.conclusions.damage.empty() ? "" : " Some triggers cause a permanent failure.");
 }
 
 std::string VerdictOf(const soak::Report& report) {

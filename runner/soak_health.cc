@@ -70,7 +70,7 @@ std::string WhyNoMatch(const std::string& pattern, const std::vector<std::string
   if (HealthPattern(pattern).Read(lines.back()).value)
     return "The line " + QuotedLine(lines.back()) + " matches, but has no end yet. End each line with \\n or \\r.";
   return fmt::format(
-      "No line of the load matches {}; the nearest is {}. Copy the text beside the number into health. {}",
+      "No line of the load matches {}; the nearest is {}. Copy the text beside the number into that pattern. {}",
       QuotedLine(pattern), QuotedLine(NearestLine(lines, pattern)), buffers);
 }
 

@@ -255,7 +255,8 @@ TEST(SoakVerdictTest, CapacityTrialsAreNeitherRecoveriesNorOutages) {
   report.trials.push_back({.setup = {}, .trigger = {.event = "restart"}, .outcome = model::Outcome::kRecovered});
   EXPECT_EQ(verdict(), "The system came back each time.");
   report.left_conditional = 4;
-  EXPECT_TRUE(Has(verdict(), "came back in 1 of 1 trials beside those for its capacity, and 4 more were not made"));
+  EXPECT_TRUE(
+      Has(verdict(), "came back in 1 of 1 trials beside those for its capacity. The search has 4 more planned."));
 }
 
 }  // namespace
