@@ -8,7 +8,8 @@ import urllib.parse
 import urllib.request
 
 import declared
-from workspace import BIN, CONFIRMED, PLAUSIBLE, built_project, csnake, documents, stored_project
+from workspace import BIN, CONDITIONAL, CONFIRMED, PLAUSIBLE, built_project, csnake, documents
+from workspace import servers_project, stored_project
 
 SITE = "b7bd2edff2e3ae92"  # Where the relay throws.
 IDLE_SOAK = "soaks: [{name: idle, run: [./idle], warmup: 100ms}, {name: dies, run: [sh, -c, 'exit 3']}]\n"
@@ -42,6 +43,12 @@ def of_stored(project):
     for finding in CONFIRMED, PLAUSIBLE:
         yield from answer(project, "show", "show", finding)
     yield from answer(project, "diff", "diff", str(project / "csnake-baseline.json"), ".")
+
+
+def of_servers(project):
+    for command in "cycles", "status", "runs":
+        yield from answer(project, command, command)
+    yield from answer(project, "show", "show", CONDITIONAL)
 
 
 def of_variables(source, project):
@@ -134,6 +141,7 @@ def of_header(source, folder):
 def everything(source, folder):
     stored, built = stored_project(folder), built_project(folder)
     yield from of_stored(stored)
+    yield from of_servers(servers_project(folder))
     yield from of_variables(source, stored)
     yield from of_explorer(stored)
     yield from of_built(built)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""What 0ff5bf8 stored opens whole, and gives the same findings under the same ids."""
+"""What earlier releases stored opens whole, and gives the same findings under the same ids."""
 import json
 import math
 import subprocess
@@ -7,9 +7,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from workspace import BIN, CONFIRMED, PLAUSIBLE, csnake, documents, output, stored_project
+from workspace import BIN, CONDITIONAL, CONFIRMED, PLAUSIBLE, csnake, documents, output, servers_project, stored_project
 
-WORDING = {"story", "explanation", "doubt", "note", "next"}  # Sentences may improve.
+WORDING = {"story", "explanation", "doubt", "note", "next", "table"}  # Sentences may improve.
 
 
 def differences(old, new, path="$"):
@@ -27,13 +27,15 @@ def differences(old, new, path="$"):
         yield f"{path} was {old!r:.200}, and is {new!r:.200}"
 
 
-class Stored(unittest.TestCase):
-    def setUp(self):
-        self.project = stored_project(Path(self.enterContext(tempfile.TemporaryDirectory())))
-
+class Recorded(unittest.TestCase):
     def assert_as_recorded(self, file, *command):
         recorded = documents((self.project / file).read_text())
         self.assertEqual(list(differences(recorded, documents(output(self.project, *command, "--json")))), [])
+
+
+class Stored(Recorded):
+    def setUp(self):
+        self.project = stored_project(Path(self.enterContext(tempfile.TemporaryDirectory())))
 
     def test_the_findings_are_the_same(self):
         self.assert_as_recorded("csnake-findings.json", "cycles")
@@ -86,6 +88,26 @@ class Stored(unittest.TestCase):
         for kind in "html", "sarif", "junit", "md", "json":
             output(self.project, "report", f"--{kind}={self.project / kind}")
             self.assertIn(CONFIRMED.removeprefix("c-"), (self.project / kind).read_text(), kind)
+
+
+class Servers(Recorded):
+    def setUp(self):
+        self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())))
+
+    def test_the_finding_the_table_and_the_trials_are_the_same(self):
+        output(self.project, "clean")
+        self.assert_as_recorded("csnake-findings.json", "cycles")
+        self.assert_as_recorded("runs.json", "runs")
+
+    def test_the_baseline_knows_the_finding(self):
+        compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
+        self.assertEqual({one["id"]: one["status"] for one in compared["findings"]}, {CONDITIONAL: "known"})
+
+    def test_the_guard_slows_the_same_disk_in_a_new_build(self):
+        for compiler, program in ("clang-19", "mirror"), (BIN / "csnake-cc", "hooked"):
+            subprocess.run([compiler, "-O1", "mirror.c", "-o", program], cwd=self.project, check=True)
+        said = output(self.project, "guard", "--run", f"csnake-guards/{CONDITIONAL}.yml", code=1)
+        self.assertIn("the disk reads of copy", said)
 
 
 class Slow(unittest.TestCase):

@@ -10,6 +10,7 @@ HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
 BIN = Path(os.environ.get("CSNAKE_BIN", SOURCE / "build/release/bin")).resolve()
 CONFIRMED, PLAUSIBLE = "c-a80f0daa87b9", "c-d185ade5ee0e"  # The findings of the stored campaign.
+CONDITIONAL = "c-0c5bf973f730"  # The finding of the campaign with servers.
 
 
 def csnake(project, *arguments, **variables):
@@ -40,6 +41,13 @@ def stored_project(folder):
     with tarfile.open(project / "campaign.tar.gz") as archive:
         archive.extractall(project)
     return project
+
+
+def servers_project(folder):
+    """Unpacks the project whose soak has servers, one of them without hooks. Its programs are not part of it."""
+    with tarfile.open(HERE / "stored/servers.tar.gz") as archive:
+        archive.extractall(folder / "mirror")
+    return folder / "mirror"
 
 
 def built_project(folder):

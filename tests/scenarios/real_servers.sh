@@ -31,7 +31,9 @@ assert answer["confirmed"] == [], answer["confirmed"]
 assert [table["name"] for table in answer["survival"]] == ["standby", "pgbouncer"]
 for table in answer["survival"]:
     assert table["capacity"]["rate"] > table["capacity"]["rate_today"], table
-    assert "write" in table["servers"][0]["slowest"] or "read" in table["servers"][0]["slowest"], table
+    assert all("message" in server["slowest"] for server in table["servers"]), table
     for server in table["servers"]:
         assert server["pause"]["survived"] and server["restart"]["survived"], server
+# The load of the other soak only reads, from memory.
+assert "write" in answer["survival"][0]["servers"][0]["slowest"], answer["survival"][0]
 '
