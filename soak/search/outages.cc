@@ -110,8 +110,9 @@ class Sorter {
     }
     const auto is_part = [&](const Distinct& known) {
       const Fault* its_line = LineOf(*known.outage);
-      return its_line != nullptr && AnyHas(outage.seen, &Trial::persists, *its_line) &&
-             AnyHas(outage.seen, &Trial::persists, WorkOf(*known.outage->seen.front()));
+      const Trial& its = *known.outage->seen.front();
+      return its_line != nullptr && HasLostHealth(its) == HasLostHealth(*outage.seen.front()) &&
+             AnyHas(outage.seen, &Trial::persists, *its_line) && AnyHas(outage.seen, &Trial::persists, WorkOf(its));
     };
     all_.push_back({.outage = &outage, .has_known = std::ranges::any_of(all_, is_part)});
   }

@@ -18,7 +18,8 @@ struct Distinct {
   Trials others = {};  // One trial for each other row that shows the same.
   // Some of these have further failures. A knock-out of this outage's line tells whether they hide another one.
   std::vector<model::TrialPlan> checks = {};
-  // The line and the work of an earlier outage go on in it, too. A cost in shared code sets off all loops that use it.
+  // An earlier outage goes on in it, with its line, its work and its effect on health. A cost in shared code sets off
+  // all loops that use it.
   bool has_known = false;
 };
 

@@ -262,6 +262,9 @@ TEST(VulnerableState, AnOutageUnderAnotherCostWaitsWhenAKnownOneGoesOnInIt) {
     return std::pair(all.size(), all.at(1).has_known);
   };
   EXPECT_EQ(has_known(), std::pair(size_t{2}, true));
+  trials.back().health = {100, 100, true};
+  EXPECT_EQ(has_known(), std::pair(size_t{2}, false));
+  trials.back() = other;
   std::erase(trials.back().persists, kServe);
   EXPECT_EQ(has_known(), std::pair(size_t{2}, false));
 }
