@@ -94,10 +94,11 @@ class SoakCommand final : public Command {
     if (report->interrupted)
       return Report({model::Code::kInterrupted, "interrupted; the same command continues where it was"});
     if (report->trials.empty())
-      return Report({model::Code::kNothingToTest, options_.session.sweep.only && report->left == 0
-                                                      ? "no soak reaches the chosen faults while it is healthy; "
-                                                        "without FP and --fault all that are reached are tried"
-                                                      : "no trial ended in time: give a longer --budget"});
+      return Report({model::Code::kNothingToTest,
+                     options_.session.sweep.only && report->left == 0
+                         ? "no soak reaches the chosen faults while it is healthy; "
+                           "without FP and --fault all that are reached are tried"
+                         : "no trial ended in time: mend what a warning above says, or give a longer --budget"});
     return kPass;
   }
 

@@ -193,7 +193,7 @@ std::string TippingPoint(const Confirmation& outage) {
   const std::string stayed = FormatSpan(OnSystemClocks(outage.setup, outage.trigger.length_ns));
   if (outage.rough)
     return outage.recovered_ns > 0 ? fmt::format("The tipping point lies between {} and {}.", survived, stayed)
-                                   : "The tipping point is not known yet.";
+                                   : "The shortest trigger that causes it is not known yet.";
   return outage.recovered_ns > 0 ? fmt::format("A trigger of {} would have been survived.", survived)
                                  : "The system survived none of the shorter triggers that were tried.";
 }
