@@ -32,6 +32,10 @@ class Recorded(unittest.TestCase):
         recorded = documents((self.project / file).read_text())
         self.assertEqual(list(differences(recorded, documents(output(self.project, *command, "--json")))), [])
 
+    def assert_baseline_knows(self, *ids):
+        compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
+        self.assertEqual({one["id"]: one["status"] for one in compared["findings"]}, dict.fromkeys(ids, "known"))
+
 
 class Stored(Recorded):
     def setUp(self):
@@ -67,9 +71,7 @@ class Stored(Recorded):
         self.assertEqual(list(differences(recorded["clusters"], found["clusters"])), [])
 
     def test_the_baseline_knows_both_findings(self):
-        compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
-        self.assertEqual({one["id"]: one["status"] for one in compared["findings"]},
-                         {CONFIRMED: "known", PLAUSIBLE: "known"})
+        self.assert_baseline_knows(CONFIRMED, PLAUSIBLE)
 
     def test_the_decisions_stay_when_one_is_changed(self):
         before = (self.project / "csnake-triage.yml").read_text()
@@ -100,8 +102,7 @@ class Servers(Recorded):
         self.assert_as_recorded("runs.json", "runs")
 
     def test_the_baseline_knows_the_finding(self):
-        compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
-        self.assertEqual({one["id"]: one["status"] for one in compared["findings"]}, {CONDITIONAL: "known"})
+        self.assert_baseline_knows(CONDITIONAL)
 
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):
         for compiler, program in ("clang-19", "mirror"), (BIN / "csnake-cc", "hooked"):
