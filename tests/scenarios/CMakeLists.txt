@@ -98,6 +98,7 @@ csnake_scenario(build_systems.bazel build_systems/bazel.sh SLOW)
 csnake_scenario(ctest suites/ctest_test.py)
 csnake_scenario(frameworks suites/frameworks_test.py SLOW)
 csnake_scenario(runners suites/runners_test.py SLOW)
+csnake_scenario(from_git from_git.sh SLOW TIMEOUT 3600)
 csnake_scenario(restricted restricted/restricted_test.py)
 
 # Real Slurm daemons and a real sshd, in namespaces of their own. They need root.

@@ -58,6 +58,22 @@ expect 0 "kept, --all" csnake clean
 csnake status --format json >said && grep -q '"experiments": [1-9]' said || die "clean has deleted the runs"
 csnake clean --all >said && [[ ! -e .csnake/campaign ]] || die "clean --all has left the runs: $(cat said)"
 
+# The installed programs find the libraries that give a server simulated time.
+mkdir "$work/server" && cd "$work/server"
+clang-19 -O1 "$here/unhooked/mirror.c" -o mirror
+cat >csnake.yml <<'END'
+version: 1
+soaks:
+  - name: mirrored
+    servers: [{name: primary, run: [./mirror, primary, "{port:primary}", "30"], ready: {port: primary}}]
+    run: [./mirror, load]
+    health: "ops/s: {number}"
+    conditions: []
+END
+expect 0 "What soak mirrored survives" csnake soak --clock simulated --budget 2m
+expect 0 '"simulated"' csnake runs --format json
+cd "$work/project"
+
 # What helps at the command line.
 expect 2 'did you mean "run"' csnake rnu
 expect 2 'did you mean "--budget"' csnake run --bugdet 5m
