@@ -127,6 +127,7 @@ explorer::Conclusions ConclusionsFor(const config::Config& config) {
             analysed.findings = std::move(analysis->findings);
             analysed.unstable_terms = std::move(analysis->unstable_terms);
             analysed.catalogue = std::move(analysis->catalogue);
+            analysed.trials = std::move(analysis->soak_trials);
             return analysed;
           },
           .refused = [&config](

@@ -135,9 +135,8 @@ class GuardCommand final : public Command {
     std::filesystem::create_directories(std::filesystem::path(config.root) / "csnake-guards", ignored);
     model::Confirmation confirmed = now->analysis.findings.confirmations[*outage];
     confirmed.trigger = soak::Surely(confirmed.trigger);
-    const auto ordinary = ReadOrdinary(**campaign, confirmed.setup);
-    if (!ordinary) return std::unexpected(ordinary.error());
-    auto guard = gate::GuardOf(now->analysis.catalogue, confirmed, story.id, story.words, *ordinary);
+    auto guard = gate::GuardOf(now->analysis.catalogue, confirmed, story.id, story.words,
+                               OrdinaryOf(now->analysis, confirmed.setup));
     // A guard is run in other checkouts.
     if (std::string& program = guard.trigger.program; !program.empty())
       program = std::filesystem::proximate(program, config.root, ignored);

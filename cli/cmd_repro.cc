@@ -61,7 +61,7 @@ class ReproCommand final : public Command {
     if (!cycle) return Report(cycle.error());
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
-        return Again(*config, **campaign, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
+        return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
     if (clock_ == "simulated")
       return Report({model::Code::kInvalidArgument,
                      "only a soak trial is repeated in simulated time; the commands of an edge run in real time"});
@@ -81,13 +81,10 @@ class ReproCommand final : public Command {
 
  private:
   // A confirmed or conditional outage: the system is started under its condition, triggered and watched.
-  int Again(const config::Config& config, const store::Campaign& campaign, const campaign::Analysis& analysis,
-            const model::Confirmation& outage) {
+  int Again(const config::Config& config, const campaign::Analysis& analysis, const model::Confirmation& outage) {
     const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
     Print(fmt::format("# {}: {}\n", report::NameOf(analysis.catalogue, outage.setup),
                       report::NameOf(report::OnSystemClocks(outage.setup, outage.trigger), name)));
-    auto ordinary = ReadOrdinary(campaign, outage.setup);
-    if (!ordinary) return Report(ordinary.error());
     CatchInterrupts();
     soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
     if (clock_ == "simulated" && outage.setup.condition.clock_factor > 1)
@@ -95,7 +92,7 @@ class ReproCommand final : public Command {
                      "this outage needs faster clocks, which exist only in real time; leave --clock out"});
     const model::Clock clock =
         soak::ClockToRepeat(config, clock_ == "simulated" ? model::Clock::kSimulated : outage.clock);
-    const auto make = soak::TrialMaker(config, sites, clock, Interrupted(), *std::move(ordinary));
+    const auto make = soak::TrialMaker(config, sites, clock, Interrupted(), OrdinaryOf(analysis, outage.setup));
     if (!make) return Report(make.error());
     for (int i = 0; i < times_; ++i) {
       const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});

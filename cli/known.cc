@@ -94,11 +94,9 @@ Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& confi
   return now;
 }
 
-Result<std::set<model::Fault>> ReadOrdinary(const store::Campaign& campaign, const model::SoakSetup& setup) {
-  const auto trials = campaign.ReadTrials();
-  if (!trials) return std::unexpected(trials.error());
-  std::set<model::Fault> ordinary = soak::OrdinaryFailures(soak::TrialsOf(*trials, setup));
-  ordinary.merge(soak::OrdinaryFailures(soak::TrialsOf(*trials, AsConfigured(setup))));
+std::set<model::Fault> OrdinaryOf(const campaign::Analysis& analysis, const model::SoakSetup& setup) {
+  std::set<model::Fault> ordinary = soak::OrdinaryFailures(soak::TrialsOf(analysis.soak_trials, setup));
+  ordinary.merge(soak::OrdinaryFailures(soak::TrialsOf(analysis.soak_trials, AsConfigured(setup))));
   return ordinary;
 }
 

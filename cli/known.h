@@ -27,8 +27,8 @@ struct Now {
 model::Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& config);
 
 // The failures that the stored controls of a setup, or of its soak as configured, have in good health. A repeat has too
-// few controls to learn them. Errors: those of the store.
-model::Result<std::set<model::Fault>> ReadOrdinary(const store::Campaign& campaign, const model::SoakSetup& setup);
+// few controls to learn them.
+std::set<model::Fault> OrdinaryOf(const campaign::Analysis& analysis, const model::SoakSetup& setup);
 
 // gate.baseline and gate.triage. A file that does not exist is empty, unless a flag or a variable names it and the
 // command only reads it. Errors: kCorrupt, kInvalidArgument with the place; kNotFound; kUnavailable.

@@ -25,20 +25,13 @@ soak::Sites SitesOf(const config::Config& config, const Now& now) {
   return {config.root, {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}}};
 }
 
-Result<soak::MakeTrial> MakerFor(const Workplace& place, const model::SoakSetup& setup, model::Clock seen,
-                                 soak::Sites& sites) {
-  auto ordinary = ReadOrdinary(place.campaign, setup);
-  if (!ordinary) return std::unexpected(ordinary.error());
-  return soak::TrialMaker(place.config, sites, soak::ClockToRepeat(place.config, seen), Interrupted(),
-                          *std::move(ordinary), slurm::ForTrials(place.cluster));
-}
-
 // The setup brings its condition along, also for the control.
 Result<Retry> TriggerAgain(const Workplace& place, const Now& now, const model::SoakSetup& setup,
                            const model::Trigger& trigger, model::Clock seen, const soak::Rule& rule,
                            const std::string& id) {
   soak::Sites sites = SitesOf(place.config, now);
-  const auto make = MakerFor(place, setup, seen, sites);
+  const auto make = soak::TrialMaker(place.config, sites, soak::ClockToRepeat(place.config, seen), Interrupted(),
+                                     OrdinaryOf(now.analysis, setup), slurm::ForTrials(place.cluster));
   if (!make) return std::unexpected(make.error());
   const auto asked = soak::Ask(setup, trigger, rule, *make);
   if (!asked) return std::unexpected(asked.error());

@@ -39,15 +39,13 @@ Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, co
   auto workloads = campaign.ReadWorkloads();
   if (!workloads) return std::unexpected(workloads.error());
   snapshot->workloads = *std::move(workloads);
-  auto trials = campaign.ReadTrials();
-  if (!trials) return std::unexpected(trials.error());
-  snapshot->trials = *std::move(trials);
   auto analysed = conclusions.analyse(campaign);
   if (!analysed) return std::unexpected(analysed.error());
   auto catalogue =
       analysed->catalogue ? Result<model::Catalogue>(*std::move(analysed->catalogue)) : campaign.ReadCatalogue();
   if (!catalogue) return std::unexpected(catalogue.error());
   snapshot->catalogue = *std::move(catalogue);
+  snapshot->trials = std::move(analysed->trials);
   snapshot->findings = std::move(analysed->findings);
   snapshot->unstable_terms = std::move(analysed->unstable_terms);
   snapshot->campaign = std::move(analysed->campaign);

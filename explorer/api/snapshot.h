@@ -40,6 +40,7 @@ struct Analysed {
   std::vector<Gone> gone = {};
   std::set<std::string> unstable_terms = {};       // Of the analysis: the solver needs them to refuse the same links.
   std::optional<model::Catalogue> catalogue = {};  // Spares reading it again.
+  std::vector<model::Trial> trials = {};           // That the findings rest on.
 };
 
 // Two edges whose conditions cannot hold together, though they share a fault.

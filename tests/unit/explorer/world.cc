@@ -173,20 +173,22 @@ void World::AddRun(int repeat) const {
 }
 
 Conclusions World::conclusions() const {
-  return {
-      .analyse = [](const store::Campaign&) -> model::Result<Analysed> {
-        return Analysed{
-            .findings = MakeFindings(), .campaign = "relay-1-1700000000", .experiments = 1, .unstable_terms = {"mode"}};
-      },
-      .refused =
-          [](const auto&, const auto&, const auto& unstable_terms, const auto&) {
-            // The link is refused only by the solver of the analysis.
-            if (!unstable_terms.contains("mode")) return std::vector<Refusal>{};
-            return std::vector<Refusal>{{kLate, "Suite.Slow", "Suite.Retry", {"late", "!late"}}};
+  return {.analyse = [](const store::Campaign& campaign) -> model::Result<Analysed> {
+            return Analysed{.findings = MakeFindings(),
+                            .campaign = "relay-1-1700000000",
+                            .experiments = 1,
+                            .unstable_terms = {"mode"},
+                            .trials = campaign.ReadTrials().value()};
           },
-      .repeat = [](const store::Campaign&, const model::Experiment&) -> model::Result<Command> {
-        return Command{"/project", {{"CSNAKE_BODY", "hook"}}, {"test", "slow"}};
-      }};
+          .refused =
+              [](const auto&, const auto&, const auto& unstable_terms, const auto&) {
+                // The link is refused only by the solver of the analysis.
+                if (!unstable_terms.contains("mode")) return std::vector<Refusal>{};
+                return std::vector<Refusal>{{kLate, "Suite.Slow", "Suite.Retry", {"late", "!late"}}};
+              },
+          .repeat = [](const store::Campaign&, const model::Experiment&) -> model::Result<Command> {
+            return Command{"/project", {{"CSNAKE_BODY", "hook"}}, {"test", "slow"}};
+          }};
 }
 
 std::shared_ptr<const Snapshot> World::Read() const {
