@@ -40,6 +40,7 @@ Json ConditionJson(const Condition& condition) {
   Json json = Json::object();
   if (condition.rate > 0) json["rate"] = condition.rate;
   if (condition.slowed) json.update({{"slowed", ToText(*condition.slowed)}, {"cost_ns", condition.cost_ns}});
+  if (!condition.slowed_in.empty()) json["slowed_in"] = condition.slowed_in;
   if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
   if (condition.level > 0) json["level"] = condition.level;
   if (condition.share > 0) json["share"] = condition.share;
@@ -86,10 +87,12 @@ Result<Margin> MarginFrom(const input::Node& node, const std::string& name) {
 }
 
 Result<Condition> ConditionFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(name, node, {"rate", "slowed", "cost_ns", "clock_factor", "level", "share", "rough", "clock"});
+  input::Fields fields(name, node,
+                       {"rate", "slowed", "slowed_in", "cost_ns", "clock_factor", "level", "share", "rough", "clock"});
   const Condition condition{
       .rate = fields.Whole("rate", 1, kLevelMax),
       .slowed = PlaceFromText(fields.Text("slowed")),
+      .slowed_in = fields.Text("slowed_in"),
       .cost_ns = fields.Whole("cost_ns", 0, kLevelMax),
       .clock_factor = std::max(1, static_cast<int>(fields.Whole("clock_factor", 1, kClockFactorMax))),
       .level = fields.Whole("level", 0, kLevelMax),
@@ -97,6 +100,7 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
       .rough = fields.Flag("rough"),
       .clock = ClockIn(fields)};
   if (fields.Has("slowed") && !condition.slowed) fields.Expected("slowed", "FUNCTION (FILE): TEXT");
+  if (fields.Has("slowed_in")) fields.Require({"slowed"});
   if (!condition.slowed && condition.rate == 0 && condition.clock_factor == 1)
     fields.Complain("a condition needs `rate`, `slowed`, or a `clock_factor` above 1");
   return fields.End(condition);

@@ -22,7 +22,8 @@ double ShareOf(double level, double capacity) {
 }
 
 Condition WithoutLevel(const model::Catalogue& catalogue, const model::Condition& from) {
-  Condition condition{.rate = from.rate, .cost_ns = from.cost_ns, .clock_factor = from.clock_factor};
+  Condition condition{
+      .rate = from.rate, .slowed_in = from.slowed_in, .cost_ns = from.cost_ns, .clock_factor = from.clock_factor};
   if (from.slowed) condition.slowed = PlaceOf(catalogue, from.slowed->site);
   return condition;
 }
@@ -100,8 +101,8 @@ Condition ConditionOf(const model::Catalogue& catalogue, const Trial& trial, std
 
 bool IsSameKind(const Condition& before, const Condition& now, const Places& code) {
   if (!before.slowed && !now.slowed) return (before.rate > 0) == (now.rate > 0);
-  return before.slowed && now.slowed && HasLightLoad(before) == HasLightLoad(now) &&
-         IsSame(*before.slowed, *now.slowed, code);
+  return before.slowed && now.slowed && before.slowed_in == now.slowed_in &&
+         HasLightLoad(before) == HasLightLoad(now) && IsSame(*before.slowed, *now.slowed, code);
 }
 
 bool IsAsHard(const Condition& before, const Condition& now) {
@@ -119,6 +120,7 @@ bool IsClearlyNearer(const Condition& before, const Condition& now) {
 std::string KindText(const Condition& condition) {
   if (const std::optional<Place>& slowed = condition.slowed)
     return (ActivityAt(*slowed) ? "slower " + slowed->text + "s in " : "a cost in ") + slowed->function +
+           (condition.slowed_in.empty() ? "" : " in one process") +
            (HasLightLoad(condition) ? " under a light load" : "");
   return condition.rate > 0 ? "a higher rate" : "faster clocks";
 }

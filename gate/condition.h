@@ -19,8 +19,9 @@
 namespace csnake::gate {
 
 struct Condition {
-  int64_t rate = 0;  // These four are as in model::Condition.
+  int64_t rate = 0;  // These five are as in model::Condition.
   std::optional<Place> slowed = {};
+  std::string slowed_in = {};
   int64_t cost_ns = 0;
   int clock_factor = 1;
   int64_t level = 0;   // Of an outage the lowest that stayed down (model::Vulnerability); 0: only the clocks differ.

@@ -25,8 +25,8 @@ constexpr int64_t kLengthMaxMs = 86'400'000;
 constexpr int64_t kProcessMax = 1'000'000;
 
 // These hold source text and names as the project has them, in whatever encoding.
-constexpr std::array<std::string_view, 8> kFreeText = {"story", "at",      "soak",   "settings",
-                                                       "event", "program", "slowed", "ordinary"};
+constexpr std::array<std::string_view, 9> kFreeText = {"story",   "at",     "soak",      "settings", "event",
+                                                       "program", "slowed", "slowed_in", "ordinary"};
 
 std::map<std::string, std::string> ReadSettings(input::Fields& fields) {
   std::map<std::string, std::string> settings;
@@ -54,9 +54,9 @@ void ReadCondition(input::Fields& fields, Guard& guard) {
   condition.cost_ns = fields.Whole("cost_ns", 1, kLevelMax);
   condition.clock_factor = std::max(1, static_cast<int>(fields.Whole("clock_factor", 1, kClockFactorMax)));
   condition.recovery_ns = fields.Whole("recovery_ms", 0, kLengthMaxMs) * kMillisecond / condition.clock_factor;
-  if (!fields.Has("slowed") && !fields.Has("cost_ns") && !fields.Has("recovery_ms")) return;
+  if (!fields.Has("slowed") && !fields.Has("slowed_in") && !fields.Has("cost_ns") && !fields.Has("recovery_ms")) return;
   fields.Require({"slowed", "cost_ns"});
-  if (fields.Has("rate")) fields.Complain(fields["rate"], "a guard has either a `rate` or a `slowed` loop; delete one");
+  condition.slowed_in = fields.Text("slowed_in");
   condition.slowed = model::Fault{.site = {}, .kind = model::Kind::kDelay, .value = 0};
   guard.slowed = PlaceFromText(fields.Text("slowed"));
   if (fields.Has("slowed") && !guard.slowed) fields.Expected("slowed", "FUNCTION (FILE): TEXT");
@@ -75,9 +75,9 @@ Result<Guard> Read(const input::Node& root, const std::string& name) {
   if (root["version"] && root["version"].Scalar() != "1")
     return input::At(name, root["version"].Mark(), "this csnake reads version 1 only");
   input::Fields fields(name, root,
-                       {"version", "finding", "story",       "soak",         "settings",  "fault",   "answer",
-                        "at",      "event",   "program",     "process",      "length_ms", "health",  "rate",
-                        "slowed",  "cost_ns", "recovery_ms", "clock_factor", "clock",     "ordinary"});
+                       {"version", "finding",   "story",   "soak",        "settings",     "fault",  "answer",
+                        "at",      "event",     "program", "process",     "length_ms",    "health", "rate",
+                        "slowed",  "slowed_in", "cost_ns", "recovery_ms", "clock_factor", "clock",  "ordinary"});
   fields.Require({"version", "finding", "story", "soak", "length_ms"});
   Guard guard{.id = fields.Word("finding"),
               .story = input::AsUtf8(fields.Text("story")),
@@ -192,6 +192,7 @@ std::string ToText(const Guard& guard) {
   const model::Condition& condition = guard.setup.condition;
   if (condition.rate > 0) add("rate", condition.rate);
   if (guard.slowed) add("slowed", ToText(*guard.slowed));
+  if (!condition.slowed_in.empty()) add("slowed_in", condition.slowed_in);
   if (guard.slowed) add("cost_ns", condition.cost_ns);
   if (condition.recovery_ns > 0) add("recovery_ms", condition.recovery_ns * condition.clock_factor / kMillisecond);
   if (condition.clock_factor > 1) add("clock_factor", condition.clock_factor);

@@ -37,7 +37,10 @@ Result<Guard> AsGuard(const Story& story, const Margin& margin, const Committed&
   Guard guard{.id = story.id, .setup = soak->setup};
   model::Condition& condition = guard.setup.condition;
   if (const std::optional<Condition>& under = story.condition) {
-    condition = {.rate = under->rate, .cost_ns = under->cost_ns, .clock_factor = under->clock_factor};
+    condition = {.rate = under->rate,
+                 .slowed_in = under->slowed_in,
+                 .cost_ns = under->cost_ns,
+                 .clock_factor = under->clock_factor};
     if (under->slowed && under->share == 0)
       condition.recovery_ns = under->clock == model::Clock::kReal ? kRecoveryNs : kSimulatedRecoveryNs;
     guard.slowed = under->slowed;

@@ -3,16 +3,17 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "model/run.h"
 
 namespace csnake::model {
 
-// It holds from the warm-up to the end of a system, in controls too. The default is the soak as configured. The rate
-// and a cost never come together.
+// It holds from the warm-up to the end of a system, in controls too. The default is the soak as configured.
 struct Condition {
   int64_t rate = 0;                  // What {rate} stands for; 0: the soak's own `rate`.
-  std::optional<Fault> slowed = {};  // A loop, handler or slow call that is slower in every process,
+  std::optional<Fault> slowed = {};  // A loop, handler or slow call that is slower
+  std::string slowed_in = {};        // in this process (ShortNameOf() in process_name.h), or else in every one,
   int64_t cost_ns = 0;               // by so much in each iteration, on the system's own clocks.
   int clock_factor = 1;              // The system's clocks and timed waits run so many times faster.
   // Of a slowed loop that runs only in a recovery: how long that takes at most, in real time. Trials are watched as

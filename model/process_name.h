@@ -28,4 +28,10 @@ inline ProcessName ProcessNameFromText(const std::string& text) {
           text.substr(colon + 2, text.size() - colon - 3)};
 }
 
+// Without the program's folder, so that it holds in every checkout: "2 of cache", "postgres (standby: walreceiver)".
+inline std::string ShortNameOf(const std::string& program, int instance) {
+  const std::string name = program.substr(program.rfind('/') + 1);
+  return instance > 0 ? std::to_string(instance) + " of " + name : name;
+}
+
 }  // namespace csnake::model

@@ -7,6 +7,7 @@
 
 #include "model/activity.h"
 #include "model/cycle.h"
+#include "model/process_name.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/internal/scaled.h"
@@ -33,9 +34,9 @@ std::string Parts(const model::Catalogue& catalogue, const model::Condition& con
                                                                       : " " + FormatCost(cost_ns) + " slower"));
   } else if (condition.slowed) {
     const Step step = StepOf(catalogue, *condition.slowed);
-    parts.push_back(fmt::format("{}{} {} slower", Code(step.who),
+    parts.push_back(fmt::format("{}{} {} slower{}", Code(step.who),
                                 with_place && !step.place.empty() ? " (" + Words(step.place) + ")" : "",
-                                FormatCost(static_cast<double>(condition.cost_ns))));
+                                FormatCost(static_cast<double>(condition.cost_ns)), WhereSlowed(condition)));
   }
   if (condition.clock_factor > 1) parts.push_back(fmt::format("clocks {} times faster", condition.clock_factor));
   return fmt::format("{}", fmt::join(parts, " and "));
@@ -46,6 +47,14 @@ std::string With(const std::string& condition) { return condition.empty() ? "" :
 }  // namespace
 
 std::string FormatCost(double cost_ns) { return Scaled(cost_ns, {"ns", "µs", "ms", "s"}, Figure); }
+
+std::string WhereSlowed(const model::Condition& condition) {
+  if (condition.slowed_in.empty()) return "";
+  const bool of_server = !model::ProcessNameFromText(condition.slowed_in).server.empty();
+  return " in " +
+         Words(of_server ? ProcessPhrase({.program = condition.slowed_in}) : "process " + condition.slowed_in) +
+         " alone";
+}
 
 std::string FormatShare(double share) { return Figure(100 * share) + " %"; }
 

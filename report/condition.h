@@ -25,6 +25,8 @@ std::string NameOf(const model::Catalogue& catalogue, const model::SoakSetup& se
 // The same two as phrases, in which `backquotes` mark code. A slowed loop has its file and line.
 std::string PhraseOf(const model::Catalogue& catalogue, const model::Condition& condition);
 std::string PhraseOf(const model::Catalogue& catalogue, const model::SoakSetup& setup);
+// " in process 2 of cache alone", as a phrase; empty for a cost in all processes.
+std::string WhereSlowed(const model::Condition& condition);
 
 // "confirmed" or "conditional".
 std::string_view VerdictNameOf(const model::Confirmation& outage);

@@ -66,6 +66,7 @@ Json PreventionsJson(const model::Catalogue& catalogue, const std::vector<model:
 Json ConditionJson(const model::Catalogue& catalogue, const model::Condition& condition) {
   Json json = condition.slowed ? FaultJson(catalogue, *condition.slowed) : Json::object();
   if (condition.slowed) json["cost_ns"] = condition.cost_ns;
+  if (!condition.slowed_in.empty()) json["slowed_in"] = condition.slowed_in;
   if (condition.rate > 0) json["rate"] = condition.rate;
   if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
   return json;

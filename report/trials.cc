@@ -96,8 +96,8 @@ std::string IdOf(const model::Trial& trial) {
   hash = HashOf(hash, trigger.fault.value_or(model::Fault{}));
   for (const model::Fault& fault : trial.knocked_out) hash = HashOf(hash, fault);
   if (const model::Condition& condition = trial.setup.condition; !condition.IsNone())
-    hash = HashOf(model::Hash(fmt::format("{} {} {} {}", condition.rate, condition.cost_ns, condition.clock_factor,
-                                          condition.recovery_ns),
+    hash = HashOf(model::Hash(fmt::format("{} {} {} {}{}", condition.rate, condition.cost_ns, condition.clock_factor,
+                                          condition.recovery_ns, condition.slowed_in),
                               hash),
                   condition.slowed.value_or(model::Fault{}));
   return model::ToHex(hash).substr(0, kIdDigits);

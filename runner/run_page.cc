@@ -138,10 +138,12 @@ void RunPage::Release() {
   std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
 }
 
-void RunPage::SetCost(model::SiteId loop, int64_t each_ns) {
+void RunPage::SetCost(model::SiteId loop, int64_t each_ns, uint32_t process) {
+  Store(page_->cost.site_in_one, uint64_t{0});
   Store(page_->cost.site, uint64_t{0});
   Store(page_->cost.each_ns, each_ns);
-  Store(page_->cost.site, each_ns > 0 ? loop.value : 0);
+  Store(page_->cost.process, process);
+  Store(process > 0 ? page_->cost.site_in_one : page_->cost.site, each_ns > 0 ? loop.value : 0);
   std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
 }
 

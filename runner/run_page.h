@@ -60,8 +60,9 @@ class RunPage {
   uint64_t Held() const;  // How often the last knock-out has changed what a process did.
   void Release();
 
-  // Makes each iteration of `loop` so much slower in all processes, in place of any earlier cost; 0 ends it.
-  void SetCost(model::SiteId loop, int64_t each_ns);
+  // Makes each iteration of `loop` so much slower, in place of any earlier cost; 0 ends it.
+  // `process`: the order of start of the only one that pays; 0: all do.
+  void SetCost(model::SiteId loop, int64_t each_ns, uint32_t process = 0);
   uint64_t Paid() const;  // Iterations that any cost has slowed so far.
 
  private:

@@ -105,8 +105,8 @@ class RunningSoak : public Soak {
   }
   uint64_t Held() const override { return parts_.page.Held(); }
   void Release() override { parts_.page.Release(); }
-  void SetCost(model::SiteId loop, int64_t each_ns) override {
-    parts_.page.SetCost(loop, each_ns);
+  void SetCost(model::SiteId loop, int64_t each_ns, uint32_t process) override {
+    parts_.page.SetCost(loop, each_ns, process);
     parts_.activity.SetCost(loop, each_ns);
   }
   uint64_t Paid() const override { return parts_.page.Paid() + parts_.activity.Paid(); }

@@ -91,7 +91,7 @@ class Soak {
   virtual model::Result<void> Hold(std::span<const model::Fault> faults, int64_t end_ns) = 0;
   virtual uint64_t Held() const = 0;
   virtual void Release() = 0;
-  virtual void SetCost(model::SiteId loop, int64_t each_ns) = 0;
+  virtual void SetCost(model::SiteId loop, int64_t each_ns, uint32_t process) = 0;
   virtual uint64_t Paid() const = 0;
   // The counts of the living processes by thread and callers.
   virtual std::vector<store::LiveSlot> Slots() const = 0;

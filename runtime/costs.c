@@ -1,4 +1,4 @@
-/* runtime/costs.c — an added cost (page.h): each iteration of one loop takes longer, in any process.
+/* runtime/costs.c — an added cost (page.h): each iteration of one loop takes longer, in all processes or in one.
  *
  * A thread sleeps, as it would for a slower device, and so takes no processor from others. No sleep is as short as the
  * cost of a hot loop, so costs add up to a debt. What a sleep lasted too long is credited, which keeps the mean exact. */
@@ -12,12 +12,19 @@ static const int64_t kMostCreditNs = 5000000; /* A thread that was stopped meanw
 
 static __thread int64_t debt_ns;
 
+int csnake_is_costly(const csnake_site* site) {
+  const csnake_page_cost* cost = &csnake_the_page()->cost;
+  return __atomic_load_n(&cost->site, __ATOMIC_ACQUIRE) == site->id ||
+         (__atomic_load_n(&cost->site_in_one, __ATOMIC_ACQUIRE) == site->id &&
+          CSNAKE_LOAD(cost->process) == csnake_order());
+}
+
 /* Returns the time that has passed. It ends early when the cost is taken away. */
-static int64_t SleepOff(const csnake_page_cost* cost, uint64_t site, int64_t length_ns) {
+static int64_t SleepOff(const csnake_site* site, int64_t length_ns) {
   const int64_t begin = csnake_clock();
   int64_t now = begin;
   for (; now - begin < length_ns; now = csnake_clock()) {
-    if (__atomic_load_n(&cost->site, __ATOMIC_ACQUIRE) != site) return length_ns;
+    if (!csnake_is_costly(site)) return length_ns;
     csnake_sleep_until(begin + length_ns < now + csnake_slice_ns() ? begin + length_ns : now + csnake_slice_ns());
   }
   return now - begin;
@@ -35,6 +42,6 @@ void csnake_pay(const csnake_site* site, int64_t* owed_ns) {
     debt_ns -= whole_ns;
     return;
   }
-  debt_ns -= SleepOff(cost, site->id, debt_ns);
+  debt_ns -= SleepOff(site, debt_ns);
   if (debt_ns < -kMostCreditNs) debt_ns = -kMostCreditNs;
 }

@@ -51,7 +51,7 @@ unsigned csnake_ask(csnake_site* site) {
   for (unsigned i = 0; csnake_active() && i < CSNAKE_PAGE_FAULTS; ++i)
     if (__atomic_load_n(&page->fault[i].site, __ATOMIC_ACQUIRE) == site->id && IsOpen(&page->fault[i])) open |= 1u << i;
   if (csnake_hold_of(site)) open |= CSNAKE_HELD;
-  if (__atomic_load_n(&page->cost.site, __ATOMIC_ACQUIRE) == site->id) open |= CSNAKE_COSTLY;
+  if (csnake_is_costly(site)) open |= CSNAKE_COSTLY;
   if (!open) CSNAKE_STORE(site->turn, turn);
   return open;
 }

@@ -70,6 +70,7 @@ unsigned csnake_ask(csnake_site* site);
 #define CSNAKE_HELD (1u << CSNAKE_PAGE_FAULTS) /* In what csnake_ask returns: the site is knocked out. */
 #define CSNAKE_COSTLY (CSNAKE_HELD << 1)       /* In the same: the site is the loop with an added cost. */
 
+int csnake_is_costly(const csnake_site* site); /* In this process. */
 /* Pays that cost for one iteration. `owed_ns`: as for csnake_delay. */
 void csnake_pay(const csnake_site* site, int64_t* owed_ns);
 

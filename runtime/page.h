@@ -13,7 +13,8 @@
  * A knock-out is the opposite of a fault, and applies to all processes: while `holds` is above 0, the sites of the first
  * `holds` places of `hold` do not take their outcome. To begin one: fill the places, set `holds`, add 1 to `turn`.
  *
- * A cost applies to all processes too: each iteration of the loop `cost.site` takes `cost.each_ns` longer.
+ * A cost applies to all processes too: each iteration of the loop `cost.site` takes `cost.each_ns` longer. A cost in one
+ * process has a place of its own, so that a runtime which does not know it pays nothing, and csnake sees that.
  *
  * Everything is read and written by atomics: a process may be killed at any time, so nobody may hold a lock here. */
 #ifndef CSNAKE_RUNTIME_PAGE_H_
@@ -63,9 +64,11 @@ typedef struct csnake_page_hold {
 } csnake_page_hold;
 
 typedef struct csnake_page_cost {
-  uint64_t site;   /* 0: there is none. */
-  int64_t each_ns; /* In real time. */
-  uint64_t paid;   /* Iterations that were slowed. */
+  uint64_t site;        /* 0: there is none. */
+  int64_t each_ns;      /* In real time. */
+  uint64_t paid;        /* Iterations that were slowed. */
+  uint64_t site_in_one; /* In place of `site`, for the process with this order of start: */
+  uint32_t process;
 } csnake_page_cost;
 
 typedef struct csnake_page {

@@ -7,6 +7,8 @@
 namespace csnake::store {
 namespace {
 
+constexpr char kInOneProcess = '\xff';  // A cost that begins with this byte would last for centuries.
+
 // Ends with two bytes that come before whatever a longer text has there: NUL within a text is followed by 255.
 void PutText(std::string& out, const std::string& text) {
   for (const char c : text) {
@@ -23,6 +25,7 @@ void PutCondition(std::string& out, const model::Condition& condition) {
   PutSigned(out, condition.rate);
   out += condition.slowed ? '\1' : '\0';
   if (condition.slowed) PutFault(out, *condition.slowed);
+  if (!condition.slowed_in.empty()) PutText(out += kInOneProcess, condition.slowed_in);
   PutSigned(out, condition.cost_ns);
   PutSigned(out, condition.clock_factor);
   PutSigned(out, condition.recovery_ns);
@@ -57,6 +60,10 @@ class KeyReader {
   model::Condition Condition() {
     model::Condition condition{.rate = Signed()};
     if (Byte() != '\0') condition.slowed = Fault();
+    if (rest_.starts_with(kInOneProcess)) {
+      Byte();
+      condition.slowed_in = Text();
+    }
     condition.cost_ns = Signed();
     condition.clock_factor = static_cast<int>(Signed());
     condition.recovery_ns = Signed();

@@ -291,6 +291,7 @@ components:
         site: {$ref: "#/components/schemas/SiteId"}
         cost_ns: {type: integer, description: Added to each iteration at `site`}
         cost_today_ns: {type: integer}
+        slowed_in: {type: string, description: The only process with that cost}
         rate: {type: integer}
         rate_today: {type: integer}
         clock_factor: {type: integer}

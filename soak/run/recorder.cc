@@ -172,11 +172,11 @@ class Recording {
     Result<void> good;
     for (auto cost_ns = NextCostNs(Measures(record_)); good && Goes() && cost_ns;
          cost_ns = NextCostNs(Measures(record_))) {
-      system_.soak().SetCost(loop, rising_ns_ = *cost_ns);
+      system_.soak().SetCost(loop, rising_ns_ = *cost_ns, 0);
       good = LookUntil(now_ns() + StepNs(Measures(record_)));
     }
     if (rising_ns_ == 0) record_.not_made = "the load of this soak does not reach the loop";
-    system_.soak().SetCost(loop, rising_ns_ = 0);
+    system_.soak().SetCost(loop, rising_ns_ = 0, 0);
     return good;
   }
 

@@ -278,4 +278,13 @@ std::optional<uint32_t> System::ProcessOf(const model::Trigger& trigger) const {
   return std::nullopt;
 }
 
+std::optional<uint32_t> System::ProcessOf(const model::Condition& condition) const {
+  if (condition.slowed_in.empty()) return 0;
+  for (const LiveProcess& process : state_.processes)
+    if (process.alive && (condition.slowed_in == model::ShortNameOf(process.program, process.instance) ||
+                          condition.slowed_in == model::ShortNameOf(ToText(soak_->NameOf(process)), 0)))
+      return process.order;
+  return std::nullopt;
+}
+
 }  // namespace csnake::soak

@@ -67,6 +67,7 @@ class System {
   std::string MissingProgram() const;  // The name of a program whose seat is empty; empty when none is.
   // The process that a trigger means, by order of start; 0: any. Absent: there is none.
   std::optional<uint32_t> ProcessOf(const model::Trigger& trigger) const;
+  std::optional<uint32_t> ProcessOf(const model::Condition& condition) const;  // The same of its cost.
 
   runner::Soak& soak() const { return *soak_; }
   const runner::SoakState& state() const { return state_; }            // As of the last look.

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "model/activity.h"
+#include "model/process_name.h"
 #include "model/work.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
@@ -55,7 +56,7 @@ class Ladders {
         rates.push_back(RoundLevel(subject_.rate / lighter));
     // What one rate has shown says something about the others.
     std::map<int64_t, double> left;
-    for (const int64_t rate : rates) promise *= std::cbrt(left[rate] = Left(rate));
+    for (const int64_t rate : rates) promise *= std::cbrt(left[rate] = Left({.rate = rate, .slowed = loop_}));
     int64_t before_ns = 0;
     for (const int64_t rate : rates) {
       const Trials& ramps = table_.Probes({.rate = rate}, {.fault = loop_});
@@ -64,7 +65,13 @@ class Ladders {
       const bool is_same = borne.cost_ns > 0 && borne.cost_ns < static_cast<int64_t>(kMoved) * before_ns;
       if (borne.bound == model::Bound::kNone || is_same) promise *= kLetDown;
       before_ns = borne.cost_ns;
-      Climb(rate, trigger, promise, left.at(rate));
+      Climb({.rate = rate, .slowed = loop_}, trigger, promise, left.at(rate));
+      // Where several processes run the loop, the healthy ones may take over the work of a slow one, or give it more.
+      if (trigger.fault == loop_ && !trigger.program.empty() && !ramps.empty()) {
+        const Condition in_one{
+            .rate = rate, .slowed = loop_, .slowed_in = model::ShortNameOf(trigger.program, trigger.instance)};
+        Climb(in_one, trigger, promise * kLetDown, left.at(rate) * Left(in_one));
+      }
       promise *= kStrain;
     }
   }
@@ -77,10 +84,10 @@ class Ladders {
                                 .cost_ns = RoundLevel(static_cast<double>(length_ns) / feeder.work.iterations),
                                 .recovery_ns = length_ns};
       // Another call counts other iterations, so the cost does not tell whether this was tried.
-      if (std::ranges::none_of(table_.Slowing(loop_, 0), [&](const auto& row) {
+      if (std::ranges::none_of(table_.Slowing(condition), [&](const auto& row) {
             return row.first.first.recovery_ns == length_ns && SameTrigger(row.first.second, trigger);
           }))
-        Offer({table_.With(condition), trigger}, promise * Left(0));
+        Offer({table_.With(condition), trigger}, promise * Left(condition));
     }
   }
 
@@ -93,15 +100,22 @@ class Ladders {
   std::optional<Wanted>& best() { return best_; }
 
  private:
-  double Left(int64_t rate) const {
+  double Left(const Condition& like) const {
     double left = 1;
-    for (const auto& [key, row] : table_.Slowing(loop_, rate))
+    for (const auto& [key, row] : table_.Slowing(like))
       for (const Trial* trial : row)
-        if (trial->role == TrialRole::kSweep) left *= LeftBy(*trial);
+        if (trial->role == TrialRole::kSweep) left *= LeftBy(*trial) * SpeedOf(*trial);
     return left;
   }
 
-  void Climb(int64_t rate, const Trigger& trigger, double promise, double left) {
+  // Some costs keep a system so busy that simulated time gains nothing, and the next such trial would take as long.
+  double SpeedOf(const Trial& trial) const {
+    const double usual_ns = kSpeedInTrials * subject_.survey.speed * static_cast<double>(trial.real_ns);
+    return trial.simulated_ns > 0 ? std::min(1.0, static_cast<double>(trial.simulated_ns) / usual_ns) : 1;
+  }
+
+  void Climb(Condition under, const Trigger& trigger, double promise, double left) {
+    const int64_t rate = under.rate;
     const Trials& ramps = table_.Probes({.rate = rate}, {.fault = loop_});
     if (ramps.empty()) {
       // It takes about as long as the trigger that follows it.
@@ -111,16 +125,17 @@ class Ladders {
     const std::optional<model::Borne>& borne = ramps.back()->borne;
     if (!borne || ramps.back()->outcome == Outcome::kNotMade) return;
     // At its capacity a system never catches up, so a longer trigger at a lower cost tells more.
-    if (const auto cost_ns = NextRung(rate, trigger, static_cast<double>(borne->cost_ns)))
-      Offer({table_.With({.rate = rate, .slowed = loop_, .cost_ns = *cost_ns}), trigger},
-            promise * std::pow(left, 2.0 / 3) * (*cost_ns >= borne->cost_ns ? kLetDown : 1));
+    under.cost_ns = NextRung(under, trigger, static_cast<double>(borne->cost_ns)).value_or(0);
+    if (under.cost_ns > 0)
+      Offer({table_.With(under), trigger},
+            promise * std::pow(left, 2.0 / 3) * (under.cost_ns >= borne->cost_ns ? kLetDown : 1));
   }
 
   // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
-  std::optional<int64_t> NextRung(int64_t rate, const Trigger& trigger, double borne_ns) const {
+  std::optional<int64_t> NextRung(const Condition& like, const Trigger& trigger, double borne_ns) const {
     double holds_ns = 0, fails_ns = INFINITY;
     int rungs = 0;
-    for (const auto& [key, row] : table_.Slowing(loop_, rate)) {
+    for (const auto& [key, row] : table_.Slowing(like)) {
       const auto cost_ns = static_cast<double>(key.first.cost_ns);
       const bool is_own = key.second.fault == trigger.fault && key.second.event == trigger.event;
       const Trial* made = is_own ? SweepIn(row, trigger.length_ns) : nullptr;
@@ -166,7 +181,19 @@ class Chooser {
         options_(options),
         margins_(MarginsOfFirst(first, table)) {
     std::vector<model::Margin> all;
-    for (const auto& [role, some] : margins_) all.insert(all.end(), some.begin(), some.end());
+    for (const auto& [role, some] : margins_) {
+      all.insert(all.end(), some.begin(), some.end());
+      if (!some.empty()) awaited_.insert(role);
+    }
+    // Not every time-out has a margin that can be measured, but its error shows.
+    const auto is_error = [](const Fault& one) {
+      return one.kind == model::Kind::kThrow || one.kind == model::Kind::kErrorReturn;
+    };
+    for (const Reached* loop : first) {
+      const Trial* stall = SweepIn(table.Row({}, loop->trigger), kStallNs.front());
+      if (stall != nullptr && std::ranges::any_of(stall->rose, is_error))
+        awaited_.insert(loop->roles.begin(), loop->roles.end());
+    }
     // A recovery that gives a sign of life now and then, or that several processes share, has to be much slower.
     const int64_t longest_ns = std::max(kStallNs.front(), OutlastingAll(all, subject.survey.clock));
     recoveries_ns_ = {longest_ns, std::min(PatientNs(subject.survey.clock), static_cast<int64_t>(kLeap) * longest_ns)};
@@ -184,8 +211,7 @@ class Chooser {
     const double weight = WeightOf(loop) * std::min(1.0, busy) / std::sqrt(static_cast<double>(roles)) *
                           (reached.of_load ? kUnlikely : 1);
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
-    const bool is_awaited = std::ranges::any_of(
-        reached.roles, [&](size_t role) { return margins_.contains(role) && !margins_.at(role).empty(); });
+    const bool is_awaited = std::ranges::find_first_of(reached.roles, awaited_) != reached.roles.end();
     double gain = 0;
     for (const Feeder& one : feeders) gain = std::max(gain, std::sqrt(one.Gain()));
     // Its own stall comes first: another trigger mostly sets off several sustaining loops, which no knock-out separates.
@@ -258,6 +284,7 @@ class Chooser {
   const Table& table_;
   const SweepOptions& options_;
   MarginsOfThreads margins_;
+  std::set<size_t> awaited_;  // The kinds of thread that somebody waits for.
   std::vector<int64_t> recoveries_ns_;
 };
 

@@ -107,7 +107,7 @@ class Follower {
     model::Condition lower = own;
     lower.cost_ns = RoundLevel(static_cast<double>(own.cost_ns) / std::midpoint(kTippingRatio, std::numbers::sqrt2));
     int higher = 0;
-    for (const auto& [key, row] : table_.Slowing(*own.slowed, own.rate)) {
+    for (const auto& [key, row] : table_.Slowing(own)) {
       if (!SameTrigger(key.second, first_.trigger) || SweepIn(row, first_.trigger.length_ns) == nullptr) continue;
       if (key.first.cost_ns >= lower.cost_ns && key.first.cost_ns < own.cost_ns) return false;
       higher += key.first.cost_ns > own.cost_ns ? 1 : 0;

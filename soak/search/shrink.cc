@@ -82,7 +82,7 @@ Bisection LengthsOf(const Table& table, const Condition& condition, const model:
 
 int64_t CatchUpNs(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   double iterations = 0;
-  for (const auto& [key, row] : table.Slowing(condition.slowed.value_or(model::Fault()), condition.rate)) {
+  for (const auto& [key, row] : table.Slowing(condition)) {
     if (!SameTrigger(key.second, trigger) || key.first.cost_ns >= condition.cost_ns) continue;
     for (const Trial* trial : row)
       if (trial->outcome == Outcome::kRecovered && trial->knocked_out.empty())
@@ -123,8 +123,7 @@ std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, c
     }
   };
   if (condition.slowed) add(0, table.Row({.rate = condition.rate, .clock_factor = condition.clock_factor}, trigger));
-  for (const auto& [key, row] :
-       condition.slowed ? table.Slowing(*condition.slowed, condition.rate) : Table::Range(table.rows()))
+  for (const auto& [key, row] : condition.slowed ? table.Slowing(condition) : Table::Range(table.rows()))
     if (SameTrigger(key.second, trigger) && knob.At(knob.Of(key.first)) == key.first) add(knob.Of(key.first), row);
   for (const auto& [place, point] : points) found.points.push_back(point);
   found.stays_from = offset + static_cast<double>(levels.fails() > 0 ? levels.fails() : top);

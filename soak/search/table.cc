@@ -65,9 +65,12 @@ bool Table::IsOverloaded(const Condition& condition) const {
   });
 }
 
-Table::Range Table::Slowing(const model::Fault& loop, int64_t rate) const {
-  return {rows_.lower_bound({{.rate = rate, .slowed = loop}, {}}),
-          rows_.lower_bound({{.rate = rate, .slowed = loop, .cost_ns = INT64_MAX}, {}})};
+Table::Range Table::Slowing(const Condition& like) const {
+  const auto at = [&](int64_t cost_ns) {
+    return rows_.lower_bound(
+        {{.rate = like.rate, .slowed = like.slowed, .slowed_in = like.slowed_in, .cost_ns = cost_ns}, {}});
+  };
+  return {at(1), at(INT64_MAX)};
 }
 
 const Trials& Table::Probes(const Condition& condition, const Trigger& ramp) const {

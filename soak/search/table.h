@@ -32,8 +32,8 @@ class Table {
   const Trials& Controls(const model::Condition& condition) const { return Row(condition, {}); }
   Trials WithControls(const model::Condition& condition, const model::Trigger& trigger) const;
   Trials InAnyProcess(const model::Condition& condition, const model::Trigger& trigger) const;
-  // The rows with any cost in `loop` at this rate.
-  Range Slowing(const model::Fault& loop, int64_t rate) const;
+  // The rows with any cost in the loop of `like`, at its rate and in its processes.
+  Range Slowing(const model::Condition& like) const;
   // Whether systems are unhealthy without a trigger under this condition, or with a lower cost in its loop.
   bool IsOverloaded(const model::Condition& condition) const;
   const Rows& rows() const { return rows_; }

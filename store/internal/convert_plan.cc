@@ -25,6 +25,7 @@ void Put(const model::SoakSetup& setup, schema::SoakSetup& out) {
   schema::Condition& condition = *out.mutable_condition();
   condition.set_rate(setup.condition.rate);
   if (setup.condition.slowed) Put(*setup.condition.slowed, *condition.mutable_slowed());
+  condition.set_slowed_in(setup.condition.slowed_in);
   condition.set_cost_ns(setup.condition.cost_ns);
   condition.set_clock_factor(setup.condition.clock_factor);
   condition.set_recovery_ns(setup.condition.recovery_ns);
@@ -37,6 +38,7 @@ bool Take(const schema::SoakSetup& stored, model::SoakSetup& out) {
   if (!stored.has_condition()) return true;
   const schema::Condition& condition = stored.condition();
   out.condition = {.rate = condition.rate(),
+                   .slowed_in = condition.slowed_in(),
                    .cost_ns = condition.cost_ns(),
                    .clock_factor = condition.clock_factor(),
                    .recovery_ns = condition.recovery_ns()};

@@ -28,7 +28,7 @@ using Texts = std::vector<std::string>;
 constexpr Fault kAppend{{1}, Kind::kDelay, 0}, kCopy{{2}, Kind::kDelay, 0}, kTimeout{{3}, Kind::kDetector, 1},
     kLag{{4}, Kind::kDetector, 1};
 constexpr int64_t kMs = 1'000'000;
-constexpr model::Condition kSlowAppend{.slowed = kAppend, .cost_ns = 8 * kMs};
+const model::Condition kSlowAppend{.slowed = kAppend, .cost_ns = 8 * kMs};
 
 // A function with another name has other sites.
 model::Catalogue Code(const std::vector<Fault>& faults = {kAppend, kCopy, kTimeout, kLag}, uint64_t renamed = 0) {
@@ -295,7 +295,7 @@ TEST(Conditional, AGuardWithHalfAConditionIsRefused) {
   const std::string plain = ToText(GuardOf(Code(), Outage({}), "c-3", "s"));
   EXPECT_EQ(GuardFromText(plain + "rate: 900\n", "g.yml").value().setup.condition.rate, 900);
   for (const char* more : {"cost_ns: 5\n", "slowed: 'F (a.cc): x'\n", "slowed: x\ncost_ns: 5\n", "clock_factor: 0\n",
-                           "slowed: 'F (a.cc): x'\ncost_ns: 5\nrate: 9\n", "ordinary: [x]\n"})
+                           "slowed_in: server\n", "ordinary: [x]\n"})
     EXPECT_FALSE(GuardFromText(plain + more, "g.yml")) << more;
 }
 

@@ -58,6 +58,15 @@ TEST(Guard, SaysWhetherATrialHadTheLoadOfTheOutage) {
   EXPECT_EQ(GuardOf(code, outage, "c-aa", "s").health, 400) << "more than that was a backlog, not its load";
 }
 
+TEST(Guard, KeepsACostUnderALightLoadAndInOneProcess) {
+  const auto code = CodeWith("kv::Resend", "while (more) {");
+  model::Confirmation outage = Outage(code);
+  outage.setup.condition = {.rate = 13, .slowed = outage.trigger.fault, .slowed_in = "kv (a: main)", .cost_ns = 500};
+  const auto read = GuardFromText(ToText(GuardOf(code, outage, "c-aa", "s")), "g.yml");
+  ASSERT_TRUE(read) << read.error().message;
+  EXPECT_EQ(SetupIn(*read, code), outage.setup);
+}
+
 TEST(Guard, OfAnEventNeedsNoPlace) {
   Guard guard{.id = "c-aa", .story = "s", .setup = {"writers", {}}, .place = {}, .trigger = {.event = "restart"}};
   const auto read = GuardFromText(ToText(guard), "g.yml");

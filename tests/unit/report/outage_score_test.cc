@@ -26,7 +26,7 @@ constexpr Fault kApply{{1}, Kind::kDelay, 0}, kCopy{{2}, Kind::kDelay, 0}, kInne
     kFenced{{7}, Kind::kThrow, 0}, kRefused{{8}, Kind::kThrow, 0}, kBudget{{9}, Kind::kDetector, 1};
 
 constexpr int64_t kSecond = 1'000'000'000;
-constexpr model::Condition kSlowApply{.slowed = kApply, .cost_ns = 1'600'000};
+const model::Condition kSlowApply{.slowed = kApply, .cost_ns = 1'600'000};
 
 constexpr const char* kTruth = R"(version: 1
 cycles:

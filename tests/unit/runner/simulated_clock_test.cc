@@ -260,7 +260,7 @@ TEST_F(Simulated, TheRuntimesStallsAndCostsAreOnIt) {
   EXPECT_EQ(system_->Output(), "");
   Watch(15 * kSecond);
   EXPECT_EQ(system_->Output(), "the loop took a minute\n");
-  system_->SetCost({1}, 61 * kSecond);
+  system_->SetCost({1}, 61 * kSecond, 0);
   Watch(70 * kSecond);
   EXPECT_EQ(system_->Output(), "the loop took a minute\nthe loop took a minute\n");
   EXPECT_EQ(state_.keeps_real_time, "");

@@ -185,7 +185,7 @@ TEST_F(Clocks, AStallIsReal) {
 
 TEST_F(Clocks, ACostIsRealAndAKnockOutLastsUntilItsRealEnd) {
   ASSERT_TRUE(Start(1000, "\n    run: [./waits, hooks]"));
-  system_->SetCost(model::SiteId{1}, kFastMinuteNs);
+  system_->SetCost(model::SiteId{1}, kFastMinuteNs, 0);
   const std::vector<model::Fault> held{{model::SiteId{3}}};
   ASSERT_TRUE(system_->Hold(held, NowNs() + std::chrono::nanoseconds(1h).count()));
   EXPECT_TRUE(Prints("the loop took a minute") && Prints("the wait is 900 hours longer")) << system_->Output();

@@ -485,13 +485,13 @@ TEST_F(Servers, ACostHoldsOneOfThemUntilItIsTakenAway) {
       "run: [sh, -c, 'while :; do dd if=/dev/zero of=$0/f bs=1k count=1 status=none; done', '{dir}']";
   ASSERT_TRUE(Start("\n    servers: [{name: a, " + writes + "}, {name: b, " + writes + "}]\n    run: [sleep, '99']"));
   const auto written = [&](const char* name) { return Counted(state_, model::Activity::kWrite, name); };
-  system_->SetCost(model::FaultOf(model::Activity::kWrite, "a").site, 3'600'000'000'000);
+  system_->SetCost(model::FaultOf(model::Activity::kWrite, "a").site, 3'600'000'000'000, 0);
   ASSERT_TRUE(Await([&] { return system_->Paid() > 0; }));
   ASSERT_TRUE(Await([] { return true; }));
   const uint64_t of_a = written("a"), of_b = written("b");
   ASSERT_TRUE(Await([&] { return written("b") > of_b + 20; }));
   EXPECT_EQ(written("a"), of_a);
-  system_->SetCost({}, 0);
+  system_->SetCost({}, 0, 0);
   EXPECT_TRUE(Await([&] { return written("a") > of_a; }));
 }
 

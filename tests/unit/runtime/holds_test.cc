@@ -82,6 +82,20 @@ TEST(Costs, OneLoopPaysInEveryProcessUntilTheCostEnds) {
   EXPECT_EQ(trace.errors, "");
 }
 
+TEST(Costs, OneProcessPaysAlone) {
+  const Trace trace = Record([] {
+    RunPage page = Start();
+    for (const uint32_t order : {2U, 3U}) {
+      page.SetCost(model::SiteId{kLoop}, 20'000, 3);
+      const pid_t child = fork();
+      if (child == 0) Work(10), _exit(0);
+      Work(7);
+      Want(waitpid(child, nullptr, 0) == child && page.Paid() == (order == 3 ? 10 : 0), "another process paid");
+    }
+  });
+  EXPECT_EQ(trace.errors, "");
+}
+
 TEST(Holds, AnswersKeptInCellsDoNotHideAKnockOut) {
   const Trace trace = Record([] {
     RunPage page = Start();

@@ -23,7 +23,7 @@ using model::TrialPlan;
 using model::TrialRole;
 
 constexpr model::Fault kServe{{1}, model::Kind::kDelay, 0}, kLate{{4}, model::Kind::kDetector, 1};
-constexpr model::Condition kSlowed{.slowed = kServe, .cost_ns = 5};
+const model::Condition kSlowed{.slowed = kServe, .cost_ns = 5};
 
 model::SoakSetup Writers(const model::Condition& condition = {}) { return {"writers", {}, condition}; }
 model::Trigger Stall(int64_t length_ns = kStallNs.front()) { return {.fault = kServe, .length_ns = length_ns}; }

@@ -78,7 +78,7 @@ class SimulatedSoak final : public runner::Soak {
   }
   uint64_t Held() const override { return held_; }
   void Release() override { holds_.clear(); }
-  void SetCost(model::SiteId loop, int64_t each_ns) override {
+  void SetCost(model::SiteId loop, int64_t each_ns, uint32_t) override {
     if (options_.can_be_held) costly_ = loop, cost_ns_ = each_ns;
   }
   uint64_t Paid() const override { return paid_; }

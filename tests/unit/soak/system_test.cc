@@ -34,7 +34,7 @@ class Scripted final : public runner::Soak {
   Result<void> Hold(std::span<const model::Fault>, int64_t) override { return {}; }
   uint64_t Held() const override { return 0; }
   void Release() override {}
-  void SetCost(model::SiteId, int64_t) override {}
+  void SetCost(model::SiteId, int64_t, uint32_t) override {}
   uint64_t Paid() const override { return 0; }
   std::vector<store::LiveSlot> Slots() const override { return {}; }
   std::vector<std::string> Modules() const override { return {}; }

@@ -34,8 +34,9 @@ class RandomTrials {
     trial.setup.name = Text();
     for (size_t i = Below(3); i > 0; --i) trial.setup.settings[Text()] = Text();
     if (Coin())
-      trial.setup.condition = {static_cast<int64_t>(Below(1000)), MaybeFault(), static_cast<int64_t>(Below(1000)),
-                               static_cast<int>(1 + Below(30)), Number()};
+      trial.setup.condition = {static_cast<int64_t>(Below(1000)), MaybeFault(), "", static_cast<int64_t>(Below(1000)),
+                               static_cast<int>(1 + Below(30)),   Number()};
+    if (trial.setup.condition.slowed) trial.setup.condition.slowed_in = Text();
     trial.trigger = {MaybeFault(), Text(), Text(), static_cast<int>(Number()), Number()};
     trial.repeat = static_cast<int>(Number());
     trial.fresh = Coin();
