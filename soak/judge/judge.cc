@@ -115,13 +115,18 @@ std::optional<Verdict> Recovered(const Measures& measures) {
 }
 
 // The first third is the trigger's wake. What halves from the second to the last is on its way out.
+bool LacksHealth(const Measures& measures) {
+  const Span middle = measures.watch().Part(1, 3), last = measures.watch().Part(2, 3);
+  const auto deficit = [&](Span span) { return measures.usual_health() - measures.Health(span); };
+  return !measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle);
+}
+
 std::optional<Verdict> Down(const Measures& measures) {
   const Span middle = measures.watch().Part(1, 3), last = measures.watch().Part(2, 3);
   if (LacksProcess(measures, last))
     return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
   if (measures.IsFrozen(last)) return Verdict{Outcome::kDown, "the system stands still: it reaches no fault point"};
-  const auto deficit = [&](Span span) { return measures.usual_health() - measures.Health(span); };
-  if (!measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle))
+  if (LacksHealth(measures))
     return Verdict{Outcome::kStayed,
                    measures.sources().lacks_reports
                        ? "health is not back: it is reported less often, as when one of several sources is silent"
@@ -160,14 +165,17 @@ std::optional<bool> IsStrained(const Measures& measures, Span span) {
   return kCatchesUp * measures.Usual(*loop) < measures.Rate(*loop, span);
 }
 
+bool IsHealthyToTheEnd(const Measures& measures, std::optional<Span> quiet) {
+  return quiet && measures.IsHealthBack(*quiet) && measures.IsHealthBack(quiet->Part(1, 2));
+}
+
 // Under a cost a system has little room, and its health is back long before its backlog is gone. One that collapses again
 // without the knock-out has shown its effect.
 bool Relapsed(const Measures& measures) {
   const TrialRecord& record = measures.record();
   if (!record.released || !record.plan.setup.condition.slowed || measures.IsHealthBack(measures.watch().Part(2, 3)))
     return false;
-  const Span held = Span{record.trigger_end, *record.released}.Part(2, 3);
-  return measures.IsHealthBack(held.Part(0, 2)) && measures.IsHealthBack(held.Part(1, 2));
+  return IsHealthyToTheEnd(measures, QuietSpan(measures, {record.trigger_end, *record.released}));
 }
 
 // A cost that overloads the system needs no long control. Work that comes in bursts passes within kFullWatchNs.
@@ -193,7 +201,7 @@ std::optional<Verdict> Watched(const Measures& measures) {
   }
   if (early) return std::nullopt;
   if (Relapsed(measures))
-    return Verdict{.outcome = Outcome::kRecovered, .note = "it fell back when the ablation ended", .settled = true};
+    return Verdict{.outcome = Outcome::kRecovered, .note = std::string(kFellBack), .settled = true};
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
   if (std::ranges::any_of(LooksIn(measures, measures.watch().Part(2, 3)), &TrialLook::missing))
@@ -284,11 +292,17 @@ bool IsAtRest(const TrialRecord& record) {
   // Under a cost soft time-outs fire at rest too, so only the backlog tells.
   if (quiet && measures.health_gap_ns() > 0 && record.plan.setup.condition.recovery_ns == 0)
     if (const auto strained = IsStrained(measures, *quiet))
-      return !*strained && measures.IsHealthBack(*quiet) && measures.IsHealthBack(quiet->Part(1, 2)) &&
-             measures.Length(*quiet) >= TriggerNs(measures);
+      return !*strained && IsHealthyToTheEnd(measures, quiet) && measures.Length(*quiet) >= TriggerNs(measures);
   if (!quiet || WasHeld(LooksIn(measures, *quiet)) || !IsAsItWas(measures, *quiet)) return false;
   // Rates also move with a system's age, and then they never come back.
   return !RatesMoved(measures, *quiet) || 2 * measures.Length(measures.watch()) >= FullWatchNs(TriggerNs(measures));
+}
+
+bool OutlastsKnockOut(const TrialRecord& record) {
+  const Measures measures(record);
+  const Span watch = measures.watch();
+  return record.plan.setup.condition.slowed &&
+         measures.Length(watch) >= kFullWatchNs + kStrainedWatchTriggers * TriggerNs(measures) && LacksHealth(measures);
 }
 
 bool StartsHealthy(const TrialRecord& record) {

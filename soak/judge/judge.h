@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "model/trial_record.h"
 
@@ -23,6 +24,9 @@ struct Verdict {
   bool is_void = false;
 };
 
+// The note of a system that was healthy under a knock-out, and collapsed without it.
+inline constexpr std::string_view kFellBack = "it fell back when the ablation ended";
+
 // Absent: the record is too short to say.
 std::optional<Verdict> Decide(const model::TrialRecord& record);
 
@@ -32,6 +36,8 @@ model::Trial Judge(const model::TrialRecord& record);
 // Of a knock-out that is still held: whether it can be released, because it changes nothing any more and all rates are
 // as before. A backlog that is left at the release would start the outage then.
 bool IsAtRest(const model::TrialRecord& record);
+// Of the same under a cost: whether health is still lost when a backlog would be gone, so that it need not be held longer.
+bool OutlastsKnockOut(const model::TrialRecord& record);
 
 // Of a record without a trigger so far: whether its system began as healthy as those before it.
 bool StartsHealthy(const model::TrialRecord& record);

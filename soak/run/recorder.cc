@@ -57,18 +57,24 @@ class Recording {
     const int64_t hold_ns = recovery_ns > 0 ? std::max(kStrainedWatchTriggers * trigger_ns, LongWatchNs(0, plan.clock))
                             : plan.setup.condition.slowed ? LongWatchNs(trigger_ns, plan.clock)
                                                           : FullWatchNs(trigger_ns);
-    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + hold_ns;
+    const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + recovery_ns + hold_ns;
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
       record_.not_made = kNotBorne;
       KeepOutput();
       return std::move(record_);
     }
     const int64_t real_ns = system_.state().real_ns;
-    auto good = plan.knocked_out.empty() ? Result<void>() : system_.soak().Hold(plan.knocked_out, hold_end_ns);
+    const auto hold = [&] { return system_.soak().Hold(plan.knocked_out, hold_end_ns); };
+    auto good = plan.knocked_out.empty() || recovery_ns > 0 ? Result<void>() : hold();
     if (good) good = Trigger();
     record_.trigger_end = record_.looks.size();
     system_.soak().TakeLogs();
     const int64_t logs_ns = now_ns();
+    // The time-out that repeats a recovery may also be the one that begins it, so the first round goes by untouched.
+    if (good && !plan.knocked_out.empty() && recovery_ns > 0) {
+      good = LookUntil(now_ns() + recovery_ns);
+      if (good) good = hold();
+    }
     if (good && !plan.knocked_out.empty()) good = HoldUntil(hold_end_ns);
     while (good && !Decide(record_)) good = Watch();
     if (!record_.needs_real_time.empty()) return std::move(record_);
@@ -237,7 +243,7 @@ class Recording {
 
   Result<void> HoldUntil(int64_t end_ns) {
     Result<void> good;
-    while (good && Goes() && now_ns() < end_ns && !IsAtRest(record_)) good = Watch();
+    while (good && Goes() && now_ns() < end_ns && !IsAtRest(record_) && !OutlastsKnockOut(record_)) good = Watch();
     system_.soak().Release();
     record_.released = record_.looks.size();
     return good;

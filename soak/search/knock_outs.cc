@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "model/knock_out.h"
+#include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/search/calls.h"
 #include "soak/search/vote.h"
@@ -189,7 +190,8 @@ class Searching {
     const bool is_cured = lost_health_ && trial.health && trial.health->back;
     const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed ||
                          (is_cured && trial.outcome == model::Outcome::kUndecided);
-    const bool stays = !is_cured && Stays(trial, ordinary);
+    // Health under the knock-out says nothing about an outage that has it too.
+    const bool stays = !is_cured && (Stays(trial, ordinary) || trial.note.starts_with(kFellBack));
     ++(!decided ? votes.unknown : stays ? votes.no : votes.yes);
     ++made_;
   }
