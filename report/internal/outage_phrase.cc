@@ -97,9 +97,12 @@ std::string WorkPhrase(const model::Catalogue& catalogue, const model::Rate& rat
   const Step step = StepOf(catalogue, rate.fault);
   const std::string who = Code(step.who) + (step.place.empty() ? "" : " at " + Words(step.place));
   const bool has_factor = rate.usual > 0 && rate.per_second >= kFactorLeast * rate.usual;
-  const std::string much = has_factor ? FormatRate(rate.per_second / rate.usual) + " times the work" : "more to do";
+  const bool is_more = rate.per_second == 0 || rate.per_second > rate.usual;
+  const std::string does = has_factor ? "has " + FormatRate(rate.per_second / rate.usual) + " times the work"
+                           : is_more  ? "has more to do"
+                                      : "goes on working";
   const char* counted = site != nullptr && model::WorkOf(*site) != "loop" ? "calls" : "iterations";
-  return fmt::format("{} has {}{}{}", who, much, rate.per_second > 0 ? " (" + Figures(rate, counted, ", ") + ")" : "",
+  return fmt::format("{} {}{}{}", who, does, rate.per_second > 0 ? " (" + Figures(rate, counted, ", ") + ")" : "",
                      Callers(catalogue, rate));
 }
 

@@ -149,10 +149,15 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
                                                      measures.IsFailure(*series, measures.watch().Part(2, 3)));
     if (lasts && measures.IsFailure(*series, late)) trial.failures.push_back(series->fault);
   }
-  for (const Series& series : measures.record().series)
-    if (trial.outcome == Outcome::kDown && IsWork(series.fault) && Measures::Count(series, late) == 0 &&
-        measures.IsBelow(series, late, kMoved))
+  for (const Series& series : measures.record().series) {
+    const bool runs = Measures::Count(series, late) > 0;
+    if (trial.outcome == Outcome::kDown && IsWork(series.fault) && !runs && measures.IsBelow(series, late, kMoved))
       trial.stopped.push_back(series.fault);
+    // A loop with a cost may have no time to do more, while all that it does is done in vain.
+    if (trial.outcome == Outcome::kStayed && runs && series.fault == trial.setup.condition.slowed &&
+        std::ranges::count(persisting, &series) == 0)
+      trial.rates.push_back(RateOf(measures, series, late));
+  }
 }
 
 // A trial without a trigger is compared as a whole with the soak as configured.

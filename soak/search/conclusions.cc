@@ -1,6 +1,7 @@
 #include "soak/search/conclusions.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -74,26 +75,41 @@ std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vec
   return std::ranges::max_element(paths, {}, [](const auto& path) { return path.second.size(); })->second;
 }
 
-void AddRates(const model::Catalogue& catalogue, const Series& series, model::Confirmation& outage) {
+// A cost in a loop has kept the outage going, which says more than the time that the loop takes today. It says most where
+// the same line has prevented that too.
+void RankWork(const Trials& cured, model::Confirmation& outage) {
+  std::vector<Rate>& work = outage.work;
+  std::ranges::stable_sort(work, std::greater(), [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
+  std::set<Fault> proven;
+  for (const Trial* trial : cured)
+    if (const auto rate = RateIn({trial}, trial->setup.condition.slowed.value_or(Fault()))) {
+      proven.insert(rate->fault);
+      if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
+    }
+  std::ranges::stable_sort(work, {}, [&](const Rate& rate) {
+    return std::tuple(rate.fault != outage.setup.condition.slowed, !proven.contains(rate.fault),
+                      std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
+  });
+}
+
+void AddRates(const model::Catalogue& catalogue, const Series& series, const Trials& cured,
+              model::Confirmation& outage) {
   const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
   const std::optional<Fault> lead =
       outage.prevented_by.empty() ? std::nullopt : std::optional(outage.prevented_by.front().fault);
   std::vector<Rate> all;
   for (const Fault& fault : outage.persists)
     if (const auto rate = RateIn(series.stayed, fault)) all.push_back(*rate);
+  if (const auto rate = RateIn(series.stayed, outage.setup.condition.slowed.value_or(Fault()));
+      lead && rate && std::ranges::count(all, rate->fault, &Rate::fault) == 0)
+    all.push_back(*rate);
   for (const Rate& rate : all)
     if (IsWork(rate.fault))
       outage.work.push_back(rate);
     else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
       outage.failures.push_back(rate);
   std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
-  std::ranges::stable_sort(outage.work, std::greater(),
-                           [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
-  // A cost in these has kept the outage going, which says more than the time that they take today.
-  std::ranges::stable_sort(outage.work, {}, [&](const Rate& rate) {
-    return std::pair(rate.fault != outage.setup.condition.slowed,
-                     std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
-  });
+  RankWork(cured, outage);
   const auto function = [&](const Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);
     return site != nullptr ? site->function : FunctionId{};
@@ -153,7 +169,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
       outage.other_conditions.push_back(condition);
   }
   if (auto levels = LevelsOf(table, found.condition, found.trigger)) outage.vulnerability = levels->vulnerability;
-  AddRates(catalogue, series, outage);
+  AddRates(catalogue, series, one.cured, outage);
   AddTipping(table, found, outage);
   return outage;
 }
@@ -173,10 +189,38 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
   all.push_back(std::move(damage));
 }
 
+// A cost in a dispatcher or a device sets off several sustaining loops, which no knock-out separates. That is one more way
+// into a finding whose line keeps firing in it.
+bool IsVariant(const Outage& outage, const Outage& known) {
+  if (outage.state != State::kConfirmed || known.state != State::kConfirmed || !outage.condition.slowed ||
+      !known.condition.slowed || !outage.search.prevented_by.empty())
+    return false;
+  const Trial &mine = *outage.series.stayed.front(), &its = *known.series.stayed.front();
+  const std::vector<model::Prevention>& lines = known.search.prevented_by;
+  return HasLostHealth(mine) == HasLostHealth(its) && SameOutage(mine.failures, its.failures) &&
+         (lines.empty() ? outage.condition.slowed == known.condition.slowed
+                        : std::ranges::count(mine.persists, lines.front().fault) > 0);
+}
+
+std::vector<Distinct> WithoutVariants(std::vector<Distinct> all) {
+  std::vector<Distinct> kept;
+  for (Distinct& one : all) {
+    const auto known = std::ranges::find_if(kept, std::bind_front(IsVariant, std::cref(*one.outage)),
+                                            [](const Distinct& other) -> const Outage& { return *other.outage; });
+    if (known == kept.end()) {
+      kept.push_back(std::move(one));
+      continue;
+    }
+    known->others.push_back(one.outage->seen.front());
+    known->others.insert(known->others.end(), one.others.begin(), one.others.end());
+  }
+  return kept;
+}
+
 void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {
   if (FailsByItself(table.Controls({}))) return;
   Outages outages(table);
-  for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
+  for (const Distinct& one : WithoutVariants(outages.All(catalogue, table, model::Clock::kReal))) {
     const Outage& outage = *one.outage;
     if (outage.slow != nullptr && outage.condition.IsNone()) conclusions.slow.push_back(*outage.slow);
     if (outage.state == State::kConfirmed)

@@ -54,6 +54,17 @@ bool HaveSameCallers(const Fault& fault, const Trials& seen, const Outage& other
   return mine.empty() || theirs.empty() || std::ranges::find_first_of(mine, theirs) != mine.end();
 }
 
+// Whether one slowed loop runs inside the other, so that both slow the same work.
+bool AreNested(const model::Catalogue& catalogue, const Outage& one, const Outage& other) {
+  const auto is_inside = [&](const Outage& inner, const Outage& outer) {
+    const model::Site* loop = catalogue.Find(outer.condition.slowed.value_or(Fault()).site);
+    const std::vector<model::Rate>& rates = inner.series.stayed.front()->rates;
+    const auto rate = std::ranges::find(rates, inner.condition.slowed, &model::Rate::fault);
+    return loop != nullptr && rate != rates.end() && std::ranges::count(rate->callers, loop->function) > 0;
+  };
+  return is_inside(one, other) || is_inside(other, one);
+}
+
 const Fault* LineOf(const Outage& outage) {
   return outage.search.prevented_by.empty() ? nullptr : &outage.search.prevented_by.front().fault;
 }
@@ -61,7 +72,7 @@ const Fault* LineOf(const Outage& outage) {
 // Sorts one candidate after the other among the outages before it.
 class Sorter {
  public:
-  explicit Sorter(const Table& table) : table_(table) {}
+  Sorter(const model::Catalogue& catalogue, const Table& table) : catalogue_(catalogue), table_(table) {}
 
   // Whether an outage stands for these trials, as far as their failures tell.
   bool Covers(const Trials& seen, const std::vector<Fault>& failures, bool may_explain) {
@@ -102,10 +113,12 @@ class Sorter {
     for (Distinct& one : all_) {
       const Outage& other = *one.outage;
       if (outage.state != State::kConfirmed || other.state != State::kConfirmed || line == nullptr ||
-          LineOf(other) == nullptr || *LineOf(other) != *line || !HaveSameWork(outage.seen, other) ||
+          LineOf(other) == nullptr || *LineOf(other) != *line ||
+          !(HaveSameWork(outage.seen, other) || AreNested(catalogue_, outage, other)) ||
           !HaveSameCallers(*line, outage.seen, other))
         continue;
       one.others.push_back(outage.seen.front());
+      one.cured.push_back(outage.series.stayed.front());
       return;
     }
     const auto is_part = [&](const Distinct& known) {
@@ -131,13 +144,16 @@ class Sorter {
       if (plan.knocked_out.empty() || line.jointly) plan.knocked_out.push_back(line.fault);
     if (!may_hide || plan.knocked_out.empty()) return false;
     std::ranges::sort(plan.knocked_out);
-    for (const Trial* made : table_.Row(condition, trial.trigger))
-      if (model::PlanOf(*made) == plan)
-        return Stays(*made, table_.Ordinary(condition)) && (condition.IsNone() || HasLostHealth(*made));
+    for (const Trial* made : table_.Row(condition, trial.trigger)) {
+      if (model::PlanOf(*made) != plan) continue;
+      if (made->outcome == Outcome::kRecovered) known.cured.push_back(&trial);
+      return Stays(*made, table_.Ordinary(condition)) && (condition.IsNone() || HasLostHealth(*made));
+    }
     known.checks.push_back(plan);
     return false;
   }
 
+  const model::Catalogue& catalogue_;
   const Table& table_;
   std::vector<Distinct> all_;
 };
@@ -213,7 +229,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
         &one);
   }
   std::ranges::stable_sort(sorted, {}, &std::pair<Place, Candidate*>::first);
-  Sorter sorter(table);
+  Sorter sorter(catalogue, table);
   for (const auto& [place, one] : sorted) {
     const Trial& trial = *one->seen.front();
     if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen, one->failures, true)) continue;

@@ -16,7 +16,8 @@ namespace csnake::soak {
 struct Distinct {
   const Outage* outage = nullptr;
   Trials others = {};  // One trial for each other row that shows the same.
-  // Some of these have further failures. A knock-out of this outage's line tells whether they hide another one.
+  Trials cured = {};   // The same of the rows in which a knock-out of its line has prevented the outage too.
+  // Some of `others` have further failures. A knock-out of this outage's line tells whether they hide another one.
   std::vector<model::TrialPlan> checks = {};
   // An earlier outage goes on in it, with its line, its work and its effect on health. A cost in shared code sets off
   // all loops that use it.

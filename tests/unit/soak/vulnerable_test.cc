@@ -6,6 +6,7 @@
 #include <deque>
 #include <set>
 
+#include "model/process_name.h"
 #include "simulated_system.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
@@ -90,6 +91,17 @@ TEST(VulnerableState, AKnockOutCountsWhenTheSystemWasStillCatchingUpAtItsEnd) {
   EXPECT_EQ(with(kSlowReport).outcome, model::Outcome::kStayed);
 }
 
+TEST(VulnerableState, AKnockOutThatLeavesHealthLostEndsWhenABacklogWouldBeGone) {
+  const model::TrialPlan plan{{"shop", {}, {.slowed = kServe, .cost_ns = 6 * kMillisecond}},
+                              Simulation::Stall(6),
+                              TrialRole::kKnockOut,
+                              {{kSlowReport, Kind::kDetector, 1}}};
+  const Trial trial = Judge(Simulation(kIdle).recorder().Record(plan).value());
+  EXPECT_EQ(trial.outcome, model::Outcome::kStayed);
+  EXPECT_GT(trial.watched_ns, kStrainedWatchTriggers * plan.trigger.length_ns);
+  EXPECT_LT(trial.watched_ns, FullWatchNs(plan.trigger.length_ns));
+}
+
 TEST(VulnerableState, RetriesAtTwoLayersAreKnockedOutTogether) {
   SimulatedOptions hedged = kIdle;
   hedged.hedges = 3;
@@ -143,6 +155,25 @@ TEST(VulnerableState, AnOutageInGoodHealthIsNoFindingUntilALineKeepsItGoing) {
   std::erase_if(trials, [](const Trial& trial) { return trial.role == TrialRole::kKnockOut; });
   EXPECT_THAT(Found(trials), IsEmpty());
   EXPECT_THAT(Conclude(SimulatedCatalogue(), trials).unconfirmed, testing::Not(IsEmpty()));
+}
+
+TEST(VulnerableState, HealthUnderAKnockOutIsNoCureOfAnOutageInGoodHealth) {
+  auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
+  ASSERT_EQ(Found(trials).size(), 1U);
+  for (Trial& trial : trials)
+    if (trial.role == TrialRole::kKnockOut) trial.note = kFellBack;
+  EXPECT_THAT(Found(trials), IsEmpty());
+}
+
+TEST(VulnerableState, ARecoveryBeginsBeforeItsTimeOutIsKnockedOut) {
+  const auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
+  const model::TrialPlan plan = model::PlanOf(*std::ranges::find(trials, TrialRole::kKnockOut, &Trial::role));
+  const auto record = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).recorder().Record(plan).value();
+  const auto first = [&](uint64_t model::TrialLook::* count) {
+    return std::ranges::find_if(record.looks, [&](const model::TrialLook& look) { return look.*count > 0; });
+  };
+  EXPECT_LT(first(&model::TrialLook::paid), first(&model::TrialLook::held));
+  EXPECT_NE(first(&model::TrialLook::held), record.looks.end());
 }
 
 TEST(Chores, AreWhatTwoHealthyControlsHadAtTheLowerOfTheirRates) {
@@ -269,6 +300,45 @@ TEST(VulnerableState, AnOutageUnderAnotherCostWaitsWhenAKnownOneGoesOnInIt) {
   EXPECT_EQ(has_known(), std::pair(size_t{2}, false));
 }
 
+// The search of kIdle, and its confirmation once more with the cost in another loop.
+class SecondCost : public testing::Test {
+ protected:
+  static constexpr Fault kJob{kJobLoop, Kind::kDelay};
+
+  void Repeat(bool with_knock_outs) {
+    const model::Condition own = Found(trials_).at(0).setup.condition;
+    for (Trial trial : std::vector(trials_)) {
+      if (trial.setup.condition != own || (trial.role == TrialRole::kKnockOut && !with_knock_outs)) continue;
+      trial.setup.condition.slowed = kJob;
+      trial.setup.condition.cost_ns *= 2;
+      trial.rates.push_back({.fault = kJob, .per_second = 5, .usual = 5});
+      trials_.push_back(std::move(trial));
+    }
+  }
+
+  std::vector<Trial> trials_ = Simulation(kIdle).Search({.conditions = {"cost"}});
+};
+
+TEST_F(SecondCost, AnOutageWithoutALineIsListedWithTheFindingWhoseLineFiresInIt) {
+  for (Trial& trial : trials_) std::erase(trial.persists, kJob);
+  Repeat(false);
+  for (Trial& trial : trials_)
+    if (trial.setup.condition.slowed == kJob) std::ranges::replace(trial.persists, kServe, kJob);
+  ASSERT_EQ(Found(trials_).size(), 1U);
+  EXPECT_THAT(Found(trials_).front().other_conditions, ElementsAre(testing::Field(&model::Condition::slowed, kJob)));
+  for (Trial& trial : trials_)
+    if (trial.setup.condition.slowed == kJob)
+      std::erase_if(trial.persists, [](auto one) { return one.site == kTimeout; });
+  EXPECT_EQ(Found(trials_).size(), 2U);
+}
+
+TEST_F(SecondCost, ALoopThatTheSameLineCuresIsNamedAsWorkThoughItsRateHasNotRisen) {
+  Repeat(true);
+  const auto found = Found(trials_);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(std::pair(found.front().work.at(0).fault, found.front().work.at(1).fault), std::pair(kServe, kJob));
+}
+
 TEST(VulnerableState, AnOlderBuildThatIgnoresTheCostGivesNoRecoveryUnderIt) {
   SimulatedOptions old = kIdle;
   old.can_be_held = false;
@@ -319,11 +389,14 @@ class Ladder : public testing::Test {
     trial.recovery_ns = 4 * plan.trigger.length_ns;
     if (overloaded) trial.borne.emplace();
     table_.Add(&trial);
+    last_ = plan.setup.condition;
     return plan.setup.condition.cost_ns / 1000;
   }
 
- private:
   Subject subject_{.setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}};
+  model::Condition last_;
+
+ private:
   std::deque<Trial> trials_ = {{.setup = {}, .trigger = {.fault = kServe}, .role = TrialRole::kCapacity}};
   Table table_;
 };
@@ -337,6 +410,16 @@ TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {
   EXPECT_EQ(Next(model::Outcome::kNotMade), 8'000);
   EXPECT_EQ(Next(model::Outcome::kNotMade, true), 8'000);
   EXPECT_EQ(Next(model::Outcome::kRecovered), 5'100);
+}
+
+TEST_F(Ladder, ALoopThatSeveralProcessesRunGetsItsCostInOneOfThemAfterAll) {
+  subject_.survey.reached.front() = {
+      .trigger = {.fault = kServe, .program = "build/server", .instance = 2}, .count = 1000, .roles = {0}};
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
+  EXPECT_EQ(last_.slowed_in, "");
+  int64_t cost_us = 0;
+  for (int rung = 0; rung < 2 * kRungs && last_.slowed_in.empty(); ++rung) cost_us = Next(model::Outcome::kRecovered);
+  EXPECT_EQ(std::pair(last_.slowed_in, cost_us), std::pair(model::ShortNameOf("build/server", 2), int64_t{8'000}));
 }
 
 TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
