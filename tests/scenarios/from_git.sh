@@ -4,6 +4,7 @@
 source "$(dirname "$0")/lib.sh"
 top=$(git -C "$here" rev-parse --show-toplevel)
 cd "$work"
+# shellcheck disable=SC2016
 sed -n '/^git clone URL csnake$/,/^```$/{/^```$/d;p}' "$top/docs/building.md" >commands
 grep -q "cmake --install" commands || die "the manual has no commands that install from a git URL"
 # shellcheck disable=SC2016
