@@ -260,7 +260,7 @@ class Session {
   void SayIfLong(const model::TrialPlan& plan) {
     const int64_t length_ns = std::max(plan.trigger.length_ns, plan.setup.condition.recovery_ns);
     const bool begins = plan.role == model::TrialRole::kSweep || model::Repeats(plan.role);
-    if (length_ns <= kPatientNs || !begins || plan.clock != model::Clock::kReal) return;
+    if (!begins || !IsLongInRealTime(plan)) return;
     constexpr int64_t kMinute = 60 * kSecond;
     const std::string told = fmt::format(
         "{}: a time-out or limit needs {} s of real time; such a trial takes up to {} min, and each that confirms it "
@@ -290,8 +290,9 @@ class Session {
     int whole = 0;
     for (const Distinct& one : search.outages()) {
       const Outage& outage = *one.outage;
-      if (outage.state != State::kConfirmed || !outage.search.missing.empty()) continue;
       const bool as_configured = outage.condition.IsNone();
+      if (as_configured && !outage.missing.empty()) SayIfLong(outage.missing.front());  // The budget may not allow it.
+      if (outage.state != State::kConfirmed || !outage.search.missing.empty()) continue;
       whole += outage.condition == setup.condition ? 1 : 0;
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found)) ||
                (options_.until_found &&

@@ -22,10 +22,10 @@ model::TrialPlan WithProgram(model::TrialPlan plan, const Survey& survey) {
   return plan;
 }
 
-// What is left of the budget, in the time of the system.
-int64_t OnItsClock(const Survey& survey, int64_t left_ns) {
+// What is left of the budget, on the clock of the trial.
+int64_t OnItsClock(const Survey& survey, const model::TrialPlan& plan, int64_t left_ns) {
   constexpr int64_t kEndlessNs = INT64_MAX / 1'000'000;
-  const double times = std::max(1.0, kSpeedInTrials * survey.speed);
+  const double times = plan.clock == model::Clock::kReal ? 1 : std::max(1.0, kSpeedInTrials * survey.speed);
   return left_ns >= kEndlessNs ? left_ns : static_cast<int64_t>(times * static_cast<double>(left_ns));
 }
 
@@ -55,7 +55,7 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     const Wanted survey{.plan = {.setup = setup, .clock = options_.clock},
                         .promise = kAtOnce,
                         .urgency = options_.required_first ? Urgency::kRequired : Urgency::kByScore};
-    const Wanted* next = is_survey ? &survey : NextOf(entry, OnItsClock(subject.survey, left_ns), grace_ns);
+    const Wanted* next = is_survey ? &survey : NextOf(entry, left_ns, grace_ns);
     if (next == nullptr) continue;
     // An outage is brought to its end before the next one. Sweeps take turns.
     const size_t turns =
@@ -75,7 +75,7 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
   }
   const bool blocks = task.alone && !has_machines_;
   if (best == nullptr || (blocks && !IsIdle()) || (has_room && !has_room(task.plan.clock))) return std::nullopt;
-  if (!task.is_survey) Shorten(*best, OnItsClock(best->search.subject().survey, left_ns), task.plan);
+  if (!task.is_survey) Shorten(*best, OnItsClock(best->search.subject().survey, task.plan, left_ns), task.plan);
   alone_ = blocks ? std::optional(task.plan) : std::nullopt;
   if (task.is_survey) {
     best->progress = Progress::kSurveying;
@@ -95,9 +95,14 @@ const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns, int64_t grace_
   const Wanted* next = nullptr;
   for (const Wanted& one : entry.search.wanted()) {
     if ((next != nullptr && place(one) >= place(*next)) || taken_.contains(one.plan)) continue;
-    const bool may_wait = one.urgency == Urgency::kByScore && !one.is_required && one.promise < kAtOnce &&
-                          (one.is_conditional || (!options_.only && Probes(one.plan)));
-    if (!may_wait || entry.start_ns + ExpectedNs(one.plan) - grace_ns <= left_ns) next = &one;
+    const bool is_optional = one.urgency == Urgency::kByScore && one.promise < kAtOnce &&
+                             (one.is_conditional || (!options_.only && Probes(one.plan)));
+    // However urgent it is, such a trial would take the rest of the budget and leave no result.
+    const bool follows_long = IsLongInRealTime(one.plan) && one.plan.role != model::TrialRole::kSweep;
+    if (one.is_required || !(is_optional || follows_long) ||
+        entry.start_ns + ExpectedNs(one.plan) - grace_ns <=
+            OnItsClock(entry.search.subject().survey, one.plan, left_ns))
+      next = &one;
   }
   return next;
 }

@@ -39,7 +39,8 @@ class Agenda {
 
   // Prefers the setup of a system that runs already. Absent: there is nothing to do until a task ends.
   // `left_ns`: of the budget. A soak whose first stall would not end in time gets a shorter one. `grace_ns` after it
-  // trials are cut off, which is a gap, so a sweep that is not required begins only if it has the time.
+  // trials are cut off, which is a gap, so a sweep that is not required begins only if it has the time. So does the
+  // follow-up of a long trigger in real time.
   // The next task waits until there is room for a system on its clock.
   std::optional<Task> Take(const model::SoakSetup* running, int64_t left_ns = INT64_MAX, int64_t grace_ns = 0,
                            const std::function<bool(model::Clock)>& has_room = {});

@@ -213,7 +213,8 @@ void Outages::Forget() {
 }
 
 std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Table& table, model::Clock fastest) {
-  // What was begun is finished first, and the furthest leads. Then comes what is most likely to come true, and the quickest to confirm.
+  // What was begun is finished first, and the furthest leads. Then comes what is most likely to come true, and the
+  // quickest to confirm. Of two that ran at once the first to end leads, because its follow-up may be under way.
   using Place = std::tuple<bool, bool, int, int, int64_t, int64_t, int64_t>;
   std::vector<std::pair<Place, Candidate*>> sorted;
   for (auto& [key, one] : candidates_) {
@@ -225,7 +226,8 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const int progress = is_confirmed ? (LineOf(*one.outage) != nullptr ? 3 : 2) : one.is_begun ? 1 : 0;
     sorted.emplace_back(
         Place{changed, !trial.trigger.IsFromOutside(), -progress, changed ? -static_cast<int>(SignsOf(trial)) : 0,
-              changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns, trial.made_ns},
+              changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns,
+              trial.made_ns + (one.is_begun ? 0 : trial.real_ns)},
         &one);
   }
   std::ranges::stable_sort(sorted, {}, &std::pair<Place, Candidate*>::first);

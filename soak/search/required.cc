@@ -100,9 +100,14 @@ size_t BeyondReach(std::span<const Required> required) {
 }
 
 int64_t ExpectedNs(const TrialPlan& plan) {
-  if (plan.role == model::TrialRole::kControl) return (1 + kFullWatchTriggers) * LengthNs(plan);
+  if (plan.role == model::TrialRole::kControl || model::Repeats(plan.role))
+    return (1 + kFullWatchTriggers) * LengthNs(plan);
   const int64_t triggers = plan.setup.condition.IsNone() ? kSweepWatchTriggers : kStrainedWatchTriggers;
   return LengthNs(plan) + 2 * std::max(kSweepWatchNs, triggers * LengthNs(plan));  // A settled state takes two watches.
+}
+
+bool IsLongInRealTime(const TrialPlan& plan) {
+  return plan.clock == model::Clock::kReal && LengthNs(plan) > kPatientNs;
 }
 
 int64_t EnoughNs(std::span<const Required> required, std::span<const Trial> unconfirmed, int64_t start_ns,

@@ -45,6 +45,7 @@ size_t BeyondReach(std::span<const Required> required);
 
 // The time that a sweep takes once its system has started, if its outcome is plain.
 int64_t ExpectedNs(const model::TrialPlan& plan);
+bool IsLongInRealTime(const model::TrialPlan& plan);  // It takes minutes.
 
 // The time in which the whole set would surely be made anew, with the confirmation of the `unconfirmed` outages.
 // `start_ns`: of a system. `systems` run at once.

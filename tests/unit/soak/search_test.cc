@@ -245,6 +245,20 @@ TEST(LongWatch, ItLastsTwoMinutesInSimulatedTimeAndSoDoesItsControl) {
         trials, [&](const Trial& trial) { return trial.role == role && trial.simulated_ns >= kLongWatchNs; }));
 }
 
+TEST(LongWatch, OfTwoTrialsThatRanAtOnceTheFirstToEndKeepsIt) {
+  const auto stall = [](model::SiteId loop, int64_t made_ns, int64_t real_ns) {
+    Trial trial = TrialOf({Simulation::Setup(), Simulation::Stall(0.6, loop)}, Outcome::kStayed, {kLate});
+    trial.made_ns = made_ns;
+    trial.real_ns = real_ns;
+    return trial;
+  };
+  std::vector<Trial> trials = {stall(kJobLoop, 2, kSecond)};
+  const std::vector<TrialPlan> begun = MissingOf(SimulatedCatalogue(), trials);
+  ASSERT_EQ(begun.size(), 1U);
+  trials.push_back(stall(kServeLoop, 1, 2 * kSecond));
+  EXPECT_EQ(MissingOf(SimulatedCatalogue(), trials), begun);
+}
+
 // A confirmed and explained retry storm, in which one trial is then changed.
 class OneOddTrial : public testing::Test {
  protected:

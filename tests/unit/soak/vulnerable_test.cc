@@ -437,6 +437,20 @@ TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
   EXPECT_THAT(lengths, ElementsAre(kStallNs[0], kStallNs[2], kStallNs[1], 96 * kSecond));
 }
 
+TEST(Agenda, AConfirmationOfTwentyMinutesWaitsForABudgetThatItFits) {
+  const model::Trigger stall = Simulation::Stall(96);
+  std::vector<Trial> stored = {
+      {.setup = {}, .trigger = stall, .outcome = model::Outcome::kStayed, .persists = {kServe}}};
+  for (const int64_t length_ns : kStallNs)
+    stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
+  Agenda agenda({{.setup = {}}}, stored, {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed({}, {}, {});
+  EXPECT_FALSE(agenda.Take(nullptr, 600 * kSecond));
+  EXPECT_EQ(agenda.LeftInAll().as_configured, 1U);
+  EXPECT_EQ(agenda.Take(nullptr, 1500 * kSecond).value_or(Task()).plan.trigger, stall);
+}
+
 TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
   EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
