@@ -15,11 +15,20 @@ using model::Outcome;
 using model::Trial;
 using model::Vulnerability;
 
+// Whether each system that this trigger kept down has lost its health, even in a short watch.
+bool IsCollapse(const Trials& row, const model::Trigger& trigger) {
+  return std::ranges::all_of(row, [&](const Trial* one) {
+    return one->trigger != trigger || one->outcome != Outcome::kStayed || !one->knocked_out.empty() ||
+           HasLostHealth(*one);
+  });
+}
+
 // Absent: it has no verdict on an outage.
-std::optional<bool> StayedDown(const Table& table, const Trial& trial) {
+std::optional<bool> StayedDown(const Table& table, const Trial& trial, bool is_collapse) {
   if (trial.outcome != Outcome::kStayed && trial.outcome != Outcome::kRecovered) return std::nullopt;
-  // A failure in good health and without extra work is not the outage whose edge is sought.
-  const bool is_harmless = !trial.earlier && trial.health && trial.health->back && !HasExtraWork(trial);
+  // A failure in good health is not the outage whose edge is sought, unless that is one of wasted work alone.
+  const bool is_harmless =
+      !trial.earlier && trial.health && trial.health->back && (is_collapse || !HasExtraWork(trial));
   return !is_harmless && Stays(trial, table.Ordinary(trial.setup.condition));
 }
 
@@ -74,9 +83,11 @@ Vulnerability OfCost(const Table& table, const Condition& condition, const model
 
 Bisection LengthsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   Bisection lengths(kShortestNs, trigger.length_ns, kTippingRatio);
-  for (const Trial* trial : table.Row(condition, trigger))
+  const Trials& row = table.Row(condition, trigger);
+  const bool is_collapse = IsCollapse(row, trigger);
+  for (const Trial* trial : row)
     if (trial->knocked_out.empty() && trigger.length_ns > 0)
-      lengths.Add(trial->trigger.length_ns, StayedDown(table, *trial));
+      lengths.Add(trial->trigger.length_ns, StayedDown(table, *trial, is_collapse));
   return lengths;
 }
 
@@ -107,9 +118,10 @@ std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, c
   const int64_t top = knob.Of(condition);
   Bisection levels(std::max<int64_t>(1, top / kDeepest), top, kTippingRatio);
   std::map<std::pair<int64_t, int64_t>, model::TriedPoint> points;
+  const bool is_collapse = IsCollapse(table.Row(condition, trigger), trigger);
   const auto add = [&](int64_t value, const Trials& row) {
     for (const Trial* trial : row) {
-      const std::optional<bool> stayed = StayedDown(table, *trial);
+      const std::optional<bool> stayed = StayedDown(table, *trial, is_collapse);
       // A sweep as configured is watched too briefly to tell an outage from a backlog.
       if (!trial->knocked_out.empty() ||
           (stayed == true && trial->setup.condition.IsNone() && trial->role == model::TrialRole::kSweep))

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <deque>
 #include <set>
+#include <tuple>
 
 #include "model/process_name.h"
 #include "simulated_system.h"
@@ -210,6 +211,23 @@ TEST(VulnerableState, OneTrialThatStaysDownBelowARecoveryDoesNotMoveTheShare) {
   chance.setup.condition.cost_ns /= 100;
   trials.push_back(chance);
   EXPECT_EQ(share(), before);
+}
+
+TEST(VulnerableState, ErrorsInGoodHealthAtALowerCostDoNotBringACollapseNearer) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  const Confirmation before = Found(trials).at(0);
+  const Trial down = *std::ranges::find(trials, TrialRole::kConfirm, &Trial::role);
+  int changed = 0;
+  for (Trial& trial : trials) {
+    if (trial.role != TrialRole::kBisect || trial.outcome != model::Outcome::kRecovered) continue;
+    trial.outcome = model::Outcome::kStayed;
+    std::tie(trial.persists, trial.failures) = std::pair(down.persists, down.failures);
+    ++changed;
+  }
+  ASSERT_GT(changed, 0);
+  const Confirmation after = Found(trials).at(0);
+  EXPECT_EQ(after.vulnerability, before.vulnerability);
+  EXPECT_EQ(after.trigger, before.trigger);
 }
 
 TEST(VulnerableState, WithoutRetriesNoCostAndNoRateGivesAFinding) {
