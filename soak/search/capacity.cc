@@ -81,8 +81,8 @@ void WantRates(const Subject& subject, const Table& table, std::span<const model
   const bool is_blind = std::ranges::all_of(subject.survey.reached, [](const Reached& one) {
     return one.trigger.fault && model::IsActivity(*one.trigger.fault);
   });
-  const auto want = [&](model::TrialPlan plan) {
-    const double promise = is_blind && plan.role == model::TrialRole::kCapacity ? kLetDown : kUnlikely;
+  const auto want = [&](model::TrialPlan plan, double speed = 1) {
+    const double promise = speed * (is_blind && plan.role == model::TrialRole::kCapacity ? kLetDown : kUnlikely);
     plan.clock = subject.survey.clock;
     wanted.push_back({.plan = std::move(plan), .promise = promise, .is_conditional = true});
   };
@@ -92,8 +92,11 @@ void WantRates(const Subject& subject, const Table& table, std::span<const model
   for (int rung = 0; rung < kRungs && (rung == 0 || table.IsOverloaded(near)); ++rung)
     near.rate = RoundLevel(kStrain * static_cast<double>(near.rate));
   if (near.rate <= capacity.today || table.IsOverloaded(near)) return;
+  double speed = 1;
   for (const model::Trigger& trigger : triggers)
-    if (table.InAnyProcess(near, trigger).empty()) want({table.With(near), trigger});
+    for (const Trial* made : table.InAnyProcess(near, trigger)) speed = std::min(speed, subject.SpeedOf(*made));
+  for (const model::Trigger& trigger : triggers)
+    if (table.InAnyProcess(near, trigger).empty()) want({table.With(near), trigger}, speed);
 }
 
 }  // namespace csnake::soak

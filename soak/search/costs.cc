@@ -104,14 +104,8 @@ class Ladders {
     double left = 1;
     for (const auto& [key, row] : table_.Slowing(like))
       for (const Trial* trial : row)
-        if (trial->role == TrialRole::kSweep) left *= LeftBy(*trial) * SpeedOf(*trial);
+        if (trial->role == TrialRole::kSweep) left *= LeftBy(*trial) * subject_.SpeedOf(*trial);
     return left;
-  }
-
-  // Some costs keep a system so busy that simulated time gains nothing, and the next such trial would take as long.
-  double SpeedOf(const Trial& trial) const {
-    const double usual_ns = kSpeedInTrials * subject_.survey.speed * static_cast<double>(trial.real_ns);
-    return trial.simulated_ns > 0 ? std::min(1.0, static_cast<double>(trial.simulated_ns) / usual_ns) : 1;
   }
 
   void Climb(Condition under, const Trigger& trigger, double promise, double left) {

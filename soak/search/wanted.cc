@@ -25,6 +25,11 @@ bool Subject::LacksHooks(std::string_view server) const {
 
 bool Subject::May(std::string_view condition) const { return std::ranges::count(conditions, condition) > 0; }
 
+double Subject::SpeedOf(const model::Trial& trial) const {
+  const double usual_ns = kSpeedInTrials * survey.speed * static_cast<double>(trial.real_ns);
+  return trial.simulated_ns > 0 ? std::min(1.0, static_cast<double>(trial.simulated_ns) / usual_ns) : 1;
+}
+
 double PromiseOfStall(int64_t length_ns, bool searches) { return searches && length_ns > 2 * kPatientNs ? 1 : kLikely; }
 
 double ScoreOf(const Wanted& wanted) {

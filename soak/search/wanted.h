@@ -49,6 +49,9 @@ struct Subject {
 
   bool May(std::string_view condition) const;
   bool LacksHooks(std::string_view server) const;
+  // As a share of the usual one. Some conditions keep a system so busy that simulated time gains nothing, and the next
+  // such trial would take as long.
+  double SpeedOf(const model::Trial& trial) const;
 };
 
 // An outage of the soak as configured decides a gate, so it does not compete with the rest of the search.
