@@ -20,6 +20,7 @@ struct Step {
   Span span;
   double cost_ns = 0;
   double turns = 1;  // The loop's rate, as a share of that at rest.
+  double busy = 0;   // The seconds a second that its cost takes, in all threads.
 };
 
 struct Knee {
@@ -46,16 +47,22 @@ std::vector<Step> StepsOf(const Measures& measures, const Series& loop) {
     ++steps.back().span.end;
   }
   const double usual = AtRest(measures, loop);
-  for (Step& step : steps)
-    if (usual * measures.Seconds(step.span) >= kTellingIterations) step.turns = measures.Rate(loop, step.span) / usual;
+  for (Step& step : steps) {
+    // A step is planned for kTellingIterations, and may end a look earlier.
+    if (2 * usual * measures.Seconds(step.span) >= kTellingIterations)
+      step.turns = measures.Rate(loop, step.span) / usual;
+    step.busy = measures.Rate(loop, step.span) * step.cost_ns / kSecond;
+  }
   return steps;
 }
 
 // A loop that serves requests keeps its rate until it has no time left, and then loses it at once. One that pauses
-// after each round loses it gradually, which harms nobody.
+// after each round loses it gradually, which harms nobody. One that works in bursts loses it while it has time to spare.
 bool IsSaturated(std::span<const Step> steps) {
   const auto turns = [&](size_t back) { return back < steps.size() ? steps[steps.size() - 1 - back].turns : 1.0; };
-  return turns(0) < kSaturated && std::max(turns(1), turns(2)) >= kKeepsUp;
+  const double steady = std::clamp(steps.front().turns, kStrain, 1.0);  // Bursts raise the mean at rest above it.
+  return turns(0) < kSaturated * steady && steps.back().busy >= kSaturated &&
+         std::max(turns(1), turns(2)) >= kKeepsUp * steady;
 }
 
 bool IsHeld(const Measures& measures, const Step& step) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "model/activity.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 
@@ -76,6 +77,18 @@ bool Stays(const Trial& trial, const std::set<Fault>& ordinary) {
 }
 
 bool HasExtraWork(const Trial& trial) { return std::ranges::any_of(trial.persists, IsWork); }
+
+bool FeedsSlowedLoop(const Trial& trial) {
+  const auto& slowed = trial.setup.condition.slowed;
+  return !slowed || std::ranges::count(trial.persists, *slowed) > 0;
+}
+
+std::optional<double> ShareOfItsWork(const Trial& trial) {
+  const auto rate = std::ranges::find(trial.rates, trial.setup.condition.slowed, &model::Rate::fault);
+  if (FeedsSlowedLoop(trial) || rate == trial.rates.end() || rate->usual == 0 || model::IsActivity(rate->fault))
+    return std::nullopt;
+  return rate->per_second / rate->usual;
+}
 
 std::vector<Fault> InMost(const Trials& trials, std::vector<Fault> Trial::* list) {
   std::map<Fault, std::pair<size_t, size_t>> seen;  // Times, and the sum of its places.

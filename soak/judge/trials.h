@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <span>
 #include <string_view>
@@ -36,6 +37,10 @@ bool Stays(const model::Trial& trial, const std::set<model::Fault>& ordinary);
 inline bool HasLostHealth(const model::Trial& trial) { return trial.health && !trial.health->back; }
 // Whether a loop has more to do at the end of the watch.
 bool HasExtraWork(const model::Trial& trial);
+// Whether the slowed loop is among them, if there is one. Otherwise its cost overloads it, or only delays other work.
+bool FeedsSlowedLoop(const model::Trial& trial);
+// Of a slowed loop that has no more to do in an outage: its rate, as a share of the usual one. Otherwise it is absent.
+std::optional<double> ShareOfItsWork(const model::Trial& trial);
 
 // What most of the trials have in a list, ordered by its mean place there.
 std::vector<model::Fault> InMost(const Trials& trials, std::vector<model::Fault> model::Trial::* list);
