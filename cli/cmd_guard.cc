@@ -82,6 +82,8 @@ bool HasAllOrdinary(const gate::Guard& guard, const model::Catalogue& catalogue)
 
 std::string AdviceOn(const model::Condition& condition, const std::string& why) {
   if (why.contains(soak::kCostNotPaid)) return "; if the repair does without that loop, this guard has done its job";
+  if (!condition.slowed_in.empty() && why.contains("has no process " + condition.slowed_in))
+    return "; the guard's slowed_in has to name a process of the soak";
   return condition.IsNone() ? "" : "; this machine may be too slow for the guard's condition";
 }
 

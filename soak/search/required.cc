@@ -4,6 +4,7 @@
 #include <set>
 #include <string_view>
 
+#include "model/process_name.h"
 #include "soak/judge/levels.h"
 #include "soak/search/stalls.h"
 #include "soak/tuning.h"
@@ -19,8 +20,8 @@ using Status = Required::State;
 
 // A baseline file names a program without its folder, and shards may run in other folders.
 bool IsSameButLength(const Trigger& a, const Trigger& b) {
-  const auto name = [](std::string_view path) { return path.substr(path.rfind('/') + 1); };
-  return a.fault == b.fault && a.event == b.event && a.instance == b.instance && name(a.program) == name(b.program);
+  return a.fault == b.fault && a.event == b.event &&
+         model::ShortNameOf(a.program, a.instance) == model::ShortNameOf(b.program, b.instance);
 }
 
 // An outage that was seen in real time is not gone because simulated time does not show it.
