@@ -188,10 +188,12 @@ std::vector<model::ExtraWork> ExtraIn(const Measures& measures, Outcome outcome)
   const TrialRecord& record = measures.record();
   const model::TrialPlan& plan = record.plan;
   if (plan.role == model::TrialRole::kControl && plan.setup.condition.IsNone()) return LaterIn(measures);
-  if (outcome != Outcome::kRecovered || plan.setup.condition.slowed ||
-      (plan.role != model::TrialRole::kSweep && !model::Repeats(plan.role)))
+  if (outcome != Outcome::kRecovered || (plan.role != model::TrialRole::kSweep && !model::Repeats(plan.role)))
     return {};
-  return ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
+  std::vector<model::ExtraWork> extra = ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
+  if (const auto& slowed = plan.setup.condition.slowed)
+    std::erase_if(extra, [&](const model::ExtraWork& work) { return work.fault != *slowed; });
+  return extra;
 }
 
 }  // namespace

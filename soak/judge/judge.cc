@@ -33,11 +33,14 @@ bool LacksProcess(const Measures& measures, Span span) {
 }
 
 // The second half is asked by itself, because a system that catches up can hide that it collapses next.
+bool IsHealthyToTheEnd(const Measures& measures, std::optional<Span> span) {
+  return span && measures.IsHealthBack(*span) && measures.IsHealthBack(span->Part(1, 2));
+}
+
 bool IsAsItWas(const Measures& measures, Span span) {
-  return measures.IsHealthBack(span) && measures.IsHealthBack(span.Part(1, 2)) && !measures.Fails(span) &&
-         !measures.IsFrozen(span) && std::ranges::none_of(LooksIn(measures, span), [](const TrialLook& look) {
-           return look.missing > 0 || look.unready;
-         });
+  return IsHealthyToTheEnd(measures, span) && !measures.Fails(span) && !measures.IsFrozen(span) &&
+         std::ranges::none_of(LooksIn(measures, span),
+                              [](const TrialLook& look) { return look.missing > 0 || look.unready; });
 }
 
 // Among a thousand rates some are always out of range for a moment, so a rate must be so in both halves.
@@ -103,6 +106,15 @@ int64_t WatchNs(const Measures& measures) {
   return std::max(6 * measures.health_gap_ns(), watch_ns);
 }
 
+// Whether the loop with a cost has more to do than at rest; absent without a cost.
+std::optional<bool> IsStrained(const Measures& measures, Span span) {
+  const TrialRecord& record = measures.record();
+  const auto loop = std::ranges::find(record.series, record.plan.setup.condition.slowed, &Series::fault);
+  if (loop == record.series.end()) return std::nullopt;
+  return kCatchesUp * std::max(measures.Usual(*loop), measures.Rate(*loop, measures.before())) <
+         measures.Rate(*loop, span);
+}
+
 // Rates that moved may be the pause of an outage or a backlog, so they are given time to lead to a failure or to end.
 std::optional<Verdict> Recovered(const Measures& measures) {
   const Span watch = measures.watch();
@@ -110,7 +122,9 @@ std::optional<Verdict> Recovered(const Measures& measures) {
   if (!quiet || !IsAsItWas(measures, *quiet) || !ReportsHealth(measures, *quiet) || !HasAllReports(measures))
     return std::nullopt;
   if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
-  if (measures.Length(watch) < (measures.Fails(watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
+  // Under a cost, pollers and batches seldom return to their rates. The slowed loop tells whether a backlog is left.
+  const bool is_over = measures.record().plan.setup.condition.recovery_ns == 0 && IsStrained(measures, *quiet) == false;
+  if (!is_over && measures.Length(watch) < (measures.Fails(watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
   return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
 }
 
@@ -155,18 +169,6 @@ std::optional<Verdict> AfterCapacity(const Measures& measures) {
     return Verdict{.outcome = Outcome::kRecovered};
   if (measures.Length(watch) < kSweepWatchNs) return std::nullopt;
   return Verdict{Outcome::kUndecided, "it was not observed to the end of its recovery from the highest cost"};
-}
-
-// Whether the loop with a cost has more to do than in health; absent without a cost.
-std::optional<bool> IsStrained(const Measures& measures, Span span) {
-  const TrialRecord& record = measures.record();
-  const auto loop = std::ranges::find(record.series, record.plan.setup.condition.slowed, &Series::fault);
-  if (loop == record.series.end()) return std::nullopt;
-  return kCatchesUp * measures.Usual(*loop) < measures.Rate(*loop, span);
-}
-
-bool IsHealthyToTheEnd(const Measures& measures, std::optional<Span> quiet) {
-  return quiet && measures.IsHealthBack(*quiet) && measures.IsHealthBack(quiet->Part(1, 2));
 }
 
 // Under a cost a system has little room, and its health is back long before its backlog is gone. One that collapses again

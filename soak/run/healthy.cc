@@ -108,8 +108,8 @@ void Healthy::Fill(model::TrialRecord& record) const {
   for (model::Series& series : record.series) {
     const auto count = known.counts.find(series.fault);
     series.in_health = std::max(as_chore(series.fault), count == known.counts.end() ? 0 : count->second);
-    // Soft time-outs fire under a cost without any trigger.
-    if (plan.setup.condition.slowed && !IsWork(series.fault) && rest_ns > 0)
+    // Soft time-outs fire under a cost without any trigger. One that fired just once may be that of the outage.
+    if (plan.setup.condition.slowed && !IsWork(series.fault) && Measures::Count(series, rest) > 1)
       series.in_health = std::max(
           series.in_health,
           static_cast<uint64_t>(Measures::Count(series, rest) * static_cast<double>(known.length_ns) / rest_ns));

@@ -159,7 +159,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .knock_outs = search.trials,
                              .earlier = series.stayed.front()->earlier && search.trials == 0,
                              .clock = series.stayed.front()->clock};
-  if (cascade) outage.prevented_by = search.prevented_by;
+  if (cascade) outage.prevented_by = one.lines;
   for (const Trial* other : one.others) {
     const model::Condition& condition = other->setup.condition;
     if (condition == found.condition)

@@ -32,14 +32,29 @@ double MeritOf(const Feeder& one) {
   return one.Gain() / Seconds(kStallNs.front() + trigger.length_ns);
 }
 
-// What a trial under a cost leaves of a promise. An outage at too high a cost is a near miss, and so are a state in which
-// the system settled and a slow recovery: a mere backlog at kStrain takes four lengths of the trigger.
+// What a trial under a cost leaves of a promise. These are near misses: an outage that healed in its long watch, one that
+// began without a trigger, and a recovery in which the slowed loop did work again. A loop that has only worked off its
+// backlog keeps more than a poller, which has none.
 double LeftBy(const Trial& trial) {
-  if (trial.outcome == Outcome::kNotMade || (HasLostHealth(trial) && HasExtraWork(trial))) return 1;
-  if (trial.outcome != Outcome::kRecovered) return 1 / kMoved;
-  if (trial.settled) return kKeepsUp;
-  const double lengths = Seconds(trial.recovery_ns) / Seconds(std::max(kQuietNs, trial.trigger.length_ns));
-  return std::lerp(1 / kMoved, kKeepsUp, std::min(1.0, lengths * (1 - kStrain) / kStrain));
+  if (trial.role == TrialRole::kLongWatch) return trial.outcome == Outcome::kRecovered ? kMoved : 1 / kMoved;
+  if (trial.role == TrialRole::kControl && HasLostHealth(trial) && FeedsSlowedLoop(trial)) return kMoved;
+  if (trial.role != TrialRole::kSweep || trial.outcome == Outcome::kNotMade) return 1;
+  if (trial.outcome != Outcome::kRecovered) return kKeepsUp;
+  if (!trial.extra.empty() && trial.setup.condition.recovery_ns == 0) return 1 / kStrain;
+  return std::ranges::count(trial.rose, trial.setup.condition.slowed) > 0 ? kStrain : kLetDown;
+}
+
+bool IsHealed(const Trial& trial, const Trials& row) {
+  return std::ranges::any_of(row, [&](const Trial* one) {
+    return one->trigger == trial.trigger && one->knocked_out.empty() &&
+           (one->outcome == Outcome::kRecovered ||
+            (one->role == TrialRole::kLongWatch && one->health && one->health->back));
+  });
+}
+
+bool IsCollapse(const Trial& trial, const Trials& row) {
+  return trial.role == TrialRole::kSweep && trial.outcome == Outcome::kStayed && HasLostHealth(trial) &&
+         !IsHealed(trial, row);
 }
 
 // The next trial of one loop.
@@ -49,11 +64,12 @@ class Ladders {
       : subject_(subject), table_(table), loop_(loop) {}
 
   // A batch of limited size outlasts a time-out only at a cost for which a lighter load leaves room.
-  void OfBusyLoop(const Trigger& trigger, double promise) {
+  // `lighter`: what each lighter load leaves of the promise.
+  void OfBusyLoop(const Trigger& trigger, double promise, double lighter = kStrain) {
     std::vector<int64_t> rates = {0};
-    for (const double lighter : kLighter)
-      if (subject_.May("rate") && subject_.rate >= kLeastRate * lighter)
-        rates.push_back(RoundLevel(subject_.rate / lighter));
+    for (const double times : kLighter)
+      if (subject_.May("rate") && subject_.rate >= kLeastRate * times)
+        rates.push_back(RoundLevel(subject_.rate / times));
     // What one rate has shown says something about the others.
     std::map<int64_t, double> left;
     for (const int64_t rate : rates) promise *= std::cbrt(left[rate] = Left({.rate = rate, .slowed = loop_}));
@@ -72,7 +88,7 @@ class Ladders {
             .rate = rate, .slowed = loop_, .slowed_in = model::ShortNameOf(trigger.program, trigger.instance)};
         Climb(in_one, trigger, promise * kLetDown, left.at(rate) * Left(in_one));
       }
-      promise *= kStrain;
+      promise *= lighter;
     }
   }
 
@@ -104,8 +120,12 @@ class Ladders {
     double left = 1;
     for (const auto& [key, row] : table_.Slowing(like))
       for (const Trial* trial : row)
-        if (trial->role == TrialRole::kSweep) left *= LeftBy(*trial) * subject_.SpeedOf(*trial);
-    return left;
+        if (trial->role != TrialRole::kSweep)
+          left *= LeftBy(*trial);
+        else if (trial->trigger.length_ns >=
+                 row.front()->trigger.length_ns)  // A shorter one has only shrunk an outage.
+          left *= LeftBy(*trial) * subject_.SpeedOf(*trial);
+    return std::min(left, kMoved);
   }
 
   void Climb(Condition under, const Trigger& trigger, double promise, double left) {
@@ -128,28 +148,34 @@ class Ladders {
   // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
   std::optional<int64_t> NextRung(const Condition& like, const Trigger& trigger, double borne_ns) const {
     double holds_ns = 0, fails_ns = INFINITY;
-    int rungs = 0;
+    const double lowest_ns = borne_ns / kDeepest;
+    int rungs = 0, refused = 0;
     for (const auto& [key, row] : table_.Slowing(like)) {
       const auto cost_ns = static_cast<double>(key.first.cost_ns);
       const bool is_own = key.second.fault == trigger.fault && key.second.event == trigger.event;
       const Trial* made = is_own ? SweepIn(row, trigger.length_ns) : nullptr;
-      rungs += made != nullptr ? 1 : 0;
+      refused += made != nullptr && made->borne ? 1 : 0;
       if (table_.IsOverloaded(key.first)) fails_ns = std::min(fails_ns, cost_ns);
+      for (const Trial* one : row) {
+        if (!IsCollapse(*one, row) || cost_ns > fails_ns || table_.IsOverloaded(key.first)) continue;
+        if (const auto share = ShareOfItsWork(*one))
+          borne_ns = std::min(borne_ns, cost_ns * std::max(*share, 1 / kLeap));
+        else if (one == made && HasExtraWork(*one))
+          return std::nullopt;
+        // Where one trigger has an outage, another tells more at a lower cost.
+        if (!is_own || one->trigger.length_ns <= trigger.length_ns) fails_ns = cost_ns;
+      }
       if (made == nullptr || cost_ns >= fails_ns) continue;
-      const bool has_healed = std::ranges::any_of(row, [&](const Trial* one) {
-        return one->trigger == made->trigger && one->knocked_out.empty() && one->outcome == Outcome::kRecovered;
-      });
-      if (has_healed || (made->outcome == Outcome::kStayed && !HasLostHealth(*made)))
-        holds_ns = cost_ns;
-      else if (made->outcome == Outcome::kStayed && !HasExtraWork(*made))
-        fails_ns = cost_ns;
-      else
+      if (made->outcome != Outcome::kRecovered && made->outcome != Outcome::kStayed && !IsHealed(*made, row))
         return std::nullopt;
+      holds_ns = cost_ns;
+      ++rungs;
     }
-    const double next_ns = holds_ns == 0           ? kStrain * std::min(borne_ns, kStrain * fails_ns)
+    const double next_ns = holds_ns == 0 ? kStrain * std::min(borne_ns, (refused > 1 ? 1 / kMoved : kStrain) * fails_ns)
                            : !std::isinf(fails_ns) ? std::sqrt(holds_ns * fails_ns)
                                                    : holds_ns * (rungs > 1 ? kCostStep : 1 / kStrain);
-    if (rungs >= kRungs || next_ns > kMostCostNs || fails_ns <= kTippingRatio * holds_ns) return std::nullopt;
+    if (rungs >= kRungs || next_ns <= lowest_ns || next_ns > kMostCostNs || fails_ns <= kTippingRatio * holds_ns)
+      return std::nullopt;
     return RoundLevel(next_ns);
   }
 
@@ -213,7 +239,7 @@ class Chooser {
     const int64_t beyond_ns = BeyondTimeOutsNs(reached, margins_, subject_.survey.clock);
     for (const int64_t length_ns : std::set{kStallNs.front(), beyond_ns, 2 * beyond_ns})
       if (length_ns <= PatientNs(subject_.survey.clock))
-        ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise);
+        ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise, length_ns < beyond_ns ? kLetDown : 1);
     for (const Feeder& one : feeders)
       if (!SharesThread(reached, one))
         ladders.OfBusyLoop(one.trial->trigger, weight * std::sqrt(one.Gain()) * kLetDown);

@@ -51,10 +51,11 @@ class Follower {
       outage_.why = "it stays down, but only after a forced internal error, which may be an impossible state";
     } else if (!works && !IsAsConfigured()) {
       outage_.state = State::kDamage;
-    } else if (IsBegun(row_) || !(IsAsConfigured() ? AskShorter() : AskLowerCost() || AskControl())) {
+    } else if (IsBegun(row_) ||
+               !(IsAsConfigured() ? AskShorter() : AskLowerCost() || AskShorterUnderCost() || AskControl())) {
       works ? ConfirmAtSomeLength() : Damaged(FirstLine(first_.note) + ", and no loop has more to do than before");
     }
-    if (outage_.state != State::kConfirmed && !IsAsConfigured() && table_.IsOverloaded(outage_.condition)) {
+    if (outage_.state == State::kConfirmed ? HasFaded() : !IsAsConfigured() && table_.IsOverloaded(outage_.condition)) {
       outage_.state = State::kRefuted;
       outage_.missing.clear();
     }
@@ -70,6 +71,17 @@ class Follower {
   }
 
   bool IsSeenInRealTime() const { return std::ranges::count(outage_.seen, Clock::kReal, &Trial::clock) > 0; }
+
+  // Whether a collapse under a cost was nearly over at the end of its long watch. What is left of it names no cause.
+  bool HasFaded() const {
+    const auto rate = [&](const Trial& trial) {
+      const auto loop = std::ranges::find(trial.rates, outage_.condition.slowed, &model::Rate::fault);
+      return loop == trial.rates.end() ? 0 : loop->per_second - loop->usual;
+    };
+    const Trial& watched = *outage_.series.stayed.front();
+    return outage_.condition.slowed && watched.role == TrialRole::kLongWatch && HasLostHealth(first_) &&
+           !HasLostHealth(watched) && kMoved * rate(watched) < rate(first_);
+  }
 
   // Under a condition damage is not followed up: the condition may be its cause.
   void Damaged(std::string why) {
@@ -104,16 +116,35 @@ class Follower {
   bool AskLowerCost() {
     const model::Condition& own = outage_.condition;
     if (!own.slowed || own.recovery_ns > 0) return false;
+    const Trigger& trigger = outage_.seen.back()->trigger;
     model::Condition lower = own;
     lower.cost_ns = RoundLevel(static_cast<double>(own.cost_ns) / std::midpoint(kTippingRatio, std::numbers::sqrt2));
     int higher = 0;
     for (const auto& [key, row] : table_.Slowing(own)) {
-      if (!SameTrigger(key.second, first_.trigger) || SweepIn(row, first_.trigger.length_ns) == nullptr) continue;
+      if (!SameTrigger(key.second, first_.trigger) || SweepIn(row, trigger.length_ns) == nullptr) continue;
       if (key.first.cost_ns >= lower.cost_ns && key.first.cost_ns < own.cost_ns) return false;
-      higher += key.first.cost_ns > own.cost_ns ? 1 : 0;
+      higher += key.first.cost_ns > own.cost_ns && FeedsSlowedLoop(*SweepIn(row, trigger.length_ns)) ? 1 : 0;
     }
     if (higher >= kFewFresh || lower == own) return false;
-    outage_.missing = {table_.Next({.setup = table_.With(lower), .trigger = first_.trigger, .clock = fastest_})};
+    outage_.missing = {table_.Next({.setup = table_.With(lower), .trigger = trigger, .clock = fastest_})};
+    return true;
+  }
+
+  // A long stall fires every time-out, and each may then keep the system down alone. A short one fires only the first, so
+  // one knock-out prevents its outage, and each knock-out takes a fraction of the time.
+  bool AskShorterUnderCost() {
+    const int64_t own_ns = first_.trigger.length_ns;
+    const auto* shorter = std::ranges::find_if(kStallNs, [&](int64_t one_ns) { return 2 * one_ns <= own_ns; });
+    if (!outage_.condition.slowed || outage_.condition.recovery_ns > 0 || !HasLostHealth(first_) ||
+        shorter == kStallNs.end())
+      return false;
+    int64_t length_ns = *shorter;
+    // More than a backlog has followed the shorter one, so little more may be enough.
+    if (const Trial* made = SweepIn(row_, length_ns);
+        made != nullptr && made->recovery_ns > kStrainedWatchTriggers * length_ns)
+      length_ns = Outlasting(length_ns);
+    if (SweepIn(row_, length_ns) != nullptr) return false;
+    outage_.missing = {{.setup = first_.setup, .trigger = WithLength(first_.trigger, length_ns), .clock = fastest_}};
     return true;
   }
 
@@ -193,7 +224,7 @@ class Follower {
     for (const Trial* trial : row_)
       if (model::Repeats(trial->role)) lengths.insert(trial->trigger.length_ns);
     const size_t tried = lengths.size();
-    const bool doubles = shortest_ns < kStallNs[1] && !lengths.contains(2 * shortest_ns);
+    const bool doubles = !outage_.condition.slowed && shortest_ns < kStallNs[1] && !lengths.contains(2 * shortest_ns);
     std::erase_if(lengths, [&](int64_t one_ns) { return one_ns > shortest_ns && ConfirmAt(one_ns) == Answer::kLost; });
     if (lengths.empty()) lengths.insert(doubles ? 2 * shortest_ns : shortest_ns);
     const int64_t length_ns = std::ranges::max(lengths, {}, [&](int64_t one_ns) {

@@ -23,6 +23,8 @@ bool AnyHas(const Trials& trials, std::vector<Fault> Trial::* list, const std::o
   return std::ranges::any_of(trials, [&](const Trial* one) { return Has(one->*list, fault); });
 }
 
+std::optional<Fault> SlowedIn(const Trial* trial) { return trial->setup.condition.slowed; }
+
 // The loop whose work is done again: the slowed one, or else the one with most extra time.
 std::optional<Fault> WorkOf(const Trial& trial) {
   if (Has(trial.persists, trial.setup.condition.slowed)) return trial.setup.condition.slowed;
@@ -30,18 +32,20 @@ std::optional<Fault> WorkOf(const Trial& trial) {
   return work == trial.persists.end() ? std::nullopt : std::optional(*work);
 }
 
+// Whether the work that `of` do again is done again in `trials` too.
+bool ShowWork(const Trials& trials, const Trials& of) {
+  const auto& slowed = of.front()->setup.condition.slowed;
+  if (slowed && slowed == trials.front()->setup.condition.slowed) return true;
+  return std::ranges::any_of(of, [&](const Trial* one) {
+    const auto work = WorkOf(*one);
+    return !work || AnyHas(trials, &Trial::persists, work);
+  });
+}
+
 // Two bugs may lie behind one time-out. They are one when the work of each is done again in the other too.
 bool HaveSameWork(const Trials& seen, const Outage& other) {
-  const model::Condition& condition = seen.front()->setup.condition;
-  if (condition.slowed && condition.slowed == other.condition.slowed) return true;
-  const auto shows = [](const Trials& trials, const Trials& of) {
-    return std::ranges::any_of(of, [&](const Trial* one) {
-      const auto work = WorkOf(*one);
-      return !work || AnyHas(trials, &Trial::persists, work);
-    });
-  };
   // Code that handles failures runs in any outage, and a cost there only adds weight to the other's work.
-  return shows(seen, other.seen) && (condition.recovery_ns > 0 || shows(other.seen, seen));
+  return ShowWork(seen, other.seen) && (seen.front()->setup.condition.recovery_ns > 0 || ShowWork(other.seen, seen));
 }
 
 // Whether the same code reacts to `fault` in both, where both know it.
@@ -65,8 +69,10 @@ bool AreNested(const model::Catalogue& catalogue, const Outage& one, const Outag
   return is_inside(one, other) || is_inside(other, one);
 }
 
-const Fault* LineOf(const Outage& outage) {
-  return outage.search.prevented_by.empty() ? nullptr : &outage.search.prevented_by.front().fault;
+// Of an outage under a condition that was begun. One with a line of its own goes before one that needs several.
+int ProgressOf(const Outage& outage) {
+  const std::vector<model::Prevention>& lines = outage.search.prevented_by;
+  return outage.state != State::kConfirmed ? 1 : lines.empty() ? 2 : lines.front().jointly ? 3 : 4;
 }
 
 // Sorts one candidate after the other among the outages before it.
@@ -98,9 +104,12 @@ class Sorter {
       const bool no_more = count(&Trial::rose) == std::ssize(failures);
       if (outage.state == State::kDamage && !no_more) continue;
       if (outage.state == State::kRefuted && !(no_more && ++refuted == kFewFresh)) continue;
-      if (const Fault* line = LineOf(outage); is_live && line != nullptr && !HaveSameCallers(*line, seen, outage))
-        continue;
-      if (is_live && (!HaveSameWork(seen, outage) || OutlivesLine(trial, one, no_more))) continue;
+      if (is_live && !one.lines.empty() && !HaveSameCallers(one.lines.front().fault, seen, outage)) continue;
+      // Under a cost, the knock-out of a line that fires here too tells more than the work.
+      const bool goes_on = condition.slowed && !one.lines.empty() &&
+                           AnyHas(seen, &Trial::persists, one.lines.front().fault) &&
+                           AnyHas(seen, &Trial::rose, WorkOf(known));
+      if (is_live && (!(goes_on || HaveSameWork(seen, outage)) || OutlivesLine(trial, one, no_more))) continue;
       one.others.push_back(&trial);
       return true;
     }
@@ -109,46 +118,68 @@ class Sorter {
 
   // Confirmed outages are one when they have the same line to repair, the same callers and the same work.
   void Add(const Outage& outage) {
-    const Fault* line = LineOf(outage);
-    for (Distinct& one : all_) {
-      const Outage& other = *one.outage;
-      if (outage.state != State::kConfirmed || other.state != State::kConfirmed || line == nullptr ||
-          LineOf(other) == nullptr || *LineOf(other) != *line ||
-          !(HaveSameWork(outage.seen, other) || AreNested(catalogue_, outage, other)) ||
-          !HaveSameCallers(*line, outage.seen, other))
-        continue;
-      one.others.push_back(outage.seen.front());
-      one.cured.push_back(outage.series.stayed.front());
-      return;
-    }
-    const auto is_part = [&](const Distinct& known) {
-      const Fault* its_line = LineOf(*known.outage);
-      const Trial& its = *known.outage->seen.front();
-      return its_line != nullptr && HasLostHealth(its) == HasLostHealth(*outage.seen.front()) &&
-             AnyHas(outage.seen, &Trial::persists, *its_line) && AnyHas(outage.seen, &Trial::persists, WorkOf(its));
-    };
-    all_.push_back({.outage = &outage, .has_known = std::ranges::any_of(all_, is_part)});
+    Distinct now{.outage = &outage, .lines = outage.search.prevented_by};
+    const auto is_new = [&](const model::Prevention& line) { return KnownBy(line.fault, outage) == nullptr; };
+    if (!now.lines.empty() && now.lines.front().jointly) std::ranges::stable_partition(now.lines, is_new);
+    const Trial& trial = *outage.seen.front();
+    const auto has_its_loop = [&](const Trial* other) { return SlowedIn(other) == outage.condition.slowed; };
+    for (const Trial* other : in_vain_)
+      if (SameOutage(other->failures, trial.failures)) now.in_vain += has_its_loop(other) ? kFresh : 1;
+    for (const Distinct& one : all_)
+      if (!one.lines.empty() && std::ranges::any_of(one.others, has_its_loop)) now.in_vain += kFresh;
+    Distinct* known = now.lines.empty() ? nullptr : KnownBy(now.lines.front().fault, outage);
+    if (known != nullptr || ResistsKnockOuts(outage)) NoteInVain(trial);
+    if (known == nullptr) return all_.push_back(std::move(now));
+    known->others.push_back(&trial);
+    known->cured.push_back(outage.series.stayed.front());
   }
 
+  void NoteInVain(const Trial& trial) { in_vain_.push_back(&trial); }
   std::vector<Distinct> Take() { return std::move(all_); }
 
  private:
+  // The earlier finding of which `outage` is another case, if `line` is its line.
+  Distinct* KnownBy(const Fault& line, const Outage& outage) {
+    const auto known = std::ranges::find_if(all_, [&](const Distinct& one) {
+      const Outage& other = *one.outage;
+      if (outage.state != State::kConfirmed || other.state != State::kConfirmed || one.lines.empty() ||
+          one.lines.front().fault != line || !HaveSameCallers(line, outage.seen, other))
+        return false;
+      // A cost holds back the work that comes behind it, so one of the two need not show that of the other.
+      if (!outage.condition.slowed || !other.condition.slowed) return HaveSameWork(outage.seen, other);
+      return AnyHas(outage.seen, &Trial::rose, other.condition.slowed) ||
+             AnyHas(other.seen, &Trial::rose, outage.condition.slowed) || HaveSameWork(outage.seen, other) ||
+             std::ranges::count(one.cured, outage.condition.slowed, SlowedIn) > 0 ||
+             AreNested(catalogue_, outage, other);
+    });
+    return known == all_.end() ? nullptr : &*known;
+  }
+
   // Whether the system stayed down although the line of `known` was knocked out. Asks for that trial where a further
   // failure, or a cost in another loop, may hide a second outage.
   bool OutlivesLine(const Trial& trial, Distinct& known, bool no_more) const {
     const model::Condition& condition = trial.setup.condition;
     const bool may_hide =
-        condition.IsNone() ? !no_more : condition.slowed != known.outage->condition.slowed && HasLostHealth(trial);
+        condition.IsNone() ? !no_more : condition.slowed != known.outage->condition.slowed && FeedsSlowedLoop(trial);
     model::TrialPlan plan{trial.setup, trial.trigger, TrialRole::kKnockOut, {}, 0, trial.clock};
-    for (const model::Prevention& line : known.outage->search.prevented_by)
+    for (const model::Prevention& line : known.lines)
       if (plan.knocked_out.empty() || line.jointly) plan.knocked_out.push_back(line.fault);
     if (!may_hide || plan.knocked_out.empty()) return false;
     std::ranges::sort(plan.knocked_out);
     for (const Trial* made : table_.Row(condition, trial.trigger)) {
       if (model::PlanOf(*made) != plan) continue;
-      if (made->outcome == Outcome::kRecovered) known.cured.push_back(&trial);
-      return Stays(*made, table_.Ordinary(condition)) && (condition.IsNone() || HasLostHealth(*made));
+      const bool stays =
+          Stays(*made, table_.Ordinary(condition)) &&
+          (condition.IsNone() || HasLostHealth(*made) || (!HasLostHealth(trial) && FeedsSlowedLoop(*made)));
+      if (made->outcome == Outcome::kRecovered || (HasLostHealth(trial) && made->outcome == Outcome::kStayed && !stays))
+        known.cured.push_back(&trial);
+      return stays;
     }
+    // Another line has ended it, so it belongs to that one.
+    if (condition.slowed && std::ranges::any_of(table_.Row(condition, trial.trigger), [](const Trial* made) {
+          return !made->knocked_out.empty() && made->outcome == Outcome::kRecovered;
+        }))
+      return true;
     known.checks.push_back(plan);
     return false;
   }
@@ -156,13 +187,13 @@ class Sorter {
   const model::Catalogue& catalogue_;
   const Table& table_;
   std::vector<Distinct> all_;
+  Trials in_vain_;  // One of each outage that was followed up and brought no new line.
 };
 
 }  // namespace
 
 size_t SignsOf(const Trial& trial) {
-  const auto& slowed = trial.setup.condition.slowed;
-  const bool works = !slowed || Has(trial.persists, slowed);
+  const bool works = FeedsSlowedLoop(trial);
   const bool is_well = trial.health && trial.health->back && std::ranges::none_of(trial.failures, model::IsActivity) &&
                        !(works && trial.setup.condition.recovery_ns > 0);
   return (is_well ? 0U : 1U) + (works ? 1U : 0U);
@@ -181,6 +212,10 @@ void Outages::Renew(const Table& table, const Table::Key& key) {
           (lost ? trial->outcome == Outcome::kDown : open || Stays(*trial, table.Ordinary(key.first))))
         candidate.seen.push_back(trial);
     }
+    // The wake of a short trigger may outlast its brief watch, and is not the outage that a longer one has shown.
+    const auto is_full = [](const Trial* one) { return SignsOf(*one) == 2; };
+    if (key.first.slowed && std::ranges::any_of(candidate.seen, is_full))
+      std::erase_if(candidate.seen, [&](const Trial* one) { return one->role == TrialRole::kSweep && !is_full(one); });
     std::ranges::stable_sort(candidate.seen, {}, [](const Trial* one) { return one->trigger.length_ns; });
     candidates_.erase({key, lost});
     if (candidate.seen.empty()) continue;
@@ -222,8 +257,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const model::Condition& condition = trial.setup.condition;
     const bool changed = !condition.IsNone();
     if (one.is_begun && !one.outage) one.outage = Follow(catalogue, table, one.seen, leads_, fastest);
-    const bool is_confirmed = changed && one.is_begun && one.outage->state == State::kConfirmed;
-    const int progress = is_confirmed ? (LineOf(*one.outage) != nullptr ? 3 : 2) : one.is_begun ? 1 : 0;
+    const int progress = !one.is_begun ? 0 : changed ? ProgressOf(*one.outage) : 1;
     sorted.emplace_back(
         Place{changed, !trial.trigger.IsFromOutside(), -progress, changed ? -static_cast<int>(SignsOf(trial)) : 0,
               changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns,
@@ -234,12 +268,16 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
   Sorter sorter(catalogue, table);
   for (const auto& [place, one] : sorted) {
     const Trial& trial = *one->seen.front();
+    if (!one->is_begun && trial.setup.condition.slowed && table.IsOverloaded(trial.setup.condition)) continue;
     if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen, one->failures, true)) continue;
     if (!one->outage) one->outage = Follow(catalogue, table, one->seen, leads_, fastest);
     const Outage& outage = *one->outage;
     if (outage.state == State::kDamage && !outage.condition.IsNone()) continue;
-    const bool lacks_line = outage.state == State::kConfirmed && LineOf(outage) == nullptr;
-    if (!lacks_line || !sorter.Covers(one->seen, one->failures, !ResistsKnockOuts(outage))) sorter.Add(outage);
+    const bool lacks_line = outage.state == State::kConfirmed && outage.search.prevented_by.empty();
+    if (!lacks_line || !sorter.Covers(one->seen, one->failures, !ResistsKnockOuts(outage)))
+      sorter.Add(outage);
+    else
+      sorter.NoteInVain(trial);
   }
   return sorter.Take();
 }

@@ -19,9 +19,10 @@ struct Distinct {
   Trials cured = {};   // The same of the rows in which a knock-out of its line has prevented the outage too.
   // Some of `others` have further failures. A knock-out of this outage's line tells whether they hide another one.
   std::vector<model::TrialPlan> checks = {};
-  // An earlier outage goes on in it, with its line, its work and its effect on health. A cost in shared code sets off
-  // all loops that use it.
-  bool has_known = false;
+  // Those of its search. Of lines that prevent it only together, one that no earlier outage has comes first.
+  std::vector<model::Prevention> lines = {};
+  // How often outages like it were followed up without a new line. A cost in shared code sets off all loops that use it.
+  int in_vain = 0;
 };
 
 class Outages {

@@ -1,8 +1,10 @@
 #include "soak/search/search.h"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 
+#include "model/activity.h"
 #include "soak/search/capacity.h"
 #include "soak/search/shrink.h"
 #include "soak/tuning.h"
@@ -14,6 +16,24 @@ using model::Trial;
 using model::TrialPlan;
 using model::TrialRole;
 using model::Trigger;
+
+namespace {
+
+// What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
+double PromiseOf(const Distinct& one) {
+  const Outage& outage = *one.outage;
+  const Trial& seen = *outage.seen.front();
+  const bool is_begun = !outage.series.stayed.empty();
+  const double signs = is_begun ? kAtOnce : std::array{kUnlikely, kLikely, kAtOnce}.at(SignsOf(seen));
+  if (outage.condition.IsNone()) return signs;
+  const int in_vain = one.in_vain + (outage.search.is_hopeful ? 0 : outage.search.trials);
+  if (is_begun && outage.search.is_hopeful) return kAtOnce;
+  const bool is_fed = FeedsSlowedLoop(seen) || model::IsActivity(outage.condition.slowed.value_or(model::Fault()));
+  if (is_fed && in_vain == 0) return signs;
+  return (is_fed ? std::sqrt(signs / kLikely) : kUnlikely * kUnlikely) / std::pow(1 + in_vain, 2);
+}
+
+}  // namespace
 
 SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
     : subject_(std::move(subject)),
@@ -121,11 +141,7 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   const bool as_configured = outage.condition.IsNone();
   const auto is_chosen = [&](const Trial* trial) { return IsChosen(SubjectOf(model::PlanOf(*trial)), options_); };
   if ((!as_configured && !Searches()) || (!is_chosen(&seen) && std::ranges::none_of(one.others, is_chosen))) return;
-  // What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
-  const double promise = !as_configured && !outage.search.is_hopeful ? kUnlikely * kUnlikely
-                         : !outage.series.stayed.empty()             ? kAtOnce
-                         : !as_configured && one.has_known           ? kLetDown
-                                                           : std::array{kUnlikely, kLikely, kAtOnce}.at(SignsOf(seen));
+  const double promise = PromiseOf(one);
   const Urgency urgency = !as_configured                        ? Urgency::kByScore
                           : outage.state == State::kUnconfirmed ? Urgency::kConfirm
                                                                 : Urgency::kExplain;
@@ -136,7 +152,9 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
       wanted_.push_back({plan, promise, urgency});
     else if (Searches())
       wanted_.push_back(
-          {.plan = plan, .promise = as_configured ? kUnlikely * kUnlikely : kLikely, .is_conditional = true});
+          {.plan = plan, .promise = as_configured ? kUnlikely * kUnlikely : kMoved, .is_conditional = true});
+  for (const TrialPlan& plan : outage.search.links)
+    wanted_.push_back({.plan = plan, .promise = kLetDown, .is_conditional = true});
   for (const TrialPlan& plan : outage.further)
     wanted_.push_back({.plan = plan, .promise = kUnlikely * kUnlikely, .is_conditional = !as_configured});
   if (outage.missing.empty()) WantShrunk(outage);
@@ -157,9 +175,12 @@ void SoakSearch::WantConditions(const model::Catalogue& catalogue, std::span<con
   std::map<std::optional<model::Fault>, std::set<int64_t>> settled;
   for (const Distinct& one : distinct_) {
     const Outage& outage = *one.outage;
-    if (!IsLive(outage) || (outage.series.stayed.empty() && !one.has_known) || ResistsKnockOuts(outage)) continue;
+    if (!IsLive(outage) || ResistsKnockOuts(outage) ||
+        (outage.series.stayed.empty() && (!outage.condition.slowed || SignsOf(*outage.seen.front()) < 2)))
+      continue;
     settled[outage.condition.slowed].insert(outage.condition.rate);
-    for (const Trial* other : one.others) settled[other->setup.condition.slowed].insert(other->setup.condition.rate);
+    for (const Trial* other : one.others)
+      if (FeedsSlowedLoop(*other)) settled[other->setup.condition.slowed].insert(other->setup.condition.rate);
   }
   for (Wanted& one : std::span(wanted_).subspan(before)) {
     const model::Condition& condition = one.plan.setup.condition;

@@ -311,27 +311,6 @@ TEST(VulnerableState, ARecoveryThatNeverEndsIsFollowedUpAtOnceInFullHealth) {
   EXPECT_EQ(SignsOf(trial), 0U);
 }
 
-TEST(VulnerableState, AnOutageUnderAnotherCostWaitsWhenAKnownOneGoesOnInIt) {
-  std::vector<Trial> trials = Simulation(kIdle).Search({.conditions = {"cost"}});
-  Trial other = *std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role);
-  other.role = TrialRole::kSweep;
-  other.setup.condition.slowed = Fault{kJobLoop, Kind::kDelay};
-  other.persists.push_back(Fault{kJobLoop, Kind::kDelay});
-  trials.push_back(other);
-  const auto has_known = [&] {
-    const Table table(Simulation::Setup(), trials);
-    Outages outages(table);
-    const std::vector<Distinct> all = outages.All(SimulatedCatalogue(), table, model::Clock::kReal);
-    return std::pair(all.size(), all.at(1).has_known);
-  };
-  EXPECT_EQ(has_known(), std::pair(size_t{2}, true));
-  trials.back().health = {100, 100, true};
-  EXPECT_EQ(has_known(), std::pair(size_t{2}, false));
-  trials.back() = other;
-  std::erase(trials.back().persists, kServe);
-  EXPECT_EQ(has_known(), std::pair(size_t{2}, false));
-}
-
 // The search of kIdle, and its confirmation once more with the cost in another loop.
 class SecondCost : public testing::Test {
  protected:
