@@ -217,10 +217,7 @@ std::optional<Times> TimeTo(const model::Confirmation& outage, const Search& sea
   int64_t knocked_out_ns = 0;
   for (const Trial& trial : search.trials) {
     if (trial.earlier || trial.setup != outage.setup || !SameButLength(trial.trigger, outage.trigger)) continue;
-    // Once the line to repair is known, further knock-outs only add to it.
-    if (trial.role == TrialRole::kKnockOut &&
-        (outage.prevented_by.empty() || std::ranges::count(trial.knocked_out, outage.prevented_by.front().fault) > 0))
-      knocked_out_ns = std::max(knocked_out_ns, EndOf(trial));
+    if (trial.role == TrialRole::kKnockOut) knocked_out_ns = std::max(knocked_out_ns, EndOf(trial));
     if (!model::Repeats(trial.role)) continue;
     if (!series.empty() && series.back()->trigger != trial.trigger) series.clear();  // That length was refuted.
     series.push_back(&trial);

@@ -237,9 +237,11 @@ class Chooser {
     // Its own stall comes first: another trigger mostly sets off several sustaining loops, which no knock-out separates.
     const double promise = weight * ((is_awaited ? 1 : kUnlikely) + gain);
     const int64_t beyond_ns = BeyondTimeOutsNs(reached, margins_, subject_.survey.clock);
-    for (const int64_t length_ns : std::set{kStallNs.front(), beyond_ns, 2 * beyond_ns})
+    for (const int64_t length_ns :
+         std::set{kStallNs.front(), std::min(kPatientNs, beyond_ns), beyond_ns, 2 * beyond_ns})
       if (length_ns <= PatientNs(subject_.survey.clock))
-        ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise, length_ns < beyond_ns ? kLetDown : 1);
+        ladders.OfBusyLoop(WithLength(reached.trigger, length_ns), promise,
+                           length_ns < std::min(kPatientNs, beyond_ns) ? kLetDown : 1);
     for (const Feeder& one : feeders)
       if (!SharesThread(reached, one))
         ladders.OfBusyLoop(one.trial->trigger, weight * std::sqrt(one.Gain()) * kLetDown);

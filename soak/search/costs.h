@@ -3,8 +3,8 @@
 //   the extra work that each trigger gave each loop => a cost that rises until the system is overloaded
 //     => that trigger just below => higher if it recovers, lower if it is unhealthy without the trigger
 //
-// A loop can sustain an outage only if a failure gives it more work, so that is its promise. Each recovery under a
-// cost lowers it, and a slow one lowers it least. Pure.
+// A loop can sustain an outage only if a failure gives it more work, so that is its promise. A recovery under a
+// cost lowers it, and a near miss raises it. Pure.
 #pragma once
 
 #include <map>

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <ranges>
 #include <tuple>
 #include <utility>
@@ -46,7 +47,6 @@ struct Suspect {
   int prevented = 0;
   int stayed = 0;
   const model::Site* site = nullptr;
-  bool is_failure = false;
 };
 
 bool HasSetting(const model::Catalogue& catalogue, const model::Formula& formula) {
@@ -103,12 +103,10 @@ std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& ser
   for (const Fault& fault : arose) {
     const model::Site* site = catalogue.Find(fault.site);
     if (IsWork(fault) || site == nullptr || !IsSuspect(*site) || !left_out.insert(fault).second) continue;
-    const bool is_failure = std::ranges::count(failures, fault) > 0;
-    const Rank rank = RankOf(fault, site->role, *series.stayed.front(), is_failure);
+    const Rank rank = RankOf(fault, site->role, *series.stayed.front(), std::ranges::count(failures, fault) > 0);
     const bool keeps_firing = std::ranges::count(persists, fault) > 0;
     if (keeps_firing || IsExplicit(fault, site->role))
-      suspects.push_back(
-          {.fault = fault, .rank = keeps_firing ? rank : Rank::kEnded, .site = site, .is_failure = is_failure});
+      suspects.push_back({.fault = fault, .rank = keeps_firing ? rank : Rank::kEnded, .site = site});
   }
   return suspects;
 }
@@ -140,6 +138,19 @@ std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series&
   return suspects;
 }
 
+// Differences within kCatchesUp are noise.
+double LossOf(const model::HealthChange& health) { return std::max(0.0, health.before - kCatchesUp * health.after); }
+
+// The most health that one of these systems has lost. Absent: one has its health back.
+std::optional<double> LossOf(const Trials& stayed) {
+  double loss = 0;
+  for (const Trial* trial : stayed) {
+    if (!trial->health || trial->health->back) return std::nullopt;
+    loss = std::max(loss, LossOf(*trial->health));
+  }
+  return loss;
+}
+
 class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials, model::Clock clock)
@@ -148,7 +159,7 @@ class Searching {
         trials_(trials),
         suspects_(SuspectsOf(catalogue, series)),
         has_untouchable_(HasUntouchable(catalogue, series)),
-        lost_health_(std::ranges::all_of(series.stayed, [](const Trial* one) { return HasLostHealth(*one); })) {
+        loss_(LossOf(series.stayed)) {
     const std::set<Fault> ordinary = OrdinaryFailures(trials);
     for (const Trial* trial : trials)
       if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
@@ -161,10 +172,6 @@ class Searching {
       if (suspect.state == State::kNecessary)
         search.prevented_by.push_back(
             {suspect.fault, suspect.stayed, suspect.stayed + suspect.prevented, suspect.rank != Rank::kEnded});
-    if (plan_.setup.condition.slowed && !search.prevented_by.empty()) {
-      LeadWithQuickest(search.prevented_by);
-      AskLinks(search);
-    }
     search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Suspect& suspect) {
       return suspect.rank == Rank::kEnded || suspect.state == State::kCleared ||
              (suspect.rank == Rank::kOther && suspect.state == State::kSilent);
@@ -193,37 +200,15 @@ class Searching {
   // Yes: the outage was prevented.
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {
     Votes& votes = results_[trial.knocked_out];
-    // A lesser failure may come and go when the collapse is gone.
-    const bool is_cured =
-        lost_health_ && trial.health && trial.health->back &&
-        (trial.outcome == model::Outcome::kRecovered || trial.health->after >= kKeepsUp * trial.health->before);
+    // A lesser failure may come and go when the collapse is gone. Near the capacity, any help brings a little health back.
+    const bool is_cured = loss_ && trial.health && trial.health->back &&
+                          (trial.outcome == model::Outcome::kRecovered || kLeap * LossOf(*trial.health) <= *loss_);
     const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed ||
                          (is_cured && trial.outcome == model::Outcome::kUndecided);
     // Health under the knock-out says nothing about an outage that has it too.
     const bool stays = !is_cured && (Stays(trial, ordinary) || trial.note.starts_with(kFellBack));
     ++(!decided ? votes.unknown : stays ? votes.no : votes.yes);
-    if (decided && !stays) cures_ns_[trial.knocked_out] += trial.watched_ns;
     ++made_;
-  }
-
-  // Near the least cost any small help ends an outage in the long run. The line that sustains it ends it at once.
-  void LeadWithQuickest(std::vector<model::Prevention>& lines) const {
-    const auto cure_ns = [&](const model::Prevention& line) {
-      return static_cast<double>(cures_ns_.at({line.fault})) / (line.with_of - line.with);
-    };
-    const double least_ns = std::ranges::min(lines | std::views::transform(cure_ns));
-    std::ranges::stable_partition(
-        lines, [&](const auto& line) { return line.keeps_firing && cure_ns(line) <= kMoved * least_ns; });
-  }
-
-  void AskLinks(Search& search) const {
-    const auto next = std::ranges::find_if(suspects_, [](const Suspect& one) {
-      return one.is_failure && (one.state == State::kUntried || one.state == State::kPromising);
-    });
-    if (next == suspects_.end() || 2 * made_ >= kKnockOutsMax + 2 * next->prevented) return;
-    Search asked;
-    Ask({next->fault}, 1, asked);
-    search.links = std::move(asked.missing);
   }
 
   Votes::Result ResultOf(const Votes& votes) const { return votes.By({votes.no > 0 ? kFresh : needed_, kFewFresh}); }
@@ -377,9 +362,8 @@ class Searching {
   const Trials& trials_;
   std::vector<Suspect> suspects_;
   bool has_untouchable_;
-  bool lost_health_;
-  std::map<std::vector<Fault>, Votes> results_;     // By what was knocked out.
-  std::map<std::vector<Fault>, int64_t> cures_ns_;  // The sum of the watches in which that prevented the outage.
+  std::optional<double> loss_;
+  std::map<std::vector<Fault>, Votes> results_;  // By what was knocked out.
   int made_ = 0;
 };
 

@@ -21,8 +21,6 @@ struct Search {
   std::vector<model::Prevention> prevented_by = {};  // The line to repair comes first.
   // Nothing is necessary, but one trial may have cleared a time-out or limit by chance. These try each once more.
   std::vector<model::TrialPlan> again = {};
-  // A line is known. These ask whether the other errors and limits of the outage are necessary too.
-  std::vector<model::TrialPlan> links = {};
   int trials = 0;
   bool is_hopeful = true;  // False: it stays down even without all time-outs and limits, or needs many of them.
   // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.

@@ -43,7 +43,7 @@ std::vector<Required> RequiredOf(const Demands& demands, const Table& table);
 // The time-outs and limits that the trials of the set brought nearer, and that need a longer stall than kPatientNs.
 size_t BeyondReach(std::span<const Required> required);
 
-// The time that a sweep takes once its system has started, if its outcome is plain.
+// The time that a trial takes once its system has started, if its outcome is plain.
 int64_t ExpectedNs(const model::TrialPlan& plan);
 bool IsLongInRealTime(const model::TrialPlan& plan);  // It takes minutes.
 

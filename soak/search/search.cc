@@ -20,17 +20,17 @@ using model::Trigger;
 namespace {
 
 // What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
+// Each attempt that has brought no new line lowers the promise, so that one outage cannot take the whole budget.
 double PromiseOf(const Distinct& one) {
   const Outage& outage = *one.outage;
   const Trial& seen = *outage.seen.front();
   const bool is_begun = !outage.series.stayed.empty();
   const double signs = is_begun ? kAtOnce : std::array{kUnlikely, kLikely, kAtOnce}.at(SignsOf(seen));
-  if (outage.condition.IsNone()) return signs;
+  if (outage.condition.IsNone() || (is_begun && outage.search.is_hopeful)) return signs;
   const int in_vain = one.in_vain + (outage.search.is_hopeful ? 0 : outage.search.trials);
-  if (is_begun && outage.search.is_hopeful) return kAtOnce;
   const bool is_fed = FeedsSlowedLoop(seen) || model::IsActivity(outage.condition.slowed.value_or(model::Fault()));
   if (is_fed && in_vain == 0) return signs;
-  return (is_fed ? std::sqrt(signs / kLikely) : kUnlikely * kUnlikely) / std::pow(1 + in_vain, 2);
+  return (!is_fed ? kUnlikely * kUnlikely : signs >= kAtOnce ? kLikely : 1) / std::pow(1 + in_vain, 2);
 }
 
 }  // namespace
@@ -153,8 +153,6 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
     else if (Searches())
       wanted_.push_back(
           {.plan = plan, .promise = as_configured ? kUnlikely * kUnlikely : kMoved, .is_conditional = true});
-  for (const TrialPlan& plan : outage.search.links)
-    wanted_.push_back({.plan = plan, .promise = kLetDown, .is_conditional = true});
   for (const TrialPlan& plan : outage.further)
     wanted_.push_back({.plan = plan, .promise = kUnlikely * kUnlikely, .is_conditional = !as_configured});
   if (outage.missing.empty()) WantShrunk(outage);

@@ -23,6 +23,8 @@ sed -i 's/\bServe\b/ServeCustomers/; s/\bGiveUp\b/Leave/' src/shop.cc && build
 expect 1 "is back" csnake guard --run "$guard"
 sed 's/^cost_ns: .*/&0/' "$guard" >slower_machine.yml
 expect 3 "too slow for the guard's condition" csnake guard --run slower_machine.yml
+{ cat "$guard"; echo 'slowed_in: "2 of nobody"'; } >no_process.yml
+expect 3 "slowed_in has to name a process" csnake guard --run no_process.yml
 sed 's/^slowed: .*/slowed: "Deleted (src\/deleted.cc): for (;;)"/' "$guard" >gone.yml
 expect 3 "no fault point any more at Deleted" csnake guard --run gone.yml
 

@@ -311,6 +311,75 @@ TEST(VulnerableState, ARecoveryThatNeverEndsIsFollowedUpAtOnceInFullHealth) {
   EXPECT_EQ(SignsOf(trial), 0U);
 }
 
+TEST(VulnerableState, OneKnockOutTellsWhetherAnOutageUnderAnotherCostIsKnown) {
+  constexpr Fault kJob{kJobLoop, Kind::kDelay};
+  std::vector<Trial> trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  Trial other = *std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role);
+  other.role = TrialRole::kSweep;
+  other.setup.condition.slowed = kJob;
+  other.persists.push_back(kJob);
+  trials.push_back(other);
+  const auto outages_and_checks = [&] {
+    const Table table(Simulation::Setup(), trials);
+    Outages outages(table);
+    const std::vector<Distinct> all = outages.All(SimulatedCatalogue(), table, model::Clock::kReal);
+    return std::pair(std::ranges::count_if(all, [](const Distinct& one) { return IsLive(*one.outage); }),
+                     std::ssize(all.front().checks));
+  };
+  EXPECT_THAT(outages_and_checks(), testing::Pair(1, 1));
+  other.role = TrialRole::kKnockOut;
+  other.knocked_out = {{kTimeout, Kind::kDetector, 1}};
+  trials.push_back(other);
+  EXPECT_THAT(outages_and_checks(), testing::Pair(2, 0));
+  trials.back().outcome = model::Outcome::kRecovered;
+  EXPECT_THAT(outages_and_checks(), testing::Pair(1, 0));
+}
+
+TEST(VulnerableState, AnOutageIsExplainedAtAShorterStallThanTheOneThatFoundIt) {
+  const auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  const auto knock_out = std::ranges::find(trials, TrialRole::kKnockOut, &Trial::role);
+  ASSERT_NE(knock_out, trials.end());
+  EXPECT_LT(knock_out->trigger.length_ns, kStallNs.front());
+}
+
+TEST(VulnerableState, AKnockOutThatBringsALittleHealthBackIsNoCure) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  const auto lines = [&](double in_outage) {
+    for (Trial& trial : trials) {
+      if (model::Repeats(trial.role)) trial.health = {100, in_outage, false};
+      if (trial.role != TrialRole::kKnockOut) continue;
+      trial.outcome = model::Outcome::kStayed;
+      trial.health = {100, 85, true};
+    }
+    return Found(trials).at(0).prevented_by.size();
+  };
+  EXPECT_EQ(lines(0), 1U);
+  EXPECT_EQ(lines(70), 0U);
+}
+
+TEST(VulnerableState, ACollapseThatHasNearlyEndedInItsLongWatchIsNoFinding) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  ASSERT_EQ(Found(trials).size(), 1U);
+  for (Trial& trial : trials) {
+    if (trial.role != TrialRole::kLongWatch) continue;
+    trial.health = {100, 100, true};
+    for (model::Rate& rate : trial.rates) rate.per_second = kMoreWork * rate.usual;
+  }
+  EXPECT_THAT(Found(trials), IsEmpty());
+}
+
+TEST(VulnerableState, ACostThatOverloadedTheSystemBoundsTheCapacityWhateverTheRampSaid) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  for (Trial& trial : trials)
+    if (trial.borne) trial.borne->cost_ns = 70 * kMillisecond;
+  Trial refused{
+      .setup = Found(trials).at(0).setup, .trigger = Simulation::Stall(6), .outcome = model::Outcome::kNotMade};
+  refused.setup.condition.cost_ns = 11 * kMillisecond;
+  refused.borne.emplace();
+  trials.push_back(refused);
+  EXPECT_NEAR(Found(trials).at(0).vulnerability.value_or(model::Vulnerability()).capacity, 11e6, 0.5e6);
+}
+
 // The search of kIdle, and its confirmation once more with the cost in another loop.
 class SecondCost : public testing::Test {
  protected:
@@ -404,6 +473,12 @@ class Ladder : public testing::Test {
     return plan.setup.condition.cost_ns / 1000;
   }
 
+  // The last trial has lost its health, while the slowed loop did this share of its usual work.
+  void Collapse(double share) {
+    trials_.back().health = {100, 0, false};
+    trials_.back().rates = {{.fault = kServe, .per_second = 100 * share, .usual = 100}};
+  }
+
   Subject subject_{.setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}};
   model::Condition last_;
 
@@ -421,6 +496,12 @@ TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {
   EXPECT_EQ(Next(model::Outcome::kNotMade), 8'000);
   EXPECT_EQ(Next(model::Outcome::kNotMade, true), 8'000);
   EXPECT_EQ(Next(model::Outcome::kRecovered), 5'100);
+}
+
+TEST_F(Ladder, ALoopThatFallsBehindInAnOutageShowsItsCapacity) {
+  EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
+  Collapse(0.5);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 3'200);
 }
 
 TEST_F(Ladder, ALoopThatSeveralProcessesRunGetsItsCostInOneOfThemAfterAll) {
