@@ -124,7 +124,8 @@ std::optional<Verdict> Recovered(const Measures& measures) {
   if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
   // Under a cost, pollers and batches seldom return to their rates. The slowed loop tells whether a backlog is left.
   const bool is_over = measures.record().plan.setup.condition.recovery_ns == 0 && IsStrained(measures, *quiet) == false;
-  if (!is_over && measures.Length(watch) < (measures.Fails(watch) ? 2 : 1) * WatchNs(measures)) return std::nullopt;
+  const int watches = (is_over ? 0 : 1) + (measures.Fails(watch) ? 1 : 0);
+  if (measures.Length(watch) < watches * WatchNs(measures)) return std::nullopt;
   return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
 }
 

@@ -119,12 +119,13 @@ class Ladders {
   double Left(const Condition& like) const {
     double left = 1;
     for (const auto& [key, row] : table_.Slowing(like))
-      for (const Trial* trial : row)
+      for (const Trial* trial : row) {
+        const bool is_shrunk = trial->trigger.length_ns < row.front()->trigger.length_ns;
         if (trial->role != TrialRole::kSweep)
           left *= LeftBy(*trial);
-        else if (trial->trigger.length_ns >=
-                 row.front()->trigger.length_ns)  // A shorter one has only shrunk an outage.
+        else if (!is_shrunk)
           left *= LeftBy(*trial) * subject_.SpeedOf(*trial);
+      }
     return std::min(left, kMoved);
   }
 
