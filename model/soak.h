@@ -193,7 +193,7 @@ struct Trial {
   // A release without records judged it. It has no `rates`, `output` or `made_ns`, and is never judged again.
   bool earlier = false;
   std::vector<Margin> margins = {};   // Of a sweep: the time-outs and limits that were asked, the nearest first.
-  std::vector<ExtraWork> extra = {};  // Of a recovery without a cost: loops. Of a control as configured: its chores.
+  std::vector<ExtraWork> extra = {};  // Of a recovery: loops, or just the slowed one. Of a plain control: chores.
   std::optional<Borne> borne = {};    // Of kCapacity, and of a trial whose system was overloaded before its trigger.
   // What limits the verdict: a time-out of csnake.yml that expired, or health that is ambiguous. `note` has them too.
   std::vector<std::string> remarks = {};

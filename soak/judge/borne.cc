@@ -34,10 +34,6 @@ const Series* LoopOf(const Measures& measures) {
   return loop == record.series.end() ? nullptr : &*loop;
 }
 
-double AtRest(const Measures& measures, const Series& loop) {
-  return std::max(measures.Usual(loop), measures.Rate(loop, measures.before()));
-}
-
 std::vector<Step> StepsOf(const Measures& measures, const Series& loop) {
   const std::vector<model::TrialLook>& looks = measures.record().looks;
   std::vector<Step> steps;
@@ -46,7 +42,7 @@ std::vector<Step> StepsOf(const Measures& measures, const Series& loop) {
       steps.push_back({{look, look}, static_cast<double>(looks[look].cost_ns)});
     ++steps.back().span.end;
   }
-  const double usual = AtRest(measures, loop);
+  const double usual = measures.AtRest(loop);
   for (Step& step : steps) {
     // A step is planned for kTellingIterations, and may end a look earlier.
     if (2 * usual * measures.Seconds(step.span) >= kTellingIterations)
@@ -106,16 +102,16 @@ void AddRamp(const Measures& measures, const Series& loop, model::Borne& borne) 
 
 int64_t StepNs(const Measures& measures) {
   const Series* loop = LoopOf(measures);
-  const double rate = loop == nullptr ? 0 : AtRest(measures, *loop);
+  const double rate = loop == nullptr ? 0 : measures.AtRest(*loop);
   const auto telling_ns = rate > 0 ? std::min<double>(kSweepWatchNs, kTellingIterations * kSecond / rate) : 0;
   return std::max({kQuietNs, 2 * measures.health_gap_ns(), static_cast<int64_t>(telling_ns)});
 }
 
 std::optional<int64_t> NextCostNs(const Measures& measures) {
   const Series* loop = LoopOf(measures);
-  if (loop == nullptr || AtRest(measures, *loop) == 0) return std::nullopt;
+  if (loop == nullptr || measures.AtRest(*loop) == 0) return std::nullopt;
   const std::vector<Step> steps = StepsOf(measures, *loop);
-  if (steps.empty()) return RoundLevel(std::min<double>(kMostCostNs, kSecond / kMoved / AtRest(measures, *loop)));
+  if (steps.empty()) return RoundLevel(std::min<double>(kMostCostNs, kSecond / kMoved / measures.AtRest(*loop)));
   const auto knee = KneeOf(measures, steps);
   if (!knee) return RoundLevel(steps.back().cost_ns * kCostStep + 1);
   // Work that comes in bursts, or a hiccup of the machine, shows strain for a moment. So the cost stays for a second step.
@@ -155,7 +151,7 @@ std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span) {
   std::vector<model::ExtraWork> extra;
   for (const Series& loop : measures.record().series) {
     if (!IsWork(loop.fault) || !measures.IsAbove(loop, span, 1)) continue;
-    const double usual = AtRest(measures, loop);
+    const double usual = measures.AtRest(loop);
     extra.push_back({loop.fault, Measures::Count(loop, span) - usual * measures.Seconds(span), usual,
                      EachNs(measures, loop, span)});
   }

@@ -111,8 +111,7 @@ std::optional<bool> IsStrained(const Measures& measures, Span span) {
   const TrialRecord& record = measures.record();
   const auto loop = std::ranges::find(record.series, record.plan.setup.condition.slowed, &Series::fault);
   if (loop == record.series.end()) return std::nullopt;
-  return kCatchesUp * std::max(measures.Usual(*loop), measures.Rate(*loop, measures.before())) <
-         measures.Rate(*loop, span);
+  return kCatchesUp * measures.AtRest(*loop) < measures.Rate(*loop, span);
 }
 
 // Rates that moved may be the pause of an outage or a backlog, so they are given time to lead to a failure or to end.

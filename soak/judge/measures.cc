@@ -80,6 +80,8 @@ double Measures::Usual(const Series& series) const {
   return record_.healthy_ns > 0 ? static_cast<double>(series.in_health) / ToSeconds(record_.healthy_ns) : 0;
 }
 
+double Measures::AtRest(const Series& series) const { return std::max(Usual(series), Rate(series, before())); }
+
 double Measures::Occupancy(const Series& series, Span span) const {
   return Length(span) > 0 ? Sum(series.time_us, span) / 1e6 / Seconds(span) : 0;
 }
@@ -133,7 +135,7 @@ double Measures::Deviation(const Series& series, double seconds) const {
 bool Measures::IsAbove(const Series& series, Span span, double factor) const {
   const double count = Count(series, span);
   if (count == 0) return false;
-  const double expected = std::max(Usual(series), Rate(series, before())) * Seconds(span);
+  const double expected = AtRest(series) * Seconds(span);
   return count > factor * expected && count > expected + kDeviations * Deviation(series, Seconds(span));
 }
 

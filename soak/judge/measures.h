@@ -40,6 +40,7 @@ class Measures {
   static double Count(const model::Series& series, Span span);
   double Rate(const model::Series& series, Span span) const;  // A second.
   double Usual(const model::Series& series) const;            // A second, in health.
+  double AtRest(const model::Series& series) const;  // The usual rate, or that before the trigger if it is higher.
   // Of a loop: the seconds a second that threads spent in it.
   double Occupancy(const model::Series& series, Span span) const;
 

@@ -83,9 +83,14 @@ bool FeedsSlowedLoop(const Trial& trial) {
   return !slowed || std::ranges::count(trial.persists, *slowed) > 0;
 }
 
-std::optional<double> ShareOfItsWork(const Trial& trial) {
+const model::Rate* RateOfSlowed(const Trial& trial) {
   const auto rate = std::ranges::find(trial.rates, trial.setup.condition.slowed, &model::Rate::fault);
-  if (FeedsSlowedLoop(trial) || rate == trial.rates.end() || rate->usual == 0 || model::IsActivity(rate->fault))
+  return rate == trial.rates.end() ? nullptr : &*rate;
+}
+
+std::optional<double> ShareOfItsWork(const Trial& trial) {
+  const model::Rate* rate = RateOfSlowed(trial);
+  if (FeedsSlowedLoop(trial) || rate == nullptr || rate->usual == 0 || model::IsActivity(rate->fault))
     return std::nullopt;
   return rate->per_second / rate->usual;
 }

@@ -156,9 +156,13 @@ class Ladders {
       const bool is_own = key.second.fault == trigger.fault && key.second.event == trigger.event;
       const Trial* made = is_own ? SweepIn(row, trigger.length_ns) : nullptr;
       refused += made != nullptr && made->borne ? 1 : 0;
-      if (table_.IsOverloaded(key.first)) fails_ns = std::min(fails_ns, cost_ns);
+      if (cost_ns > fails_ns) continue;
+      if (table_.IsOverloaded(key.first)) {
+        fails_ns = cost_ns;
+        continue;
+      }
       for (const Trial* one : row) {
-        if (!IsCollapse(*one, row) || cost_ns > fails_ns || table_.IsOverloaded(key.first)) continue;
+        if (!IsCollapse(*one, row)) continue;
         if (const auto share = ShareOfItsWork(*one))
           borne_ns = std::min(borne_ns, cost_ns * std::max(*share, 1 / kLeap));
         else if (one == made && HasExtraWork(*one))

@@ -74,9 +74,9 @@ class Follower {
 
   // Whether a collapse under a cost was nearly over at the end of its long watch. What is left of it names no cause.
   bool HasFaded() const {
-    const auto rate = [&](const Trial& trial) {
-      const auto loop = std::ranges::find(trial.rates, outage_.condition.slowed, &model::Rate::fault);
-      return loop == trial.rates.end() ? 0 : loop->per_second - loop->usual;
+    const auto rate = [](const Trial& trial) {
+      const model::Rate* loop = RateOfSlowed(trial);
+      return loop == nullptr ? 0 : loop->per_second - loop->usual;
     };
     const Trial& watched = *outage_.series.stayed.front();
     return outage_.condition.slowed && watched.role == TrialRole::kLongWatch && HasLostHealth(first_) &&

@@ -32,20 +32,18 @@ std::optional<Fault> WorkOf(const Trial& trial) {
   return work == trial.persists.end() ? std::nullopt : std::optional(*work);
 }
 
-// Whether the work that `of` do again is done again in `trials` too.
-bool ShowWork(const Trials& trials, const Trials& of) {
-  const auto& slowed = of.front()->setup.condition.slowed;
-  if (slowed && slowed == trials.front()->setup.condition.slowed) return true;
-  return std::ranges::any_of(of, [&](const Trial* one) {
-    const auto work = WorkOf(*one);
-    return !work || AnyHas(trials, &Trial::persists, work);
-  });
-}
-
 // Two bugs may lie behind one time-out. They are one when the work of each is done again in the other too.
 bool HaveSameWork(const Trials& seen, const Outage& other) {
+  const model::Condition& condition = seen.front()->setup.condition;
+  if (condition.slowed && condition.slowed == other.condition.slowed) return true;
+  const auto shows = [](const Trials& trials, const Trials& of) {
+    return std::ranges::any_of(of, [&](const Trial* one) {
+      const auto work = WorkOf(*one);
+      return !work || AnyHas(trials, &Trial::persists, work);
+    });
+  };
   // Code that handles failures runs in any outage, and a cost there only adds weight to the other's work.
-  return ShowWork(seen, other.seen) && (seen.front()->setup.condition.recovery_ns > 0 || ShowWork(other.seen, seen));
+  return shows(seen, other.seen) && (condition.recovery_ns > 0 || shows(other.seen, seen));
 }
 
 // Whether the same code reacts to `fault` in both, where both know it.
@@ -62,9 +60,8 @@ bool HaveSameCallers(const Fault& fault, const Trials& seen, const Outage& other
 bool AreNested(const model::Catalogue& catalogue, const Outage& one, const Outage& other) {
   const auto is_inside = [&](const Outage& inner, const Outage& outer) {
     const model::Site* loop = catalogue.Find(outer.condition.slowed.value_or(Fault()).site);
-    const std::vector<model::Rate>& rates = inner.series.stayed.front()->rates;
-    const auto rate = std::ranges::find(rates, inner.condition.slowed, &model::Rate::fault);
-    return loop != nullptr && rate != rates.end() && std::ranges::count(rate->callers, loop->function) > 0;
+    const model::Rate* rate = RateOfSlowed(*inner.series.stayed.front());
+    return loop != nullptr && rate != nullptr && std::ranges::count(rate->callers, loop->function) > 0;
   };
   return is_inside(one, other) || is_inside(other, one);
 }
@@ -122,22 +119,31 @@ class Sorter {
     const auto is_new = [&](const model::Prevention& line) { return KnownBy(line.fault, outage) == nullptr; };
     if (!now.lines.empty() && now.lines.front().jointly) std::ranges::stable_partition(now.lines, is_new);
     const Trial& trial = *outage.seen.front();
-    const auto has_its_loop = [&](const Trial* other) { return SlowedIn(other) == outage.condition.slowed; };
-    for (const Trial* other : in_vain_)
-      if (SameOutage(other->failures, trial.failures)) now.in_vain += has_its_loop(other) ? kFresh : 1;
-    for (const Distinct& one : all_)
-      if (!one.lines.empty() && std::ranges::any_of(one.others, has_its_loop)) now.in_vain += kFresh;
-    Distinct* known = now.lines.empty() ? nullptr : KnownBy(now.lines.front().fault, outage);
-    if (known != nullptr || ResistsKnockOuts(outage)) NoteInVain(trial);
-    if (known == nullptr) return all_.push_back(std::move(now));
-    known->others.push_back(&trial);
-    known->cured.push_back(outage.series.stayed.front());
+    if (Distinct* known = now.lines.empty() ? nullptr : KnownBy(now.lines.front().fault, outage)) {
+      known->others.push_back(&trial);
+      known->cured.push_back(outage.series.stayed.front());
+      return NoteInVain(trial);
+    }
+    now.in_vain = CountInVain(trial);
+    if (ResistsKnockOuts(outage)) NoteInVain(trial);
+    all_.push_back(std::move(now));
   }
 
   void NoteInVain(const Trial& trial) { in_vain_.push_back(&trial); }
   std::vector<Distinct> Take() { return std::move(all_); }
 
  private:
+  // Distinct::in_vain. An attempt with the same slowed loop counts several times.
+  int CountInVain(const Trial& trial) const {
+    const auto has_its_loop = [&](const Trial* other) { return SlowedIn(other) == SlowedIn(&trial); };
+    int count = 0;
+    for (const Trial* other : in_vain_)
+      if (SameOutage(other->failures, trial.failures)) count += has_its_loop(other) ? kFresh : 1;
+    for (const Distinct& one : all_)
+      if (!one.lines.empty() && std::ranges::any_of(one.others, has_its_loop)) count += kFresh;
+    return count;
+  }
+
   // The earlier finding of which `outage` is another case, if `line` is its line.
   Distinct* KnownBy(const Fault& line, const Outage& outage) {
     const auto known = std::ranges::find_if(all_, [&](const Distinct& one) {

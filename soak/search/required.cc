@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <set>
-#include <string_view>
 
 #include "model/process_name.h"
 #include "soak/judge/levels.h"
