@@ -9,6 +9,6 @@ sed -n '/^git clone URL csnake$/,/^```$/{/^```$/d;p}' "$top/docs/building.md" >c
 grep -q "cmake --install" commands || die "the manual has no commands that install from a git URL"
 # shellcheck disable=SC2016
 sed -i -e 's/ URL / "$URL" /' -e 's| ~/| "$PWD"/|' commands
-URL=file://$top bash -e commands >log 2>&1 || die "the manual's commands fail: $(tail -n 30 log)"
+CCACHE_BASEDIR=$work/csnake URL=file://$top bash -e commands >log 2>&1 || die "the manual's commands fail: $(tail -n 30 log)"
 rm -rf csnake
 PATH=$work/.local/bin:$PATH CSNAKE_INSTALLED=1 "$here/first_use.sh"
