@@ -2,7 +2,7 @@
 #
 # Parsing the standard library, fmt, JSON, CLI11, GoogleTest or Clang's AST is a third to a half of each file's compile
 # time. All targets of a set share one precompiled header. The sets have no header of ours, so an edit never rebuilds them.
-option(CSNAKE_PCH "Precompile the headers of third parties (needs Clang; ./dev does it for the preset release)" OFF)
+option(CSNAKE_PCH "Precompile the headers of third parties (needs Clang; ./dev does it)" OFF)
 # By default CMake also passes the header's source by its absolute path, which would keep clones from sharing ccache.
 set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
 

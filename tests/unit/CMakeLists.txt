@@ -1,9 +1,12 @@
+add_custom_target(unit_tests)  # It builds all that the label `unit` runs.
+
 # csnake_unit_test(ROOM files... LINK targets...): one binary a room, one ctest entry, label `unit`.
 function(csnake_unit_test room)
   cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
   add_executable(${room}_test ${ARG_SOURCES})
   target_link_libraries(${room}_test PRIVATE csnake_options ${ARG_LINK} GTest::gtest_main)
   csnake_precompile(${room}_test test)
+  add_dependencies(unit_tests ${room}_test)
   add_test(NAME unit.${room} COMMAND ${room}_test --gtest_brief=1)
   set_tests_properties(unit.${room} PROPERTIES LABELS unit)
 endfunction()
