@@ -1,4 +1,4 @@
-// The trial records that d61026f stored open whole, and are judged as they were then.
+// The trial records that earlier releases stored open whole, and are judged as they were then.
 #include <gtest/gtest.h>
 
 #include <filesystem>
@@ -12,15 +12,27 @@
 namespace csnake {
 namespace {
 
+model::TrialRecord OpenWhole(const std::filesystem::path& file) {
+  std::ostringstream bytes;
+  bytes << std::ifstream(file, std::ios::binary).rdbuf();
+  model::TrialRecord record = store::DecodeTrialRecord(bytes.str(), file.string()).value();
+  EXPECT_TRUE(store::EncodeTrialRecord(record) == bytes.str()) << file;
+  return record;
+}
+
+TEST(StoredRecords, KeepTheProcessThatWasSlowed) {
+  const model::TrialRecord record = OpenWhole(CSNAKE_STORED "/one-slow-process.record");
+  EXPECT_EQ(record.plan.setup.condition.slowed_in, "frontcache_db (database: main)");
+  const model::Trial trial = soak::Judge(record);
+  EXPECT_EQ(trial.outcome, model::Outcome::kNotMade);
+  EXPECT_TRUE(trial.borne) << "the search must still know that this latency overloads the system";
+}
+
 TEST(StoredRecords, KeepTheirBytesAndTheirOutcomes) {
   int records = 0;
   for (const auto& file : std::filesystem::directory_iterator(CSNAKE_STORED "/records")) {
     const std::string name = file.path().filename();
-    std::ostringstream bytes;
-    bytes << std::ifstream(file.path(), std::ios::binary).rdbuf();
-    const model::TrialRecord record = store::DecodeTrialRecord(bytes.str(), name).value();
-    EXPECT_TRUE(store::EncodeTrialRecord(record) == bytes.str()) << name;
-    const model::Trial trial = soak::Judge(record);
+    const model::Trial trial = soak::Judge(OpenWhole(file.path()));
     EXPECT_TRUE(name.starts_with(std::string(model::ToName(trial.outcome)) + "-")) << name;
     EXPECT_EQ(trial.note, trial.outcome == model::Outcome::kStayed ? "health is not back" : "") << name;
     ++records;
