@@ -41,7 +41,15 @@ target_include_directories(frontcache PUBLIC src)
 target_link_libraries(frontcache PUBLIC frontcache_proto Threads::Threads)
 target_compile_options(frontcache PRIVATE -Wall -Wextra -Wpedantic -Wshadow)
 if(FRONTCACHE_FIXED)
-  target_compile_definitions(frontcache PUBLIC FRONTCACHE_FIXED)
+  # Only the files that read kFixed get the macro, so switching the option compiles only those again.
+  file(GLOB sources src/*.cc prove/*.cc soak/*.cc test/*.cc)
+  foreach(source ${sources})
+    file(STRINGS ${source} uses REGEX "kFixed")
+    if(NOT uses STREQUAL "")
+      set_property(SOURCE ${source} APPEND PROPERTY COMPILE_DEFINITIONS FRONTCACHE_FIXED)
+    endif()
+  endforeach()
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
 endif()
 
 add_executable(frontcache_test

@@ -43,8 +43,7 @@ called 'apt-get .* install .*clang-19 .*libgtest-dev'
 not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^npm|^csnake .* score'
 called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
 called 'cmake --build build/release .*--target csnake csnake-cc'
-called 'cmake -S build/demo/frontcache .*FIXED=OFF'
-called 'cmake -S build/demo/frontcache-repaired .*FIXED=ON'
+[[ $(grep -o 'FIXED=[A-Z]*' "$CALLS" | paste -sd ,) == FIXED=ON,FIXED=OFF ]] || die "the search gets the repaired build: $(<"$CALLS")"
 called '^csnake .* soak --soak ordinary --until-found'
 called '^csnake .* report --html=/.*/build/demo/frontcache/csnake-report.html$'
 not_called '^csnake .* --(fault|file|function|tests)'  # The demo is not told where the failure is.

@@ -17,9 +17,9 @@ using Millis = std::chrono::milliseconds;
 
 // The repaired design (CMake option FRONTCACHE_FIXED); README.md tells what it changes.
 #ifdef FRONTCACHE_FIXED
-inline constexpr bool kFixed = true;
+constexpr bool kFixed = true;
 #else
-inline constexpr bool kFixed = false;
+constexpr bool kFixed = false;
 #endif
 
 // What the database's devices cost. Zero means as fast as memory.
