@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "model/process_name.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -13,7 +14,7 @@ namespace {
 model::TrialPlan WithProgram(model::TrialPlan plan, const Survey& survey) {
   model::Trigger& trigger = plan.trigger;
   if (trigger.program.empty()) return plan;
-  const std::string name = trigger.program.substr(trigger.program.rfind('/') + 1);
+  const std::string name = model::ShortNameOf(trigger.program, 0);
   const Reached* best = nullptr;
   for (const Reached& reached : survey.reached)
     if (reached.trigger.program.ends_with("/" + name) && (best == nullptr || reached.trigger.fault == trigger.fault))

@@ -16,7 +16,7 @@ using model::Trial;
 using model::Vulnerability;
 
 // Whether each system that this trigger kept down has lost its health, even in a short watch.
-bool IsCollapse(const Trials& row, const model::Trigger& trigger) {
+bool AlwaysCollapses(const Trials& row, const model::Trigger& trigger) {
   return std::ranges::all_of(row, [&](const Trial* one) {
     return one->trigger != trigger || one->outcome != Outcome::kStayed || !one->knocked_out.empty() ||
            HasLostHealth(*one);
@@ -93,7 +93,7 @@ Vulnerability OfCost(const Table& table, const Condition& condition, const model
 Bisection LengthsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   Bisection lengths(kShortestNs, trigger.length_ns, kTippingRatio);
   const Trials& row = table.Row(condition, trigger);
-  const bool is_collapse = IsCollapse(row, trigger);
+  const bool is_collapse = AlwaysCollapses(row, trigger);
   for (const Trial* trial : row)
     if (trial->knocked_out.empty() && trigger.length_ns > 0)
       lengths.Add(trial->trigger.length_ns, StayedDown(table, *trial, is_collapse));
@@ -127,7 +127,7 @@ std::optional<Levels> LevelsOf(const Table& table, const Condition& condition, c
   const int64_t top = knob.Of(condition);
   Bisection levels(std::max<int64_t>(1, top / kDeepest), top, kTippingRatio);
   std::map<std::pair<int64_t, int64_t>, model::TriedPoint> points;
-  const bool is_collapse = IsCollapse(table.Row(condition, trigger), trigger);
+  const bool is_collapse = AlwaysCollapses(table.Row(condition, trigger), trigger);
   const auto add = [&](int64_t value, const Trials& row) {
     for (const Trial* trial : row) {
       const std::optional<bool> stayed = StayedDown(table, *trial, is_collapse);
