@@ -67,11 +67,12 @@ Result<size_t> FindStory(const Now& now, const std::string& prefix) {
   for (size_t i = 0; i < now.stories.size(); ++i) {
     if (!now.stories[i].id.starts_with(prefix)) continue;
     if (found && now.stories[*found].id != now.stories[i].id)
-      return Fail(Code::kInvalidArgument, "several ids of damage begin with `" + prefix + "`: give more of the id");
+      return Fail(Code::kInvalidArgument,
+                  "several ids of permanent failures begin with `" + prefix + "`: give more of the id");
     if (!found) found = i;
   }
   if (found) return *found;
-  return Fail(Code::kNotFound, "no id of damage begins with `" + prefix + "`; `csnake gate` lists them");
+  return Fail(Code::kNotFound, "no id of a permanent failure begins with `" + prefix + "`; `csnake gate` lists them");
 }
 
 size_t CountDamage(const gate::Baseline& baseline) {
@@ -112,8 +113,9 @@ class BaselineCommand final : public Command {
                    "finding; prune: remove what is fixed, and what needs a fault point that is gone")
         ->required()
         ->check(CLI::IsMember({"init", "update", "accept", "prune"}));
-    app.add_option("FP", finding_,
-                   "For `accept`: the id or fingerprint of a finding, the id of damage, or a prefix of it");
+    app.add_option(
+        "FP", finding_,
+        "For `accept`: the id or fingerprint of a finding, the id of a permanent failure, or a prefix of it");
   }
   int Run(const Globals& globals) override {
     auto project = Open(globals);
@@ -140,12 +142,12 @@ class BaselineCommand final : public Command {
     };
     if (auto good = Save(project.config, *after, rename); !good) return std::unexpected(good.error());
     const size_t damage = CountDamage(*after), damage_before = CountDamage(before);
-    return fmt::format(
-        "{}: {}, {} before; {}commit it with the code", project.config.gate.baseline,
-        report::Counted(after->stories.size() - damage, "finding"), before.stories.size() - damage_before,
-        damage + damage_before == 0
-            ? ""
-            : fmt::format("damage after {}, {} before; ", report::Counted(damage, "trigger"), damage_before));
+    return fmt::format("{}: {}, {} before; {}commit it with the code", project.config.gate.baseline,
+                       report::Counted(after->stories.size() - damage, "finding"),
+                       before.stories.size() - damage_before,
+                       damage + damage_before == 0 ? ""
+                                                   : fmt::format("permanent failures after {}, {} before; ",
+                                                                 report::Counted(damage, "trigger"), damage_before));
   }
 
   Result<gate::Baseline> Changed(const Project& project) const {
@@ -174,7 +176,8 @@ class TriageCommand final : public Command {
     app.add_option("ACTION", action_, "set FP STATE; clear FP; list")
         ->check(CLI::IsMember({"set", "clear", "list"}))
         ->capture_default_str();
-    app.add_option("FP", finding_, "The id or fingerprint of a finding, the id of damage, or a prefix of it");
+    app.add_option("FP", finding_,
+                   "The id or fingerprint of a finding, the id of a permanent failure, or a prefix of it");
     app.add_option("STATE", state_,
                    "false-positive: it cannot happen; expected: it is intended; accepted: a defect that you live with")
         ->check(CLI::IsMember({"false-positive", "expected", "accepted"}));

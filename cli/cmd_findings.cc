@@ -96,8 +96,9 @@ std::string Legend(const model::Findings& findings) {
       "\nConfirmed: soak trials reproduced this metastable failure. {}Plausible: tests showed each edge of a cycle "
       "that "
       "leads back to its first fault. {}More: csnake show ID\n",
-      CountByStatus(findings).at("conditional") > 0 ? "Conditional: they did so under the condition that it names. "
-                                                    : "",
+      CountByStatus(findings).at("conditional") > 0
+          ? "Conditional: they did so under the stress setting that it names. "
+          : "",
       waiting > 0 ? fmt::format("{} of these {} still to be put to the test. ", waiting, waiting == 1 ? "is" : "are")
                   : "");
 }

@@ -84,7 +84,7 @@ std::string AdviceOn(const model::Condition& condition, const std::string& why) 
   if (why.contains(soak::kCostNotPaid)) return "; if the repair does without that loop, this guard has done its job";
   if (!condition.slowed_in.empty() && why.contains("has no process " + condition.slowed_in))
     return "; the guard's slowed_in has to name a process of the soak";
-  return condition.IsNone() ? "" : "; this machine may be too slow for the guard's condition";
+  return condition.IsNone() ? "" : "; this machine may be too slow for the guard's stress setting";
 }
 
 class GuardCommand final : public Command {
@@ -198,7 +198,7 @@ class GuardCommand final : public Command {
     }
     if (!gate::HadItsLoad(guard, answer->last)) return ReportLowLoad(guard, answer->last);
     if (answer->last.outcome == model::Outcome::kStayed)
-      Print("The failures that stayed are those of background tasks: they also occur without the trigger.\n");
+      Print("The remaining errors come from background tasks: they also occur without the trigger.\n");
     Print(fmt::format("PASSED: the system recovers: {} is not back\n", guard.id));
     return kPass;
   }

@@ -71,7 +71,7 @@ std::string VerdictWithoutOutage(const soak::Report& report) {
   if (made == 0)
     return std::ranges::any_of(report.trials, IsCapacity) ? "No trial with a trigger was made." : "No trial was made.";
   if (made == recovered && skipped + left == 0) return "The system came back each time.";
-  return fmt::format("No outage is confirmed; the system came back in {} of {} trials{}.{}{}{}", recovered, made,
+  return fmt::format("No outage is confirmed; the system recovered in {} of {} trials{}.{}{}{}", recovered, made,
                      std::ranges::any_of(report.trials, IsCapacity) ? " beside those for its capacity" : "",
                      skipped == 0 ? "" : fmt::format(" CSnake skipped {} more.", skipped),
                      left == 0 ? "" : fmt::format(" The search has {} more planned.", left),
@@ -88,12 +88,21 @@ std::string VerdictOf(const soak::Report& report) {
     return fmt::format("{} confirmed{}.", report::Counted(confirmed, "outage"),
                        conditional > 0 ? fmt::format(", and {} conditional", conditional) : "");
   if (conditional > 0)
-    return fmt::format("{} found: the system stays down under a condition.{}",
+    return fmt::format("{} found: the system does not recover under a stress setting.{}",
                        report::Counted(conditional, "conditional outage"),
                        open ? " It also stayed down as configured: `csnake soak` goes on with that." : "");
   if (found.unconfirmed.empty()) return VerdictWithoutOutage(report);
   return fmt::format("No outage is confirmed yet, but the system stayed down{}: `csnake soak` goes on with it.",
-                     open ? "" : " under a condition");
+                     open ? "" : " under a stress setting");
+}
+
+std::string CountsOf(const soak::Report& report) {
+  std::string text = fmt::format("{} trials made in {:.1f} minutes; {} left as configured", report.made,
+                                 static_cast<double>(report.elapsed_ns) / 60e9, report.left);
+  if (report.left_conditional > 0) text += fmt::format(", and {} under stress settings", report.left_conditional);
+  if (const auto refuted = static_cast<size_t>(report.conclusions.refuted); refuted > 0)
+    text += ". Further trials ruled out " + report::Counted(refuted, "suspected outage");
+  return text + ".\n";
 }
 
 }  // namespace
@@ -110,13 +119,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
   text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival);
-  const double minutes = static_cast<double>(report.elapsed_ns) / 60e9;
-  text += fmt::format(
-      "{} trials made now in {:.1f} minutes, {:.0f} a minute; {} stayed once and were refuted; {} left{}\n",
-      report.made, minutes, static_cast<double>(report.made) / std::max(minutes, 1.0 / 60), report.conclusions.refuted,
-      report.left,
-      report.left_conditional > 0 ? fmt::format(", and {} under a condition", report.left_conditional) : "");
-  return text + VerdictOf(report) + "\n";
+  return text + CountsOf(report) + VerdictOf(report) + "\n";
 }
 
 std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& report) {

@@ -119,7 +119,7 @@ bool IsClearlyNearer(const Condition& before, const Condition& now) {
 
 std::string KindText(const Condition& condition) {
   if (const std::optional<Place>& slowed = condition.slowed)
-    return (ActivityAt(*slowed) ? "slower " + slowed->text + "s in " : "a cost in ") + slowed->function +
+    return (ActivityAt(*slowed) ? "slower " + slowed->text + "s in " : "injected latency in ") + slowed->function +
            (condition.slowed_in.empty() ? "" : " in one process") +
            (HasLightLoad(condition) ? " under a light load" : "");
   return condition.rate > 0 ? "a higher rate" : "faster clocks";

@@ -128,7 +128,8 @@ std::string Caveat(const Judgement& judgement) {
   const size_t count = StayedDownOf(judgement).size();
   if (count == 0) return "";
   return fmt::format(
-      ". But the system stayed down after {} trigger{} that no finding explains: damage, or a metastable failure that "
+      ". But the system stayed down after {} trigger{} that no finding explains: a permanent failure, or a metastable "
+      "failure that "
       "is not confirmed yet; `csnake soak` shows more",
       count, count == 1 ? "" : "s");
 }
@@ -136,9 +137,10 @@ std::string Caveat(const Judgement& judgement) {
 std::string Failure(const Finding& bad, const std::string& pictures) {
   const Story& story = bad.story;
   if (bad.damage)
-    return fmt::format("FAILED: {}: {}. Its id is {}; `csnake soak` shows more\n",
-                       bad.expired ? "a decision expired, and the damage is still there" : "new damage",
-                       OneLine(story.words), story.id);
+    return fmt::format(
+        "FAILED: {}: {}. Its id is {}; `csnake soak` shows more\n",
+        bad.expired ? "a decision expired, and the permanent failure is still there" : "a new permanent failure",
+        OneLine(story.words), story.id);
   return fmt::format(
       "FAILED: {}: {}{}{}. See it happen: csnake repro {}\n",
       bad.expired ? "a decision expired, and the metastable failure is still there" : "a new metastable failure",

@@ -244,7 +244,7 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
 }
 
 std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {
-  return Capital(fmt::format("{}{} does not come back after {}{}, in {} of {}{}{}", PhraseOf(catalogue, damage.setup),
+  return Capital(fmt::format("{}{} does not recover after {}{}, in {} of {}{}{}", PhraseOf(catalogue, damage.setup),
                              damage.setup.condition.IsNone() ? "" : ",",
                              TriggerPhrase(catalogue, OnSystemClocks(damage.setup, damage.trigger), true),
                              TriggerPlace(catalogue, damage.trigger), damage.with,

@@ -75,7 +75,8 @@ void AddVerdictCases(Node suite, const Verdict& verdict, Counts& counts) {
       Add(test, "failure", {{"message", OneLine(one.words)}, {"type", "damage"}}, one.words);
     else
       Add(test, "skipped",
-          {{"message", "no finding explains it: damage, or a metastable failure that is not confirmed yet"}});
+          {{"message",
+            "no finding explains it: a permanent failure, or a metastable failure that is not confirmed yet"}});
   }
 }
 

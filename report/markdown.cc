@@ -72,8 +72,7 @@ std::string OutageList(const model::Confirmation& outage, const Account& account
     text += fmt::format("  - {} ({}/s)\n", ToMarkdown(Code(line.text, kLogColumns)), FormatRate(line.per_second));
   text += "- " + ToMarkdown(account.systems) + "\n";
   if (!account.tipping_point.empty()) text += "- " + ToMarkdown(account.tipping_point) + "\n";
-  if (!account.other_conditions.empty())
-    text += "- The same failures stayed, in trials that were not repeated, with:\n";
+  if (!account.other_conditions.empty()) text += "- Single trials showed the same errors with:\n";
   for (const std::string& other : account.other_conditions) text += "  - " + ToMarkdown(other) + "\n";
   return text + FaultList("The outage also needs", account.also_necessary);
 }
@@ -155,7 +154,8 @@ std::string ToIssue(const Subject& subject) {
       finding.confirmed() ? "CSnake reproduced this metastable failure: nothing is injected after the trigger, and the "
                             "system stays down."
       : finding.conditional()
-          ? "CSnake reproduced this metastable failure under the condition above, and not as the soak is configured."
+          ? "CSnake reproduced this metastable failure under the stress setting above, and not as the soak is "
+            "configured."
           : "CSnake saw each of these edges in a test of its own. No run has shown the whole cycle: it "
             "may be limited by "
             "something that the tests do not reach.";

@@ -102,7 +102,7 @@ std::string Tell(const model::Catalogue& catalogue, const model::Confirmation& o
   text += Timeline(catalogue, outage, width, telling.whole);
   if (!account.healing.empty()) text += "\n  " + account.healing + "\n";
   if (const std::string picture = DrawLevels(catalogue, outage, width); !picture.empty()) text += "\n" + picture;
-  text += List("The same failures stayed, in trials that were not repeated, with:", account.other_conditions, most);
+  text += List("Single trials showed the same errors with:", account.other_conditions, most);
   text += List("The outage also needs:", account.also_necessary, most);
   if (telling.whole) text += List("It also begins with:", account.other_triggers, most);
   if (!telling.from_tests.empty()) text += "  Evidence from the tests: " + telling.from_tests + "\n";

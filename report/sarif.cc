@@ -223,7 +223,7 @@ std::string ToSarif(const Subject& subject) {
             "outlive its trigger."),
        Rule(kConditional, "ConditionalCascade", "warning",
             "A metastable failure under a condition: a higher rate, a slower loop or a slower machine.",
-            "The message names the condition and its distance from today. Repair the sustaining loop, or keep the "
+            "The message names the stress setting and its distance from today. Repair the sustaining loop, or keep the "
             "system below the level at which it heals. The property 'repeat' is the command that reproduces it.")});
   Json driver = {{"name", "CSnake"},
                  {"version", CSNAKE_VERSION},

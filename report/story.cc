@@ -168,7 +168,8 @@ std::string_view Explain(model::Reason reason) {
     case model::Reason::kStayed:
       return "in soak trials the outage continued after a short trigger, and the controls had none";
     case model::Reason::kStayedUnderCondition:
-      return "in soak trials under a condition the outage continued after a short trigger, and the controls had none";
+      return "in soak trials under a stress setting the outage continued after a short trigger, and the controls had "
+             "none";
     case model::Reason::kCameBack:
       return "soak trials met its conditions, and the system recovered";
     case model::Reason::kMarked:

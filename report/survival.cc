@@ -77,7 +77,7 @@ std::vector<std::vector<std::string>> RowsOf(const std::vector<ServerSurvival>& 
   add("slowest disk, reading", [](const auto& server) { return SlowestOf(server, Activity::kRead); });
   add("slowest disk, writing", [](const auto& server) { return SlowestOf(server, Activity::kWrite); });
   add("slowest sync", [](const auto& server) { return SlowestOf(server, Activity::kSync); });
-  add("slowest message", [](const auto& server) { return SlowestOf(server, Activity::kMessage); });
+  add("most delay per message", [](const auto& server) { return SlowestOf(server, Activity::kMessage); });
   if (rows.size() == 1) rows.clear();
   return rows;
 }

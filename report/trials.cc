@@ -41,7 +41,7 @@ bool IsCapacity(const model::Trial& trial) { return trial.role == model::TrialRo
 
 std::string WhatWasDone(const model::Catalogue& catalogue, const model::Trial& trial) {
   if (IsCapacity(trial))
-    return trial.trigger.fault ? "a rising cost in " + DescribeEffect(catalogue, *trial.trigger.fault) : "no trigger";
+    return trial.trigger.fault ? "rising latency in " + DescribeEffect(catalogue, *trial.trigger.fault) : "no trigger";
   const auto name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
   return NameOf(OnSystemClocks(trial.setup, trial.trigger), name);
 }

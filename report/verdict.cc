@@ -63,19 +63,19 @@ std::vector<std::string> Limits(const model::Basis& basis) {
   if (basis.soaks.empty()) lines.emplace_back("csnake.yml names no soak, so no finding can be confirmed");
   if (basis.unprofiled > 0) lines.push_back("never run: " + Counted(basis.unprofiled, "test"));
   if (basis.experiments_left > 0)
-    lines.push_back(fmt::format("not made: {} of {}", basis.experiments_left,
+    lines.push_back(fmt::format("not run: {} of {}", basis.experiments_left,
                                 Counted(basis.experiments + basis.experiments_left, "possible experiment")));
   if (basis.experiments_in_doubt > 0)
-    lines.push_back("not made: further runs of " + Counted(basis.experiments_in_doubt, "experiment") +
+    lines.push_back("not run: further runs of " + Counted(basis.experiments_in_doubt, "experiment") +
                     ", which might close a cycle; `csnake run` makes them");
   if (basis.thin_runs > 0)
     lines.push_back(Counted(basis.thin_runs, "run") + " lost a part of the record; `csnake runs` lists the losses");
   if (!basis.missing_shards.empty())
     lines.push_back(
-        fmt::format("not made or not merged: the soak trials of shard {}", fmt::join(basis.missing_shards, ", ")));
+        fmt::format("not run or not merged: the soak trials of shard {}", fmt::join(basis.missing_shards, ", ")));
   for (const model::SoakBasis& soak : basis.soaks) {
     if (const size_t left = soak.left.value_or(0); left > 0)
-      lines.push_back(fmt::format("not made: {} of {}", Counted(left, "planned trial"), NameOf(soak.setup)));
+      lines.push_back(fmt::format("not run: {} of {}", Counted(left, "planned trial"), NameOf(soak.setup)));
     if (soak.required.beyond_reach > 0)
       lines.push_back(fmt::format("{}: no required stall is long enough for {} of its time-outs and limits",
                                   NameOf(soak.setup), soak.required.beyond_reach));

@@ -62,7 +62,7 @@ SweepOptions SweepOf(const config::Config& config, const SessionOptions& options
   return sweep;
 }
 
-// "a confirm trial of soak writers: restart replica, with a cost".
+// "a confirm trial of soak writers: restart replica, with injected latency".
 std::string WordsFor(const Task& task) {
   const model::TrialPlan& plan = task.plan;
   if (task.is_survey) return "the start of " + NameOf(plan.setup);
@@ -76,7 +76,7 @@ std::string WordsFor(const Task& task) {
                                       : "an error") +
             (trigger.length_ns > 0 ? " of " + config::FormatDuration(trigger.length_ns) : "");
   if (condition.rate > 0) text += fmt::format(", rate {}", condition.rate);
-  return condition.slowed ? text + ", with a cost" : text;
+  return condition.slowed ? text + ", with injected latency" : text;
 }
 
 // What the threads share: each runs a system of its own, and takes the next task when it is done with one.
@@ -301,7 +301,7 @@ class Session {
     if (whole <= std::exchange(announced_[setup], whole)) return;
     ended_ = ended_ || (options_.is_decided && options_.is_decided());
     sink_.OnMessage(Severity::kNote, "an outage of soak " + setup.name + " is confirmed" +
-                                         (setup.condition.IsNone() ? "" : " under a condition") +
+                                         (setup.condition.IsNone() ? "" : " under a stress setting") +
                                          "; `csnake cycles` lists it");
   }
 

@@ -100,7 +100,7 @@ void AddVulnerability(Node parent, const Subject& subject, const Finding& findin
     AddSource(Add(parent, "section", {{"class", "hop"}}), subject, *slowed, step);
   }
   if (finding.account.other_conditions.empty()) return;
-  Add(parent, "p", {}, "The same failures stayed, in trials that were not repeated, with:");
+  Add(parent, "p", {}, "Single trials showed the same errors with:");
   Node list = Add(parent, "ul", {{"style", "overflow-wrap:anywhere"}});
   for (const std::string& other : finding.account.other_conditions) AddPhrase(Add(list, "li"), other);
 }

@@ -30,7 +30,8 @@ model::Borne BorneOf(const Measures& measures);
 // Whether a system with a steady cost is as healthy, before its trigger, as systems without one.
 bool Bears(const Measures& measures);
 // The note of a trial that was not made for that reason.
-inline constexpr std::string_view kNotBorne = "the system does not bear this condition without a trigger";
+inline constexpr std::string_view kNotBorne =
+    "the system is overloaded under this stress setting even without a trigger";
 // The note of a trial in which no iteration was slowed.
 inline constexpr std::string_view kCostNotPaid =
     "the cost changed nothing: its loop did not run, or an older csnake-cc built it";

@@ -10,7 +10,7 @@ sed -i 's/if (auto request = Next())/while (auto request = Next())/; s/attempt <
 
 csnake soak --until-found --budget 10m >soak.log 2>&1 </dev/null || true
 id=$(csnake cycles --status conditional | grep -o -m 1 '^c-[0-9a-f]*') || die "no conditional finding: $(<soak.log)"
-expect 0 "only with a cost in" csnake gate
+expect 0 "only with injected latency in" csnake gate
 echo 'gate: {fail_on: [new-confirmed, new-conditional]}' >>csnake.yml
 expect 1 "it was reproduced just now" csnake gate
 csnake baseline init >/dev/null
@@ -22,7 +22,7 @@ expect 0 "slower" csnake guard "$id"
 sed -i 's/\bServe\b/ServeCustomers/; s/\bGiveUp\b/Leave/' src/shop.cc && build
 expect 1 "is back" csnake guard --run "$guard"
 sed 's/^cost_ns: .*/&0/' "$guard" >slower_machine.yml
-expect 3 "too slow for the guard's condition" csnake guard --run slower_machine.yml
+expect 3 "too slow for the guard's stress setting" csnake guard --run slower_machine.yml
 { cat "$guard"; echo 'slowed_in: "2 of nobody"'; } >no_process.yml
 expect 3 "slowed_in has to name a process" csnake guard --run no_process.yml
 sed 's/^slowed: .*/slowed: "Deleted (src\/deleted.cc): for (;;)"/' "$guard" >gone.yml

@@ -53,7 +53,7 @@ export function story() {
   return {
     '/api/overview': { project: 'blockstore', campaign: 'blockstore, seed 1', created_s: 1750000000, read_only: false, complete: true, verdicts: { confirmed: 1, plausible: 1 },
       done: { workloads: 24, workloads_excluded: 1, sites: 412, sites_reached: 288, experiments: 610, edges: 530, runs: 1840, trials: 85, wall_ms: 1_800_000 },
-      damage: [{ soak: 'writers', settings: {}, trigger: { ms: 0, event: 'kill' }, words: 'Soak writers does not come back after the event `kill`, in 2 of 2 trials: name_node is gone' }],
+      damage: [{ soak: 'writers', settings: {}, trigger: { ms: 0, event: 'kill' }, words: 'Soak writers does not recover after the event `kill`, in 2 of 2 trials: name_node is gone' }],
       notices: [{ severity: 'warning', text: 'Parts of a spool did not make sense and were skipped.', count: 2 }] },
     '/api/findings': { findings: [
       row(confirmed, 1, 'confirmed', loops, { status: 'new', soak: { name: 'writers', title: account.title, repair: error, trigger: proof.trigger, fault: loop, recovered_ms: 100, stayed_ms: 300, persists: [error, loop] }, log: log.map((line) => line.text) }),

@@ -143,7 +143,7 @@ TEST_F(ApiTest, TheOverviewListsDamage) {
   const json damage = Get("/api/overview")["damage"];
   ASSERT_EQ(damage.size(), 1);
   EXPECT_TRUE(damage[0]["words"].get<std::string>().starts_with(
-      "Soak writers does not come back after the event `kill`, in 1 of 1 trial: "));
+      "Soak writers does not recover after the event `kill`, in 1 of 1 trial: "));
 }
 
 TEST_F(ApiTest, UnknownAddressesSaySo) {

@@ -120,7 +120,7 @@ TEST(Conditional, FailsOnlyTheGatesThatAskForIt) {
   EXPECT_EQ(EndingFor("new-conditional", {}, now), Ending::kFail);
   EXPECT_EQ(EndingFor("new-conditional", Committed(now), now), Ending::kPass);
   const std::string said = Sentence(JudgeFor({"new-conditional"}, {}, now), "");
-  EXPECT_TRUE(said.contains("only with a cost in F1, from 60 % of the capacity")) << said;
+  EXPECT_TRUE(said.contains("only with injected latency in F1, from 60 % of the capacity")) << said;
 }
 
 TEST(Conditional, AStitchedOneIsAsNewAsItsCycle) {

@@ -199,7 +199,7 @@ TEST(Damage, FailsWithItsRuleOnceItHappenedAgain) {
   EXPECT_EQ(Conclude(judgement), Ending::kInconclusive) << "nobody tried yet";
   damage.again = Again::kHappened;
   EXPECT_EQ(Conclude(judgement), Ending::kFail);
-  EXPECT_TRUE(Sentence(judgement, "").starts_with("FAILED: new damage: soak writers stayed down"));
+  EXPECT_TRUE(Sentence(judgement, "").starts_with("FAILED: a new permanent failure: soak writers stayed down"));
   const model::Catalogue code = Code();
   const model::Findings none;
   report::Subject subject{.catalogue = code, .findings = none, .project = "kv"};

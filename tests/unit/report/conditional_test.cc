@@ -68,7 +68,7 @@ TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
             "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
   const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
   EXPECT_TRUE(told.starts_with(words + "\n\n  The time-out at src/name_node_monitor.cc:13")) << told;
-  EXPECT_TRUE(Has(told, "not repeated, with:\n    `NameNode::ApplyReport` (src/name_node.cc:168) 3 ms slower"));
+  EXPECT_TRUE(Has(told, "the same errors with:\n    `NameNode::ApplyReport` (src/name_node.cc:168) 3 ms slower"));
 }
 
 TEST(ConditionalTest, NothingIsSaidOfTodayThatNoTrialShowed) {
@@ -221,7 +221,7 @@ TEST(TrialsTest, IdsDifferByConditionAndACapacityTrialSaysWhatItBore) {
                            .borne = model::Borne{.load = 500, .cost_ns = 2'000'000, .today_ns = 4000}};
   const std::string text = TrialList(sample.catalogue, {trial});
   EXPECT_TRUE(text.starts_with("measured")) << text;
-  EXPECT_TRUE(Has(text, "with clocks 2 times faster: a rising cost in the loop in blockstore::NameNode::Replicate"));
+  EXPECT_TRUE(Has(text, "with clocks 2 times faster: rising latency in the loop in blockstore::NameNode::Replicate"));
   EXPECT_TRUE(Has(text, "sustained: a load of 500 with an injected latency of 2 ms (today 4 µs)"));
   EXPECT_EQ(TrialDetailsJson(sample.catalogue, trial)["borne"]["cost_ns"], 2'000'000);
   model::Trial overloaded = trial;
@@ -256,7 +256,7 @@ TEST(SoakVerdictTest, CapacityTrialsAreNeitherRecoveriesNorOutages) {
   EXPECT_EQ(verdict(), "The system came back each time.");
   report.left_conditional = 4;
   EXPECT_TRUE(
-      Has(verdict(), "came back in 1 of 1 trials beside those for its capacity. The search has 4 more planned."));
+      Has(verdict(), "recovered in 1 of 1 trials beside those for its capacity. The search has 4 more planned."));
 }
 
 }  // namespace
