@@ -111,9 +111,9 @@ if [[ ${1:-} == tipping ]]; then
   grep -q "^confirmed: The .* at src/shop.cc:.* in .\(GiveUp\|Await\)" said || die "the retry is not named: $(<said)"
   expect 0 "and 0 of them have another outcome" csnake soak --judge-again
   expect 0 "survived" csnake soak --as-configured --soak hasty --fault "$serve"
-  expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(csnake cycles | cut -d ' ' -f 1 | head -n 1)"
+  expect 0 '"left":0' csnake soak --soak hasty --budget 10s --json "$(csnake cycles | grep -o -m 1 '^c-[0-9a-f]*')"
   csnake cycles >cycles
-  [[ $(head -n 1 cycles) == *confirmed* ]] || die "$(<cycles)"
+  [[ $(grep -m 1 '^c-' cycles) == *confirmed* ]] || die "$(<cycles)"
   csnake cycles --json >json
   grep -q '"verdict":"confirmed"' json && grep -q '"with":"3/3","without":"0/3"' json || die "$(<json)"
   grep -q '"prevented_by":\[{[^]]*"with":"0/3","keeps_firing":true' json || die "$(<json)"
