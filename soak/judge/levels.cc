@@ -62,9 +62,10 @@ std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting) {
       lengths.push_back(OnLadder(std::sqrt(above * static_cast<double>(length_ns))));
     lengths.push_back(length_ns);
   }
-  // A limit on attempts fires only after several rounds of a time-out that may have no margin.
-  if (lasting && !lengths.empty() && lengths.back() <= kStallNs[1] && lengths.back() > kStallNs.back())
-    lengths.push_back(kStallNs.back());
+  if (!lasting) return lengths;
+  // A margin tells when a check fired, not which length it needs: after a stall of the load, all fire at the stall's end.
+  for (const int64_t length_ns : kStallNs)
+    if (2 * length_ns <= own_ns && (lengths.empty() || length_ns < lengths.back())) lengths.push_back(length_ns);
   return lengths;
 }
 

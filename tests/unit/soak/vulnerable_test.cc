@@ -554,6 +554,8 @@ TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   stall.failures = {kServe};
   stall.margins.push_back({.fault = kServe, .fires_after_ns = kSecond});
   EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(2 * kSecond, kStallNs[2]));
+  for (model::Margin& margin : stall.margins) margin.fires_after_ns = stall.trigger.length_ns;
+  EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(kStallNs[1], kStallNs[2])) << "all fired at the stall's end";
 }
 
 TEST(Agenda, LeavesOutTheLongControlsOfASearchWhereTheBudgetWouldCutThemOff) {
