@@ -69,8 +69,8 @@ TEST(FormatsTest, WithoutAGateWhatWasConfirmedFails) {
   EXPECT_TRUE(FindingsOf(OutageOf(0).subject()).at(0).fails());
   EXPECT_FALSE(FindingsOf(CycleOf(2).subject()).at(0).fails());
   const Sample judged = Judgements();
-  const auto findings = FindingsOf(judged.subject());
-  EXPECT_EQ(std::ranges::count_if(findings, &Finding::fails), 1);
+  const Subject subject = judged.subject();  // The findings point into it.
+  EXPECT_EQ(std::ranges::count_if(FindingsOf(subject), &Finding::fails), 1);
 }
 
 TEST(FormatsTest, SarifTellsEachStoryAsACodeFlowWithOurFingerprint) {

@@ -274,6 +274,9 @@ __attribute__((noinline)) void WriteOverTheStack() {
 }
 
 TEST(Counts, WhatAJumpLeavesBehindIsNotFollowedOnceItIsWrittenOver) {
+#if __has_feature(address_sanitizer)
+  GTEST_SKIP() << "the runtime reads the seal of an abandoned frame on purpose, so it ships without AddressSanitizer";
+#endif
   const Trace trace = Record([] {
     Begin();
     Main([] {
