@@ -107,6 +107,9 @@ class Simulated : public testing::Test {
 };
 
 TEST_F(Simulated, EachWaitOfAMinuteIsJumpedOverAndIsAMinuteForTheProgram) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
   const std::string output = Run({"./waits", "waits"});
   EXPECT_TRUE(output.contains("good: futex\n") && !output.contains("wrong") && !output.contains("real")) << output;
   EXPECT_LT(clock_->Use().simulated_ns, 250 * kSecond);  // The longest case waits twice for two minutes.
@@ -125,12 +128,18 @@ TEST_F(Simulated, ItHoldsAcrossForkExecAndStop) {
 }
 
 TEST_F(Simulated, TheProgramsSignalsAndMasksDoNotStopIt) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
   EXPECT_NEAR(Number("masks"), 180'000, 100);
   EXPECT_NEAR(Number("handler"), 60'000, 100);
 }
 
 // An answer may also take what the crowd works meanwhile, and rarely what the machine's host takes from a running thread.
 TEST_F(Simulated, ItJumpsOverNoThreadThatCanRunByMoreThanItsBound) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
   for (const std::string name : {"session", "signal", "threads", "nagle"}) {
     const auto times = Numbers({"./cases", name}, 2);
     EXPECT_LE(times[0], kBoundMs + 2) << name;
