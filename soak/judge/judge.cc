@@ -4,10 +4,12 @@
 #include <span>
 #include <utility>
 
+#include "model/activity.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/describe.h"
 #include "soak/judge/margins.h"
 #include "soak/judge/measures.h"
+#include "soak/judge/signs.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -37,10 +39,14 @@ bool IsHealthyToTheEnd(const Measures& measures, std::optional<Span> span) {
   return span && measures.IsHealthBack(*span) && measures.IsHealthBack(span->Part(1, 2));
 }
 
+bool AllRun(const Measures& measures, Span span) {
+  return !measures.IsFrozen(span) && std::ranges::none_of(LooksIn(measures, span), [](const TrialLook& look) {
+    return look.missing > 0 || look.unready;
+  });
+}
+
 bool IsAsItWas(const Measures& measures, Span span) {
-  return IsHealthyToTheEnd(measures, span) && !measures.Fails(span) && !measures.IsFrozen(span) &&
-         std::ranges::none_of(LooksIn(measures, span),
-                              [](const TrialLook& look) { return look.missing > 0 || look.unready; });
+  return IsHealthyToTheEnd(measures, span) && !measures.Fails(span) && AllRun(measures, span);
 }
 
 // Among a thousand rates some are always out of range for a moment, so a rate must be so in both halves.
@@ -180,6 +186,22 @@ bool Relapsed(const Measures& measures) {
   return IsHealthyToTheEnd(measures, QuietSpan(measures, {record.trigger_end, *record.released}));
 }
 
+// A cost makes background tasks fail. With health back, no extra work, and time to spare in the slowed loop, they sustain
+// nothing. A control keeps such failures, because they tell what is ordinary.
+bool IsHarmless(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  const model::Condition& condition = record.plan.setup.condition;
+  const auto loop = std::ranges::find(record.series, condition.slowed, &Series::fault);
+  if (loop == record.series.end() || model::IsActivity(loop->fault) || condition.recovery_ns > 0 ||
+      record.plan.role == TrialRole::kControl || measures.health_gap_ns() == 0)
+    return false;
+  const Span late = measures.watch().Part(1, 2);
+  const auto works = [&](const Series& one) { return IsWork(one.fault) && measures.IsAbove(one, late, kMoved); };
+  return !AnySeries(measures, works) && IsHealthyToTheEnd(measures, late) && AllRun(measures, late) &&
+         IsStrained(measures, late) == false &&
+         measures.Rate(*loop, late) * static_cast<double>(condition.cost_ns) < kKeepsUp * kSecond;
+}
+
 // A cost that overloads the system needs no long control. Work that comes in bursts passes within kFullWatchNs.
 bool IsOverloaded(const Measures& measures) {
   const auto late = measures.Last(2 * kFullWatchNs, {measures.record().trigger_begin, measures.record().looks.size()});
@@ -204,6 +226,8 @@ std::optional<Verdict> Watched(const Measures& measures) {
   if (early) return std::nullopt;
   if (Relapsed(measures))
     return Verdict{.outcome = Outcome::kRecovered, .note = std::string(kFellBack), .settled = true};
+  if (IsHarmless(measures))
+    return Verdict{.outcome = Outcome::kRecovered, .note = "failures go on, and bring no extra work", .settled = true};
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
   if (std::ranges::any_of(LooksIn(measures, measures.watch().Part(2, 3)), &TrialLook::missing))

@@ -43,6 +43,10 @@ const model::Rate* RateOfSlowed(const model::Trial& trial);  // Null: it is not 
 // Of a slowed loop that has no more to do in an outage: its rate, as a share of the usual one. Otherwise it is absent.
 std::optional<double> ShareOfItsWork(const model::Trial& trial);
 
+// Whether another system of its row has recovered from the same trigger, or a collapse was nearly over at the end of its
+// long watch. What is left of such a collapse names no cause.
+bool IsHealed(const model::Trial& trial, const Trials& row);
+
 // What most of the trials have in a list, ordered by its mean place there.
 std::vector<model::Fault> InMost(const Trials& trials, std::vector<model::Fault> model::Trial::* list);
 

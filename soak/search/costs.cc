@@ -44,17 +44,10 @@ double LeftBy(const Trial& trial) {
   return std::ranges::count(trial.rose, trial.setup.condition.slowed) > 0 ? kStrain : kLetDown;
 }
 
-bool IsHealed(const Trial& trial, const Trials& row) {
-  return std::ranges::any_of(row, [&](const Trial* one) {
-    return one->trigger == trial.trigger && one->knocked_out.empty() &&
-           (one->outcome == Outcome::kRecovered ||
-            (one->role == TrialRole::kLongWatch && one->health && one->health->back));
-  });
-}
-
+// A background task may fall behind without any harm to health.
 bool IsCollapse(const Trial& trial, const Trials& row) {
-  return trial.role == TrialRole::kSweep && trial.outcome == Outcome::kStayed && HasLostHealth(trial) &&
-         !IsHealed(trial, row);
+  return trial.role == TrialRole::kSweep && trial.outcome == Outcome::kStayed &&
+         (HasLostHealth(trial) || ShareOfItsWork(trial)) && !IsHealed(trial, row);
 }
 
 // The next trial of one loop.

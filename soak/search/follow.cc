@@ -51,8 +51,9 @@ class Follower {
       outage_.why = "it stays down, but only after a forced internal error, which may be an impossible state";
     } else if (!works && !IsAsConfigured()) {
       outage_.state = State::kDamage;
-    } else if (IsBegun(row_) ||
-               !(IsAsConfigured() ? AskShorter() : AskLowerCost() || AskShorterUnderCost() || AskControl())) {
+    } else if (IsBegun(first_, row_) ||
+               !(IsAsConfigured() ? AskShorter()
+                                  : HasSteadyCost() && (AskLowerCost() || AskShorterUnderCost() || AskControl()))) {
       works ? ConfirmAtSomeLength() : Damaged(FirstLine(first_.note) + ", and no loop has more to do than before");
     }
     if (outage_.state == State::kConfirmed ? HasFaded() : !IsAsConfigured() && table_.IsOverloaded(outage_.condition)) {
@@ -72,15 +73,11 @@ class Follower {
 
   bool IsSeenInRealTime() const { return std::ranges::count(outage_.seen, Clock::kReal, &Trial::clock) > 0; }
 
-  // Whether a collapse under a cost was nearly over at the end of its long watch. What is left of it names no cause.
+  bool HasSteadyCost() const { return outage_.condition.slowed && outage_.condition.recovery_ns == 0; }
+
   bool HasFaded() const {
-    const auto rate = [](const Trial& trial) {
-      const model::Rate* loop = RateOfSlowed(trial);
-      return loop == nullptr ? 0 : loop->per_second - loop->usual;
-    };
-    const Trial& watched = *outage_.series.stayed.front();
-    return outage_.condition.slowed && watched.role == TrialRole::kLongWatch && HasLostHealth(first_) &&
-           !HasLostHealth(watched) && kMoved * rate(watched) < rate(first_);
+    return outage_.condition.slowed &&
+           std::ranges::any_of(outage_.seen, [&](const Trial* one) { return IsHealed(*one, outage_.series.stayed); });
   }
 
   // Under a condition damage is not followed up: the condition may be its cause.
@@ -115,7 +112,6 @@ class Follower {
   // which the system stays down is followed up instead.
   bool AskLowerCost() {
     const model::Condition& own = outage_.condition;
-    if (!own.slowed || own.recovery_ns > 0) return false;
     const Trigger& trigger = outage_.seen.back()->trigger;
     model::Condition lower = own;
     lower.cost_ns = RoundLevel(static_cast<double>(own.cost_ns) / std::midpoint(kTippingRatio, std::numbers::sqrt2));
@@ -135,9 +131,7 @@ class Follower {
   bool AskShorterUnderCost() {
     const int64_t own_ns = first_.trigger.length_ns;
     const auto* shorter = std::ranges::find_if(kStallNs, [&](int64_t one_ns) { return 2 * one_ns <= own_ns; });
-    if (!outage_.condition.slowed || outage_.condition.recovery_ns > 0 || !HasLostHealth(first_) ||
-        shorter == kStallNs.end())
-      return false;
+    if (!HasLostHealth(first_) || ShareOfItsWork(first_) || shorter == kStallNs.end()) return false;
     int64_t length_ns = *shorter;
     // More than a backlog has followed the shorter one, so little more may be enough.
     if (const Trial* made = SweepIn(row_, length_ns);
@@ -151,8 +145,7 @@ class Follower {
   // A system under strain often fails by itself, which a control shows much sooner than a long watch ends. It is as long
   // as that watch will be.
   bool AskControl() {
-    if (!outage_.condition.slowed || outage_.condition.recovery_ns > 0 || !table_.Controls(outage_.condition).empty())
-      return false;
+    if (!table_.Controls(outage_.condition).empty()) return false;
     Trial watch = first_;
     watch.watched_ns = LongWatchNs(first_.trigger.length_ns, fastest_);
     const Trigger wait{.length_ns = ControlNs(first_.trigger.length_ns, {&watch})};
@@ -222,7 +215,7 @@ class Follower {
     const int64_t shortest_ns = first_.trigger.length_ns;
     std::set<int64_t> lengths;
     for (const Trial* trial : row_)
-      if (model::Repeats(trial->role)) lengths.insert(trial->trigger.length_ns);
+      if (IsBegun(first_, {trial})) lengths.insert(trial->trigger.length_ns);
     const size_t tried = lengths.size();
     const bool doubles = !outage_.condition.slowed && shortest_ns < kStallNs[1] && !lengths.contains(2 * shortest_ns);
     std::erase_if(lengths, [&](int64_t one_ns) { return one_ns > shortest_ns && ConfirmAt(one_ns) == Answer::kLost; });
@@ -292,9 +285,11 @@ class Follower {
   bool IsWatchedLong() const { return std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0; }
 
   // At full health an outage is work that is thrown away and done again, so a knock-out has to end it. Releases without
-  // the long watch asked that only under a condition. Without hooks, its signs have to do.
+  // the long watch asked that only under a condition. Without hooks, its signs have to do. A slowed loop that has no
+  // time for more than its usual work may just keep its backlog for ever.
   bool NeedsLine() const {
     if (std::ranges::any_of(InMost(outage_.series.stayed, &Trial::failures), model::IsActivity)) return false;
+    if (IsWatchedLong() && ShareOfItsWork(*outage_.series.stayed.front())) return true;
     return (!IsAsConfigured() || IsWatchedLong()) && std::ranges::all_of(outage_.series.stayed, [](const Trial* one) {
              return one->health && one->health->back;
            });
@@ -310,8 +305,10 @@ class Follower {
 
 }  // namespace
 
-bool IsBegun(const Trials& row) {
-  return std::ranges::any_of(row, [](const Trial* one) { return model::Repeats(one->role); });
+bool IsBegun(const Trial& seen, const Trials& row) {
+  const int64_t least_ns = seen.setup.condition.slowed ? seen.trigger.length_ns : 0;
+  return std::ranges::any_of(
+      row, [&](const Trial* one) { return model::Repeats(one->role) && one->trigger.length_ns >= least_ns; });
 }
 
 Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads, Clock fastest) {

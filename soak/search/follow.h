@@ -51,8 +51,8 @@ inline bool ResistsKnockOuts(const Outage& outage) {
          (outage.search.missing.empty() || !outage.search.is_hopeful);
 }
 
-// Whether fresh systems have repeated the trigger of this row.
-bool IsBegun(const Trials& row);
+// Whether fresh systems of its row have repeated the trigger of `seen`. Under a cost a shorter one does not count.
+bool IsBegun(const model::Trial& seen, const Trials& row);
 
 // `seen` is not empty. `fastest`: the clock that the soak has for its sweep; it changes only which trials are asked for.
 Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads,

@@ -188,7 +188,7 @@ class Searching {
           Ask({suspect.fault}, std::max(1, needed_ - suspect.prevented), search);
       if (!search.missing.empty() || !search.prevented_by.empty() || Narrow(search)) break;
       if (made_ >= kKnockOutsMax) continue;
-      search.is_hopeful = (rank == Rank::kTimeOut && std::cmp_less(made_, kAlone)) || AskAllAtOnce(search);
+      search.is_hopeful = (rank == Rank::kTimeOut && results_.size() < kAlone) || AskAllAtOnce(search);
       if (search.missing.empty()) AskUntried(rank, leads, search);
       if (!search.missing.empty()) break;
     }

@@ -210,7 +210,7 @@ void Outages::Renew(const Table& table, const Table::Key& key) {
   // Trials that shrink an outage at other levels stand for none of their own.
   const bool is_searched = std::ranges::any_of(row, [](const Trial* one) { return one->role != TrialRole::kBisect; });
   for (const bool lost : {false, true}) {
-    Candidate candidate{.is_begun = IsBegun(row)};
+    Candidate candidate;
     for (const Trial* trial : row) {
       const bool open = trial->outcome == Outcome::kUndecided && trial->role == TrialRole::kSweep && !trial->earlier &&
                         trial->trigger.IsFromOutside();
@@ -225,6 +225,11 @@ void Outages::Renew(const Table& table, const Table::Key& key) {
     std::ranges::stable_sort(candidate.seen, {}, [](const Trial* one) { return one->trigger.length_ns; });
     candidates_.erase({key, lost});
     if (candidate.seen.empty()) continue;
+    // The follow-up of a length that has healed begins anew with the next longer one.
+    for (Trials& seen = candidate.seen;
+         key.first.slowed && seen.front()->trigger != seen.back()->trigger && IsHealed(*seen.front(), row);)
+      std::erase_if(seen, [healed = seen.front()](const Trial* one) { return one->trigger == healed->trigger; });
+    candidate.is_begun = IsBegun(*candidate.seen.front(), row);
     candidate.failures = FailuresOf(*candidate.seen.front(), table.Ordinary(key.first));
     candidates_[{key, lost}] = std::move(candidate);
   }
@@ -232,7 +237,13 @@ void Outages::Renew(const Table& table, const Table::Key& key) {
 
 void Outages::Add(const Table& table, const Trial& trial) {
   const model::Condition& condition = trial.setup.condition;
-  if (trial.knocked_out.size() == 1 && trial.outcome == Outcome::kRecovered) leads_.proven.insert(trial.knocked_out[0]);
+  // Near the edge one system recovers by chance.
+  const auto is_cured_alike = [&](const Trial* one) {
+    return one->knocked_out == trial.knocked_out && one->outcome == Outcome::kRecovered;
+  };
+  if (trial.knocked_out.size() == 1 &&
+      std::ranges::count_if(table.Row(condition, trial.trigger), is_cured_alike) >= kFewFresh)
+    leads_.proven.insert(trial.knocked_out[0]);
   if (trial.role == TrialRole::kCapacity) return;
   if (!trial.trigger.IsNothing()) Renew(table, {condition, WithLength(trial.trigger, 0)});
   // A control bears on all outages of its condition, and a trial with a cost on those with other costs in its loop.

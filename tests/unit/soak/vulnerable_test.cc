@@ -368,6 +368,40 @@ TEST(VulnerableState, ACollapseThatHasNearlyEndedInItsLongWatchIsNoFinding) {
   EXPECT_THAT(Found(trials), IsEmpty());
 }
 
+TEST(VulnerableState, AFailureThatCostsNeitherHealthNorWorkIsNoOutageUnderACost) {
+  const model::TrialPlan plan{{"shop", {}, {.slowed = kServe, .cost_ns = 2 * kMillisecond}}, Simulation::Stall(6)};
+  auto record = Simulation({.requests = 100, .served = 5000, .storm_period_s = 4}).recorder().Record(plan).value();
+  EXPECT_EQ(Judge(record).outcome, model::Outcome::kStayed) << "another loop does its work again";
+  std::erase_if(record.series, [](const model::Series& one) { return one.fault.site == kSyncLoop; });
+  EXPECT_EQ(Judge(record).outcome, model::Outcome::kRecovered);
+  record.plan.setup.condition.cost_ns = 10 * kMillisecond;
+  EXPECT_EQ(Judge(record).outcome, model::Outcome::kStayed) << "the slowed loop has no time left";
+}
+
+TEST(VulnerableState, ALoopWithoutExtraWorkIsAFindingOnlyWithALineToRepair) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  for (Trial& trial : trials) std::erase(trial.persists, kServe);
+  EXPECT_EQ(Found(trials).size(), 1U);
+  std::erase_if(trials, [](const Trial& trial) { return trial.role == TrialRole::kKnockOut; });
+  EXPECT_THAT(Found(trials), IsEmpty());
+}
+
+TEST(VulnerableState, AfterAShortStallHasHealedTheNextLongerOneIsWatched) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  trials.erase(std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role) + 1, trials.end());
+  ASSERT_LT(trials.back().trigger.length_ns, kStallNs.front());
+  Trial between = trials.back();
+  between.role = TrialRole::kSweep;
+  between.trigger.length_ns += kSecond;
+  trials.back().outcome = model::Outcome::kRecovered;
+  trials.push_back(between);
+  const auto more = Simulation(kIdle).Search({{"cost"}, {}, trials});
+  const auto next =
+      std::ranges::find(more.begin() + std::ssize(trials), more.end(), TrialRole::kLongWatch, &Trial::role);
+  ASSERT_NE(next, more.end());
+  EXPECT_EQ(next->trigger, between.trigger);
+}
+
 TEST(VulnerableState, ACostThatOverloadedTheSystemBoundsTheCapacityWhateverTheRampSaid) {
   auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
   for (Trial& trial : trials)
@@ -473,9 +507,9 @@ class Ladder : public testing::Test {
     return plan.setup.condition.cost_ns / 1000;
   }
 
-  // The last trial has lost its health, while the slowed loop did this share of its usual work.
-  void Collapse(double share) {
-    trials_.back().health = {100, 0, false};
+  // The last trial has stayed down, while the slowed loop did this share of its usual work.
+  void Collapse(double share, model::HealthChange health = {100, 0, false}) {
+    trials_.back().health = health;
     trials_.back().rates = {{.fault = kServe, .per_second = 100 * share, .usual = 100}};
   }
 
@@ -501,6 +535,12 @@ TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {
 TEST_F(Ladder, ALoopThatFallsBehindInAnOutageShowsItsCapacity) {
   EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
   Collapse(0.5);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 3'200);
+}
+
+TEST_F(Ladder, ABackgroundTaskThatFallsBehindInGoodHealthShowsItsCapacityToo) {
+  EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
+  Collapse(0.5, {100, 100, true});
   EXPECT_EQ(Next(model::Outcome::kRecovered), 3'200);
 }
 
