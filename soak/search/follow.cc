@@ -258,7 +258,31 @@ class Follower {
       outage_.state = search.missing.empty() ? State::kRefuted : State::kUnconfirmed;
     } else if (search.prevented_by.empty() && search.missing.empty()) {
       RuleOutCatchingUp();
+      ExplainAtTippingPoint(catalogue, leads);
     }
+  }
+
+  // A longer trigger also fires time-outs that no knock-out reaches, and each may sustain the outage alone. Near the
+  // edge systems recover by chance, so as many have to stay down there as in a confirmation.
+  void ExplainAtTippingPoint(const model::Catalogue& catalogue, const Leads& leads) {
+    const Bisection lengths = LengthsOf(table_, outage_.condition, outage_.trigger);
+    if (lengths.Next() || lengths.fails() == 0 || lengths.fails() == outage_.trigger.length_ns) return;
+    const Trigger shortest = WithLength(outage_.trigger, lengths.fails());
+    Series series{.controls = outage_.series.controls};
+    for (const Trial* one : row_) {
+      if (one->trigger != shortest || !one->knocked_out.empty()) continue;
+      if (one->clock != outage_.clock || one->earlier || !Stays(*one, table_.Ordinary(outage_.condition))) return;
+      series.stayed.push_back(one);
+    }
+    if (series.stayed.size() < kFresh) {
+      outage_.shorter = {table_.Next({first_.setup, shortest, TrialRole::kBisect, {}, 0, outage_.clock})};
+      return;
+    }
+    Search search = KnockOuts(catalogue, series, trials_, leads, outage_.clock);
+    if (search.is_hopeful) outage_.shorter = search.missing;
+    if (!search.missing.empty() || search.prevented_by.empty() || !search.prevented_by.front().keeps_firing) return;
+    search.trials += outage_.search.trials;
+    outage_.search = std::move(search);
   }
 
   // No knock-out shows that work is done again. The backlog of a stall is gone within its watch, but a restart or a join

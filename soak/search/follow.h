@@ -37,6 +37,7 @@ struct Outage {
   model::Clock clock = model::Clock::kReal;    // Of its knock-outs, and of the trials that shrink it.
   std::vector<model::TrialPlan> missing = {};  // For its confirmation, or else for its explanation.
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
+  std::vector<model::TrialPlan> shorter = {};  // They try to explain an unexplained outage at its tipping point.
 };
 
 // It is confirmed, or may still be.
