@@ -226,7 +226,7 @@ std::optional<Verdict> Watched(const Measures& measures) {
   if (early) return std::nullopt;
   if (Relapsed(measures))
     return Verdict{.outcome = Outcome::kRecovered, .note = std::string(kFellBack), .settled = true};
-  if (IsHarmless(measures))
+  if (record.unfinished.empty() && IsHarmless(measures))
     return Verdict{.outcome = Outcome::kRecovered, .note = "failures go on, and bring no extra work", .settled = true};
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;

@@ -390,6 +390,9 @@ TEST(VulnerableState, AFailureThatCostsNeitherHealthNorWorkIsNoOutageUnderACost)
   EXPECT_EQ(Judge(record).outcome, model::Outcome::kStayed) << "another loop does its work again";
   std::erase_if(record.series, [](const model::Series& one) { return one.fault.site == kSyncLoop; });
   EXPECT_EQ(Judge(record).outcome, model::Outcome::kRecovered);
+  record.unfinished = "the command of its event has not ended";
+  EXPECT_NE(Judge(record).outcome, model::Outcome::kRecovered);
+  record.unfinished.clear();
   record.plan.setup.condition.cost_ns = 10 * kMillisecond;
   EXPECT_EQ(Judge(record).outcome, model::Outcome::kStayed) << "the slowed loop has no time left";
 }
