@@ -88,11 +88,22 @@ int64_t EachNs(const Measures& measures, const Series& loop, Span span) {
   return rate > 0 && occupancy < kMostlyWaits ? std::llround(occupancy / rate * kSecond) : 0;
 }
 
+// A loop that works off a backlog after the ramp serves a queue, and health may have shown that late or never. Its
+// capacity is the time that its threads had, shared among all the iterations that were asked for.
+std::optional<Knee> KneeOfQueue(const Measures& measures, const Series& loop, std::span<const Step> steps) {
+  const double asked = measures.Rate(loop, {steps.front().span.begin, measures.watch().end});
+  if (!measures.IsAbove(loop, measures.watch(), kMoved) || measures.Rate(loop, steps.back().span) >= kSaturated * asked)
+    return std::nullopt;
+  const double busy = std::ranges::max(steps, {}, &Step::busy).busy;
+  return Knee{std::max(steps.front().cost_ns, busy * kSecond / std::min(asked, measures.AtRest(loop)))};
+}
+
 void AddRamp(const Measures& measures, const Series& loop, model::Borne& borne) {
   const std::vector<Step> steps = StepsOf(measures, loop);
   if (steps.empty()) return;
   // A system that ended in the middle of a step did not bear it.
-  const Knee knee = KneeOf(measures, steps).value_or(Knee{steps.back().cost_ns / kCostStep});
+  Knee knee = KneeOf(measures, steps).value_or(Knee{steps.back().cost_ns / kCostStep});
+  if (const auto queue = KneeOfQueue(measures, loop, steps); queue && queue->cost_ns < knee.cost_ns) knee = *queue;
   borne.cost_ns = RoundLevel(knee.cost_ns * measures.record().plan.setup.condition.clock_factor);
   borne.today_ns = EachNs(measures, loop, measures.before());
   borne.bound = knee.bound;

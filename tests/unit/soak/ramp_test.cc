@@ -13,8 +13,9 @@ namespace csnake::soak {
 namespace {
 
 // Returns the capacity in seconds an iteration. `rate` gives the loop's iterations a second for a latency in seconds.
-// Health never falls, as when nobody waits for the loop's queue.
-double CapacityOf(const std::function<double(double)>& rate) {
+// Health never falls, as when nobody waits for the loop's queue. `queued`: so many iterations a second were asked for,
+// and the loop makes up for the rest after the ramp.
+double CapacityOf(const std::function<double(double)>& rate, double queued = 0) {
   const model::Fault loop{kServeLoop, model::Kind::kDelay};
   model::TrialRecord record{};
   record.plan.trigger.fault = loop;
@@ -32,6 +33,11 @@ double CapacityOf(const std::function<double(double)>& rate) {
   observe(4 * kBaselineNs, 0);
   record.trigger_begin = record.trigger_end = record.looks.size();
   while (const auto cost_ns = NextCostNs(Measures(record))) observe(StepNs(Measures(record)), *cost_ns);
+  record.trigger_end = record.looks.size();
+  const Span ramp{record.trigger_begin, record.trigger_end};
+  const double backlog = queued * Measures(record).Seconds(ramp) - Measures::Count(record.series.front(), ramp);
+  observe(kQuietNs, 0);
+  record.series.front().counts.at(ramp.end) += static_cast<uint64_t>(std::max(0.0, backlog));
   return static_cast<double>(BorneOf(Measures(record)).cost_ns) / kSecond;
 }
 
@@ -45,6 +51,12 @@ TEST(Ramp, FindsTheCapacityAtAnyRateAndWithAnyNumberOfThreads) {
       const double capacity = CapacityOf([&](double latency) { return Served(demand, threads, latency); });
       EXPECT_NEAR(capacity * demand / threads, 1, 0.15) << demand << " a second in " << threads << " threads";
     }
+}
+
+TEST(Ramp, ABacklogTellsTheCapacityOfAQueueWhoseRateAtRestWasInflated) {
+  const auto rate = [](double latency) { return latency == 0 ? 70 : Served(40, 1, latency); };
+  EXPECT_GT(CapacityOf(rate), 4.0 / 40) << "without a backlog it is a poller, which bears any latency";
+  EXPECT_NEAR(CapacityOf(rate, 40) * 40, 1, 0.15);
 }
 
 TEST(Ramp, TheEndOfABurstIsNoSaturation) {
