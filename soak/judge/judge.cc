@@ -112,11 +112,17 @@ int64_t WatchNs(const Measures& measures) {
   return std::max(6 * measures.health_gap_ns(), watch_ns);
 }
 
-// Whether the loop with a cost has more to do than at rest; absent without a cost.
+// Null without a cost, and for a loop that runs only in a recovery.
+const Series* SlowedAtRest(const TrialRecord& record) {
+  const model::Condition& condition = record.plan.setup.condition;
+  const auto loop = std::ranges::find(record.series, condition.slowed, &Series::fault);
+  return loop == record.series.end() || condition.recovery_ns > 0 ? nullptr : &*loop;
+}
+
+// Whether that loop has more to do than at rest; absent without one.
 std::optional<bool> IsStrained(const Measures& measures, Span span) {
-  const TrialRecord& record = measures.record();
-  const auto loop = std::ranges::find(record.series, record.plan.setup.condition.slowed, &Series::fault);
-  if (loop == record.series.end()) return std::nullopt;
+  const Series* loop = SlowedAtRest(measures.record());
+  if (loop == nullptr) return std::nullopt;
   return kCatchesUp * measures.AtRest(*loop) < measures.Rate(*loop, span);
 }
 
@@ -128,7 +134,7 @@ std::optional<Verdict> Recovered(const Measures& measures) {
     return std::nullopt;
   if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
   // Under a cost, pollers and batches seldom return to their rates. The slowed loop tells whether a backlog is left.
-  const bool is_over = measures.record().plan.setup.condition.recovery_ns == 0 && IsStrained(measures, *quiet) == false;
+  const bool is_over = IsStrained(measures, *quiet) == false;
   const int watches = (is_over ? 0 : 1) + (measures.Fails(watch) ? 1 : 0);
   if (measures.Length(watch) < watches * WatchNs(measures)) return std::nullopt;
   return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
@@ -191,15 +197,23 @@ bool Relapsed(const Measures& measures) {
 bool IsHarmless(const Measures& measures) {
   const TrialRecord& record = measures.record();
   const model::Condition& condition = record.plan.setup.condition;
-  const auto loop = std::ranges::find(record.series, condition.slowed, &Series::fault);
-  if (loop == record.series.end() || model::IsActivity(loop->fault) || condition.recovery_ns > 0 ||
-      record.plan.role == TrialRole::kControl || measures.health_gap_ns() == 0)
+  const Series* loop = SlowedAtRest(record);
+  if (loop == nullptr || model::IsActivity(loop->fault) || record.plan.role == TrialRole::kControl ||
+      measures.health_gap_ns() == 0)
     return false;
   const Span late = measures.watch().Part(1, 2);
   const auto works = [&](const Series& one) { return IsWork(one.fault) && measures.IsAbove(one, late, kMoved); };
   return !AnySeries(measures, works) && IsHealthyToTheEnd(measures, late) && AllRun(measures, late) &&
          IsStrained(measures, late) == false &&
          measures.Rate(*loop, late) * static_cast<double>(condition.cost_ns) < kKeepsUp * kSecond;
+}
+
+// After its whole watch the system is not as it was, and yet has no outage.
+std::optional<Verdict> Settled(const Measures& measures) {
+  if (Relapsed(measures))
+    return Verdict{.outcome = Outcome::kRecovered, .note = std::string(kFellBack), .settled = true};
+  if (!IsHarmless(measures)) return std::nullopt;
+  return Verdict{.outcome = Outcome::kRecovered, .note = "failures go on, and bring no extra work", .settled = true};
 }
 
 // A cost that overloads the system needs no long control. Work that comes in bursts passes within kFullWatchNs.
@@ -218,16 +232,12 @@ std::optional<Verdict> Watched(const Measures& measures) {
   const bool early = watched_ns < WatchNs(measures);
   if (early && record.plan.role == TrialRole::kControl)
     return IsOverloaded(measures) ? std::optional(Verdict{Outcome::kStayed, "health is not back"}) : std::nullopt;
-  if (auto verdict = Recovered(measures)) {
+  if (auto verdict = Recovered(measures).or_else([&] { return early ? std::nullopt : Settled(measures); })) {
     if (record.unfinished.empty()) return verdict;
     // The command may still act, or fail.
     return early ? std::nullopt : std::optional(Verdict{Outcome::kNotMade, record.unfinished});
   }
   if (early) return std::nullopt;
-  if (Relapsed(measures))
-    return Verdict{.outcome = Outcome::kRecovered, .note = std::string(kFellBack), .settled = true};
-  if (record.unfinished.empty() && IsHarmless(measures))
-    return Verdict{.outcome = Outcome::kRecovered, .note = "failures go on, and bring no extra work", .settled = true};
   if (auto verdict = Down(measures)) return verdict;
   if (watched_ns < kPatience * WatchNs(measures)) return std::nullopt;
   if (std::ranges::any_of(LooksIn(measures, measures.watch().Part(2, 3)), &TrialLook::missing))
@@ -316,7 +326,7 @@ bool IsAtRest(const TrialRecord& record) {
   const Measures measures(record);
   const auto quiet = QuietSpan(measures, measures.watch());
   // Under a cost soft time-outs fire at rest too, so only the backlog tells.
-  if (quiet && measures.health_gap_ns() > 0 && record.plan.setup.condition.recovery_ns == 0)
+  if (quiet && measures.health_gap_ns() > 0)
     if (const auto strained = IsStrained(measures, *quiet))
       return !*strained && IsHealthyToTheEnd(measures, quiet) && measures.Length(*quiet) >= TriggerNs(measures);
   if (!quiet || WasHeld(LooksIn(measures, *quiet)) || !IsAsItWas(measures, *quiet)) return false;

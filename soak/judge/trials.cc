@@ -95,15 +95,17 @@ std::optional<double> ShareOfItsWork(const Trial& trial) {
   return rate->per_second / rate->usual;
 }
 
+double ExtraOfSlowed(const Trial& trial) {
+  const model::Rate* loop = RateOfSlowed(trial);
+  return loop == nullptr ? 0 : loop->per_second - loop->usual;
+}
+
 bool IsHealed(const Trial& trial, const Trials& row) {
-  const auto extra = [](const Trial& one) {
-    const model::Rate* loop = RateOfSlowed(one);
-    return loop == nullptr ? 0 : loop->per_second - loop->usual;
-  };
   return std::ranges::any_of(row, [&](const Trial* one) {
     if (one->trigger != trial.trigger || !model::Repeats(one->role)) return false;
-    return one->outcome == Outcome::kRecovered || (one->role == model::TrialRole::kLongWatch && HasLostHealth(trial) &&
-                                                   !HasLostHealth(*one) && kMoved * extra(*one) < extra(trial));
+    return one->outcome == Outcome::kRecovered ||
+           (one->role == model::TrialRole::kLongWatch && HasLostHealth(trial) && !HasLostHealth(*one) &&
+            kMoved * ExtraOfSlowed(*one) < ExtraOfSlowed(trial));
   });
 }
 

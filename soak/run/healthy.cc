@@ -36,6 +36,16 @@ void Healthy::Add(const model::TrialRecord& record, Span span) {
   Add({record.plan.setup, std::move(more), span.begin == 0, record.plan.clock});
 }
 
+void Healthy::AddWithoutFailures(const model::TrialRecord& control) {
+  const Measures measures(control);
+  const Span span{control.trigger_begin, control.looks.size()};
+  if (measures.health_gap_ns() == 0 || !measures.IsHealthBack(span) || !measures.IsHealthBack(span.Part(2, 3))) return;
+  model::TrialRecord known = control;
+  std::erase_if(known.series,
+                [&](const model::Series& series) { return series.in_health == 0 || measures.IsNew(series, span); });
+  Add(known, span);
+}
+
 void Healthy::Add(const Rest& rest) {
   const std::scoped_lock lock(mutex_);
   if (added_) added_->push_back(rest);

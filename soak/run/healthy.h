@@ -61,6 +61,8 @@ class Healthy {
 
   // The system of `record` was at rest in these looks.
   void Add(const model::TrialRecord& record, Span span);
+  // Of a control that kept its health while rates moved or background tasks failed. Rates settle long after a start.
+  void AddWithoutFailures(const model::TrialRecord& control);
   // Controls show these (trials.h).
   void SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> faults);
   // Takes the ordinary failures and the chores from the controls among these trials of `setup`.

@@ -389,6 +389,8 @@ Result<void> Recorder::Prepare(const model::TrialPlan& plan) {
 void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialRecord& record, std::span<Sample> samples) {
   const model::TrialPlan& plan = record.plan;
   const Verdict verdict = Decide(record).value_or(Verdict{});
+  if (plan.role == TrialRole::kControl && (verdict.settled || verdict.outcome == model::Outcome::kStayed))
+    healthy_.AddWithoutFailures(record);
   const bool untouched = !record.not_made.empty() && !verdict.is_void && !plan.setup.condition.slowed;
   if (!plan.knocked_out.empty() || verdict.settled || (verdict.outcome != model::Outcome::kRecovered && !untouched))
     return;

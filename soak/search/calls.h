@@ -1,6 +1,7 @@
 // soak/search/calls.h — who calls whom in an outage, as far as the recorded callers of what persists show it. Pure.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <span>
@@ -10,6 +11,15 @@
 #include "model/soak.h"
 
 namespace csnake::soak {
+
+// Whether the function of one loop calls that of the other, so that both do the same work.
+inline bool AreNested(const model::Catalogue& catalogue, const model::Rate& one, const model::Rate& other) {
+  const auto is_inside = [&](const model::Rate& inner, const model::Rate& outer) {
+    const model::Site* loop = catalogue.Find(outer.fault.site);
+    return loop != nullptr && std::ranges::count(inner.callers, loop->function) > 0;
+  };
+  return is_inside(one, other) || is_inside(other, one);
+}
 
 // For each function that `from` leads to, itself included: a shortest chain of calls that begins with `from`.
 inline std::map<model::FunctionId, std::vector<model::FunctionId>> PathsFrom(const model::Catalogue& catalogue,

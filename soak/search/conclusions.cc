@@ -75,19 +75,33 @@ std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vec
   return std::ranges::max_element(paths, {}, [](const auto& path) { return path.second.size(); })->second;
 }
 
+// Of the loops around and inside the slowed one, that which has grown most. A cost in a dispatcher or a helper says little
+// about the work that is done again.
+std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& trial) {
+  const Rate* slowed = RateOfSlowed(trial);
+  std::optional<Rate> most;
+  for (const Rate& rate : trial.rates)
+    if (slowed != nullptr && &rate != slowed && IsWork(rate.fault) && rate.usual > 0 &&
+        AreNested(catalogue, rate, *slowed) && (!most || rate.per_second / rate.usual > most->per_second / most->usual))
+      most = rate;
+  return most;
+}
+
 // A cost in a loop has kept the outage going, which says more than the time that the loop takes today. It says most where
 // the same line has prevented that too.
-void RankWork(const Trials& cured, model::Confirmation& outage) {
+void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Confirmation& outage) {
   std::vector<Rate>& work = outage.work;
   std::ranges::stable_sort(work, std::greater(), [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
-  std::set<Fault> proven;
-  for (const Trial* trial : cured)
-    if (const auto rate = RateIn({trial}, trial->setup.condition.slowed.value_or(Fault()))) {
-      proven.insert(rate->fault);
-      if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
-    }
+  std::vector<Fault> proven;
+  const auto prove = [&](const std::optional<Rate>& rate) {
+    if (!rate) return;
+    proven.push_back(rate->fault);
+    if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
+  };
+  if (!outage.prevented_by.empty()) prove(nested);
+  for (const Trial* trial : cured) prove(RateIn({trial}, trial->setup.condition.slowed.value_or(Fault())));
   std::ranges::stable_sort(work, {}, [&](const Rate& rate) {
-    return std::tuple(rate.fault != outage.setup.condition.slowed, !proven.contains(rate.fault),
+    return std::tuple(rate.fault != outage.setup.condition.slowed, std::ranges::find(proven, rate.fault),
                       std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
   });
 }
@@ -109,7 +123,7 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
     else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
       outage.failures.push_back(rate);
   std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
-  RankWork(cured, outage);
+  RankWork(NestedWork(catalogue, *series.stayed.front()), cured, outage);
   const auto function = [&](const Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);
     return site != nullptr ? site->function : FunctionId{};

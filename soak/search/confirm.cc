@@ -37,6 +37,12 @@ bool ShowsAllOfIt(const Trial& control, const Trial& stayed, const std::vector<m
          std::ranges::all_of(failures, rose);
 }
 
+// In good health the outage is its extra work, whichever errors come with it.
+bool WastesAsMuch(const Trial& control, const Trial& stayed) {
+  return !HasLostHealth(stayed) && FeedsSlowedLoop(control) && ExtraOfSlowed(stayed) > 0 &&
+         kMoved * ExtraOfSlowed(control) > ExtraOfSlowed(stayed);
+}
+
 // Returns how many more systems with the trigger are wanted now.
 int CountWith(const model::Trigger& trigger, const Trials& trials, const Rule& rule, Series& series) {
   const std::set<model::Fault> ordinary = OrdinaryFailures(trials);
@@ -102,7 +108,8 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
       continue;
     }
     // A short control can show that the system fails by itself, but not that it does not.
-    const bool fails = FailsToo(*trial, failures) || ShowsAllOfIt(*trial, *series.stayed.front(), failures);
+    const bool fails = FailsToo(*trial, failures) || ShowsAllOfIt(*trial, *series.stayed.front(), failures) ||
+                       WastesAsMuch(*trial, *series.stayed.front());
     if (fails || IsAsLong(*trial, series.stayed)) series.controls.push_back(trial);
     if (!fails) continue;
     ++series.failed_controls;

@@ -47,7 +47,7 @@ double LeftBy(const Trial& trial) {
 // A background task may fall behind without any harm to health.
 bool IsCollapse(const Trial& trial, const Trials& row) {
   return trial.role == TrialRole::kSweep && trial.outcome == Outcome::kStayed &&
-         (HasLostHealth(trial) || ShareOfItsWork(trial)) && !IsHealed(trial, row);
+         (HasLostHealth(trial) || kCatchesUp * ShareOfItsWork(trial).value_or(1) < 1) && !IsHealed(trial, row);
 }
 
 // The next trial of one loop.

@@ -6,6 +6,7 @@
 
 #include "model/activity.h"
 #include "soak/judge/signs.h"
+#include "soak/search/calls.h"
 
 namespace csnake::soak {
 namespace {
@@ -56,14 +57,9 @@ bool HaveSameCallers(const Fault& fault, const Trials& seen, const Outage& other
   return mine.empty() || theirs.empty() || std::ranges::find_first_of(mine, theirs) != mine.end();
 }
 
-// Whether one slowed loop runs inside the other, so that both slow the same work.
-bool AreNested(const model::Catalogue& catalogue, const Outage& one, const Outage& other) {
-  const auto is_inside = [&](const Outage& inner, const Outage& outer) {
-    const model::Site* loop = catalogue.Find(outer.condition.slowed.value_or(Fault()).site);
-    const model::Rate* rate = RateOfSlowed(*inner.series.stayed.front());
-    return loop != nullptr && rate != nullptr && std::ranges::count(rate->callers, loop->function) > 0;
-  };
-  return is_inside(one, other) || is_inside(other, one);
+bool SlowSameWork(const model::Catalogue& catalogue, const Outage& one, const Outage& other) {
+  const model::Rate *mine = RateOfSlowed(*one.series.stayed.front()), *its = RateOfSlowed(*other.series.stayed.front());
+  return mine != nullptr && its != nullptr && AreNested(catalogue, *mine, *its);
 }
 
 // Of an outage under a condition that was begun. One with a line of its own goes before one that needs several.
@@ -156,7 +152,7 @@ class Sorter {
       return AnyHas(outage.seen, &Trial::rose, other.condition.slowed) ||
              AnyHas(other.seen, &Trial::rose, outage.condition.slowed) || HaveSameWork(outage.seen, other) ||
              std::ranges::count(one.cured, outage.condition.slowed, SlowedIn) > 0 ||
-             AreNested(catalogue_, outage, other);
+             SlowSameWork(catalogue_, outage, other);
     });
     return known == all_.end() ? nullptr : &*known;
   }

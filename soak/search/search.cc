@@ -30,10 +30,9 @@ double PromiseOf(const Distinct& one) {
   const int in_vain = one.in_vain + (outage.search.is_hopeful ? 0 : outage.search.trials);
   const bool is_fed = FeedsSlowedLoop(seen) || model::IsActivity(outage.condition.slowed.value_or(model::Fault()));
   if (is_fed && in_vain == 0) return signs;
-  return (!is_fed            ? kUnlikely * (HasLostHealth(seen) ? 1 : kUnlikely)
-          : signs >= kAtOnce ? kLikely
-                             : 1) /
-         std::pow(1 + in_vain, 2);
+  const double left = 1 / std::pow(1 + in_vain, 2);
+  if (!is_fed) return left * kUnlikely * (HasLostHealth(seen) ? 1 : kUnlikely);
+  return left * (signs >= kAtOnce ? kLikely : 1);
 }
 
 }  // namespace

@@ -3,14 +3,11 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <deque>
 #include <set>
 #include <tuple>
 
-#include "model/process_name.h"
 #include "simulated_system.h"
 #include "soak/judge/judge.h"
-#include "soak/judge/levels.h"
 #include "soak/search/agenda.h"
 #include "soak/search/capacity.h"
 #include "soak/search/conclusions.h"
@@ -90,6 +87,14 @@ TEST(VulnerableState, AKnockOutCountsWhenTheSystemWasStillCatchingUpAtItsEnd) {
   EXPECT_EQ(with(kTimeout).outcome, model::Outcome::kRecovered);
   EXPECT_THAT(with(kTimeout).note, HasSubstr("fell back"));
   EXPECT_EQ(with(kSlowReport).outcome, model::Outcome::kStayed);
+}
+
+TEST(VulnerableState, AKnockOutDoesNotCountWhileTheCommandOfItsEventRuns) {
+  const model::SoakSetup setup{"shop", {}, {.slowed = kServe, .cost_ns = 9'100'000}};
+  const model::TrialPlan plan{setup, Simulation::Stall(6), TrialRole::kKnockOut, {{kTimeout, Kind::kDetector, 1}}};
+  model::TrialRecord record = Simulation(kIdle).recorder().Record(plan).value();
+  record.unfinished = "it had not ended";
+  EXPECT_EQ(Judge(record).outcome, model::Outcome::kNotMade);
 }
 
 TEST(VulnerableState, AKnockOutThatLeavesHealthLostEndsWhenABacklogWouldBeGone) {
@@ -175,6 +180,26 @@ TEST(VulnerableState, ARecoveryBeginsBeforeItsTimeOutIsKnockedOut) {
   };
   EXPECT_LT(first(&model::TrialLook::paid), first(&model::TrialLook::held));
   EXPECT_NE(first(&model::TrialLook::held), record.looks.end());
+}
+
+TEST(Chores, AControlWithOneStillTellsTheRatesOfTheSteadyState) {
+  SimulatedOptions ageing = kIdle;
+  ageing.trims_s = 20;
+  Simulation simulation(ageing);
+  const model::TrialRecord control = simulation.Record({.length_ns = 8 * kSecond}, TrialRole::kControl);
+  ASSERT_TRUE(Judge(control).settled);
+  const model::TrialRecord next = simulation.Record({.length_ns = 8 * kSecond}, TrialRole::kControl);
+  EXPECT_GT(next.healthy_ns, control.healthy_ns + Judge(control).watched_ns);
+  EXPECT_EQ(std::ranges::count(Judge(next).rose, kTrimLimit, &Fault::site), 1) << "one control makes nothing ordinary";
+}
+
+TEST(VulnerableState, WasteInGoodHealthIsNoFindingWhenItsControlHasItToo) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  for (Trial& trial : trials) trial.health = {100, 100, true};
+  const model::Rate work = Found(trials).at(0).work.at(0);
+  for (Trial& trial : trials)
+    if (trial.role == TrialRole::kControl) trial.persists = {kServe}, trial.rates = {work};
+  EXPECT_THAT(Found(trials), IsEmpty());
 }
 
 TEST(Chores, AreWhatTwoHealthyControlsHadAtTheLowerOfTheirRates) {
@@ -472,6 +497,21 @@ TEST_F(SecondCost, ALoopThatTheSameLineCuresIsNamedAsWorkThoughItsRateHasNotRise
   EXPECT_EQ(std::pair(found.front().work.at(0).fault, found.front().work.at(1).fault), std::pair(kServe, kJob));
 }
 
+TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
+  constexpr Fault kOuter{kJobLoop, Kind::kDelay};
+  constexpr model::FunctionId kCaller{9};
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  for (Trial& trial : trials) {
+    for (model::Rate& rate : trial.rates)
+      if (rate.fault == kServe) rate.callers = {kCaller};
+    trial.rates.push_back({.fault = kOuter, .per_second = 9, .usual = 1});
+  }
+  EXPECT_EQ(std::ranges::count(Found(trials).at(0).work, kOuter, &model::Rate::fault), 0);
+  model::Catalogue catalogue = SimulatedCatalogue();
+  catalogue.sites.at(kJobLoop).function = kCaller;
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
+}
+
 TEST(VulnerableState, AnOlderBuildThatIgnoresTheCostGivesNoRecoveryUnderIt) {
   SimulatedOptions old = kIdle;
   old.can_be_held = false;
@@ -502,147 +542,6 @@ TEST(VulnerableState, TheAgendaFindsAPlantedCycleWithinItsBudget) {
     ASSERT_EQ(found.size(), 1U) << seed;
     EXPECT_EQ(found.front().setup.condition.slowed, kServe);
     EXPECT_EQ(found.front().prevented_by.at(0).fault.site, kTimeout);
-  }
-}
-
-// Trials that are written down. The ramp of the server's loop has ended at 10 ms.
-class Ladder : public testing::Test {
- protected:
-  Ladder() {
-    trials_.front().borne = {.cost_ns = 10 * kMillisecond};
-    table_.Add(&trials_.front());
-  }
-
-  // Makes the next trial with a cost, and returns that cost in microseconds; 0: there is none.
-  int64_t Next(model::Outcome outcome, bool overloaded = false) {
-    std::vector<Wanted> wanted;
-    Costs().Want({}, subject_, table_, {}, {}, wanted);
-    const model::TrialPlan plan = wanted.at(0).plan;
-    Trial& trial = trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = outcome});
-    trial.recovery_ns = 4 * plan.trigger.length_ns;
-    if (overloaded) trial.borne.emplace();
-    table_.Add(&trial);
-    last_ = plan.setup.condition;
-    return plan.setup.condition.cost_ns / 1000;
-  }
-
-  // The last trial has stayed down, while the slowed loop did this share of its usual work.
-  void Collapse(double share, model::HealthChange health = {100, 0, false}) {
-    trials_.back().health = health;
-    trials_.back().rates = {{.fault = kServe, .per_second = 100 * share, .usual = 100}};
-  }
-
-  Subject subject_{.setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}};
-  model::Condition last_;
-
- private:
-  std::deque<Trial> trials_ = {{.setup = {}, .trigger = {.fault = kServe}, .role = TrialRole::kCapacity}};
-  Table table_;
-};
-
-TEST_F(Ladder, ItClimbsAfterARecovery) {
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
-}
-
-TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {
-  EXPECT_EQ(Next(model::Outcome::kNotMade), 8'000);
-  EXPECT_EQ(Next(model::Outcome::kNotMade, true), 8'000);
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 5'100);
-}
-
-TEST_F(Ladder, ALoopThatFallsBehindInAnOutageShowsItsCapacity) {
-  EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
-  Collapse(0.5);
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 3'200);
-}
-
-TEST_F(Ladder, ABackgroundTaskThatFallsBehindInGoodHealthShowsItsCapacityToo) {
-  EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
-  Collapse(0.5, {100, 100, true});
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 3'200);
-}
-
-TEST_F(Ladder, ALoopThatSeveralProcessesRunGetsItsCostInOneOfThemAfterAll) {
-  subject_.survey.reached.front() = {
-      .trigger = {.fault = kServe, .program = "build/server", .instance = 2}, .count = 1000, .roles = {0}};
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
-  EXPECT_EQ(last_.slowed_in, "");
-  int64_t cost_us = 0;
-  for (int rung = 0; rung < 2 * kRungs && last_.slowed_in.empty(); ++rung) cost_us = Next(model::Outcome::kRecovered);
-  EXPECT_EQ(std::pair(last_.slowed_in, cost_us), std::pair(model::ShortNameOf("build/server", 2), int64_t{8'000}));
-}
-
-TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
-  const std::vector<std::string> conditions = {"clocks"};
-  Agenda agenda({{.setup = {}, .conditions = conditions}}, {}, {});
-  ASSERT_TRUE(agenda.Take(nullptr));
-  agenda.Surveyed({}, {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}, {});
-  std::vector<int64_t> lengths;
-  while (const auto task = agenda.Take(nullptr)) {
-    Trial stall{.setup = {}, .trigger = task->plan.trigger, .outcome = model::Outcome::kRecovered};
-    stall.margins = {{.fault = {kTimeout, Kind::kDetector, 1}, .fires_after_ns = 60 * kSecond}};
-    lengths.push_back(stall.trigger.length_ns);
-    agenda.Made(std::move(stall), {});
-  }
-  EXPECT_THAT(lengths, ElementsAre(kStallNs[0], kStallNs[2], kStallNs[1], 96 * kSecond));
-}
-
-TEST(Agenda, AConfirmationOfTwentyMinutesWaitsForABudgetThatItFits) {
-  const model::Trigger stall = Simulation::Stall(96);
-  std::vector<Trial> stored = {
-      {.setup = {}, .trigger = stall, .outcome = model::Outcome::kStayed, .persists = {kServe}}};
-  for (const int64_t length_ns : kStallNs)
-    stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
-  Agenda agenda({{.setup = {}}}, stored, {});
-  ASSERT_TRUE(agenda.Take(nullptr));
-  agenda.Surveyed({}, {}, {});
-  EXPECT_FALSE(agenda.Take(nullptr, 600 * kSecond));
-  EXPECT_EQ(agenda.LeftInAll().as_configured, 1U);
-  EXPECT_EQ(agenda.Take(nullptr, 1500 * kSecond).value_or(Task()).plan.trigger, stall);
-}
-
-TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
-  Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
-  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
-  stall.margins = {{.fault = {}, .fires_after_ns = 5 * kSecond}};
-  EXPECT_THAT(ShorterLengths(stall, false), IsEmpty());
-  stall.margins.push_back({.fault = {}, .fires_after_ns = 1800 * kMillisecond});
-  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(3 * kSecond));
-  EXPECT_THAT(LengthsFor(stall.margins), ElementsAre(8 * kSecond, 3 * kSecond));
-  stall.failures = {kServe};
-  stall.margins.push_back({.fault = kServe, .fires_after_ns = kSecond});
-  EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(2 * kSecond, kStallNs[2]));
-  for (model::Margin& margin : stall.margins) margin.fires_after_ns = stall.trigger.length_ns;
-  EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(kStallNs[1], kStallNs[2])) << "all fired at the stall's end";
-}
-
-TEST(Agenda, LeavesOutTheLongControlsOfASearchWhereTheBudgetWouldCutThemOff) {
-  const std::vector<std::string> conditions = {"rate"};
-  Agenda agenda({{.setup = Simulation::Setup(), .conditions = conditions, .rate = 100}}, {}, {});
-  ASSERT_TRUE(agenda.Take(nullptr));
-  agenda.Surveyed(Simulation::Setup(), {}, {});
-  EXPECT_EQ(agenda.Take(nullptr, 60 * kSecond).value_or(Task()).plan.role, TrialRole::kCapacity);
-  EXPECT_FALSE(agenda.Take(nullptr, 60 * kSecond));
-  EXPECT_EQ(agenda.Take(nullptr, 600 * kSecond).value_or(Task()).plan.role, TrialRole::kControl);
-}
-
-TEST(Agenda, ASearchWithNothingToTryMakesNoControls) {
-  const std::vector<std::string> conditions = {"cost"};
-  Agenda agenda({{.setup = {}, .conditions = conditions}}, {}, {});
-  ASSERT_TRUE(agenda.Take(nullptr));
-  agenda.Surveyed({}, {}, {});
-  EXPECT_FALSE(agenda.Take(nullptr));
-}
-
-TEST(Agenda, AShortBudgetGetsAShorterStallRatherThanNone) {
-  const std::vector<config::SoakEvent> events = {
-      {.name = "pause", .run = {}, .pause = "server", .kill = {}, .restart = {}}};
-  for (const auto& [left_s, length_ns] : {std::pair(60, kStallNs[0]), {8, kStallNs[1]}, {2, kStallNs[2]}}) {
-    Agenda agenda({{Simulation::Setup(), events}}, {}, {});
-    ASSERT_TRUE(agenda.Take(nullptr));
-    agenda.Surveyed(Simulation::Setup(), {}, {});
-    EXPECT_EQ(agenda.Take(nullptr, left_s * kSecond).value_or(Task()).plan.trigger.length_ns, length_ns);
   }
 }
 

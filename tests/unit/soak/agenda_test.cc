@@ -1,0 +1,96 @@
+// Which stalls are tried, and which trials a budget has room for.
+#include "soak/search/agenda.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "simulated_system.h"
+#include "soak/judge/levels.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Kind;
+using model::Trial;
+using model::TrialRole;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+constexpr Fault kServe{kServeLoop, Kind::kDelay};
+
+TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
+  const std::vector<std::string> conditions = {"clocks"};
+  Agenda agenda({{.setup = {}, .conditions = conditions}}, {}, {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed({}, {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}, {});
+  std::vector<int64_t> lengths;
+  while (const auto task = agenda.Take(nullptr)) {
+    Trial stall{.setup = {}, .trigger = task->plan.trigger, .outcome = model::Outcome::kRecovered};
+    stall.margins = {{.fault = {kTimeout, Kind::kDetector, 1}, .fires_after_ns = 60 * kSecond}};
+    lengths.push_back(stall.trigger.length_ns);
+    agenda.Made(std::move(stall), {});
+  }
+  EXPECT_THAT(lengths, ElementsAre(kStallNs[0], kStallNs[2], kStallNs[1], 96 * kSecond));
+}
+
+TEST(Agenda, AConfirmationOfTwentyMinutesWaitsForABudgetThatItFits) {
+  const model::Trigger stall = Simulation::Stall(96);
+  std::vector<Trial> stored = {
+      {.setup = {}, .trigger = stall, .outcome = model::Outcome::kStayed, .persists = {kServe}}};
+  for (const int64_t length_ns : kStallNs)
+    stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
+  Agenda agenda({{.setup = {}}}, stored, {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed({}, {}, {});
+  EXPECT_FALSE(agenda.Take(nullptr, 600 * kSecond));
+  EXPECT_EQ(agenda.LeftInAll().as_configured, 1U);
+  EXPECT_EQ(agenda.Take(nullptr, 1500 * kSecond).value_or(Task()).plan.trigger, stall);
+}
+
+TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
+  Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
+  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
+  stall.margins = {{.fault = {}, .fires_after_ns = 5 * kSecond}};
+  EXPECT_THAT(ShorterLengths(stall, false), IsEmpty());
+  stall.margins.push_back({.fault = {}, .fires_after_ns = 1800 * kMillisecond});
+  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(3 * kSecond));
+  EXPECT_THAT(LengthsFor(stall.margins), ElementsAre(8 * kSecond, 3 * kSecond));
+  stall.failures = {kServe};
+  stall.margins.push_back({.fault = kServe, .fires_after_ns = kSecond});
+  EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(2 * kSecond, kStallNs[2]));
+  for (model::Margin& margin : stall.margins) margin.fires_after_ns = stall.trigger.length_ns;
+  EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(kStallNs[1], kStallNs[2])) << "all fired at the stall's end";
+}
+
+TEST(Agenda, LeavesOutTheLongControlsOfASearchWhereTheBudgetWouldCutThemOff) {
+  const std::vector<std::string> conditions = {"rate"};
+  Agenda agenda({{.setup = Simulation::Setup(), .conditions = conditions, .rate = 100}}, {}, {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed(Simulation::Setup(), {}, {});
+  EXPECT_EQ(agenda.Take(nullptr, 60 * kSecond).value_or(Task()).plan.role, TrialRole::kCapacity);
+  EXPECT_FALSE(agenda.Take(nullptr, 60 * kSecond));
+  EXPECT_EQ(agenda.Take(nullptr, 600 * kSecond).value_or(Task()).plan.role, TrialRole::kControl);
+}
+
+TEST(Agenda, ASearchWithNothingToTryMakesNoControls) {
+  const std::vector<std::string> conditions = {"cost"};
+  Agenda agenda({{.setup = {}, .conditions = conditions}}, {}, {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed({}, {}, {});
+  EXPECT_FALSE(agenda.Take(nullptr));
+}
+
+TEST(Agenda, AShortBudgetGetsAShorterStallRatherThanNone) {
+  const std::vector<config::SoakEvent> events = {
+      {.name = "pause", .run = {}, .pause = "server", .kill = {}, .restart = {}}};
+  for (const auto& [left_s, length_ns] : {std::pair(60, kStallNs[0]), {8, kStallNs[1]}, {2, kStallNs[2]}}) {
+    Agenda agenda({{Simulation::Setup(), events}}, {}, {});
+    ASSERT_TRUE(agenda.Take(nullptr));
+    agenda.Surveyed(Simulation::Setup(), {}, {});
+    EXPECT_EQ(agenda.Take(nullptr, left_s * kSecond).value_or(Task()).plan.trigger.length_ns, length_ns);
+  }
+}
+
+}  // namespace
+}  // namespace csnake::soak

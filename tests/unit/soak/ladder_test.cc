@@ -1,0 +1,95 @@
+// Which cost a loop gets next.
+#include <gtest/gtest.h>
+
+#include <deque>
+
+#include "model/process_name.h"
+#include "simulated_system.h"
+#include "soak/search/costs.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Kind;
+using model::Trial;
+using model::TrialRole;
+
+constexpr Fault kServe{kServeLoop, Kind::kDelay};
+
+// Trials that are written down. The ramp of the server's loop has ended at 10 ms.
+class Ladder : public testing::Test {
+ protected:
+  Ladder() {
+    trials_.front().borne = {.cost_ns = 10 * kMillisecond};
+    table_.Add(&trials_.front());
+  }
+
+  // Makes the next trial with a cost, and returns that cost in microseconds; 0: there is none.
+  int64_t Next(model::Outcome outcome, bool overloaded = false) {
+    std::vector<Wanted> wanted;
+    Costs().Want({}, subject_, table_, {}, {}, wanted);
+    const model::TrialPlan plan = wanted.at(0).plan;
+    Trial& trial = trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = outcome});
+    trial.recovery_ns = 4 * plan.trigger.length_ns;
+    if (overloaded) trial.borne.emplace();
+    table_.Add(&trial);
+    last_ = plan.setup.condition;
+    return plan.setup.condition.cost_ns / 1000;
+  }
+
+  // The last trial has stayed down, while the slowed loop did this share of its usual work.
+  void Collapse(double share, model::HealthChange health = {100, 0, false}) {
+    trials_.back().health = health;
+    trials_.back().rates = {{.fault = kServe, .per_second = 100 * share, .usual = 100}};
+  }
+
+  Subject subject_{.setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}};
+  model::Condition last_;
+
+ private:
+  std::deque<Trial> trials_ = {{.setup = {}, .trigger = {.fault = kServe}, .role = TrialRole::kCapacity}};
+  Table table_;
+};
+
+TEST_F(Ladder, ItClimbsAfterARecovery) {
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
+}
+
+TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {
+  EXPECT_EQ(Next(model::Outcome::kNotMade), 8'000);
+  EXPECT_EQ(Next(model::Outcome::kNotMade, true), 8'000);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 5'100);
+}
+
+TEST_F(Ladder, ALoopThatFallsBehindInAnOutageShowsItsCapacity) {
+  EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
+  Collapse(0.5);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 3'200);
+}
+
+TEST_F(Ladder, ABackgroundTaskThatFallsBehindInGoodHealthShowsItsCapacityToo) {
+  EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
+  Collapse(0.5, {100, 100, true});
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 3'200);
+}
+
+TEST_F(Ladder, ItClimbsAfterAFailureInGoodHealthWhileTheLoopKeepsUp) {
+  EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
+  Collapse(1, {100, 100, true});
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
+}
+
+TEST_F(Ladder, ALoopThatSeveralProcessesRunGetsItsCostInOneOfThemAfterAll) {
+  subject_.survey.reached.front() = {
+      .trigger = {.fault = kServe, .program = "build/server", .instance = 2}, .count = 1000, .roles = {0}};
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
+  EXPECT_EQ(last_.slowed_in, "");
+  int64_t cost_us = 0;
+  for (int rung = 0; rung < 2 * kRungs && last_.slowed_in.empty(); ++rung) cost_us = Next(model::Outcome::kRecovered);
+  EXPECT_EQ(std::pair(last_.slowed_in, cost_us), std::pair(model::ShortNameOf("build/server", 2), int64_t{8'000}));
+}
+
+}  // namespace
+}  // namespace csnake::soak
