@@ -294,6 +294,7 @@ class Searching {
       }
       if (part == 1) break;
     }
+    search.is_hopeful = true;  // However long the way was, only its repeat is left.
     if (ResultOf(votes) == Votes::Result::kOpen) Ask(whole, std::max(1, needed_ - votes.yes), search);
     for (const Suspect* one : search.missing.empty() ? members : std::vector<const Suspect*>())
       search.prevented_by.push_back({one->fault, votes.no, votes.no + votes.yes, one->rank != Rank::kEnded, true});

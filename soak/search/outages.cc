@@ -157,6 +157,24 @@ class Sorter {
     return known == all_.end() ? nullptr : &*known;
   }
 
+  // Whether the outage of `trial` goes on in `made`, which has a knock-out.
+  bool Outlives(const Trial& trial, const Trial& made) const {
+    return Stays(made, table_.Ordinary(made.setup.condition)) &&
+           (made.setup.condition.IsNone() || HasLostHealth(made) || (!HasLostHealth(trial) && FeedsSlowedLoop(made)));
+  }
+
+  // Knock-outs that were of no use at a lower cost or after a shorter trigger are of none here.
+  bool OutlivesWithLess(const Trial& trial, const std::vector<Fault>& lines) const {
+    const model::Condition& condition = trial.setup.condition;
+    for (const auto& [key, row] : table_.Slowing(condition)) {
+      if (key.first.cost_ns > condition.cost_ns || !SameTrigger(key.second, trial.trigger)) continue;
+      for (const Trial* made : row)
+        if (made->knocked_out == lines && made->trigger.length_ns <= trial.trigger.length_ns && Outlives(trial, *made))
+          return true;
+    }
+    return false;
+  }
+
   // Whether the system stayed down although the line of `known` was knocked out. Asks for that trial where a further
   // failure, or a cost in another loop, may hide a second outage.
   bool OutlivesLine(const Trial& trial, Distinct& known, bool no_more) const {
@@ -170,13 +188,12 @@ class Sorter {
     std::ranges::sort(plan.knocked_out);
     for (const Trial* made : table_.Row(condition, trial.trigger)) {
       if (model::PlanOf(*made) != plan) continue;
-      const bool stays =
-          Stays(*made, table_.Ordinary(condition)) &&
-          (condition.IsNone() || HasLostHealth(*made) || (!HasLostHealth(trial) && FeedsSlowedLoop(*made)));
+      const bool stays = Outlives(trial, *made);
       if (made->outcome == Outcome::kRecovered || (HasLostHealth(trial) && made->outcome == Outcome::kStayed && !stays))
         known.cured.push_back(&trial);
       return stays;
     }
+    if (condition.slowed && OutlivesWithLess(trial, plan.knocked_out)) return true;
     // Another line has ended it, so it belongs to that one.
     if (condition.slowed && std::ranges::any_of(table_.Row(condition, trial.trigger), [](const Trial* made) {
           return !made->knocked_out.empty() && made->outcome == Outcome::kRecovered;

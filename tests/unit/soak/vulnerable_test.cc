@@ -356,6 +356,12 @@ TEST(VulnerableState, OneKnockOutTellsWhetherAnOutageUnderAnotherCostIsKnown) {
   other.knocked_out = {{kTimeout, Kind::kDetector, 1}};
   trials.push_back(other);
   EXPECT_THAT(outages_and_checks(), testing::Pair(2, 0));
+  Trial& dearer = trials.emplace_back(trials.end()[-2]);
+  dearer.setup.condition.cost_ns *= 2;
+  EXPECT_THAT(outages_and_checks(), testing::Pair(2, 0)) << "a higher cost needs no knock-out of its own";
+  dearer.setup.condition.cost_ns /= 4;
+  EXPECT_THAT(outages_and_checks(), testing::Pair(2, 1));
+  trials.pop_back();
   trials.back().outcome = model::Outcome::kRecovered;
   EXPECT_THAT(outages_and_checks(), testing::Pair(1, 0));
 }
