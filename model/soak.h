@@ -184,7 +184,7 @@ struct Trial {
   TrialRole role = TrialRole::kSweep;
   std::vector<Fault> knocked_out = {};
   std::vector<Fault> failures = {};         // Of `persists`: the errors, time-outs and limits.
-  std::vector<Rate> rates = {};             // Of `persists`, in its order.
+  std::vector<Rate> rates = {};             // Of `persists` in its order, and under a cost of further loops.
   std::optional<HealthChange> health = {};  // Absent: the soak reports none.
   bool settled = false;                     // kRecovered, but other rates stay changed.
   bool is_void = false;                     // kNotMade because of the machine or the load tool; it is made again.
