@@ -92,16 +92,17 @@ std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& t
 void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Confirmation& outage) {
   std::vector<Rate>& work = outage.work;
   std::ranges::stable_sort(work, std::greater(), [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
-  std::vector<Fault> proven;
+  std::set<Fault> proven;
   const auto prove = [&](const std::optional<Rate>& rate) {
     if (!rate) return;
-    proven.push_back(rate->fault);
+    proven.insert(rate->fault);
     if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
   };
-  if (!outage.prevented_by.empty()) prove(nested);
+  prove(nested);
   for (const Trial* trial : cured) prove(RateIn({trial}, trial->setup.condition.slowed.value_or(Fault())));
   std::ranges::stable_sort(work, {}, [&](const Rate& rate) {
-    return std::tuple(rate.fault != outage.setup.condition.slowed, std::ranges::find(proven, rate.fault),
+    return std::tuple(rate.fault != outage.setup.condition.slowed, !nested || rate.fault != nested->fault,
+                      !proven.contains(rate.fault),
                       std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
   });
 }
@@ -123,7 +124,7 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
     else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
       outage.failures.push_back(rate);
   std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
-  RankWork(NestedWork(catalogue, *series.stayed.front()), cured, outage);
+  RankWork(lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
   const auto function = [&](const Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);
     return site != nullptr ? site->function : FunctionId{};
