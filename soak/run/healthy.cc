@@ -37,6 +37,7 @@ void Healthy::Add(const model::TrialRecord& record, Span span) {
 }
 
 void Healthy::AddWithoutFailures(const model::TrialRecord& control) {
+  if (control.plan.setup.condition.slowed) return;
   const Measures measures(control);
   const Span span{control.trigger_begin, control.looks.size()};
   if (measures.health_gap_ns() == 0 || !measures.IsHealthBack(span) || !measures.IsHealthBack(span.Part(2, 3))) return;

@@ -21,26 +21,22 @@ std::string Told(const Trial& trial) {
 // Of the soak as configured, only real time has a say.
 bool HasSay(const Trial& trial) { return trial.clock == model::Clock::kReal || !trial.setup.condition.IsNone(); }
 
-// A control is watched for longer than any system before its trigger, so it may show housekeeping that is no part of
-// the outage.
-bool FailsToo(const Trial& control, const std::vector<model::Fault>& failures) {
+// Whether the outage of `stayed` comes without the trigger too. A control is watched for longer than any system before its
+// trigger, so it may show background tasks that are no part of the outage.
+bool FailsToo(const Trial& control, const Trial& stayed, const std::vector<model::Fault>& failures) {
   if (IsUnhealthy(control)) return true;
-  if (control.outcome != Outcome::kStayed && control.outcome != Outcome::kDown) return false;
-  const auto shows = [&](const model::Fault& fault) { return std::ranges::count(control.failures, fault) > 0; };
-  return !failures.empty() && 2 * std::ranges::count_if(failures, shows) >= std::ssize(failures);
-}
-
-// A condition makes the soak's own chores fail, and they may come too seldom to fall into the end of each watch.
-bool ShowsAllOfIt(const Trial& control, const Trial& stayed, const std::vector<model::Fault>& failures) {
-  const auto rose = [&](const model::Fault& fault) { return std::ranges::count(control.rose, fault) > 0; };
-  return !control.setup.condition.IsNone() && (!stayed.health || stayed.health->back) && !failures.empty() &&
-         std::ranges::all_of(failures, rose);
-}
-
-// In good health the outage is its extra work, whichever errors come with it.
-bool WastesAsMuch(const Trial& control, const Trial& stayed) {
-  return !HasLostHealth(stayed) && FeedsSlowedLoop(control) && ExtraOfSlowed(stayed) > 0 &&
-         kMoved * ExtraOfSlowed(control) > ExtraOfSlowed(stayed);
+  // In good health the outage is its extra work, whichever errors come with it.
+  if (!HasLostHealth(stayed) && FeedsSlowedLoop(control) && ExtraOfSlowed(stayed) > 0 &&
+      kMoved * ExtraOfSlowed(control) > ExtraOfSlowed(stayed))
+    return true;
+  if (failures.empty()) return false;
+  const auto among = [&](const std::vector<model::Fault>& some) {
+    return std::ranges::count_if(failures, [&](const model::Fault& one) { return std::ranges::count(some, one) > 0; });
+  };
+  const bool is_down = control.outcome == Outcome::kStayed || control.outcome == Outcome::kDown;
+  if (is_down && 2 * among(control.failures) >= std::ssize(failures)) return true;
+  // A condition makes background tasks fail, and they may come too seldom to fall into the end of each watch.
+  return !control.setup.condition.IsNone() && !HasLostHealth(stayed) && among(control.rose) == std::ssize(failures);
 }
 
 // Returns how many more systems with the trigger are wanted now.
@@ -108,14 +104,13 @@ int CountControls(const model::Trigger& trigger, const Trials& trials, const Rul
       continue;
     }
     // A short control can show that the system fails by itself, but not that it does not.
-    const bool fails = FailsToo(*trial, failures) || ShowsAllOfIt(*trial, *series.stayed.front(), failures) ||
-                       WastesAsMuch(*trial, *series.stayed.front());
+    const bool fails = FailsToo(*trial, *series.stayed.front(), failures);
     if (fails || IsAsLong(*trial, series.stayed)) series.controls.push_back(trial);
     if (!fails) continue;
     ++series.failed_controls;
     series.why = trial->setup.condition.IsNone() ? "the system gets into trouble without the trigger, too (" +
                                                        Told(*trial) + "): is this machine too busy for its load?"
-                                                 : "under this stress setting a control has the same failures";
+                                                 : "under this stress setting a control shows the outage too";
   }
   healthy.no = series.failed_controls;
   healthy.yes = static_cast<int>(series.controls.size()) - healthy.no;
