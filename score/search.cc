@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <memory>
 #include <ranges>
 #include <span>
 #include <tuple>
@@ -177,12 +178,12 @@ int64_t EndOf(const Trial& trial) {
 }
 
 // Later controls of the same setup were made for other outages.
-int64_t EndOfControls(const model::Confirmation& outage, int64_t since_ns, const Search& search) {
+int64_t EndOfControls(const model::Confirmation& outage, std::span<const Trial> trials) {
   int wanted = std::min(outage.without_of, (outage.without > 0 ? 2 : 1) * outage.with);
   int64_t end_ns = 0;
-  for (const Trial& trial : search.trials)
-    if (trial.setup == outage.setup && trial.role == TrialRole::kControl && trial.made_ns >= since_ns &&
-        trial.outcome != Outcome::kNotMade && trial.outcome != Outcome::kUndecided && wanted-- > 0)
+  for (const Trial& trial : trials)
+    if (trial.setup == outage.setup && trial.role == TrialRole::kControl && trial.outcome != Outcome::kNotMade &&
+        trial.outcome != Outcome::kUndecided && wanted-- > 0)
       end_ns = std::max(end_ns, EndOf(trial));
   return end_ns;
 }
@@ -214,16 +215,25 @@ Miss WhyMissed(const model::Catalogue& catalogue, const model::Findings& finding
 
 std::optional<Times> TimeTo(const model::Confirmation& outage, const Search& search) {
   std::vector<const Trial*> series;
+  const Trial* const end = std::to_address(search.trials.end());
+  const Trial* first_knock_out = end;  // It follows the confirmation, so later repeats only add evidence.
   int64_t knocked_out_ns = 0;
   for (const Trial& trial : search.trials) {
     if (trial.earlier || trial.setup != outage.setup || !SameButLength(trial.trigger, outage.trigger)) continue;
-    if (trial.role == TrialRole::kKnockOut) knocked_out_ns = std::max(knocked_out_ns, EndOf(trial));
+    if (trial.role == TrialRole::kKnockOut && !series.empty()) {
+      first_knock_out = std::min(first_knock_out, &trial);
+      if (outage.prevented_by.empty() || std::ranges::count(trial.knocked_out, outage.prevented_by.front().fault) > 0)
+        knocked_out_ns = std::max(knocked_out_ns, EndOf(trial));
+    }
     if (!model::Repeats(trial.role)) continue;
-    if (!series.empty() && series.back()->trigger != trial.trigger) series.clear();  // That length was refuted.
-    series.push_back(&trial);
+    if (!series.empty() && series.back()->trigger != trial.trigger) {  // That length was refuted.
+      series.clear();
+      first_knock_out = end;
+    }
+    if (first_knock_out == end) series.push_back(&trial);
   }
   if (series.empty()) return std::nullopt;
-  int64_t end_ns = EndOfControls(outage, series.front()->made_ns, search);
+  int64_t end_ns = EndOfControls(outage, {series.front(), first_knock_out});
   for (const Trial* trial : series) end_ns = std::max(end_ns, EndOf(*trial));
   const int64_t begin_ns = std::ranges::find(search.trials, false, &Trial::earlier)->made_ns;
   const auto seconds = [&](int64_t at_ns) { return static_cast<double>(at_ns - begin_ns) / 1e9; };

@@ -217,10 +217,12 @@ TEST_F(OutageScoreTest, TheFirstTrueOutageIsTimedByTheTrialsThatItNeeded) {
   model::Confirmation& outage = AddOutage({kTimeout}, {kApply});
   outage.trigger = AddTrial(kSlowApply, TrialRole::kConfirm, Outcome::kStayed, 100).trigger;
   outage.setup.condition = kSlowApply;
-  outage.with = 1;
+  outage.with = 2;
   outage.without_of = 2;
   AddTrial(kSlowApply, TrialRole::kControl, Outcome::kRecovered, 110);
-  AddTrial(kSlowApply, TrialRole::kKnockOut, Outcome::kRecovered, 200);
+  AddTrial(kSlowApply, TrialRole::kKnockOut, Outcome::kRecovered, 200).knocked_out = {kTimeout};
+  AddTrial(kSlowApply, TrialRole::kKnockOut, Outcome::kStayed, 700).knocked_out = {kBudget};
+  AddTrial(kSlowApply, TrialRole::kConfirm, Outcome::kStayed, 800);
   AddTrial(kSlowApply, TrialRole::kControl, Outcome::kRecovered, 900);
   const Times times = ScoreWith(kTruth).value().first_true.value_or(Times{});
   EXPECT_EQ(times.confirmed_s, 158);
