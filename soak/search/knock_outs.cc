@@ -192,7 +192,7 @@ class Searching {
       if (search.missing.empty()) AskUntried(rank, leads, search);
       if (!search.missing.empty()) break;
     }
-    if (search.missing.empty() && search.prevented_by.empty()) AskAgain(search);
+    if (search.missing.empty()) search.prevented_by.empty() ? AskAgain(search) : AskOthers(search);
     return search;
   }
 
@@ -308,6 +308,15 @@ class Searching {
           alone == results_.end() || ResultOf(alone->second) == Votes::Result::kOpen)
         Ask({suspect.fault}, 1, asked);
     search.again = std::move(asked.missing);
+  }
+
+  // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
+  void AskOthers(Search& search) const {
+    Search asked;
+    for (const Suspect& one : suspects_ | std::views::take(kGroup))
+      if (one.rank <= Rank::kLimit && (one.state == State::kUntried || one.state == State::kPromising))
+        Ask({one.fault}, 1, asked);
+    search.others = std::move(asked.missing);
   }
 
   void Ask(std::vector<Fault> group, int number, Search& search) const {

@@ -3,8 +3,8 @@
 //   the trials that confirm it => suspects, by rank => alone or in groups => a group that prevents it is narrowed
 //
 // A suspect is a condition that a healthy system lacks, that arose after the trigger, and that can be knocked out. The
-// search ends with the first rank that has a necessary suspect which keeps firing. A bad order costs time, not truth.
-// Pure.
+// search has its answer with the first rank that has a necessary suspect which keeps firing. A bad order costs time, not
+// truth. Pure.
 #pragma once
 
 #include <set>
@@ -21,6 +21,8 @@ struct Search {
   std::vector<model::Prevention> prevented_by = {};  // The line to repair comes first.
   // Nothing is necessary, but one trial may have cleared a time-out or limit by chance. These try each once more.
   std::vector<model::TrialPlan> again = {};
+  // A line is known. These try the other time-outs and limits, which may belong to the same loop.
+  std::vector<model::TrialPlan> others = {};
   int trials = 0;
   bool is_hopeful = true;  // False: it stays down even without all time-outs and limits, or needs many of them.
   // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <deque>
 #include <functional>
 #include <random>
 
@@ -335,6 +336,33 @@ TEST_F(OneOddTrial, TwoBadControlsAmongAHundredRemoveNoFinding) {
 }
 
 // Of 20 errors one is necessary, and up to two crash the system when they are knocked out.
+TEST(KnockOuts, EachTimeOutOfALoopIsNamedAndTheFirstLeadsWhicheverWasTriedFirst) {
+  model::Catalogue catalogue;
+  std::vector<Fault> late;
+  for (uint64_t site = 100; site < 106; ++site) {
+    late.push_back({{site}, Kind::kThrow});
+    catalogue.sites[{site}].guard = 0;
+    catalogue.sites[{site}].role.checks = model::Checks::kWait;
+  }
+  const Trial stayed = TrialOf({{}, {.event = "restart"}}, Outcome::kStayed, late);
+  for (const Fault& hint : late) {
+    std::deque<Trial> made;
+    Trials trials;
+    const auto search = [&] {
+      return KnockOuts(catalogue, {.stayed = {&stayed}}, trials, {.proven = {hint}}, model::Clock::kReal);
+    };
+    for (Search now = search(); !now.missing.empty() || !now.others.empty(); now = search()) {
+      const TrialPlan& plan = (now.missing.empty() ? now.others : now.missing).front();
+      const bool cures =
+          std::ranges::count(plan.knocked_out, late[1]) + std::ranges::count(plan.knocked_out, late[5]) > 0;
+      trials.push_back(&made.emplace_back(TrialOf(plan, cures ? Outcome::kRecovered : Outcome::kStayed, late)));
+    }
+    EXPECT_THAT(search().prevented_by,
+                ElementsAre(model::Prevention{late[1], 0, 3, true}, model::Prevention{late[5], 0, 3, true}));
+    EXPECT_EQ(search().trials, 10);
+  }
+}
+
 TEST(KnockOuts, HalvingFindsTheNecessarySuspectWhereverItStands) {
   model::Catalogue catalogue;
   std::vector<Fault> errors;
