@@ -76,6 +76,10 @@ const Stmt* BodyThatBreakLeaves(const clang::ASTContext& context, const std::vec
   return nullptr;
 }
 
+bool Polls(const Stmt* stmt) {
+  return llvm::isa<clang::ForStmt, clang::WhileStmt, clang::DoStmt>(stmt) && PauseOf(stmt) != model::Pause::kNone;
+}
+
 // A call that is given a length or a point of time, and says whether it succeeded.
 bool LooksLikeWait(const clang::CallExpr* call) {
   return call->getType()->isBooleanType() &&
@@ -132,6 +136,7 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
   guarding.own_error = std::ranges::any_of(point->second.forces, [](const Force& force) { return !force.around; });
   guarding.in_predicate = IsPredicate();
   guarding.waits = !grounds.waits.empty();
+  guarding.polls = guarding.in_predicate && std::ranges::any_of(path_, Polls);
   for (const clang::CallExpr* call : grounds.awaited)
     if (LooksLikeWait(call) && ClassifyPredicate(unit_.scope, call) != "")
       guarding.wrappers.insert(model::AwaitedBy(TitleOf(unit_, AsWritten(call->getDirectCallee()))));

@@ -304,8 +304,12 @@ Detector JudgeBound(Kind checks, const Subject& subject, const Guarding& guardin
   }
   if (IsClamp(then, condition)) return Missing(checks, "only takes the smaller or larger one");
   const Effects effects = EffectsOfBranch(then, guarding.once);
-  if (guarding.in_predicate && effects.selects && !effects.writes)
+  if (guarding.in_predicate && effects.selects && !effects.writes) {
+    // A forced answer of the predicate would not bring what its loop waits for.
+    if (guarding.polls && checks == Kind::kTime && !guarding.waits)
+      return Hooked(checks, {Reaction::kGivesUp, "what it guards ends a loop that polls"});
     return Covered(checks, "selects the value of a predicate, which is hooked");
+  }
   Handled change = Change(effects, guarding, sure);
   if (change.empty()) change = Change(EffectsOfBranch(otherwise, guarding.once), guarding, sure);
   if (!change.empty()) return Hooked(checks, change);

@@ -41,6 +41,7 @@ struct Guarding {
   bool own_error = false;     // The condition itself is the guard of a hooked error.
   bool in_predicate = false;  // The calls of `function` are hooked.
   bool waits = false;         // A timed wait of `function` decides the condition.
+  bool polls = false;         // Of `in_predicate`: it lies in a loop that pauses.
   std::set<std::string> wrappers = {};  // Functions that it calls and that may be timed waits (model::AwaitedBy).
 };
 
