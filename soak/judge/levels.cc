@@ -65,7 +65,8 @@ std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting) {
   if (!lasting) return lengths;
   // A margin tells when a check fired, not which length it needs: after a stall of the load, all fire at the stall's end.
   for (const int64_t length_ns : kStallNs)
-    if (2 * length_ns <= own_ns && (lengths.empty() || length_ns < lengths.back())) lengths.push_back(length_ns);
+    if (2 * length_ns <= own_ns && std::ranges::count(lengths, length_ns) == 0) lengths.push_back(length_ns);
+  std::ranges::sort(lengths, std::greater());
   return lengths;
 }
 

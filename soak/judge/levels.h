@@ -26,7 +26,7 @@ std::vector<int64_t> LengthsFor(std::span<const model::Margin> margins);
 
 // The shorter lengths that are worth a trial after this one, the longest first: those of the time-outs and limits that
 // fired in it, and one in each wide gap. Where none is known they are those of kStallNs.
-// `lasting`: only the time-outs and limits count that keep firing, and gaps stay. Those of kStallNs follow below them.
+// `lasting`: only the time-outs and limits count that keep firing, and those of kStallNs fill the gaps.
 std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting);
 
 // The time-outs and limits that its trigger brought nearer, and was too short to fire.

@@ -59,6 +59,8 @@ TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   stall.failures = {kServe};
   stall.margins.push_back({.fault = kServe, .fires_after_ns = kSecond});
   EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(2 * kSecond, kStallNs[2]));
+  stall.margins.back().fires_after_ns = 100 * kMillisecond;
+  EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(kStallNs[1], kStallNs[2])) << "it may have to fire many times";
   for (model::Margin& margin : stall.margins) margin.fires_after_ns = stall.trigger.length_ns;
   EXPECT_THAT(ShorterLengths(stall, true), ElementsAre(kStallNs[1], kStallNs[2])) << "all fired at the stall's end";
 }
