@@ -61,6 +61,8 @@ double ExtraTime(const Measures& measures, const Series& loop, Span late) {
   const double usual = measures.Rate(loop, measures.before()), before = measures.Occupancy(loop, measures.before());
   const double more = std::max(0.0, measures.Occupancy(loop, late) - before);
   const double rate = measures.Rate(loop, late), each = rate > 0 ? measures.Occupancy(loop, late) / rate : 0;
+  // A thread that accepts connections spends its whole life in a few long iterations.
+  if (before >= kMostlyWaits && before * kSecond >= usual * kLookNs) return 0;
   if (usual > 0) return std::clamp((rate - usual) * (each < kWaitingSeconds ? each : before / usual), 0.0, more);
   // An iteration is timed when it ends. One that outlasted all the looks at rest shows a thread that waited for work.
   const auto since = std::span(loop.time_us).subspan(std::min(loop.time_us.size(), measures.before().end));

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "simulated_system.h"
+#include "soak/tuning.h"
 #include "store/convert.h"
 
 namespace csnake::soak {
@@ -49,6 +50,20 @@ TEST(Judge, RetriesKeepALongStallAliveAndSurviveAShortOne) {
       << "the loop that takes more time comes before one that grew by more";
   EXPECT_EQ(trial.output, "simulated");
   EXPECT_EQ(After(0.1, {.attempts = 5}).outcome, Outcome::kRecovered);
+}
+
+TEST(Judge, ALoopThatWaitsForWorkDoesNotLeadTheExtraWork) {
+  model::TrialRecord record = Simulation({.attempts = 5}).Record(Simulation::Stall(0.6));
+  model::Series accepts{.fault = {kUnreached, Kind::kDelay}};
+  accepts.in_health = static_cast<uint64_t>(record.healthy_ns / kLookNs);
+  for (size_t look = 0; look < record.looks.size(); ++look) {
+    accepts.counts.push_back(look < record.trigger_end ? 1 : 6);
+    accepts.time_us.push_back(accepts.counts.back() * 700'000);
+  }
+  record.series.push_back(accepts);
+  const Trial trial = Judge(record);
+  EXPECT_THAT(trial.persists, Contains(accepts.fault));
+  EXPECT_EQ(trial.persists.at(2).site, kServeLoop);
 }
 
 TEST(Judge, FailuresAloneShowAnOutageWhereNoHealthIsReported) {
