@@ -46,7 +46,6 @@ constexpr int64_t kUncheckedMaxNs = 10 * kJumpErrorMaxNs;
 constexpr int kChecksToTrust = 50;           // In a row, without a thread that the yields had passed over.
 constexpr int64_t kPatienceNs = 200'000;     // Real time: until the keeper asks about threads that have not come back.
 constexpr int64_t kObserveNs = 5'000'000;    // Between two calls of the observers in a system that never sleeps.
-constexpr int64_t kSocketsNs = 20'000'000;   // Real time: between two readings of the kernel's table of sockets.
 constexpr int64_t kLostSliceNs = 1'000'000;  // Real time: a yield that loses so much has met another program,
 constexpr int64_t kRestTimes = 20;           // and the next one comes after so many times that loss.
 constexpr int kChecksWhenPreempted = 3;      // In a row. A check of very many threads is always preempted.
@@ -365,7 +364,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     const uint32_t used = std::min<uint32_t>(Load(page_->watched_used), CSNAKE_WATCHED_SOCKETS);
     std::set<uint64_t> inodes(page_->watched, page_->watched + used);
     inodes.erase(0);
-    if (!inodes.empty() && RealNs() < sockets_ns_) return true;
+    const int64_t begin_ns = RealNs();
+    if (!inodes.empty() && !pacer_.IsDue(begin_ns)) return true;
     std::optional<std::set<uint64_t>> awaiting = std::set<uint64_t>();
     for (const auto& [id, thread] : threads_.all()) {
       if (inodes.empty() || thread.IsSupervisor() || id != thread.process) continue;
@@ -376,7 +376,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     for (uint64_t& inode : std::span(page_->watched, used))
       if (const uint64_t one = Load(inode); inodes.contains(one) && !(awaiting && awaiting->contains(one)))
         Replace(inode, one, 0);
-    if (awaiting && !awaiting->empty()) return sockets_ns_ = RealNs() + kSocketsNs, true;
+    if (awaiting && !awaiting->empty()) return pacer_.NoteOwed(begin_ns, RealNs()), true;
+    pacer_ = {};
     Store(page_->watched_used, 0);
     for (uint32_t i = 0; i < used; ++i)  // A thread may have run meanwhile.
       if (Load(page_->watched[i]) != 0) csnake_raise_to(&page_->watched_used, i + 1);
@@ -409,7 +410,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   int64_t unchecked_ns_ = 0;  // The sum of the jumps since the kernel said that all threads sleep.
   int64_t clean_checks_ = 0;
   int64_t observed_ns_ = 0;
-  int64_t sockets_ns_ = 0;
+  TablePacer pacer_;
   int64_t shared_until_ns_ = 0;
   int64_t jumped_ns_ = 0;
   uint32_t turn_ = 0;

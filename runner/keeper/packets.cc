@@ -5,6 +5,7 @@
 #include <poll.h>
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <fstream>
 #include <sstream>
 #include <string>
@@ -74,6 +75,12 @@ std::optional<std::set<uint64_t>> AwaitingResend(pid_t process, const std::set<u
   if (!(table << std::ifstream(fmt::format("/proc/{}/net/tcp", process)).rdbuf())) return std::nullopt;
   table << std::ifstream(fmt::format("/proc/{}/net/tcp6", process)).rdbuf();
   return AwaitingResend(table.view(), inodes);
+}
+
+void TablePacer::NoteOwed(int64_t begin_ns, int64_t end_ns) {
+  constexpr int64_t kLeastPauseNs = 20'000'000, kReadingsInPause = 10;
+  if (!since_ns_) since_ns_ = begin_ns;
+  next_ns_ = end_ns + std::max(kLeastPauseNs, std::min(end_ns - *since_ns_, kReadingsInPause * (end_ns - begin_ns)));
 }
 
 }  // namespace csnake::runner

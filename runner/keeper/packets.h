@@ -29,4 +29,16 @@ std::set<uint64_t> AwaitingResend(std::string_view table, const std::set<uint64_
 // The same in the network of that process. Absent: /proc does not tell. Cost: a millisecond or more.
 std::optional<std::set<uint64_t>> AwaitingResend(pid_t process, const std::set<uint64_t>& inodes);
 
+// When that table is read again while packets are owed, in real time. The clock stands during a reading, which takes a
+// tenth of a second after a storm of connections. So the pauses grow with the wait, until readings are a small part of it.
+class TablePacer {
+ public:
+  bool IsDue(int64_t now_ns) const { return now_ns >= next_ns_; }
+  void NoteOwed(int64_t begin_ns, int64_t end_ns);  // Of the reading that showed it.
+
+ private:
+  std::optional<int64_t> since_ns_;
+  int64_t next_ns_ = 0;
+};
+
 }  // namespace csnake::runner

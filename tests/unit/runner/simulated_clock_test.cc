@@ -275,6 +275,20 @@ TEST_F(Simulated, TheRuntimesStallsAndCostsAreOnIt) {
   EXPECT_EQ(state_.keeps_real_time, "");
 }
 
+TEST(TablePacer, SlowReadingsTakeLittleOfALongWaitAndAtMostDoubleAShortOne) {
+  constexpr int64_t kReadingNs = kSecond / 10, kStepNs = kSecond / 1000;
+  TablePacer pacer;
+  int64_t reading_ns = 0;
+  for (int64_t now_ns = 0; now_ns < 60 * kSecond; now_ns += kStepNs) {
+    if (!pacer.IsDue(now_ns)) continue;
+    pacer.NoteOwed(now_ns, now_ns + kReadingNs);
+    now_ns += kReadingNs;
+    reading_ns += kReadingNs;
+    EXPECT_TRUE(pacer.IsDue(2 * now_ns));
+  }
+  EXPECT_LT(reading_ns, 6 * kSecond);
+}
+
 TEST(AwaitingResend, AWatchedSocketAwaitsItsOwnTimerOrThatOfItsPeer) {
   constexpr std::string_view kTable =
       R"(  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
