@@ -250,6 +250,7 @@ class Follower {
     outage_.clock = !IsAsConfigured() ? stayed.front()->clock : shows_simulated ? Clock::kSimulated : Clock::kReal;
     const Search& search = outage_.search = KnockOuts(catalogue, outage_.series, trials_, leads, outage_.clock);
     outage_.missing = search.missing;
+    if (outage_.clock == Clock::kSimulated) outage_.explaining = search.others;
     outage_.further.insert(outage_.further.end(), search.again.begin(), search.again.end());
     if (search.nothing_sustains && !search.prevented_by.empty()) {
       outage_.state = State::kDamage;
@@ -275,11 +276,11 @@ class Follower {
       series.stayed.push_back(one);
     }
     if (series.stayed.size() < kFresh) {
-      outage_.shorter = {table_.Next({first_.setup, shortest, TrialRole::kBisect, {}, 0, outage_.clock})};
+      outage_.explaining = {table_.Next({first_.setup, shortest, TrialRole::kBisect, {}, 0, outage_.clock})};
       return;
     }
     Search search = KnockOuts(catalogue, series, trials_, leads, outage_.clock);
-    if (search.is_hopeful) outage_.shorter = search.missing;
+    if (search.is_hopeful) outage_.explaining = search.missing;
     if (!search.missing.empty() || search.prevented_by.empty() || !search.prevented_by.front().keeps_firing) return;
     search.trials += outage_.search.trials;
     outage_.search = std::move(search);
@@ -301,9 +302,14 @@ class Follower {
   }
 
   // A limit that only cuts work into batches prevents any backlog when it is knocked out, and throws nothing away.
+  // A virtual call hides the limit behind a predicate. Without a cost no backlog lasts, so its reversed answer will do.
   bool IsRenewed(const model::Prevention& line) const {
+    const Trials& stayed = outage_.series.stayed;
+    const auto is_reversed = [&](const model::Rate& rate) { return rate.fault == line.fault && rate.reversed; };
+    const bool refuses = IsAsConfigured() && line.fault.kind == model::Kind::kNegation &&
+                         std::ranges::any_of(stayed.front()->rates, is_reversed);
     return line.keeps_firing &&
-           (!IsWatchedLong() || std::ranges::count(InMost(outage_.series.stayed, &Trial::failures), line.fault) > 0);
+           (!IsWatchedLong() || refuses || std::ranges::count(InMost(stayed, &Trial::failures), line.fault) > 0);
   }
 
   bool IsWatchedLong() const { return std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0; }

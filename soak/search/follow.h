@@ -37,7 +37,8 @@ struct Outage {
   model::Clock clock = model::Clock::kReal;    // Of its knock-outs, and of the trials that shrink it.
   std::vector<model::TrialPlan> missing = {};  // For its confirmation, or else for its explanation.
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
-  std::vector<model::TrialPlan> shorter = {};  // They try to explain an unexplained outage at its tipping point.
+  // They look for further lines, or for a first one at the tipping point. No verdict waits for them either.
+  std::vector<model::TrialPlan> explaining = {};
 };
 
 // It is confirmed, or may still be.

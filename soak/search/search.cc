@@ -125,11 +125,8 @@ void SoakSearch::WantShrunk(const Outage& outage) {
   const Bisection lengths = LengthsOf(table_, outage.condition, outage.trigger);
   if (const auto length_ns = lengths.Next())
     want(outage.condition, WithLength(outage.trigger, *length_ns), as_configured ? kLikely : kUnlikely * kUnlikely);
-  for (const TrialPlan& plan : outage.shorter)
+  for (const TrialPlan& plan : outage.explaining)
     wanted_.push_back({.plan = plan, .promise = as_configured ? kLikely : 1, .is_conditional = !as_configured});
-  for (const TrialPlan& plan : outage.search.others)
-    if (plan.clock == model::Clock::kSimulated)
-      wanted_.push_back({.plan = plan, .promise = kLetDown, .is_conditional = !as_configured});
   if (!Searches()) return;
   if (auto probe = !outage.condition.slowed && VariesRate() ? CapacityOf(table_).missing : std::nullopt) {
     probe->clock = subject_.survey.clock;

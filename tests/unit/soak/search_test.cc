@@ -336,6 +336,26 @@ TEST_F(OneOddTrial, TwoBadControlsAmongAHundredRemoveNoFinding) {
 }
 
 // Of 20 errors one is necessary, and up to two crash the system when they are knocked out.
+TEST(KnockOuts, APredicateOfNoKnownCategoryExplainsWasteInGoodHealthIfItsAnswerIsReversed) {
+  constexpr Fault kHasNoRoom{{100}, Kind::kNegation, 0}, kError{{101}, Kind::kThrow};
+  model::Catalogue catalogue;
+  catalogue.sites[kHasNoRoom.site].kind = Kind::kNegation;
+  for (const bool reversed : {true, false}) {
+    const auto make = [&](const TrialPlan& plan) {
+      const bool stays = !plan.trigger.IsNothing() && plan.knocked_out.empty();
+      Trial trial = TrialOf(plan, stays ? Outcome::kStayed : Outcome::kRecovered, {kError});
+      trial.health = {100, 90, true};
+      if (stays) trial.persists.push_back(kHasNoRoom);
+      if (stays) trial.rates.push_back({.fault = kHasNoRoom, .per_second = 25, .reversed = reversed});
+      return trial;
+    };
+    std::vector<Trial> trials{make({{}, {.event = "restart"}})};
+    for (std::vector<TrialPlan> missing; !(missing = MissingOf(catalogue, trials)).empty();)
+      trials.push_back(make(missing.front()));
+    EXPECT_EQ(Conclude(catalogue, trials).confirmed.size(), reversed ? 1U : 0U);
+  }
+}
+
 TEST(KnockOuts, EachTimeOutOfALoopIsNamedAndTheFirstLeadsWhicheverWasTriedFirst) {
   model::Catalogue catalogue;
   std::vector<Fault> late;
