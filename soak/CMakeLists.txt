@@ -6,6 +6,6 @@ csnake_library(soak SOURCES margin_summary.cc session.cc stored.cc survival.cc s
                             run/real_world.cc run/recorder.cc run/speed.cc run/start.cc run/survey.cc run/system.cc
                             search/agenda.cc search/bisection.cc search/capacity.cc search/conclusions.cc
                             search/confirm.cc search/costs.cc search/follow.cc search/knock_outs.cc search/outages.cc
-                            search/required.cc search/search.cc search/shrink.cc search/stalls.cc search/table.cc
-                            search/wanted.cc
+                            search/required.cc search/search.cc search/shrink.cc search/stalls.cc search/suspects.cc
+                            search/table.cc search/wanted.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)

@@ -8,10 +8,8 @@
 #include <tuple>
 #include <utility>
 
-#include "model/knock_out.h"
 #include "soak/judge/judge.h"
-#include "soak/judge/signs.h"
-#include "soak/search/calls.h"
+#include "soak/search/suspects.h"
 #include "soak/search/vote.h"
 
 namespace csnake::soak {
@@ -19,18 +17,6 @@ namespace {
 
 using model::Fault;
 using model::Trial;
-
-// An engineer can change a time-out or a limit. Of other conditions many prevent an outage only by doing less work.
-// An outage runs much code that a healthy system never does. Most conditions there are its effects, so those come first
-// that a healthy system asks too, or that end in an error.
-enum class Rank : uint8_t {
-  kTimeOut,
-  kLimit,
-  kInNewCode,  // Time-outs and limits that a healthy system never asks.
-  kError,      // Other errors, and other conditions whose answer is reversed.
-  kOther,
-  kEnded,  // A failure that does not keep firing.
-};
 
 enum class State : uint8_t {
   kUntried,
@@ -40,103 +26,11 @@ enum class State : uint8_t {
   kSilent,  // Its knock-out crashed the system or changed nothing, which says nothing.
 };
 
-struct Suspect {
-  Fault fault;
-  Rank rank = Rank::kOther;
+struct Tried : Suspect {
   State state = State::kUntried;
   int prevented = 0;
   int stayed = 0;
-  const model::Site* site = nullptr;
 };
-
-bool HasSetting(const model::Catalogue& catalogue, const model::Formula& formula) {
-  if (formula.op == model::Op::kTerm) return formula.stable && catalogue.IsStable(formula.name);
-  return std::ranges::any_of(formula.arguments, [&](const auto& part) { return HasSetting(catalogue, part); });
-}
-
-// Whether its condition compares with a value that is fixed when the program starts.
-bool HasSetting(const model::Catalogue& catalogue, const model::Site& site) {
-  const model::Function* function = catalogue.Find(site.function);
-  if (function == nullptr) return false;
-  const auto branch =
-      std::ranges::find(function->branches, site.guard >= 0 ? site.guard : site.branch, &model::Branch::number);
-  return branch != function->branches.end() && HasSetting(catalogue, branch->condition);
-}
-
-// Of a suspect that keeps firing.
-Rank RankOf(const Fault& fault, const model::Role& role, const Trial& trial, bool is_failure) {
-  const auto rate = std::ranges::find(trial.rates, fault, &model::Rate::fault);
-  const bool reversed = rate != trial.rates.end() && rate->reversed;
-  const bool known = reversed || trial.earlier || !model::HasOutcomes(fault.kind);
-  // Either outcome of a limit may be the one that matters: "full", or "there are attempts left".
-  if (ChecksLimit(role) && (is_failure || reversed)) return known ? Rank::kLimit : Rank::kInNewCode;
-  if (ChecksTime(role) && is_failure) return known ? Rank::kTimeOut : Rank::kInNewCode;
-  return is_failure || reversed ? Rank::kError : Rank::kOther;
-}
-
-// Without a condition that only paces, the system is faster, which prevents any outage and explains none.
-bool IsSuspect(const model::Site& site) {
-  return model::CanBeKnockedOut(site) &&
-         (site.role.reaction != model::Reaction::kWaits || site.role.checks == model::Checks::kWait);
-}
-
-// Whether a time-out or a library error keeps occurring that no knock-out can reach. It may sustain the outage.
-bool HasUntouchable(const model::Catalogue& catalogue, const Series& series) {
-  return std::ranges::any_of(InMost(series.stayed, &Trial::failures), [&](const Fault& fault) {
-    const model::Site* site = catalogue.Find(fault.site);
-    return site != nullptr && !IsSuspect(*site) && (fault.kind == model::Kind::kLibraryError || ChecksTime(site->role));
-  });
-}
-
-// In the order in which they arose: a cause comes before its effects.
-std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& series) {
-  const std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
-  const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
-  std::vector<Fault> arose = InMost(series.stayed, &Trial::rose);
-  arose.insert(arose.end(), persists.begin(), persists.end());
-  // A control may have a time-out once that keeps firing in the outage.
-  std::set<Fault> left_out;
-  for (const Fault& fault : InMost(series.controls, &Trial::rose))
-    if (std::ranges::count(failures, fault) == 0) left_out.insert(fault);
-  for (const Fault& fault : InMost(series.controls, &Trial::failures)) left_out.insert(fault);
-  std::vector<Suspect> suspects;
-  for (const Fault& fault : arose) {
-    const model::Site* site = catalogue.Find(fault.site);
-    if (IsWork(fault) || site == nullptr || !IsSuspect(*site) || !left_out.insert(fault).second) continue;
-    const Rank rank = RankOf(fault, site->role, *series.stayed.front(), std::ranges::count(failures, fault) > 0);
-    const bool keeps_firing = std::ranges::count(persists, fault) > 0;
-    if (keeps_firing || IsExplicit(fault, site->role))
-      suspects.push_back({.fault = fault, .rank = keeps_firing ? rank : Rank::kEnded, .site = site});
-  }
-  return suspects;
-}
-
-// By rank. Within one, a time-out comes before the callers that only pass it on, and a setting before other values.
-std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series) {
-  const std::vector<Suspect> all = Arisen(catalogue, series);
-  std::vector<Suspect> suspects;
-  std::map<Fault, std::tuple<Rank, bool, bool>> places;
-  for (const Suspect& one : all) {
-    const auto any = [&](const auto& test) {
-      return std::ranges::any_of(all,
-                                 [&](const Suspect& other) { return other.rank == one.rank && test(*other.site); });
-    };
-    const model::Site& site = *one.site;
-    // `if (!Wait(deadline)) return kTimedOut;` has two fault points, and one knock-out will do.
-    if (site.kind == model::Kind::kNegation && any([&](const model::Site& other) {
-          return !model::HasOutcomes(other.kind) && other.function == site.function && other.line == site.line;
-        }))
-      continue;
-    const auto callees = PathsFrom(catalogue, series.stayed.front()->rates, site.function);
-    const bool passes_on = site.role.checks == model::Checks::kWait && any([&](const model::Site& other) {
-                             return other.function != site.function && callees.contains(other.function);
-                           });
-    places[one.fault] = {one.rank, passes_on, !HasSetting(catalogue, site)};
-    suspects.push_back(one);
-  }
-  std::ranges::stable_sort(suspects, {}, [&](const Suspect& one) { return places.at(one.fault); });
-  return suspects;
-}
 
 // Differences within kCatchesUp are noise.
 double LossOf(const model::HealthChange& health) { return std::max(0.0, health.before - kCatchesUp * health.after); }
@@ -157,33 +51,33 @@ class Searching {
       : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut, {}, 0, clock},
         needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
         trials_(trials),
-        suspects_(SuspectsOf(catalogue, series)),
         has_untouchable_(HasUntouchable(catalogue, series)),
         loss_(LossOf(series.stayed)) {
+    for (const Suspect& suspect : SuspectsOf(catalogue, series)) suspects_.push_back({suspect});
     const std::set<Fault> ordinary = OrdinaryFailures(trials);
     for (const Trial* trial : trials)
       if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
-    for (Suspect& suspect : suspects_) suspect.state = StateOf(suspect);
+    for (Tried& suspect : suspects_) suspect.state = StateOf(suspect);
   }
 
   Search Run(const Leads& leads) {
     Search search{.trials = made_};
-    for (const Suspect& suspect : suspects_)
+    for (const Tried& suspect : suspects_)
       if (suspect.state == State::kNecessary)
         search.prevented_by.push_back(
             {suspect.fault, suspect.stayed, suspect.stayed + suspect.prevented, suspect.rank != Rank::kEnded});
-    search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Suspect& suspect) {
+    search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Tried& suspect) {
       return suspect.rank == Rank::kEnded || suspect.state == State::kCleared ||
              (suspect.rank == Rank::kOther && suspect.state == State::kSilent);
     });
-    std::ranges::stable_sort(suspects_, {}, [&](const Suspect& suspect) {
+    std::ranges::stable_sort(suspects_, {}, [&](const Tried& suspect) {
       return std::tuple(suspect.rank, !leads.proven.contains(suspect.fault),
                         std::ranges::count(leads.stitched, suspect.fault) == 0);
     });
     for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.
       if (rank == Rank::kEnded && !search.nothing_sustains) break;
-      for (const Suspect& suspect : suspects_)
+      for (const Tried& suspect : suspects_)
         if (suspect.rank == rank && suspect.state == State::kPromising)
           Ask({suspect.fault}, std::max(1, needed_ - suspect.prevented), search);
       if (!search.missing.empty() || !search.prevented_by.empty() || Narrow(search)) break;
@@ -213,7 +107,7 @@ class Searching {
 
   Votes::Result ResultOf(const Votes& votes) const { return votes.By({votes.no > 0 ? kFresh : needed_, kFewFresh}); }
 
-  State StateOf(Suspect& suspect) const {
+  State StateOf(Tried& suspect) const {
     if (const auto alone = results_.find({suspect.fault}); alone != results_.end()) {
       const Votes& votes = alone->second;
       const Votes::Result result = ResultOf(votes);
@@ -230,22 +124,22 @@ class Searching {
   }
 
   // In their order.
-  std::vector<const Suspect*> SuspectsIn(const std::vector<Fault>& group) const {
-    std::vector<const Suspect*> some;
-    for (const Suspect& suspect : suspects_)
+  std::vector<const Tried*> SuspectsIn(const std::vector<Fault>& group) const {
+    std::vector<const Tried*> some;
+    for (const Tried& suspect : suspects_)
       if (std::ranges::count(group, suspect.fault) > 0) some.push_back(&suspect);
     return some;
   }
 
   bool IsOfOneRank(const std::vector<Fault>& group) const {
-    const std::vector<const Suspect*> some = SuspectsIn(group);
-    return std::ranges::all_of(some, [&](const Suspect* one) { return one->rank == some.front()->rank; });
+    const std::vector<const Tried*> some = SuspectsIn(group);
+    return std::ranges::all_of(some, [&](const Tried* one) { return one->rank == some.front()->rank; });
   }
 
   // Retries at several layers each sustain an outage, so no single knock-out ends it. False: none is left to try.
   bool AskAllAtOnce(Search& search) const {
     std::vector<Fault> all;
-    for (const Suspect& one : suspects_)
+    for (const Tried& one : suspects_)
       if (one.rank <= Rank::kInNewCode && one.state != State::kSilent && all.size() < kJointMax &&
           std::ranges::count(all, one.fault.site, &Fault::site) == 0)
         all.push_back(one.fault);
@@ -282,7 +176,7 @@ class Searching {
     if (smallest == nullptr) return false;
     search.is_hopeful = 2 * made_ < kKnockOutsMax;
     const auto& [whole, votes] = *smallest;
-    const std::vector<const Suspect*> members = SuspectsIn(whole);
+    const std::vector<const Tried*> members = SuspectsIn(whole);
     for (size_t part = (members.size() + 1) / 2;; part = (part + 1) / 2) {
       for (size_t end = members.size(); end > 0; end -= std::min(end, part)) {
         std::vector<Fault> rest;
@@ -296,14 +190,14 @@ class Searching {
     }
     search.is_hopeful = true;  // However long the way was, only its repeat is left.
     if (ResultOf(votes) == Votes::Result::kOpen) Ask(whole, std::max(1, needed_ - votes.yes), search);
-    for (const Suspect* one : search.missing.empty() ? members : std::vector<const Suspect*>())
+    for (const Tried* one : search.missing.empty() ? members : std::vector<const Tried*>())
       search.prevented_by.push_back({one->fault, votes.no, votes.no + votes.yes, one->rank != Rank::kEnded, true});
     return true;
   }
 
   void AskAgain(Search& search) const {
     Search asked;
-    for (const Suspect& suspect : suspects_ | std::views::take(kAlone))
+    for (const Tried& suspect : suspects_ | std::views::take(kAlone))
       if (const auto alone = results_.find({suspect.fault});
           alone == results_.end() || ResultOf(alone->second) == Votes::Result::kOpen)
         Ask({suspect.fault}, 1, asked);
@@ -313,7 +207,7 @@ class Searching {
   // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
   void AskOthers(Search& search) const {
     Search asked;
-    for (const Suspect& one : suspects_ | std::views::take(kGroup))
+    for (const Tried& one : suspects_ | std::views::take(kGroup))
       if (one.rank <= Rank::kLimit && (one.state == State::kUntried || one.state == State::kPromising))
         Ask({one.fault}, 1, asked);
     search.others = std::move(asked.missing);
@@ -353,7 +247,7 @@ class Searching {
   void AskUntried(Rank rank, const Leads& leads, Search& search) const {
     std::vector<Fault> untried;
     size_t alone = 0;
-    for (const Suspect& suspect : suspects_) {
+    for (const Tried& suspect : suspects_) {
       if (suspect.rank == rank && suspect.state == State::kUntried) untried.push_back(suspect.fault);
       if (suspect.rank == rank && results_.contains({suspect.fault})) ++alone;
     }
@@ -370,7 +264,7 @@ class Searching {
   model::TrialPlan plan_;
   int needed_;  // Times that a suspect has to prevent the outage.
   const Trials& trials_;
-  std::vector<Suspect> suspects_;
+  std::vector<Tried> suspects_;
   bool has_untouchable_;
   std::optional<double> loss_;
   std::map<std::vector<Fault>, Votes> results_;  // By what was knocked out.

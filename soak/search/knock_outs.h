@@ -1,10 +1,9 @@
 // soak/search/knock_outs.h — which condition is necessary to a confirmed outage?
 //
-//   the trials that confirm it => suspects, by rank => alone or in groups => a group that prevents it is narrowed
+//   the trials that confirm it => suspects.h => alone or in groups => a group that prevents it is narrowed
 //
-// A suspect is a condition that a healthy system lacks, that arose after the trigger, and that can be knocked out. The
-// search has its answer with the first rank that has a necessary suspect which keeps firing. A bad order costs time, not
-// truth. Pure.
+// The search has its answer with the first rank that has a necessary suspect which keeps firing. A bad order costs time,
+// not truth. Pure.
 #pragma once
 
 #include <set>
