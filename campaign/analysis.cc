@@ -234,7 +234,8 @@ Result<std::string> WhyNoEdge(const config::Config& config, const std::set<model
   return fmt::format("of {} experiments {}", evidence->size(), fmt::join(told, "; "));
 }
 
-Result<size_t> FindFinding(const model::Findings& findings, const std::string& prefix) {
+Result<size_t> FindFinding(const Analysis& analysis, const std::string& prefix) {
+  const model::Findings& findings = analysis.findings;
   std::optional<size_t> found;
   for (size_t i = 0; i < findings.clusters.size() && !prefix.empty(); ++i) {
     const model::Cluster& cluster = findings.clusters[i];
@@ -250,14 +251,17 @@ Result<size_t> FindFinding(const model::Findings& findings, const std::string& p
   for (size_t i = 0; i < findings.clusters.size() && !prefix.empty(); ++i) {
     const std::optional<size_t> outage = findings.clusters[i].confirmation;
     if (!outage || findings.confirmations[*outage].prevented_by.empty()) continue;
-    const std::string former = model::FingerprintOfLine(findings.confirmations[*outage]);
-    if (former.starts_with(prefix) || ("c-" + former).starts_with(prefix)) return i;
+    const model::Confirmation& one = findings.confirmations[*outage];
+    const auto fits = [&](const std::string& id) { return id.starts_with(prefix) || ("c-" + id).starts_with(prefix); };
+    if (fits(model::FingerprintOfLine(one))) return i;
+    for (size_t work = 1; work < one.work.size(); ++work)
+      if (fits(model::FingerprintOfCause(analysis.catalogue, one, work))) return i;
   }
   return Fail(Code::kNotFound, "no finding begins with `" + prefix + "`; `csnake cycles` lists them");
 }
 
 Result<const model::Cycle*> FindCycle(const Analysis& analysis, const std::string& prefix) {
-  const auto finding = FindFinding(analysis.findings, prefix);
+  const auto finding = FindFinding(analysis, prefix);
   if (!finding) return std::unexpected(finding.error());
   const model::Cluster& cluster = analysis.findings.clusters[*finding];
   const auto begins = [&](size_t cycle) { return analysis.findings.cycles[cycle].fingerprint.starts_with(prefix); };

@@ -73,7 +73,7 @@ model::Result<std::string> WhyNoEdge(const config::Config& config, const std::se
 
 // The finding whose id, or one of whose cycles' fingerprints, begins with `prefix`: its index among the clusters. One
 // outage may stand there once for each load: then it is the first. Errors: kNotFound; kInvalidArgument when several do.
-model::Result<size_t> FindFinding(const model::Findings& findings, const std::string& prefix);
+model::Result<size_t> FindFinding(const Analysis& analysis, const std::string& prefix);
 // The cycle whose fingerprint begins with `prefix`, or the best one of the finding whose id does
 // ("c-3f2a"). Errors: as FindFinding().
 model::Result<const model::Cycle*> FindCycle(const Analysis& analysis, const std::string& prefix);

@@ -62,7 +62,7 @@ Result<void> Save(const config::Config& config, const std::optional<gate::Baseli
 
 // The index of the story of a finding or of damage.
 Result<size_t> FindStory(const Now& now, const std::string& prefix) {
-  if (!prefix.starts_with("d-")) return campaign::FindFinding(now.analysis.findings, prefix);
+  if (!prefix.starts_with("d-")) return campaign::FindFinding(now.analysis, prefix);
   std::optional<size_t> found;
   for (size_t i = 0; i < now.stories.size(); ++i) {
     if (!now.stories[i].id.starts_with(prefix)) continue;

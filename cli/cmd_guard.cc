@@ -123,7 +123,7 @@ class GuardCommand final : public Command {
     if (!campaign) return std::unexpected(campaign.error());
     const auto now = ReadNow(**campaign, config);
     if (!now) return std::unexpected(now.error());
-    const auto index = campaign::FindFinding(now->analysis.findings, finding_);
+    const auto index = campaign::FindFinding(now->analysis, finding_);
     if (!index) return std::unexpected(index.error());
     const gate::Story& story = now->stories[*index];
     const auto outage = now->analysis.findings.clusters[*index].confirmation;

@@ -153,7 +153,7 @@ class SoakCommand final : public Command {
     if (!finding_.empty()) {
       const auto analysis = campaign::AnalyzeStored(config, {});
       if (!analysis) return std::unexpected(analysis.error());
-      const auto finding = campaign::FindFinding(analysis->findings, finding_);
+      const auto finding = campaign::FindFinding(*analysis, finding_);
       if (!finding) return std::unexpected(finding.error());
       campaign::AimAt(analysis->findings, *finding, options_.session.sweep);
     }

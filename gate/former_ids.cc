@@ -35,12 +35,17 @@ bool Persists(const model::Findings& findings, const model::Cycle& cycle, const 
 
 }  // namespace
 
-std::vector<std::string> FormerIdsOf(const model::Findings& findings, const model::Confirmation& outage) {
+std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const model::Findings& findings,
+                                     const model::Confirmation& outage, size_t loops) {
   std::vector<std::string> ids = {IdOfWhatPersists(outage)};
   const auto persists = [&](size_t cycle) { return Persists(findings, findings.cycles[cycle], outage); };
   for (const model::Cluster& cluster : findings.clusters)
     if (!cluster.confirmation && std::ranges::any_of(cluster.cycles, persists)) ids.push_back(cluster.id);
   if (outage.prevented_by.empty()) return ids;
+  for (size_t work = 1; work < std::min(loops, outage.work.size()); ++work)
+    if (const std::string id = "c-" + model::FingerprintOfCause(catalogue, outage, work).substr(0, 12);
+        std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0)
+      ids.push_back(id);
   // The id of a line goes to the first finding behind it, so that a decision on it hides no second one.
   const std::string line = model::FingerprintOfLine(outage);
   const auto first = std::ranges::find_if(findings.confirmations, [&](const model::Confirmation& other) {

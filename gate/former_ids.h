@@ -9,7 +9,8 @@
 namespace csnake::gate {
 
 // That of the loops which persist, then that of each finding without an outage whose cycle persists as a whole, then
-// that of its line to repair.
-std::vector<std::string> FormerIdsOf(const model::Findings& findings, const model::Confirmation& outage);
+// those with another of its first `loops` loops in the lead, then that of its line to repair.
+std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const model::Findings& findings,
+                                     const model::Confirmation& outage, size_t loops);
 
 }  // namespace csnake::gate

@@ -22,10 +22,10 @@ std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmatio
 }
 
 // Names stay when a function is edited, and loops that lie inside each other share theirs.
-std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage) {
+std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage, size_t work) {
   uint64_t hash = Hash(FingerprintOfLine(outage));
   for (const std::string& name : CallersOf(catalogue, outage)) hash = Hash(name, hash);
-  const Site* loop = outage.work.empty() ? nullptr : catalogue.Find(outage.work.front().fault.site);
+  const Site* loop = work < outage.work.size() ? catalogue.Find(outage.work[work].fault.site) : nullptr;
   const Function* worker = loop == nullptr ? nullptr : catalogue.Find(loop->function);
   return ToHex(worker == nullptr ? hash : Hash(worker->name, hash));
 }

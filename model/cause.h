@@ -18,7 +18,8 @@ const Rate* RateOfLine(const Confirmation& outage);
 std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmation& outage);
 
 // These have 16 hexadecimal digits, and need a line to repair.
-std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage);
+// `work` is a place in Confirmation::work. Another campaign or release may have led with another loop than the first.
+std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage, size_t work = 0);
 // Of the line alone. Frozen: d61026f named findings by it, and committed files hold the result.
 std::string FingerprintOfLine(const Confirmation& outage);
 

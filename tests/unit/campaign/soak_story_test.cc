@@ -3,7 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include "campaign/analysis.h"
 #include "campaign/put_to_test.h"
+#include "model/cause.h"
 
 namespace csnake::campaign {
 namespace {
@@ -250,6 +252,23 @@ TEST(SoakStoryTest, AnOutageUnderACostIsConditionalBesideTheSameCycleConfirmedIn
   EXPECT_EQ(findings.clusters[1].id, "slow");
   EXPECT_EQ(findings.cycles[findings.clusters[0].cycles[0]].verdict, Verdict::kConfirmed);
   EXPECT_EQ(findings.cycles[findings.clusters[1].cycles[0]].verdict, Verdict::kConditional);
+}
+
+TEST(SoakStory, AnIdResolvesWhenAnotherOfItsLoopsLeads) {
+  Analysis analysis;
+  for (const model::Fault& loop : {kApply, kOther}) {
+    analysis.catalogue.sites[loop.site].function = {loop.site.value};
+    analysis.catalogue.functions[{loop.site.value}].name = std::to_string(loop.site.value);
+  }
+  model::Confirmation outage = Explained(kTimeout, {kTimeout, kApply, kOther});
+  outage.work = {{kApply}, {kOther}};
+  const std::string former = "c-" + model::FingerprintOfCause(analysis.catalogue, outage).substr(0, 12);
+  std::swap(outage.work[0], outage.work[1]);
+  AddSoaks(analysis.catalogue, {outage}, {}, analysis.findings);
+  EXPECT_NE(analysis.findings.clusters.at(0).id, former);
+  EXPECT_TRUE(FindFinding(analysis, former));
+  analysis.findings.confirmations[0].work.pop_back();
+  EXPECT_FALSE(FindFinding(analysis, former));
 }
 
 TEST(SoakStory, OneStoryInOneSoakIsListedOnce) {

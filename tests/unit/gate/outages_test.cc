@@ -119,6 +119,22 @@ TEST(Outages, AnEntryOfAnEarlierReleaseCoversTheOneThatFitsItBest) {
   EXPECT_EQ(std::ranges::count_if(judged.findings, &Finding::fatal), 1);
 }
 
+TEST(Outages, ADecisionHoldsWhenAnotherOfItsLoopsLeads) {
+  const std::string id = "c-" + model::FingerprintOfCause(Code(), Behind(kRefused, kAppend)).substr(0, 12);
+  const Known known{.decisions = {{.id = id, .reason = "until 2.4"}}};
+  model::Confirmation now = Behind(kRefused, kCopy);
+  EXPECT_TRUE(Judge(known, Campaign("b", {now}), CodeOf(Code()), {}).findings.at(0).fatal);
+  now.work.push_back({.fault = kAppend});
+  EXPECT_FALSE(Judge(known, Campaign("b", {now}), CodeOf(Code()), {}).findings.at(0).fatal);
+
+  model::Findings both;
+  both.confirmations = {now, Behind(kRefused, kAppend)};
+  both.cycles.push_back({.verdict = model::Verdict::kConfirmed});
+  both.clusters = {{.id = "c-b0", .cycles = {0}, .confirmation = 0}, {.id = id, .cycles = {0}, .confirmation = 1}};
+  EXPECT_EQ(std::ranges::count_if(Judge(known, StoriesOf(Code(), both), CodeOf(Code()), {}).findings, &Finding::fatal),
+            1);
+}
+
 TEST(Outages, AnotherLineUnderTheSameIdIsNewAndUndecided) {
   const Known known{.baseline = Committed(Campaign("a", {Outage({kTimeout}, {kTimeout})})),
                     .decisions = {{.id = "c-a0", .reason = "until 2.4"}}};
