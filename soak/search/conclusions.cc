@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -87,11 +88,27 @@ std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& t
   return most;
 }
 
+// The time of a loop includes its pauses and the loops that it calls. So a client's retries and a server's loop over
+// requests have more of it than the work that they wait for. Only that work moves, and the others stay near the front.
+void LeadWithWorker(const model::Catalogue& catalogue, std::span<const Rate> all, std::vector<Rate>& work) {
+  std::map<Fault, FunctionId> busy;
+  for (const Rate& rate : work)
+    if (const model::Site* loop = catalogue.Find(rate.fault.site);
+        loop != nullptr && !loop->paced() && rate.more_time >= kLacks * kLeastTime)
+      busy.emplace(rate.fault, loop->function);
+  const auto worker = std::ranges::find_if(work, [&](const Rate& rate) {
+    if (!busy.contains(rate.fault)) return false;
+    auto callees = PathsFrom(catalogue, all, busy.at(rate.fault));
+    callees.erase(busy.at(rate.fault));
+    return std::ranges::none_of(busy, [&](const auto& other) { return callees.contains(other.second); });
+  });
+  if (worker != work.end()) std::rotate(work.begin(), worker, worker + 1);
+}
+
 // A cost in a loop has kept the outage going, which says more than the time that the loop takes today. It says most where
 // the same line has prevented that too.
 void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Confirmation& outage) {
   std::vector<Rate>& work = outage.work;
-  std::ranges::stable_sort(work, std::greater(), [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
   std::set<Fault> proven;
   const auto prove = [&](const std::optional<Rate>& rate) {
     if (!rate) return;
@@ -124,6 +141,9 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
     else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
       outage.failures.push_back(rate);
   std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
+  std::ranges::stable_sort(outage.work, std::greater(),
+                           [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
+  LeadWithWorker(catalogue, all, outage.work);
   RankWork(lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
   const auto function = [&](const Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);

@@ -278,9 +278,10 @@ void Outages::Forget() {
 }
 
 std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Table& table, model::Clock fastest) {
-  // What was begun is finished first, and the furthest leads. Then comes what is most likely to come true, and the
-  // quickest to confirm. Of two that ran at once the first to end leads, because its follow-up may be under way.
-  using Place = std::tuple<bool, bool, int, int, int64_t, int64_t, int64_t>;
+  // What was begun is finished first, and the furthest leads. Of those with a line the oldest leads, so that a finding
+  // keeps its loop and its id while the search goes on. Then comes what is most likely to come true, and the quickest to
+  // confirm. Of two that ran at once the first to end leads, because its follow-up may be under way.
+  using Place = std::tuple<bool, bool, int, int64_t, int, int64_t, int64_t, int64_t>;
   std::vector<std::pair<Place, Candidate*>> sorted;
   for (auto& [key, one] : candidates_) {
     const Trial& trial = *one.seen.front();
@@ -288,11 +289,14 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const bool changed = !condition.IsNone();
     if (one.is_begun && !one.outage) one.outage = Follow(catalogue, table, one.seen, leads_, fastest);
     const int progress = !one.is_begun ? 0 : changed ? ProgressOf(*one.outage) : 1;
-    sorted.emplace_back(
-        Place{changed, !trial.trigger.IsFromOutside(), -progress, changed ? -static_cast<int>(SignsOf(trial)) : 0,
-              changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns,
-              trial.made_ns + (one.is_begun ? 0 : trial.real_ns)},
-        &one);
+    const bool has_line =
+        changed && one.is_begun && one.outage->state == State::kConfirmed && !one.outage->search.prevented_by.empty();
+    sorted.emplace_back(Place{changed, !trial.trigger.IsFromOutside(), -progress,
+                              has_line ? one.outage->series.stayed.front()->made_ns : 0,
+                              changed ? -static_cast<int>(SignsOf(trial)) : 0,
+                              changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns,
+                              trial.made_ns + (one.is_begun ? 0 : trial.real_ns)},
+                        &one);
   }
   std::ranges::stable_sort(sorted, {}, &std::pair<Place, Candidate*>::first);
   Sorter sorter(catalogue, table);

@@ -464,60 +464,6 @@ TEST(VulnerableState, ACostThatOverloadedTheSystemBoundsTheCapacityWhateverTheRa
   EXPECT_NEAR(Found(trials).at(0).vulnerability.value_or(model::Vulnerability()).capacity, 11e6, 0.5e6);
 }
 
-// The search of kIdle, and its confirmation once more with the cost in another loop.
-class SecondCost : public testing::Test {
- protected:
-  static constexpr Fault kJob{kJobLoop, Kind::kDelay};
-
-  void Repeat(bool with_knock_outs) {
-    const model::Condition own = Found(trials_).at(0).setup.condition;
-    for (Trial trial : std::vector(trials_)) {
-      if (trial.setup.condition != own || (trial.role == TrialRole::kKnockOut && !with_knock_outs)) continue;
-      trial.setup.condition.slowed = kJob;
-      trial.setup.condition.cost_ns *= 2;
-      trial.rates.push_back({.fault = kJob, .per_second = 5, .usual = 5});
-      trials_.push_back(std::move(trial));
-    }
-  }
-
-  std::vector<Trial> trials_ = Simulation(kIdle).Search({.conditions = {"cost"}});
-};
-
-TEST_F(SecondCost, AnOutageWithoutALineIsListedWithTheFindingWhoseLineFiresInIt) {
-  for (Trial& trial : trials_) std::erase(trial.persists, kJob);
-  Repeat(false);
-  for (Trial& trial : trials_)
-    if (trial.setup.condition.slowed == kJob) std::ranges::replace(trial.persists, kServe, kJob);
-  ASSERT_EQ(Found(trials_).size(), 1U);
-  EXPECT_THAT(Found(trials_).front().other_conditions, ElementsAre(testing::Field(&model::Condition::slowed, kJob)));
-  for (Trial& trial : trials_)
-    if (trial.setup.condition.slowed == kJob)
-      std::erase_if(trial.persists, [](auto one) { return one.site == kTimeout; });
-  EXPECT_EQ(Found(trials_).size(), 2U);
-}
-
-TEST_F(SecondCost, ALoopThatTheSameLineCuresIsNamedAsWorkThoughItsRateHasNotRisen) {
-  Repeat(true);
-  const auto found = Found(trials_);
-  ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(std::pair(found.front().work.at(0).fault, found.front().work.at(1).fault), std::pair(kServe, kJob));
-}
-
-TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
-  constexpr Fault kOuter{kJobLoop, Kind::kDelay};
-  constexpr model::FunctionId kCaller{9};
-  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
-  for (Trial& trial : trials) {
-    for (model::Rate& rate : trial.rates)
-      if (rate.fault == kServe) rate.callers = {kCaller};
-    trial.rates.push_back({.fault = kOuter, .per_second = 9, .usual = 1});
-  }
-  EXPECT_EQ(std::ranges::count(Found(trials).at(0).work, kOuter, &model::Rate::fault), 0);
-  model::Catalogue catalogue = SimulatedCatalogue();
-  catalogue.sites.at(kJobLoop).function = kCaller;
-  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
-}
-
 TEST(VulnerableState, AnOlderBuildThatIgnoresTheCostGivesNoRecoveryUnderIt) {
   SimulatedOptions old = kIdle;
   old.can_be_held = false;

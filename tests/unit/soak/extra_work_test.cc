@@ -1,0 +1,114 @@
+// Which loops a finding names as the work that is done again, and in which order.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "simulated_system.h"
+#include "soak/search/conclusions.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Kind;
+using model::Trial;
+using model::TrialRole;
+using testing::ElementsAre;
+
+constexpr Fault kServe{kServeLoop, Kind::kDelay};
+constexpr SimulatedOptions kIdle{.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4};
+
+auto Found(const std::vector<Trial>& trials) { return Conclude(SimulatedCatalogue(), trials).confirmed; }
+
+// The search of kIdle, and its confirmation once more with the cost in another loop.
+class SecondCost : public testing::Test {
+ protected:
+  static constexpr Fault kJob{kJobLoop, Kind::kDelay};
+
+  void Repeat(bool with_knock_outs) {
+    const model::Condition own = Found(trials_).at(0).setup.condition;
+    for (Trial trial : std::vector(trials_)) {
+      if (trial.setup.condition != own || (trial.role == TrialRole::kKnockOut && !with_knock_outs)) continue;
+      trial.setup.condition.slowed = kJob;
+      trial.setup.condition.cost_ns *= 2;
+      trial.rates.push_back({.fault = kJob, .per_second = 5, .usual = 5});
+      trials_.push_back(std::move(trial));
+    }
+  }
+
+  std::vector<Trial> trials_ = Simulation(kIdle).Search({.conditions = {"cost"}});
+};
+
+TEST_F(SecondCost, AnOutageWithoutALineIsListedWithTheFindingWhoseLineFiresInIt) {
+  for (Trial& trial : trials_) std::erase(trial.persists, kJob);
+  Repeat(false);
+  for (Trial& trial : trials_)
+    if (trial.setup.condition.slowed == kJob) std::ranges::replace(trial.persists, kServe, kJob);
+  ASSERT_EQ(Found(trials_).size(), 1U);
+  EXPECT_THAT(Found(trials_).front().other_conditions, ElementsAre(testing::Field(&model::Condition::slowed, kJob)));
+  for (Trial& trial : trials_)
+    if (trial.setup.condition.slowed == kJob)
+      std::erase_if(trial.persists, [](auto one) { return one.site == kTimeout; });
+  EXPECT_EQ(Found(trials_).size(), 2U);
+}
+
+TEST_F(SecondCost, ALoopThatTheSameLineCuresIsNamedAsWorkThoughItsRateHasNotRisen) {
+  Repeat(true);
+  const auto found = Found(trials_);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(std::pair(found.front().work.at(0).fault, found.front().work.at(1).fault), std::pair(kServe, kJob));
+}
+
+TEST_F(SecondCost, TheOlderOfTwoOutagesWithOneLineLeadsTheFinding) {
+  Repeat(true);
+  const int64_t later_ns = std::ranges::max(trials_, {}, &Trial::made_ns).made_ns + 1;
+  for (Trial& trial : trials_)
+    if (trial.setup.condition.slowed == kServe) trial.made_ns += later_ns;
+  const auto found = Found(trials_);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().setup.condition.slowed, kJob) << "the later one has more signs and a lower cost";
+}
+
+TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
+  constexpr Fault kOuter{kJobLoop, Kind::kDelay};
+  constexpr model::FunctionId kCaller{9};
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  for (Trial& trial : trials) {
+    for (model::Rate& rate : trial.rates)
+      if (rate.fault == kServe) rate.callers = {kCaller};
+    trial.rates.push_back({.fault = kOuter, .per_second = 9, .usual = 1});
+  }
+  EXPECT_EQ(std::ranges::count(Found(trials).at(0).work, kOuter, &model::Rate::fault), 0);
+  model::Catalogue catalogue = SimulatedCatalogue();
+  catalogue.sites.at(kJobLoop).function = kCaller;
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
+}
+
+TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
+  constexpr Fault kOther{kJobLoop, Kind::kDelay};
+  constexpr model::FunctionId kApart{8}, kCaller{9};
+  auto trials = Simulation({.attempts = 5}).Search();
+  for (Trial& trial : trials) {
+    if (trial.outcome != model::Outcome::kStayed) continue;
+    for (model::Rate& rate : trial.rates) {
+      rate.more_time = rate.fault == kServe ? 0.5 : 0;
+      rate.callers = {kCaller};
+    }
+    trial.persists.push_back(kOther);
+    trial.rates.push_back({.fault = kOther, .per_second = 9, .usual = 1, .more_time = 8});
+  }
+  const auto first_two = [&](model::FunctionId function, model::Pause pause) {
+    model::Catalogue catalogue = SimulatedCatalogue();
+    catalogue.sites.at(kJobLoop).function = function;
+    catalogue.sites.at(kJobLoop).pause = pause;
+    const auto work = Conclude(catalogue, trials).confirmed.at(0).work;
+    return std::pair(work.at(0).fault, work.at(1).fault);
+  };
+  EXPECT_EQ(first_two(kApart, model::Pause::kNone), std::pair(kOther, kServe));
+  EXPECT_EQ(first_two(kApart, model::Pause::kSomewhere), std::pair(kServe, kOther));
+  EXPECT_EQ(first_two(kCaller, model::Pause::kNone), std::pair(kServe, kOther));
+}
+
+}  // namespace
+}  // namespace csnake::soak
