@@ -218,10 +218,12 @@ class Chooser {
     if (longest_ns > kPatientNs) recoveries_ns_.push_back(kPatientNs);
   }
 
-  std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders) const {
+  // `growth`: how many times its usual work it has had in an outage; at least 1.
+  std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders,
+                                   double growth) const {
     Ladders ladders(subject_, table_, loop);
     // The busier a loop is, the lower is the cost that saturates it, and the nearer to what a slower device brings.
-    const double busy = std::log10(1 + static_cast<double>(reached.count) / Seconds(2 * kBaselineNs)) / 2;
+    const double busy = std::log10(1 + growth * static_cast<double>(reached.count) / Seconds(2 * kBaselineNs)) / 2;
     // Code that many kinds of thread share mostly carries the work of others.
     size_t roles = 0;
     for (const Reached& one : subject_.survey.reached)
@@ -230,7 +232,7 @@ class Chooser {
                           (reached.of_load ? kUnlikely : 1);
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::find_first_of(reached.roles, awaited_) != reached.roles.end();
-    double gain = 0;
+    double gain = std::sqrt(std::min(kLeap, std::log2(growth)));
     for (const Feeder& one : feeders) gain = std::max(gain, std::sqrt(one.Gain()));
     // Its own stall comes first: another trigger mostly sets off several sustaining loops, which no knock-out separates.
     const double promise = weight * ((is_awaited ? 1 : kUnlikely) + gain);
@@ -320,6 +322,13 @@ double Feeder::Gain() const {
 void Costs::Add(const Trial& trial) {
   if (const auto loop = trial.role == TrialRole::kCapacity ? trial.trigger.fault : trial.setup.condition.slowed)
     next_.erase(*loop);
+  // A cost in shared code may show an outage whose own loop has had no turn yet.
+  if (trial.role == TrialRole::kLongWatch && trial.outcome == Outcome::kStayed)
+    for (const model::Rate& rate : trial.rates)
+      if (rate.usual > 0 && rate.per_second > std::max(kMoved, growth_[rate.fault]) * rate.usual) {
+        growth_[rate.fault] = rate.per_second / rate.usual;
+        next_.erase(rate.fault);
+      }
   if (!trial.setup.condition.IsNone() || trial.outcome != Outcome::kRecovered || !trial.trigger.IsFromOutside() ||
       trial.role == TrialRole::kCapacity)
     return;
@@ -347,8 +356,12 @@ void Costs::Want(const model::Catalogue& catalogue, const Subject& subject, cons
       if (reached.of_load != of_load || reached.roles.empty()) continue;
       const Fault loop = reached.trigger.fault.value_or(Fault());
       const std::vector<Feeder>& some = feeders_[loop];
-      if (some.empty() || !some.front().IsOfRecovery())
-        want(loop, [&] { return chooser.OfBusyLoop(reached, loop, some); });
+      want(loop, [&] {
+        const bool is_rare = !some.empty() && some.front().IsOfRecovery();
+        return std::ranges::max(chooser.OfBusyLoop(reached, loop, some, std::max(1.0, growth_[loop])),
+                                is_rare ? chooser.OfRecovery(loop, some) : std::nullopt, {},
+                                [](const std::optional<Wanted>& one) { return one ? ScoreOf(*one) : 0; });
+      });
     }
   for (const Reached& reached : subject.survey.reached)
     if (const Fault activity = reached.trigger.fault.value_or(Fault());

@@ -36,7 +36,8 @@ class Costs {
 
  private:
   std::map<model::Fault, std::vector<Feeder>> feeders_;  // The best few of each loop.
-  std::map<model::Fault, std::optional<Wanted>> next_;   // Of the loops that have had no trial since.
+  std::map<model::Fault, double> growth_;  // Its highest rate in an outage, as a multiple of the usual one.
+  std::map<model::Fault, std::optional<Wanted>> next_;  // Of the loops that have had no trial since.
 };
 
 }  // namespace csnake::soak

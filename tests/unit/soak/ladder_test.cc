@@ -91,5 +91,33 @@ TEST_F(Ladder, ALoopThatSeveralProcessesRunGetsItsCostInOneOfThemAfterAll) {
   EXPECT_EQ(std::pair(last_.slowed_in, cost_us), std::pair(model::ShortNameOf("build/server", 2), int64_t{8'000}));
 }
 
+// The next trial of a loop that runs every other second, after `trial`.
+Wanted OfRareLoop(const Trial& trial) {
+  const Subject subject{.setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .count = 3, .roles = {0}}}}};
+  Costs costs;
+  std::vector<Wanted> wanted;
+  costs.Want({}, subject, Table(), {}, {}, wanted);
+  costs.Add(trial);
+  costs.Want({}, subject, Table(), {}, {}, wanted);
+  return wanted.at(1);
+}
+
+TEST(RareLoop, ItsTurnComesSoonerWhenAnOutageHasMultipliedItsWork) {
+  Trial outage{.setup = {}, .trigger = {}, .outcome = model::Outcome::kStayed, .role = TrialRole::kLongWatch};
+  const double before = OfRareLoop(outage).promise;
+  outage.rates = {{.fault = kServe, .per_second = 0.6, .usual = 0.5}};
+  EXPECT_EQ(OfRareLoop(outage).promise, before);
+  outage.rates.front().per_second = 5;
+  EXPECT_GT(OfRareLoop(outage).promise, 10 * before);
+}
+
+TEST(RareLoop, ItGetsALadderThoughItAlsoRunsInARecovery) {
+  Trial recovery{.setup = {}, .trigger = Simulation::Stall(6, kAskLoop), .outcome = model::Outcome::kRecovered};
+  recovery.extra = {{.fault = kServe, .iterations = 30, .usual = 0.5}};
+  EXPECT_EQ(OfRareLoop(recovery).plan.role, TrialRole::kCapacity);
+  recovery.trigger = {.event = "restart"};
+  EXPECT_GT(OfRareLoop(recovery).plan.setup.condition.recovery_ns, 0) << "a copy after a restart promises more";
+}
+
 }  // namespace
 }  // namespace csnake::soak
