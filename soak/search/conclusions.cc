@@ -203,6 +203,11 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
              std::ranges::count(outage.other_conditions, condition.slowed, &model::Condition::slowed) == 0)
       outage.other_conditions.push_back(condition);
   }
+  // The nearest comes first. A loop that takes nanoseconds today will hardly ever take as long as its cost.
+  std::ranges::stable_sort(outage.other_conditions, std::greater(), [&](const model::Condition& condition) {
+    return LevelsOf(table, condition, found.trigger).value_or(Levels()).vulnerability.today /
+           static_cast<double>(std::max<int64_t>(1, condition.cost_ns));
+  });
   if (auto levels = LevelsOf(table, found.condition, found.trigger)) outage.vulnerability = levels->vulnerability;
   AddRates(catalogue, series, one.cured, outage);
   AddTipping(table, found, outage);

@@ -26,13 +26,13 @@ class SecondCost : public testing::Test {
  protected:
   static constexpr Fault kJob{kJobLoop, Kind::kDelay};
 
-  void Repeat(bool with_knock_outs) {
+  void Repeat(bool with_knock_outs, Fault loop = kJob) {
     const model::Condition own = Found(trials_).at(0).setup.condition;
     for (Trial trial : std::vector(trials_)) {
       if (trial.setup.condition != own || (trial.role == TrialRole::kKnockOut && !with_knock_outs)) continue;
-      trial.setup.condition.slowed = kJob;
+      trial.setup.condition.slowed = loop;
       trial.setup.condition.cost_ns *= 2;
-      trial.rates.push_back({.fault = kJob, .per_second = 5, .usual = 5});
+      trial.rates.push_back({.fault = loop, .per_second = 5, .usual = 5});
       trials_.push_back(std::move(trial));
     }
   }
@@ -58,6 +58,18 @@ TEST_F(SecondCost, ALoopThatTheSameLineCuresIsNamedAsWorkThoughItsRateHasNotRise
   const auto found = Found(trials_);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(std::pair(found.front().work.at(0).fault, found.front().work.at(1).fault), std::pair(kServe, kJob));
+}
+
+TEST_F(SecondCost, OfTwoCuredLoopsTheOneThatIsSlowerTodayComesFirst) {
+  constexpr Fault kSync{kSyncLoop, Kind::kDelay};
+  Repeat(true);
+  Repeat(true, kSync);
+  Trial& ramp = trials_.emplace_back(Trial{.setup = Simulation::Setup(), .trigger = {}, .role = TrialRole::kCapacity});
+  ramp.borne = {.cost_ns = 10'000'000, .today_ns = 1'000'000};
+  for (const Fault& loop : {kJob, kSync}) {
+    ramp.trigger.fault = loop;
+    EXPECT_EQ(Found(trials_).at(0).work.at(1).fault, loop);
+  }
 }
 
 TEST_F(SecondCost, TheOlderOfTwoOutagesWithOneLineLeadsTheFinding) {
