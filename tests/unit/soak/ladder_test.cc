@@ -91,9 +91,9 @@ TEST_F(Ladder, ALoopThatSeveralProcessesRunGetsItsCostInOneOfThemAfterAll) {
   EXPECT_EQ(std::pair(last_.slowed_in, cost_us), std::pair(model::ShortNameOf("build/server", 2), int64_t{8'000}));
 }
 
-// The next trial of a loop that runs every other second, after `trial`.
+// The next trial of a loop that runs less than once a second, after `trial`.
 Wanted OfRareLoop(const Trial& trial) {
-  const Subject subject{.setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .count = 3, .roles = {0}}}}};
+  const Subject subject{.setup = {}, .survey = {.reached = {{.trigger = {.fault = kServe}, .count = 5, .roles = {0}}}}};
   Costs costs;
   std::vector<Wanted> wanted;
   costs.Want({}, subject, Table(), {}, {}, wanted);
@@ -113,7 +113,7 @@ TEST(RareLoop, ItsTurnComesSoonerWhenAnOutageHasMultipliedItsWork) {
 
 TEST(RareLoop, ItGetsALadderThoughItAlsoRunsInARecovery) {
   Trial recovery{.setup = {}, .trigger = Simulation::Stall(6, kAskLoop), .outcome = model::Outcome::kRecovered};
-  recovery.extra = {{.fault = kServe, .iterations = 30, .usual = 0.5}};
+  recovery.extra = {{.fault = kServe, .iterations = 60, .usual = 0.8}};
   EXPECT_EQ(OfRareLoop(recovery).plan.role, TrialRole::kCapacity);
   recovery.trigger = {.event = "restart"};
   EXPECT_GT(OfRareLoop(recovery).plan.setup.condition.recovery_ns, 0) << "a copy after a restart promises more";
