@@ -33,6 +33,14 @@ bool Persists(const model::Findings& findings, const model::Cycle& cycle, const 
   return has_error;
 }
 
+std::vector<std::string> IdsOfOtherLoops(const model::Catalogue& catalogue, const model::Confirmation& outage,
+                                         size_t loops) {
+  std::vector<std::string> ids;
+  for (size_t work = 1; !outage.prevented_by.empty() && work < std::min(loops, outage.work.size()); ++work)
+    ids.push_back("c-" + model::FingerprintOfCause(catalogue, outage, work).substr(0, 12));
+  return ids;
+}
+
 }  // namespace
 
 std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const model::Findings& findings,
@@ -42,18 +50,23 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
   for (const model::Cluster& cluster : findings.clusters)
     if (!cluster.confirmation && std::ranges::any_of(cluster.cycles, persists)) ids.push_back(cluster.id);
   if (outage.prevented_by.empty()) return ids;
-  for (size_t work = 1; work < std::min(loops, outage.work.size()); ++work)
-    if (const std::string id = "c-" + model::FingerprintOfCause(catalogue, outage, work).substr(0, 12);
-        std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0)
-      ids.push_back(id);
-  // The id of a line goes to the first finding behind it, so that a decision on it hides no second one.
+  // An id goes to the first finding that may have had it, so that a decision on it hides no second one.
+  const auto is_first = [&](const auto& had_it) {
+    const auto first = std::ranges::find_if(findings.confirmations, had_it);
+    return first == findings.confirmations.end() || *first == outage ||
+           AsConfigured(first->setup) != AsConfigured(outage.setup);
+  };
+  for (const std::string& id : IdsOfOtherLoops(catalogue, outage, loops)) {
+    const auto has_loop = [&](const model::Confirmation& other) {
+      return std::ranges::count(IdsOfOtherLoops(catalogue, other, loops), id) > 0;
+    };
+    if (std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 && is_first(has_loop)) ids.push_back(id);
+  }
   const std::string line = model::FingerprintOfLine(outage);
-  const auto first = std::ranges::find_if(findings.confirmations, [&](const model::Confirmation& other) {
+  const auto has_line = [&](const model::Confirmation& other) {
     return !other.prevented_by.empty() && model::FingerprintOfLine(other) == line;
-  });
-  if (first == findings.confirmations.end() || *first == outage ||
-      AsConfigured(first->setup) != AsConfigured(outage.setup))
-    ids.push_back("c-" + line.substr(0, 12));
+  };
+  if (is_first(has_line)) ids.push_back("c-" + line.substr(0, 12));
   return ids;
 }
 

@@ -126,6 +126,10 @@ TEST(Outages, ADecisionHoldsWhenAnotherOfItsLoopsLeads) {
   EXPECT_TRUE(Judge(known, Campaign("b", {now}), CodeOf(Code()), {}).findings.at(0).fatal);
   now.work.push_back({.fault = kAppend});
   EXPECT_FALSE(Judge(known, Campaign("b", {now}), CodeOf(Code()), {}).findings.at(0).fatal);
+  model::Confirmation second = Behind(kRefused, kBystander);
+  second.work.push_back({.fault = kAppend});
+  const Judgement shared = Judge(known, Campaign("b", {now, second}), CodeOf(Code()), {});
+  EXPECT_EQ(std::ranges::count_if(shared.findings, &Finding::fatal), 1);
 
   model::Findings both;
   both.confirmations = {now, Behind(kRefused, kAppend)};
