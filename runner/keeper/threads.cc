@@ -104,7 +104,18 @@ bool SystemThreads::Consider(pid_t id) {
   return true;
 }
 
+// The keeper asks all threads only when the system is idle. An overloaded one never is, and may start one for each request.
+bool SystemThreads::ForgetEnded() {
+  if (threads_.size() <= 2 * living_) return false;
+  const size_t before = threads_.size();
+  for (auto at = threads_.begin(); at != threads_.end();)
+    at = Ask(at->second) == Doing::kGone ? threads_.erase(at) : std::next(at);
+  living_ = threads_.size();
+  return living_ < before;
+}
+
 bool SystemThreads::Discover() {
+  const bool has_forgotten = ForgetEnded();
   std::erase_if(unseen_, [&](auto& one) { return Consider(one.first) || ++one.second > kLooksForUnseen; });
   const pid_t last = LastId();
   const size_t before = unseen_.size();
@@ -117,7 +128,7 @@ bool SystemThreads::Discover() {
     considered_ = 0;
   }
   consider_to(last);
-  return unseen_.size() > before;
+  return has_forgotten || unseen_.size() > before;
 }
 
 SystemThread* SystemThreads::Find(pid_t id) {

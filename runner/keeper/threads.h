@@ -42,7 +42,7 @@ class SystemThreads {
 
   // Before the next Discover() after its start.
   void AddSupervisor(pid_t pid) { Add(pid, pid); }
-  // Returns whether an id was given to something that has ended already, or is still being made.
+  // Returns whether an id was given to something that has ended already, or is still being made. It may forget such threads.
   bool Discover();
   // Adds it if it belongs to the system. False: there is no such thread on the machine.
   bool Consider(pid_t id);
@@ -63,9 +63,11 @@ class SystemThreads {
   explicit SystemThreads(Descriptor last_id);
   pid_t LastId() const;
   void Add(pid_t id, pid_t process);
+  bool ForgetEnded();
 
   Descriptor last_id_;
   pid_t considered_ = 0;
+  size_t living_ = 0;                          // After the last ForgetEnded().
   std::vector<std::pair<pid_t, int>> unseen_;  // Each with the times that it was looked for.
   std::unordered_map<pid_t, SystemThread> threads_;
   std::string failure_;

@@ -19,6 +19,7 @@
 
 #include "runner/descriptor.h"
 #include "runner/keeper/packets.h"
+#include "runner/keeper/threads.h"
 #include "runner/soak.h"
 
 namespace csnake::runner {
@@ -299,6 +300,17 @@ TEST(AwaitingResend, AWatchedSocketAwaitsItsOwnTimerOrThatOfItsPeer) {
    1: 0000000000000000FFFF00000100007F:1F90 0000000000000000FFFF00000100007F:A003 01 00000000:00000500 02:00000100 00000000 0 0 23 1
 )";
   EXPECT_EQ(AwaitingResend(kTable, {11, 22, 23, 99}), (std::set<uint64_t>{11, 22}));
+}
+
+TEST(SystemThreads, ThreadsThatHaveEndedAreForgottenThoughTheSystemIsNeverIdle) {
+  SystemThreads threads = SystemThreads::Make().value();
+  threads.AddSupervisor(getpid());
+  for (int started = 0; started < 200; ++started)
+    std::thread([&] {
+      threads.Discover();
+      EXPECT_NE(threads.Find(gettid()), nullptr);
+    }).join();
+  EXPECT_LT(threads.all().size(), 50U);
 }
 
 }  // namespace
