@@ -105,7 +105,7 @@ void AddConditional(const model::Catalogue& catalogue, std::span<const Trial> tr
     if (IsAsConfigured(trial)) continue;
     if (trial.is_void) ++voids;
     const bool decided = trial.outcome != Outcome::kNotMade && trial.outcome != Outcome::kUndecided;
-    if (decided && trial.role != model::TrialRole::kCapacity && !trial.trigger.IsNothing() && trial.knocked_out.empty())
+    if (decided && !model::IsProbe(trial.role) && !trial.trigger.IsNothing() && trial.knocked_out.empty())
       ++soak.conditional_trials;
   }
   if (voids > soak.conditional_left.value_or(0)) soak.conditional_left = voids;
@@ -113,9 +113,8 @@ void AddConditional(const model::Catalogue& catalogue, std::span<const Trial> tr
   if (soak.conditional_trials == 0 && soak.conditional_left == 0U) soak.conditional_left.reset();
   if (std::ranges::all_of(trials, model::IsAsConfigured)) return;
   soak.conditional_unconfirmed = soak::Conclude(catalogue, trials).unconfirmed;
-  std::erase_if(soak.conditional_unconfirmed, [](const Trial& trial) {
-    return trial.setup.condition.IsNone() || trial.role == model::TrialRole::kCapacity;
-  });
+  std::erase_if(soak.conditional_unconfirmed,
+                [](const Trial& trial) { return trial.setup.condition.IsNone() || model::IsProbe(trial.role); });
 }
 
 // Each shard has a sweep of its own.

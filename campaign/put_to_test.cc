@@ -20,7 +20,7 @@ using model::Trial;
 using model::TrialRole;
 
 bool Counts(const Trial& trial) {
-  return trial.role != TrialRole::kCapacity && trial.knocked_out.empty() && !trial.trigger.IsNothing() &&
+  return !model::IsProbe(trial.role) && trial.knocked_out.empty() && !trial.trigger.IsNothing() &&
          trial.outcome != Outcome::kNotMade;
 }
 

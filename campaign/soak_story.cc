@@ -61,20 +61,11 @@ std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Fin
   return best;
 }
 
-// A finding without a cycle is named by its cause. Without a line to repair, its failures name it, or else its work.
+// A finding without a cycle is named by its cause.
 std::string FingerprintOf(const model::Catalogue& catalogue, const model::Confirmation& outage) {
-  if (!outage.prevented_by.empty()) return model::FingerprintOfCause(catalogue, outage);
-  std::set<model::SiteId> sites;
-  for (const model::Rate& rate : outage.failures.empty() ? outage.work : outage.failures) {
-    // Chance decides which signs of a server show, so its name and the cost stand for them.
-    const bool is_activity = model::IsActivity(rate.fault);
-    sites.insert(is_activity ? model::SiblingOf(rate.fault.site, model::Activity::kConnect).site : rate.fault.site);
-    if (is_activity && outage.setup.condition.slowed) sites.insert(outage.setup.condition.slowed->site);
-  }
-  if (sites.empty()) return EarlierFingerprintOf(outage);
-  uint64_t hash = model::kHashSeed;
-  for (const model::SiteId site : sites) hash = model::HashMix(hash, site.value);
-  return model::ToHex(hash);
+  if (model::CauseOf(outage)) return model::FingerprintOfCause(catalogue, outage);
+  const std::string signs = model::FingerprintOfSigns(outage);
+  return signs.empty() ? EarlierFingerprintOf(outage) : signs;
 }
 
 // The tests have shown which of the extra work comes back as the error. An earlier outage has only its timeline, whose

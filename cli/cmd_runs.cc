@@ -100,8 +100,8 @@ class RunsCommand final : public Command {
     auto trials = campaign.ReadTrials();
     if (!trials) return std::unexpected(trials.error());
     std::erase_if(*trials, [&](const model::Trial& trial) {
-      const bool well = trial.role == model::TrialRole::kCapacity ? trial.outcome != model::Outcome::kNotMade
-                                                                  : trial.outcome == model::Outcome::kRecovered;
+      const bool well = model::IsProbe(trial.role) ? trial.outcome != model::Outcome::kNotMade
+                                                   : trial.outcome == model::Outcome::kRecovered;
       return !std::regex_search(trial.setup.name, pattern_) || (failed_ && well);
     });
     std::ranges::stable_sort(*trials, {}, &model::Trial::made_ns);

@@ -21,7 +21,7 @@ namespace {
 
 constexpr size_t kListed = 10;
 
-bool IsCapacity(const model::Trial& trial) { return trial.role == model::TrialRole::kCapacity; }
+bool OnlyMeasures(const model::Trial& trial) { return model::IsProbe(trial.role); }
 bool IsAsConfigured(const model::Trial& trial) { return trial.setup.condition.IsNone(); }
 
 // "300 ms of delay in kv::Log::Apply (src/apply.cc:120) (soak writers)".
@@ -34,7 +34,7 @@ std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup&
 std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial> trials) {
   std::erase_if(trials, [](const model::Trial& trial) {
     return trial.outcome != model::Outcome::kRecovered || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
-           !trial.knocked_out.empty() || IsCapacity(trial) || !IsAsConfigured(trial);
+           !trial.knocked_out.empty() || OnlyMeasures(trial) || !IsAsConfigured(trial);
   });
   const auto recovery_ns = [](const model::Trial& trial) {
     return report::OnSystemClocks(trial.setup, trial.recovery_ns);
@@ -64,15 +64,16 @@ std::string VerdictWithoutOutage(const soak::Report& report) {
   size_t made = 0, recovered = 0, skipped = 0;
   const size_t left = report.left + report.left_conditional;
   for (const model::Trial& trial : report.trials) {
-    if (IsCapacity(trial)) continue;
+    if (OnlyMeasures(trial)) continue;
     ++(trial.outcome == model::Outcome::kNotMade ? skipped : made);
     recovered += trial.outcome == model::Outcome::kRecovered ? 1 : 0;
   }
   if (made == 0)
-    return std::ranges::any_of(report.trials, IsCapacity) ? "No trial with a trigger was made." : "No trial was made.";
+    return std::ranges::any_of(report.trials, OnlyMeasures) ? "No trial with a trigger was made."
+                                                            : "No trial was made.";
   if (made == recovered && skipped + left == 0) return "The system came back each time.";
   return fmt::format("No outage is confirmed; the system recovered in {} of {} trials{}.{}{}{}", recovered, made,
-                     std::ranges::any_of(report.trials, IsCapacity) ? " beside those for its capacity" : "",
+                     std::ranges::any_of(report.trials, OnlyMeasures) ? " beside those for its capacity" : "",
                      skipped == 0 ? "" : fmt::format(" CSnake skipped {} more.", skipped),
                      left == 0 ? "" : fmt::format(" The search has {} more planned.", left),
                      report.conclusions.damage.empty() ? "" : " Some triggers cause a permanent failure.");

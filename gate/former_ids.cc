@@ -49,13 +49,22 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
   const auto persists = [&](size_t cycle) { return Persists(findings, findings.cycles[cycle], outage); };
   for (const model::Cluster& cluster : findings.clusters)
     if (!cluster.confirmation && std::ranges::any_of(cluster.cycles, persists)) ids.push_back(cluster.id);
-  if (outage.prevented_by.empty()) return ids;
-  // An id goes to the first finding that may have had it, so that a decision on it hides no second one.
+  // An id goes to the first finding of a soak that may have had it, so that a decision on it hides no second one.
   const auto is_first = [&](const auto& had_it) {
-    const auto first = std::ranges::find_if(findings.confirmations, had_it);
-    return first == findings.confirmations.end() || *first == outage ||
-           AsConfigured(first->setup) != AsConfigured(outage.setup);
+    const auto first = std::ranges::find_if(findings.confirmations, [&](const model::Confirmation& other) {
+      return AsConfigured(other.setup) == AsConfigured(outage.setup) && had_it(other);
+    });
+    return first == findings.confirmations.end() || *first == outage;
   };
+  if (outage.prevented_by.empty()) {
+    const std::string signs = model::FingerprintOfSigns(outage), id = "c-" + signs.substr(0, 12);
+    const auto has_signs = [&](const model::Confirmation& other) {
+      return other.prevented_by.empty() && model::FingerprintOfSigns(other) == signs;
+    };
+    if (outage.amplifier && std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 && is_first(has_signs))
+      ids.push_back(id);
+    return ids;
+  }
   for (const std::string& id : IdsOfOtherLoops(catalogue, outage, loops)) {
     const auto has_loop = [&](const model::Confirmation& other) {
       return std::ranges::count(IdsOfOtherLoops(catalogue, other, loops), id) > 0;

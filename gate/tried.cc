@@ -144,7 +144,7 @@ model::Result<Tried> ReadTried(const store::Campaign& campaign, std::span<const 
 void AddTrials(const model::Catalogue& catalogue, std::span<const model::Trial> trials, Tried& tried,
                const RateCapacities& rates) {
   for (const model::Trial& trial : trials) {
-    if (!trial.knocked_out.empty() || trial.role == model::TrialRole::kCapacity) continue;
+    if (!trial.knocked_out.empty() || model::IsProbe(trial.role)) continue;
     const bool survived = trial.outcome == model::Outcome::kRecovered;
     const bool stayed = (trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown) &&
                         trial.trigger.IsFromOutside();

@@ -1,14 +1,20 @@
 #include "model/cause.h"
 
 #include <algorithm>
+#include <set>
 
+#include "model/activity.h"
 #include "model/ids.h"
 
 namespace csnake::model {
 
+std::optional<Fault> CauseOf(const Confirmation& outage) {
+  if (!outage.prevented_by.empty()) return outage.prevented_by.front().fault;
+  return outage.amplifier ? std::optional(outage.amplifier->fault) : std::nullopt;
+}
+
 const Rate* RateOfLine(const Confirmation& outage) {
-  if (outage.prevented_by.empty()) return nullptr;
-  const auto rate = std::ranges::find(outage.failures, outage.prevented_by.front().fault, &Rate::fault);
+  const auto rate = std::ranges::find(outage.failures, CauseOf(outage), &Rate::fault);
   return rate == outage.failures.end() ? nullptr : &*rate;
 }
 
@@ -31,7 +37,21 @@ std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& o
 }
 
 std::string FingerprintOfLine(const Confirmation& outage) {
-  return ToHex(HashMix(kHashSeed, outage.prevented_by.front().fault.site.value));
+  return ToHex(HashMix(kHashSeed, CauseOf(outage).value_or(Fault()).site.value));
+}
+
+std::string FingerprintOfSigns(const Confirmation& outage) {
+  std::set<SiteId> sites;
+  for (const Rate& rate : outage.failures.empty() ? outage.work : outage.failures) {
+    // Chance decides which signs of a server show, so its name and the cost stand for them.
+    const bool is_activity = IsActivity(rate.fault);
+    sites.insert(is_activity ? SiblingOf(rate.fault.site, Activity::kConnect).site : rate.fault.site);
+    if (is_activity && outage.setup.condition.slowed) sites.insert(outage.setup.condition.slowed->site);
+  }
+  if (sites.empty()) return "";
+  uint64_t hash = kHashSeed;
+  for (const SiteId site : sites) hash = HashMix(hash, site.value);
+  return ToHex(hash);
 }
 
 }  // namespace csnake::model

@@ -3,6 +3,7 @@
 // A finding is its line to repair, the callers that react to it, and the work that is done again.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,16 +12,22 @@
 
 namespace csnake::model {
 
-// How often its line to repair fires in the outage, and from where. Null: it has none, or that is not known.
+// Its line to repair, or else its amplifier. The id stays when a knock-out makes the second the first.
+std::optional<Fault> CauseOf(const Confirmation& outage);
+
+// How often its cause fires in the outage, and from where. Null: it has none, or that is not known.
 const Rate* RateOfLine(const Confirmation& outage);
 
-// The names of the nearest callers of its line to repair, the nearest first. Empty: they are not known.
+// The names of the nearest callers of its cause, the nearest first. Empty: they are not known.
 std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmation& outage);
 
-// These have 16 hexadecimal digits, and need a line to repair.
+// These have 16 hexadecimal digits, and need a cause.
 // `work` is a place in Confirmation::work. Another campaign or release may have led with another loop than the first.
 std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage, size_t work = 0);
 // Of the line alone. Frozen: d61026f named findings by it, and committed files hold the result.
 std::string FingerprintOfLine(const Confirmation& outage);
+
+// Without a cause its failures name it, or else its work. Empty: it has neither.
+std::string FingerprintOfSigns(const Confirmation& outage);
 
 }  // namespace csnake::model

@@ -18,6 +18,8 @@ std::string_view ToName(TrialRole role) {
       return "capacity";
     case TrialRole::kLongWatch:
       return "long watch";
+    case TrialRole::kForce:
+      return "force";
   }
   return "unknown";
 }

@@ -54,11 +54,14 @@ enum class TrialRole : uint8_t {
   kKnockOut = 4,  // It repeats the trigger in a fresh system in which suspects cannot occur.
   kBisect = 5,    // It tries another length of the trigger, or another level of the condition.
   // It has no trigger, and asks what the system bears: the condition of its setup, or a cost that rises step by step in
-  // the loop that its `trigger` names. Its outcome says nothing about an outage.
+  // the loop that its `trigger` names.
   kCapacity = 6,
   kLongWatch = 7,  // As kConfirm, until every timer that takes part has run out.
+  kForce = 8,      // It forces a time-out or limit in a healthy system, and counts the extra work.
 };
 
+// Such a trial only measures, and its outcome says nothing about an outage.
+inline bool IsProbe(TrialRole role) { return role == TrialRole::kCapacity || role == TrialRole::kForce; }
 inline bool Repeats(TrialRole role) { return role == TrialRole::kConfirm || role == TrialRole::kLongWatch; }
 std::string_view ToName(TrialRole role);  // "sweep", "confirm", "control", "knock-out", and so on.
 
@@ -219,6 +222,15 @@ struct Prevention {
   bool operator==(const Prevention&) const = default;
 };
 
+// A time-out or limit that keeps firing in an outage, and the extra work that forcing it gave a healthy system.
+struct Amplifier {
+  Fault fault;
+  int64_t forced_ns = 0;
+  ExtraWork work = {};  // Of the slowed loop.
+
+  bool operator==(const Amplifier&) const = default;
+};
+
 // What the knock-outs say about a confirmed outage. Each fails the gate as a confirmed finding.
 enum class Explanation : uint8_t {
   kOpen,         // Knock-outs are still to be made.
@@ -277,7 +289,7 @@ struct Confirmation {
   std::optional<HealthChange> health = {};    // Absent: the soak reports none.
   // Of the first of `prevented_by`, then of the other failures that keep occurring. Empty for earlier trials.
   std::vector<Rate> failures = {};
-  std::vector<Rate> work = {};  // The loops with more to do; the one that takes most extra time comes first.
+  std::vector<Rate> work = {};  // The loops with more to do: the slowed one, or the busiest worker, comes first.
   // Recorded calls that follow the first of `prevented_by`: its own function, then each a callee of the one before.
   // It ends in the function of `work.front()` where one thread does both; otherwise it ends where the thread hands the
   // work on. Empty without `prevented_by`.
@@ -288,6 +300,7 @@ struct Confirmation {
   // Other loops with a cost in which the same failures stayed, in trials that were not repeated: level and loop.
   std::vector<Condition> other_conditions = {};
   Clock clock = Clock::kReal;  // Of the fresh soaks with the trigger. Only a conditional outage can have another.
+  std::optional<Amplifier> amplifier = {};  // The strongest. It is sought only under a cost.
 
   // Whether it needs a cost, faster clocks, or more than the configured rate.
   bool IsConditional() const {

@@ -81,7 +81,10 @@ std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool l
 std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
   if (!outage.IsConditional()) return Title(catalogue, outage, false);
   if (outage.prevented_by.empty())
-    return PremiseOf(catalogue, outage) + ", the system does not recover from " + TriggerOf(catalogue, outage, true);
+    return PremiseOf(catalogue, outage) + ", the system does not recover from " + TriggerOf(catalogue, outage, true) +
+           (outage.amplifier
+                ? ", and the " + ConditionOf(catalogue, outage.amplifier->fault).Name() + " amplifies the work"
+                : "");
   const model::Prevention& line = outage.prevented_by.front();
   return fmt::format("{}, the {} {}", PremiseOf(catalogue, outage), ConditionOf(catalogue, line.fault).Name(),
                      line.keeps_firing ? "keeps an outage going" : "starts an outage");
@@ -132,6 +135,7 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   }
   if (open) return "The ablations that name the line to repair are still to be made; `csnake soak` makes them.";
   if (outage.earlier) return "Its trials are from a release that made no ablations, so its cause is not known.";
+  if (outage.amplifier) return "No ablation has prevented it, so one repair may not be enough.";
   const std::string advice = RebuildAdvice(catalogue, outage);
   if (outage.knock_outs == 0)
     return advice.empty() ? "No suspect could be disabled, so its cause is not known." : advice;
@@ -187,6 +191,20 @@ std::string Persisting(const Catalogue& catalogue, const Account& account) {
                      working.size() == 1 ? "has" : "have");
 }
 
+std::string Amplification(const Catalogue& catalogue, const Confirmation& outage, const model::Amplifier& amplifier) {
+  const Condition condition = ConditionOf(catalogue, amplifier.fault);
+  const auto rate = std::ranges::find(outage.failures, amplifier.fault, &model::Rate::fault);
+  const bool is_told = !outage.prevented_by.empty() && outage.prevented_by.front().fault == amplifier.fault;
+  return fmt::format(
+      "The {} amplifies the work: forcing it for {} in a healthy instance gave {} {} extra iterations ({} a second are "
+      "usual).{}",
+      condition.Name(), FormatSpan(amplifier.forced_ns), Code(StepOf(catalogue, amplifier.work.fault).who),
+      FormatRate(amplifier.work.iterations), FormatRate(amplifier.work.usual),
+      is_told || rate == outage.failures.end()
+          ? ""
+          : fmt::format(" In the outage it {} {}.", condition.occurs, HowOften(*rate)));
+}
+
 std::string TippingPoint(const Confirmation& outage) {
   if (outage.trigger.length_ns == 0) return "";
   const std::string survived = FormatSpan(OnSystemClocks(outage.setup, outage.recovered_ns));
@@ -240,6 +258,7 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
   (outage.IsConditional() ? account.condition : account.healing) = VulnerabilityOf(catalogue, outage);
   AddLists(catalogue, outage, account);
   account.round = outage.prevented_by.empty() ? Persisting(catalogue, account) : Round(catalogue, outage);
+  if (outage.amplifier) account.round += " " + Amplification(catalogue, outage, *outage.amplifier);
   return account;
 }
 

@@ -221,6 +221,11 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
                {"work", RatesJson(catalogue, outage.work)},
                {"path", FunctionsJson(catalogue, outage.path)}};
   json.update(VulnerabilityFields(catalogue, outage));
+  if (const auto& amplifier = outage.amplifier) {
+    json["amplifier"] = FaultJson(catalogue, amplifier->fault);
+    json["amplifier"]["forced_ms"] = Milliseconds(amplifier->forced_ns);
+    json["amplifier"]["extra_iterations"] = amplifier->work.iterations;
+  }
   return WithHealth(outage.health, std::move(json));
 }
 

@@ -47,7 +47,7 @@ std::string WhatWasDone(const model::Catalogue& catalogue, const model::Trial& t
 }
 
 std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial) {
-  const bool measured = IsCapacity(trial) && trial.outcome != model::Outcome::kNotMade;
+  const bool measured = model::IsProbe(trial.role) && trial.outcome != model::Outcome::kNotMade;
   const bool recovered = !measured && trial.outcome == model::Outcome::kRecovered;
   const std::string what = fmt::format("{}{}: {}", trial.fresh ? "fresh " : "", NameOf(catalogue, trial.setup),
                                        WhatWasDone(catalogue, trial));
@@ -62,6 +62,11 @@ std::string Findings(const model::Catalogue& catalogue, const model::Trial& tria
   if (trial.clock == model::Clock::kSimulated)
     text += Detail("simulated time", FormatSpan(trial.simulated_ns) + " in " + FormatSpan(trial.real_ns));
   if (IsCapacity(trial)) return text + (trial.borne ? Detail("sustained", WordsOf(*trial.borne)) : "");
+  if (trial.role == model::TrialRole::kForce) {
+    std::vector<model::Fault> loops(trial.extra.size());
+    std::ranges::transform(trial.extra, loops.begin(), &model::ExtraWork::fault);
+    return text + Faults(catalogue, "extra work", loops, whole);
+  }
   if (trial.health)
     text +=
         Detail("health", fmt::format("{} before, {} after{}", FormatRate(trial.health->before),

@@ -39,6 +39,7 @@ Lines NamedLines(const model::Catalogue& catalogue, const model::Findings& findi
   };
   const model::Confirmation& outage = findings.confirmations[index];
   for (const model::Prevention& one : outage.prevented_by) add(one.fault);
+  if (outage.amplifier) add(outage.amplifier->fault);
   for (const model::Rate& one : outage.work | std::views::take(kWorkNamed)) add(one.fault);
   for (const model::Cluster& cluster : findings.clusters)
     if (cluster.confirmation == index)

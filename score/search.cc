@@ -115,7 +115,7 @@ class Follower {
     const bool slowed = IsLoop(trial.setup.condition.slowed);
     if (trial.role == TrialRole::kCapacity)
       return slowed || IsLoop(trial.trigger.fault) ? std::optional(Probed(trial)) : std::nullopt;
-    if (trial.trigger.IsNothing() || !trial.knocked_out.empty()) return std::nullopt;
+    if (model::IsProbe(trial.role) || trial.trigger.IsNothing() || !trial.knocked_out.empty()) return std::nullopt;
     const bool its_lines = !ErrorsAmong(trial.persists).empty() &&
                            std::ranges::any_of(trial.persists, [&](const Fault& fault) { return IsLoop(fault); });
     if (IsDown(trial) && (slowed || its_lines)) return Stayed(trial);

@@ -4,7 +4,7 @@ csnake_library(soak SOURCES margin_summary.cc session.cc stored.cc survival.cc s
                             judge/borne.cc judge/describe.cc judge/judge.cc judge/levels.cc judge/load_check.cc
                             judge/margins.cc judge/measures.cc judge/sources.cc judge/trials.cc run/healthy.cc
                             run/real_world.cc run/recorder.cc run/speed.cc run/start.cc run/survey.cc run/system.cc
-                            search/agenda.cc search/bisection.cc search/capacity.cc search/conclusions.cc
+                            search/agenda.cc search/amplifiers.cc search/bisection.cc search/capacity.cc search/conclusions.cc
                             search/confirm.cc search/costs.cc search/follow.cc search/knock_outs.cc search/outages.cc
                             search/required.cc search/search.cc search/shrink.cc search/stalls.cc search/suspects.cc
                             search/table.cc search/wanted.cc

@@ -44,7 +44,8 @@ std::vector<std::string> SearchNotes(const Table& table) {
         tried.size() == 1 ? "1 loop or activity has" : fmt::format("{} loops or activities have", tried.size())));
   std::map<model::Fault, const Trial*> failed;
   for (const auto& [key, row] : table.probes())
-    if (key.second.fault && row.back()->outcome == model::Outcome::kNotMade && !row.back()->is_void)
+    if (key.second.fault && row.back()->role == model::TrialRole::kCapacity &&
+        row.back()->outcome == model::Outcome::kNotMade && !row.back()->is_void)
       failed.emplace(*key.second.fault, row.back());
   // A server may be done with an activity, as with its disk once all is cached. Then there is nothing to slow.
   std::erase_if(failed,

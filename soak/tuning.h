@@ -87,6 +87,8 @@ inline constexpr size_t kAlone = 4;
 inline constexpr size_t kGroup = 8;
 inline constexpr size_t kJointMax = 3 * kGroup;  // But all time-outs and limits are knocked out together once.
 inline constexpr int kKnockOutsMax = 30;         // Trials for one explanation.
+inline constexpr double kByChance =
+    0.02;  // A suspect without effect may pass for a line so often. About eight are tried.
 
 // --- the promise of a trial (search/wanted.h) ---
 inline constexpr double kAtOnce = 1000;   // All else builds on it.

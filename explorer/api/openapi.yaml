@@ -390,6 +390,7 @@ components:
         explanation: {type: string, enum: [open, cascade, unexplained]}
         knock_outs: {type: integer, description: Trials that were made for the explanation}
         prevented_by: {type: array, description: The line to repair comes first., items: {$ref: "#/components/schemas/Prevention"}}
+        amplifier: {$ref: "#/components/schemas/Amplifier"}
         health: {$ref: "#/components/schemas/HealthChange"}
         failures: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         work: {type: array, items: {$ref: "#/components/schemas/Rate"}}
@@ -398,6 +399,12 @@ components:
         clock: {$ref: "#/components/schemas/Clock"}  # Of the fresh systems with the trigger.
         clock_factor: {type: integer, description: "The system's clocks ran so many times faster. They show all durations but that of `timeline`."}
     Clock: {type: string, enum: [real, simulated], description: Simulated time jumps when every thread waits.}
+    Amplifier:
+      allOf:
+        - $ref: "#/components/schemas/Fault"
+        - type: object
+          required: [forced_ms, extra_iterations]
+          properties: {forced_ms: {type: number}, extra_iterations: {type: number}}
     Prevention:
       allOf:
         - $ref: "#/components/schemas/Fault"
@@ -566,7 +573,7 @@ components:
         recovery_ms: {type: number}
         watched_ms: {type: number}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
-        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity, long watch], description: "The outcome of `capacity` says nothing about an outage, and its trigger is the loop with a rising cost."}
+        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity, long watch, force], description: "The outcome of `capacity` and `force` says nothing about an outage. The trigger of `capacity` is the loop with a rising cost."}
         condition: {$ref: "#/components/schemas/Condition"}
         clock_factor: {type: integer}
         clock: {$ref: "#/components/schemas/Clock"}

@@ -31,7 +31,7 @@ struct Knee {
 const Series* LoopOf(const Measures& measures) {
   const model::TrialRecord& record = measures.record();
   const auto loop = std::ranges::find(record.series, record.plan.trigger.fault, &Series::fault);
-  return loop == record.series.end() ? nullptr : &*loop;
+  return loop == record.series.end() || !IsWork(loop->fault) ? nullptr : &*loop;
 }
 
 std::vector<Step> StepsOf(const Measures& measures, const Series& loop) {

@@ -233,6 +233,11 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
     AddBorne(measures, trial);
     return trial;
   }
+  if (record.plan.role == model::TrialRole::kForce) {
+    if (outcome != Outcome::kNotMade) trial.extra = ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
+    trial.course = CourseOf(measures, {});
+    return trial;
+  }
   if (outcome == Outcome::kNotMade && record.plan.setup.condition.slowed && !record.looks.empty() && !Bears(measures))
     trial.borne = model::Borne{.load = measures.Health(measures.before())};
   trial.extra = ExtraIn(measures, outcome);

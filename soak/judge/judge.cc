@@ -152,6 +152,9 @@ std::optional<Verdict> Down(const Measures& measures) {
   if (LacksProcess(measures, last))
     return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
   if (measures.IsFrozen(last)) return Verdict{Outcome::kDown, "the system stands still: it reaches no fault point"};
+  // The end of a slow recovery may fall into both thirds, so a long watch goes on until the outage has just shown again.
+  const Span end = measures.record().plan.role == TrialRole::kLongWatch ? last.Part(1, 2) : last;
+  if (!measures.IsHealthBack(last) && measures.IsHealthBack(end)) return std::nullopt;
   if (LacksHealth(measures))
     return Verdict{Outcome::kStayed,
                    measures.sources().lacks_reports
@@ -159,8 +162,6 @@ std::optional<Verdict> Down(const Measures& measures) {
                        : "health is not back"};
   if (std::ranges::all_of(LooksIn(measures, last), &TrialLook::unready))
     return Verdict{Outcome::kStayed, "a server that was started again runs, and does not get ready"};
-  // The end of a slow recovery may fall into both thirds, so a long watch goes on until a failure has just come again.
-  const Span end = measures.record().plan.role == TrialRole::kLongWatch ? last.Part(1, 2) : last;
   if (AnySeries(measures, [&](const Series& series) {
         return measures.IsFailure(series, last) && measures.IsFailure(series, middle) &&
                Measures::Count(series, end) > 0 && 2 * Measures::Count(series, last) >= Measures::Count(series, middle);
@@ -169,18 +170,18 @@ std::optional<Verdict> Down(const Measures& measures) {
   return std::nullopt;
 }
 
-// Its result is what the system bore. The verdict tells only whether the system can serve another trial, which is not
+// Its result is what it measures. The verdict tells only whether the system can serve another trial, which is not
 // worth a long watch.
-std::optional<Verdict> AfterCapacity(const Measures& measures) {
+std::optional<Verdict> AfterProbe(const Measures& measures) {
   const Span watch = measures.watch();
   const auto quiet = measures.Last(StepNs(measures), watch);
   if (!quiet) return std::nullopt;
   if (LacksProcess(measures, *quiet))
     return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
-  if (!IsRamp(measures.record().plan) || (IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet)))
+  if (measures.record().plan.trigger.IsNothing() || (IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet)))
     return Verdict{.outcome = Outcome::kRecovered};
   if (measures.Length(watch) < kSweepWatchNs) return std::nullopt;
-  return Verdict{Outcome::kUndecided, "it was not observed to the end of its recovery from the highest cost"};
+  return Verdict{Outcome::kUndecided, "it was not observed to the end of its recovery"};
 }
 
 // Under a cost a system has little room, and its health is back long before its backlog is gone. One that collapses again
@@ -189,7 +190,9 @@ bool Relapsed(const Measures& measures) {
   const TrialRecord& record = measures.record();
   if (!record.released || !record.plan.setup.condition.slowed || measures.IsHealthBack(measures.watch().Part(2, 3)))
     return false;
-  return IsHealthyToTheEnd(measures, QuietSpan(measures, {record.trigger_end, *record.released}));
+  // Health that swings in an outage is near the usual one now and then.
+  const auto held = QuietSpan(measures, {record.trigger_end, *record.released});
+  return held && IsHealthyToTheEnd(measures, held) && kCatchesUp * measures.Health(*held) >= measures.usual_health();
 }
 
 // A cost makes background tasks fail. With health back, no extra work, and time to spare in the slowed loop, they sustain
@@ -226,7 +229,7 @@ bool IsOverloaded(const Measures& measures) {
 std::optional<Verdict> Watched(const Measures& measures) {
   const TrialRecord& record = measures.record();
   if (!record.ending.empty()) return Verdict{Outcome::kDown, record.ending};
-  if (record.plan.role == TrialRole::kCapacity) return AfterCapacity(measures);
+  if (model::IsProbe(record.plan.role)) return AfterProbe(measures);
   if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
   const int64_t watched_ns = measures.Length(measures.watch());
   const bool early = watched_ns < WatchNs(measures);
@@ -309,7 +312,7 @@ model::Trial Judge(const TrialRecord& record) {
   trial.settled = verdict.settled;
   trial.is_void = verdict.is_void;
   AddRemarks(measures, trial);
-  if (verdict.outcome != Outcome::kRecovered || record.plan.role == TrialRole::kCapacity) return trial;
+  if (verdict.outcome != Outcome::kRecovered || model::IsProbe(record.plan.role)) return trial;
   // Goes back second by second for as long as the service was as before.
   const Span watch = measures.watch();
   size_t since = QuietSpan(measures, watch).value_or(watch).begin;

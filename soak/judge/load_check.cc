@@ -40,7 +40,7 @@ bool FollowsAnswers(std::span<const model::Trial> trials, const model::SoakSetup
   size_t fell = 0, lost = 0;
   for (const model::Trial& trial : trials) {
     if (trial.setup != setup || trial.outcome != model::Outcome::kRecovered || !trial.knocked_out.empty()) continue;
-    if (trial.role == model::TrialRole::kCapacity) continue;
+    if (model::IsProbe(trial.role)) continue;
     const auto made_up = MadeUp(trial.course);
     if (!made_up) continue;
     ++fell;

@@ -18,7 +18,7 @@ using model::Trial;
 Trials TrialsOf(std::span<const Trial> trials, const model::SoakSetup& setup) {
   Trials some;
   for (const Trial& trial : trials)
-    if (trial.setup == setup && trial.role != model::TrialRole::kCapacity) some.push_back(&trial);
+    if (trial.setup == setup && !model::IsProbe(trial.role)) some.push_back(&trial);
   std::ranges::stable_sort(some, {}, &Trial::made_ns);
   return some;
 }

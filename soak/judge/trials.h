@@ -14,7 +14,7 @@ namespace csnake::soak {
 
 using Trials = std::vector<const model::Trial*>;  // Of one setup, the oldest first.
 
-// Without those that have the role kCapacity.
+// Without probes.
 Trials TrialsOf(std::span<const model::Trial> trials, const model::SoakSetup& setup);
 
 bool SameTrigger(const model::Trigger& a, const model::Trigger& b);  // The same but for the length.

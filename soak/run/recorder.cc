@@ -111,12 +111,15 @@ class Recording {
     return {};
   }
 
+  bool IsRacing() const {
+    const model::TrialLook& look = record_.looks.back();
+    return look.cpu_ns > 2 * record_.looks.front().cpu_ns + look.length_ns / 2;
+  }
+
   // A loop that cannot leave asks its condition at full speed. It would starve all other systems on the machine.
   bool Spins() const {
     const model::TrialLook& look = record_.looks.back();
-    const model::TrialLook& at_rest = record_.looks.front();
-    return static_cast<double>(look.held) > kSpinning * static_cast<double>(look.length_ns) / kSecond &&
-           look.cpu_ns > 2 * at_rest.cpu_ns + look.length_ns / 2;
+    return static_cast<double>(look.held) > kSpinning * static_cast<double>(look.length_ns) / kSecond && IsRacing();
   }
 
   // Only the last of the looks reads the counts.
@@ -207,7 +210,9 @@ class Recording {
             "the load of this soak did not reach the fault point within " + LimitText(timeouts(), &Timeouts::reach_ns);
     }
     if (made.fired > 0) record_.trigger_begin = begin;
-    while (good && Goes() && now_ns() < made.first_ns + trigger.length_ns) good = Look();
+    // A forced time-out has no pause between its rounds. Once they take the processor, more would only pile up threads.
+    const auto is_enough = [&] { return record_.plan.role == TrialRole::kForce && IsRacing(); };
+    while (good && Goes() && now_ns() < made.first_ns + trigger.length_ns && !is_enough()) good = Look();
     system_.soak().Disarm(*number);
     return good;
   }
@@ -368,7 +373,8 @@ Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup, model::Clock 
 }
 
 Result<void> Recorder::Prepare(const model::TrialPlan& plan) {
-  const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect || IsRamp(plan);
+  const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect ||
+                          plan.role == TrialRole::kForce || IsRamp(plan);
   const model::SoakSetup ground = WithoutCost(plan.setup);
   // What an earlier cost has done to a system must not be blamed on the soak as configured.
   const bool any_strain = IsRamp(plan) || plan.setup.condition.slowed;
@@ -395,7 +401,8 @@ void Recorder::KeepIfRecovered(std::unique_ptr<Started> started, const TrialReco
   if (!plan.knocked_out.empty() || verdict.settled || (verdict.outcome != model::Outcome::kRecovered && !untouched))
     return;
   // The last quarter is part of the quiet time that the judge asked for. Without a trigger all of it is at rest.
-  const size_t looks = IsRamp(plan) ? record.looks.size() - record.trigger_end : samples.size();
+  const size_t looks =
+      model::IsProbe(plan.role) && plan.trigger.fault ? record.looks.size() - record.trigger_end : samples.size();
   const size_t rest = untouched || plan.trigger.IsNothing() ? looks : looks / 4;
   const Span last{record.looks.size() - rest, record.looks.size()};
   const Measures measures(record);

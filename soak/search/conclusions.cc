@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "model/cause.h"
 #include "soak/judge/log_lines.h"
 #include "soak/judge/signs.h"
 #include "soak/search/calls.h"
@@ -127,8 +128,7 @@ void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Con
 void AddRates(const model::Catalogue& catalogue, const Series& series, const Trials& cured,
               model::Confirmation& outage) {
   const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
-  const std::optional<Fault> lead =
-      outage.prevented_by.empty() ? std::nullopt : std::optional(outage.prevented_by.front().fault);
+  const std::optional<Fault> lead = model::CauseOf(outage);
   std::vector<Rate> all;
   for (const Fault& fault : outage.persists)
     if (const auto rate = RateIn(series.stayed, fault)) all.push_back(*rate);
@@ -149,7 +149,7 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
     const model::Site* site = catalogue.Find(fault.site);
     return site != nullptr ? site->function : FunctionId{};
   };
-  if (lead && function(*lead))
+  if (lead && !outage.prevented_by.empty() && function(*lead))
     outage.path = PathOf(catalogue, all, function(*lead),
                          outage.work.empty() ? FunctionId{} : function(outage.work.front().fault));
 }
@@ -195,6 +195,11 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .earlier = series.stayed.front()->earlier && search.trials == 0,
                              .clock = series.stayed.front()->clock};
   if (cascade) outage.prevented_by = one.lines;
+  // One that is a line too has both proofs.
+  if (!found.amplifiers.found.empty())
+    outage.amplifier = std::ranges::min(found.amplifiers.found, {}, [&](const model::Amplifier& amplifier) {
+      return std::ranges::find(outage.prevented_by, amplifier.fault, &model::Prevention::fault);
+    });
   for (const Trial* other : one.others) {
     const model::Condition& condition = other->setup.condition;
     if (condition == found.condition)
@@ -230,16 +235,19 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
 }
 
 // A cost in a dispatcher or a device sets off several sustaining loops, which no knock-out separates. That is one more way
-// into a finding whose line keeps firing in it.
+// into a finding whose line or amplifier keeps firing in it.
 bool IsVariant(const Outage& outage, const Outage& known) {
   if (outage.state != State::kConfirmed || known.state != State::kConfirmed || !outage.condition.slowed ||
       !known.condition.slowed || !outage.search.prevented_by.empty())
     return false;
+  if (!outage.amplifiers.found.empty()) return !HasOtherAmplifier(outage, known);
   const Trial &mine = *outage.series.stayed.front(), &its = *known.series.stayed.front();
-  const std::vector<model::Prevention>& lines = known.search.prevented_by;
-  return HasLostHealth(mine) == HasLostHealth(its) && SameOutage(mine.failures, its.failures) &&
-         (lines.empty() ? outage.condition.slowed == known.condition.slowed
-                        : std::ranges::count(mine.persists, lines.front().fault) > 0);
+  if (HasLostHealth(mine) != HasLostHealth(its) || !SameOutage(mine.failures, its.failures)) return false;
+  const auto goes_on = [&](const auto& causes) {
+    return !causes.empty() && std::ranges::count(mine.persists, causes.front().fault) > 0;
+  };
+  return goes_on(known.search.prevented_by) || goes_on(known.amplifiers.found) ||
+         (known.search.prevented_by.empty() && outage.condition.slowed == known.condition.slowed);
 }
 
 std::vector<Distinct> WithoutVariants(std::vector<Distinct> all) {

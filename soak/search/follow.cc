@@ -236,7 +236,7 @@ class Follower {
     outage_.why = outage_.series.why;
   }
 
-  void Explain(const model::Catalogue& catalogue, const Leads& leads) {
+  void Explain(const model::Catalogue& catalogue, Leads leads) {
     const Trials& stayed = outage_.series.stayed;
     if (2 * std::ranges::count_if(stayed, [](const Trial* one) { return HasExtraWork(*one); }) <= std::ssize(stayed)) {
       outage_.state = State::kDamage;
@@ -248,6 +248,8 @@ class Follower {
       return one.clock == Clock::kSimulated && one.outcome == Outcome::kStayed && one.knocked_out.empty();
     });
     outage_.clock = !IsAsConfigured() ? stayed.front()->clock : shows_simulated ? Clock::kSimulated : Clock::kReal;
+    if (HasSteadyCost()) outage_.amplifiers = AmplifiersOf(catalogue, table_, stayed);
+    for (const model::Amplifier& one : outage_.amplifiers.found) leads.amplifiers.push_back(one.fault);
     const Search& search = outage_.search = KnockOuts(catalogue, outage_.series, trials_, leads, outage_.clock);
     outage_.missing = search.missing;
     if (outage_.clock == Clock::kSimulated) outage_.explaining = search.others;
@@ -261,6 +263,12 @@ class Follower {
       RuleOutCatchingUp();
       ExplainAtTippingPoint(catalogue, leads);
     }
+    if (!IsLive(outage_) || outage_.amplifiers.missing.empty()) return;
+    // The first suspect is mostly the line. If it is not, the amplifiers tell which to try next.
+    if (!search.prevented_by.empty())
+      outage_.explaining = outage_.amplifiers.missing;
+    else if (search.has_failed || outage_.missing.empty())
+      outage_.missing = outage_.amplifiers.missing;
   }
 
   // A longer trigger also fires time-outs that no knock-out reaches, and each may sustain the outage alone. Near the

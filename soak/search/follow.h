@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "model/site.h"
+#include "soak/search/amplifiers.h"
 #include "soak/search/confirm.h"
 #include "soak/search/knock_outs.h"
 #include "soak/search/table.h"
@@ -39,6 +40,7 @@ struct Outage {
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
   // They look for further lines, or for a first one at the tipping point. No verdict waits for them either.
   std::vector<model::TrialPlan> explaining = {};
+  Amplifiers amplifiers = {};
 };
 
 // It is confirmed, or may still be.

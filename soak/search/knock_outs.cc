@@ -1,6 +1,7 @@
 #include "soak/search/knock_outs.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -52,11 +53,13 @@ class Searching {
         needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
         trials_(trials),
         has_untouchable_(HasUntouchable(catalogue, series)),
-        loss_(LossOf(series.stayed)) {
+        loss_(LossOf(series.stayed)),
+        extra_(ExtraOfSlowed(*series.stayed.front())) {
     for (const Suspect& suspect : SuspectsOf(catalogue, series)) suspects_.push_back({suspect});
     const std::set<Fault> ordinary = OrdinaryFailures(trials);
     for (const Trial* trial : trials)
-      if (trial->role == plan_.role && trial->trigger == plan_.trigger) Count(*trial, ordinary);
+      if (trial->trigger == plan_.trigger) Count(*trial, ordinary);
+    repeats_ = RepeatsAgainstChance();
     for (Tried& suspect : suspects_) suspect.state = StateOf(suspect);
   }
 
@@ -74,6 +77,12 @@ class Searching {
       return std::tuple(suspect.rank, !leads.proven.contains(suspect.fault),
                         std::ranges::count(leads.stitched, suspect.fault) == 0);
     });
+    search.has_failed = !suspects_.empty() && suspects_.front().state > State::kNecessary;
+    for (const Tried& one : suspects_) {
+      const bool is_next = search.prevented_by.empty() && one.state < State::kNecessary &&
+                           std::ranges::count(leads.amplifiers, one.fault) > 0;
+      if (is_next || (one.state == State::kNecessary && one.prevented < repeats_)) Ask({one.fault}, 1, search);
+    }
     for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.
       if (rank == Rank::kEnded && !search.nothing_sustains) break;
@@ -93,10 +102,15 @@ class Searching {
  private:
   // Yes: the outage was prevented.
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {
+    const bool has_changed = !trial.knocked_out.empty() && trial.outcome != model::Outcome::kNotMade;
+    if (!has_changed && trial.health) ++(trial.health->back ? untouched_.yes : untouched_.no);
+    if (trial.role != plan_.role) return;
     Votes& votes = results_[trial.knocked_out];
     // A lesser failure may come and go when the collapse is gone. Near the capacity, any help brings a little health back.
-    const bool is_cured = loss_ && trial.health && trial.health->back &&
-                          (trial.outcome == model::Outcome::kRecovered || kLeap * LossOf(*trial.health) <= *loss_);
+    const bool is_cured =
+        loss_ && trial.health && trial.health->back &&
+        (trial.outcome == model::Outcome::kRecovered ||
+         (kLeap * LossOf(*trial.health) <= *loss_ && (extra_ <= 0 || kMoved * ExtraOfSlowed(trial) <= extra_)));
     const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed ||
                          (is_cured && trial.outcome == model::Outcome::kUndecided);
     // Health under the knock-out says nothing about an outage that has it too.
@@ -105,7 +119,21 @@ class Searching {
     ++made_;
   }
 
-  Votes::Result ResultOf(const Votes& votes) const { return votes.By({votes.no > 0 ? kFresh : needed_, kFewFresh}); }
+  // Near the edge a collapse often fails to come, and among many suspects one then seems to prevent it. Knock-outs that
+  // were of no use tell how often, together with the trials without one.
+  int RepeatsAgainstChance() const {
+    Votes chance = untouched_;
+    for (const auto& [group, votes] : results_)
+      if (votes.no >= votes.yes || votes.no >= kFewFresh) chance.yes += votes.yes, chance.no += votes.no;
+    if (plan_.setup.condition.IsNone() || !loss_ || chance.yes == 0) return 0;
+    const double share = (chance.yes + 1.0) / (chance.yes + chance.no + 2.0);
+    return static_cast<int>(std::min<double>(kGroup, std::ceil(std::log(kByChance) / std::log(share))));
+  }
+
+  // A line that has never failed counts while its further repeats are made, so that the finding keeps its id.
+  Votes::Result ResultOf(const Votes& votes) const {
+    return votes.By({votes.no > 0 ? std::max(kFresh, repeats_ + kFewFresh) : needed_, kFewFresh});
+  }
 
   State StateOf(Tried& suspect) const {
     if (const auto alone = results_.find({suspect.fault}); alone != results_.end()) {
@@ -192,6 +220,7 @@ class Searching {
     if (ResultOf(votes) == Votes::Result::kOpen) Ask(whole, std::max(1, needed_ - votes.yes), search);
     for (const Tried* one : search.missing.empty() ? members : std::vector<const Tried*>())
       search.prevented_by.push_back({one->fault, votes.no, votes.no + votes.yes, one->rank != Rank::kEnded, true});
+    if (search.missing.empty()) Ask(whole, repeats_ - votes.yes, search);
     return true;
   }
 
@@ -267,6 +296,9 @@ class Searching {
   std::vector<Tried> suspects_;
   bool has_untouchable_;
   std::optional<double> loss_;
+  double extra_;     // Of the slowed loop in the outage.
+  Votes untouched_;  // Trials without a knock-out, or with one that changed nothing.
+  int repeats_ = 0;  // Times that a line has to prevent it in the end; 0: no system has recovered by chance.
   std::map<std::vector<Fault>, Votes> results_;  // By what was knocked out.
   int made_ = 0;
 };

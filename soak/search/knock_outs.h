@@ -23,15 +23,17 @@ struct Search {
   // A line is known. These try the other time-outs and limits, which may belong to the same loop.
   std::vector<model::TrialPlan> others = {};
   int trials = 0;
-  bool is_hopeful = true;  // False: it stays down even without all time-outs and limits, or needs many of them.
+  bool has_failed = false;  // The first suspect has not prevented the outage.
+  bool is_hopeful = true;   // False: it stays down even without all time-outs and limits, or needs many of them.
   // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.
   bool nothing_sustains = false;
 };
 
 // Suspects that go before others of their rank. They change only the order in which trials are asked for.
 struct Leads {
-  std::vector<model::Fault> stitched = {};  // The faults of stitched cycles.
-  std::set<model::Fault> proven = {};       // Each has prevented an outage of this soak.
+  std::vector<model::Fault> stitched = {};    // The faults of stitched cycles.
+  std::set<model::Fault> proven = {};         // Each has prevented an outage of this soak.
+  std::vector<model::Fault> amplifiers = {};  // Of this outage.
 };
 
 // `series` is confirmed.

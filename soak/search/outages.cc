@@ -62,10 +62,14 @@ bool SlowSameWork(const model::Catalogue& catalogue, const Outage& one, const Ou
   return mine != nullptr && its != nullptr && AreNested(catalogue, *mine, *its);
 }
 
-// Of an outage under a condition that was begun. One with a line of its own goes before one that needs several.
-int ProgressOf(const Outage& outage) {
+// Of an outage under a condition. One with a line of its own goes before one that needs several.
+enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBegun, kSeen };
+
+Progress ProgressOf(const Outage& outage) {
   const std::vector<model::Prevention>& lines = outage.search.prevented_by;
-  return outage.state != State::kConfirmed ? 1 : lines.empty() ? 2 : lines.front().jointly ? 3 : 4;
+  if (outage.state != State::kConfirmed) return Progress::kBegun;
+  if (lines.empty()) return outage.amplifiers.found.empty() ? Progress::kConfirmed : Progress::kAmplifier;
+  return lines.front().jointly ? Progress::kJointLines : Progress::kLine;
 }
 
 // Sorts one candidate after the other among the outages before it.
@@ -123,6 +127,12 @@ class Sorter {
     now.in_vain = CountInVain(trial);
     if (ResistsKnockOuts(outage)) NoteInVain(trial);
     all_.push_back(std::move(now));
+  }
+
+  // Whether it has an amplifier that no outage before it has, or may still get one.
+  bool IsNew(const Outage& outage) const {
+    return !outage.amplifiers.missing.empty() ||
+           std::ranges::all_of(all_, [&](const Distinct& one) { return HasOtherAmplifier(outage, *one.outage); });
   }
 
   void NoteInVain(const Trial& trial) { in_vain_.push_back(&trial); }
@@ -211,6 +221,13 @@ class Sorter {
 
 }  // namespace
 
+bool HasOtherAmplifier(const Outage& outage, const Outage& known) {
+  if (outage.amplifiers.found.empty()) return false;
+  const Fault& own = outage.amplifiers.found.front().fault;
+  return !known.amplifiers.Has(own) &&
+         std::ranges::count(known.search.prevented_by, own, &model::Prevention::fault) == 0;
+}
+
 size_t SignsOf(const Trial& trial) {
   const bool works = FeedsSlowedLoop(trial);
   const bool is_well = trial.health && trial.health->back && std::ranges::none_of(trial.failures, model::IsActivity) &&
@@ -258,7 +275,8 @@ void Outages::Add(const Table& table, const Trial& trial) {
       std::ranges::count_if(table.Row(condition, trial.trigger), is_cured_alike) >= kFewFresh)
     leads_.proven.insert(trial.knocked_out[0]);
   if (trial.role == TrialRole::kCapacity) return;
-  if (!trial.trigger.IsNothing()) Renew(table, {condition, WithLength(trial.trigger, 0)});
+  if (!trial.trigger.IsNothing() && !model::IsProbe(trial.role))
+    Renew(table, {condition, WithLength(trial.trigger, 0)});
   // A control bears on all outages of its condition, and a trial with a cost on those with other costs in its loop.
   if (!condition.slowed && trial.role != TrialRole::kControl) return;
   std::vector<Table::Key> keys;
@@ -281,18 +299,16 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
   // What was begun is finished first, and the furthest leads. Of those with a line the oldest leads, so that a finding
   // keeps its loop and its id while the search goes on. Then comes what is most likely to come true, and the quickest to
   // confirm. Of two that ran at once the first to end leads, because its follow-up may be under way.
-  using Place = std::tuple<bool, bool, int, int64_t, int, int64_t, int64_t, int64_t>;
+  using Place = std::tuple<bool, bool, Progress, int64_t, int, int64_t, int64_t, int64_t>;
   std::vector<std::pair<Place, Candidate*>> sorted;
   for (auto& [key, one] : candidates_) {
     const Trial& trial = *one.seen.front();
     const model::Condition& condition = trial.setup.condition;
     const bool changed = !condition.IsNone();
     if (one.is_begun && !one.outage) one.outage = Follow(catalogue, table, one.seen, leads_, fastest);
-    const int progress = !one.is_begun ? 0 : changed ? ProgressOf(*one.outage) : 1;
-    const bool has_line =
-        changed && one.is_begun && one.outage->state == State::kConfirmed && !one.outage->search.prevented_by.empty();
-    sorted.emplace_back(Place{changed, !trial.trigger.IsFromOutside(), -progress,
-                              has_line ? one.outage->series.stayed.front()->made_ns : 0,
+    const Progress progress = !one.is_begun ? Progress::kSeen : changed ? ProgressOf(*one.outage) : Progress::kBegun;
+    sorted.emplace_back(Place{changed, !trial.trigger.IsFromOutside(), progress,
+                              progress < Progress::kConfirmed ? one.outage->series.stayed.front()->made_ns : 0,
                               changed ? -static_cast<int>(SignsOf(trial)) : 0,
                               changed ? std::max(trial.trigger.length_ns, condition.recovery_ns) : 0, condition.cost_ns,
                               trial.made_ns + (one.is_begun ? 0 : trial.real_ns)},
@@ -308,7 +324,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const Outage& outage = *one->outage;
     if (outage.state == State::kDamage && !outage.condition.IsNone()) continue;
     const bool lacks_line = outage.state == State::kConfirmed && outage.search.prevented_by.empty();
-    if (!lacks_line || !sorter.Covers(one->seen, one->failures, !ResistsKnockOuts(outage)))
+    if (!lacks_line || sorter.IsNew(outage) || !sorter.Covers(one->seen, one->failures, !ResistsKnockOuts(outage)))
       sorter.Add(outage);
     else
       sorter.NoteInVain(trial);

@@ -51,6 +51,9 @@ class Outages {
   std::map<std::pair<Table::Key, bool>, Candidate> candidates_;
 };
 
+// Whether the strongest amplifier of `outage` is neither an amplifier nor a line of `known`.
+bool HasOtherAmplifier(const Outage& outage, const Outage& known);
+
 // Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2. The signs of a server
 // without hooks count as health, and so does a recovery that never ends: both are far above all that it does by itself.
 size_t SignsOf(const model::Trial& trial);

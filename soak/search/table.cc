@@ -26,10 +26,9 @@ Table::Table(model::SoakSetup configured, std::span<const Trial> trials) : setup
 
 void Table::Add(const Trial* trial) {
   const Condition& condition = trial->setup.condition;
-  Trials& row =
-      (trial->role == model::TrialRole::kCapacity ? probes_ : rows_)[{condition, WithLength(trial->trigger, 0)}];
+  Trials& row = (model::IsProbe(trial->role) ? probes_ : rows_)[{condition, WithLength(trial->trigger, 0)}];
   row.insert(std::ranges::upper_bound(row, trial->made_ns, {}, &Trial::made_ns), trial);
-  if (trial->role == model::TrialRole::kCapacity) return;
+  if (model::IsProbe(trial->role)) return;
   if (trial->role == model::TrialRole::kControl) ordinary_[condition] = OrdinaryFailures(row);
   if (trial->outcome == model::Outcome::kNotMade && trial->borne) ++unhealthy_[condition].yes;
   if (trial->outcome != model::Outcome::kNotMade && trial->role == model::TrialRole::kControl)
@@ -83,7 +82,7 @@ const std::set<model::Fault>& Table::Ordinary(const Condition& condition) const 
 
 model::TrialPlan Table::Next(const model::TrialPlan& plan) const {
   const Condition& condition = plan.setup.condition;
-  const bool is_probe = plan.role == model::TrialRole::kCapacity;
+  const bool is_probe = model::IsProbe(plan.role);
   std::vector<model::TrialPlan> plans;
   AddPlans(plan, 1, is_probe ? Probes(condition, plan.trigger) : Row(condition, plan.trigger), plans);
   return plans.front();

@@ -38,7 +38,7 @@ class Table {
   bool IsOverloaded(const model::Condition& condition) const;
   const Rows& rows() const { return rows_; }
 
-  // Trials with the role kCapacity stand apart, because their outcome says nothing about an outage.
+  // Probes stand apart, because their outcome says nothing about an outage.
   const Trials& Probes(const model::Condition& condition, const model::Trigger& ramp = {}) const;
   const Rows& probes() const { return probes_; }
 

@@ -227,6 +227,7 @@ Sample UnderCost() {
   model::Confirmation& outage = MakeConditional(sample, {.slowed = plain.work.front().fault, .cost_ns = 1'596'000});
   outage.vulnerability = CostLevels();
   outage.other_conditions = {{.slowed = plain.trigger.fault, .cost_ns = 3'000'000}};
+  outage.amplifier = {plain.prevented_by.front().fault, 2'000'000'000, {plain.work.front().fault, 3000, 500}};
   return sample;
 }
 

@@ -139,6 +139,19 @@ TEST(Outages, ADecisionHoldsWhenAnotherOfItsLoopsLeads) {
             1);
 }
 
+TEST(Outages, ADecisionHoldsForOneFindingOfEachSoakWhenItGetsAnAmplifier) {
+  model::Confirmation first = Behind(kRefused, kAppend);
+  first.prevented_by.clear();
+  const Known known{
+      .decisions = {{.id = "c-" + model::FingerprintOfSigns(first).substr(0, 12), .reason = "until 2.4"}}};
+  std::vector<model::Confirmation> all(3, first);
+  all[0].amplifier = all[1].amplifier = {kTimeout};
+  all[2].amplifier = {kLag};
+  all[0].setup.name = "another";
+  const Judgement judged = Judge(known, Campaign("b", all), CodeOf(Code()), {});
+  EXPECT_EQ(std::ranges::count_if(judged.findings, &Finding::fatal), 1);
+}
+
 TEST(Outages, AnotherLineUnderTheSameIdIsNewAndUndecided) {
   const Known known{.baseline = Committed(Campaign("a", {Outage({kTimeout}, {kTimeout})})),
                     .decisions = {{.id = "c-a0", .reason = "until 2.4"}}};

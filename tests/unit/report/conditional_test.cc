@@ -58,6 +58,17 @@ TEST(ConditionalTest, LinesThatPreventItOnlyTogetherAreToldTogether) {
   EXPECT_EQ(SoakIn(sample)["prevented_by"][1]["jointly"], true);
 }
 
+TEST(ConditionalTest, AnAmplifierIsToldWithItsMeasurementAndIsNoLineToRepair) {
+  Sample sample = UnderCost();
+  OutageIn(sample).prevented_by.clear();
+  OutageIn(sample).explanation = model::Explanation::kUnexplained;
+  const Account account = AccountOf(sample.catalogue, OutageIn(sample));
+  EXPECT_TRUE(Has(account.headline, "the time-out at src/name_node_monitor.cc:13 amplifies the work"));
+  EXPECT_TRUE(Has(account.cause, "No ablation has prevented it"));
+  EXPECT_TRUE(Has(account.round, "for 2.0 s in a healthy instance gave `NameNode::Replicate` 3,000 extra iterations"));
+  EXPECT_EQ(SoakIn(sample)["amplifier"]["extra_iterations"], 3000);
+}
+
 TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   Sample sample = UnderCost();
   const std::string words = WordsIn(sample);

@@ -10,14 +10,11 @@
 namespace csnake::soak {
 namespace {
 
-using model::Fault;
 using model::Kind;
 using model::Trial;
 using model::TrialRole;
 using testing::ElementsAre;
 using testing::IsEmpty;
-
-constexpr Fault kServe{kServeLoop, Kind::kDelay};
 
 TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
   const std::vector<std::string> conditions = {"clocks"};

@@ -22,11 +22,11 @@ using model::Trial;
 using model::TrialPlan;
 using model::TrialRole;
 
-constexpr model::Fault kServe{{1}, model::Kind::kDelay, 0}, kLate{{4}, model::Kind::kDetector, 1};
-const model::Condition kSlowed{.slowed = kServe, .cost_ns = 5};
+constexpr model::Fault kStalled{{1}, model::Kind::kDelay, 0}, kLate{{4}, model::Kind::kDetector, 1};
+const model::Condition kSlowed{.slowed = kStalled, .cost_ns = 5};
 
 model::SoakSetup Writers(const model::Condition& condition = {}) { return {"writers", {}, condition}; }
-model::Trigger Stall(int64_t length_ns = kStallNs.front()) { return {.fault = kServe, .length_ns = length_ns}; }
+model::Trigger Stall(int64_t length_ns = kStallNs.front()) { return {.fault = kStalled, .length_ns = length_ns}; }
 
 // With a trigger it stays down, and without one it does not.
 Trial Made(const TrialPlan& plan, Clock clock) {
@@ -34,7 +34,7 @@ Trial Made(const TrialPlan& plan, Clock clock) {
   trial.outcome = plan.trigger.IsNothing() ? Outcome::kRecovered : Outcome::kStayed;
   if (plan.trigger.IsNothing()) return trial;
   trial.failures = {kLate};
-  trial.persists = {kLate, kServe};
+  trial.persists = {kLate, kStalled};
   return trial;
 }
 

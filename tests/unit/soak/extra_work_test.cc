@@ -16,9 +16,6 @@ using model::Trial;
 using model::TrialRole;
 using testing::ElementsAre;
 
-constexpr Fault kServe{kServeLoop, Kind::kDelay};
-constexpr SimulatedOptions kIdle{.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4};
-
 auto Found(const std::vector<Trial>& trials) { return Conclude(SimulatedCatalogue(), trials).confirmed; }
 
 // The search of kIdle, and its confirmation once more with the cost in another loop.

@@ -10,12 +10,8 @@
 namespace csnake::soak {
 namespace {
 
-using model::Fault;
-using model::Kind;
 using model::Trial;
 using model::TrialRole;
-
-constexpr Fault kServe{kServeLoop, Kind::kDelay};
 
 // Trials that are written down. The ramp of the server's loop has ended at 10 ms.
 class Ladder : public testing::Test {

@@ -8,6 +8,7 @@
 #include <random>
 
 #include "simulated_system.h"
+#include "soak/judge/judge.h"
 #include "soak/search/agenda.h"
 #include "soak/search/conclusions.h"
 #include "soak/search/outages.h"
@@ -236,6 +237,14 @@ TEST(LongWatch, ABackOffThatEndsIsASlowRecoveryHoweverLongItLasts) {
       ASSERT_FALSE(found.slow.empty()) << seconds;
       EXPECT_NEAR(static_cast<double>(found.slow.front().recovery_ns) / kSecond, seconds, 10);
     }
+}
+
+TEST(LongWatch, ItGoesOnWhenHealthHasJustComeBack) {
+  auto record = Simulation({.attempts = 5}).Record(Simulation::Stall(6), TrialRole::kLongWatch);
+  ASSERT_EQ(Judge(record).outcome, Outcome::kStayed);
+  for (model::TrialLook& look : std::span(record.looks).last((record.looks.size() - record.trigger_end) / 5))
+    if (look.health) look.health = SimulatedOptions().requests;
+  EXPECT_FALSE(Decide(record));
 }
 
 TEST(LongWatch, ItLastsTwoMinutesInSimulatedTimeAndSoDoesItsControl) {

@@ -61,7 +61,8 @@ class SimulatedSoak final : public runner::Soak {
   Result<runner::SoakState> NowWithoutCounts() override { return Now(); }
   void RestUntil(int64_t end_ns) override { world_.now_ns_ = std::max(world_.now_ns_, end_ns); }
   Result<int> Arm(const runner::Armed& armed) override {
-    if (armed.fault.kind != Kind::kDelay) return armed.fault.site == kRefused ? 2 : 1;  // Only counted: its calls.
+    const bool is_made = armed.fault.kind == Kind::kDelay || (options_.can_be_forced && armed.fault.site == kTimeout);
+    if (!is_made) return armed.fault.site == kRefused ? 2 : 1;  // Only counted: its calls.
     armed_ = armed;
     made_ = {};
     return 0;
@@ -178,6 +179,9 @@ class SimulatedSoak final : public runner::Soak {
         Count(kAskLoop, 5);
       else
         Ask(1);
+      if (!armed_ || armed_->fault.site != kTimeout) continue;
+      if (made_.fired++ == 0) made_.first_ns = at_ns_;
+      for (int attempt = 1; attempt < options_.attempts; ++attempt) Ask(options_.attempts);
     }
     Serve(slowed || (slept_ns_ > 0 && (options_.breaks || options_.dies)) ? 0 : Turns(kServeLoop, options_.served));
     GiveUp();

@@ -52,13 +52,18 @@ struct SimulatedOptions {
   double tips_s = 0;            // At this age it tips over by itself; 0: never.
   double backs_off_s = 0;       // After a slow-down it refuses all for so long, and then serves again.
   bool counts_reports = false;  // It tells how many reports each value of health has.
+  bool can_be_forced = false;   // While its time-out is armed, a client makes all its attempts at once.
 };
 
 // Sites of the simulated program.
 inline constexpr model::SiteId kServeLoop{11}, kAskLoop{12}, kTimeout{13}, kStrayError{14}, kJobLoop{15}, kSyncLoop{16},
     kTickLoop{17}, kRefused{18}, kTrimLimit{19}, kLateState{20}, kLeaseEnded{21}, kSlowReport{22}, kSyncTimeout{23},
     kUnreached{24};
+inline constexpr model::Fault kServe{kServeLoop, model::Kind::kDelay};
 model::Catalogue SimulatedCatalogue();
+
+// With four attempts it is vulnerable from a quarter of its capacity. It runs at a fiftieth.
+inline constexpr SimulatedOptions kIdle{.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4};
 
 struct Asking {
   std::vector<std::string> conditions = {};

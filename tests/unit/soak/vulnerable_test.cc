@@ -26,10 +26,6 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-constexpr Fault kServe{kServeLoop, Kind::kDelay};
-// With four attempts it is vulnerable from a quarter of its capacity. It runs at a fiftieth.
-constexpr SimulatedOptions kIdle{.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4};
-
 std::vector<Confirmation> Found(const std::vector<Trial>& trials) {
   return Conclude(SimulatedCatalogue(), trials).confirmed;
 }

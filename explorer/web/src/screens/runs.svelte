@@ -8,7 +8,7 @@
   import { href, route } from '../state/route.svelte';
   import { filterOf } from '../words/filter';
   import { placeOf, plain } from '../words/phrases';
-  import { conditionOf, doseText, faultPhrase, healthText, outcomeOf, outcomeText, phaseText, settingsText, triggerOf } from '../words/runs';
+  import { conditionOf, doseText, faultPhrase, healthText, isProbe, outcomeOf, outcomeText, phaseText, settingsText, triggerOf } from '../words/runs';
   import { count, plural, span } from '../words/units';
 
   const runs = answerOf(api.runs);
@@ -66,8 +66,8 @@
           <span class="muted">{phaseText(trial)}</span>
           <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /><span class="muted"><Phrase phrase={conditionOf(trial)} />{trial.bore ? `: it sustained ${trial.bore}` : ''}</span>{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
           <span class="cut muted">{trial.soak} {settingsText(trial.settings)}</span>
-          <span class="number" class:accent={trial.health?.back === false && trial.role !== 'capacity'}>{healthText(trial)}</span>
-          <span class="number">{trial.role === 'capacity' ? '' : trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
+          <span class="number" class:accent={trial.health?.back === false && !isProbe(trial)}>{healthText(trial)}</span>
+          <span class="number">{isProbe(trial) ? '' : trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
         </a>
       {/snippet}
     </VirtualList>

@@ -8,7 +8,7 @@
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
   import { capital, phraseOf, placeOf } from '../words/phrases';
-  import { conditionOf, outcomeOf, phaseText, settingsText, triggerOf } from '../words/runs';
+  import { conditionOf, isProbe, outcomeOf, phaseText, settingsText, triggerOf } from '../words/runs';
   import { rate, span } from '../words/units';
 
   let { id }: { id: string } = $props();
@@ -17,12 +17,13 @@
   const faultOf = (site: string) => answer.value?.sites[site];
   const ends: Record<string, string> = {
     recovered: 'and the system recovered', stayed: 'and the system did not recover', 'does not come back': 'and the system crashed or hung', undecided: 'and it was not decided', 'not made': 'and the trial was skipped',
-    void: 'and the trial is invalid', settled: 'and the system settled in another state', measured: 'to measure the capacity',
+    void: 'and the trial is invalid', settled: 'and the system settled in another state', measured: 'as a measurement',
   };
   const roles: Record<string, string> = {
     sweep: 'it looks for an outage', confirm: 'it repeats the trigger of an outage', control: 'it observes an instance without a trigger',
     'knock-out': 'it repeats the trigger while suspected checks are disabled', bisect: 'it tries another length of the trigger, or another level of the stress setting',
     capacity: 'it measures what the system sustains without a trigger',
+    force: 'it forces a time-out or limit in a healthy instance, and counts the extra work',
     'long watch': 'it repeats the trigger of an outage, and waits until its timers have run out',
   };
   useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs', { of: 'soaks' })) }]);
@@ -34,7 +35,7 @@
     <p class="muted"><a href={href('runs', { of: 'soaks' })}>Soak trials</a></p>
     <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {ends[outcomeOf(trial)]}</h1>
     <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}<Phrase phrase={conditionOf(trial)} />; {trial.fresh ? 'the instance was started for this trial' : 'the instance was already running'}.
-      {#if trial.role === 'capacity'}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}The system returned to its steady state after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}The observation window after the trigger lasted {span(trial.watched_ms)}.{/if}</p>
+      {#if isProbe(trial)}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}The system returned to its steady state after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}The observation window after the trigger lasted {span(trial.watched_ms)}.{/if}</p>
     <dl>
       <dt>Phase</dt><dd>{phaseText(trial)}: {roles[trial.role]}</dd>
       {#if trial.clock === 'simulated'}<dt>Clock</dt><dd>It ran in simulated time{trial.simulated_ms && trial.real_ms ? `: ${span(trial.simulated_ms)} took ${span(trial.real_ms)}` : ''}.</dd>{/if}
@@ -43,12 +44,12 @@
         <dt>Disabled</dt>
         <dd>{#each trial.knocked_out as fault, i (i)}<p><a href={href(`sites/${fault.site}`)}><Phrase phrase={capital(phraseOf(fault))} /></a> <span class="muted">{placeOf(fault)}</span> <code>{fault.text}</code></p>{/each}</dd>
       {/if}
-      {#if trial.health && trial.role !== 'capacity'}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it did not recover'}</dd>{/if}
+      {#if trial.health && !isProbe(trial)}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it did not recover'}</dd>{/if}
       {#if trial.settled}<dt>Settled</dt><dd>Health has recovered, but other rates stay changed. That is no outage.</dd>{/if}
       {#if trial.void}<dt>Invalid</dt><dd>It says nothing about the system, so CSnake repeats it.</dd>{/if}
       {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}
     </dl>
-    {#if trial.timeline && trial.role !== 'capacity'}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} clockFactor={trial.clock_factor} {faultOf} /></section>{/if}
+    {#if trial.timeline && !isProbe(trial)}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} clockFactor={trial.clock_factor} {faultOf} /></section>{/if}
     <FaultList faults={(trial.persists ?? []).map(faultOf)} skip={0} />
     {#if trial.output}<section><h2>End of its output</h2><!-- svelte-ignore a11y_no_noninteractive_tabindex --><pre class="card" tabindex="0">{trial.output}</pre></section>{/if}
   </article>

@@ -25,9 +25,12 @@ export const conditionOf = (trial: Trial): Phrase => (trial.under ? marked(`, wi
 
 export const settingsText = (settings: Record<string, string>): string => Object.entries(settings).map(([name, value]) => `${name} ${value}`).join(', ');
 
-// "void" and "settled" say more than the outcomes that they belong to. A search for the capacity has no outage and no recovery.
+// Such a trial only measures, and has no outage and no recovery.
+export const isProbe = (trial: Trial): boolean => trial.role === 'capacity' || trial.role === 'force';
+
+// "void" and "settled" say more than the outcomes that they belong to.
 export const outcomeOf = (trial: Trial): string =>
-  (trial.void ? 'void' : trial.role === 'capacity' && trial.outcome !== 'not made' ? 'measured' : trial.settled ? 'settled' : trial.outcome);
+  (trial.void ? 'void' : isProbe(trial) && trial.outcome !== 'not made' ? 'measured' : trial.settled ? 'settled' : trial.outcome);
 
 // The values of the JSON in the words of the manual. Other values are their own words.
 const outcomeWords: Record<string, string> = { stayed: 'did not recover', 'does not come back': 'crashed or hung', 'not made': 'skipped', void: 'invalid' };

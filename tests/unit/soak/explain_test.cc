@@ -1,0 +1,121 @@
+// What explains an outage under a cost: its amplifier, and a line that is told from chance.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "model/cause.h"
+#include "simulated_system.h"
+#include "soak/search/conclusions.h"
+#include "soak/search/outages.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+using testing::IsEmpty;
+
+class Explained : public testing::Test {
+ protected:
+  Explained() {
+    SimulatedOptions options = kIdle;
+    options.can_be_forced = true;
+    trials_ = Simulation(options).Search({.conditions = {"cost"}});
+  }
+
+  auto All() const { return Conclude(catalogue_, trials_).confirmed; }
+  model::Confirmation Found() const { return All().at(0); }
+  Trial& First(TrialRole role) { return *std::ranges::find(trials_, role, &Trial::role); }
+
+  void Drop(TrialRole role) {
+    std::erase_if(trials_, [&](const Trial& one) { return one.role == role; });
+  }
+
+  // Repeats the first trial of that role as a knock-out of `site`.
+  Trial& KnockOut(model::SiteId site, TrialRole like) {
+    Trial trial = First(like);
+    trial.role = TrialRole::kKnockOut;
+    trial.knocked_out = {{site, model::Kind::kDetector, 1}};
+    trial.made_ns = trial.repeat = static_cast<int>(trials_.size());
+    return trials_.emplace_back(std::move(trial));
+  }
+
+  std::vector<model::TrialPlan> Missing() const {
+    const Table table(Simulation::Setup(), trials_);
+    return Outages(table).All(catalogue_, table, model::Clock::kReal).at(0).outage->missing;
+  }
+
+  model::Catalogue catalogue_ = SimulatedCatalogue();
+  std::vector<Trial> trials_;
+};
+
+TEST_F(Explained, TheTimeOutThatBringsRetriesIsItsAmplifier) {
+  const model::Amplifier found = Found().amplifier.value_or(model::Amplifier());
+  EXPECT_EQ(std::pair(found.fault.site, found.work.fault), std::pair(kTimeout, kServe));
+  const double retries = kIdle.requests * (kIdle.attempts - 1) * static_cast<double>(found.forced_ns) / kSecond;
+  EXPECT_NEAR(found.work.iterations, retries, retries / 4);
+  First(TrialRole::kForce).extra.clear();
+  EXPECT_FALSE(Found().amplifier);
+}
+
+TEST_F(Explained, ItHasOneIdBeforeAndAfterAKnockOutProvesItsAmplifier) {
+  const std::string id = model::FingerprintOfCause(catalogue_, Found());
+  Drop(TrialRole::kKnockOut);
+  ASSERT_THAT(Found().prevented_by, IsEmpty());
+  EXPECT_EQ(model::FingerprintOfCause(catalogue_, Found()), id);
+}
+
+TEST_F(Explained, ACrashAfterAForcedTimeOutIsNoFinding) {
+  const Conclusions before = Conclude(catalogue_, trials_);
+  First(TrialRole::kForce).outcome = Outcome::kDown;
+  const Conclusions after = Conclude(catalogue_, trials_);
+  EXPECT_EQ(after.damage, before.damage);
+  EXPECT_EQ(after.unconfirmed, before.unconfirmed);
+}
+
+TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItHasAnotherAmplifier) {
+  const model::Fault job{kJobLoop, model::Kind::kDelay}, late{kSyncTimeout, model::Kind::kDetector, 1};
+  const model::Condition own = Found().setup.condition;
+  Trial forced;
+  for (Trial trial : std::vector(trials_)) {
+    if (trial.role != TrialRole::kForce && (trial.setup.condition != own || !trial.knocked_out.empty())) continue;
+    trial.setup.condition.slowed = job;
+    if (trial.role == TrialRole::kForce) forced = trial;
+    if (trial.outcome == Outcome::kStayed) {
+      trial.failures.push_back(late);
+      trial.persists.insert(trial.persists.end(), {late, job});
+    }
+    trials_.push_back(std::move(trial));
+  }
+  forced.trigger.fault = late;
+  trials_.push_back(forced);
+  EXPECT_EQ(All().size(), 1U);
+  trials_.back().extra = {{job, 500, 5}};
+  EXPECT_EQ(All().size(), 2U);
+  EXPECT_EQ(std::ranges::count(All(), late, model::CauseOf), 1);
+}
+
+TEST_F(Explained, ALineIsRepeatedMoreOftenWhereSystemsRecoverByChance) {
+  ASSERT_THAT(Missing(), IsEmpty());
+  for (const model::SiteId idle : {kTrimLimit, kLeaseEnded})
+    KnockOut(idle, TrialRole::kKnockOut).outcome = Outcome::kNotMade;
+  EXPECT_EQ(Missing().at(0).knocked_out.at(0).site, kTimeout);
+  EXPECT_EQ(Found().prevented_by.size(), 1U) << "it counts meanwhile";
+  KnockOut(kTimeout, TrialRole::kKnockOut);
+  KnockOut(kTimeout, TrialRole::kLongWatch);
+  EXPECT_THAT(Found().prevented_by, IsEmpty()) << "three of four are chance here";
+  for (size_t i = 0; i < kGroup; ++i) KnockOut(kTimeout, TrialRole::kKnockOut);
+  EXPECT_EQ(Found().prevented_by.size(), 1U);
+  EXPECT_THAT(Missing(), IsEmpty());
+}
+
+TEST_F(Explained, ABurstOfHealthIsNoCureWhileTheExtraWorkGoesOn) {
+  Drop(TrialRole::kKnockOut);
+  for (int i = 0; i < kFresh; ++i) KnockOut(kTimeout, TrialRole::kLongWatch).health = {100, 200, true};
+  EXPECT_THAT(Found().prevented_by, IsEmpty());
+}
+
+}  // namespace
+}  // namespace csnake::soak
