@@ -11,6 +11,7 @@
 #include "cli/command.h"
 #include "cli/finding_counts.h"
 #include "cli/known.h"
+#include "model/cause.h"
 #include "model/cycle.h"
 #include "report/account.h"
 #include "report/condition.h"
@@ -292,8 +293,8 @@ class ShowCommand final : public Command {
     report::Telling telling{
         .heading = fmt::format("{}, {}: ", report::HeadingOf(analysis.findings, cycle), report::VerdictNameOf(outage)),
         .whole = evidence_};
-    if (!outage.prevented_by.empty() && lines_ > 0)
-      if (const model::Site* site = analysis.catalogue.Find(outage.prevented_by.front().fault.site))
+    if (const auto cause = model::CauseOf(outage); cause && lines_ > 0)
+      if (const model::Site* site = analysis.catalogue.Find(cause->site))
         telling.source = report::SourceLines(config.root, *site, lines_);
     if (!cycle.edges.empty()) telling.from_tests = report::Arrows(analysis.catalogue, analysis.findings, cycle);
     return report::Tell(analysis.catalogue, outage, TerminalWidth(), telling);

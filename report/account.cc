@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cstddef>
+#include <optional>
 #include <span>
 #include <string_view>
 
@@ -60,34 +61,36 @@ std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bo
 }
 
 // A timed wait mostly lies in transport code that many share, so the finding leads with the caller that reacts to it.
-std::string Lead(const Catalogue& catalogue, const Confirmation& outage) {
-  const model::Site* site = catalogue.Find(outage.prevented_by.front().fault.site);
+std::string Lead(const Catalogue& catalogue, const Confirmation& outage, const model::Fault& cause) {
+  const model::Site* site = catalogue.Find(cause.site);
   const model::Rate* rate = model::RateOfLine(outage);
   if (site == nullptr || site->role.checks != model::Checks::kWait || rate == nullptr || rate->callers.empty())
     return "The";
   return "In calls from " + FunctionPhrase(catalogue, rate->callers.front()) + ", the";
 }
 
+// What the trials have shown of its cause.
+std::string PartIn(const std::string& name, const Confirmation& outage) {
+  if (outage.prevented_by.empty()) return "amplifies the work in " + name;
+  return outage.prevented_by.front().keeps_firing ? "keeps " + name + " going" : "starts " + name;
+}
+
 std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool lasting) {
-  if (outage.prevented_by.empty()) return "The system does not recover from " + TriggerOf(catalogue, outage, !lasting);
-  const model::Prevention& line = outage.prevented_by.front();
-  const Condition condition = ConditionOf(catalogue, line.fault);
+  const std::optional<model::Fault> cause = model::CauseOf(outage);
+  if (!cause) return "The system does not recover from " + TriggerOf(catalogue, outage, !lasting);
+  const Condition condition = ConditionOf(catalogue, *cause);
   const std::string name = lasting ? fmt::format("{} in {}", condition.noun, condition.function) : condition.Name();
-  return fmt::format("{} {} {}: {}{}", Lead(catalogue, outage), name,
-                     line.keeps_firing ? "keeps the outage going" : "starts the outage", condition.source,
-                     lasting ? "" : " in " + condition.function);
+  return fmt::format("{} {} {}: {}{}", Lead(catalogue, outage, *cause), name, PartIn("the outage", outage),
+                     condition.source, lasting ? "" : " in " + condition.function);
 }
 
 std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
   if (!outage.IsConditional()) return Title(catalogue, outage, false);
-  if (outage.prevented_by.empty())
-    return PremiseOf(catalogue, outage) + ", the system does not recover from " + TriggerOf(catalogue, outage, true) +
-           (outage.amplifier
-                ? ", and the " + ConditionOf(catalogue, outage.amplifier->fault).Name() + " amplifies the work"
-                : "");
-  const model::Prevention& line = outage.prevented_by.front();
-  return fmt::format("{}, the {} {}", PremiseOf(catalogue, outage), ConditionOf(catalogue, line.fault).Name(),
-                     line.keeps_firing ? "keeps an outage going" : "starts an outage");
+  const std::optional<model::Fault> cause = model::CauseOf(outage);
+  if (!cause)
+    return PremiseOf(catalogue, outage) + ", the system does not recover from " + TriggerOf(catalogue, outage, true);
+  return fmt::format("{}, the {} {}", PremiseOf(catalogue, outage), ConditionOf(catalogue, *cause).Name(),
+                     PartIn("an outage", outage));
 }
 
 std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
@@ -258,7 +261,7 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
   (outage.IsConditional() ? account.condition : account.healing) = VulnerabilityOf(catalogue, outage);
   AddLists(catalogue, outage, account);
   account.round = outage.prevented_by.empty() ? Persisting(catalogue, account) : Round(catalogue, outage);
-  if (outage.amplifier) account.round += " " + Amplification(catalogue, outage, *outage.amplifier);
+  if (outage.amplifier) account.cause += " " + Amplification(catalogue, outage, *outage.amplifier);
   return account;
 }
 

@@ -22,7 +22,7 @@ struct FaultInWords {
 
 struct Account {
   // "The time-out at src/producer.cc:112 keeps the outage going: `now > deadline` is true in `Producer::Expire`".
-  // Without a line to repair: "The system does not recover from a stall of 2.0 s in `Broker::Append`".
+  // Without a line or an amplifier: "The system does not recover from a stall of 2.0 s in `Broker::Append`".
   std::string title = {};
   // The same without line numbers and lengths, which would make a committed file change with each campaign.
   std::string lasting_title = {};
@@ -33,7 +33,7 @@ struct Account {
   std::string condition = {};
   std::string healing = {};  // Of a confirmed outage whose rate was varied: below which rate the system heals.
   std::string symptom = {};  // "After a stall of 2.0 s in `Broker::Append`, health stays at 0 (500 before)."
-  std::string cause = {};    // What the knock-outs showed, or why they name no line.
+  std::string cause = {};    // What the knock-outs showed, or why they name no line; then the amplifier.
   // From the line to repair to the extra work. Without such a line it names what persists, and blames nothing.
   std::string round = {};
   std::string systems = {};        // How many stayed down with the trigger and without it.

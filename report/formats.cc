@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "model/activity.h"
+#include "model/cause.h"
 #include "model/ids.h"
 #include "report/condition.h"
 #include "report/internal/characters.h"
@@ -72,8 +73,7 @@ Place PlaceOf(const Subject& subject, const Finding& finding) {
   if (finding.outage) {
     faults = finding.outage->persists;
     if (finding.outage->trigger.fault) faults.insert(faults.begin(), *finding.outage->trigger.fault);
-    if (!finding.outage->prevented_by.empty())
-      faults.insert(faults.begin(), finding.outage->prevented_by.front().fault);
+    if (const auto cause = model::CauseOf(*finding.outage)) faults.insert(faults.begin(), *cause);
   }
   for (const model::Fault& fault : faults)
     if (const model::Site* site = subject.catalogue.Find(fault.site); site != nullptr && !model::IsActivity(fault))

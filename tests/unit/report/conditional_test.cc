@@ -65,7 +65,8 @@ TEST(ConditionalTest, AnAmplifierIsToldWithItsMeasurementAndIsNoLineToRepair) {
   const Account account = AccountOf(sample.catalogue, OutageIn(sample));
   EXPECT_TRUE(Has(account.headline, "the time-out at src/name_node_monitor.cc:13 amplifies the work"));
   EXPECT_TRUE(Has(account.cause, "No ablation has prevented it"));
-  EXPECT_TRUE(Has(account.round, "for 2.0 s in a healthy instance gave `NameNode::Replicate` 3,000 extra iterations"));
+  EXPECT_TRUE(Has(Tell(sample.catalogue, OutageIn(sample), 100),
+                  "for 2.0 s in a healthy instance gave `NameNode::Replicate` 3,000 extra iterations"));
   EXPECT_EQ(SoakIn(sample)["amplifier"]["extra_iterations"], 3000);
 }
 
