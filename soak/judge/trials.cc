@@ -100,6 +100,14 @@ double ExtraOfSlowed(const Trial& trial) {
   return loop == nullptr ? 0 : loop->per_second - loop->usual;
 }
 
+double HighestRate(const Trials& trials, const Fault& fault) {
+  double most = 0;
+  for (const Trial* trial : trials)
+    if (const auto rate = std::ranges::find(trial->rates, fault, &model::Rate::fault); rate != trial->rates.end())
+      most = std::max(most, rate->per_second);
+  return most;
+}
+
 bool IsHealed(const Trial& trial, const Trials& row) {
   return std::ranges::any_of(row, [&](const Trial* one) {
     if (one->trigger != trial.trigger || !model::Repeats(one->role)) return false;

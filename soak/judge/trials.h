@@ -55,4 +55,7 @@ std::vector<model::Fault> InMost(const Trials& trials, std::vector<model::Fault>
 // others keep their repeats.
 void AddPlans(model::TrialPlan plan, int number, const Trials& trials, std::vector<model::TrialPlan>& plans);
 
+// A second; 0: it persists in none of them.
+double HighestRate(const Trials& trials, const model::Fault& fault);
+
 }  // namespace csnake::soak

@@ -88,9 +88,13 @@ void Healthy::SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> 
 }
 
 void Healthy::Learn(const model::SoakSetup& setup, const Trials& trials) {
-  SetOrdinary(setup, OrdinaryFailures(trials));
+  const std::set<model::Fault> ordinary = OrdinaryFailures(trials);
+  if (!setup.condition.slowed) SetOrdinary(setup, ordinary);
   const std::scoped_lock lock(mutex_);
   if (setup.condition.IsNone()) known_.chores[setup] = ChoresOf(trials);
+  // Under a cost the outage's own time-out fires now and then in health too, so only that rate is ordinary.
+  if (setup.condition.slowed)
+    for (const model::Fault& fault : ordinary) known_.chores[setup][fault] = HighestRate(trials, fault);
 }
 
 void Healthy::Fill(model::TrialRecord& record) const {
@@ -105,7 +109,8 @@ void Healthy::Fill(model::TrialRecord& record) const {
     return ordinary != known_.ordinary.end() && ordinary->second.contains(fault);
   };
   const Totals& known = totals->second;
-  const auto as_chore = [&, chores = known_.chores.find(AsConfigured(ground))](const model::Fault& fault) -> uint64_t {
+  const auto as_chore = [&](const model::SoakSetup& setup, const model::Fault& fault) -> uint64_t {
+    const auto chores = known_.chores.find(setup);
     if (chores == known_.chores.end() || !chores->second.contains(fault)) return 0;
     const double seconds = static_cast<double>(known.length_ns * plan.setup.condition.clock_factor) / kSecond;
     return static_cast<uint64_t>(std::ceil(chores->second.at(fault) * seconds));
@@ -118,14 +123,14 @@ void Healthy::Fill(model::TrialRecord& record) const {
   if (known.health_values > 0) record.healthy_health = known.health / known.health_values;
   for (model::Series& series : record.series) {
     const auto count = known.counts.find(series.fault);
-    series.in_health = std::max(as_chore(series.fault), count == known.counts.end() ? 0 : count->second);
+    series.in_health = std::max({as_chore(AsConfigured(ground), series.fault), as_chore(plan.setup, series.fault),
+                                 count == known.counts.end() ? 0 : count->second});
     // Soft time-outs fire under a cost without any trigger. One that fired just once may be that of the outage.
     if (plan.setup.condition.slowed && !IsWork(series.fault) && Measures::Count(series, rest) > 1)
       series.in_health = std::max(
           series.in_health,
           static_cast<uint64_t>(Measures::Count(series, rest) * static_cast<double>(known.length_ns) / rest_ns));
-    series.ordinary = is_ordinary(AsConfigured(ground), series.fault) || is_ordinary(ground, series.fault) ||
-                      is_ordinary(plan.setup, series.fault);
+    series.ordinary = is_ordinary(AsConfigured(ground), series.fault) || is_ordinary(ground, series.fault);
   }
 }
 

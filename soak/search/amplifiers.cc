@@ -18,7 +18,10 @@ Amplifiers AmplifiersOf(const model::Catalogue& catalogue, const Table& table, c
   std::vector<model::Fault> checks = InMost(stayed, &model::Trial::failures);
   std::erase_if(checks, [&](const model::Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);
-    return site == nullptr || !site->excluded.empty() || !(ChecksTime(site->role) || ChecksLimit(site->role));
+    const auto is_reversed = [&](const model::Rate& rate) { return rate.fault == fault && rate.reversed; };
+    const bool is_asked = !model::HasOutcomes(fault.kind) || std::ranges::any_of(stayed.front()->rates, is_reversed);
+    return !is_asked || site == nullptr || !site->excluded.empty() ||
+           !(ChecksTime(site->role) || ChecksLimit(site->role));
   });
   // Without a cost most requests end before their time-out is asked. With all of it, any error tips the system over.
   model::Condition lighter = stayed.front()->setup.condition;

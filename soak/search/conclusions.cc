@@ -64,7 +64,7 @@ std::vector<Fault> PersistsOf(const Series& series) {
   const bool earlier = series.stayed.front()->earlier;
   for (const Trial* control : series.controls)
     for (const Fault& fault : control->persists)
-      if (earlier || !IsWork(fault)) std::erase(persists, fault);
+      if (earlier || !(IsWork(fault) || OutgrowsControls(series, fault))) std::erase(persists, fault);
   return persists;
 }
 

@@ -152,6 +152,12 @@ Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, con
   return series;
 }
 
+bool OutgrowsControls(const Series& series, const model::Fault& fault) {
+  const Trial& stayed = *series.stayed.front();
+  return stayed.setup.condition.slowed && HasLostHealth(stayed) &&
+         HighestRate(series.stayed, fault) > kLacks * HighestRate(series.controls, fault);
+}
+
 bool FailsByItself(const Trials& trials) {
   Votes unhealthy;
   for (const Trial* trial : trials)

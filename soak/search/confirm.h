@@ -70,4 +70,7 @@ model::Result<Asked> Ask(const model::SoakSetup& setup, const model::Trigger& tr
 // The same trigger for twice as long: near the tipping point chance decides.
 inline model::Trigger Surely(const model::Trigger& trigger) { return WithLength(trigger, 2 * trigger.length_ns); }
 
+// Whether `fault` belongs to a confirmed collapse under a cost, though its controls have it too.
+bool OutgrowsControls(const Series& series, const model::Fault& fault);
+
 }  // namespace csnake::soak

@@ -78,11 +78,7 @@ class Searching {
                         std::ranges::count(leads.stitched, suspect.fault) == 0);
     });
     search.has_failed = !suspects_.empty() && suspects_.front().state > State::kNecessary;
-    for (const Tried& one : suspects_) {
-      const bool is_next = search.prevented_by.empty() && one.state < State::kNecessary &&
-                           std::ranges::count(leads.amplifiers, one.fault) > 0;
-      if (is_next || (one.state == State::kNecessary && one.prevented < repeats_)) Ask({one.fault}, 1, search);
-    }
+    AskAmplifiersAndRepeats(leads, search);
     for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.
       if (rank == Rank::kEnded && !search.nothing_sustains) break;
@@ -129,6 +125,8 @@ class Searching {
     const double share = (chance.yes + 1.0) / (chance.yes + chance.no + 2.0);
     return static_cast<int>(std::min<double>(kGroup, std::ceil(std::log(kByChance) / std::log(share))));
   }
+
+  bool LacksRepeats(const Votes& votes) const { return votes.yes < repeats_ && votes.unknown < Votes::kUnknownMax; }
 
   // A line that has never failed counts while its further repeats are made, so that the finding keeps its id.
   Votes::Result ResultOf(const Votes& votes) const {
@@ -220,8 +218,17 @@ class Searching {
     if (ResultOf(votes) == Votes::Result::kOpen) Ask(whole, std::max(1, needed_ - votes.yes), search);
     for (const Tried* one : search.missing.empty() ? members : std::vector<const Tried*>())
       search.prevented_by.push_back({one->fault, votes.no, votes.no + votes.yes, one->rank != Rank::kEnded, true});
-    if (search.missing.empty()) Ask(whole, repeats_ - votes.yes, search);
+    if (search.missing.empty() && LacksRepeats(votes)) Ask(whole, 1, search);
     return true;
+  }
+
+  void AskAmplifiersAndRepeats(const Leads& leads, Search& search) const {
+    for (const Tried& one : suspects_) {
+      const bool is_next = search.prevented_by.empty() && one.state < State::kNecessary &&
+                           std::ranges::count(leads.amplifiers, one.fault) > 0;
+      if (is_next || (one.state == State::kNecessary && LacksRepeats(results_.at({one.fault}))))
+        Ask({one.fault}, 1, search);
+    }
   }
 
   void AskAgain(Search& search) const {

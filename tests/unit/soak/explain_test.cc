@@ -6,6 +6,7 @@
 
 #include "model/cause.h"
 #include "simulated_system.h"
+#include "soak/judge/judge.h"
 #include "soak/search/conclusions.h"
 #include "soak/search/outages.h"
 
@@ -85,6 +86,7 @@ TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItHasAnotherAmplifier) {
     if (trial.role == TrialRole::kForce) forced = trial;
     if (trial.outcome == Outcome::kStayed) {
       trial.failures.push_back(late);
+      trial.rates.push_back({.fault = late, .reversed = true});
       trial.persists.insert(trial.persists.end(), {late, job});
     }
     trials_.push_back(std::move(trial));
@@ -109,6 +111,32 @@ TEST_F(Explained, ALineIsRepeatedMoreOftenWhereSystemsRecoverByChance) {
   for (size_t i = 0; i < kGroup; ++i) KnockOut(kTimeout, TrialRole::kKnockOut);
   EXPECT_EQ(Found().prevented_by.size(), 1U);
   EXPECT_THAT(Missing(), IsEmpty());
+}
+
+TEST_F(Explained, ATimeOutThatAControlHasNowAndThenCanBeItsLine) {
+  const model::Confirmation found = Found();
+  const model::Rate line = found.failures.at(0);
+  Trials controls;
+  const auto give_controls = [&](double share) {
+    for (Trial& trial : trials_) {
+      if (trial.role != TrialRole::kControl || trial.setup != found.setup) continue;
+      trial.outcome = Outcome::kStayed;
+      trial.failures = trial.persists = {line.fault};
+      trial.rates = {{line.fault, share * line.per_second}};
+      controls = {&trial};
+    }
+  };
+  give_controls(0.5);
+  EXPECT_THAT(Found().prevented_by, IsEmpty());
+  give_controls(0.001);
+  EXPECT_EQ(Found().prevented_by, found.prevented_by);
+
+  auto record = Simulation(kIdle).recorder().Record(model::PlanOf(First(TrialRole::kLongWatch))).value();
+  Healthy healthy;
+  healthy.Add(Simulation(kIdle).Record({}), {0, 10});
+  healthy.Learn(found.setup, controls);
+  healthy.Fill(record);
+  EXPECT_THAT(Judge(record).failures, testing::Contains(line.fault));
 }
 
 TEST_F(Explained, ABurstOfHealthIsNoCureWhileTheExtraWorkGoesOn) {
