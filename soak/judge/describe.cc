@@ -183,12 +183,13 @@ void AddBorne(const Measures& measures, model::Trial& trial) {
   }
 }
 
-// The conditions and errors that a control had only after its first seconds.
+// The failures of a control, and the other conditions that it had only after its first seconds.
 std::vector<model::ExtraWork> LaterIn(const Measures& measures) {
   std::vector<model::ExtraWork> later;
   for (const Series& series : measures.record().series)
     if (const double count = Measures::Count(series, {0, measures.record().looks.size()});
-        count > 0 && !IsWork(series.fault) && Measures::Count(series, measures.before()) == 0)
+        count > 0 && !IsWork(series.fault) &&
+        (IsExplicit(series.fault, series.role) || Measures::Count(series, measures.before()) == 0))
       later.push_back({series.fault, count});
   return later;
 }

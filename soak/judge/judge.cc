@@ -254,6 +254,15 @@ bool WasHeld(std::span<const TrialLook> looks) {
   return std::ranges::any_of(looks, [](const TrialLook& look) { return look.held > 0; });
 }
 
+// Whether neither health nor the usual work of the slowed loop came back while the knock-out lasted.
+bool ShedsLoad(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  const Series* loop = SlowedAtRest(record);
+  if (loop == nullptr || !record.released) return false;
+  const Span late = Span{record.trigger_end, *record.released}.Part(2, 3);
+  return !measures.IsHealthBack(late) && measures.IsBelow(*loop, late, kMoved);
+}
+
 // Without a trigger, or with a knock-out, no recovery need come in which the loop runs.
 bool LacksCost(const TrialRecord& record) {
   const model::TrialPlan& plan = record.plan;
@@ -297,8 +306,9 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
   if (!verdict) return verdict;
   if (measures.IsStarved(all)) return Void("other processes took the processors that the system asked for");
   if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
-    return Verdict{Outcome::kNotMade,
-                   "the ablation changed nothing: its conditions did not arise, or an older csnake-cc built them"};
+    return Verdict{Outcome::kNotMade, std::string(kNotHeld)};
+  if (verdict->outcome == Outcome::kRecovered && ShedsLoad(measures))
+    return Verdict{Outcome::kNotMade, "the ablation stopped the service, which ends any overload"};
   if (LacksCost(record)) return Verdict{Outcome::kNotMade, std::string(kCostNotPaid)};
   return verdict;
 }

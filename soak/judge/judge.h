@@ -26,6 +26,8 @@ struct Verdict {
 
 // The note of a system that was healthy under a knock-out, and collapsed without it.
 inline constexpr std::string_view kFellBack = "it fell back when the ablation ended";
+inline constexpr std::string_view kNotHeld =
+    "the ablation changed nothing: its conditions did not arise, or an older csnake-cc built them";
 
 // Absent: the record is too short to say.
 std::optional<Verdict> Decide(const model::TrialRecord& record);

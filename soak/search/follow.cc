@@ -10,6 +10,7 @@
 #include "model/activity.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
+#include "soak/run/healthy.h"
 #include "soak/search/shrink.h"
 
 namespace csnake::soak {
@@ -163,18 +164,30 @@ class Follower {
     return outage_.slow != nullptr;
   }
 
+  // An early trial is compared with a few seconds of health. Controls may since have shown that its failures are usual.
+  bool HasOnlyChores(const Trial& trial) const {
+    const Chores chores = ChoresOf(table_.Controls({}));
+    return trial.health && trial.health->back && !trial.failures.empty() &&
+           std::ranges::all_of(trial.failures, [&](const model::Fault& fault) {
+             return chores.contains(fault) && HighestRate({&trial}, fault) <= kLacks * chores.at(fault);
+           });
+  }
+
   // Of the soak as configured, in simulated time. kConfirmed: real time is next, and has the last word. A campaign that
   // has its fresh systems from a release without this step goes on without it.
   Answer WatchLong() {
-    const bool is_due =
-        fastest_ == Clock::kSimulated && !Has([&](const Trial& one) {
-          return one.trigger == outage_.trigger && model::Repeats(one.role) && one.clock == Clock::kReal;
-        });
+    const bool is_repeated = Has([&](const Trial& one) {
+      return one.trigger == outage_.trigger && model::Repeats(one.role) && one.clock == Clock::kReal;
+    });
+    const bool is_due = fastest_ == Clock::kSimulated && !is_repeated;
     const Series watch = Confirm(first_.setup, outage_.trigger, trials_,
                                  {.stays = 1, .controls = 1, .clock = Clock::kSimulated, .watches_long = true});
     outage_.missing = is_due ? watch.missing : std::vector<model::TrialPlan>();
     // A quick recovery says nothing against what was seen in real time.
-    const bool is_refuted = FindSlowRecovery() || (watch.answer == Answer::kRefuted && !IsSeenInRealTime());
+    const bool is_refuted =
+        FindSlowRecovery() ||
+        (!IsSeenInRealTime() && (watch.answer == Answer::kRefuted ||
+                                 (!is_repeated && !watch.stayed.empty() && HasOnlyChores(*watch.stayed.front()))));
     if (is_refuted) outage_.missing.clear();
     const Answer answer = is_refuted ? Answer::kRefuted : outage_.missing.empty() ? Answer::kConfirmed : Answer::kOpen;
     if (answer != Answer::kConfirmed) outage_.state = StateOf(answer);

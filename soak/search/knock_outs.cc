@@ -98,7 +98,7 @@ class Searching {
  private:
   // Yes: the outage was prevented.
   void Count(const Trial& trial, const std::set<Fault>& ordinary) {
-    const bool has_changed = !trial.knocked_out.empty() && trial.outcome != model::Outcome::kNotMade;
+    const bool has_changed = !trial.knocked_out.empty() && !trial.note.starts_with(kNotHeld);
     if (!has_changed && trial.health) ++(trial.health->back ? untouched_.yes : untouched_.no);
     if (trial.role != plan_.role) return;
     Votes& votes = results_[trial.knocked_out];
@@ -223,12 +223,12 @@ class Searching {
   }
 
   void AskAmplifiersAndRepeats(const Leads& leads, Search& search) const {
-    for (const Tried& one : suspects_) {
-      const bool is_next = search.prevented_by.empty() && one.state < State::kNecessary &&
-                           std::ranges::count(leads.amplifiers, one.fault) > 0;
-      if (is_next || (one.state == State::kNecessary && LacksRepeats(results_.at({one.fault}))))
-        Ask({one.fault}, 1, search);
-    }
+    for (const model::Prevention& line : search.prevented_by)
+      if (LacksRepeats(results_.at({line.fault}))) Ask({line.fault}, 1, search);
+    for (const Fault& amplifier : leads.amplifiers)
+      if (const auto one = std::ranges::find(suspects_, amplifier, &Tried::fault);
+          search.prevented_by.empty() && one != suspects_.end() && one->state < State::kNecessary)
+        Ask({amplifier}, 1, search);
   }
 
   void AskAgain(Search& search) const {

@@ -33,7 +33,7 @@ struct Search {
 struct Leads {
   std::vector<model::Fault> stitched = {};    // The faults of stitched cycles.
   std::set<model::Fault> proven = {};         // Each has prevented an outage of this soak.
-  std::vector<model::Fault> amplifiers = {};  // Of this outage.
+  std::vector<model::Fault> amplifiers = {};  // Of this outage, the strongest first. They go before all ranks.
 };
 
 // `series` is confirmed.

@@ -101,8 +101,10 @@ TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItHasAnotherAmplifier) {
 
 TEST_F(Explained, ALineIsRepeatedMoreOftenWhereSystemsRecoverByChance) {
   ASSERT_THAT(Missing(), IsEmpty());
-  for (const model::SiteId idle : {kTrimLimit, kLeaseEnded})
+  for (const model::SiteId idle : {kTrimLimit, kLeaseEnded}) {
     KnockOut(idle, TrialRole::kKnockOut).outcome = Outcome::kNotMade;
+    trials_.back().note = kNotHeld;
+  }
   EXPECT_EQ(Missing().at(0).knocked_out.at(0).site, kTimeout);
   EXPECT_EQ(Found().prevented_by.size(), 1U) << "it counts meanwhile";
   KnockOut(kTimeout, TrialRole::kKnockOut);
@@ -137,6 +139,16 @@ TEST_F(Explained, ATimeOutThatAControlHasNowAndThenCanBeItsLine) {
   healthy.Learn(found.setup, controls);
   healthy.Fill(record);
   EXPECT_THAT(Judge(record).failures, testing::Contains(line.fault));
+}
+
+TEST_F(Explained, AKnockOutThatStopsTheServiceIsNoCure) {
+  auto record = Simulation(kIdle).recorder().Record(model::PlanOf(First(TrialRole::kKnockOut))).value();
+  ASSERT_EQ(Judge(record).outcome, Outcome::kRecovered);
+  for (size_t look = record.trigger_end; look < record.released; ++look) {
+    std::ranges::find(record.series, kServe, &model::Series::fault)->counts.at(look) = 0;
+    if (record.looks[look].health && look + kSecond / kLookNs < record.released) record.looks[look].health = 0;
+  }
+  EXPECT_THAT(Judge(record).note, testing::HasSubstr("stopped the service"));
 }
 
 TEST_F(Explained, ABurstOfHealthIsNoCureWhileTheExtraWorkGoesOn) {

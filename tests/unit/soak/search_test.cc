@@ -247,6 +247,22 @@ TEST(LongWatch, ItGoesOnWhenHealthHasJustComeBack) {
   EXPECT_FALSE(Decide(record));
 }
 
+TEST(LongWatch, FailuresThatLaterControlsShowToBeUsualGetNoRepeatInRealTime) {
+  const auto unconfirmed = [](double usual) {
+    Trial watch =
+        TrialOf({Simulation::Setup(), Simulation::Stall(6), TrialRole::kLongWatch}, Outcome::kStayed, {kLate});
+    watch.clock = model::Clock::kSimulated;
+    watch.health = {100, 100, true};
+    watch.rates = {{kLate, 20}};
+    Trial control = TrialOf({Simulation::Setup(), {}, TrialRole::kControl}, Outcome::kRecovered, {});
+    control.watched_ns = 100 * kSecond;
+    control.extra = {{kLate, 100 * usual}};
+    return Found(std::vector{watch, control, control}).unconfirmed.size();
+  };
+  EXPECT_EQ(unconfirmed(1), 1U);
+  EXPECT_EQ(unconfirmed(5), 0U);
+}
+
 TEST(LongWatch, ItLastsTwoMinutesInSimulatedTimeAndSoDoesItsControl) {
   const auto trials = Simulation({.attempts = 5}).Search({.options = {.clock = model::Clock::kSimulated}});
   ASSERT_EQ(Found(trials).confirmed.size(), 1U);
