@@ -130,7 +130,8 @@ void Healthy::Fill(model::TrialRecord& record) const {
       series.in_health = std::max(
           series.in_health,
           static_cast<uint64_t>(Measures::Count(series, rest) * static_cast<double>(known.length_ns) / rest_ns));
-    series.ordinary = is_ordinary(AsConfigured(ground), series.fault) || is_ordinary(ground, series.fault);
+    series.ordinary = is_ordinary(AsConfigured(ground), series.fault) || is_ordinary(ground, series.fault) ||
+                      is_ordinary(plan.setup, series.fault);
   }
 }
 

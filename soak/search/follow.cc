@@ -276,12 +276,8 @@ class Follower {
       RuleOutCatchingUp();
       ExplainAtTippingPoint(catalogue, leads);
     }
-    if (!IsLive(outage_) || outage_.amplifiers.missing.empty()) return;
-    // The first suspect is mostly the line. If it is not, the amplifiers tell which to try next.
-    if (!search.prevented_by.empty())
-      outage_.explaining = outage_.amplifiers.missing;
-    else if (search.has_failed || outage_.missing.empty())
-      outage_.missing = outage_.amplifiers.missing;
+    // These take about as long as one knock-out, and tell which to try first.
+    if (IsLive(outage_) && !outage_.amplifiers.missing.empty()) outage_.missing = outage_.amplifiers.missing;
   }
 
   // A longer trigger also fires time-outs that no knock-out reaches, and each may sustain the outage alone. Near the

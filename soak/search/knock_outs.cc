@@ -77,7 +77,6 @@ class Searching {
       return std::tuple(suspect.rank, !leads.proven.contains(suspect.fault),
                         std::ranges::count(leads.stitched, suspect.fault) == 0);
     });
-    search.has_failed = !suspects_.empty() && suspects_.front().state > State::kNecessary;
     AskAmplifiersAndRepeats(leads, search);
     for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.

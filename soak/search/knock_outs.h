@@ -23,8 +23,7 @@ struct Search {
   // A line is known. These try the other time-outs and limits, which may belong to the same loop.
   std::vector<model::TrialPlan> others = {};
   int trials = 0;
-  bool has_failed = false;  // The first suspect has not prevented the outage.
-  bool is_hopeful = true;   // False: it stays down even without all time-outs and limits, or needs many of them.
+  bool is_hopeful = true;  // False: it stays down even without all time-outs and limits, or needs many of them.
   // Every suspect that keeps firing was knocked out with a result, and none of them is necessary.
   bool nothing_sustains = false;
 };
