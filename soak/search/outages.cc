@@ -129,16 +129,22 @@ class Sorter {
     all_.push_back(std::move(now));
   }
 
-  // Whether it has an amplifier that no outage before it has, or may still get one.
-  bool IsNew(const Outage& outage) const {
-    return !outage.amplifiers.missing.empty() ||
-           std::ranges::all_of(all_, [&](const Distinct& one) { return HasOtherAmplifier(outage, *one.outage); });
+  // Whether an outage stands for this confirmed one without a line. It does so until that has an amplifier of its own.
+  bool Absorbs(const Outage& outage, const std::vector<Fault>& failures) {
+    const auto is_other = [&](const Distinct& one) { return HasOtherAmplifier(outage, *one.outage); };
+    if (std::ranges::all_of(all_, is_other) || !Covers(outage.seen, failures, !ResistsKnockOuts(outage))) return false;
+    for (Distinct& one : all_)
+      if (std::ranges::count(one.others, outage.seen.front()) > 0)
+        one.checks.insert(one.checks.end(), outage.amplifiers.missing.begin(), outage.amplifiers.missing.end());
+    NoteInVain(*outage.seen.front());
+    return true;
   }
 
-  void NoteInVain(const Trial& trial) { in_vain_.push_back(&trial); }
   std::vector<Distinct> Take() { return std::move(all_); }
 
  private:
+  void NoteInVain(const Trial& trial) { in_vain_.push_back(&trial); }
+
   // Distinct::in_vain. An attempt with the same slowed loop counts several times.
   int CountInVain(const Trial& trial) const {
     const auto has_its_loop = [&](const Trial* other) { return SlowedIn(other) == SlowedIn(&trial); };
@@ -324,10 +330,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const Outage& outage = *one->outage;
     if (outage.state == State::kDamage && !outage.condition.IsNone()) continue;
     const bool lacks_line = outage.state == State::kConfirmed && outage.search.prevented_by.empty();
-    if (!lacks_line || sorter.IsNew(outage) || !sorter.Covers(one->seen, one->failures, !ResistsKnockOuts(outage)))
-      sorter.Add(outage);
-    else
-      sorter.NoteInVain(trial);
+    if (!lacks_line || !sorter.Absorbs(outage, one->failures)) sorter.Add(outage);
   }
   return sorter.Take();
 }

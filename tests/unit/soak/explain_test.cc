@@ -91,6 +91,10 @@ TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItHasAnotherAmplifier) {
     }
     trials_.push_back(std::move(trial));
   }
+  const Table table(Simulation::Setup(), trials_);
+  Outages outages(table);
+  EXPECT_THAT(outages.All(catalogue_, table, model::Clock::kReal).at(0).checks,
+              testing::Contains(testing::Field(&model::TrialPlan::role, TrialRole::kForce)));
   forced.trigger.fault = late;
   trials_.push_back(forced);
   EXPECT_EQ(All().size(), 1U);
