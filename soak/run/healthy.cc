@@ -109,8 +109,8 @@ void Healthy::Fill(model::TrialRecord& record) const {
     return ordinary != known_.ordinary.end() && ordinary->second.contains(fault);
   };
   const Totals& known = totals->second;
-  const auto as_chore = [&](const model::SoakSetup& setup, const model::Fault& fault) -> uint64_t {
-    const auto chores = known_.chores.find(setup);
+  const auto configured = known_.chores.find(AsConfigured(ground)), own = known_.chores.find(plan.setup);
+  const auto as_chore = [&](auto chores, const model::Fault& fault) -> uint64_t {
     if (chores == known_.chores.end() || !chores->second.contains(fault)) return 0;
     const double seconds = static_cast<double>(known.length_ns * plan.setup.condition.clock_factor) / kSecond;
     return static_cast<uint64_t>(std::ceil(chores->second.at(fault) * seconds));
@@ -123,7 +123,7 @@ void Healthy::Fill(model::TrialRecord& record) const {
   if (known.health_values > 0) record.healthy_health = known.health / known.health_values;
   for (model::Series& series : record.series) {
     const auto count = known.counts.find(series.fault);
-    series.in_health = std::max({as_chore(AsConfigured(ground), series.fault), as_chore(plan.setup, series.fault),
+    series.in_health = std::max({as_chore(configured, series.fault), as_chore(own, series.fault),
                                  count == known.counts.end() ? 0 : count->second});
     // Soft time-outs fire under a cost without any trigger. One that fired just once may be that of the outage.
     if (plan.setup.condition.slowed && !IsWork(series.fault) && Measures::Count(series, rest) > 1)

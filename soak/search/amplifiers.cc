@@ -6,6 +6,7 @@
 
 #include "soak/judge/levels.h"
 #include "soak/judge/signs.h"
+#include "soak/search/suspects.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -18,8 +19,7 @@ Amplifiers AmplifiersOf(const model::Catalogue& catalogue, const Table& table, c
   std::vector<model::Fault> checks = InMost(stayed, &model::Trial::failures);
   std::erase_if(checks, [&](const model::Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);
-    const auto is_reversed = [&](const model::Rate& rate) { return rate.fault == fault && rate.reversed; };
-    const bool is_asked = !model::HasOutcomes(fault.kind) || std::ranges::any_of(stayed.front()->rates, is_reversed);
+    const bool is_asked = !model::HasOutcomes(fault.kind) || IsReversed(*stayed.front(), fault);
     return !is_asked || site == nullptr || !site->excluded.empty() ||
            !(ChecksTime(site->role) || ChecksLimit(site->role));
   });

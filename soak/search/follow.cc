@@ -12,6 +12,7 @@
 #include "soak/judge/levels.h"
 #include "soak/run/healthy.h"
 #include "soak/search/shrink.h"
+#include "soak/search/suspects.h"
 
 namespace csnake::soak {
 namespace {
@@ -322,9 +323,8 @@ class Follower {
   // A virtual call hides the limit behind a predicate. Without a cost no backlog lasts, so its reversed answer will do.
   bool IsRenewed(const model::Prevention& line) const {
     const Trials& stayed = outage_.series.stayed;
-    const auto is_reversed = [&](const model::Rate& rate) { return rate.fault == line.fault && rate.reversed; };
-    const bool refuses = IsAsConfigured() && line.fault.kind == model::Kind::kNegation &&
-                         std::ranges::any_of(stayed.front()->rates, is_reversed);
+    const bool refuses =
+        IsAsConfigured() && line.fault.kind == model::Kind::kNegation && IsReversed(*stayed.front(), line.fault);
     return line.keeps_firing &&
            (!IsWatchedLong() || refuses || std::ranges::count(InMost(stayed, &Trial::failures), line.fault) > 0);
   }

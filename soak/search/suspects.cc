@@ -31,8 +31,7 @@ bool HasSetting(const model::Catalogue& catalogue, const model::Site& site) {
 
 // Of a suspect that keeps firing.
 Rank RankOf(const Fault& fault, const model::Role& role, const Trial& trial, bool is_failure) {
-  const auto rate = std::ranges::find(trial.rates, fault, &model::Rate::fault);
-  const bool reversed = rate != trial.rates.end() && rate->reversed;
+  const bool reversed = IsReversed(trial, fault);
   const bool known = reversed || trial.earlier || !model::HasOutcomes(fault.kind);
   // Either outcome of a limit may be the one that matters: "full", or "there are attempts left".
   if (ChecksLimit(role) && (is_failure || reversed)) return known ? Rank::kLimit : Rank::kInNewCode;
@@ -71,6 +70,11 @@ std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& ser
 }
 
 }  // namespace
+
+bool IsReversed(const Trial& trial, const Fault& fault) {
+  const auto rate = std::ranges::find(trial.rates, fault, &model::Rate::fault);
+  return rate != trial.rates.end() && rate->reversed;
+}
 
 std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series) {
   const std::vector<Suspect> all = Arisen(catalogue, series);

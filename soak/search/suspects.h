@@ -29,6 +29,9 @@ struct Suspect {
   const model::Site* site = nullptr;
 };
 
+// Whether a healthy system asks this condition too, and gets the other answer than in `trial`.
+bool IsReversed(const model::Trial& trial, const model::Fault& fault);
+
 // By rank. Within one, a time-out comes before the callers that only pass it on, and a setting before other values.
 std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series);
 
