@@ -11,7 +11,7 @@ endif()
 project(csnake VERSION 0.1.0 LANGUAGES C CXX)
 
 option(CSNAKE_INSTRUMENT "Build the compiler wrappers (needs LLVM and Clang 19)" ON)
-option(CSNAKE_FUZZ "Build the fuzzers (the preset fuzz has the flags)" OFF)
+option(CSNAKE_FUZZ "Build the fuzzers (the preset asan has the flags)" OFF)
 option(CSNAKE_TESTS "Build the tests" ON)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)

@@ -1,5 +1,5 @@
-# In the preset `fuzz` alone: libFuzzer programs, each run for a fixed number of inputs from a fixed seed. To search longer:
-#   build/fuzz/bin/fuzz_Spool -max_total_time=600
+# In the preset `asan` alone: libFuzzer programs, each run for a fixed number of inputs from a fixed seed. To search longer:
+#   build/asan/bin/fuzz_Spool -max_total_time=600
 add_library(fuzz_targets STATIC targets.cc files.cc health.cc letters.cc sources.cc)
 target_sources(fuzz_targets PRIVATE preprocessed.cc ${PROJECT_SOURCE_DIR}/instrument/diagnostics.cc
                ${PROJECT_SOURCE_DIR}/instrument/gcc_text.cc ${PROJECT_SOURCE_DIR}/instrument/line_repair.cc)

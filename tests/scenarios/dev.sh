@@ -106,7 +106,7 @@ fails unit 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
 fails "no unit" 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
 fails "rules|unit|timed|slow" 8 "3 passed, 1 failed" '-L timed'
 fails lint 1 $'FAILED: lint\n4 passed, 1 failed' '-L timed'
-mkdir -p build/{postgresql/usr/sbin,daemons,asan,tsan,fuzz} && touch build/daemons/unpacked build/postgresql/usr/sbin/pgbouncer
-expect 8 $'FAILED: slow\n9 passed, 1 failed' env FAILS=slow ./dev test --all
-expect 0 "10 passed, 0 failed" ./dev test --all
+mkdir -p build/{postgresql/usr/sbin,daemons,asan,tsan} && touch build/daemons/unpacked build/postgresql/usr/sbin/pgbouncer
+expect 8 $'FAILED: slow\n8 passed, 1 failed' env FAILS=slow ./dev test --all
+expect 0 "9 passed, 0 failed" ./dev test --all
 called '^seed [0-9]'
