@@ -60,9 +60,7 @@ csnake_scenario(storms storms.sh SLOW TIMED TIMEOUT 3600)
 csnake_scenario(storms.healthy storms.sh healthy SLOW TIMED)
 csnake_scenario(conditional_gate conditional_gate.sh SLOW TIMED TIMEOUT 1800)
 csnake_scenario(cachedb cachedb.sh SLOW TIMED)
-foreach(load idle processors disk)  # The whole history, on machines that others use as well.
-  csnake_scenario(history.${load} history.sh ${load} SLOW TIMED TIMEOUT 3600)
-endforeach()
+csnake_scenario(history history.sh SLOW TIMED TIMEOUT 3600)
 
 # The gate with a stored campaign against the gate without one: a few kinds of change, and all of them.
 csnake_scenario(incremental incremental/run.py "blank in its name" "a comment" TIMEOUT 3600)

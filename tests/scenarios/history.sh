@@ -1,7 +1,8 @@
 #!/bin/bash
 # A project's life with the gate, in a real git repository: what its pipeline says about each commit.
-#   history.sh                        the first commits
-#   history.sh idle|processors|disk   all, while others keep nothing, the processors or the disk busy
+# Other programs keep nothing, the processors or the disk busy.
+#   history.sh                        The load changes with each commit, and TEST_SEED chooses the first.
+#   history.sh idle|processors|disk   All commits get this load.
 . "$(dirname "$0")/lib.sh"
 command -v git >/dev/null || { echo "git is not installed"; exit 1; }
 export GIT_AUTHOR_NAME=Ann GIT_AUTHOR_EMAIL=ann@example.org GIT_COMMITTER_NAME=Ann GIT_COMMITTER_EMAIL=ann@example.org GIT_CONFIG_GLOBAL=/dev/null
@@ -9,22 +10,31 @@ cp -r "$here/history" "$work/shop" && cd "$work/shop"
 printf '%s\n' .csnake/ shop '*.log' '*.xml' >.gitignore
 git init -q -b main .
 number=0
-case ${1:-} in
-  processors) for _ in $(seq "$(nproc)"); do while :; do :; done & done;;
-  disk) while dd if=/dev/zero of="$work/load" bs=1M count=256 conv=fsync status=none; do :; done &;;
-esac
+loads=(idle processors disk)
+(($# == 0)) || loads=("$@")
+keep_busy() {
+  jobs -p | xargs -r kill
+  wait
+  case $1 in
+    idle) ;;
+    processors) for _ in $(seq "$(nproc)"); do while :; do :; done & done;;
+    disk) while dd if=/dev/zero of="$work/load" bs=1M count=256 conv=fsync status=none; do :; done &;;
+    *) die "no such load: $1";;
+  esac
+}
 trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 
 # verdict CODE TEXT MESSAGE: commits everything; the pipeline builds and judges it. The gate ends with CODE and says TEXT, and its report has
 # one failure for a verdict that fails the build.
 verdict() {
-  local code=$1 text=$2 message=$3 rc=0 start failures
+  local code=$1 text=$2 message=$3 rc=0 start failures load=${loads[(number + ${TEST_SEED:-1}) % ${#loads[@]}]}
+  keep_busy "$load"
   git add -A && git commit -q --allow-empty -m "$message"
   csnake-c++ -std=c++20 -O1 src/shop.cc -o shop -pthread
   start=$SECONDS; rm -f gate.xml
   csnake gate --changed-since HEAD~1 --budget 6m --report junit=gate.xml >gate.log 2>&1 </dev/null || rc=$?
   failures=$(grep -o 'failures="[0-9]*"' gate.xml | head -n 1 | tr -dc 0-9) || true
-  printf '%2d  %-40s exit %d  %3d s  %s\n' $((++number)) "$message" "$rc" $((SECONDS - start)) "$(tail -n 1 gate.log | cut -c 1-150)"
+  printf '%2d  %-40s %-10s exit %d  %3d s  %s\n' $((++number)) "$message" "$load" "$rc" $((SECONDS - start)) "$(tail -n 1 gate.log | cut -c 1-150)"
   [[ $rc == "$code" && $(<gate.log) == *"$text"* && $failures == $((code == 1)) ]] || { cat gate.log; die "expected exit $code, '$text' and a report that says so"; }
 }
 day() { date -d "$1" +%F; }
@@ -38,7 +48,6 @@ csnake baseline accept "$id" >/dev/null
 verdict 0 "1 known" "the project knows of it"
 sed -i '1i // The shop of the corner.\n' src/shop.cc
 verdict 0 "1 known" "all lines move"
-[[ -n ${1:-} ]] || exit 0
 sed -i 's/\bServe\b/ServeCustomers/' src/shop.cc
 verdict 0 "1 known" "a function on it has another name"
 sed -i 's/name: few/name: three/' csnake.yml
