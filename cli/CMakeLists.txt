@@ -1,7 +1,6 @@
 find_package(CLI11 REQUIRED)
 find_package(fmt REQUIRED)
-add_executable(csnake main.cc common.cc cmd_build.cc cmd_doctor.cc cmd_explore.cc cmd_findings.cc cmd_repro.cc cmd_run.cc cmd_sites.cc cmd_soak.cc interrupt.cc
-               progress.cc soaks.cc)
+
 # Texts of `csnake help TOPIC`.
 set(topics "")
 foreach(pair "ci|CiTopic" "faults|FaultsTopic" "soak|SoakTopic")
@@ -15,18 +14,21 @@ foreach(pair "ci|CiTopic" "faults|FaultsTopic" "soak|SoakTopic")
   list(APPEND topics ${text})
 endforeach()
 
-target_sources(csnake PRIVATE cmd_clean.cc cmd_completion.cc cmd_help.cc cmd_init.cc cmd_status.cc completion.cc compose.cc project_scan.cc
-               tree.cc usage.cc ${topics})
-target_sources(csnake PRIVATE cmd_baseline.cc cmd_gate.cc cmd_guard.cc cmd_merge.cc known.cc)
-target_sources(csnake PRIVATE cmd_export.cc cmd_report.cc files.cc open_campaign.cc output.cc standard_streams.cc)
+# These files do not use CLI11. Its header would add about three seconds to each, for the validators that it defines.
+csnake_library(cli SOURCES ${topics}
+  assess.cc bazel_build.cc bazel_scan.cc build_verdict.cc committed.cc common.cc completion.cc compose.cc
+  exit_codes.cc files.cc foreground.cc interrupt.cc known.cc log.cc open_campaign.cc output.cc own_compilers.cc
+  program_scan.cc progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
+  standard_streams.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc
+  PUBLIC csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca csnake::solver csnake::stitcher
+         csnake::campaign csnake::doctor csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score fmt::fmt)
+
+add_executable(csnake
+  cmd_baseline.cc cmd_build.cc cmd_clean.cc cmd_completion.cc cmd_doctor.cc cmd_explore.cc cmd_export.cc
+  cmd_findings.cc cmd_gate.cc cmd_guard.cc cmd_help.cc cmd_init.cc cmd_merge.cc cmd_plan.cc cmd_report.cc cmd_repro.cc
+  cmd_run.cc cmd_runs.cc cmd_sites.cc cmd_soak.cc cmd_status.cc cmd_task.cc doctor_soaks.cc executor.cc main.cc
+  tests.cc tree.cc usage.cc)
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(csnake PRIVATE csnake_options csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca
-                      csnake::solver csnake::stitcher csnake::campaign csnake::doctor csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score CLI11::CLI11 fmt::fmt)
-target_sources(csnake PRIVATE cmd_plan.cc cmd_runs.cc cmd_task.cc executor.cc tests.cc)
-target_sources(csnake PRIVATE assess.cc committed.cc log.cc reports.cc retry.cc)
-target_sources(csnake PRIVATE exit_codes.cc reference.cc)
-target_sources(csnake PRIVATE own_compilers.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc)
-target_sources(csnake PRIVATE bazel_build.cc bazel_scan.cc build_verdict.cc foreground.cc)
-install(TARGETS csnake RUNTIME)
+target_link_libraries(csnake PRIVATE csnake_options csnake::cli CLI11::CLI11)
 csnake_precompile(csnake program)
-target_sources(csnake PRIVATE doctor_soaks.cc program_scan.cc project_text.cc soak_draft.cc)
+install(TARGETS csnake RUNTIME)
