@@ -25,6 +25,12 @@ Json PlacesJson(std::span<const Place> places) {
   return list;
 }
 
+std::optional<Place> PlaceFrom(input::Fields& fields, const char* key) {
+  std::optional<Place> place = PlaceFromText(fields.Text(key));
+  if (fields.Has(key) && !place) fields.Expected(key, "FUNCTION (FILE): TEXT");
+  return place;
+}
+
 std::vector<Place> PlacesFrom(input::Fields& fields, const char* key) {
   std::vector<Place> places;
   for (const std::string& text : fields.Texts(key)) {
@@ -52,6 +58,7 @@ Json ConditionJson(const Condition& condition) {
 Json StoryJson(const Story& story) {
   Json json = {{"id", story.id}, {"verdict", VerdictName(story)}, {"story", story.words}};
   if (!story.prevented_by.empty()) json["prevented_by"] = PlacesJson(story.prevented_by);
+  if (story.amplifier) json["amplifier"] = ToText(*story.amplifier);
   if (!story.callers.empty()) json["callers"] = story.callers;
   if (!story.work.empty()) json["work"] = PlacesJson(story.work);
   if (!story.loops.empty()) json["loops"] = PlacesJson(story.loops);
@@ -91,7 +98,7 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
                        {"rate", "slowed", "slowed_in", "cost_ns", "clock_factor", "level", "share", "rough", "clock"});
   const Condition condition{
       .rate = fields.Whole("rate", 1, kLevelMax),
-      .slowed = PlaceFromText(fields.Text("slowed")),
+      .slowed = PlaceFrom(fields, "slowed"),
       .slowed_in = fields.Text("slowed_in"),
       .cost_ns = fields.Whole("cost_ns", 0, kLevelMax),
       .clock_factor = std::max(1, static_cast<int>(fields.Whole("clock_factor", 1, kClockFactorMax))),
@@ -99,7 +106,6 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
       .share = fields.Number("share"),
       .rough = fields.Flag("rough"),
       .clock = ClockIn(fields)};
-  if (fields.Has("slowed") && !condition.slowed) fields.Expected("slowed", "FUNCTION (FILE): TEXT");
   if (fields.Has("slowed_in")) fields.Require({"slowed"});
   if (!condition.slowed && condition.rate == 0 && condition.clock_factor == 1)
     fields.Complain("a condition needs `rate`, `slowed`, or a `clock_factor` above 1");
@@ -107,9 +113,9 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
 }
 
 Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(
-      name, node,
-      {"id", "verdict", "story", "prevented_by", "callers", "work", "loops", "keeps", "tests", "condition", "margin"});
+  input::Fields fields(name, node,
+                       {"id", "verdict", "story", "prevented_by", "amplifier", "callers", "work", "loops", "keeps",
+                        "tests", "condition", "margin"});
   fields.Require({"id", "verdict"});
   Story story{.id = fields.Word("id"),
               .verdict = VerdictFrom(fields),
@@ -120,7 +126,8 @@ Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
               .prevented_by = PlacesFrom(fields, "prevented_by"),
               .damage = fields.Text("verdict") == kDamage,
               .work = PlacesFrom(fields, "work"),
-              .callers = fields.Texts("callers")};
+              .callers = fields.Texts("callers"),
+              .amplifier = PlaceFrom(fields, "amplifier")};
   if (story.damage) fields.Require({"margin"});
   if (story.verdict == model::Verdict::kConditional)
     fields.Require({"condition", "margin"});

@@ -124,8 +124,8 @@ std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span
       const size_t first = explained_by.try_emplace(match.before, match.now).first->second;
       if (!IsSame(now[first], story, tried.code)) continue;
     }
-    // An entry covers the one finding of a soak that fits it best, so it hides no other behind the same line.
-    if (!old.prevented_by.empty() && !story.prevented_by.empty() && story.margin && !story.damage &&
+    // An entry covers the one finding of a soak that fits it best, so it hides no other behind the same time-out.
+    if ((old.margin || CauseOf(old)) && CauseOf(story) && story.margin && !story.damage &&
         covered.try_emplace({match.before, story.margin->soak}, story.id).first->second != story.id)
       continue;
     older[match.now] = match.before;

@@ -1,6 +1,7 @@
 #include "gate/likeness.h"
 
 #include <algorithm>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -38,16 +39,23 @@ bool ShareLine(const Story& before, const Story& now, const Places& code) {
          WasAmong(now.prevented_by.front(), before.prevented_by, code);
 }
 
-// Of two outages behind one line: whether other code reacts to it, or other work is done again. What is gone from the
-// code, or is not in the older entry, says nothing.
-bool AreOtherLoops(const Story& before, const Story& now, const Places& code) {
-  const auto exists = [&](const std::string& name) { return std::ranges::count(code, name, &Place::function) > 0; };
+// These two tell outages behind one time-out apart. What is gone from the code, or is not in the older entry, says nothing.
+bool HaveOtherCallers(const Story& before, const Story& now, const Places& code) {
   const auto [old, fresh] = std::ranges::mismatch(before.callers, now.callers);
-  if (old != before.callers.end() && fresh != now.callers.end() && exists(*old) &&
-      std::ranges::count(now.callers, *old) == 0)
-    return true;
+  return old != before.callers.end() && fresh != now.callers.end() &&
+         std::ranges::count(code, *old, &Place::function) > 0 && std::ranges::count(now.callers, *old) == 0;
+}
+
+bool HaveOtherWork(const Story& before, const Story& now, const Places& code) {
   return !before.work.empty() && !now.work.empty() && code.contains(before.work.front()) &&
          !IsAmong(before.work.front(), now.work, code) && !WasAmong(now.work.front(), before.work, code);
+}
+
+// One loop may have several amplifiers and lines, and each has callers of its own.
+bool AreOtherLoops(const Story& before, const Story& now, const Places& code) {
+  const std::optional<Place> old = CauseOf(before), fresh = CauseOf(now);
+  return old && fresh &&
+         (HaveOtherWork(before, now, code) || (IsSame(*old, *fresh, code) && HaveOtherCallers(before, now, code)));
 }
 
 // The trigger is the same, or a loop of `before` has the extra work.
@@ -101,7 +109,7 @@ double Likeness(const Story& before, const Story& now, const Places& code) {
   const bool have_lines = !before.prevented_by.empty() && !now.prevented_by.empty();
   if (have_lines && !ShareLine(before, now, code)) return 0;
   if (same_id) return kById;
-  if (have_lines && AreOtherLoops(before, now, code)) return 0;
+  if (AreOtherLoops(before, now, code)) return 0;
   if (have_lines)
     return kByLine +
            LikenessOfErrors(before, now, before.margin && ShareCause(before, *before.margin, now, code), code);

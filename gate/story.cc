@@ -115,7 +115,9 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     if (outage.earlier) continue;
     story.open = outage.explanation == model::Explanation::kOpen;
     for (const model::Rate& rate : outage.work | std::views::take(kWork)) AddPlace(catalogue, rate.fault, story.work);
-    if (!outage.prevented_by.empty()) story.callers = model::CallersOf(catalogue, outage);
+    story.callers = model::CallersOf(catalogue, outage);
+    if (outage.prevented_by.empty() && outage.amplifier)
+      story.amplifier = PlaceOf(catalogue, outage.amplifier->fault.site);
     story.former_ids = FormerIdsOf(catalogue, findings, outage, kWork);
   }
   for (const model::Damage& damage : DamageOf(findings)) stories.push_back(StoryOf(catalogue, damage));

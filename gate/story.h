@@ -48,15 +48,21 @@ struct Story {
   bool damage = false;                   // It is no metastable failure. Its verdict is kConfirmed, and it has a margin.
   std::optional<Condition> condition = {};  // Of conditional ones, and of trials under a condition.
 
-  // Of an outage; both are empty in entries of earlier releases.
+  // Of an outage; these are empty in entries of earlier releases.
   std::vector<Place> work = {};           // The loops that take most extra time.
-  std::vector<std::string> callers = {};  // Of the line to repair, the nearest first.
+  std::vector<std::string> callers = {};  // Of its cause, the nearest first.
+  std::optional<Place> amplifier = {};    // Only of an outage without a line to repair.
   // The baseline file does not hold the rest.
   bool open = false;                         // An outage that knock-outs may still show to be damage.
   std::vector<std::string> former_ids = {};  // former_ids.h
 
   bool operator==(const Story&) const = default;
 };
+
+// Its line to repair, or else its amplifier.
+inline std::optional<Place> CauseOf(const Story& story) {
+  return story.prevented_by.empty() ? story.amplifier : story.prevented_by.front();
+}
 
 // Of `keeps`, so many are stored and compared.
 inline constexpr size_t kKeeps = 12;

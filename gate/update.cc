@@ -14,6 +14,7 @@ Story BroughtUpToDate(const Story& before, const Story& now, const Tried& tried)
   if (now.condition && before.margin && !before.condition && !WhyNotChecked(before, tried).empty()) return before;
   if (LostItsCondition(before, now)) return now;
   if (now.open && (before.damage || !before.prevented_by.empty()) && now.prevented_by.empty()) return before;
+  if (now.open && before.amplifier && !CauseOf(now)) return before;
   Story story = now;
   if (!before.margin || now.margin) return story;
   story.verdict = before.verdict;
@@ -23,6 +24,7 @@ Story BroughtUpToDate(const Story& before, const Story& now, const Tried& tried)
   story.prevented_by = before.prevented_by;
   story.work = before.work;
   story.callers = before.callers;
+  story.amplifier = before.amplifier;
   return story;
 }
 

@@ -110,6 +110,39 @@ TEST(Outages, TwoLoopsBehindOneTimeOutAreTwoFindings) {
   }
 }
 
+model::Confirmation Amplified(model::Confirmation outage) {
+  outage.amplifier = {outage.prevented_by.at(0).fault};
+  outage.prevented_by.clear();
+  return outage;
+}
+
+TEST(Outages, TwoLoopsBehindOneAmplifierAreTwoFindings) {
+  const model::Confirmation known = Amplified(Behind(kRefused, kAppend));
+  const auto before = Campaign("a", {known});
+  EXPECT_EQ(After(before, Campaign("b", {known})), Statuses{Status::kKnown});
+  EXPECT_EQ(After(before, Campaign("b", {Behind(kRefused, kAppend)})), Statuses{Status::kKnown});
+  for (const model::Confirmation& other : {Behind(kFailed, kAppend), Behind(kRefused, kCopy)}) {
+    EXPECT_EQ(After(before, Campaign("b", {other})), Statuses{Status::kNew});
+    EXPECT_EQ(After(before, Campaign("b", {Amplified(other)})), Statuses{Status::kNew});
+  }
+  const auto unfinished = Campaign("b", {Outage({}, {kTimeout})});
+  EXPECT_EQ(Committed(unfinished, Committed(before)), Committed(before));
+}
+
+TEST(Outages, AnEntryWithoutACauseCoversOneAmplifiedFinding) {
+  const auto now = Campaign("b", {Amplified(Behind(kRefused, kAppend)), Amplified(Behind(kFailed, kCopy))});
+  EXPECT_EQ(After(Campaign("a", {Outage({}, {kTimeout}, kCopy)}), now), (Statuses{Status::kNew, Status::kKnown}));
+}
+
+TEST(Outages, AFindingStaysKnownWhenItsOtherLineLeads) {
+  model::Confirmation known = Behind(kRefused, kAppend);
+  known.prevented_by.push_back({.fault = kLag, .keeps_firing = true});
+  known.failures.push_back({.fault = kLag, .callers = {{kFailed.site.value}}});
+  const auto before = Campaign("a", {known});
+  std::ranges::reverse(known.prevented_by);
+  EXPECT_EQ(After(before, Campaign("b", {known})), Statuses{Status::kKnown});
+}
+
 TEST(Outages, AnEntryOfAnEarlierReleaseCoversTheOneThatFitsItBest) {
   const auto before = Campaign("a", {Outage({kTimeout}, {kTimeout}, kCopy)});
   const auto now = Campaign("b", {Behind(kRefused, kAppend), Behind(kFailed, kCopy)});
