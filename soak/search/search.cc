@@ -149,7 +149,13 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   const Urgency urgency = !as_configured                        ? Urgency::kByScore
                           : outage.state == State::kUnconfirmed ? Urgency::kConfirm
                                                                 : Urgency::kExplain;
-  for (const TrialPlan& plan : outage.missing) wanted_.push_back({plan, promise, urgency, !as_configured});
+  // Errors in good health mostly come from a background task, and watching them must not hold up the search for a collapse.
+  const bool can_wait = urgency == Urgency::kConfirm && SignsOf(seen) < 2 && Searches() && !options_.required_first &&
+                        !options_.required_only;
+  for (const TrialPlan& plan : outage.missing)
+    wanted_.push_back(can_wait && plan.clock == model::Clock::kSimulated
+                          ? Wanted{plan, kMoved}
+                          : Wanted{plan, promise, urgency, !as_configured});
   if (outage.state != State::kConfirmed) return;
   for (const TrialPlan& plan : one.checks)
     if (plan.setup.condition.IsNone())

@@ -45,6 +45,28 @@ TEST(Agenda, AConfirmationOfTwentyMinutesWaitsForABudgetThatItFits) {
   EXPECT_EQ(agenda.Take(nullptr, 1500 * kSecond).value_or(Task()).plan.trigger, stall);
 }
 
+TEST(Agenda, ErrorsInGoodHealthWaitTheirTurnExceptInAGate) {
+  const std::vector<std::string> conditions = {"rate"};
+  const auto roles = [&](bool is_healthy, const SweepOptions& options) {
+    const model::Trigger stall = Simulation::Stall(24);
+    std::vector<Trial> stored = {
+        {.setup = {}, .trigger = stall, .outcome = model::Outcome::kStayed, .persists = {kServe}}};
+    stored.front().health = {100, is_healthy ? 100.0 : 0, is_healthy};
+    for (const int64_t length_ns : kStallNs)
+      stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
+    Agenda agenda({{.setup = {}, .conditions = conditions, .rate = 100}}, stored, options);
+    EXPECT_TRUE(agenda.Take(nullptr));
+    agenda.Surveyed({}, {.clock = model::Clock::kSimulated}, {});
+    std::vector<TrialRole> all;
+    while (const auto task = agenda.Take(nullptr)) all.push_back(task->plan.role);
+    return all;
+  };
+  EXPECT_EQ(roles(false, {}).at(0), TrialRole::kLongWatch);
+  EXPECT_EQ(roles(true, {.required_first = true}).at(0), TrialRole::kLongWatch);
+  EXPECT_NE(roles(true, {}).at(0), TrialRole::kLongWatch);
+  EXPECT_THAT(roles(true, {}), testing::Contains(TrialRole::kLongWatch));
+}
+
 TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
   EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
