@@ -93,8 +93,10 @@ void Healthy::Learn(const model::SoakSetup& setup, const Trials& trials) {
   const std::scoped_lock lock(mutex_);
   if (setup.condition.IsNone()) known_.chores[setup] = ChoresOf(trials);
   // Under a cost the outage's own time-out fires now and then in health too, so only that rate is ordinary.
-  if (setup.condition.slowed)
-    for (const model::Fault& fault : ordinary) known_.chores[setup][fault] = HighestRate(trials, fault);
+  if (!setup.condition.slowed) return;
+  Trials healthy = trials;
+  std::erase_if(healthy, [](const model::Trial* one) { return IsUnhealthy(*one); });
+  for (const model::Fault& fault : ordinary) known_.chores[setup][fault] = HighestRate(healthy, fault);
 }
 
 void Healthy::Fill(model::TrialRecord& record) const {

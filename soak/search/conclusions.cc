@@ -234,13 +234,14 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
   all.push_back(std::move(damage));
 }
 
-// A cost in a dispatcher or a device sets off several sustaining loops, which no knock-out separates. That is one more way
-// into a finding whose line or amplifier keeps firing in it.
-bool IsVariant(const Outage& outage, const Outage& known) {
-  if (outage.state != State::kConfirmed || known.state != State::kConfirmed || !outage.condition.slowed ||
+// A higher rate, or a cost in shared code, sets off several sustaining loops, which no knock-out separates. That is one more
+// way into a finding whose line or amplifier keeps firing in it.
+bool IsVariant(const model::Catalogue& catalogue, const Outage& outage, const Distinct& finding) {
+  const Outage& known = *finding.outage;
+  if (outage.state != State::kConfirmed || known.state != State::kConfirmed || outage.condition.IsNone() ||
       !known.condition.slowed || !outage.search.prevented_by.empty())
     return false;
-  if (!outage.amplifiers.found.empty()) return !HasOtherAmplifier(outage, known);
+  if (!outage.amplifiers.found.empty()) return !AmplifiesOtherLoop(catalogue, outage, finding);
   const Trial &mine = *outage.series.stayed.front(), &its = *known.series.stayed.front();
   if (HasLostHealth(mine) != HasLostHealth(its) || !SameOutage(mine.failures, its.failures)) return false;
   const auto goes_on = [&](const auto& causes) {
@@ -250,11 +251,11 @@ bool IsVariant(const Outage& outage, const Outage& known) {
          (known.search.prevented_by.empty() && outage.condition.slowed == known.condition.slowed);
 }
 
-std::vector<Distinct> WithoutVariants(std::vector<Distinct> all) {
+std::vector<Distinct> WithoutVariants(const model::Catalogue& catalogue, std::vector<Distinct> all) {
   std::vector<Distinct> kept;
   for (Distinct& one : all) {
-    const auto known = std::ranges::find_if(kept, std::bind_front(IsVariant, std::cref(*one.outage)),
-                                            [](const Distinct& other) -> const Outage& { return *other.outage; });
+    const auto known =
+        std::ranges::find_if(kept, [&](const Distinct& other) { return IsVariant(catalogue, *one.outage, other); });
     if (known == kept.end()) {
       kept.push_back(std::move(one));
       continue;
@@ -268,7 +269,7 @@ std::vector<Distinct> WithoutVariants(std::vector<Distinct> all) {
 void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {
   if (FailsByItself(table.Controls({}))) return;
   Outages outages(table);
-  for (const Distinct& one : WithoutVariants(outages.All(catalogue, table, model::Clock::kReal))) {
+  for (const Distinct& one : WithoutVariants(catalogue, outages.All(catalogue, table, model::Clock::kReal))) {
     const Outage& outage = *one.outage;
     if (outage.slow != nullptr && outage.condition.IsNone()) conclusions.slow.push_back(*outage.slow);
     if (outage.state == State::kConfirmed)

@@ -62,6 +62,20 @@ bool SlowSameWork(const model::Catalogue& catalogue, const Outage& one, const Ou
   return mine != nullptr && its != nullptr && AreNested(catalogue, *mine, *its);
 }
 
+// Whether two outages behind `cause` are confirmed, and have the same callers and the same work.
+bool IsSameLoop(const model::Catalogue& catalogue, const Fault& cause, const Outage& outage, const Distinct& known) {
+  const Outage& other = *known.outage;
+  if (outage.state != State::kConfirmed || other.state != State::kConfirmed ||
+      !HaveSameCallers(cause, outage.seen, other))
+    return false;
+  // A cost holds back the work that comes behind it, so one of the two need not show that of the other.
+  if (!outage.condition.slowed || !other.condition.slowed) return HaveSameWork(outage.seen, other);
+  return AnyHas(outage.seen, &Trial::rose, other.condition.slowed) ||
+         AnyHas(other.seen, &Trial::rose, outage.condition.slowed) || HaveSameWork(outage.seen, other) ||
+         std::ranges::count(known.cured, outage.condition.slowed, SlowedIn) > 0 ||
+         SlowSameWork(catalogue, outage, other);
+}
+
 // Of an outage under a condition. One with a line of its own goes before one that needs several.
 enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBegun, kSeen };
 
@@ -131,7 +145,7 @@ class Sorter {
 
   // Whether an outage stands for this confirmed one without a line. It does so until that has an amplifier of its own.
   bool Absorbs(const Outage& outage, const std::vector<Fault>& failures) {
-    const auto is_other = [&](const Distinct& one) { return HasOtherAmplifier(outage, *one.outage); };
+    const auto is_other = [&](const Distinct& one) { return AmplifiesOtherLoop(catalogue_, outage, one); };
     if (std::ranges::all_of(all_, is_other) || !Covers(outage.seen, failures, !ResistsKnockOuts(outage))) return false;
     for (Distinct& one : all_)
       if (std::ranges::count(one.others, outage.seen.front()) > 0)
@@ -159,16 +173,7 @@ class Sorter {
   // The earlier finding of which `outage` is another case, if `line` is its line.
   Distinct* KnownBy(const Fault& line, const Outage& outage) {
     const auto known = std::ranges::find_if(all_, [&](const Distinct& one) {
-      const Outage& other = *one.outage;
-      if (outage.state != State::kConfirmed || other.state != State::kConfirmed || one.lines.empty() ||
-          one.lines.front().fault != line || !HaveSameCallers(line, outage.seen, other))
-        return false;
-      // A cost holds back the work that comes behind it, so one of the two need not show that of the other.
-      if (!outage.condition.slowed || !other.condition.slowed) return HaveSameWork(outage.seen, other);
-      return AnyHas(outage.seen, &Trial::rose, other.condition.slowed) ||
-             AnyHas(other.seen, &Trial::rose, outage.condition.slowed) || HaveSameWork(outage.seen, other) ||
-             std::ranges::count(one.cured, outage.condition.slowed, SlowedIn) > 0 ||
-             SlowSameWork(catalogue_, outage, other);
+      return !one.lines.empty() && one.lines.front().fault == line && IsSameLoop(catalogue_, line, outage, one);
     });
     return known == all_.end() ? nullptr : &*known;
   }
@@ -227,11 +232,12 @@ class Sorter {
 
 }  // namespace
 
-bool HasOtherAmplifier(const Outage& outage, const Outage& known) {
+bool AmplifiesOtherLoop(const model::Catalogue& catalogue, const Outage& outage, const Distinct& known) {
   if (outage.amplifiers.found.empty()) return false;
   const Fault& own = outage.amplifiers.found.front().fault;
-  return !known.amplifiers.Has(own) &&
-         std::ranges::count(known.search.prevented_by, own, &model::Prevention::fault) == 0;
+  const bool is_shared =
+      known.outage->amplifiers.Has(own) || std::ranges::count(known.lines, own, &model::Prevention::fault) > 0;
+  return !is_shared || !IsSameLoop(catalogue, own, outage, known);
 }
 
 size_t SignsOf(const Trial& trial) {

@@ -51,8 +51,8 @@ class Outages {
   std::map<std::pair<Table::Key, bool>, Candidate> candidates_;
 };
 
-// Whether the strongest amplifier of `outage` is neither an amplifier nor a line of `known`.
-bool HasOtherAmplifier(const Outage& outage, const Outage& known);
+// Whether the strongest amplifier of `outage` is no amplifier or line of `known`, or has other callers or other work there.
+bool AmplifiesOtherLoop(const model::Catalogue& catalogue, const Outage& outage, const Distinct& known);
 
 // Whether health stayed down and the slowed loop has more to do, or one of the two; from 0 to 2. The signs of a server
 // without hooks count as health, and so does a recovery that never ends: both are far above all that it does by itself.

@@ -76,7 +76,7 @@ TEST_F(Explained, ACrashAfterAForcedTimeOutIsNoFinding) {
   EXPECT_EQ(after.unconfirmed, before.unconfirmed);
 }
 
-TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItHasAnotherAmplifier) {
+TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItsAmplifierOrItsCallersDiffer) {
   const model::Fault job{kJobLoop, model::Kind::kDelay}, late{kSyncTimeout, model::Kind::kDetector, 1};
   const model::Condition own = Found().setup.condition;
   Trial forced;
@@ -101,6 +101,15 @@ TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItHasAnotherAmplifier) {
   trials_.back().extra = {{job, 500, 5}};
   EXPECT_EQ(All().size(), 2U);
   EXPECT_EQ(std::ranges::count(All(), late, model::CauseOf), 1);
+
+  // The known time-out brings more work still.
+  for (Trial& trial : trials_)
+    if (trial.setup == forced.setup && trial.trigger.fault != late) trial.extra = {{job, 900, 5}};
+  EXPECT_EQ(All().size(), 1U);
+  for (Trial& trial : trials_)
+    for (model::Rate& rate : trial.rates)
+      if (trial.setup.condition.slowed == job) rate.callers = {{kJobLoop.value}};
+  EXPECT_EQ(All().size(), 2U);
 }
 
 TEST_F(Explained, ALineIsRepeatedMoreOftenWhereSystemsRecoverByChance) {
@@ -140,6 +149,9 @@ TEST_F(Explained, ATimeOutThatAControlHasNowAndThenCanBeItsLine) {
   auto record = Simulation(kIdle).recorder().Record(model::PlanOf(First(TrialRole::kLongWatch))).value();
   Healthy healthy;
   healthy.Add(Simulation(kIdle).Record({}), {0, 10});
+  Trial tipped = First(TrialRole::kLongWatch);  // A control that tips over by itself says nothing about health.
+  tipped.role = TrialRole::kControl;
+  controls.push_back(&tipped);
   healthy.Learn(found.setup, controls);
   healthy.Fill(record);
   EXPECT_THAT(Judge(record).failures, testing::Contains(line.fault));

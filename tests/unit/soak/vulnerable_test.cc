@@ -486,9 +486,7 @@ TEST(VulnerableState, AnInterruptedSearchGoesOnWithoutRepeatingATrial) {
 
 TEST(VulnerableState, TheAgendaFindsAPlantedCycleWithinItsBudget) {
   for (uint64_t seed = 1; seed <= 5; ++seed) {
-    auto found = Found(Simulation(kIdle, seed).Search({.conditions = {"cost", "rate"}, .budget_s = 1200}));
-    // The budget may end before the first knock-out of the same outage at a higher rate.
-    std::erase_if(found, [](const Confirmation& one) { return !one.setup.condition.slowed && one.knock_outs == 0; });
+    const auto found = Found(Simulation(kIdle, seed).Search({.conditions = {"cost", "rate"}, .budget_s = 1200}));
     ASSERT_EQ(found.size(), 1U) << seed;
     EXPECT_EQ(found.front().setup.condition.slowed, kServe);
     EXPECT_EQ(found.front().prevented_by.at(0).fault.site, kTimeout);
