@@ -73,7 +73,7 @@ std::string VerdictWithoutOutage(const soak::Report& report) {
                                                             : "No trial was made.";
   if (made == recovered && skipped + left == 0) return "The system came back each time.";
   return fmt::format("No outage is confirmed; the system recovered in {} of {} trials{}.{}{}{}", recovered, made,
-                     std::ranges::any_of(report.trials, OnlyMeasures) ? " beside those for its capacity" : "",
+                     std::ranges::any_of(report.trials, OnlyMeasures) ? ", apart from those that only measure" : "",
                      skipped == 0 ? "" : fmt::format(" CSnake skipped {} more.", skipped),
                      left == 0 ? "" : fmt::format(" The search has {} more planned.", left),
                      report.conclusions.damage.empty() ? "" : " Some triggers cause a permanent failure.");

@@ -138,7 +138,9 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   }
   if (open) return "The ablations that name the line to repair are still to be made; `csnake soak` makes them.";
   if (outage.earlier) return "Its trials are from a release that made no ablations, so its cause is not known.";
-  if (outage.amplifier) return "No ablation has prevented it, so one repair may not be enough.";
+  if (outage.amplifier)
+    return fmt::format("{}, so one repair may not be enough.",
+                       outage.knock_outs == 0 ? "No suspect could be disabled" : "No ablation has prevented it");
   const std::string advice = RebuildAdvice(catalogue, outage);
   if (outage.knock_outs == 0)
     return advice.empty() ? "No suspect could be disabled, so its cause is not known." : advice;

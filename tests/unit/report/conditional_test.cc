@@ -68,6 +68,8 @@ TEST(ConditionalTest, AnAmplifierIsToldWithItsMeasurementAndIsNoLineToRepair) {
   EXPECT_TRUE(Has(Tell(sample.catalogue, OutageIn(sample), 100),
                   "for 2.0 s in a healthy instance gave `NameNode::Replicate` 3,000 extra iterations"));
   EXPECT_EQ(SoakIn(sample)["amplifier"]["extra_iterations"], 3000);
+  OutageIn(sample).knock_outs = 0;
+  EXPECT_TRUE(Has(AccountOf(sample.catalogue, OutageIn(sample)).cause, "No suspect could be disabled"));
 }
 
 TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
@@ -268,7 +270,7 @@ TEST(SoakVerdictTest, CapacityTrialsAreNeitherRecoveriesNorOutages) {
   EXPECT_EQ(verdict(), "The system came back each time.");
   report.left_conditional = 4;
   EXPECT_TRUE(
-      Has(verdict(), "recovered in 1 of 1 trials beside those for its capacity. The search has 4 more planned."));
+      Has(verdict(), "recovered in 1 of 1 trials, apart from those that only measure. The search has 4 more planned."));
 }
 
 }  // namespace
