@@ -1,6 +1,7 @@
 // The trial records that earlier releases stored open whole, and are judged as they were then.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -26,6 +27,14 @@ TEST(StoredRecords, KeepTheProcessThatWasSlowed) {
   const model::Trial trial = soak::Judge(record);
   EXPECT_EQ(trial.outcome, model::Outcome::kNotMade);
   EXPECT_TRUE(trial.borne) << "the search must still know that this latency overloads the system";
+}
+
+TEST(StoredRecords, KeepTheExtraWorkOfAForcedTimeOut) {
+  const model::Trial trial = soak::Judge(OpenWhole(CSNAKE_STORED "/forced-time-out.record"));
+  EXPECT_EQ(trial.role, model::TrialRole::kForce);
+  const auto work = std::ranges::find(trial.extra, trial.setup.condition.slowed, &model::ExtraWork::fault);
+  ASSERT_NE(work, trial.extra.end());
+  EXPECT_NEAR(work->iterations, 133, 1);
 }
 
 TEST(StoredRecords, KeepTheirBytesAndTheirOutcomes) {
