@@ -5,6 +5,7 @@
 
 #include "instrument/function_rewriter.h"
 #include "instrument/loop_kinds.h"
+#include "instrument/skips.h"
 #include "instrument/work.h"
 
 namespace csnake::instrument {
@@ -179,6 +180,9 @@ void FunctionRewriter::VisitLoop(const Stmt* loop) {
                                              SuspendingHook(target, awaits ? unit_.sleep : "")
                                        : "csnake_iterate(" + target + ", " + loop_name + ", " + Hex(~inside) + "); ");
   if (!block) unit_.edits.After(body_wrap) = " }";
+  for (const Stmt* skip : SkipsOf(body))
+    if (const size_t skip_end = StatementEnd(skip); skip_end != kNowhere)
+      unit_.edits.Wrap(OffsetOf(skip->getBeginLoc()), skip_end, "{ csnake_skip(&" + SiteName(site_id) + "); ", " }");
 }
 
 }  // namespace csnake::instrument

@@ -1,7 +1,9 @@
 /* runtime/costs.c — an added cost (page.h): each iteration of one loop takes longer, in all processes or in one.
  *
  * A thread sleeps, as it would for a slower device, and so takes no processor from others. No sleep is as short as the
- * cost of a hot loop, so costs add up to a debt. What a sleep lasted too long is credited, which keeps the mean exact. */
+ * cost of a hot loop, so costs add up to a debt. What a sleep lasted too long is credited, which keeps the mean exact.
+ *
+ * An iteration pays at its start. If a guard then skips its work, that has paid for the thread's next one. */
 #include <stdint.h>
 
 #include "internal.h"
@@ -11,6 +13,22 @@ static const int64_t kLeastSleepNs = 500000;  /* A shorter one would mostly be t
 static const int64_t kMostCreditNs = 5000000; /* A thread that was stopped meanwhile earns no more. */
 
 static __thread int64_t debt_ns;
+static __thread const csnake_site* prepaid;
+
+/* Where most iterations take a guard, as in `if (ok) continue;`, that is the loop's work. So skips are free only once the
+ * iterations that went on have led them by so many. A cost begins in a healthy system, which decides this. */
+enum { kTellingLead = 16 };
+static uint64_t lead_of; /* The id of the loop. Threads may lose a step of these two, which harms nothing. */
+static int64_t lead;
+
+/* Returns whether skips are free. */
+static int AddToLead(const csnake_site* site, int64_t steps) {
+  const int64_t known = CSNAKE_LOAD(lead_of) == site->id ? CSNAKE_LOAD(lead) : 0;
+  if (known >= kTellingLead) return 1;
+  __atomic_store_n(&lead_of, site->id, __ATOMIC_RELAXED);
+  __atomic_store_n(&lead, known + steps, __ATOMIC_RELAXED);
+  return 0;
+}
 
 int csnake_is_costly(const csnake_site* site) {
   const csnake_page_cost* cost = &csnake_the_page()->cost;
@@ -30,8 +48,17 @@ static int64_t SleepOff(const csnake_site* site, int64_t length_ns) {
   return now - begin;
 }
 
+/* Its start has counted it as one that goes on. */
+void csnake_skip_outlined(csnake_site* site) {
+  if (csnake_is_costly(site) && AddToLead(site, -2)) prepaid = site;
+}
+
 void csnake_pay(const csnake_site* site, int64_t* owed_ns) {
   csnake_page_cost* cost = &csnake_the_page()->cost;
+  const int is_paid = prepaid == site;
+  prepaid = 0;
+  if (is_paid) return;
+  AddToLead(site, 1);
   __atomic_fetch_add(&cost->paid, 1, __ATOMIC_RELAXED);
   debt_ns += CSNAKE_LOAD(cost->each_ns);
   if (debt_ns < kLeastSleepNs) return;

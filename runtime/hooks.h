@@ -134,6 +134,8 @@ void csnake_call_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 fu
 /* The same for a coroutine that sleeps by itself: returns for how many milliseconds, rounded up. */
 long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen,
                              csnake_u64 taken);
+/* The iteration of a loop with a cost leaves before its work. */
+void csnake_skip_outlined(csnake_site* site);
 /* Reads the clock for counters that have reached their next check. */
 void csnake_time_outlined(csnake_counters* slot);
 /* Reads the clock when that is due, and sleeps if the loop is to be delayed. */
@@ -400,6 +402,11 @@ CSNAKE_INLINE void csnake_iterate(csnake_path* path, csnake_frame* frame, csnake
   if (~keep) csnake_show(path, frame);
   if (__builtin_expect(++counters->count >= counters->next_check || !csnake_settled(site), 0))
     csnake_tick_seldom(frame, site, CSNAKE_COPY(path), slot);
+}
+
+/* Before the `continue` of a guard at the start of the body. */
+CSNAKE_INLINE void csnake_skip(csnake_site* site) {
+  if (__builtin_expect(!csnake_settled(site), 0)) csnake_skip_outlined(site);
 }
 
 /* Before a call that may be slow. */

@@ -77,7 +77,7 @@ foreach(name dev reference)
 endforeach()
 
 # The compilers in front of build systems, and what init and doctor say about a project.
-foreach(name build_systems ccache commands compilers init openmp ordinary programs unhooked_limits unknown_clocks)
+foreach(name build_systems ccache commands compilers init openmp ordinary programs skips unhooked_limits unknown_clocks)
   csnake_scenario(${name} ${name}.sh)
 endforeach()
 csnake_scenario(one_parse one_parse.sh SLOW)

@@ -82,6 +82,31 @@ TEST(Costs, OneLoopPaysInEveryProcessUntilTheCostEnds) {
   EXPECT_EQ(trace.errors, "");
 }
 
+TEST(Costs, WhatAGuardShedsPaysNothing) {
+  const Trace trace = Record([] {
+    RunPage page = Start();
+    page.SetCost(model::SiteId{kLoop}, 1'000);
+    Work(100);
+    Work(1'000, [](int i) {
+      if (i % 10 != 9) Skip();
+    });
+    Want(page.Paid() == 200, "not just the iterations that went on paid");
+  });
+  EXPECT_EQ(trace.errors, "");
+}
+
+TEST(Costs, AGuardThatMostIterationsTakeFromTheStartIsTheWork) {
+  const Trace trace = Record([] {
+    RunPage page = Start();
+    page.SetCost(model::SiteId{kLoop}, 1'000);
+    Work(1'000, [](int i) {
+      if (i % 10 != 9) Skip();
+    });
+    Want(page.Paid() == 1'000, "not each iteration paid");
+  });
+  EXPECT_EQ(trace.errors, "");
+}
+
 TEST(Costs, OneProcessPaysAlone) {
   const Trace trace = Record([] {
     RunPage page = Start();

@@ -102,6 +102,8 @@ void Work(int n, const std::function<void(int)>& inside) {
   }
 }
 
+void Skip() { csnake_skip(&SiteOf(kLoop)); }
+
 void Nested() {
   LEAF(kWork);
   csnake_u64* const loop = csnake_enter(&path, frame, &SiteOf(kInner), nullptr);
