@@ -172,7 +172,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     csnake_set_bit(page_->active, slot);
     const bool lives = tgkill(thread.process, thread.id, CSNAKE_WAKE_SIGNAL) == 0;
     if (!lives && errno != ESRCH) Refuse(thread, "csnake cannot wake it: " + std::generic_category().message(errno));
-    Replace(page_->deadline_ns[slot], CSNAKE_WAKING, sent);
+    // The handler may have run already, and does not know which signal it got.
+    if (!Replace(page_->deadline_ns[slot], CSNAKE_WAKING, sent)) Replace(page_->deadline_ns[slot], CSNAKE_WOKEN, sent);
     if (!lives) csnake_clear_bit(page_->active, slot);
   }
 
@@ -244,9 +245,10 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
         continue;
       }
       const int64_t state = Load(page_->deadline_ns[slot]);
+      // Mostly it waits for the mutex of its condition, and will never say so. So it is asked again after a yield.
       if (doing == Doing::kSleeps && state == CSNAKE_WOKEN) {
         Signal(slot, *thread, state, CSNAKE_WOKEN_TWICE);
-        return Hold::kWork;
+        continue;
       }
       if (doing == Doing::kSleeps && state == 0 && refusal_.empty() && !thread->IsSupervisor() &&
           SystemThreads::SleepsInRealTime(*thread) && NowNs() == before_ns) {

@@ -14,11 +14,13 @@
 #include <array>
 #include <atomic>
 #include <chrono>
+#include <condition_variable>
 #include <csignal>
 #include <cstdio>
 #include <functional>
 #include <future>
 #include <map>
+#include <mutex>
 #include <string>
 #include <thread>
 #include <vector>
@@ -200,6 +202,23 @@ void WaitInsideHandler() {
   Say(Timed([&] { never.get_future().wait_for(60s); }));
 }
 
+// Each of these waits ends while a sleeper has its mutex, so its thread sleeps on without a word to the keeper.
+void WakeBehindMutex() {
+  std::mutex mutex;
+  std::condition_variable never;
+  Say(Timed([&] {
+    std::array<std::jthread, 20> waiters;
+    for (std::jthread& waiter : waiters)
+      waiter = std::jthread([&] {
+        std::unique_lock lock(mutex);
+        Check(!never.wait_for(lock, 2s, [] { return false; }));
+      });
+    std::this_thread::sleep_for(1s);
+    const std::scoped_lock lock(mutex);
+    std::this_thread::sleep_for(59s);
+  }));
+}
+
 void TellProcessors() {
   cpu_set_t allowed{};
   sched_getaffinity(0, sizeof allowed, &allowed);
@@ -232,6 +251,7 @@ int main(int count, char** arguments) {
       {"window", FillWindow},          {"masks", ResetAndBlockSignals},
       {"handler", WaitInsideHandler},  {"processors", TellProcessors},
       {"own", SleepPastTheLibrary},    {"connect", [&] { Connect(std::stoi(words.at(1))); }},
+      {"mutex", WakeBehindMutex},
   };
   cases.at(words.at(0))();
   _exit(0);

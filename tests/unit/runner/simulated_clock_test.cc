@@ -161,6 +161,13 @@ TEST_F(Simulated, WorkCostsItsProcessorTimeBesideBusyLoopsToo) {
   EXPECT_NEAR(times[1], 200, 50);
 }
 
+TEST_F(Simulated, ItGoesOnWhileWokenThreadsWaitForTheirMutex) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
+  EXPECT_NEAR(Number("mutex"), 60'000, 100);
+}
+
 TEST_F(Simulated, AWaitForTheDiskHoldsIt) { EXPECT_LT(Number("sync"), kRealLimitNs / 1e6); }
 
 TEST_F(Simulated, ItDoesNotJumpWhileTheKernelOwesASyn) {
