@@ -292,6 +292,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     const bool checks = unchecked_ns_ + (to_ns - now_ns) > bound_ns || WatchesSocket();
     if (const Hold hold = checks ? Check(now_ns) : Hold::kNothing; hold != Hold::kNothing) {
       if (unchecked_ns_ < kNever && NowNs() == now_ns) clean_checks_ = 0;
+      // A charge moves the clock too, and must not pass for a thread that has run during the check.
+      if (hold == Hold::kWork) Charge(*threads_.Find(last_runner_));
       unchecked_ns_ = kNever;
       Pace(hold);
       if (NowNs() < to_ns) Sleep(false);
@@ -323,15 +325,16 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     return AwaitsPackets() ? Hold::kNetwork : Hold::kNothing;
   }
 
+  // kWork: `last_runner_` can run.
   Hold AskAll() {
     if (SystemThread* const last = threads_.Find(last_runner_); last && SystemThreads::Ask(*last) == Doing::kRuns)
-      return Charge(*last);
+      return Hold::kWork;
     Hold hold = Hold::kNothing;
     auto& all = threads_.all();
     for (auto at = all.begin(); at != all.end();) {
       SystemThread& thread = at->second;
       const Doing doing = SystemThreads::Ask(thread);
-      if (doing == Doing::kRuns) return last_runner_ = thread.id, Charge(thread);
+      if (doing == Doing::kRuns) return last_runner_ = thread.id, Hold::kWork;
       if (doing == Doing::kAwaitsDisk) hold = Hold::kDisk;
       if (doing == Doing::kSleeps && thread.id == thread.process && !thread.IsSupervisor()) CheckFollows(thread);
       has_lost_ |= doing == Doing::kGone;

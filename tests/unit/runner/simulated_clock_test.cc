@@ -6,9 +6,11 @@
 #include <netinet/in.h>
 #include <sched.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cmath>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -146,6 +148,22 @@ TEST_F(Simulated, ItJumpsOverNoThreadThatCanRunByMoreThanItsBound) {
     EXPECT_LE(times[0], kBoundMs + 2) << name;
     EXPECT_LE(times[1], 20 * kBoundMs) << name;
   }
+}
+
+// The kernel shares a core among sessions. Beside busy ones a yield often passes over a thread, and must lose its trust.
+TEST_F(Simulated, ItKeepsItsBoundBesideBusySessions) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
+  std::vector<pid_t> busy(std::min(4U, std::thread::hardware_concurrency()));
+  for (pid_t& one : busy) {
+    one = fork();
+    if (one != 0) continue;
+    alarm(kRealLimitNs / kSecond);  // In case that this test is killed.
+    for (setsid();;) getppid();
+  }
+  for (int i = 0; i < 3; ++i) EXPECT_LE(Numbers({"./cases", "session"}, 2)[0], kBoundMs + 2);
+  for (const pid_t one : busy) EXPECT_TRUE(one > 0 && kill(one, SIGKILL) == 0 && waitpid(one, nullptr, 0) == one);
 }
 
 TEST_F(Simulated, WorkCostsItsProcessorTimeBesideBusyLoopsToo) {
