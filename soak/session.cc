@@ -105,7 +105,11 @@ class Session {
   }
 
   Result<Report> Run(runner::RunDirectories& directories) {
-    const World world = RealWorld(config_, sites_, directories, halt_);
+    World world = RealWorld(config_, sites_, directories, halt_);
+    world.note = [&](const std::string& text) {
+      const Lock lock(mutex_);
+      if (warned_.insert(text).second) sink_.OnMessage(Severity::kNote, text);
+    };
     {
       std::vector<std::jthread> workers;
       Lock lock(mutex_);

@@ -1,6 +1,7 @@
 #include "soak/run/start.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <limits>
 #include <span>
@@ -22,6 +23,9 @@ using model::Code;
 using model::Fail;
 using model::Fault;
 using model::Result;
+
+// After so long without a value of health, a wrong pattern is as likely as a load that still fills its database.
+constexpr int64_t kSilentStartNs = 15 * kSecond;
 
 std::unexpected<model::Error> Unusable(const Started& started, const std::string& why) {
   return Fail(Code::kUnavailable,
@@ -46,12 +50,15 @@ Result<Sample> Look(Started& started) {
 
 // Filling a database takes its time. The load has begun when the soak reports its health or, without health, when a
 // fault point is reached.
-Result<void> AwaitLoad(Started& started) {
+Result<void> AwaitLoad(Started& started, std::function<void(const std::string&)> note) {
   const bool reports = started.soak->ReportsHealth();
   const runner::SoakState& state = started.system->state();
   do {
     if (auto good = Look(started); !good) return std::unexpected(good.error());
     if (started.begun_ns == 0) started.begun_ns = state.at_ns;
+    if (note && reports && !state.health && state.at_ns - started.begun_ns > kSilentStartNs)
+      std::exchange(note, {})(NameOf(started.setup) + " has not reported its health yet, and CSnake waits up to " +
+                              LoadLimit(started) + ". " + started.system->soak().WhyNoHealth());
     if (state.at_ns - started.begun_ns > started.soak->timeouts.load_ns &&
         (reports ? !state.health : state.counts.empty()))
       return Unusable(started, reports ? "has not reported its health within " + LoadLimit(started) + ": " +
@@ -199,7 +206,7 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
   auto soak = world.start(*started.soak, started.setup, started.clock);
   if (!soak) return std::unexpected(soak.error());
   started.system = std::make_unique<System>(*std::move(soak), world, stop);
-  if (auto good = AwaitLoad(started); !good) return good;
+  if (auto good = AwaitLoad(started, survey != nullptr ? world.note : nullptr); !good) return good;
   started.system->soak().TakeLogs();
   const int64_t rate = started.setup.condition.rate;
   const bool is_light = rate > 0 && static_cast<double>(rate) < started.soak->rate;  // Few requests tell little.

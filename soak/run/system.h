@@ -35,6 +35,8 @@ struct World {
   // The fault points of all programs that are known, and of these. Threads: any, at once.
   std::function<model::Result<std::shared_ptr<const model::Catalogue>>(const std::vector<std::string>& modules)> sites;
   double processors = 1;  // On which systems may run.
+  // Tells the user why a first start takes long. It may be empty. Threads: any, at once.
+  std::function<void(const std::string&)> note = {};
 };
 
 // One look, with an element for each fault that was known then.

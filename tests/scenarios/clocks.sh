@@ -45,6 +45,7 @@ tests:
 soaks:
   - {name: follows, run: [./lease], warmup: 60s, health: "ops/s: {number}", conditions: []}
   - {name: static, run: [./static], warmup: 0s}
+  - {name: mistyped, run: [./lease], health: "ops/sec: {number}", timeouts: {load: 1m}}
 CODE
 csnake-cc -O1 src/lease.c -o lease -pthread
 csnake-cc -O1 src/lease.c -o static -pthread -static
@@ -56,6 +57,9 @@ csnake soak --soak follows --budget 50s --as-configured >said
 [[ $(csnake runs --json | field 'trigger_ms > 60000 and simulated_ms > trigger_ms > real_ms') == *True* ]] ||
   die "no stall outlasted the lease: $(csnake runs)"
 grep -A 3 "that a trigger fired" said | grep -q "renewed > 60\|error return in Serve" || die "the lease did not end: $(<said)"
+
+# A wrong pattern is told long before the wait for the health ends.
+expect 3 'mistyped has not reported its health yet' csnake soak --soak mistyped --clock simulated
 
 why="static keeps real time, because it is linked statically"
 expect 3 "$why; --clock auto" csnake soak --soak static --clock simulated
