@@ -12,8 +12,8 @@
 
 namespace csnake::instrument {
 
-// The `continue` of each guard at the beginning of a loop's body. A guard is an `if` that calls nothing and continues.
-// Before it the iteration may only compute what the guard tests: any other call on its data may be the work.
+// The `continue` of each skip at the beginning of a loop's body. A skip is an `if` that calls nothing and continues.
+// Before it the iteration may only compute what the skip tests: any other call on its data may be the work.
 std::vector<const clang::ContinueStmt*> SkipsOf(const clang::Stmt* body);
 
 }  // namespace csnake::instrument

@@ -3,7 +3,7 @@
  * A thread sleeps, as it would for a slower device, and so takes no processor from others. No sleep is as short as the
  * cost of a hot loop, so costs add up to a debt. What a sleep lasted too long is credited, which keeps the mean exact.
  *
- * An iteration pays at its start. If a guard then skips its work, that has paid for the thread's next one. */
+ * An iteration pays at its start. If it then skips its work, it has paid for the thread's next one. */
 #include <stdint.h>
 
 #include "internal.h"
@@ -15,7 +15,7 @@ static const int64_t kMostCreditNs = 5000000; /* A thread that was stopped meanw
 static __thread int64_t debt_ns;
 static __thread const csnake_site* prepaid;
 
-/* Where most iterations take a guard, as in `if (ok) continue;`, that is the loop's work. So skips are free only once the
+/* Where most iterations skip, as in `if (ok) continue;`, that is the loop's work. So skips are free only once the
  * iterations that went on have led them by so many. A cost begins in a healthy system, which decides this. */
 enum { kTellingLead = 16 };
 static uint64_t lead_of; /* The id of the loop. Threads may lose a step of these two, which harms nothing. */

@@ -404,7 +404,7 @@ CSNAKE_INLINE void csnake_iterate(csnake_path* path, csnake_frame* frame, csnake
     csnake_tick_seldom(frame, site, CSNAKE_COPY(path), slot);
 }
 
-/* Before the `continue` of a guard at the start of the body. */
+/* Before a `continue` that skips the work of an iteration. */
 CSNAKE_INLINE void csnake_skip(csnake_site* site) {
   if (__builtin_expect(!csnake_settled(site), 0)) csnake_skip_outlined(site);
 }

@@ -82,7 +82,7 @@ TEST(Costs, OneLoopPaysInEveryProcessUntilTheCostEnds) {
   EXPECT_EQ(trace.errors, "");
 }
 
-TEST(Costs, WhatAGuardShedsPaysNothing) {
+TEST(Costs, ASkippedIterationPaysNothing) {
   const Trace trace = Record([] {
     RunPage page = Start();
     page.SetCost(model::SiteId{kLoop}, 1'000);
@@ -95,7 +95,7 @@ TEST(Costs, WhatAGuardShedsPaysNothing) {
   EXPECT_EQ(trace.errors, "");
 }
 
-TEST(Costs, AGuardThatMostIterationsTakeFromTheStartIsTheWork) {
+TEST(Costs, ASkipThatMostIterationsTakeFromTheStartIsTheWork) {
   const Trace trace = Record([] {
     RunPage page = Start();
     page.SetCost(model::SiteId{kLoop}, 1'000);

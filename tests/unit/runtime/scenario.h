@@ -27,7 +27,7 @@ void Branch(int number, bool outcome, const std::function<void()>& body);
 void Earlier(const std::function<void()>& body);
 // `n` iterations of kLoop, `inside` called in each.
 void Work(int n, const std::function<void(int)>& inside = {});
-// Inside Work(): a guard leaves this iteration.
+// Inside Work(): this iteration skips its work.
 void Skip();
 // One iteration of kInner: nested in whatever runs.
 void Nested();
