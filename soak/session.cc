@@ -108,7 +108,7 @@ class Session {
     World world = RealWorld(config_, sites_, directories, halt_);
     world.note = [&](const std::string& text) {
       const Lock lock(mutex_);
-      if (warned_.insert(text).second) sink_.OnMessage(Severity::kNote, text);
+      SayOnce(Severity::kNote, text);
     };
     {
       std::vector<std::jthread> workers;
@@ -254,6 +254,10 @@ class Session {
     return {};
   }
 
+  void SayOnce(Severity severity, const std::string& text) {
+    if (warned_.insert(text).second) sink_.OnMessage(severity, text);
+  }
+
   bool SayIfReal(const SoakSetup& setup, const std::string& why) {
     if (why.empty() || !in_real_time_.insert(AsConfigured(setup)).second) return false;
     notes_.push_back(NameOf(setup) + " runs in real time: " + why);
@@ -271,17 +275,14 @@ class Session {
         "{} min",
         plan.setup.name, length_ns / kSecond, (1 + kSweepWatchTriggers) * length_ns / kMinute + 1,
         (length_ns + FullWatchNs(length_ns)) / kMinute + 1);
-    if (warned_.insert(told).second) sink_.OnMessage(Severity::kNote, told);
+    SayOnce(Severity::kNote, told);
   }
 
   // Puts a void trial back, unless it has been void too often.
   bool IsRepeated(const Task& task, const model::TrialRecord& record, const model::Trial& trial) {
     if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()}))
       jobs_.Starved(machines_ > 1 ? jobs_.Allowed() : working_ + simulated_ * jobs_.Allowed());
-    const std::string note = "trials were invalid and made again: " + trial.note;
-    if (const std::string told = task.plan.setup.name + ": " + note; warned_.insert(told).second) {
-      sink_.OnMessage(Severity::kWarning, told);
-    }
+    SayOnce(Severity::kWarning, task.plan.setup.name + ": trials were invalid and made again: " + trial.note);
     if (++voids_[task.plan] >= kAttempts) return false;
     agenda_.Dropped(task);
     return true;
