@@ -90,7 +90,7 @@ class Searching {
       if (search.missing.empty()) AskUntried(rank, leads, search);
       if (!search.missing.empty()) break;
     }
-    if (search.missing.empty()) search.prevented_by.empty() ? AskAgain(search) : AskOthers(search);
+    if (search.missing.empty()) search.prevented_by.empty() ? AskAgain(search) : AskOthers(leads, search);
     return search;
   }
 
@@ -240,12 +240,16 @@ class Searching {
   }
 
   // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
-  void AskOthers(Search& search) const {
-    Search asked;
-    for (const Tried& one : suspects_ | std::views::take(kGroup))
-      if (one.rank <= Rank::kLimit && (one.state == State::kUntried || one.state == State::kPromising))
-        Ask({one.fault}, 1, asked);
-    search.others = std::move(asked.missing);
+  // Under a cost, one that gives the slowed loop no work is mostly an effect of the outage.
+  void AskOthers(const Leads& leads, Search& search) const {
+    Search soon, late;
+    for (const Tried& one : suspects_ | std::views::take(kGroup)) {
+      const bool is_likely = !plan_.setup.condition.slowed || one.state == State::kPromising ||
+                             std::ranges::count(leads.amplifiers, one.fault) > 0;
+      if (one.rank <= Rank::kLimit && one.state <= State::kPromising) Ask({one.fault}, 1, is_likely ? soon : late);
+    }
+    search.others = std::move(soon.missing);
+    search.again = std::move(late.missing);
   }
 
   void Ask(std::vector<Fault> group, int number, Search& search) const {

@@ -18,7 +18,7 @@ namespace csnake::soak {
 struct Search {
   std::vector<model::TrialPlan> missing = {};        // Empty: the search is over.
   std::vector<model::Prevention> prevented_by = {};  // The line to repair comes first.
-  // Nothing is necessary, but one trial may have cleared a time-out or limit by chance. These try each once more.
+  // These can wait. They try time-outs and limits that one trial may have cleared by chance, or that bring no work.
   std::vector<model::TrialPlan> again = {};
   // A line is known. These try the other time-outs and limits, which may belong to the same loop.
   std::vector<model::TrialPlan> others = {};

@@ -197,11 +197,12 @@ class Sorter {
   }
 
   // Whether the system stayed down although the line of `known` was knocked out. Asks for that trial where a further
-  // failure, or a cost in another loop, may hide a second outage.
+  // failure, or a cost in another loop or at another rate, may hide a second outage.
   bool OutlivesLine(const Trial& trial, Distinct& known, bool no_more) const {
     const model::Condition& condition = trial.setup.condition;
-    const bool may_hide =
-        condition.IsNone() ? !no_more : condition.slowed != known.outage->condition.slowed && FeedsSlowedLoop(trial);
+    const model::Condition& its = known.outage->condition;
+    const bool is_elsewhere = condition.slowed != its.slowed || (its.slowed && condition.rate != its.rate);
+    const bool may_hide = condition.IsNone() ? !no_more : is_elsewhere && FeedsSlowedLoop(trial);
     model::TrialPlan plan{trial.setup, trial.trigger, TrialRole::kKnockOut, {}, 0, trial.clock};
     for (const model::Prevention& line : known.lines)
       if (plan.knocked_out.empty() || line.jointly) plan.knocked_out.push_back(line.fault);

@@ -128,6 +128,37 @@ TEST_F(Explained, ALineIsRepeatedMoreOftenWhereSystemsRecoverByChance) {
   EXPECT_THAT(Missing(), IsEmpty());
 }
 
+TEST_F(Explained, AFurtherTimeOutIsKnockedOutSoonOnlyIfItBringsWork) {
+  const model::Fault late{kSyncTimeout, model::Kind::kDetector, 1};
+  for (Trial& trial : trials_) {
+    if (trial.outcome != Outcome::kStayed) continue;
+    for (auto* list : {&trial.failures, &trial.persists, &trial.rose}) list->push_back(late);
+    trial.rates.push_back({.fault = late, .reversed = true});
+  }
+  const Table table(Simulation::Setup(), trials_);
+  Outages outages(table);
+  const Outage& outage = *outages.All(catalogue_, table, model::Clock::kReal).at(0).outage;
+  const auto search = [&](std::vector<model::Fault> amplifiers) {
+    return KnockOuts(catalogue_, outage.series, table.WithControls(outage.condition, outage.trigger),
+                     {.amplifiers = std::move(amplifiers)}, model::Clock::kReal);
+  };
+  const auto asks_late = testing::ElementsAre(testing::Field(&model::TrialPlan::knocked_out, std::vector{late}));
+  EXPECT_THAT(search({}).others, IsEmpty());
+  EXPECT_THAT(search({}).again, asks_late);
+  EXPECT_THAT(search({late}).others, asks_late);
+}
+
+TEST_F(Explained, TheSameLoopAtAnotherRateGetsAKnockOutOfTheKnownLine) {
+  const model::Confirmation found = Found();
+  Trial lighter = First(TrialRole::kLongWatch);
+  lighter.role = TrialRole::kSweep;
+  lighter.setup.condition.rate = 17;
+  trials_.push_back(lighter);
+  const Table table(Simulation::Setup(), trials_);
+  const model::TrialPlan check{lighter.setup, lighter.trigger, TrialRole::kKnockOut, {found.prevented_by.at(0).fault}};
+  EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(0).checks, testing::Contains(check));
+}
+
 TEST_F(Explained, ATimeOutThatAControlHasNowAndThenCanBeItsLine) {
   const model::Confirmation found = Found();
   const model::Rate line = found.failures.at(0);
