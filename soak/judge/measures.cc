@@ -48,8 +48,10 @@ void Measures::ReadHealth() {
     if (health) values += 1, sum += *health, squares += *health * *health;
   if (values == 0) return;
   const double own = sum / values, others = record_.healthy_health.value_or(own);
-  // A system may be a little better or worse than those before it. One that is much worse was not healthy.
-  usual_health_ = own < kHealthLost * others ? others : std::min(own, others);
+  // A system may be a little better or worse than those before it. One that is much worse was not healthy. A control
+  // has to show what its cost takes from health, and the seconds before its watch have that cost already.
+  const bool tests_cost = record_.plan.role == model::TrialRole::kControl && record_.plan.setup.condition.slowed;
+  usual_health_ = tests_cost || own < kHealthLost * others ? others : std::min(own, others);
   health_deviation_ = values > 1 ? std::sqrt(std::max(0.0, squares - sum * own) / (values - 1)) : 0;
   health_deviation_ *= std::sqrt(sources_.looks_each_round);
   health_gap_ns_ = static_cast<int64_t>(static_cast<double>(Length(before())) / values);

@@ -25,9 +25,8 @@ bool HasSay(const Trial& trial) { return trial.clock == model::Clock::kReal || !
 // trigger, so it may show background tasks that are no part of the outage.
 bool FailsToo(const Trial& control, const Trial& stayed, const std::vector<model::Fault>& failures) {
   if (IsUnhealthy(control)) return true;
-  // In good health the outage is its extra work, whichever errors come with it.
-  if (!HasLostHealth(stayed) && FeedsSlowedLoop(control) && ExtraOfSlowed(stayed) > 0 &&
-      kMoved * ExtraOfSlowed(control) > ExtraOfSlowed(stayed))
+  // The extra work is what sustains an outage. With most of it a control is at the edge, whatever its health says.
+  if (FeedsSlowedLoop(control) && ExtraOfSlowed(stayed) > 0 && kMoved * ExtraOfSlowed(control) > ExtraOfSlowed(stayed))
     return true;
   if (failures.empty()) return false;
   const auto among = [&](const std::vector<model::Fault>& some) {

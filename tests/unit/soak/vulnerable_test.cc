@@ -189,13 +189,26 @@ TEST(Chores, AControlWithOneStillTellsTheRatesOfTheSteadyState) {
   EXPECT_EQ(std::ranges::count(Judge(next).rose, kTrimLimit, &Fault::site), 1) << "one control makes nothing ordinary";
 }
 
-TEST(VulnerableState, WasteInGoodHealthIsNoFindingWhenItsControlHasItToo) {
-  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
-  for (Trial& trial : trials) trial.health = {100, 100, true};
-  const model::Rate work = Found(trials).at(0).work.at(0);
-  for (Trial& trial : trials)
-    if (trial.role == TrialRole::kControl) trial.persists = {kServe}, trial.rates = {work};
-  EXPECT_THAT(Found(trials), IsEmpty());
+TEST(VulnerableState, AnOutageIsNoFindingWhenItsControlHasItsExtraWork) {
+  for (const bool keeps_health : {false, true}) {
+    auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+    for (Trial& trial : trials)
+      if (keeps_health) trial.health = {100, 100, true};
+    const model::Rate work = Found(trials).at(0).work.at(0);
+    for (Trial& trial : trials)
+      if (trial.role == TrialRole::kControl) trial.persists = {kServe}, trial.rates = {work};
+    EXPECT_THAT(Found(trials), IsEmpty()) << keeps_health;
+  }
+}
+
+TEST(VulnerableState, AControlFailsWhenItsCostHasTakenHealthFromTheStart) {
+  const model::TrialPlan plan{
+      {"shop", {}, {.slowed = kServe, .cost_ns = 6 * kMillisecond}}, {.length_ns = 10 * kSecond}, TrialRole::kControl};
+  auto record = Simulation(kIdle).recorder().Record(plan).value();
+  ASSERT_FALSE(IsUnhealthy(Judge(record)));
+  for (model::TrialLook& look : record.looks)
+    if (look.health) *look.health *= 0.7;
+  EXPECT_TRUE(IsUnhealthy(Judge(record)));
 }
 
 TEST(Chores, AreWhatTwoHealthyControlsHadAtTheLowerOfTheirRates) {
