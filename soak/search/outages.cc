@@ -76,6 +76,15 @@ bool IsSameLoop(const model::Catalogue& catalogue, const Fault& cause, const Out
          SlowSameWork(catalogue, outage, other);
 }
 
+// Whether the lines of `known` have ended an outage with less latency in the same place. More only fires more time-outs.
+bool CuresWithLess(const Distinct& known, model::Condition condition) {
+  const int64_t cost_ns = condition.cost_ns;
+  return std::ranges::any_of(known.cured, [&](const Trial* cured) {
+    condition.cost_ns = cured->setup.condition.cost_ns;
+    return cured->setup.condition == condition && condition.cost_ns < cost_ns;
+  });
+}
+
 // Of an outage under a condition. One with a line of its own goes before one that needs several.
 enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBegun, kSeen };
 
@@ -90,6 +99,14 @@ Progress ProgressOf(const Outage& outage) {
 class Sorter {
  public:
   Sorter(const model::Catalogue& catalogue, const Table& table) : catalogue_(catalogue), table_(table) {}
+
+  // Whether an outage stands for this trial, because it has a lower rung of the same ladder.
+  bool CoversLadder(const Trial& trial) {
+    const auto known =
+        std::ranges::find_if(all_, [&](const Distinct& one) { return CuresWithLess(one, trial.setup.condition); });
+    if (known != all_.end()) known->others.push_back(&trial);
+    return known != all_.end();
+  }
 
   // Whether an outage stands for these trials, as far as their failures tell.
   bool Covers(const Trials& seen, const std::vector<Fault>& failures, bool may_explain) {
@@ -332,6 +349,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
   for (const auto& [place, one] : sorted) {
     const Trial& trial = *one->seen.front();
     if (!one->is_begun && trial.setup.condition.slowed && table.IsOverloaded(trial.setup.condition)) continue;
+    if (std::get<Progress>(place) > Progress::kJointLines && sorter.CoversLadder(trial)) continue;
     if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen, one->failures, true)) continue;
     if (!one->outage) one->outage = Follow(catalogue, table, one->seen, leads_, fastest);
     const Outage& outage = *one->outage;

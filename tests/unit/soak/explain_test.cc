@@ -148,7 +148,7 @@ TEST_F(Explained, AFurtherTimeOutIsKnockedOutSoonOnlyIfItBringsWork) {
   EXPECT_THAT(search({late}).others, asks_late);
 }
 
-TEST_F(Explained, TheSameLoopAtAnotherRateGetsAKnockOutOfTheKnownLine) {
+TEST_F(Explained, AtAnotherRateAKnockOutAtTheLowestCostTellsWhetherTheOutageIsKnown) {
   const model::Confirmation found = Found();
   Trial lighter = First(TrialRole::kLongWatch);
   lighter.role = TrialRole::kSweep;
@@ -157,6 +157,14 @@ TEST_F(Explained, TheSameLoopAtAnotherRateGetsAKnockOutOfTheKnownLine) {
   const Table table(Simulation::Setup(), trials_);
   const model::TrialPlan check{lighter.setup, lighter.trigger, TrialRole::kKnockOut, {found.prevented_by.at(0).fault}};
   EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(0).checks, testing::Contains(check));
+
+  KnockOut(kTimeout, TrialRole::kLongWatch).setup = lighter.setup;
+  EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
+  lighter.setup.condition.cost_ns /= 2;
+  trials_.push_back(lighter);
+  KnockOut(kTimeout, TrialRole::kKnockOut).setup = lighter.setup;
+  trials_.back().repeat = check.repeat;
+  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
 }
 
 TEST_F(Explained, ATimeOutThatAControlHasNowAndThenCanBeItsLine) {
