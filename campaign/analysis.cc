@@ -144,7 +144,7 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   analysis->findings.survival = soak::SurvivalOf(config.soaks, analysis->catalogue, *trials, conclusions.slow, *sweeps);
   AddSoaks(analysis->catalogue, std::move(conclusions), *trials, analysis->findings, *sweeps);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
-  AddUnreached(*trials, *sweeps, analysis->findings);
+  AddWhyPlausible(*trials, *sweeps, analysis->findings);
   analysis->soak_trials = *std::move(trials);
   return analysis;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <ranges>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -104,6 +105,33 @@ std::vector<Survived> WithoutCost(std::span<const Trial> trials, const std::vect
   return met ? Hardest(trials, faults, is_its) : std::vector<Survived>();
 }
 
+bool Shows(const Trial& trial, const model::Confirmation& outage) {
+  if (AsConfigured(trial.setup) != AsConfigured(outage.setup)) return false;
+  if (trial.setup != outage.setup) return std::ranges::count(outage.other_conditions, trial.setup.condition) > 0;
+  return soak::SameTrigger(trial.trigger, outage.trigger) || std::ranges::count(outage.others, trial.trigger) > 0;
+}
+
+// Of each soak: a trial whose outage a finding has, or else the one with the lowest cost.
+std::vector<model::Stayed> StayedIn(std::span<const Trial> trials, const std::vector<Fault>& faults,
+                                    const model::Findings& findings) {
+  std::map<model::SoakSetup, model::Stayed> best;
+  const auto place = [](const model::Stayed& one) {
+    return std::pair(one.finding.empty(), one.setup.condition.cost_ns);
+  };
+  for (const Trial& trial : trials) {
+    const bool is_its = IsTriggeredBy(trial, faults) || std::ranges::count(faults, trial.setup.condition.slowed) > 0;
+    if (!is_its || !Counts(trial) || trial.outcome == Outcome::kUndecided || CameBack(trial, trials)) continue;
+    const auto owner = std::ranges::find_if(findings.clusters, [&](const model::Cluster& cluster) {
+      return cluster.confirmation && Shows(trial, findings.confirmations[*cluster.confirmation]);
+    });
+    const model::Stayed one{trial.setup, trial.trigger, owner == findings.clusters.end() ? "" : owner->id};
+    model::Stayed& known = best.try_emplace(AsConfigured(trial.setup), one).first->second;
+    if (place(one) < place(known)) known = one;
+  }
+  const auto stayed = std::views::values(best);
+  return {stayed.begin(), stayed.end()};
+}
+
 }  // namespace
 
 void AddRecoveries(std::span<const Trial> trials, std::span<const store::Sweep> sweeps, model::Findings& findings) {
@@ -123,11 +151,14 @@ void AddRecoveries(std::span<const Trial> trials, std::span<const store::Sweep> 
   }
 }
 
-void AddUnreached(std::span<const Trial> trials, std::span<const store::Sweep> sweeps, model::Findings& findings) {
-  for (model::Cluster& cluster : findings.clusters)
-    if (const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-        first.verdict == model::Verdict::kPlausible)
-      cluster.unreached = Unreached(MeasuredFaults(findings, first), trials, sweeps);
+void AddWhyPlausible(std::span<const Trial> trials, std::span<const store::Sweep> sweeps, model::Findings& findings) {
+  for (model::Cluster& cluster : findings.clusters) {
+    const model::Cycle& first = findings.cycles[cluster.cycles.front()];
+    if (first.verdict != model::Verdict::kPlausible) continue;
+    const std::vector<Fault> faults = MeasuredFaults(findings, first);
+    cluster.unreached = Unreached(faults, trials, sweeps);
+    cluster.stayed = StayedIn(trials, faults, findings);
+  }
 }
 
 }  // namespace csnake::campaign

@@ -1,6 +1,6 @@
 // campaign/put_to_test.h — what became of the stitched findings that have no outage.
 //
-//   findings + trials + sweeps => "recovers", with what was tried; or the code that no soak reaches
+//   findings + trials + sweeps => "recovers", with what was tried; or a trial that stayed down, or unreached code
 //
 // Pure.
 #pragma once
@@ -18,8 +18,8 @@ namespace csnake::campaign {
 void AddRecoveries(std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps,
                    model::Findings& findings);
 
-// Call it on the findings as they are shown, after they are joined.
-void AddUnreached(std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps,
-                  model::Findings& findings);
+// Says why a finding is still plausible. Call it on the findings as they are shown, after they are joined.
+void AddWhyPlausible(std::span<const model::Trial> trials, std::span<const store::Sweep> sweeps,
+                     model::Findings& findings);
 
 }  // namespace csnake::campaign

@@ -158,6 +158,15 @@ struct Survived {
   bool operator==(const Survived&) const = default;
 };
 
+// A trial of a stitched cycle after which the system did not come back. That alone does not show the cycle.
+struct Stayed {
+  SoakSetup setup;
+  Trigger trigger;
+  std::string finding = {};  // The id of the finding that has this outage; empty: none has.
+
+  bool operator==(const Stayed&) const = default;
+};
+
 struct Cluster {
   // "c-" and 12 hexadecimal digits: of its loops (stitcher/clusters.h), or of the error that joins several
   // (stitcher/join.h).
@@ -166,9 +175,10 @@ struct Cluster {
   std::vector<size_t> cycles;
   std::optional<size_t> confirmation = {};  // Index into Findings::confirmations.
   std::vector<Fault> loops = {};            // That feed themselves, as delays; its errors when it has no loop. Sorted.
-  // Of a stitched finding without an outage. Both are empty while it has not been put to the test.
+  // Of a stitched finding without an outage. All are empty while it has not been put to the test.
   std::vector<Survived> survived = {};  // The hardest trial for each soak and loop.
   std::vector<Fault> unreached = {};    // Its faults that no soak reaches.
+  std::vector<Stayed> stayed = {};      // One for each soak.
 
   bool operator==(const Cluster&) const = default;
 };

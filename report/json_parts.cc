@@ -180,17 +180,22 @@ Json ConditionFields(const model::Catalogue& catalogue, const model::Condition& 
 }
 
 Json TestFields(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
-  Json survived = Json::array(), unreached = Json::array();
-  for (const model::Survived& trial : cluster.survived) {
-    survived.push_back({{"name", trial.setup.name},
-                        {"settings", trial.setup.settings},
-                        {"trigger", TriggerJson(OnSystemClocks(trial.setup, trial.trigger))},
-                        {"errors_occurred", trial.errors_occurred}});
-    survived.back().update(ConditionFields(catalogue, trial.setup.condition));
-  }
+  Json survived = Json::array(), stayed = Json::array(), unreached = Json::array();
+  const auto add = [&](const model::SoakSetup& setup, const model::Trigger& trigger, Json& list) -> Json& {
+    list.push_back(
+        {{"name", setup.name}, {"settings", setup.settings}, {"trigger", TriggerJson(OnSystemClocks(setup, trigger))}});
+    list.back().update(ConditionFields(catalogue, setup.condition));
+    return list.back();
+  };
+  for (const model::Survived& trial : cluster.survived)
+    add(trial.setup, trial.trigger, survived)["errors_occurred"] = trial.errors_occurred;
+  for (const model::Stayed& trial : cluster.stayed)
+    add(trial.setup, trial.trigger, stayed)["finding"] = trial.finding.empty() ? Json() : Json(trial.finding);
   for (const model::Fault& fault : cluster.unreached) unreached.push_back(FaultJson(catalogue, fault));
-  return {
-      {"tested", IsTested(findings, cluster)}, {"survived", std::move(survived)}, {"unreached", std::move(unreached)}};
+  return {{"tested", IsTested(findings, cluster)},
+          {"survived", std::move(survived)},
+          {"stayed", std::move(stayed)},
+          {"unreached", std::move(unreached)}};
 }
 
 Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage) {

@@ -27,6 +27,13 @@ std::string Survival(const model::Catalogue& catalogue, const model::Survived& t
                      has_errors ? errors : "");
 }
 
+std::string Outage(const model::Catalogue& catalogue, const model::Stayed& trial) {
+  return fmt::format("In {}, the system did not recover from {}. {}", PhraseOf(catalogue, trial.setup),
+                     TriggerPhrase(catalogue, OnSystemClocks(trial.setup, trial.trigger), true),
+                     trial.finding.empty() ? "No further trial has shown that this cycle kept it down."
+                                           : "That outage belongs to finding " + trial.finding + ".");
+}
+
 std::string Unreached(const model::Catalogue& catalogue, const std::vector<model::Fault>& faults) {
   std::vector<std::string> places;
   for (const model::Fault& fault : faults) {
@@ -49,7 +56,7 @@ bool IsTested(const model::Findings& findings, const model::Cluster& cluster) {
 
 bool AwaitsTest(const model::Findings& findings, const model::Cluster& cluster) {
   return VerdictOf(findings, cluster) == model::Verdict::kPlausible && cluster.survived.empty() &&
-         cluster.unreached.empty();
+         cluster.stayed.empty() && cluster.unreached.empty();
 }
 
 std::vector<std::string> TestsOf(const model::Catalogue& catalogue, const model::Findings& findings,
@@ -60,8 +67,9 @@ std::vector<std::string> TestsOf(const model::Catalogue& catalogue, const model:
   const bool has_errors = std::ranges::any_of(model::FaultsOf(findings, findings.cycles[cluster.cycles.front()]),
                                               model::IsError, &model::Fault::kind);
   std::vector<std::string> sentences;
-  sentences.reserve(cluster.survived.size() + 1);
+  sentences.reserve(cluster.survived.size() + cluster.stayed.size() + 1);
   for (const model::Survived& trial : cluster.survived) sentences.push_back(Survival(catalogue, trial, has_errors));
+  for (const model::Stayed& trial : cluster.stayed) sentences.push_back(Outage(catalogue, trial));
   if (!cluster.unreached.empty()) sentences.push_back(Unreached(catalogue, cluster.unreached));
   return sentences;
 }

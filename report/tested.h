@@ -14,7 +14,7 @@ bool IsTested(const model::Findings& findings, const model::Cluster& cluster);
 // Whether it is plausible, and nothing is known of what soaks make of it.
 bool AwaitsTest(const model::Findings& findings, const model::Cluster& cluster);
 
-// Sentences, in which `backquotes` mark code: each trial that the system survived, and the code that no soak reaches;
+// Sentences, in which `backquotes` mark code: its trials, and the code that no soak reaches;
 // or that a plausible finding has not been put to the test. Empty for an outage.
 std::vector<std::string> TestsOf(const model::Catalogue& catalogue, const model::Findings& findings,
                                  const model::Cluster& cluster);

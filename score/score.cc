@@ -9,6 +9,7 @@
 
 #include "model/cycle.h"
 #include "report/story.h"
+#include "report/tested.h"
 
 namespace csnake::score {
 namespace {
@@ -257,9 +258,7 @@ void AddOutages(std::span<const ScoredOutage> outages, ScoredEntry& scored) {
 void AddSearch(const model::Catalogue& catalogue, const model::Findings& findings, const Search& search,
                std::span<const Entry> truth, Score& score) {
   for (const model::Cluster& cluster : findings.clusters)
-    if (const model::Cycle& first = findings.cycles[cluster.cycles.front()];
-        first.verdict == model::Verdict::kPlausible && model::IsReported(first) && !cluster.confirmation &&
-        cluster.survived.empty() && cluster.unreached.empty())
+    if (model::IsReported(findings.cycles[cluster.cycles.front()]) && report::AwaitsTest(findings, cluster))
       score.untested.push_back(cluster.id);
   if (search.trials.empty()) return;
   for (size_t i = 0; i < truth.size(); ++i)

@@ -109,7 +109,10 @@ Value Row(const Snapshot& snapshot, const Marks& marks, size_t rank) {
     row["soak"] = SoakRow(snapshot.catalogue, outage);
     for (const model::LogLine& line : outage.log) row["log"].push_back(line.text);
   } else {
-    row["test"] = report::IsTested(findings, cluster) ? "survived" : cluster.unreached.empty() ? "open" : "unreached";
+    row["test"] = report::IsTested(findings, cluster) ? "survived"
+                  : !cluster.unreached.empty()        ? "unreached"
+                  : cluster.stayed.empty()            ? "open"
+                                                      : "stayed";
   }
   if (model::IsDoubtful(best)) row["doubtful"] = true;
   AddMarks(row, marks, cluster.id);

@@ -205,7 +205,7 @@ components:
             persists: {type: array, items: {$ref: "#/components/schemas/Fault"}, description: "What keeps occurring, strongest first; three are enough."}
         log: {type: array, items: {type: string}, description: Log lines that repeat while the system is down; for searching}
         outage: {type: integer, description: "Earlier rows have its id. It is this entry of their `other_outages`, counted from 1."}
-        test: {type: string, enum: [survived, unreached, open], description: "Without `soak`: the system recovered in its trials, no soak reaches it, or it has not been put to the test."}
+        test: {type: string, enum: [survived, stayed, unreached, open], description: "Without `soak`: the system recovered in its trials, it stayed down in one, no soak reaches it, or it has not been put to the test."}
     Status: {type: string, enum: [new, known, fixed, not-checked], description: Against the baseline file. Absent without one.}
     Triage:
       type: object

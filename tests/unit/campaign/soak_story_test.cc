@@ -1,6 +1,7 @@
 // What soak trials say about findings: one cycle of a slow loop and a time-out, one of two errors.
 #include "campaign/soak_story.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "campaign/analysis.h"
@@ -237,9 +238,27 @@ TEST(SoakStoryTest, AFindingRecoversOnlyIfEachTrialWithItsLoopCameBack) {
   EXPECT_EQ(verdict({plain, costly, stayed}), std::pair(Verdict::kPlausible, size_t{0}));
 }
 
+TEST(SoakStoryTest, APlausibleFindingNamesATrialThatStayedDownAndTheFindingThatHasItsOutage) {
+  model::Trial low = TrialOf(kApply, Outcome::kStayed, {kTimeout}), high = low;
+  low.setup.condition = {.slowed = kApply, .cost_ns = 1000};
+  high.setup.condition = {.slowed = kApply, .cost_ns = 2000};
+  const std::vector trials{high, low};
+  model::Findings findings = TwoFindings();
+  AddWhyPlausible(trials, {}, findings);
+  EXPECT_THAT(findings.clusters.at(0).stayed, testing::IsEmpty());
+  EXPECT_THAT(findings.clusters.at(1).stayed, testing::ElementsAre(model::Stayed{low.setup, low.trigger}));
+
+  findings.confirmations.emplace_back().setup = kSetup;
+  findings.confirmations[0].other_conditions = {high.setup.condition};
+  findings.clusters[0].confirmation = 0;
+  AddWhyPlausible(trials, {}, findings);
+  EXPECT_THAT(findings.clusters[1].stayed,
+              testing::ElementsAre(model::Stayed{high.setup, high.trigger, findings.clusters[0].id}));
+}
+
 TEST(SoakStoryTest, AFindingNamesTheFaultsThatNoSoakReaches) {
   model::Findings findings = TwoFindings();
-  AddUnreached({}, std::vector<store::Sweep>{{.setup = kSetup, .reached = {kApply.site}}}, findings);
+  AddWhyPlausible({}, std::vector<store::Sweep>{{.setup = kSetup, .reached = {kApply.site}}}, findings);
   EXPECT_EQ(findings.clusters.at(1).unreached, std::vector{kTimeout});
 }
 

@@ -33,7 +33,7 @@ export const verdictMeanings: Record<Standing, string> = {
   recovers: 'soak trials met its conditions, and the system recovered',
   expected: 'marked as expected',
 };
-export const tests: Record<NonNullable<FindingRow['test']>, string> = { survived: 'The system recovered', unreached: 'No soak reaches it', open: 'Not tried yet' };
+export const tests: Record<NonNullable<FindingRow['test']>, string> = { survived: 'The system recovered', stayed: 'The system stayed down', unreached: 'No soak reaches it', open: 'Not tried yet' };
 export const statuses: Record<Status, string> = { new: 'New', known: 'Known', fixed: 'Repaired', 'not-checked': 'Not checked' };
 export const decisions: Record<Triage['state'], string> = { open: 'Open', accepted: 'Accepted', expected: 'Expected', 'false-positive': 'Not real' };
 export const effects: Record<EdgeType, string> = {
