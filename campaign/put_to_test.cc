@@ -94,6 +94,10 @@ bool IsTriggeredBy(const Trial& trial, const std::vector<Fault>& faults) {
   return trial.setup.condition.IsNone() && trial.trigger.fault && std::ranges::count(faults, *trial.trigger.fault) > 0;
 }
 
+bool HasCostIn(const Trial& trial, const std::vector<Fault>& faults) {
+  return std::ranges::count(faults, trial.setup.condition.slowed) > 0;
+}
+
 // Its faults were triggers, and all its other faults rose.
 std::vector<Survived> WithoutCost(std::span<const Trial> trials, const std::vector<Fault>& faults) {
   const auto is_its = [&](const Trial& trial) { return IsTriggeredBy(trial, faults); };
@@ -119,7 +123,7 @@ std::vector<model::Stayed> StayedIn(std::span<const Trial> trials, const std::ve
     return std::pair(one.finding.empty(), one.setup.condition.cost_ns);
   };
   for (const Trial& trial : trials) {
-    const bool is_its = IsTriggeredBy(trial, faults) || std::ranges::count(faults, trial.setup.condition.slowed) > 0;
+    const bool is_its = IsTriggeredBy(trial, faults) || HasCostIn(trial, faults);
     if (!is_its || !Counts(trial) || trial.outcome == Outcome::kUndecided || CameBack(trial, trials)) continue;
     const auto owner = std::ranges::find_if(findings.clusters, [&](const model::Cluster& cluster) {
       return cluster.confirmation && Shows(trial, findings.confirmations[*cluster.confirmation]);
@@ -143,9 +147,8 @@ void AddRecoveries(std::span<const Trial> trials, std::span<const store::Sweep> 
           return Counts(trial) && IsTriggeredBy(trial, faults) && !CameBack(trial, trials);
         }))
       continue;
-    const bool had_cost = std::ranges::any_of(trials, [&](const Trial& trial) {
-      return Counts(trial) && std::ranges::count(faults, trial.setup.condition.slowed) > 0;
-    });
+    const bool had_cost =
+        std::ranges::any_of(trials, [&](const Trial& trial) { return Counts(trial) && HasCostIn(trial, faults); });
     cluster.survived = had_cost ? WithCost(trials, faults) : WithoutCost(trials, faults);
     if (!cluster.survived.empty()) first.verdict = model::Verdict::kRecovers;
   }
