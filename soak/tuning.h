@@ -77,6 +77,8 @@ inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a 
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
 // Nothing tells the time-outs of a server without hooks. Pauses and recoveries of these lengths outlast the usual ones.
 inline constexpr std::array<int64_t, 2> kBlindNs = {16 * kSecond, 96 * kSecond};
+// So many of an outage's busiest loops get a shorter stall. Retries and dispatchers often rank before the work itself.
+inline constexpr size_t kShortcutLoops = 4;
 inline constexpr double kSameRole = 0.75;  // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;         // A soak has so many trials of its sweep before another has its turn.
 inline constexpr int kFresh = 3;           // Fresh systems for a confirmation, its controls and each knock-out.

@@ -7,6 +7,7 @@
 #include "model/activity.h"
 #include "soak/judge/signs.h"
 #include "soak/search/calls.h"
+#include "soak/search/stalls.h"
 
 namespace csnake::soak {
 namespace {
@@ -85,8 +86,8 @@ bool CuresWithLess(const Distinct& known, model::Condition condition) {
   });
 }
 
-// Of an outage under a condition. One with a line of its own goes before one that needs several.
-enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBegun, kSeen };
+// The first four are of outages under a condition. One with a line of its own goes before one that needs several.
+enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBegun, kSeen, kHasShortcut };
 
 Progress ProgressOf(const Outage& outage) {
   const std::vector<model::Prevention>& lines = outage.search.prevented_by;
@@ -336,7 +337,8 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const model::Condition& condition = trial.setup.condition;
     const bool changed = !condition.IsNone();
     if (one.is_begun && !one.outage) one.outage = Follow(catalogue, table, one.seen, leads_, fastest);
-    const Progress progress = !one.is_begun ? Progress::kSeen : changed ? ProgressOf(*one.outage) : Progress::kBegun;
+    Progress progress = HasShortcut(table, trial) ? Progress::kHasShortcut : Progress::kSeen;
+    if (one.is_begun) progress = changed ? ProgressOf(*one.outage) : Progress::kBegun;
     sorted.emplace_back(Place{changed, !trial.trigger.IsFromOutside(), progress,
                               progress < Progress::kConfirmed ? one.outage->series.stayed.front()->made_ns : 0,
                               changed ? -static_cast<int>(SignsOf(trial)) : 0,
