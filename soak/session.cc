@@ -217,6 +217,18 @@ class Session {
     agenda_.Surveyed(setup, *survey, *sites_.Now(), start_ns);
     if (const auto good = log_.Started(setup, survey->notes, start_ns, agenda_, campaign_); !good) Fails(good.error());
     Learn(setup);
+    return RecallControls(agenda_.SearchIn(setup));
+  }
+
+  // A search makes its long controls once. Without them, the work that comes with a system's age would pass for extra work.
+  Result<void> RecallControls(const SoakSearch& search) {
+    if (!search.Searches()) return {};
+    for (const model::Trial* trial : search.table().Controls({})) {
+      if (trial->role != model::TrialRole::kControl) continue;
+      const auto stored = campaign_.ReadTrialRecord(*trial);
+      if (!stored) return std::unexpected(stored.error());
+      if (const std::optional<model::TrialRecord>& record = *stored) healthy_.Recall(*record);
+    }
     return {};
   }
 

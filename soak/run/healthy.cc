@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 
@@ -45,6 +46,19 @@ void Healthy::AddWithoutFailures(const model::TrialRecord& control) {
   std::erase_if(known.series,
                 [&](const model::Series& series) { return series.in_health == 0 || measures.IsNew(series, span); });
   Add(known, span);
+}
+
+void Healthy::Recall(const model::TrialRecord& control) {
+  model::TrialRecord today{.plan = control.plan};
+  Fill(today);
+  const Span span{control.trigger_begin, control.looks.size()};
+  const auto [low, high] = std::minmax({today.healthy_health.value_or(0), Measures(control).Health(span)});
+  if (today.healthy_ns == 0 || low < kKeepsUp * high) return;
+  const Verdict verdict = Decide(control).value_or(Verdict());
+  if (verdict.settled || verdict.outcome == model::Outcome::kStayed)
+    AddWithoutFailures(control);
+  else if (verdict.outcome == model::Outcome::kRecovered)
+    Add(control, span);
 }
 
 void Healthy::Add(const Rest& rest) {

@@ -63,6 +63,9 @@ class Healthy {
   void Add(const model::TrialRecord& record, Span span);
   // Of a control that kept its health while rates moved or background tasks failed. Rates settle long after a start.
   void AddWithoutFailures(const model::TrialRecord& control);
+  // Of a control from an earlier call, after this call's first system. Another health means another machine or load, and
+  // then its rates say nothing.
+  void Recall(const model::TrialRecord& control);
   // Controls show these (trials.h).
   void SetOrdinary(const model::SoakSetup& setup, std::set<model::Fault> faults);
   // Takes the ordinary failures and the chores from the controls among these trials of `setup`.

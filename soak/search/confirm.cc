@@ -24,10 +24,7 @@ bool HasSay(const Trial& trial) { return trial.clock == model::Clock::kReal || !
 // Whether the outage of `stayed` comes without the trigger too. A control is watched for longer than any system before its
 // trigger, so it may show background tasks that are no part of the outage.
 bool FailsToo(const Trial& control, const Trial& stayed, const std::vector<model::Fault>& failures) {
-  if (IsUnhealthy(control)) return true;
-  // The extra work is what sustains an outage. With most of it a control is at the edge, whatever its health says.
-  if (FeedsSlowedLoop(control) && ExtraOfSlowed(stayed) > 0 && kMoved * ExtraOfSlowed(control) > ExtraOfSlowed(stayed))
-    return true;
+  if (IsUnhealthy(control) || HasMostOfItsWork(control, stayed)) return true;
   if (failures.empty()) return false;
   const auto among = [&](const std::vector<model::Fault>& some) {
     return std::ranges::count_if(failures, [&](const model::Fault& one) { return std::ranges::count(some, one) > 0; });
@@ -149,6 +146,11 @@ Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, con
   std::ranges::stable_sort(series.missing, {}, &model::TrialPlan::repeat);
   if (series.missing.empty()) series.answer = Answer::kConfirmed;
   return series;
+}
+
+bool HasMostOfItsWork(const Trial& control, const Trial& stayed) {
+  return FeedsSlowedLoop(control) && ExtraOfSlowed(stayed) > 0 &&
+         kMoved * ExtraOfSlowed(control) > ExtraOfSlowed(stayed);
 }
 
 bool OutgrowsControls(const Series& series, const model::Fault& fault) {

@@ -70,6 +70,9 @@ model::Result<Asked> Ask(const model::SoakSetup& setup, const model::Trigger& tr
 // The same trigger for twice as long: near the tipping point chance decides.
 inline model::Trigger Surely(const model::Trigger& trigger) { return WithLength(trigger, 2 * trigger.length_ns); }
 
+// The extra work of the slowed loop is what sustains an outage. With most of it a control fails, whatever its health says.
+bool HasMostOfItsWork(const model::Trial& control, const model::Trial& stayed);
+
 // Whether `fault` belongs to a confirmed collapse under a cost, though its controls have it too.
 bool OutgrowsControls(const Series& series, const model::Fault& fault);
 

@@ -53,6 +53,8 @@ class Follower {
       outage_.why = "it stays down, but only after a forced internal error, which may be an impossible state";
     } else if (!works && !IsAsConfigured()) {
       outage_.state = State::kDamage;
+    } else if (HasSteadyCost() && !IsBegun(first_, row_) && NeedsNoTrigger()) {
+      outage_.state = State::kRefuted;
     } else if (IsBegun(first_, row_) ||
                !(IsAsConfigured() ? AskShorter()
                                   : HasSteadyCost() && (AskLowerCost() || AskShorterUnderCost() || AskControl()))) {
@@ -76,6 +78,15 @@ class Follower {
   bool IsSeenInRealTime() const { return std::ranges::count(outage_.seen, Clock::kReal, &Trial::clock) > 0; }
 
   bool HasSteadyCost() const { return outage_.condition.slowed && outage_.condition.recovery_ns == 0; }
+
+  // Whether the controls at this cost or a lower one have the outage's work already. No long watch could confirm it then.
+  bool NeedsNoTrigger() const {
+    return std::ranges::any_of(table_.Slowing(outage_.condition), [&](const auto& one) {
+      const auto& [key, row] = one;
+      return key.second.IsNothing() && key.first.cost_ns <= outage_.condition.cost_ns &&
+             std::ranges::all_of(row, [&](const Trial* control) { return HasMostOfItsWork(*control, first_); });
+    });
+  }
 
   bool HasFaded() const {
     return outage_.condition.slowed &&
