@@ -35,6 +35,11 @@ double PromiseOf(const Distinct& one) {
   return left * (signs >= kAtOnce ? kLikely : 1);
 }
 
+// Errors are tried after the stalls, so those have not led to it, and it says nothing about them under a condition.
+bool NeedsInjectedError(const Outage& outage) {
+  return outage.condition.IsNone() && outage.trigger.fault && model::IsError(outage.trigger.fault->kind);
+}
+
 }  // namespace
 
 SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
@@ -186,7 +191,7 @@ void SoakSearch::WantConditions(const model::Catalogue& catalogue, std::span<con
   std::map<std::optional<model::Fault>, std::set<int64_t>> settled;
   for (const Distinct& one : distinct_) {
     const Outage& outage = *one.outage;
-    if (!IsLive(outage) || ResistsKnockOuts(outage) ||
+    if (!IsLive(outage) || ResistsKnockOuts(outage) || NeedsInjectedError(outage) ||
         (outage.series.stayed.empty() && (!outage.condition.slowed || SignsOf(*outage.seen.front()) < 2)))
       continue;
     settled[outage.condition.slowed].insert(outage.condition.rate);

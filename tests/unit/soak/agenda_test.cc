@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <set>
 
 #include "simulated_system.h"
@@ -107,6 +108,26 @@ TEST(Agenda, NoOtherStallReplacesAnEventAChosenFaultOrAnotherOutage) {
   EXPECT_THAT(Repeated(pause, kSecond), ElementsAre(pause));
   EXPECT_THAT(Repeated(first, kSecond, {.only = std::set{kAskLoop}}), ElementsAre(first));
   EXPECT_THAT(Repeated(first, kSecond, {}, kSyncTimeout), ElementsAre(Simulation::Stall(2), first));
+}
+
+TEST(Agenda, AnOutageAfterAnInjectedErrorDoesNotPutOffTheSearchUnderStress) {
+  const std::vector<std::string> conditions = {"rate"};
+  const auto promise_after = [&](Kind kind, model::Outcome outcome) {
+    const Trial trial{.setup = {},
+                      .trigger = {.fault = model::Fault{kRefused, kind}, .length_ns = 2 * kSecond},
+                      .outcome = outcome,
+                      .persists = {kServe},
+                      .role = TrialRole::kConfirm};
+    const SweepOptions options;
+    SoakSearch search({.setup = {}, .conditions = conditions, .rate = 100}, options);
+    search.Add(&trial);
+    search.Plan({});
+    const auto probe = std::ranges::find_if(search.wanted(), &Wanted::is_conditional);
+    return probe == search.wanted().end() ? 0 : probe->promise;
+  };
+  const double usual = promise_after(Kind::kDelay, model::Outcome::kRecovered);
+  EXPECT_LT(promise_after(Kind::kDelay, model::Outcome::kStayed), usual);
+  EXPECT_EQ(promise_after(Kind::kLibraryError, model::Outcome::kStayed), usual);
 }
 
 TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
