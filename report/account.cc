@@ -222,10 +222,12 @@ std::string TippingPoint(const Confirmation& outage) {
 }
 
 void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& account) {
-  for (size_t i = 1; i < outage.prevented_by.size() && !outage.prevented_by[i].jointly; ++i) {
+  for (size_t i = 1; i < outage.prevented_by.size() && !outage.prevented_by.front().jointly; ++i) {
     const model::Prevention& line = outage.prevented_by[i];
     account.also_necessary.push_back(
-        {line.fault, fmt::format("{} ({})", ConditionOf(catalogue, line.fault).Whole(), StayedDown(line))});
+        {line.fault,
+         fmt::format("{} ({}{})", ConditionOf(catalogue, line.fault).Whole(),
+                     line.jointly ? "only as part of a group that was disabled together; " : "", StayedDown(line))});
   }
   for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, true) : outage.failures)
     account.failures.push_back({rate.fault, model::IsActivity(rate.fault)

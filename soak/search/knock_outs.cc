@@ -78,6 +78,7 @@ class Searching {
                         std::ranges::count(leads.stitched, suspect.fault) == 0);
     });
     AskAmplifiersAndRepeats(leads, search);
+    KeepJointLines(search);
     for (const Rank rank : {Rank::kTimeOut, Rank::kLimit, Rank::kInNewCode, Rank::kError, Rank::kOther, Rank::kEnded}) {
       // What has ended matters only to tell damage from an outage without an explanation.
       if (rank == Rank::kEnded && !search.nothing_sustains) break;
@@ -219,6 +220,16 @@ class Searching {
       search.prevented_by.push_back({one->fault, votes.no, votes.no + votes.yes, one->rank != Rank::kEnded, true});
     if (search.missing.empty() && LacksRepeats(votes)) Ask(whole, 1, search);
     return true;
+  }
+
+  // A line that is enough alone may be found after others that are enough together, and a baseline may have those.
+  void KeepJointLines(Search& search) const {
+    std::vector<model::Prevention>& lines = search.prevented_by;
+    Search joint;
+    if (!lines.empty() && Narrow(joint) &&
+        std::ranges::find_first_of(lines, joint.prevented_by, {}, &model::Prevention::fault,
+                                   &model::Prevention::fault) == lines.end())
+      lines.insert(lines.end(), joint.prevented_by.begin(), joint.prevented_by.end());
   }
 
   void AskAmplifiersAndRepeats(const Leads& leads, Search& search) const {

@@ -223,7 +223,7 @@ class Sorter {
     const bool may_hide = condition.IsNone() ? !no_more : is_elsewhere && FeedsSlowedLoop(trial);
     model::TrialPlan plan{trial.setup, trial.trigger, TrialRole::kKnockOut, {}, 0, trial.clock};
     for (const model::Prevention& line : known.lines)
-      if (plan.knocked_out.empty() || line.jointly) plan.knocked_out.push_back(line.fault);
+      if (plan.knocked_out.empty() || known.lines.front().jointly) plan.knocked_out.push_back(line.fault);
     if (!may_hide || plan.knocked_out.empty()) return false;
     std::ranges::sort(plan.knocked_out);
     for (const Trial* made : table_.Row(condition, trial.trigger)) {

@@ -56,6 +56,11 @@ TEST(ConditionalTest, LinesThatPreventItOnlyTogetherAreToldTogether) {
   EXPECT_TRUE(Has(account.cause, "one of these changes alone is not enough"));
   EXPECT_TRUE(account.also_necessary.empty());
   EXPECT_EQ(SoakIn(sample)["prevented_by"][1]["jointly"], true);
+
+  lines.front().jointly = false;
+  const Account led = AccountOf(sample.catalogue, OutageIn(sample));
+  EXPECT_FALSE(Has(led.cause, "alone is not enough"));
+  EXPECT_TRUE(Has(led.also_necessary.at(0).words, "only as part of a group"));
 }
 
 TEST(ConditionalTest, AnAmplifierIsToldWithItsMeasurementAndIsNoLineToRepair) {
@@ -219,6 +224,21 @@ TEST(TestedTest, AStitchedFindingSaysWhatWasTried) {
   EXPECT_EQ(clusters[0]["survived"][0]["errors_occurred"], false);
   EXPECT_EQ(clusters[1]["unreached"][0]["line"], 31);
   EXPECT_EQ(clusters[2]["tested"], false);
+}
+
+TEST(TestedTest, AStitchedFindingWhoseTrialStayedDownSaysWhoseOutageThatIs) {
+  Sample sample = PutToTheTest();
+  const model::Survived trial = sample.findings.clusters[0].survived.at(0);
+  sample.findings.clusters[2].stayed = {{trial.setup, trial.trigger, "c-1234"}, {trial.setup, trial.trigger}};
+  const std::string text = Show(sample.catalogue, sample.findings, sample.findings.cycles[2], "", 0);
+  EXPECT_TRUE(Has(text, "did not recover from a stall of 8.0 s"));
+  EXPECT_TRUE(Has(text, "That outage belongs to finding c-1234."));
+  EXPECT_TRUE(Has(text, "No further trial has shown that this cycle kept it down."));
+  EXPECT_FALSE(Has(text, "has not been put to the test"));
+  const json stayed = json::parse(ToFindingsJson(sample.subject()))["clusters"][2]["stayed"];
+  EXPECT_EQ(stayed.at(0).at("condition").at("cost_ns"), 2'000'000);
+  EXPECT_EQ(stayed.at(0).at("finding"), "c-1234");
+  EXPECT_TRUE(stayed.at(1).at("finding").is_null());
 }
 
 TEST(TrialsTest, IdsDifferByConditionAndACapacityTrialSaysWhatItBore) {

@@ -68,6 +68,23 @@ TEST_F(Explained, ItHasOneIdBeforeAndAfterAKnockOutProvesItsAmplifier) {
   EXPECT_EQ(model::FingerprintOfCause(catalogue_, Found()), id);
 }
 
+TEST_F(Explained, LinesThatPreventItTogetherStayWhenAnotherDoesSoAlone) {
+  SimulatedOptions hedged = kIdle;
+  hedged.hedges = 3;
+  trials_ = Simulation(hedged).Search({.conditions = {"cost"}});
+  std::vector<model::Prevention> lines = Found().prevented_by;
+  ASSERT_EQ(lines.size(), 2U);
+  const model::Fault alone{kLateState, model::Kind::kDetector, 1};
+  std::erase_if(trials_, [&](const Trial& one) { return one.knocked_out == std::vector{alone}; });
+  for (Trial trial : std::vector(trials_)) {
+    if (trial.knocked_out.size() != 2) continue;
+    trial.knocked_out = {alone};
+    trials_.push_back(std::move(trial));
+  }
+  lines.insert(lines.begin(), {alone, 0, 2, true});
+  EXPECT_EQ(Found().prevented_by, lines);
+}
+
 TEST_F(Explained, ACrashAfterAForcedTimeOutIsNoFinding) {
   const Conclusions before = Conclude(catalogue_, trials_);
   First(TrialRole::kForce).outcome = Outcome::kDown;
