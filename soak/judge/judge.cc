@@ -147,14 +147,24 @@ bool LacksHealth(const Measures& measures) {
   return !measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle);
 }
 
+// Health that swings in an outage is back for a moment now and then, but not in both halves of kFullWatchNs.
+bool HasJustHealed(const Measures& measures) {
+  const Span late = measures.watch().Part(1, 2);
+  const auto now = measures.Last(kFullWatchNs, late);
+  return now && !measures.IsHealthBack(late) && measures.IsHealthBack(now->Part(0, 2)) &&
+         measures.IsHealthBack(now->Part(1, 2));
+}
+
 std::optional<Verdict> Down(const Measures& measures) {
   const Span middle = measures.watch().Part(1, 3), last = measures.watch().Part(2, 3);
   if (LacksProcess(measures, last))
     return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
   if (measures.IsFrozen(last)) return Verdict{Outcome::kDown, "the system stands still: it reaches no fault point"};
   // The end of a slow recovery may fall into both thirds, so a long watch goes on until the outage has just shown again.
-  const Span end = measures.record().plan.role == TrialRole::kLongWatch ? last.Part(1, 2) : last;
+  const bool is_long = measures.record().plan.role == TrialRole::kLongWatch;
+  const Span end = is_long ? last.Part(1, 2) : last;
   if (!measures.IsHealthBack(last) && measures.IsHealthBack(end)) return std::nullopt;
+  if (is_long && HasJustHealed(measures)) return std::nullopt;
   if (LacksHealth(measures))
     return Verdict{Outcome::kStayed,
                    measures.sources().lacks_reports

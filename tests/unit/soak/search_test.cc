@@ -239,6 +239,15 @@ TEST(LongWatch, ABackOffThatEndsIsASlowRecoveryHoweverLongItLasts) {
     }
 }
 
+TEST(LongWatch, TenSecondsOfHealthAtItsEndProlongItAndAMomentDoesNot) {
+  auto record = Simulation({.attempts = 5}).Record(Simulation::Stall(12), TrialRole::kLongWatch);
+  for (const size_t seconds : {4U, 12U}) {
+    for (model::TrialLook& look : std::span(record.looks).last(seconds * kSecond / kLookNs))
+      if (look.health) look.health = SimulatedOptions().requests;
+    EXPECT_EQ(Decide(record).has_value(), seconds == 4) << seconds;
+  }
+}
+
 TEST(LongWatch, ItGoesOnWhenHealthHasJustComeBack) {
   auto record = Simulation({.attempts = 5}).Record(Simulation::Stall(6), TrialRole::kLongWatch);
   ASSERT_EQ(Judge(record).outcome, Outcome::kStayed);
