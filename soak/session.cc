@@ -217,7 +217,8 @@ class Session {
     agenda_.Surveyed(setup, *survey, *sites_.Now(), start_ns);
     if (const auto good = log_.Started(setup, survey->notes, start_ns, agenda_, campaign_); !good) Fails(good.error());
     Learn(setup);
-    return RecallControls(agenda_.SearchIn(setup));
+    if (const auto good = RecallControls(agenda_.SearchIn(setup)); !good) Fails(good.error());
+    return {};
   }
 
   // A search makes its long controls once. Without them, the work that comes with a system's age would pass for extra work.
