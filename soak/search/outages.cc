@@ -337,8 +337,11 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     const model::Condition& condition = trial.setup.condition;
     const bool changed = !condition.IsNone();
     if (one.is_begun && !one.outage) one.outage = Follow(catalogue, table, one.seen, leads_, fastest);
-    Progress progress = HasShortcut(table, trial) ? Progress::kHasShortcut : Progress::kSeen;
-    if (one.is_begun) progress = changed ? ProgressOf(*one.outage) : Progress::kBegun;
+    Progress progress = Progress::kSeen;
+    if (one.is_begun)
+      progress = changed ? ProgressOf(*one.outage) : Progress::kBegun;
+    else if (HasShortcut(table, trial))
+      progress = Progress::kHasShortcut;
     sorted.emplace_back(Place{changed, !trial.trigger.IsFromOutside(), progress,
                               progress < Progress::kConfirmed ? one.outage->series.stayed.front()->made_ns : 0,
                               changed ? -static_cast<int>(SignsOf(trial)) : 0,
