@@ -50,6 +50,18 @@ bool OnlyPaces(const clang::FunctionDecl* function, int depth = kPacingDepth) {
   return sleeps && does_no_more && !loops && function->getReturnType()->isVoidType();
 }
 
+// `if (batch.size() < most) sleep(interval);` paces in any function. Held at "sleep" it throttles the system, which ends
+// any overload and explains none.
+bool OnlyGuardsSleep(const Stmt* owner) {
+  const auto* branch = llvm::dyn_cast<clang::IfStmt>(owner);
+  if (branch == nullptr || branch->getElse() != nullptr) return false;
+  const auto* guarded = llvm::dyn_cast<Expr>(branch->getThen()->IgnoreContainers());
+  const auto* call = guarded != nullptr ? llvm::dyn_cast<clang::CallExpr>(Strip(guarded)) : nullptr;
+  const clang::FunctionDecl* callee = call != nullptr ? call->getDirectCallee() : nullptr;
+  const clang::FunctionDecl* definition = nullptr;
+  return callee != nullptr && (IsSleep(callee) || (callee->hasBody(definition) && OnlyPaces(definition)));
+}
+
 // `leaves_with_error`: a branch that leaves with an error gives up, also when that error is no fault point.
 void AdjustReactions(Detector& detector, bool leaves_with_error, bool only_paces) {
   for (model::Role* role : {&detector.role, &detector.otherwise_role}) {
@@ -144,7 +156,8 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
   if (detector.verdict && IsLogLevelTest(owner))
     detector = {
         .verdict = kLogLevel, .basis = "", .bound_only = detector.bound_only, .needs_source = detector.needs_source};
-  if (detector.verdict) AdjustReactions(detector, guards_error && !guarding.in_predicate, OnlyPaces(function_));
+  if (detector.verdict)
+    AdjustReactions(detector, guards_error && !guarding.in_predicate, OnlyGuardsSleep(owner) || OnlyPaces(function_));
   const model::SiteId id = AddDetectorSite(condition, detector, IsWritten(owner));
   if (!id) return;
   model::Site& site = unit_.catalogue.sites.at(id);

@@ -1,4 +1,5 @@
 // A method that only sleeps and keeps its own account of time paces its caller. Its conditions are no time-outs.
+// In any other function, a condition that guards nothing but a sleep paces too.
 #include <algorithm>
 #include <chrono>
 #include <thread>
@@ -28,7 +29,32 @@ class Throttle {
   Clock::time_point free_at_;
 };
 
+class Reader {
+ public:
+  void Step() {
+    const size_t count = Fetch();
+    if (count < batch_max_) std::this_thread::sleep_for(Rest());  // [detector=1] // role limit waits loop
+    if (count < batch_max_) {  // [detector=1] // role limit waits loop
+      Nap(Clock::now() + kRest);
+    }
+    if (count < batch_max_) {  // [detector=1] // role limit handles loop
+      ++idle_;
+      std::this_thread::sleep_for(kRest);
+    }
+  }
+
+ private:
+  size_t Fetch() { return batch_max_ + fetched_++; }
+  static Clock::duration Rest() { return kRest; }
+
+  static constexpr Clock::duration kRest = std::chrono::microseconds(1);
+  size_t batch_max_ = 8;
+  size_t fetched_ = 0;
+  int idle_ = 0;
+};
+
 int main() {
+  Reader().Step();
   Throttle throttle;
   throttle.Take(std::chrono::microseconds(1));
   throttle.TakeBytes(1);
