@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <condition_variable>
 #include <map>
 #include <memory>
@@ -159,11 +160,11 @@ class Session {
   }
   int64_t LeftNs() const { return options_.budget_ns > 0 ? options_.budget_ns - ElapsedNs() : INT64_MAX; }
   int64_t GraceNs() const { return runner::GraceOf(options_.budget_ns).count(); }
-  int Allowed() const { return machines_ * std::max(jobs_.Allowed(), jobs_.AllowedOn(FirstClock(config_))); }
-  bool HasRoom(model::Clock clock) const {
+  int Allowed() const { return machines_ * jobs_.AllowedAtMost(FirstClock(config_)); }
+  int AllowedLike(const Task& task) const { return task.alone ? 1 : jobs_.Allowed(task.plan); }
+  bool HasRoom(const Task& task) const {
     constexpr double kRounding = 1e-9;
-    const int more = clock == model::Clock::kSimulated ? 1 : 0;
-    return jobs_.ShareOf(simulated_ + more, working_ - simulated_ + kept_free_ + 1 - more) <= machines_ + kRounding;
+    return taken_ + 1.0 / AllowedLike(task) <= machines_ + kRounding;
   }
   bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
 
@@ -174,7 +175,7 @@ class Session {
     Lock lock(mutex_);
     while (MayStart()) {
       const auto task =
-          agenda_.Take(recorder.running(), LeftNs(), GraceNs(), [&](model::Clock clock) { return HasRoom(clock); });
+          agenda_.Take(recorder.running(), LeftNs(), GraceNs(), [&](const Task& next) { return HasRoom(next); });
       if (!task) {
         ended_ = ended_ || agenda_.IsIdle();
         // A system that nobody looks at would go on with a gap in its counts, and take processors.
@@ -185,23 +186,26 @@ class Session {
         continue;
       }
       systems_ = std::max(systems_, ++working_);
-      const int kept_free = task->alone ? jobs_.Allowed() - 1 : 0;
-      kept_free_ += kept_free;
-      const int simulated = task->plan.clock == model::Clock::kSimulated ? 1 : 0;
-      simulated_ += simulated;
-      recorder.ShareAmong(task->alone ? 1 : jobs_.AllowedOn(task->plan.clock));
+      const int allowed = AllowedLike(*task);
+      taken_ += 1.0 / allowed;
+      recorder.ShareAmong(allowed);
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
       doing_ = WordsFor(*task);
-      const auto good = task->is_survey ? Survey(task->plan, recorder, lock) : Try(*task, recorder, lock);
+      const auto good = task->is_survey ? Survey(task->plan, recorder, lock) : Try(*task, allowed, recorder, lock);
       if (!good) Drop(*task, good.error(), recorder);
-      if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(usage);
+      if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(AsMade(task->plan), usage);
       --working_;
-      simulated_ -= simulated;
-      kept_free_ -= kept_free;
+      taken_ -= 1.0 / allowed;
       changed_.notify_all();
     }
     lock.unlock();  // Ending its system may take seconds.
+  }
+
+  // A soak may turn out to need real time while its task is carried out.
+  model::TrialPlan AsMade(model::TrialPlan plan) const {
+    if (in_real_time_.contains(AsConfigured(plan.setup))) plan.clock = model::Clock::kReal;
+    return plan;
   }
 
   Result<void> Survey(const model::TrialPlan& plan, Executor& recorder, Lock& lock) {
@@ -233,7 +237,7 @@ class Session {
     return {};
   }
 
-  Result<void> Try(const Task& task, Executor& recorder, Lock& lock) {
+  Result<void> Try(const Task& task, int allowed, Executor& recorder, Lock& lock) {
     // Controls count only for what is older (confirm.h), and a cached campaign may come from a clock that is ahead.
     const int64_t now_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
     const int64_t made_ns = newest_ns_ = std::max(now_ns, newest_ns_ + 1);
@@ -253,7 +257,9 @@ class Session {
                                                  "load again");
     if (SayIfReal(task.plan.setup, record->needs_real_time)) agenda_.KeepRealTime(task.plan.setup, *sites_.Now());
     if (!record->shared.empty()) RunAlone("one system runs at a time from now on: " + record->shared);
-    if (trial.is_void && IsRepeated(task, *record, trial)) return {};
+    if (trial.is_void && Measures(*record).IsStarved({record->trigger_begin, record->looks.size()}))
+      jobs_.Starved(record->plan, allowed, static_cast<int>(std::lround(taken_ * allowed)));
+    if (trial.is_void && IsRepeated(task, trial)) return {};
     if (auto good = campaign_.WriteTrial(trial, &*record); !good) {
       Fails(good.error());
       return good;
@@ -292,9 +298,7 @@ class Session {
   }
 
   // Puts a void trial back, unless it has been void too often.
-  bool IsRepeated(const Task& task, const model::TrialRecord& record, const model::Trial& trial) {
-    if (Measures(record).IsStarved({record.trigger_begin, record.looks.size()}))
-      jobs_.Starved(machines_ > 1 ? jobs_.Allowed() : working_ + simulated_ * jobs_.Allowed());
+  bool IsRepeated(const Task& task, const model::Trial& trial) {
     SayOnce(Severity::kWarning, task.plan.setup.name + ": trials were invalid and made again: " + trial.note);
     if (++voids_[task.plan] >= kAttempts) return false;
     agenda_.Dropped(task);
@@ -396,9 +400,8 @@ class Session {
   runner::Attempt latest_;
   int64_t newest_ns_ = 0;  // Of all trials.
   int working_ = 0;
-  int simulated_ = 0;  // Of these.
-  int kept_free_ = 0;  // Places beside the systems that have a machine alone.
-  int systems_ = 0;    // The most that worked at once.
+  double taken_ = 0;  // Machines, by these.
+  int systems_ = 0;   // The most that worked at once.
   size_t made_ = 0;
   size_t skipped_ = 0;
   int64_t system_ns_ = 0;  // Of their triggers and watches, on the systems' clocks

@@ -154,8 +154,10 @@ inline constexpr double kSimulatedWorkMax = 0.6;
 inline constexpr double kSpeedInTrials = 0.5;  // Of the speed at rest: a system that recovers has more to do.
 
 // --- several systems at once in real time ---
-inline constexpr double kProcessorShare = 0.6;     // Of all cores, that running systems may ask for together.
-inline constexpr double kLeastProcessors = 0.1;    // A system counts for so many cores at least: it may tip over.
+inline constexpr double kProcessorShare = 0.6;   // Of all cores, that running systems may ask for together.
+inline constexpr double kLeastProcessors = 0.1;  // A system counts for so many cores at least: it may tip over.
+// Threads that wake on an idle processor take more of it: two to five times what the targets take in simulated time.
+inline constexpr double kDearerInRealTime = 4;
 inline constexpr int64_t kUsageNs = 60 * kSecond;  // The systems' use of processors is averaged over this time.
 
 }  // namespace csnake::soak

@@ -2,15 +2,15 @@
 //
 // In simulated time each has a core. In real time a system that is down takes several times the processor time of a
 // healthy one, and on a saturated machine its neighbours tip over without a trigger. So there the number follows what
-// the latest trials asked for. Pure.
+// the latest trials of each soak asked for. Pure.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <limits>
+#include <map>
 
 #include "model/trial_record.h"
-#include "soak/tuning.h"
 
 namespace csnake::soak {
 
@@ -32,39 +32,30 @@ class Jobs {
   explicit Jobs(double cores, int most = 0, bool fixed = false)
       : cores_(cores), most_(most > 0 ? most : std::numeric_limits<int>::max()), fixed_(fixed) {}
 
-  void Add(Usage usage) {
-    if (usage.wall_ns <= 0) return;
-    seen_ns_ = std::min(seen_ns_, kUsageNs) + usage.wall_ns;
-    each_ += (static_cast<double>(usage.cpu_ns) - each_ * static_cast<double>(usage.wall_ns)) /
-             static_cast<double>(seen_ns_);
-    // The machine may have been busy for a while only: one more system is allowed for each kUsageNs without starvation.
-    fed_ += static_cast<double>(usage.wall_ns) / static_cast<double>(kUsageNs) / fed_;
-  }
-  // A trial was starved while so many systems ran.
-  void Starved(int running) { fed_ = std::max(1, std::min(Allowed(), running) - 1); }
-  // In real time. At least 1. Unless the number is fixed, it is 1 until something was added.
-  int Allowed() const {
-    const double fit = fixed_          ? most_
-                       : seen_ns_ == 0 ? 1
-                                       : kProcessorShare * cores_ / std::max(kLeastProcessors, each_);
-    return std::max(1, static_cast<int>(std::min({fit, fed_, static_cast<double>(most_)})));
-  }
-  int AllowedOn(model::Clock clock) const {
-    if (clock == model::Clock::kReal) return Allowed();
-    return fixed_ ? most_ : std::clamp(static_cast<int>(cores_), 1, most_);
-  }
-  // Of a machine: what so many systems take.
-  double ShareOf(int simulated, int real) const {
-    return static_cast<double>(simulated) / AllowedOn(model::Clock::kSimulated) + static_cast<double>(real) / Allowed();
-  }
+  void Add(const model::TrialPlan& plan, Usage usage);
+  // The trial began when `allowed` systems could run, and was starved while `running` did.
+  void Starved(const model::TrialPlan& plan, int allowed, int running);
+
+  // Systems like that of `plan` on one machine; at least 1. Unless the number is fixed, it is 1 in real time until
+  // something was added.
+  int Allowed(const model::TrialPlan& plan) const;
+  int AllowedAtMost(model::Clock first) const;  // Of any soak. `first`: the clock that each tries first.
 
  private:
+  struct Need {
+    double cores = 0;  // Of one system in real time: a moving average over time.
+    int64_t seen_ns = 0;
+    model::Clock clock = model::Clock::kSimulated;  // On which it was measured.
+  };
+
+  int InRealTime(double each) const;
+  int InSimulatedTime() const { return fixed_ ? most_ : std::clamp(static_cast<int>(cores_), 1, most_); }
+
   double cores_;
   int most_;
   bool fixed_;
-  double each_ = 0;  // Cores of one system: a moving average over time.
+  std::map<model::SoakSetup, Need> needs_;
   double fed_ = std::numeric_limits<double>::infinity();
-  int64_t seen_ns_ = 0;
 };
 
 }  // namespace csnake::soak

@@ -45,7 +45,7 @@ Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stor
 }
 
 std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_ns, int64_t grace_ns,
-                                 const std::function<bool(model::Clock)>& has_room) {
+                                 const std::function<bool(const Task&)>& has_room) {
   if (alone_ && taken_.contains(*alone_)) return std::nullopt;
   Entry* best = nullptr;
   Task task;
@@ -75,7 +75,7 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     task.alone = task.plan.clock == model::Clock::kReal && static_cast<double>(condition.rate) > subject.rate;
   }
   const bool blocks = task.alone && !has_machines_;
-  if (best == nullptr || (blocks && !IsIdle()) || (has_room && !has_room(task.plan.clock))) return std::nullopt;
+  if (best == nullptr || (blocks && !IsIdle()) || (has_room && !has_room(task))) return std::nullopt;
   if (!task.is_survey) Shorten(*best, OnItsClock(best->search.subject().survey, task.plan, left_ns), task.plan);
   alone_ = blocks ? std::optional(task.plan) : std::nullopt;
   if (task.is_survey) {

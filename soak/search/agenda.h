@@ -41,9 +41,9 @@ class Agenda {
   // `left_ns`: of the budget. A soak whose first stall would not end in time gets a shorter one. `grace_ns` after it
   // trials are cut off, which is a gap, so a sweep that is not required begins only if it has the time. So does the
   // follow-up of a long trigger in real time.
-  // The next task waits until there is room for a system on its clock.
+  // The next task waits until there is room for its system.
   std::optional<Task> Take(const model::SoakSetup* running, int64_t left_ns = INT64_MAX, int64_t grace_ns = 0,
-                           const std::function<bool(model::Clock)>& has_room = {});
+                           const std::function<bool(const Task&)>& has_room = {});
 
   // `catalogue` is what is known by now: a soak may have started programs that csnake.yml does not name.
   void Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue, int64_t start_ns = 0);

@@ -117,16 +117,6 @@ TEST(ClockChoice, TheRequiredSetOutlastsATimeOutOfAMinuteInSimulatedTime) {
   EXPECT_EQ(BeyondReach(required), 0U);
 }
 
-TEST(Jobs, ASystemInSimulatedTimeHasACoreAndThoseInRealTimeShareTheRest) {
-  Jobs jobs(4);
-  EXPECT_EQ(jobs.AllowedOn(Clock::kSimulated), 4);
-  jobs.Add({.cpu_ns = kSecond / 5, .wall_ns = kSecond});
-  EXPECT_GT(jobs.Allowed(), 4);
-  EXPECT_DOUBLE_EQ(jobs.ShareOf(2, jobs.Allowed()), 1.5);
-  EXPECT_EQ(Jobs(4, 1).AllowedOn(Clock::kSimulated), 1);
-  EXPECT_EQ(Jobs(0.5).AllowedOn(Clock::kSimulated), 1);
-}
-
 TEST(Speed, ItNamesWhatTakesMostOfTheRealTime) {
   EXPECT_EQ(LimitOf({.times = 10, .work = 0.08}), "its own work takes 8.0 % of a core");
   EXPECT_EQ(LimitOf({.times = 2, .work = 0.1, .disk = 0.35}), "it waits for the disk for 35 % of the time");

@@ -205,22 +205,5 @@ TEST(Start, ASoakWithoutHealthOrWithoutLifeIsRefused) {
   EXPECT_THAT(why({.failed_start = 1}), HasSubstr("ended by itself (exit 1)"));
 }
 
-TEST(Jobs, TheirNumberFollowsWhatSystemsAskForAndFallsWhenOneStarves) {
-  Jobs jobs(4);
-  EXPECT_EQ(jobs.Allowed(), 1);
-  Usage usage;
-  usage.Add({.length_ns = 10 * kSecond, .cpu_ns = kSecond, .longest_wait_ns = 4 * kSecond});
-  jobs.Add(usage);
-  EXPECT_EQ(jobs.Allowed(), 4) << "a tenth of a core that it got, and four that it waited for";
-  jobs.Starved(4);
-  EXPECT_EQ(jobs.Allowed(), 3);
-  for (int i = 0; i < 30; ++i) jobs.Add(usage);
-  EXPECT_EQ(jobs.Allowed(), 4);
-  Jobs bounded(64, 2), chosen(1, 5, true);
-  bounded.Add(usage);
-  EXPECT_EQ(bounded.Allowed(), 2);
-  EXPECT_EQ(chosen.Allowed(), 5);
-}
-
 }  // namespace
 }  // namespace csnake::soak

@@ -6,6 +6,7 @@
 #include "model/process_name.h"
 #include "simulated_system.h"
 #include "soak/search/costs.h"
+#include "soak/tuning.h"
 
 namespace csnake::soak {
 namespace {

@@ -1,0 +1,47 @@
+#include "soak/run/jobs.h"
+
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+
+using model::Clock;
+
+void Jobs::Add(const model::TrialPlan& plan, Usage usage) {
+  if (usage.wall_ns <= 0) return;
+  Need& need = needs_[AsConfigured(plan.setup)];
+  const bool is_real = plan.clock == Clock::kReal;
+  if (!is_real && need.clock == Clock::kReal) return;
+  if (plan.clock != need.clock) need = {.clock = plan.clock};
+  const auto wall_ns = static_cast<double>(usage.wall_ns);
+  need.seen_ns = std::min(need.seen_ns, kUsageNs) + usage.wall_ns;
+  need.cores += (static_cast<double>(usage.cpu_ns) * (is_real ? 1 : kDearerInRealTime) - need.cores * wall_ns) /
+                static_cast<double>(need.seen_ns);
+  // The machine may have been busy for a while only: one more system is allowed for each kUsageNs without starvation.
+  if (is_real) fed_ += wall_ns / static_cast<double>(kUsageNs) / fed_;
+}
+
+// Neighbours starve together, and the first of them to end has lowered the number for all.
+void Jobs::Starved(const model::TrialPlan& plan, int allowed, int running) {
+  if (const int now = Allowed(plan); now >= allowed) fed_ = std::max(1, std::min(now, running) - 1);
+}
+
+int Jobs::InRealTime(double each) const {
+  const double fit = fixed_ ? most_ : needs_.empty() ? 1 : kProcessorShare * cores_ / std::max(kLeastProcessors, each);
+  return std::max(1, static_cast<int>(std::min({fit, fed_, static_cast<double>(most_)})));
+}
+
+int Jobs::Allowed(const model::TrialPlan& plan) const {
+  if (plan.clock == Clock::kSimulated) return InSimulatedTime();
+  if (const auto own = needs_.find(AsConfigured(plan.setup)); own != needs_.end()) return InRealTime(own->second.cores);
+  double most = 0;  // A soak that has not run yet counts as the largest.
+  for (const auto& [setup, need] : needs_) most = std::max(most, need.cores);
+  return InRealTime(most);
+}
+
+int Jobs::AllowedAtMost(Clock first) const {
+  int most = Allowed({.setup = {}, .clock = first});
+  for (const auto& [setup, need] : needs_) most = std::max(most, InRealTime(need.cores));
+  return most;
+}
+
+}  // namespace csnake::soak
