@@ -30,6 +30,12 @@ int64_t OnItsClock(const Survey& survey, const model::TrialPlan& plan, int64_t l
   return left_ns >= kEndlessNs ? left_ns : static_cast<int64_t>(times * static_cast<double>(left_ns));
 }
 
+// A soak that keeps real time may need the machine for minutes. What the others cannot do without takes them a fraction
+// of that, and goes first.
+bool IsDue(const Wanted& one) {
+  return !one.is_conditional && (one.urgency != Urgency::kByScore || one.promise >= kAtOnce);
+}
+
 }  // namespace
 
 Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options,
@@ -49,7 +55,7 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
   if (alone_ && taken_.contains(*alone_)) return std::nullopt;
   Entry* best = nullptr;
   Task task;
-  std::tuple<Urgency, double, bool, size_t> least;
+  std::tuple<bool, Urgency, double, bool, size_t> least;
   for (auto& [setup, entry] : entries_) {
     const Subject& subject = entry.search.subject();
     const bool is_survey = entry.progress == Progress::kNew;
@@ -62,7 +68,8 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     const size_t turns =
         next->urgency == Urgency::kConfirm || next->urgency == Urgency::kExplain ? 0 : entry.sweeps / kTurn;
     const double score = next->urgency == Urgency::kByScore ? ScoreOf(*next) : 1;
-    const std::tuple place(next->urgency, -score / static_cast<double>(1 + turns),
+    const bool is_quick = (is_survey ? options_.clock : subject.survey.clock) == model::Clock::kSimulated;
+    const std::tuple place(!(is_quick && IsDue(*next)), next->urgency, -score / static_cast<double>(1 + turns),
                            running == nullptr || AsConfigured(*running) != setup, entry.place);
     if (best != nullptr && place >= least) continue;
     best = &entry;

@@ -130,6 +130,23 @@ TEST(Agenda, AnOutageAfterAnInjectedErrorDoesNotPutOffTheSearchUnderStress) {
   EXPECT_EQ(promise_after(Kind::kLibraryError, model::Outcome::kStayed), usual);
 }
 
+TEST(Agenda, ASoakThatKeepsRealTimeWaitsForTheFirstStallsOfTheOthersButNotForTheirWholeSweep) {
+  const model::SoakSetup busy{"busy", {}}, light{"light", {}};
+  const std::vector<Trial> stored = {
+      {.setup = busy, .trigger = Simulation::Stall(0.6), .outcome = model::Outcome::kStayed, .persists = {kServe}}};
+  Agenda agenda({{.setup = busy}, {.setup = light}}, stored, {.clock = model::Clock::kSimulated});
+  EXPECT_EQ(agenda.Take(nullptr).value_or(Task()).plan.setup, busy);
+  agenda.Surveyed(busy, {.clock = model::Clock::kReal}, {});
+  EXPECT_TRUE(agenda.Take(nullptr).value_or(Task()).is_survey);
+  agenda.Surveyed(light, {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}, .clock = model::Clock::kSimulated},
+                  {});
+  const model::TrialPlan first = agenda.Take(nullptr).value_or(Task()).plan;
+  EXPECT_EQ(first.setup, light);
+  agenda.Made({.setup = light, .trigger = first.trigger, .outcome = model::Outcome::kRecovered}, {});
+  EXPECT_EQ(agenda.Take(nullptr).value_or(Task()).plan.setup, busy);
+  EXPECT_EQ(agenda.Take(nullptr).value_or(Task()).plan.setup, light);
+}
+
 TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
   EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
