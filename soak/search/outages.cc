@@ -196,10 +196,12 @@ class Sorter {
     return known == all_.end() ? nullptr : &*known;
   }
 
-  // Whether the outage of `trial` goes on in `made`, which has a knock-out.
+  // Whether the outage of `trial` goes on in `made`, which has a knock-out. That makes a system old, and errors which
+  // come with age cost no health and bring no work.
   bool Outlives(const Trial& trial, const Trial& made) const {
+    const bool works = made.setup.condition.IsNone() && HasExtraWork(made);
     return Stays(made, table_.Ordinary(made.setup.condition)) &&
-           (made.setup.condition.IsNone() || HasLostHealth(made) || (!HasLostHealth(trial) && FeedsSlowedLoop(made)));
+           (works || HasLostHealth(made) || (!HasLostHealth(trial) && FeedsSlowedLoop(made)));
   }
 
   // Knock-outs that were of no use at a lower cost or after a shorter trigger are of none here.

@@ -360,6 +360,20 @@ TEST_F(OneOddTrial, OneMoreFailureIsAnotherOutageIfTheKnownLineDoesNotEndIt) {
   EXPECT_EQ(Found(trials()).unconfirmed.size(), 1U);
 }
 
+TEST_F(OneOddTrial, HarmlessErrorsAfterTheKnownLinesKnockOutAreNoSecondCollapse) {
+  Trial& other = Copy(First(TrialRole::kConfirm));
+  other.role = TrialRole::kSweep;
+  other.trigger = {.event = "restart"};
+  other.failures.push_back({{100}, Kind::kThrow});
+  ASSERT_EQ(Missing().size(), 1U);
+  Trial& cured = trials().emplace_back(TrialOf(Missing().front(), Outcome::kStayed, {}));
+  cured.health = {100, 100, true};
+  cured.persists = cured.failures = {{{101}, Kind::kThrow}};
+  EXPECT_THAT(Found(trials()).unconfirmed, IsEmpty());
+  cured.persists.push_back(kServe);
+  EXPECT_EQ(Found(trials()).unconfirmed.size(), 1U) << "work is wasted";
+}
+
 TEST_F(OneOddTrial, TwoBadControlsAmongAHundredRemoveNoFinding) {
   for (int i = 0; i < 100; ++i) {
     Trial& control = Copy(First(TrialRole::kControl));
