@@ -318,6 +318,20 @@ TEST_F(OneOddTrial, AStrayTimeOutInControlsStrikesNoSuspect) {
   EXPECT_EQ(Found(trials()).confirmed.at(0).prevented_by.at(0).fault, kLate);
 }
 
+TEST_F(OneOddTrial, OneRecoveryTakesAFourthSystemThatStaysDownAndTwoRefute) {
+  const Trial stayed = First(TrialRole::kConfirm);
+  const Trial recovered = TrialOf(model::PlanOf(stayed), Outcome::kRecovered, {});
+  Copy(recovered);
+  EXPECT_THAT(Found(trials()).confirmed, IsEmpty());
+  ASSERT_EQ(Missing().size(), 1U);
+  EXPECT_EQ(Missing().front().trigger, stayed.trigger);
+  Copy(stayed);
+  const model::Confirmation outage = Found(trials()).confirmed.at(0);
+  EXPECT_EQ(std::pair(outage.with, outage.with_of), std::pair(4, 5));
+  Copy(recovered);
+  EXPECT_THAT(Found(trials()).confirmed, IsEmpty());
+}
+
 TEST_F(OneOddTrial, WithoutATimeOutOrLimitNoEmptyGroupIsKnockedOut) {
   std::erase_if(trials(), [](const Trial& trial) { return trial.role == TrialRole::kKnockOut; });
   model::Catalogue catalogue = SimulatedCatalogue();
