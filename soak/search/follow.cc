@@ -293,6 +293,7 @@ class Follower {
     } else if (search.prevented_by.empty() && search.missing.empty()) {
       RuleOutCatchingUp();
       ExplainAtTippingPoint(catalogue, leads);
+      RuleOutLatchedError();
     }
     // These take about as long as one knock-out, and tell which to try first.
     if (IsLive(outage_) && !outage_.amplifiers.missing.empty()) outage_.missing = outage_.amplifiers.missing;
@@ -319,6 +320,19 @@ class Follower {
     if (!search.missing.empty() || search.prevented_by.empty() || !search.prevented_by.front().keeps_firing) return;
     search.trials += outage_.search.trials;
     outage_.search = std::move(search);
+  }
+
+  // A store that turns read-only after one failed write keeps its clients retrying, and no knock-out ends that. A
+  // sustaining loop has a line, or at least a trigger that is too short for it.
+  void RuleOutLatchedError() {
+    const std::optional<model::Fault>& fault = outage_.trigger.fault;
+    if (!IsAsConfigured() || !fault || !model::IsError(fault->kind) || outage_.search.trials == 0 ||
+        !outage_.search.prevented_by.empty() || !outage_.explaining.empty())
+      return;
+    const Bisection lengths = LengthsOf(table_, outage_.condition, outage_.trigger);
+    if (lengths.Next() || lengths.fails() != kShortestNs) return;
+    outage_.state = State::kDamage;
+    outage_.why = "the system keeps this error: the shortest trigger is enough, and no ablation prevents the outage";
   }
 
   // No knock-out shows that work is done again. The backlog of a stall is gone within its watch, but a restart or a join

@@ -132,7 +132,8 @@ class Sorter {
       // A further failure may be that of a cascade, which must not pass for what fails no gate.
       const bool no_more = count(&Trial::rose) == std::ssize(failures);
       if (outage.state == State::kDamage && !no_more) continue;
-      if (outage.state == State::kRefuted && !(no_more && ++refuted == kFewFresh)) continue;
+      if (outage.state == State::kRefuted && !(no_more && WasDownAsLong(known, trial) && ++refuted == kFewFresh))
+        continue;
       if (is_live && !one.lines.empty() && !HaveSameCallers(one.lines.front().fault, seen, outage)) continue;
       // Under a cost, the knock-out of a line that fires here too tells more than the work.
       const bool goes_on = condition.slowed && !one.lines.empty() &&
@@ -175,6 +176,17 @@ class Sorter {
   std::vector<Distinct> Take() { return std::move(all_); }
 
  private:
+  // Whether a repeat of `refuted`, after no more than the doubled trigger of `trial`, was down for as long as that was
+  // watched. A quicker recovery shows only that its own trigger is too weak.
+  bool WasDownAsLong(const Trial& refuted, const Trial& trial) const {
+    const auto was_down = [&](const Trial* one) {
+      const bool is_as_short = one->trigger.length_ns <= Surely(trial.trigger).length_ns;
+      return model::Repeats(one->role) &&
+             (one->outcome != Outcome::kRecovered || (is_as_short && one->recovery_ns >= trial.watched_ns));
+    };
+    return !trial.setup.condition.IsNone() || std::ranges::any_of(table_.Row({}, refuted.trigger), was_down);
+  }
+
   void NoteInVain(const Trial& trial) { in_vain_.push_back(&trial); }
 
   // Distinct::in_vain. An attempt with the same slowed loop counts several times.

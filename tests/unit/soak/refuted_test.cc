@@ -1,0 +1,83 @@
+// What a refuted outage stands for, and which outages after an injected error are permanent failures.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "simulated_system.h"
+#include "soak/search/conclusions.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Kind;
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+
+constexpr model::Fault kLate{kTimeout, Kind::kDetector, 1};
+
+// Three loops have stayed down in the brief watch after their stalls. Two of them have recovered in a long one.
+size_t OpenAfter(double repeated_s, int64_t recovery_s) {
+  std::vector<Trial> trials;
+  for (const model::SiteId loop : {kAskLoop, kTickLoop, kServeLoop}) {
+    Trial sweep{.setup = Simulation::Setup(), .trigger = Simulation::Stall(6, loop), .outcome = Outcome::kStayed};
+    sweep.watched_ns = 12 * kSecond;
+    sweep.made_ns = std::ssize(trials);
+    sweep.failures = {kLate};
+    sweep.rose = sweep.persists = {kLate, kServe};
+    trials.push_back(sweep);
+    if (loop == kServeLoop) break;
+    for (const double seconds : {6.0, repeated_s})
+      trials.push_back({.setup = sweep.setup,
+                        .trigger = Simulation::Stall(seconds, loop),
+                        .outcome = Outcome::kRecovered,
+                        .recovery_ns = seconds == repeated_s ? recovery_s * kSecond : 0,
+                        .role = TrialRole::kLongWatch});
+  }
+  return Conclude(SimulatedCatalogue(), trials).unconfirmed.size();
+}
+
+TEST(Refuted, TwoSlowRecoveriesStandForAThirdTriggerWithTheSameFailures) { EXPECT_EQ(OpenAfter(8, 20), 0U); }
+
+TEST(Refuted, QuickRecoveriesAndThoseFromMuchLongerStallsDoNot) {
+  EXPECT_EQ(OpenAfter(8, 7), 1U);
+  EXPECT_EQ(OpenAfter(24, 20), 1U);
+}
+
+// The trials of an outage that no knock-out prevents, as if a fault of this kind had set it off.
+Conclusions Unexplained(Kind kind, bool has_tipping_point) {
+  std::vector<Trial> trials = Simulation({.attempts = 5, .can_be_held = false}).Search();
+  const model::Trigger own = std::ranges::find(trials, TrialRole::kConfirm, &Trial::role)->trigger;
+  std::erase_if(trials, [&](const Trial& one) {
+    return !one.trigger.IsNothing() && (!SameTrigger(one.trigger, own) || one.trigger.length_ns < own.length_ns);
+  });
+  for (Trial shorter : std::vector(trials)) {
+    if (shorter.trigger != own || (has_tipping_point && !shorter.knocked_out.empty())) continue;
+    shorter.repeat = static_cast<int>(trials.size());
+    shorter.trigger.length_ns = kShortestNs;
+    if (shorter.knocked_out.empty()) shorter.role = TrialRole::kBisect;
+    if (has_tipping_point) shorter.outcome = Outcome::kRecovered;
+    trials.push_back(shorter);
+  }
+  for (Trial& one : trials)
+    if (!one.trigger.IsNothing()) one.trigger = {.fault = {{kRefused, kind}}, .length_ns = one.trigger.length_ns};
+  return Conclude(SimulatedCatalogue(), trials);
+}
+
+TEST(LatchedError, AnErrorOfAnyLengthThatNoKnockOutCuresIsAPermanentFailure) {
+  const Conclusions found = Unexplained(Kind::kLibraryError, false);
+  EXPECT_THAT(found.confirmed, testing::IsEmpty());
+  ASSERT_EQ(found.damage.size(), 1U);
+  EXPECT_THAT(found.damage.front().why, testing::HasSubstr("keeps this error"));
+}
+
+TEST(LatchedError, AnOutageWithATippingPointOrAfterAStallStaysConfirmed) {
+  EXPECT_EQ(Unexplained(Kind::kLibraryError, true).confirmed.size(), 1U);
+  EXPECT_EQ(Unexplained(Kind::kDelay, false).confirmed.size(), 1U);
+}
+
+}  // namespace
+}  // namespace csnake::soak
