@@ -18,7 +18,6 @@ using model::Fault;
 using model::Outcome;
 using model::Survived;
 using model::Trial;
-using model::TrialRole;
 
 bool Counts(const Trial& trial) {
   return !model::IsProbe(trial.role) && trial.knocked_out.empty() && !trial.trigger.IsNothing() &&
@@ -31,15 +30,9 @@ bool HadErrors(const Trial& trial, const std::vector<Fault>& faults) {
   });
 }
 
-// A sweep is watched briefly, so a fresh system with the whole watch has the last word.
 bool CameBack(const Trial& trial, std::span<const Trial> trials) {
   return trial.outcome == Outcome::kRecovered ||
-         (trial.role == TrialRole::kSweep && trial.outcome != Outcome::kDown &&
-          std::ranges::any_of(trials, [&](const Trial& other) {
-            return model::Repeats(other.role) && other.outcome == Outcome::kRecovered && other.setup == trial.setup &&
-                   soak::SameTrigger(other.trigger, trial.trigger) &&
-                   other.trigger.length_ns >= trial.trigger.length_ns;
-          }));
+         std::ranges::any_of(trials, [&](const Trial& other) { return soak::Overrules(other, trial); });
 }
 
 // A sweep knows only what its own trials reached, and not those of a release that kept no such list.

@@ -42,12 +42,22 @@ Tolerance OfOneLength(const Trials& trials, const std::set<model::Fault>& ordina
   return recovered > 0 ? Tolerance{.survived = slowest} : Tolerance{};
 }
 
+// An outage that other systems have repeated stays one, although a longer trigger may end in a clean restart.
+bool IsOverruled(const Trial& trial, const Trials& row) {
+  const auto is_repeated = [](const Trial* one) {
+    return model::Repeats(one->role) && one->outcome != Outcome::kRecovered;
+  };
+  return trial.outcome == Outcome::kStayed && std::ranges::none_of(row, is_repeated) &&
+         std::ranges::any_of(row, [&](const Trial* other) { return Overrules(*other, trial); });
+}
+
 Tolerance ToleranceOf(const Table& table, const std::function<bool(const model::Trigger&)>& is_meant) {
   std::map<std::pair<int64_t, model::Trigger>, Trials> by_length;
   for (const auto& [key, row] : table.rows())
     if (key.first.IsNone() && is_meant(key.second))
       for (const Trial* trial : row)
-        if (trial->knocked_out.empty()) by_length[{trial->trigger.length_ns, trial->trigger}].push_back(trial);
+        if (trial->knocked_out.empty() && !IsOverruled(*trial, row))
+          by_length[{trial->trigger.length_ns, trial->trigger}].push_back(trial);
   Tolerance all;
   std::optional<Aftermath> shorter;
   for (const auto& [key, trials] : by_length) {

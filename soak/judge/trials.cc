@@ -117,6 +117,12 @@ bool IsHealed(const Trial& trial, const Trials& row) {
   });
 }
 
+bool Overrules(const Trial& other, const Trial& sweep) {
+  return sweep.role == model::TrialRole::kSweep && sweep.outcome != Outcome::kDown && model::Repeats(other.role) &&
+         other.outcome == Outcome::kRecovered && other.setup == sweep.setup &&
+         SameTrigger(other.trigger, sweep.trigger) && other.trigger.length_ns >= sweep.trigger.length_ns;
+}
+
 std::vector<Fault> InMost(const Trials& trials, std::vector<Fault> Trial::* list) {
   std::map<Fault, std::pair<size_t, size_t>> seen;  // Times, and the sum of its places.
   for (const Trial* trial : trials)

@@ -48,6 +48,10 @@ std::optional<double> ShareOfItsWork(const model::Trial& trial);
 // long watch. What is left of such a collapse names no cause.
 bool IsHealed(const model::Trial& trial, const Trials& row);
 
+// Whether `other` overrules a sweep that stayed down. That is watched briefly, so a fresh system with the whole watch
+// has the last word, also after a longer trigger.
+bool Overrules(const model::Trial& other, const model::Trial& sweep);
+
 // What most of the trials have in a list, ordered by its mean place there.
 std::vector<model::Fault> InMost(const Trials& trials, std::vector<model::Fault> model::Trial::* list);
 

@@ -45,6 +45,15 @@ TEST(Survival, ASlowRecoveryOutweighsShorterWatches) {
   EXPECT_EQ(survival.servers.at(0).pause, (model::Tolerance{.survived = After(6, 40)}));
 }
 
+TEST(Survival, ABriefWatchIsNoFailureOnceALongerPauseWasSurvivedInAFullOne) {
+  std::vector<Trial> trials = {Pause(1, Outcome::kStayed, 6), Pause(2, Outcome::kRecovered, 2)};
+  trials.back().role = model::TrialRole::kLongWatch;
+  EXPECT_EQ(Of(trials).servers.at(0).pause, (model::Tolerance{.survived = After(2, 2)}));
+  trials.push_back(Pause(1, Outcome::kStayed, 120));
+  trials.back().role = model::TrialRole::kLongWatch;
+  EXPECT_EQ(Of(trials).servers.at(0).pause, (model::Tolerance{.failed = After(1, 120)}));
+}
+
 TEST(Survival, SkippedTrialsAreNotMadeAndTheRestTakesTime) {
   const std::vector<Trial> trials = {Pause(6, Outcome::kNotMade, 0), Pause(2, Outcome::kUndecided, 9)};
   const auto survival = Of(trials, {{.setup = {"s", {}}, .left = 4, .left_conditional = 6, .systems = 2}});
