@@ -112,11 +112,18 @@ void ShareWithinIds(std::span<const Story> before, std::span<const Story> now,
     if (!older[i] && now[i].condition) older[i] = by_id[now[i].id];
 }
 
+// Two outages of one build. Loops that follow each other have extra work in both, but only the slow one leads.
+bool HaveOneWork(const Story& one, const Story& other) {
+  return one.work.empty() || other.work.empty() ||
+         (std::ranges::count(other.work, one.work.front()) > 0 && std::ranges::count(one.work, other.work.front()) > 0);
+}
+
 // For each story of now, the older one that it is.
 std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span<const Story> now, const Tried& tried) {
   std::vector<std::optional<size_t>> older(now.size());
   std::unordered_map<size_t, size_t> explained_by;  // An older outage without a line, and one of now that has one.
   std::map<std::pair<size_t, std::string>, std::string> covered;  // An older outage and a soak: the id of its finding.
+  std::unordered_map<size_t, size_t> best;                        // An older outage, and the first that it covers.
   for (const Match& match : MatchesOf(before, now, tried)) {
     if (older[match.now]) continue;
     const Story &old = before[match.before], &story = now[match.now];
@@ -124,10 +131,14 @@ std::vector<std::optional<size_t>> Pair(std::span<const Story> before, std::span
       const size_t first = explained_by.try_emplace(match.before, match.now).first->second;
       if (!IsSame(now[first], story, tried.code)) continue;
     }
-    // An entry covers the one finding of a soak that fits it best, so it hides no other behind the same time-out.
-    if ((old.margin || CauseOf(old)) && CauseOf(story) && story.margin && !story.damage &&
-        covered.try_emplace({match.before, story.margin->soak}, story.id).first->second != story.id)
-      continue;
+    // An entry covers the one finding that fits it best, and the same loop once in each other soak. So it hides no other
+    // behind the same time-out.
+    if ((old.margin || CauseOf(old)) && CauseOf(story) && story.margin && !story.damage) {
+      const Story& first = now[best.try_emplace(match.before, match.now).first->second];
+      if ((first.id != story.id && !HaveOneWork(first, story)) ||
+          covered.try_emplace({match.before, story.margin->soak}, story.id).first->second != story.id)
+        continue;
+    }
     older[match.now] = match.before;
   }
   ShareWithinIds(before, now, older);

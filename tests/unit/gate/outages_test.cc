@@ -110,6 +110,16 @@ TEST(Outages, TwoLoopsBehindOneTimeOutAreTwoFindings) {
   }
 }
 
+TEST(Outages, AnEntryCoversAFindingOfAnotherSoakOnlyIfEachHasTheOthersLeadingWork) {
+  model::Confirmation known = Behind(kRefused, kAppend), other = Behind(kRefused, kCopy);
+  known.work.push_back({.fault = kCopy});
+  other.setup.name = "another";
+  const auto before = Campaign("a", {known});
+  EXPECT_EQ(After(before, Campaign("a", {known, other})), (Statuses{Status::kKnown, Status::kNew}));
+  other.work.push_back({.fault = kAppend});
+  EXPECT_EQ(After(before, Campaign("a", {known, other})), (Statuses{Status::kKnown, Status::kKnown}));
+}
+
 model::Confirmation Amplified(model::Confirmation outage) {
   outage.amplifier = {outage.prevented_by.at(0).fault};
   outage.prevented_by.clear();
