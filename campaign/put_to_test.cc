@@ -83,8 +83,12 @@ std::vector<Survived> WithCost(std::span<const Trial> trials, const std::vector<
   return all;
 }
 
+// A cycle of errors alone often lies in code that only a recovery runs, where nothing can be injected into a healthy
+// system. Any trigger that brings all of its errors sets it off.
 bool IsTriggeredBy(const Trial& trial, const std::vector<Fault>& faults) {
-  return trial.setup.condition.IsNone() && trial.trigger.fault && std::ranges::count(faults, *trial.trigger.fault) > 0;
+  const bool has_loop = !std::ranges::all_of(faults, model::IsError, &Fault::kind);
+  return trial.setup.condition.IsNone() &&
+         (std::ranges::count(faults, trial.trigger.fault) > 0 || (!has_loop && HadErrors(trial, faults)));
 }
 
 bool HasCostIn(const Trial& trial, const std::vector<Fault>& faults) {

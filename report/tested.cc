@@ -44,7 +44,7 @@ std::string Unreached(const model::Catalogue& catalogue, const std::vector<model
     places[kNamed] = fmt::format("and {} more", places.size() - kNamed);
     places.resize(kNamed + 1);
   }
-  return fmt::format("No soak reaches {}; a soak that runs this code can put the cycle to the test.",
+  return fmt::format("No soak reaches {} under load; a soak that runs this code can put the cycle to the test.",
                      fmt::join(places, ", "));
 }
 

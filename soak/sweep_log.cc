@@ -5,6 +5,9 @@
 #include <set>
 #include <utility>
 
+#include "soak/judge/measures.h"
+#include "soak/judge/signs.h"
+
 namespace csnake::soak {
 
 model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups, const SweepOptions& options,
@@ -55,7 +58,12 @@ void SweepLog::CutOff(const model::TrialPlan& plan) {
 
 void SweepLog::Reached(const model::TrialRecord& record) {
   std::vector<model::SiteId>& reached = entries_.at(AsConfigured(record.plan.setup)).sweep.reached;
-  for (const model::Series& series : record.series) reached.push_back(series.fault.site);
+  // No trial can try what runs only while its system starts. An error is counted only when it occurs, so that cannot
+  // be told of it.
+  for (const model::Series& series : record.series) {
+    const bool counts_all = IsWork(series.fault) || model::HasOutcomes(series.fault.kind);
+    if (!counts_all || Measures::Count(series, {0, record.looks.size()}) > 0) reached.push_back(series.fault.site);
+  }
   std::ranges::sort(reached);
   reached.erase(std::ranges::unique(reached).begin(), reached.end());
 }

@@ -150,9 +150,11 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
     if (model::IsActivity(one.trigger.fault.value_or(model::Fault())) || !IsChosen(one.trigger, options) ||
         std::ranges::any_of(table.Row({}, one.trigger), is_long))
       continue;
-    // An error that the code decides on without its reason confirms nothing.
+    // An error that the code decides on without its reason confirms nothing, but it puts a stitched cycle to the test.
+    const bool is_stitched = std::ranges::count(options.first, one.trigger.fault) > 0;
+    const double promise = one.trigger.IsFromOutside() ? kUnlikely : kUnlikely * kUnlikely;
     if (one.roles.empty())
-      want(one.trigger.IsFromOutside() ? kUnlikely : kUnlikely * kUnlikely, one.trigger, kStallNs.back());
+      want(is_stitched ? kMoved : promise, one.trigger, kStallNs.back());
     else if (std::ranges::count(first, &one) == 0)
       want(kUnlikely, one.trigger, BeyondTimeOutsNs(one, margins, subject.survey.clock));
   }

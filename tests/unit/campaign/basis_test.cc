@@ -167,6 +167,21 @@ TEST_F(StoredBasis, AFailureLastsUntilTheSoakStartsAgain) {
   EXPECT_EQ(soak.notes, std::vector<std::string>{"not steady"});
 }
 
+TEST_F(StoredBasis, WhatRunsOnlyWhileTheSystemStartsIsNotReached) {
+  const auto campaign = Open("one");
+  SweepLog log = SweepLog::Begin(std::vector{Writers()}, {}, *campaign).value();
+  model::TrialRecord record{.plan = {.setup = Writers()}};
+  record.looks.resize(2);
+  record.series = {{{{1}, model::Kind::kDelay}, {}, {0, 0}, {}},
+                   {{{2}, model::Kind::kDelay}, {}, {0, 3}, {}},
+                   {{{3}, model::Kind::kDetector}, {}, {0, 0}, {}},
+                   {{{4}, model::Kind::kThrow}, {}, {0, 0}, {}}};
+  log.Reached(record);
+  ASSERT_TRUE(log.End(soak::Agenda({}, {}, {}), 1, *campaign));
+  EXPECT_EQ(store::ReadSweeps(*campaign).value().at(0).reached, (std::vector<model::SiteId>{{2}, {4}}))
+      << "an error is counted only when it occurs";
+}
+
 TEST_F(StoredBasis, AGateBeginsWithoutTrialsAndMustRepeatAConfirmedOutage) {
   const auto campaign = Open("one");
   Sweep(*campaign, {}, 2);

@@ -216,6 +216,19 @@ TEST(SoakStoryTest, ATrialWithoutItsErrorsSaysNothingAboutAFinding) {
   EXPECT_EQ(VerdictOf(findings, "slow"), Verdict::kPlausible);
 }
 
+TEST(SoakStoryTest, AnyTriggerThatBringsAllItsErrorsTriesACycleWithoutALoop) {
+  const auto verdicts = [](const std::vector<model::Trial>& trials) {
+    model::Findings findings = TwoFindings();
+    AddSoaks({}, {}, trials, findings);
+    return std::pair(VerdictOf(findings, "errors"), VerdictOf(findings, "slow"));
+  };
+  const std::vector all = {kRefused, kGivenUp, kApply, kTimeout};
+  const model::Trial recovered = TrialOf(kOther, Outcome::kRecovered, all);
+  EXPECT_EQ(verdicts({recovered}), std::pair(Verdict::kRecovers, Verdict::kPlausible));
+  EXPECT_EQ(verdicts({TrialOf(kOther, Outcome::kRecovered, {kRefused})}).first, Verdict::kPlausible);
+  EXPECT_EQ(verdicts({recovered, TrialOf(kOther, Outcome::kStayed, all)}).first, Verdict::kPlausible);
+}
+
 TEST(SoakStoryTest, AFindingRecoversOnlyIfEachTrialWithItsLoopCameBack) {
   const std::vector<store::Sweep> sweeps = {{.setup = kSetup, .left_conditional = 5}};
   const auto verdict = [&](const std::vector<model::Trial>& trials) {

@@ -147,6 +147,23 @@ TEST(Agenda, ASoakThatKeepsRealTimeWaitsForTheFirstStallsOfTheOthersButNotForThe
   EXPECT_EQ(agenda.Take(nullptr).value_or(Task()).plan.setup, light);
 }
 
+TEST(Agenda, TheErrorOfAStitchedCycleIsInjectedBeforeTheRestOfTheSweep) {
+  const model::Fault error{kRefused, Kind::kThrow}, tick{kTickLoop, Kind::kDelay};
+  const auto second = [&](const SweepOptions& options) {
+    Agenda agenda({{.setup = {}}}, {}, options);
+    EXPECT_TRUE(agenda.Take(nullptr));
+    agenda.Surveyed({},
+                    {.reached = {{.trigger = {.fault = kServe}, .roles = {0}},
+                                 {.trigger = {.fault = tick}, .roles = {0}},
+                                 {.trigger = {.fault = error}}}},
+                    {});
+    EXPECT_TRUE(agenda.Take(nullptr));
+    return agenda.Take(nullptr).value_or(Task()).plan.trigger.fault;
+  };
+  EXPECT_EQ(second({}), tick);
+  EXPECT_EQ(second({.first = {error}}), error);
+}
+
 TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
   EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
