@@ -121,14 +121,15 @@ expect 3 "load closed: not tried: the --budget is spent" csnake --config other.y
 expect 5 "no soak of csnake.yml matches" csnake doctor --soak other
 expect 2 "cannot read --wait" csnake doctor --wait soon
 
-# Ctrl-C while the system runs.
+# Ctrl-C while the system runs. It waits for a health that never comes, or it could be done before the signal.
+with 's|answers/s|replies|'
 python3 - <<'END' || die "an interrupt is not obeyed"
 import signal, subprocess, time
-with subprocess.Popen(["csnake", "doctor"], stderr=subprocess.PIPE) as doctor:
+with subprocess.Popen(["csnake", "--config", "other.yml", "doctor", "--wait", "10m"], stderr=subprocess.PIPE) as doctor:
     doctor.stderr.readline()
     time.sleep(0.3)
     doctor.send_signal(signal.SIGINT)
-    assert doctor.wait() == 130
+    assert doctor.wait() == 130, doctor.returncode
 END
 left_nothing
 echo "doctor: good"
