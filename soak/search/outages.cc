@@ -1,6 +1,7 @@
 #include "soak/search/outages.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <tuple>
 
@@ -48,6 +49,18 @@ bool HaveSameWork(const Trials& seen, const Outage& other) {
   return shows(seen, other.seen) && (condition.recovery_ns > 0 || shows(other.seen, seen));
 }
 
+// Whether both have a slowed loop, and all other extra work of one is in the other too. A failure then repeats the same
+// steps in both, as when a job starts again whichever of its tasks was late.
+bool DifferOnlyInLatency(const Trials& seen, const Outage& other) {
+  const auto is_within = [](const Trial& part, const Trials& whole) {
+    auto rest =
+        part.persists | std::views::filter([&](const Fault& one) { return IsWork(one) && one != SlowedIn(&part); });
+    return SlowedIn(&part) && SlowedIn(whole.front()) && !rest.empty() &&
+           std::ranges::all_of(rest, [&](const Fault& one) { return AnyHas(whole, &Trial::rose, one); });
+  };
+  return is_within(*seen.front(), other.seen) || is_within(*other.seen.front(), seen);
+}
+
 // Whether the same code reacts to `fault` in both, where both know it.
 bool HaveSameCallers(const Fault& fault, const Trials& seen, const Outage& other) {
   std::set<std::vector<model::FunctionId>> mine, theirs;
@@ -74,7 +87,7 @@ bool IsSameLoop(const model::Catalogue& catalogue, const Fault& cause, const Out
   return AnyHas(outage.seen, &Trial::rose, other.condition.slowed) ||
          AnyHas(other.seen, &Trial::rose, outage.condition.slowed) || HaveSameWork(outage.seen, other) ||
          std::ranges::count(known.cured, outage.condition.slowed, SlowedIn) > 0 ||
-         SlowSameWork(catalogue, outage, other);
+         SlowSameWork(catalogue, outage, other) || DifferOnlyInLatency(outage.seen, other);
 }
 
 // Whether the lines of `known` have ended an outage with less latency in the same place. More only fires more time-outs.
@@ -138,7 +151,7 @@ class Sorter {
       // Under a cost, the knock-out of a line that fires here too tells more than the work.
       const bool goes_on = condition.slowed && !one.lines.empty() &&
                            AnyHas(seen, &Trial::persists, one.lines.front().fault) &&
-                           AnyHas(seen, &Trial::rose, WorkOf(known));
+                           (AnyHas(seen, &Trial::rose, WorkOf(known)) || DifferOnlyInLatency(seen, outage));
       if (is_live && (!(goes_on || HaveSameWork(seen, outage)) || OutlivesLine(trial, one, no_more))) continue;
       one.others.push_back(&trial);
       return true;

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "simulated_system.h"
 #include "soak/search/conclusions.h"
@@ -67,6 +68,27 @@ TEST_F(SecondCost, OfTwoCuredLoopsTheOneThatIsSlowerTodayComesFirst) {
     ramp.trigger.fault = loop;
     EXPECT_EQ(Found(trials_).at(0).work.at(1).fault, loop);
   }
+}
+
+TEST_F(SecondCost, LoopsThatNeverMeetAreOneFindingIfTheFailureRepeatsTheSameOtherWork) {
+  constexpr Fault kRestart{kTickLoop, Kind::kDelay}, kCopy{kSyncLoop, Kind::kDelay};
+  Repeat(true);
+  const auto findings_with = [&](const std::vector<Fault>& first, const std::vector<Fault>& second) {
+    std::vector<Trial> trials = trials_;
+    for (Trial& trial : trials) {
+      const std::optional<Fault> slowed = trial.setup.condition.slowed;
+      if (!slowed || trial.outcome != model::Outcome::kStayed) continue;
+      std::erase_if(trial.persists, [](const Fault& one) { return one.kind == Kind::kDelay; });
+      trial.persists.push_back(*slowed);
+      std::ranges::copy(slowed == kJob ? second : first, std::back_inserter(trial.persists));
+      trial.rose = trial.persists;
+    }
+    return Found(trials).size();
+  };
+  EXPECT_EQ(findings_with({kRestart}, {kRestart}), 1U);
+  EXPECT_EQ(findings_with({kRestart}, {kRestart, kCopy}), 1U);
+  EXPECT_EQ(findings_with({kRestart}, {kCopy}), 2U);
+  EXPECT_EQ(findings_with({}, {}), 2U) << "each slowed loop is all the work of its outage";
 }
 
 TEST_F(SecondCost, TheOlderOfTwoOutagesWithOneLineLeadsTheFinding) {
