@@ -179,10 +179,14 @@ class Recording {
 
   Result<void> RaiseCost(model::SiteId loop) {
     Result<void> good;
+    const uint64_t paid = system_.soak().Paid();
+    const int64_t reach_ns = now_ns() + timeouts().reach_ns;
     for (auto cost_ns = NextCostNs(Measures(record_)); good && Goes() && cost_ns;
          cost_ns = NextCostNs(Measures(record_))) {
       system_.soak().SetCost(loop, rising_ns_ = *cost_ns, 0);
       good = LookUntil(now_ns() + StepNs(Measures(record_)));
+      // A flush or a compaction may rest through a whole step.
+      while (good && Goes() && system_.soak().Paid() == paid && now_ns() < reach_ns) good = Look();
     }
     if (rising_ns_ == 0) record_.not_made = "the load of this soak does not reach the loop";
     system_.soak().SetCost(loop, rising_ns_ = 0, 0);

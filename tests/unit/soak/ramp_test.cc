@@ -7,6 +7,7 @@
 
 #include "simulated_system.h"
 #include "soak/judge/borne.h"
+#include "soak/judge/judge.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -62,6 +63,21 @@ TEST(Ramp, ABacklogTellsTheCapacityOfAQueueWhoseRateAtRestWasInflated) {
 TEST(Ramp, TheEndOfABurstIsNoSaturation) {
   const double capacity = CapacityOf([](double latency) { return latency == 0 ? 100 : Served(40, 1, latency); });
   EXPECT_GE(capacity, kStrain / 40);
+}
+
+TEST(Ramp, ItWaitsForALoopThatRestsThroughItsFirstStep) {
+  int late = 0;
+  for (uint64_t seed = 1; seed <= 20; ++seed) {
+    const model::TrialRecord record =
+        Simulation({.bursts = 0.4}, seed).Record(Simulation::Stall(0, kJobLoop), model::TrialRole::kCapacity);
+    const Measures measures(record);
+    const auto paid = std::ranges::find_if(record.looks, [](const model::TrialLook& look) { return look.paid > 0; });
+    const auto looks = static_cast<size_t>(paid - record.looks.begin());
+    if (paid == record.looks.end() || measures.Length({record.trigger_begin, looks}) <= StepNs(measures)) continue;
+    ++late;
+    EXPECT_NE(Judge(record).outcome, model::Outcome::kNotMade) << seed;
+  }
+  EXPECT_GT(late, 0);
 }
 
 }  // namespace

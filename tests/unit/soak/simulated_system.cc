@@ -147,7 +147,7 @@ class SimulatedSoak final : public runner::Soak {
     log_["tick #"].times += 10 * kStepS;
     Count(kStrayError, options_.stray_errors * kStepS);
     if (options_.bursts > 0 && std::bernoulli_distribution(options_.bursts * kStepS)(world_.random_))
-      Count(kJobLoop, 200);
+      Count(kJobLoop, 200), Turns(kJobLoop, 1);
     if (options_.storm_period_s == 0 || slept_ns_ < 2'000'000'000) return;
     const double phase = std::fmod(Age(), options_.storm_period_s);
     if (phase < options_.storm_period_s / 2) Count(kSyncLoop, 300 * kStepS);
