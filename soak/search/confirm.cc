@@ -57,11 +57,12 @@ int CountWith(const model::Trigger& trigger, const Trials& trials, const Rule& r
     ++(stayed ? stays.yes : stays.no);
     if (stayed) series.stayed.push_back(trial);
   }
-  const Votes::Result result = stays.By({rule.stays, rule.recoveries});
+  const int more = stays.yes > 0 && stays.no > 0 ? rule.chances : 0;
+  const Votes::Result result = stays.By({rule.stays + more, rule.recoveries + more});
   if (result == Votes::Result::kNo) series.answer = Answer::kRefuted;
   if (result == Votes::Result::kUnknown) series.answer = Answer::kUnclear;
   // The first system goes alone: most of what stayed by chance or as a slow backlog ends there.
-  return stays.yes == 0 ? 1 : std::max(0, rule.stays - stays.yes);
+  return stays.yes == 0 ? 1 : std::max(0, rule.stays + more - stays.yes);
 }
 
 // From the beginning of the trigger to the end of the watch. Only the course tells how long a restart or a command took.

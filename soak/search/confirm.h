@@ -21,6 +21,7 @@ namespace csnake::soak {
 struct Rule {
   int stays = kFresh;  // So many systems have to stay down,
   int recoveries = 1;  // unless so many come back first.
+  int chances = 0;     // Beside systems that stay down, so many more may come back. As many more must then stay down.
   int controls = kFresh;
   int excused = 1;                         // So many controls may fail by chance. Then twice as many are made.
   bool lost_stays = false;                 // A lost process or a frozen system counts as staying down.

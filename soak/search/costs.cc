@@ -229,7 +229,7 @@ class Chooser {
     for (const Reached& one : subject_.survey.reached)
       if (one.trigger.fault == loop) roles = std::max(roles, one.roles.size()) + (&one == &reached ? 0 : 1);
     // Tests have shown that a failure gives the loop of a stitched cycle more work, however seldom it runs today.
-    const double weight = WeightOf(loop) * (IsStitched(loop) ? 1 : std::min(1.0, busy)) /
+    const double weight = WeightOf(loop) * (options_.IsFirst(loop) ? 1 : std::min(1.0, busy)) /
                           std::sqrt(static_cast<double>(roles)) * (reached.of_load ? kUnlikely : 1);
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::find_first_of(reached.roles, awaited_) != reached.roles.end();
@@ -289,12 +289,10 @@ class Chooser {
   }
 
  private:
-  bool IsStitched(const Fault& loop) const { return std::ranges::count(options_.first, loop) > 0; }
-
   // A loop grows with the data, and a call with a slower device. A handler mostly leads to one of them.
   double WeightOf(const Fault& loop) const {
     const model::Site* site = catalogue_.Find(loop.site);
-    if (IsStitched(loop)) return kLikely;
+    if (options_.IsFirst(loop)) return kLikely;
     return site != nullptr && model::IsHandler(*site) ? kLetDown : 1;
   }
 

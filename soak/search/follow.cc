@@ -216,15 +216,10 @@ class Follower {
       return outage_.series.answer = watched;
     const bool is_real = IsAsConfigured() || outage_.condition.clock_factor > 1 ||
                          Has([](const Trial& one) { return model::Repeats(one.role) && one.clock == Clock::kReal; });
-    Rule rule{.clock = is_real ? Clock::kReal : Clock::kSimulated,
+    Rule rule{.chances = IsAsConfigured() ? 1 : 0,
+              .clock = is_real ? Clock::kReal : Clock::kSimulated,
               .watches_long = !IsAsConfigured() || fastest_ == Clock::kReal};
     outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);
-    // Some outages come only in most systems. One recovery among them takes one more system that stays down.
-    if (IsAsConfigured() && outage_.series.answer == Answer::kRefuted && !outage_.series.stayed.empty()) {
-      ++rule.stays;
-      ++rule.recoveries;
-      outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);
-    }
     if (!IsAsConfigured() && outage_.series.answer == Answer::kOpen) {
       outage_.further = std::move(outage_.series.missing);
       // The system that first stayed down has been another one.

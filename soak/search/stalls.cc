@@ -151,10 +151,9 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
         std::ranges::any_of(table.Row({}, one.trigger), is_long))
       continue;
     // An error that the code decides on without its reason confirms nothing, but it puts a stitched cycle to the test.
-    const bool is_stitched = std::ranges::count(options.first, one.trigger.fault) > 0;
     const double promise = one.trigger.IsFromOutside() ? kUnlikely : kUnlikely * kUnlikely;
     if (one.roles.empty())
-      want(is_stitched ? kMoved : promise, one.trigger, kStallNs.back());
+      want(options.IsFirst(one.trigger.fault) ? kMoved : promise, one.trigger, kStallNs.back());
     else if (std::ranges::count(first, &one) == 0)
       want(kUnlikely, one.trigger, BeyondTimeOutsNs(one, margins, subject.survey.clock));
   }

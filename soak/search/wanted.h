@@ -1,6 +1,7 @@
 // soak/search/wanted.h — what the steps of the search are given, and how they ask for a trial.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <optional>
 #include <set>
@@ -33,6 +34,8 @@ struct SweepOptions {
   bool required_only = false;   // As configured, nothing else is tried, but its outages are confirmed and explained.
   std::vector<model::Trigger> order = {};    // Of the required set, without lengths. The others follow.
   model::Clock clock = model::Clock::kReal;  // That each soak tries first.
+
+  bool IsFirst(const std::optional<model::Fault>& fault) const { return std::ranges::count(first, fault) > 0; }
 };
 
 bool IsChosen(const model::Trigger& trigger, const SweepOptions& options);
