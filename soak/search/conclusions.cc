@@ -125,6 +125,17 @@ void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Con
   });
 }
 
+// Two loops of one function lead a reader to one place, so other functions come before the second.
+void LeadWithEachFunction(const model::Catalogue& catalogue, std::vector<Rate>& work) {
+  std::set<FunctionId> named;
+  std::set<Fault> again;
+  for (const Rate& rate : work)
+    if (const model::Site* loop = catalogue.Find(rate.fault.site);
+        loop != nullptr && loop->function && !named.insert(loop->function).second)
+      again.insert(rate.fault);
+  std::ranges::stable_partition(work, [&](const Rate& rate) { return !again.contains(rate.fault); });
+}
+
 void AddRates(const model::Catalogue& catalogue, const Series& series, const Trials& cured,
               model::Confirmation& outage) {
   const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
@@ -145,6 +156,7 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
                            [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
   LeadWithWorker(catalogue, all, outage.work);
   RankWork(lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
+  LeadWithEachFunction(catalogue, outage.work);
   const auto function = [&](const Fault& fault) {
     const model::Site* site = catalogue.Find(fault.site);
     return site != nullptr ? site->function : FunctionId{};

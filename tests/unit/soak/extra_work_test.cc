@@ -70,6 +70,19 @@ TEST_F(SecondCost, OfTwoCuredLoopsTheOneThatIsSlowerTodayComesFirst) {
   }
 }
 
+TEST_F(SecondCost, ASecondLoopOfOneFunctionComesBehindTheLoopsOfOthers) {
+  constexpr Fault kSync{kSyncLoop, Kind::kDelay};
+  Repeat(true);
+  Repeat(true, kSync);
+  for (const auto& [twin, other] : {std::pair(kJob, kSync), {kSync, kJob}}) {
+    model::Catalogue catalogue = SimulatedCatalogue();
+    catalogue.sites.at(kServeLoop).function = catalogue.sites.at(twin.site).function = {9};
+    const auto work = Conclude(catalogue, trials_).confirmed.at(0).work;
+    EXPECT_EQ(std::pair(work.at(0).fault, work.at(1).fault), std::pair(kServe, other));
+    EXPECT_EQ(std::ranges::count(work, twin, &model::Rate::fault), 1);
+  }
+}
+
 TEST_F(SecondCost, LoopsThatNeverMeetAreOneFindingIfTheFailureRepeatsTheSameOtherWork) {
   constexpr Fault kRestart{kTickLoop, Kind::kDelay}, kCopy{kSyncLoop, Kind::kDelay};
   Repeat(true);

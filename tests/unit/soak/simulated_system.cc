@@ -349,6 +349,7 @@ model::Catalogue SimulatedCatalogue() {
     add(time, Kind::kDetector, Checks::kTime);
   add(kTrimLimit, Kind::kDetector, Checks::kLimit);
   add(kLateState, Kind::kDetector, Checks::kState);
+  for (const model::SiteId apart : {kJobLoop, kSyncLoop}) catalogue.sites.at(apart).function = {apart.value};
   return catalogue;
 }
 
