@@ -43,7 +43,9 @@ bool IsUnhealthy(const Trial& control) {
   // An earlier release also said "does not come back" of errors alone.
   if (control.outcome == Outcome::kDown && (!control.earlier || control.persists.empty() || !control.stopped.empty()))
     return true;
-  return control.health ? !control.health->back : !control.earlier && HasExtraWork(control);
+  if (control.health) return !control.health->back;
+  // One that was overloaded before its watch began has neither health nor anything that persists.
+  return !control.earlier && (control.persists.empty() || HasExtraWork(control));
 }
 
 std::set<Fault> OrdinaryFailures(const Trials& trials) {
