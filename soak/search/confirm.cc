@@ -184,7 +184,7 @@ model::Result<Asked> Ask(const model::SoakSetup& setup, const model::Trigger& tr
     auto trial = make(with != series.missing.end() ? *with : series.missing.front());
     if (!trial) return std::unexpected(trial.error());
     trial->made_ns = static_cast<int64_t>(made.size());
-    if (trial->role == TrialRole::kConfirm) asked.last = *trial;
+    if (model::Repeats(trial->role)) asked.last = *trial;
     trials.push_back(&made.emplace_back(*std::move(trial)));
   }
 }

@@ -3,7 +3,8 @@
 //   soak_map PLAIN REPAIRED [CYCLE...] > map.yml        both are folders of a target that was built with the wrappers
 //
 // It tries three rates, the cycle's own stall at two lengths, each restart, and costs from overload downwards. It stops at
-// the first scenario that stays down with the cycle's own time-out or limit while its control stays healthy.
+// the first scenario that stays down with the cycle's own time-out or limit. As for a finding, that outage has to outlast a
+// long watch, and a control has to stay healthy for just as long.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <string>
@@ -27,6 +29,7 @@
 #include "soak/judge/trials.h"
 #include "soak/run/real_world.h"
 #include "soak/run/recorder.h"
+#include "soak/search/confirm.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -78,12 +81,16 @@ class Build {
   void EndSystem() { recorder_.EndSystem(); }
 
   Trial Make(const model::Condition& condition, const Trigger& trigger, TrialRole role = TrialRole::kSweep) {
-    const TrialPlan plan{{setup_.name, {}, condition}, trigger, role, {}, 0, survey_.clock};
+    return Make({{setup_.name, {}, condition}, trigger, role, {}, 0, survey_.clock});
+  }
+
+  Trial Make(const TrialPlan& plan) {
     Trial trial = Judge(Must(recorder_.Record(plan)));
     std::string failures;
     for (const Fault& fault : trial.failures) failures += " " + NameOf(fault);
-    fmt::print(stderr, "  {} {}: {} after {} s, health {:.0f}{}\n", ToName(role), Told(condition, trigger),
-               ToName(trial.outcome), trial.watched_ns / kSecond, trial.health ? trial.health->after : 0, failures);
+    fmt::print(stderr, "  {} {}: {} after {} s, health {:.0f}{}\n", ToName(plan.role),
+               Told(plan.setup.condition, plan.trigger), ToName(trial.outcome), trial.watched_ns / kSecond,
+               trial.health ? trial.health->after : 0, failures);
     return trial;
   }
 
@@ -149,9 +156,11 @@ class Mapper {
   }
 
  private:
-  bool NeedsTrigger(const Trial& trial) {
-    const Trial control = build_.Make(trial.setup.condition, {.length_ns = kLengthsNs[0] / 2}, TrialRole::kControl);
-    return !IsUnhealthy(control) && !Shows(control) && control.outcome != Outcome::kNotMade;
+  bool Lasts(const Trial& seen) {
+    const Rule rule{.stays = 1, .controls = 1, .excused = 0, .clock = seen.clock, .watches_long = true};
+    const Asked asked =
+        Must(Ask(seen.setup, seen.trigger, rule, [&](const TrialPlan& plan) { return build_.Make(plan); }));
+    return asked.answer == Answer::kConfirmed && Shows(asked.last);
   }
 
   std::vector<Trigger> Restarts() const {
@@ -169,7 +178,10 @@ class Mapper {
       if (trial.outcome == Outcome::kRecovered) break;
       if (Shows(trial)) stayed.push_back(std::move(trial));
     }
-    return !stayed.empty() && NeedsTrigger(stayed.back()) ? std::optional(stayed.back()) : std::nullopt;
+    // The lowest cost may be a slow recovery, and the next is the last at which a control is likely to stay healthy.
+    for (const Trial& trial : stayed | std::views::reverse | std::views::take(2))
+      if (Lasts(trial)) return trial;
+    return std::nullopt;
   }
 
   std::optional<Trial> OfBusyLoop(const Trigger& stall) {
@@ -208,7 +220,7 @@ class Mapper {
                                    .cost_ns = RoundLevel(static_cast<double>(length_ns) / work->iterations),
                                    .recovery_ns = std::min(length_ns, kLengthsNs[1])},
                                   trigger);
-        if (Shows(trial) && NeedsTrigger(trial)) return trial;
+        if (Shows(trial) && Lasts(trial)) return trial;
       }
     }
     return std::nullopt;
@@ -236,7 +248,7 @@ int Map(const std::vector<std::string>& words) {
     Mapper mapper(plain, cycle);
     if (const std::optional<Trial> found = mapper.Search()) {
       const model::Condition& condition = found->setup.condition;
-      const Trial fixed = repaired.Make(condition, found->trigger, TrialRole::kConfirm);
+      const Trial fixed = repaired.Make(condition, found->trigger, TrialRole::kLongWatch);
       const bool has_verdict = fixed.outcome == Outcome::kRecovered || fixed.outcome == Outcome::kStayed;
       fmt::print("{}: {{{}, repaired: {}}}\n", cycle.id, plain.Told(condition, found->trigger),
                  !has_verdict                                  ? ToName(fixed.outcome)
