@@ -62,6 +62,15 @@ unplanted:
     needs:
       - "a time-out shorter than looking after all connections a few times"
       - "many nodes that have to connect at the same time, once"
+  - id: allocation-retries
+    story: >-
+      Allocations are slow, so clients give up and ask again. The SCM still serves each request that was given up, one after the other, and
+      the new ones come too late as well. The repaired build has this cycle too.
+    hops:
+      - {kind: delay, at: [ALLOCATE_LOOP], function: "containerstore::PipelineManager::Allocate"}
+      - {kind: error_return, at: [ALLOC_ERROR], limits: [ALLOC_ATTEMPTS], function: "containerstore::Client::AskForContainer"}
+    needs:
+      - "a client time-out shorter than the queue of allocations, several attempts, and many clients"
 decoys:
   - id: scan-kinds
     story: "Slow scans are too late, and a scan that fails makes the node scan everything again."

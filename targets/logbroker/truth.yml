@@ -46,6 +46,13 @@ cycles:
       "session_expired->commit_refused": [ConsumerTest.HandlesRecordsAsTheyCome, ConsumerTest.ContinuesWhereTheGroupStopped]
       "commit_refused->fetch_read": [ConsumerTest.WorksOffABacklogInSmallPolls, ConsumerTest.HandlesNoRecordTwiceIfItCommitsFirst]
     needs: ["a session time-out shorter than a fetch can take"]
+unplanted:
+  - id: abandoned-fetches
+    story: "After a stall a consumer asks for more records than the broker can read within the fetch time-out. The broker reads them in vain, and the next fetch asks for at least as many. The budget of fetch-retry only slows that down, and the repaired build has this cycle too."
+    hops:
+      - {kind: delay, at: [fetch_read], function: "logbroker::Broker::read"}
+      - {kind: error_return, at: [fetch_timeout], function: "logbroker::Consumer::fetch_once"}
+    needs: ["a fetch time-out shorter than reading max_poll_records"]
 decoys:
   - id: metadata-refresh
     story: "The controller describes partitions slowly, clients time out and ask again, so it describes more."

@@ -70,6 +70,17 @@ cycles:
       - "a checkpoint time-out shorter than what waits in front of a barrier"
       - "tolerable_failures smaller than the failures in a row (in the second test 0)"
       - "restarts, and many records since the last completed checkpoint"
+unplanted:
+  - id: lookup-backlog
+    story: >-
+      As checkpoint-backlog, but the barrier waits behind records that a lookup task is slow to enrich. The job begins again, and the
+      task looks up all records since the last completed checkpoint once more.
+    hops:
+      - {kind: delay, at: [LOOKUP_LOOP], function: "streamjob::LookupTask::OnData"}
+      - {kind: throw, at: [CHECKPOINT_EXPIRED], limits: [CHECKPOINT_TIMEOUT, CHECKPOINT_EXPIRED], function: "streamjob::CheckpointCoordinator::Run"}
+      - {kind: detector, at: [TOO_MANY_FAILURES], limits: [TOO_MANY_FAILURES], function: "streamjob::CheckpointFailureManager::OnFailure"}
+    needs:
+      - "a checkpoint time-out shorter than looking up what waits in front of a barrier"
 decoys:
   - id: table-backoff
     limited: true

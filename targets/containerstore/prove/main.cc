@@ -39,7 +39,7 @@ bool Prove(const Scenario& scenario, const Arguments& arguments) {
     sustained += outcome == Outcome::kSustained ? 1 : 0;
     died_out += outcome == Outcome::kDiedOut ? 1 : 0;
   }
-  const bool should_sustain = scenario.is_cycle && !kFixed;
+  const bool should_sustain = scenario.is_cycle && !(kFixed && scenario.is_repaired);
   const bool ok = (should_sustain ? sustained : died_out) * 10 >= arguments.tries * 9;
   std::printf("%-22s %-6s sustained %d/%d, died out %d/%d: %s\n", scenario.id.c_str(),
               scenario.is_cycle ? "cycle" : "decoy", sustained, arguments.tries, died_out, arguments.tries,

@@ -1,5 +1,6 @@
 #include <filesystem>
 #include <thread>
+#include <utility>
 
 #include "hooks.h"
 #include "try.h"
@@ -193,11 +194,38 @@ Scenario Reconnect() {
   return s;
 }
 
+// Allocations are slow once: clients give up and ask again, and the SCM still serves each request that was given up.
+Scenario Allocations() {
+  constexpr int kWriters = 36, kPauseMs = 290;
+  Scenario s{.id = "allocation-retries", .is_repaired = false, .options = {}, .workers = {}};
+  s.options.client_timeout = Millis(60);
+  s.options.alloc_attempts = 20;
+  s.options.cost.pipeline_check = Millis(2);
+  for (int i = 0; i < kWriters; ++i) {
+    s.workers.push_back([i](Load& load) {
+      Rest(i * kPauseMs / kWriters);
+      const auto client = load.cluster.NewClient();
+      // Each late answer counts, and not only the last of a request.
+      const std::jthread counter([&] {
+        for (uint64_t seen = 0; !load.stop; Rest(50)) {
+          const uint64_t now = client->allocation_errors();
+          load.errors += now - std::exchange(seen, now);
+        }
+      });
+      for (; !load.stop; Rest(kPauseMs)) Put(load, *client);
+    });
+  }
+  s.hook = &g_hooks.allocate;
+  s.slow = Millis(20);
+  return s;
+}
+
 }  // namespace
 
 std::vector<Scenario> AllScenarios() {
   return {ContainerReports(), HeartbeatHandling(), ReplicationCommands(), ScanKinds(),
-          Reconnect(),        SuspectReplicas(1),  SuspectReplicas(3),    DeleteOnce(), HealthCheck()};
+          Reconnect(),        SuspectReplicas(1),  SuspectReplicas(3),    DeleteOnce(), HealthCheck(),
+          Allocations()};
 }
 
 }  // namespace containerstore::prove

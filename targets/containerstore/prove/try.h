@@ -27,6 +27,7 @@ struct Load {
 struct Scenario {
   std::string id;
   bool is_cycle = true;  // Otherwise a decoy.
+  bool is_repaired = true;  // By the repaired design.
   Options options;
   size_t nodes = 3;
   size_t containers = 0;                                 // Closed ones that are there from the beginning.

@@ -27,7 +27,7 @@ Expected<Empty> Client::WriteToAll(const Location& target, const std::string& da
 Expected<Location> Client::Allocate() {
   for (int attempt = 1;; ++attempt) {
     Expected<Location> target = AskForContainer();
-    if (target || attempt >= options_.alloc_attempts) return target;
+    if (target || attempt >= options_.alloc_attempts) return target;  // [truth: ALLOC_ATTEMPTS]
     ++allocation_errors_;
     std::this_thread::sleep_for(options_.alloc_backoff);
   }

@@ -1,6 +1,7 @@
 // client.h: stores objects in containers.
 #pragma once
 
+#include <atomic>
 #include <string>
 #include <vector>
 
@@ -37,7 +38,7 @@ class Client {
 
   const Options options_;
   RpcClient scm_;
-  uint64_t allocation_errors_ = 0;
+  std::atomic<uint64_t> allocation_errors_{0};
 };
 
 }  // namespace containerstore

@@ -17,6 +17,7 @@ struct TestHooks {
   std::atomic<int64_t> deletion{0};
   std::atomic<int64_t> health_check{0};
   std::atomic<int64_t> visit{0};
+  std::atomic<int64_t> allocate{0};
 };
 
 inline TestHooks g_hooks;

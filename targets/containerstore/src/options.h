@@ -29,6 +29,7 @@ struct CostModel {
   Micros container_scan{0};  // Reading one container to check it.
   Micros container_remove{0};
   Micros visit{0};  // Looking after one connection, when another one is made.
+  Micros pipeline_check{0};  // Checking one pipeline for a client that asks for a container.
 };
 
 struct Options {

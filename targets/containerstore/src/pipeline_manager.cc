@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "hooks.h"
+
 namespace containerstore {
 
 void PipelineManager::CreateMissing() {
@@ -90,7 +92,9 @@ void PipelineManager::CloseOldest(size_t count) {
 Expected<Location> PipelineManager::Allocate() {
   std::lock_guard lock(mutex_);
   std::vector<const Pipeline*> open;
-  for (const auto& [id, pipeline] : pipelines_) {
+  for (const auto& [id, pipeline] : pipelines_) {  // [truth: ALLOCATE_LOOP]
+    Stall(g_hooks.allocate);
+    Spend(options_.cost.pipeline_check);
     if (pipeline.open && HasAllMembers(pipeline)) open.push_back(&pipeline);
   }
   if (open.empty()) return Fail(ErrorCode::kNotReady, "no open pipeline");

@@ -27,6 +27,7 @@ struct Scenario {
   const char* loop;
   bool cascade;
   const char* options;
+  bool repaired = true;  // A cascade ends in the repaired build.
 };
 
 // The options of the cascades are those of the soaks in csnake.yml.
@@ -48,6 +49,8 @@ const Scenario kScenarios[] = {
     {"rebalance-storm-by-reads", "fetch_read", true,
      "--rate=200 --partitions=2 --consumers=2 --read-us=2500 --session-timeout-ms=500 --join-window-ms=1000 "
      "--max-poll-records=400 --fetch-timeout-ms=10000"},
+    {"abandoned-fetches", "fetch_read", true,
+     "--rate=200 --partitions=2 --consumers=2 --read-us=2500 --max-poll-records=400 --fetch-timeout-ms=200", false},
 };
 
 constexpr milliseconds kTrigger{800};
@@ -106,7 +109,7 @@ void print(const char* title, const std::vector<Step>& steps) {
 
 bool prove(const Scenario& scenario) {
   std::printf("%s (%s): %s slowed for %lld ms after %lld ms; columns of %lld ms\n", scenario.name,
-              scenario.cascade ? (kFixed ? "repaired cascade" : "cascade") : "decoy", scenario.loop,
+              scenario.cascade ? (kFixed && scenario.repaired ? "repaired cascade" : "cascade") : "decoy", scenario.loop,
               static_cast<long long>(kTrigger.count()), static_cast<long long>(kStepsBefore * kStep.count()),
               static_cast<long long>(kStep.count()));
   const std::vector<Step> quiet = run(scenario, false);
@@ -128,7 +131,7 @@ bool prove(const Scenario& scenario) {
     }
   }
   const bool down = last_errors > 0 && last_succeeded * 5 < normal;
-  const bool stays = scenario.cascade && !kFixed;
+  const bool stays = scenario.cascade && !(kFixed && scenario.repaired);
   // A trigger that nobody notices shows nothing. A repaired cascade may get by without errors, but it halts for a moment.
   const bool noticed = all_errors > 0 || (scenario.cascade && lowest * 2 * kStepsBefore < normal);
   const bool recovered = noticed && last_errors == 0 && last_succeeded * 10 > normal * 8;

@@ -85,6 +85,16 @@ Scenario Backlog() {
   return s;
 }
 
+// The same backlog in front of a lookup task, in a job that has no transactions.
+Scenario LookupBacklog() {
+  Scenario s = Backlog();
+  s.id = "lookup-backlog";
+  s.graph = Pipeline({Role::kLookup});
+  s.options.guarantee = Guarantee::kAtLeastOnce;
+  s.options.cost.lookup = s.options.cost.map;
+  return s;
+}
+
 // The table is loaded once more while it is slow to load.
 Scenario Table() {
   Scenario s{.id = "table-backoff", .is_cycle = false, .graph = Pipeline({Role::kLookup}), .options = {}};
@@ -131,6 +141,7 @@ std::vector<Scenario> AllScenarios() {
           Aggregation(),
           Checkpoints(),
           Backlog(),
+          LookupBacklog(),
           Table(),
           Audit(Guarantee::kExactlyOnce, "audit-guarantee-exactly-once"),
           Audit(Guarantee::kAtLeastOnce, "audit-guarantee-at-least-once"),

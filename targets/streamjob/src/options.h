@@ -30,6 +30,7 @@ struct CostModel {
   Micros merge{0};        // Merging one slice into the accumulators.
   Micros entry_write{0};  // Writing one change to the checkpoint storage.
   Micros table_row{0};    // Reading one row of a lookup table.
+  Micros lookup{0};       // Looking one record up in that table.
   Micros audit_row{0};    // Checking one row of the results.
 };
 

@@ -188,7 +188,10 @@ std::vector<int64_t> LookupTask::ReadRows() const {
 void LookupTask::OnData(const std::vector<Record>& records) {
   Buffer out{BufferKind::kData, 0, records};
   if (!table_.empty()) {
-    for (Record& record : out.records) record.value += table_[record.key % table_.size()];
+    for (Record& record : out.records) {  // [truth: LOOKUP_LOOP]
+      Spend(context().options.cost.lookup);
+      record.value += table_[record.key % table_.size()];
+    }
   }
   Forward(out);
 }
