@@ -43,15 +43,18 @@ void PrintFolded(const std::string& text) { Print(isatty(STDOUT_FILENO) ? report
 
 std::string Summary(const campaign::Analysis& analysis) {
   const auto& findings = analysis.findings;
+  const auto notes = static_cast<size_t>(std::ranges::count_if(findings.clusters, [&](const model::Cluster& one) {
+    return one.confirmation && findings.confirmations[*one.confirmation].IsNote();
+  }));
+  const std::string found = report::Counted(findings.ReportedClusters() - notes, "finding") +
+                            (notes > 0 ? " and " + report::Counted(notes, "note") + " on spare capacity" : "");
   if (analysis.experiments == 0 && analysis.trials > 0)
-    return fmt::format("{} from {}\n", report::Counted(findings.ReportedClusters(), "finding"),
-                       report::Counted(analysis.trials, "soak trial"));
+    return fmt::format("{} from {}\n", found, report::Counted(analysis.trials, "soak trial"));
   return fmt::format(
       "{}, and {} more that are doubtful, damped or recover; {} among {}, from {} experiments ({} "
       "statistical tests){}\n",
-      report::Counted(findings.ReportedClusters(), "finding"), findings.clusters.size() - findings.ReportedClusters(),
-      report::Counted(findings.cycles.size(), "cycle"), report::Counted(findings.edges.size(), "edge"),
-      analysis.experiments, analysis.tests,
+      found, findings.clusters.size() - findings.ReportedClusters(), report::Counted(findings.cycles.size(), "cycle"),
+      report::Counted(findings.edges.size(), "edge"), analysis.experiments, analysis.tests,
       findings.complete ? "" : "; the search reached its bound, there may be more");
 }
 

@@ -81,9 +81,10 @@ std::string VerdictWithoutOutage(const soak::Report& report) {
 
 std::string VerdictOf(const soak::Report& report) {
   const soak::Conclusions& found = report.conclusions;
-  const auto conditional =
-      static_cast<size_t>(std::ranges::count_if(found.confirmed, &model::Confirmation::IsConditional));
-  const size_t confirmed = found.confirmed.size() - conditional;
+  const auto count = [&](auto test) { return static_cast<size_t>(std::ranges::count_if(found.confirmed, test)); };
+  const size_t notes = count(&model::Confirmation::IsNote);
+  const size_t conditional = count(&model::Confirmation::IsConditional) - notes;
+  const size_t confirmed = found.confirmed.size() - conditional - notes;
   const bool open = std::ranges::any_of(found.unconfirmed, IsAsConfigured);
   if (confirmed > 0)
     return fmt::format("{} confirmed{}.", report::Counted(confirmed, "outage"),
@@ -92,6 +93,8 @@ std::string VerdictOf(const soak::Report& report) {
     return fmt::format("{} found: the system does not recover under a stress setting.{}",
                        report::Counted(conditional, "conditional outage"),
                        open ? " It also stayed down as configured: `csnake soak` goes on with that." : "");
+  if (notes > 0 && !open)
+    return fmt::format("The system stays down only near its capacity, which gives {}.", report::Counted(notes, "note"));
   if (found.unconfirmed.empty()) return VerdictWithoutOutage(report);
   return fmt::format("No outage is confirmed yet, but the system stayed down{}: `csnake soak` goes on with it.",
                      open ? "" : " under a stress setting");
@@ -112,7 +115,8 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : report.conclusions.confirmed)
-    text += fmt::format("\n{}: {}\n", report::VerdictNameOf(outage), report::Tell(catalogue, outage, width));
+    text += fmt::format("\n{}: {}\n", outage.IsNote() ? "note" : report::VerdictNameOf(outage),
+                        report::Tell(catalogue, outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
     text +=
         fmt::format("stayed down, not {} yet: after {}: {}\n", IsAsConfigured(outage) ? "confirmed" : "repeated",

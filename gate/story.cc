@@ -108,6 +108,7 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     // Clusters that share a cycle may have outages of both kinds.
     story.verdict = outage.IsConditional() ? model::Verdict::kConditional : model::Verdict::kConfirmed;
     if (outage.IsConditional()) story.condition = ConditionOf(catalogue, outage);
+    story.is_note = outage.IsNote();
     story.keeps = KeepsOf(catalogue, outage.persists);
     story.margin = MarginOf(catalogue, outage.setup, outage.trigger);
     story.margin->survived_ms = outage.recovered_ns * outage.setup.condition.clock_factor / kMillisecond;

@@ -54,6 +54,7 @@ struct Story {
   std::optional<Place> amplifier = {};    // Only of an outage without a line to repair.
   // The baseline file does not hold the rest.
   bool open = false;                         // An outage that knock-outs may still show to be damage.
+  bool is_note = false;                      // model::Confirmation::IsNote()
   std::vector<std::string> former_ids = {};  // former_ids.h
 
   bool operator==(const Story&) const = default;

@@ -151,8 +151,9 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
   }
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? one.status == Status::kNew : finding.expired;
-  finding.fatal = open && (rules.Has("new-" + std::string(VerdictName(finding.story))) ||
-                           FailsAsCycle(finding, known, tried, rules));
+  const bool is_forbidden = rules.Has("new-" + std::string(VerdictName(finding.story))) && !finding.story.is_note;
+  finding.fatal = open && (is_forbidden || FailsAsCycle(finding, known, tried, rules));
+  if (finding.story.is_note && finding.note.empty()) finding.note = "it is only a note on spare capacity";
   return finding;
 }
 

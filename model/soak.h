@@ -266,6 +266,8 @@ struct Vulnerability {
 
   // The share of its capacity from which the system is vulnerable; 0: at any load. Findings are ranked by it.
   double Share() const { return capacity > 0 ? stays_from / capacity : 0; }
+  // It needs over 80 %, as a report rounds it. With a capacity that may be higher, the share may be lower.
+  bool IsNearCapacity() const { return Share() >= 0.805 && bound == Bound::kSystem && !rough; }
   bool operator==(const Vulnerability&) const = default;
 };
 
@@ -308,6 +310,8 @@ struct Confirmation {
     return condition.slowed || condition.clock_factor > 1 ||
            (vulnerability && static_cast<double>(condition.rate) > vulnerability->today);
   }
+  // Almost any system that retries stays down near its capacity. So this one is a note on spare capacity, and no finding.
+  bool IsNote() const { return IsConditional() && vulnerability && vulnerability->IsNearCapacity(); }
   bool operator==(const Confirmation&) const = default;
 };
 

@@ -87,10 +87,9 @@ std::string Title(const Catalogue& catalogue, const Confirmation& outage, bool l
 std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
   if (!outage.IsConditional()) return Title(catalogue, outage, false);
   const std::optional<model::Fault> cause = model::CauseOf(outage);
-  if (!cause)
-    return PremiseOf(catalogue, outage) + ", the system does not recover from " + TriggerOf(catalogue, outage, true);
-  return fmt::format("{}, the {} {}", PremiseOf(catalogue, outage), ConditionOf(catalogue, *cause).Name(),
-                     PartIn("an outage", outage));
+  const std::string premise = (outage.IsNote() ? "Note on spare capacity: " : "") + PremiseOf(catalogue, outage);
+  if (!cause) return premise + ", the system does not recover from " + TriggerOf(catalogue, outage, true);
+  return fmt::format("{}, the {} {}", premise, ConditionOf(catalogue, *cause).Name(), PartIn("an outage", outage));
 }
 
 std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {

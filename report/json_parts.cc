@@ -96,6 +96,7 @@ Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirm
   const model::Condition& condition = outage.setup.condition;
   const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{});
   Json json = outage.IsConditional() ? ConditionFields(catalogue, condition) : Json::object();
+  if (outage.IsNote()) json["near_capacity"] = true;
   if (condition.slowed) json["condition"]["cost_today_ns"] = std::llround(found.today);
   for (const model::Condition& other : outage.other_conditions)
     json["other_conditions"].push_back(ConditionJson(catalogue, other));

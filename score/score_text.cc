@@ -82,6 +82,7 @@ std::string ConditionLine(const ScoredOutage& outage) {
   if (const auto share = ShareOf(outage))
     parts.push_back(
         fmt::format("from {:.0f} % of capacity{}", 100 * *share, outage.vulnerability->rough ? ", roughly" : ""));
+  if (outage.vulnerability && outage.vulnerability->IsNearCapacity()) parts.emplace_back("only a note");
   parts.emplace_back(outage.real ? "true" : outage.decoy_alone ? "a DECOY" : "no known cycle");
   return fmt::format("            conditional: {}\n", fmt::join(parts, "; "));
 }
@@ -138,7 +139,8 @@ Json ConditionJson(const ScoredOutage& outage) {
           {"clock_factor", outage.condition.clock_factor},
           {"stays_from", found ? Json(found->stays_from) : Json()},
           {"share", OrNull(ShareOf(outage))},
-          {"rough", found && found->rough}};
+          {"rough", found && found->rough},
+          {"near_capacity", found && found->IsNearCapacity()}};
 }
 
 Json OutagesJson(const Score& score, Which which) {

@@ -316,9 +316,10 @@ class Session {
       if (as_configured && !outage.missing.empty()) SayIfLong(outage.missing.front());  // The budget may not allow it.
       if (outage.state != State::kConfirmed || !outage.search.missing.empty()) continue;
       whole += outage.condition == setup.condition ? 1 : 0;
-      ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found)) ||
-               (options_.until_found &&
-                !LevelsOf(search.table(), outage.condition, outage.trigger).value_or(Levels()).vulnerability.rough);
+      ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));
+      if (ended_ || !options_.until_found) continue;
+      const auto level = LevelsOf(search.table(), outage.condition, outage.trigger).value_or(Levels()).vulnerability;
+      ended_ = !level.rough && !level.IsNearCapacity();
     }
     if (whole <= std::exchange(announced_[setup], whole)) return;
     ended_ = ended_ || (options_.is_decided && options_.is_decided());

@@ -21,6 +21,9 @@ int64_t OnLadder(double at_least_ns) {
   return 2 * kLongestStallNs;
 }
 
+// Of its second digit.
+double UnitOf(double level) { return std::pow(10, std::max(0.0, std::floor(std::log10(std::max(1.0, level))) - 1)); }
+
 }  // namespace
 
 int64_t Outlasting(int64_t fires_after_ns) { return OnLadder(kOutlasts * static_cast<double>(fires_after_ns)); }
@@ -78,9 +81,10 @@ std::vector<Margin> NotFired(const model::Trial& trial) {
 }
 
 int64_t RoundLevel(double level) {
-  const double unit = std::pow(10, std::max(0.0, std::floor(std::log10(std::max(1.0, level))) - 1));
-  return std::max<int64_t>(1, std::llround(std::round(level / unit) * unit));
+  return std::max<int64_t>(1, std::llround(std::round(level / UnitOf(level)) * UnitOf(level)));
 }
+
+int64_t RoundDown(double level) { return RoundLevel(std::floor(level / UnitOf(level)) * UnitOf(level)); }
 
 int64_t PatientNs(model::Clock clock) { return clock == model::Clock::kReal ? kPatientNs : kSimulatedPatientNs; }
 

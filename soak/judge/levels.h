@@ -33,5 +33,7 @@ std::vector<int64_t> ShorterLengths(const model::Trial& trial, bool lasting);
 std::vector<model::Margin> NotFired(const model::Trial& trial);
 
 int64_t RoundLevel(double level);  // To two digits, and at least 1.
+// The same, but never above `level`. An outage at a share that was rounded up to over 80 % would be only a note.
+int64_t RoundDown(double level);
 
 }  // namespace csnake::soak

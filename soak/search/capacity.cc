@@ -90,7 +90,7 @@ void WantRates(const Subject& subject, const Table& table, std::span<const model
   if (capacity.missing) return want(*capacity.missing);
   Condition near{.rate = capacity.rate};
   for (int rung = 0; rung < kRungs && (rung == 0 || table.IsOverloaded(near)); ++rung)
-    near.rate = RoundLevel(kStrain * static_cast<double>(near.rate));
+    near.rate = RoundDown(kStrain * static_cast<double>(near.rate));
   if (near.rate <= capacity.today || table.IsOverloaded(near)) return;
   double speed = 1;
   for (const model::Trigger& trigger : triggers)

@@ -251,7 +251,7 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
 bool IsVariant(const model::Catalogue& catalogue, const Outage& outage, const Distinct& finding) {
   const Outage& known = *finding.outage;
   if (outage.state != State::kConfirmed || known.state != State::kConfirmed || outage.condition.IsNone() ||
-      !known.condition.slowed || !outage.search.prevented_by.empty())
+      !known.condition.slowed || known.is_note || !outage.search.prevented_by.empty())
     return false;
   if (!outage.amplifiers.found.empty()) return !AmplifiesOtherLoop(catalogue, outage, finding);
   const Trial &mine = *outage.series.stayed.front(), &its = *known.series.stayed.front();

@@ -174,7 +174,7 @@ class Ladders {
                                                    : holds_ns * (rungs > 1 ? kCostStep : 1 / kStrain);
     if (rungs >= kRungs || next_ns <= lowest_ns || next_ns > kMostCostNs || fails_ns <= kTippingRatio * holds_ns)
       return std::nullopt;
-    return RoundLevel(next_ns);
+    return holds_ns == 0 ? RoundDown(next_ns) : RoundLevel(next_ns);
   }
 
   void Offer(model::TrialPlan plan, double promise) {

@@ -65,6 +65,9 @@ class Follower {
       outage_.missing.clear();
     }
     if (outage_.state == State::kConfirmed) Explain(catalogue, leads);
+    outage_.is_note =
+        outage_.state == State::kConfirmed && HasSteadyCost() &&
+        LevelsOf(table_, outage_.condition, outage_.trigger).value_or(Levels()).vulnerability.IsNearCapacity();
     return std::move(outage_);
   }
 

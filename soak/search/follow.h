@@ -41,6 +41,7 @@ struct Outage {
   // They look for further lines, or for a first one at the tipping point. No verdict waits for them either.
   std::vector<model::TrialPlan> explaining = {};
   Amplifiers amplifiers = {};
+  bool is_note = false;  // It needs a cost near the capacity. A longer stall or another loop may need less.
 };
 
 // It is confirmed, or may still be.

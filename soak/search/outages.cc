@@ -105,6 +105,7 @@ enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBeg
 Progress ProgressOf(const Outage& outage) {
   const std::vector<model::Prevention>& lines = outage.search.prevented_by;
   if (outage.state != State::kConfirmed) return Progress::kBegun;
+  if (outage.is_note) return Progress::kConfirmed;
   if (lines.empty()) return outage.amplifiers.found.empty() ? Progress::kConfirmed : Progress::kAmplifier;
   return lines.front().jointly ? Progress::kJointLines : Progress::kLine;
 }
@@ -134,6 +135,9 @@ class Sorter {
           failures.empty() != known.failures.empty())
         continue;
       const model::Condition& condition = trial.setup.condition;
+      if (outage.is_note && (outage.condition.slowed != condition.slowed || outage.condition.rate != condition.rate ||
+                             outage.condition.cost_ns > condition.cost_ns))
+        continue;
       if (may_explain && ResistsKnockOuts(outage) &&
           (outage.condition.rate != condition.rate || outage.condition.slowed != condition.slowed ||
            !SameTrigger(outage.trigger, trial.trigger)))

@@ -19,12 +19,15 @@ using model::Trigger;
 
 namespace {
 
-// What was begun is finished. A mere failure in good health mostly comes from a background task that a cost makes worse.
+// What was begun is finished. A mere failure in good health mostly comes from a background task that stress makes worse.
 // Each attempt that has brought no new line lowers the promise, so that one outage cannot take the whole budget.
 double PromiseOf(const Distinct& one) {
   const Outage& outage = *one.outage;
   const Trial& seen = *outage.seen.front();
   const bool is_begun = !outage.series.stayed.empty();
+  // At a higher rate simulated time gains little, so its long watch would take minutes.
+  if (!is_begun && outage.condition.rate > 0 && !outage.condition.slowed && SignsOf(seen) < 2)
+    return kUnlikely * kUnlikely;
   const double signs = is_begun ? kAtOnce : std::array{kUnlikely, kLikely, kAtOnce}.at(SignsOf(seen));
   if (outage.condition.IsNone() || (is_begun && outage.search.is_hopeful)) return signs;
   const int in_vain = one.in_vain + (outage.search.is_hopeful ? 0 : outage.search.trials);
@@ -191,7 +194,7 @@ void SoakSearch::WantConditions(const model::Catalogue& catalogue, std::span<con
   std::map<std::optional<model::Fault>, std::set<int64_t>> settled;
   for (const Distinct& one : distinct_) {
     const Outage& outage = *one.outage;
-    if (!IsLive(outage) || ResistsKnockOuts(outage) || NeedsInjectedError(outage) ||
+    if (!IsLive(outage) || ResistsKnockOuts(outage) || outage.is_note || NeedsInjectedError(outage) ||
         (outage.series.stayed.empty() && (!outage.condition.slowed || SignsOf(*outage.seen.front()) < 2)))
       continue;
     settled[outage.condition.slowed].insert(outage.condition.rate);

@@ -123,6 +123,17 @@ TEST(Conditional, FailsOnlyTheGatesThatAskForIt) {
   EXPECT_TRUE(said.contains("only with injected latency in F1, from 60 % of the capacity")) << said;
 }
 
+TEST(Conditional, ANoteOnSpareCapacityFailsNoGate) {
+  Confirmation near = Outage(kSlowAppend, 0.9);
+  EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({near})), Ending::kPass);
+  EXPECT_EQ(First({}, StoriesWith({near})).note, "it is only a note on spare capacity");
+  EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({Outage(kSlowAppend, 0.804)})), Ending::kFail);
+  near.vulnerability = {.capacity = 10 * kMs, .stays_from = 9 * kMs, .rough = true};
+  EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({near})), Ending::kFail) << "it may need less";
+  near.vulnerability = {.capacity = 10 * kMs, .bound = model::Bound::kMachine, .stays_from = 9 * kMs};
+  EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({near})), Ending::kFail) << "its capacity may be higher";
+}
+
 TEST(Conditional, AStitchedOneIsAsNewAsItsCycle) {
   const Stories now = Stitched(StoriesWith({Outage(kSlowAppend)}));
   EXPECT_EQ(EndingFor("new-plausible", {}, now), Ending::kFail);

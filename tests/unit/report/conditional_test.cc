@@ -90,6 +90,14 @@ TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   EXPECT_TRUE(Has(told, "the same errors with:\n    `NameNode::ApplyReport` (src/name_node.cc:168) 3 ms slower"));
 }
 
+TEST(ConditionalTest, WhatNeedsOverFourFifthsOfTheCapacityIsOnlyANote) {
+  EXPECT_FALSE(SoakIn(UnderCost()).contains("near_capacity"));
+  const Sample near = Changed(UnderCost(), [](auto& found) { found.stays_from = 0.9 * found.capacity; });
+  EXPECT_TRUE(WordsIn(near).starts_with("This is only a note on spare capacity"));
+  EXPECT_TRUE(FindingsOf(near.subject()).at(0).title.starts_with("Note on spare capacity: If "));
+  EXPECT_EQ(SoakIn(near)["near_capacity"], true);
+}
+
 TEST(ConditionalTest, NothingIsSaidOfTodayThatNoTrialShowed) {
   const auto untried = [](model::Vulnerability& found) { found.points.erase(found.points.begin()); };
   EXPECT_TRUE(WordsIn(Changed(UnderCost(), untried)).starts_with("If "));

@@ -70,6 +70,26 @@ TEST(Agenda, ErrorsInGoodHealthWaitTheirTurnExceptInAGate) {
   EXPECT_THAT(roles(true, {}), testing::Contains(TrialRole::kLongWatch));
 }
 
+TEST(Agenda, ErrorsInGoodHealthAtAHigherRateAreWatchedLast) {
+  const std::vector<std::string> conditions = {"rate"};
+  const auto first_role = [&](bool is_healthy) {
+    std::vector<Trial> stored = {{.setup = {.condition = {.rate = 800}},
+                                  .trigger = Simulation::Stall(6),
+                                  .outcome = model::Outcome::kStayed,
+                                  .persists = {kServe}}};
+    stored.front().health = {800, is_healthy ? 800.0 : 0, is_healthy};
+    Agenda agenda({{.setup = {}, .conditions = conditions, .rate = 100}}, stored, {});
+    EXPECT_TRUE(agenda.Take(nullptr));
+    agenda.Surveyed({}, {.clock = model::Clock::kSimulated}, {});
+    std::vector<TrialRole> all;
+    while (const auto task = agenda.Take(nullptr))
+      if (task->plan.role != TrialRole::kControl) all.push_back(task->plan.role);
+    return all.at(0);
+  };
+  EXPECT_EQ(first_role(false), TrialRole::kLongWatch);
+  EXPECT_EQ(first_role(true), TrialRole::kCapacity);
+}
+
 // `first` keeps the system down from 6 s on, and a stall of the loop that then has the extra work from `tips_ns` on.
 // Returns the triggers that fresh systems repeat.
 std::set<model::Trigger> Repeated(const model::Trigger& first, int64_t tips_ns, const SweepOptions& options = {},

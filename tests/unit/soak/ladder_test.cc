@@ -5,6 +5,7 @@
 
 #include "model/process_name.h"
 #include "simulated_system.h"
+#include "soak/judge/levels.h"
 #include "soak/search/costs.h"
 #include "soak/tuning.h"
 
@@ -52,6 +53,12 @@ class Ladder : public testing::Test {
 TEST_F(Ladder, ItClimbsAfterARecovery) {
   EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
   EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
+}
+
+TEST(Rungs, TheFirstIsNeverRoundedUpToOverFourFifthsOfTheCapacity) {
+  EXPECT_EQ(RoundLevel(kStrain * 21'000), 17'000);
+  EXPECT_EQ(RoundDown(kStrain * 21'000), 16'000);
+  EXPECT_EQ(RoundDown(kStrain * 10'000), 8'000);
 }
 
 TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {

@@ -73,6 +73,42 @@ TEST(VulnerableState, AControlEndsAsSoonAsItsCostHasOverloadedTheSystem) {
   EXPECT_GE(Judge(Simulation(kIdle).recorder().Record(plan).value()).watched_ns, 120 * kSecond);
 }
 
+TEST(VulnerableState, AControlThatIsOverloadedBeforeItsWatchBeginsIsUnhealthy) {
+  SimulatedOptions tips = kIdle;
+  tips.tips_s = 20;
+  const model::TrialPlan plan{
+      {"shop", {}, {.slowed = kServe, .cost_ns = 6 * kMillisecond}}, {.length_ns = 60 * kSecond}, TrialRole::kControl};
+  const Trial overloaded = Judge(Simulation(tips).recorder().Record(plan).value());
+  EXPECT_EQ(overloaded.watched_ns, 0);
+  EXPECT_TRUE(IsUnhealthy(overloaded));
+}
+
+// The ramp is said to have ended sooner, so that the outage seems to need nearly all of the capacity.
+TEST(VulnerableState, ANoteOnSpareCapacityHidesNoOutageAtALowerCost) {
+  auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
+  const Confirmation outage = Found(trials).at(0);
+  const int64_t cost_ns = outage.setup.condition.cost_ns;
+  std::erase_if(trials, [&](const Trial& one) {
+    const model::Condition& condition = one.setup.condition;
+    return condition.slowed && one.role != TrialRole::kForce && condition != outage.setup.condition;
+  });
+  Trial lower = *std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role);
+  lower.role = TrialRole::kSweep;
+  lower.setup.condition.cost_ns = cost_ns * 3 / 4;
+  lower.outcome = model::Outcome::kRecovered;
+  trials.push_back(lower);
+  lower.trigger.length_ns *= 4;
+  lower.outcome = model::Outcome::kStayed;
+  trials.push_back(lower);
+  EXPECT_THAT(Conclude(SimulatedCatalogue(), trials).unconfirmed, IsEmpty()) << "a finding stands for it";
+
+  for (Trial& trial : trials)
+    if (trial.borne && trial.trigger.fault == kServe) trial.borne->cost_ns = cost_ns;
+  const Conclusions near = Conclude(SimulatedCatalogue(), trials);
+  EXPECT_TRUE(near.confirmed.at(0).IsNote());
+  EXPECT_EQ(near.unconfirmed.at(0).setup, lower.setup);
+}
+
 // At 93 % of its capacity the backlog of a stall outlasts the knock-out.
 TEST(VulnerableState, AKnockOutCountsWhenTheSystemWasStillCatchingUpAtItsEnd) {
   const model::SoakSetup setup{"shop", {}, {.slowed = kServe, .cost_ns = 9'100'000}};
