@@ -385,8 +385,9 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
   for (const auto& [place, one] : sorted) {
     const Trial& trial = *one->seen.front();
     if (!one->is_begun && trial.setup.condition.slowed && table.IsOverloaded(trial.setup.condition)) continue;
-    if (std::get<Progress>(place) > Progress::kJointLines && sorter.CoversLadder(trial)) continue;
     if (!one->is_begun && trial.outcome != Outcome::kDown && sorter.Covers(one->seen, one->failures, true)) continue;
+    // Near the edge any relief ends an outage, so the line that cured a lower rung need not be this one's.
+    if (std::get<Progress>(place) > Progress::kJointLines && sorter.CoversLadder(trial)) continue;
     if (!one->outage) one->outage = Follow(catalogue, table, one->seen, leads_, fastest);
     const Outage& outage = *one->outage;
     if (outage.state == State::kDamage && !outage.condition.IsNone()) continue;

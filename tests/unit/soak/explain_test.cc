@@ -184,6 +184,41 @@ TEST_F(Explained, AtAnotherRateAKnockOutAtTheLowestCostTellsWhetherTheOutageIsKn
   EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
 }
 
+TEST_F(Explained, AnOutageThatOutlivesTheLineOfALowerRungIsComparedWithTheOtherFindings) {
+  const model::Fault job{kJobLoop, model::Kind::kDelay}, late{kSyncTimeout, model::Kind::kDetector, 1};
+  const model::Confirmation found = Found();
+  const model::Fault line = found.prevented_by.at(0).fault;
+  const int64_t later_ns = trials_.back().made_ns;
+  // A second finding, with another line, at another rate.
+  for (Trial trial : std::vector(trials_)) {
+    if (trial.setup.condition != found.setup.condition) continue;
+    trial.setup.condition.rate = 17;
+    trial.made_ns += later_ns;
+    for (auto* list : {&trial.failures, &trial.persists, &trial.rose, &trial.knocked_out})
+      std::ranges::replace(*list, line, late);
+    trials_.push_back(std::move(trial));
+  }
+  ASSERT_EQ(All().size(), 2U);
+
+  // Both fire under a cost in a third loop. The first line ends only the lower rung.
+  Trial rung = First(TrialRole::kLongWatch);
+  rung.role = TrialRole::kSweep;
+  rung.setup.condition.slowed = job;
+  rung.failures.push_back(late);
+  for (auto* list : {&rung.persists, &rung.rose}) list->insert(list->end(), {late, job});
+  for (const Outcome outcome : {Outcome::kRecovered, Outcome::kStayed}) {
+    rung.setup.condition.cost_ns *= 2;
+    trials_.push_back(rung);
+    Trial& check = trials_.emplace_back(rung);
+    check.role = TrialRole::kKnockOut;
+    check.knocked_out = {line};
+    check.outcome = outcome;
+  }
+  const Table table(Simulation::Setup(), trials_);
+  const model::TrialPlan check{rung.setup, rung.trigger, TrialRole::kKnockOut, {late}};
+  EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(1).checks, testing::Contains(check));
+}
+
 TEST_F(Explained, ATimeOutThatAControlHasNowAndThenCanBeItsLine) {
   const model::Confirmation found = Found();
   const model::Rate line = found.failures.at(0);
