@@ -226,7 +226,8 @@ class Follower {
     if (!IsAsConfigured() && outage_.series.answer == Answer::kOpen) {
       outage_.further = std::move(outage_.series.missing);
       // The system that first stayed down has been another one.
-      rule.stays = IsWatchedLong() && first_.role == TrialRole::kSweep ? 1 : kFewFresh;
+      rule.stays =
+          IsWatchedLong() && std::ranges::count(outage_.seen, TrialRole::kSweep, &Trial::role) > 0 ? 1 : kFewFresh;
       rule.controls = 1;
       rule.excused = 0;
       outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);

@@ -265,11 +265,14 @@ class Sorter {
       return stays;
     }
     if (condition.slowed && OutlivesWithLess(trial, plan.knocked_out)) return true;
-    // Another line has ended it, so it belongs to that one.
-    if (condition.slowed && std::ranges::any_of(table_.Row(condition, trial.trigger), [](const Trial* made) {
-          return !made->knocked_out.empty() && made->outcome == Outcome::kRecovered;
-        }))
-      return true;
+    // Another line has ended it, so it belongs to the finding that has that one. A finding's first line may have changed.
+    for (const Trial* made : table_.Row(condition, trial.trigger))
+      if (condition.slowed && !made->knocked_out.empty() && made->outcome == Outcome::kRecovered) {
+        const bool is_its = made->knocked_out.size() == 1 &&
+                            std::ranges::count(known.lines, made->knocked_out.front(), &model::Prevention::fault) > 0;
+        if (is_its) known.cured.push_back(&trial);
+        return !is_its;
+      }
     known.checks.push_back(plan);
     return false;
   }

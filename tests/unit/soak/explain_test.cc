@@ -85,6 +85,17 @@ TEST_F(Explained, LinesThatPreventItTogetherStayWhenAnotherDoesSoAlone) {
   EXPECT_EQ(Found().prevented_by, lines);
 }
 
+TEST_F(Explained, AShorterTriggerThatStaysDownTooTakesNoEvidenceAway) {
+  Drop(TrialRole::kConfirm);
+  Drop(TrialRole::kBisect);
+  ASSERT_EQ(All().size(), 1U);
+  Trial shorter = First(TrialRole::kLongWatch);
+  shorter.role = TrialRole::kBisect;
+  shorter.trigger.length_ns /= 2;
+  trials_.push_back(shorter);
+  EXPECT_EQ(All().size(), 1U);
+}
+
 TEST_F(Explained, ACrashAfterAForcedTimeOutIsNoFinding) {
   const Conclusions before = Conclude(catalogue_, trials_);
   First(TrialRole::kForce).outcome = Outcome::kDown;
@@ -217,6 +228,24 @@ TEST_F(Explained, AnOutageThatOutlivesTheLineOfALowerRungIsComparedWithTheOtherF
   const Table table(Simulation::Setup(), trials_);
   const model::TrialPlan check{rung.setup, rung.trigger, TrialRole::kKnockOut, {late}};
   EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(1).checks, testing::Contains(check));
+}
+
+TEST_F(Explained, AnOutageThatItsSecondLineEndsBelongsToIt) {
+  const model::Fault late{kSyncTimeout, model::Kind::kDetector, 1};
+  for (Trial& trial : trials_)
+    if (trial.outcome == Outcome::kStayed)
+      for (auto* list : {&trial.failures, &trial.persists, &trial.rose}) list->push_back(late);
+  for (int repeat = 0; repeat < kFewFresh; ++repeat) KnockOut(kSyncTimeout, TrialRole::kKnockOut);
+  const model::Confirmation found = Found();
+  ASSERT_EQ(found.prevented_by.size(), 2U);
+  const model::Fault second = found.prevented_by.at(1).fault;
+
+  Trial lighter = First(TrialRole::kLongWatch);
+  lighter.role = TrialRole::kSweep;
+  lighter.setup.condition.rate = 17;
+  trials_.push_back(lighter);
+  KnockOut(second.site, TrialRole::kKnockOut).setup = lighter.setup;
+  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
 }
 
 TEST_F(Explained, ATimeOutThatAControlHasNowAndThenCanBeItsLine) {
