@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "model/activity.h"
+#include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/search/calls.h"
 #include "soak/search/stalls.h"
@@ -228,6 +229,8 @@ class Sorter {
   // Whether the outage of `trial` goes on in `made`, which has a knock-out. That makes a system old, and errors which
   // come with age cost no health and bring no work.
   bool Outlives(const Trial& trial, const Trial& made) const {
+    // A line that never fires has no part in a collapse.
+    if (made.note.starts_with(kNotHeld)) return HasLostHealth(made);
     const bool works = made.setup.condition.IsNone() && HasExtraWork(made);
     return Stays(made, table_.Ordinary(made.setup.condition)) &&
            (works || HasLostHealth(made) || (!HasLostHealth(trial) && FeedsSlowedLoop(made)));

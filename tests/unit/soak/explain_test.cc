@@ -230,6 +230,20 @@ TEST_F(Explained, AnOutageThatOutlivesTheLineOfALowerRungIsComparedWithTheOtherF
   EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(1).checks, testing::Contains(check));
 }
 
+TEST_F(Explained, ACollapseInWhichItsLineNeverFiresIsAnother) {
+  Trial lighter = First(TrialRole::kLongWatch);
+  lighter.role = TrialRole::kSweep;
+  lighter.setup.condition.rate = 17;
+  trials_.push_back(lighter);
+  Trial& check = KnockOut(kTimeout, TrialRole::kLongWatch);
+  check.setup = lighter.setup;
+  check.repeat = 0;
+  check.outcome = Outcome::kNotMade;
+  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
+  check.note = kNotHeld;
+  EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
+}
+
 TEST_F(Explained, AnOutageThatItsSecondLineEndsBelongsToIt) {
   const model::Fault late{kSyncTimeout, model::Kind::kDetector, 1};
   for (Trial& trial : trials_)
