@@ -1,8 +1,10 @@
 # A scenario in which the soak `ordinary` stays down, for each cycle of truth.yml. tests/bench/soak_map.cc has the method.
+# These four scenarios had only a short watch and a short control. Searches have found HDFS-17780 and HDFS-17836 at lower costs, and
+# the other two did not stay down in a long watch.
 # "not made": the repaired build kept its health and never ran the slowed loop.
-HDFS-17661: {rate: 8, loop: "src/name_node_monitor.cc:68", cost_ms: 440, trigger: "stall src/name_node_monitor.cc:68", length_s: 32, repaired: recovers}
+HDFS-17661: not reached
 HDFS-17780: {rate: 8, loop: "src/name_node.cc:170", cost_ms: 12, trigger: "stall src/name_node.cc:170", length_s: 8, repaired: stays down}
-HDFS-17660: {rate: 3, loop: "src/data_node.cc:76", cost_ms: 180, trigger: "stall src/data_node.cc:76", length_s: 32, repaired: recovers}
+HDFS-17660: not reached
 HDFS-17838: not reached
 HDFS-17662: not reached
 HDFS-17782: {rate: 50, loop: "src/transfer_queue.cc:48", cost_ms: 5100, trigger: "stall src/name_node_monitor.cc:23", length_s: 16, repaired: not made}
