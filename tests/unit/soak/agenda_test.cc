@@ -73,7 +73,7 @@ TEST(Agenda, ErrorsInGoodHealthWaitTheirTurnExceptInAGate) {
 TEST(Agenda, ErrorsInGoodHealthAtAHigherRateAreWatchedLast) {
   const std::vector<std::string> conditions = {"rate"};
   const auto first_role = [&](bool is_healthy) {
-    std::vector<Trial> stored = {{.setup = {.condition = {.rate = 800}},
+    std::vector<Trial> stored = {{.setup = {"", {}, {.rate = 800}},
                                   .trigger = Simulation::Stall(6),
                                   .outcome = model::Outcome::kStayed,
                                   .persists = {kServe}}};
