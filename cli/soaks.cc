@@ -93,7 +93,7 @@ std::string VerdictOf(const soak::Report& report) {
     return fmt::format("{} found: the system does not recover under a stress setting.{}",
                        report::Counted(conditional, "conditional outage"),
                        open ? " It also stayed down as configured: `csnake soak` goes on with that." : "");
-  if (notes > 0 && !open)
+  if (notes > 0 && found.unconfirmed.empty())
     return fmt::format("The system stays down only near its capacity, which gives {}.", report::Counted(notes, "note"));
   if (found.unconfirmed.empty()) return VerdictWithoutOutage(report);
   return fmt::format("No outage is confirmed yet, but the system stayed down{}: `csnake soak` goes on with it.",
