@@ -170,7 +170,7 @@ std::vector<Compared> Compare(std::span<const Story> before, std::span<const Sto
   for (size_t i = 0; i < now.size(); ++i) {
     const auto old = older[i];
     if (old) (MayFeedItself(now[i]) ? known : died_out)[*old] = true;
-    const bool is_known = old && !LostItsCondition(before[*old], now[i]);
+    const bool is_known = old && !IsNewAgain(before[*old], now[i]);
     if (MayFeedItself(now[i]) && (old || !now[i].doubtful))
       compared.push_back({.status = is_known ? Status::kKnown : Status::kNew, .before = old, .now = i});
   }

@@ -40,6 +40,18 @@ inline bool LostItsCondition(const Story& before, const Story& now) {
   return before.condition && now.margin && !now.condition;
 }
 
+// Of two that are the same: the entry needed nearly all of the capacity, and the outage needs clearly less now.
+inline bool OutgrewItsNote(const Story& before, const Story& now) {
+  return before.condition && now.condition &&
+         model::Vulnerability{.capacity = 1, .stays_from = before.condition->share}.IsNearCapacity() &&
+         IsClearlyNearer(*before.condition, *now.condition);
+}
+
+// Whoever accepted `before` has not accepted `now`.
+inline bool IsNewAgain(const Story& before, const Story& now) {
+  return LostItsCondition(before, now) || OutgrewItsNote(before, now);
+}
+
 // The reported stories of `now` in their order, then those of `before` that are gone. A story that now
 // dies out or recovers is fixed. An older outage without a line to repair is at most one of the outages that have one.
 std::vector<Compared> Compare(std::span<const Story> before, std::span<const Story> now, const Tried& tried);

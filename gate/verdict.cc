@@ -46,6 +46,8 @@ std::string ChangeOf(const Story& before, const Story& now, std::span<const Stor
     return fmt::format("it is {} now; the baseline file lists it only as plausible", model::ToName(now.verdict));
   if (before.condition && !now.condition)
     return "it needs no condition now; the baseline file lists it only with " + KindText(*before.condition);
+  if (OutgrewItsNote(before, now))
+    return "the baseline file lists it only as a note on spare capacity, from " + LevelText(*before.condition);
   if (before.condition) return ShrunkDistance(before, now.id, stories, tried.code);
   if (!now.condition) return ShrunkMargin(before, now);
   const std::string why = WhyNotChecked(before, tried);
@@ -101,8 +103,7 @@ using DecisionsById = std::map<std::string_view, const Decision*>;
 
 const Decision* DecisionAbout(const Compared& one, const Story& story, const Known& known,
                               const DecisionsById& decisions) {
-  // Who lives with an outage under a condition has not decided on the same outage without one.
-  if (one.before && LostItsCondition(known.baseline.stories[*one.before], story)) return nullptr;
+  if (one.before && IsNewAgain(known.baseline.stories[*one.before], story)) return nullptr;
   std::vector<std::string> ids;
   // A new outage under an id of the baseline has another line to repair than the one that was decided on.
   const bool taken =
@@ -147,7 +148,7 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
   if (finding.story.damage) finding.damage = std::ranges::count(stories.first(*one.now), true, &Story::damage);
   if (one.before) {
     finding.note = ChangeOf(known.baseline.stories[*one.before], finding.story, stories, tried);
-    finding.lost_condition = LostItsCondition(known.baseline.stories[*one.before], finding.story);
+    finding.is_new_again = IsNewAgain(known.baseline.stories[*one.before], finding.story);
   }
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? one.status == Status::kNew : finding.expired;
@@ -164,7 +165,7 @@ std::vector<std::string> Unused(const Known& known, std::span<const Finding> fin
   for (const Finding& one : findings) {
     if (one.status == Status::kFixed) continue;
     ids.insert(one.story.id);
-    if (one.lost_condition) used.insert(one.story.id);
+    if (one.is_new_again) used.insert(one.story.id);
     if (one.decision) used.insert(one.decision->id);
   }
   for (const Decision& decision : known.decisions) {

@@ -134,6 +134,18 @@ TEST(Conditional, ANoteOnSpareCapacityFailsNoGate) {
   EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({near})), Ending::kFail) << "its capacity may be higher";
 }
 
+TEST(Conditional, AnAcceptedNoteExcusesNoFinding) {
+  Known known = Committed(StoriesWith({Outage(kSlowAppend, 0.9)}));
+  known.decisions = {{.id = "c-3", .reason = "we keep half of the capacity spare"}};
+  const Stories now = StoriesWith({Outage(kSlowAppend, 0.3)});
+  EXPECT_EQ(EndingFor("new-conditional", known, now), Ending::kFail);
+  EXPECT_EQ(First(known, now).note,
+            "the baseline file lists it only as a note on spare capacity, from 90 % of the capacity");
+  EXPECT_EQ(EndingFor("new-conditional", Committed(now, known), now), Ending::kPass);
+  EXPECT_EQ(EndingFor("new-conditional", known, StoriesWith({Outage(kSlowAppend, 0.75)})), Ending::kPass)
+      << "two searches of one build differ by as much";
+}
+
 TEST(Conditional, AStitchedOneIsAsNewAsItsCycle) {
   const Stories now = Stitched(StoriesWith({Outage(kSlowAppend)}));
   EXPECT_EQ(EndingFor("new-plausible", {}, now), Ending::kFail);
