@@ -18,7 +18,7 @@ add_custom_command(OUTPUT ${library} COMMAND ${CMAKE_COMMAND} "-DTABLES=${table_
 csnake_library(instrument
   SOURCES algorithms.cc call_graph.cc choices.cc classify.cc conditions.cc detectors.cc edits.cc error_sites.cc error_values.cc
           finish.cc function_rewriter.cc goto_loops.cc guards.cc handlers.cc last_calls.cc library_calls.cc library_constructors.cc library_table.cc
-          local_names.cc loop_kinds.cc loops.cc made_values.cc one_parse.cc open_mp.cc parse.cc predicates.cc repetition.cc scope.cc skips.cc slow_calls.cc status_types.cc subjects.cc throwing_calls.cc
+          local_names.cc loop_kinds.cc loops.cc made_values.cc one_parse.cc open_mp.cc parse.cc predicates.cc repetition.cc scope.cc skips.cc slow_calls.cc socket_timeouts.cc status_types.cc subjects.cc throwing_calls.cc
           margin_terms.cc margins.cc result_uses.cc successes.cc switch_facts.cc switch_tests.cc texts.cc words.cc
           detector_sites.cc grounds.cc knock_outs.cc limits.cc unit.cc value_flow.cc waits.cc written_text.cc
           command_line.cc compile_entry.cc compiler.cc diagnostics.cc harness.cc line_repair.cc options.cc precompiled.cc process.cc

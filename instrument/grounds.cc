@@ -159,6 +159,7 @@ void GroundsFinder::Add(const FunctionDecl* function, const Expr* condition, Gro
   const Body& body = BodyOf(function);
   const auto before = body.waits_before.find(condition);
   if (before != body.waits_before.end()) grounds.waits.push_back(before->second);
+  if (const auto receive = sockets_.AskedBy(function, condition)) grounds.waits.push_back(*receive);
   std::set<const Expr*> followed;
   Walk(condition, {body, grounds, followed});
 }

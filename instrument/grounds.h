@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "instrument/scope.h"
+#include "instrument/socket_timeouts.h"
 #include "instrument/subjects.h"
 #include "instrument/waits.h"
 #include "model/role.h"
@@ -36,7 +37,7 @@ struct Grounds {
 // Of one unit.
 class GroundsFinder {
  public:
-  GroundsFinder(const Scope& scope, const Subjects& subjects) : scope_(scope), subjects_(subjects) {}
+  GroundsFinder(const Scope& scope, const Subjects& subjects) : scope_(scope), subjects_(subjects), sockets_(scope) {}
 
   Grounds Of(const clang::FunctionDecl* function, const clang::Expr* condition);
   // Of what a function returns, and of the conditions that choose among its exits.
@@ -69,6 +70,7 @@ class GroundsFinder {
 
   const Scope& scope_;
   const Subjects& subjects_;
+  SocketTimeouts sockets_;
   std::map<const clang::FunctionDecl*, Body> bodies_;
   std::map<const clang::FunctionDecl*, Grounds> results_;
 };

@@ -36,6 +36,7 @@ std::set<std::string> AwaitedIn(const UnitState& unit, const Grounds& grounds) {
 std::pair<std::string, std::string> LongerText(TimedWait::Time time, const std::string& extra, bool cxx) {
   if (time == TimedWait::Time::kChrono) return {"::csnake_longer(0, " + extra + ", ", ")"};
   if (time == TimedWait::Time::kMilliseconds) return {"csnake_longer_ms(" + extra + ", ", ")"};
+  if (time == TimedWait::Time::kOfSocket) return {"csnake_longer_receive(" + extra + ", ", ")"};
   const std::string type = time == TimedWait::Time::kTimespec ? "timespec" : "timeval";
   const std::string hook = "csnake_longer_" + type + "(" + extra + ", ";
   return {cxx ? "static_cast<struct ::" + type + "*>(" + hook : "(" + hook, "))"};

@@ -117,6 +117,7 @@ void FunctionRewriter::TimeWait(const Expr* time, const LongWait& wait, const st
   const clang::CallExpr* call = CallWith(body_, time);
   const bool cxx = unit_.context.getLangOpts().CPlusPlus;
   if (coroutine_ || (call == nullptr && wait.time != TimedWait::Time::kChrono)) return lengthen();
+  if (wait.time == TimedWait::Time::kOfSocket) return lengthen();  // Asking for its time would cost a system call.
   const auto wrap = [this](const Expr* expr, const std::string& before, const std::string& after) {
     unit_.edits.Wrap(OffsetOf(expr->getBeginLoc()), EndOf(expr->getEndLoc()), before, after);
   };

@@ -14,8 +14,8 @@ bool IsTimedWait(const clang::FunctionDecl* callee);
 
 // One call of a timed wait, or one construction of a lock with a time.
 struct TimedWait {
-  enum class Time : uint8_t { kChrono, kMilliseconds, kTimespec, kTimeval };
-  const clang::Expr* argument = nullptr;  // Its time.
+  enum class Time : uint8_t { kChrono, kMilliseconds, kTimespec, kTimeval, kOfSocket };
+  const clang::Expr* argument = nullptr;  // Its time, or the socket that has it.
   Time time = Time::kChrono;
   bool counts = false;  // It returns how many things are ready: 0 after its time, and less when it fails.
 };

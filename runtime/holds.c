@@ -1,5 +1,7 @@
 /* runtime/holds.c — knock-outs (page.h): a site does not take its outcome, or its timed wait is long, in any process. */
+#include <fcntl.h>
 #include <stddef.h>
+#include <sys/socket.h>
 #include <sys/time.h>
 #include <time.h>
 
@@ -88,4 +90,22 @@ void* csnake_later_timeval(csnake_i64 extra_ns, const void* time) {
   later.tv_sec += us / kUsPerSecond;
   later.tv_usec = us % kUsPerSecond;
   return &later;
+}
+
+static int GivesUp(int file) {
+  struct timeval limit = {0, 0};
+  socklen_t bytes = sizeof limit;
+  return CSNAKE_SYSTEM(SYS_getsockopt, file, SOL_SOCKET, SO_RCVTIMEO, (long)&limit, (long)&bytes) == 0 &&
+         timerisset(&limit) && !(CSNAKE_SYSTEM(SYS_fcntl, file, F_GETFL) & O_NONBLOCK);
+}
+
+void csnake_await_data(int file) {
+  const int error = errno;
+  csnake_page* page = csnake_the_page();
+  for (int waits = GivesUp(file); waits;) {
+    const int64_t left_ns = CSNAKE_LOAD(page->hold_end_ns) - csnake_clock();
+    waits = left_ns > 0 && __atomic_load_n(&page->holds, __ATOMIC_ACQUIRE) &&
+            csnake_stays_silent(file, left_ns < csnake_slice_ns() ? left_ns : csnake_slice_ns());
+  }
+  errno = error;
 }

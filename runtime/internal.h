@@ -36,6 +36,8 @@ int64_t csnake_slice_ns(void);
 int64_t csnake_clock(void);
 /* Returns 0 or errno. A process that may not sleep spins. */
 int csnake_sleep_until(int64_t end_ns);
+/* Waits for something to read. 0: it has come, or a signal or an error has ended the wait. */
+int csnake_stays_silent(int file, int64_t length_ns);
 /* Whether the precise clock may make the system call that it needs on some machines. */
 int csnake_may_ask_time(void);
 /* Adds 1 or -1 to the reasons for reading the coarse clock, which needs no system call and no time stamp counter. */

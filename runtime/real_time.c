@@ -1,6 +1,8 @@
 /* runtime/real_time.c — the runtime's own clock, which stays real when the program's clocks are faster, and is the
  * program's in simulated time (clocks/). */
+#define _GNU_SOURCE
 #include <errno.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -60,4 +62,10 @@ int csnake_sleep_until(int64_t end_ns) {
   while (csnake_clock() < end_ns) {
   }
   return 0;
+}
+
+int csnake_stays_silent(int file, int64_t length_ns) {
+  struct pollfd entry = {file, POLLIN, 0};
+  struct timespec length = {length_ns / kNsPerSecond, length_ns % kNsPerSecond};
+  return (is_simulated ? ppoll(&entry, 1, &length, NULL) : CSNAKE_SYSTEM(SYS_ppoll, (long)&entry, 1, (long)&length)) == 0;
 }

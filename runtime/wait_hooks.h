@@ -25,6 +25,8 @@ void csnake_awaited_early(csnake_site* site);
 /* A later copy of a struct timespec or timeval, valid until this thread asks for the next one. */
 void* csnake_later_timespec(csnake_i64 extra_ns, const void* time);
 void* csnake_later_timeval(csnake_i64 extra_ns, const void* time);
+/* Waits for data as long as a knock-out lasts, if a receive from this socket would wait and then give up. */
+void csnake_await_data(int file);
 
 #ifdef __cplusplus
 }
@@ -56,6 +58,12 @@ CSNAKE_INLINE void* csnake_longer_timespec(csnake_i64 extra_ns, const void* time
 
 CSNAKE_INLINE void* csnake_longer_timeval(csnake_i64 extra_ns, const void* time) {
   return __builtin_expect(extra_ns != 0, 0) && time ? csnake_later_timeval(extra_ns, time) : (void*)time;
+}
+
+/* The time-out of a socket begins with the receive, so the extra wait comes before it. */
+CSNAKE_INLINE int csnake_longer_receive(csnake_i64 extra_ns, int file) {
+  if (__builtin_expect(extra_ns != 0, 0)) csnake_await_data(file);
+  return file;
 }
 
 /* A running call that decides a site's condition. */

@@ -116,7 +116,7 @@ list(APPEND cases
     cases/goto_exit.c cases/limit.c cases/logging_macro.c cases/predicate_int.c cases/switch_result.c cases/time_in_numbers.c)
 # Clocks, limits and timed waits: their roles and knock-outs.
 list(APPEND cases
-    cases/bounds.c cases/bounds_flags.c cases/knock_out_forms.cc cases/knock_out_polls.cc cases/knock_out_waits.c
+    cases/bounds.c cases/bounds_flags.c cases/knock_out_forms.cc cases/knock_out_polls.cc cases/knock_out_sockets.c cases/knock_out_waits.c
     cases/knock_out_waits.cc cases/pacing.cc cases/margins.c cases/margins.cc cases/roles_elsewhere.cc)
 foreach(case IN LISTS cases)
   get_filename_component(name ${case} NAME)
