@@ -2,24 +2,20 @@
 
 #include <algorithm>
 #include <functional>
-#include <map>
 #include <optional>
 #include <set>
 #include <tuple>
 
-#include "model/cause.h"
 #include "soak/judge/log_lines.h"
 #include "soak/judge/signs.h"
-#include "soak/search/calls.h"
 #include "soak/search/outages.h"
 #include "soak/search/shrink.h"
+#include "soak/search/work.h"
 
 namespace csnake::soak {
 namespace {
 
 using model::Fault;
-using model::FunctionId;
-using model::Rate;
 using model::Trial;
 
 // Lines that each system with the trigger repeats, and those without it hardly write.
@@ -42,22 +38,6 @@ std::vector<model::LogLine> LogOf(const Series& series) {
   return lines;
 }
 
-// The mean over the trials that have it.
-std::optional<Rate> RateIn(const Trials& trials, const Fault& fault) {
-  Rate mean{fault};
-  double number = 0;
-  for (const Trial* trial : trials) {
-    const auto rate = std::ranges::find(trial->rates, fault, &Rate::fault);
-    if (rate == trial->rates.end()) continue;
-    number += 1;
-    mean.per_second += (rate->per_second - mean.per_second) / number;
-    mean.usual += (rate->usual - mean.usual) / number;
-    mean.more_time += (rate->more_time - mean.more_time) / number;
-    if (mean.callers.empty()) mean.callers = rate->callers;
-  }
-  return number > 0 ? std::optional(mean) : std::nullopt;
-}
-
 // What most controls show as well comes with time, not with the trigger.
 std::vector<Fault> PersistsOf(const Series& series) {
   std::vector<Fault> persists = InMost(series.stayed, &Trial::persists);
@@ -66,104 +46,6 @@ std::vector<Fault> PersistsOf(const Series& series) {
     for (const Fault& fault : control->persists)
       if (earlier || !(IsWork(fault) || OutgrowsControls(series, fault))) std::erase(persists, fault);
   return persists;
-}
-
-// Among the calls that were recorded for what persists: the shortest way from `from` to `to`, or else the longest
-// from `from`, which ends where the work is handed to another thread or process.
-std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vector<Rate>& rates, FunctionId from,
-                               FunctionId to) {
-  const auto paths = PathsFrom(catalogue, rates, from);
-  if (paths.contains(to)) return paths.at(to);
-  return std::ranges::max_element(paths, {}, [](const auto& path) { return path.second.size(); })->second;
-}
-
-// Of the loops around and inside the slowed one, that which has grown most. A cost in a dispatcher or a helper says little
-// about the work that is done again.
-std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& trial) {
-  const Rate* slowed = RateOfSlowed(trial);
-  std::optional<Rate> most;
-  for (const Rate& rate : trial.rates)
-    if (slowed != nullptr && &rate != slowed && IsWork(rate.fault) && rate.usual > 0 &&
-        AreNested(catalogue, rate, *slowed) && (!most || rate.per_second / rate.usual > most->per_second / most->usual))
-      most = rate;
-  return most;
-}
-
-// The time of a loop includes its pauses and the loops that it calls. So a client's retries and a server's loop over
-// requests have more of it than the work that they wait for. Only that work moves, and the others stay near the front.
-void LeadWithWorker(const model::Catalogue& catalogue, std::span<const Rate> all, std::vector<Rate>& work) {
-  std::map<Fault, FunctionId> busy;
-  for (const Rate& rate : work)
-    if (const model::Site* loop = catalogue.Find(rate.fault.site);
-        loop != nullptr && !loop->paced() && rate.more_time >= kLacks * kLeastTime)
-      busy.emplace(rate.fault, loop->function);
-  const auto worker = std::ranges::find_if(work, [&](const Rate& rate) {
-    if (!busy.contains(rate.fault)) return false;
-    auto callees = PathsFrom(catalogue, all, busy.at(rate.fault));
-    callees.erase(busy.at(rate.fault));
-    return std::ranges::none_of(busy, [&](const auto& other) { return callees.contains(other.second); });
-  });
-  if (worker != work.end()) std::rotate(work.begin(), worker, worker + 1);
-}
-
-// A cost in a loop has kept the outage going, which says more than the time that the loop takes today. It says most where
-// the same line has prevented that too.
-void RankWork(const std::optional<Rate>& nested, const Trials& cured, model::Confirmation& outage) {
-  std::vector<Rate>& work = outage.work;
-  std::set<Fault> proven;
-  const auto prove = [&](const std::optional<Rate>& rate) {
-    if (!rate) return;
-    proven.insert(rate->fault);
-    if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
-  };
-  prove(nested);
-  for (const Trial* trial : cured) prove(RateIn({trial}, trial->setup.condition.slowed.value_or(Fault())));
-  std::ranges::stable_sort(work, {}, [&](const Rate& rate) {
-    return std::tuple(rate.fault != outage.setup.condition.slowed, !nested || rate.fault != nested->fault,
-                      !proven.contains(rate.fault),
-                      std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed));
-  });
-}
-
-// Two loops of one function lead a reader to one place, so other functions come before the second.
-void LeadWithEachFunction(const model::Catalogue& catalogue, std::vector<Rate>& work) {
-  std::set<FunctionId> named;
-  std::set<Fault> again;
-  for (const Rate& rate : work)
-    if (const model::Site* loop = catalogue.Find(rate.fault.site);
-        loop != nullptr && loop->function && !named.insert(loop->function).second)
-      again.insert(rate.fault);
-  std::ranges::stable_partition(work, [&](const Rate& rate) { return !again.contains(rate.fault); });
-}
-
-void AddRates(const model::Catalogue& catalogue, const Series& series, const Trials& cured,
-              model::Confirmation& outage) {
-  const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
-  const std::optional<Fault> lead = model::CauseOf(outage);
-  std::vector<Rate> all;
-  for (const Fault& fault : outage.persists)
-    if (const auto rate = RateIn(series.stayed, fault)) all.push_back(*rate);
-  if (const auto rate = RateIn(series.stayed, outage.setup.condition.slowed.value_or(Fault()));
-      lead && rate && std::ranges::count(all, rate->fault, &Rate::fault) == 0)
-    all.push_back(*rate);
-  for (const Rate& rate : all)
-    if (IsWork(rate.fault))
-      outage.work.push_back(rate);
-    else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
-      outage.failures.push_back(rate);
-  std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
-  std::ranges::stable_sort(outage.work, std::greater(),
-                           [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
-  LeadWithWorker(catalogue, all, outage.work);
-  RankWork(lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
-  LeadWithEachFunction(catalogue, outage.work);
-  const auto function = [&](const Fault& fault) {
-    const model::Site* site = catalogue.Find(fault.site);
-    return site != nullptr ? site->function : FunctionId{};
-  };
-  if (lead && !outage.prevented_by.empty() && function(*lead))
-    outage.path = PathOf(catalogue, all, function(*lead),
-                         outage.work.empty() ? FunctionId{} : function(outage.work.front().fault));
 }
 
 // The timeline is that of the trigger which the finding names, from the longest watch.

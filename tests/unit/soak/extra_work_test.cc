@@ -127,6 +127,14 @@ TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
   model::Catalogue catalogue = SimulatedCatalogue();
   catalogue.sites.at(kJobLoop).function = kCaller;
   EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
+
+  constexpr Fault kBeside{kSyncLoop, Kind::kDelay};
+  catalogue.sites.at(kSyncLoop).function = kCaller;
+  for (Trial& trial : trials) {
+    trial.rates.back().more_time = 0.5;
+    trial.rates.push_back({.fault = kBeside, .per_second = 90, .usual = 1});
+  }
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter) << "the other one has no time";
 }
 
 TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
@@ -152,6 +160,32 @@ TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
   EXPECT_EQ(first_two(kApart, model::Pause::kNone), std::pair(kOther, kServe));
   EXPECT_EQ(first_two(kApart, model::Pause::kSomewhere), std::pair(kServe, kOther));
   EXPECT_EQ(first_two(kCaller, model::Pause::kNone), std::pair(kServe, kOther));
+}
+
+TEST(ExtraWork, OfTheLoopsThatTakeNoTimeThoseAroundAStepOfTheCycleComeFirst) {
+  constexpr Fault kJob{kJobLoop, Kind::kDelay}, kSync{kSyncLoop, Kind::kDelay};
+  const auto searched = Simulation({.attempts = 5}).Search();
+  const auto second = [&](model::SiteId called_by_sync, double time_of_job) {
+    auto trials = searched;
+    for (Trial& trial : trials) {
+      if (trial.outcome != model::Outcome::kStayed) continue;
+      std::erase_if(trial.persists, [](const Fault& one) { return one.site == kAskLoop; });
+      for (model::Rate& rate : trial.rates) {
+        rate.more_time = rate.fault == kServe ? 0.5 : 0;
+        if (rate.fault.site == called_by_sync) rate.callers = {{kSyncLoop.value}};
+      }
+      trial.persists.insert(trial.persists.end(), {kJob, kSync});
+      trial.rates.push_back({.fault = kJob, .per_second = 2, .usual = 1, .more_time = time_of_job});
+      trial.rates.push_back({.fault = kSync, .per_second = 9, .usual = 1});
+    }
+    const auto work = Found(trials).at(0).work;
+    EXPECT_EQ(work.at(0).fault, kServe);
+    return work.at(1).fault;
+  };
+  EXPECT_EQ(second({}, 0.05), kJob);
+  EXPECT_EQ(second(kServeLoop, 0.05), kSync);
+  EXPECT_EQ(second(kTimeout, 0.05), kSync);
+  EXPECT_EQ(second(kTimeout, 0.2), kJob);
 }
 
 }  // namespace

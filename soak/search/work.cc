@@ -1,0 +1,173 @@
+#include "soak/search/work.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <tuple>
+#include <vector>
+
+#include "model/cause.h"
+#include "soak/judge/signs.h"
+#include "soak/search/calls.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::FunctionId;
+using model::Rate;
+using model::Trial;
+
+// The mean over the trials that have it.
+std::optional<Rate> RateIn(const Trials& trials, const Fault& fault) {
+  Rate mean{fault};
+  double number = 0;
+  for (const Trial* trial : trials) {
+    const auto rate = std::ranges::find(trial->rates, fault, &Rate::fault);
+    if (rate == trial->rates.end()) continue;
+    number += 1;
+    mean.per_second += (rate->per_second - mean.per_second) / number;
+    mean.usual += (rate->usual - mean.usual) / number;
+    mean.more_time += (rate->more_time - mean.more_time) / number;
+    if (mean.callers.empty()) mean.callers = rate->callers;
+  }
+  return number > 0 ? std::optional(mean) : std::nullopt;
+}
+
+// Among the calls that were recorded for what persists: the shortest way from `from` to `to`, or else the longest
+// from `from`, which ends where the work is handed to another thread or process.
+std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vector<Rate>& rates, FunctionId from,
+                               FunctionId to) {
+  const auto paths = PathsFrom(catalogue, rates, from);
+  if (paths.contains(to)) return paths.at(to);
+  return std::ranges::max_element(paths, {}, [](const auto& path) { return path.second.size(); })->second;
+}
+
+FunctionId FunctionOf(const model::Catalogue& catalogue, const Fault& fault) {
+  const model::Site* site = catalogue.Find(fault.site);
+  return site != nullptr ? site->function : FunctionId{};
+}
+
+// Of the loops around and inside the slowed one, that which has grown most. A cost in a dispatcher or a helper says little
+// about the work that is done again. Callers tell only functions, and of two loops in one the time tells which has the call.
+std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& trial) {
+  const Rate* slowed = RateOfSlowed(trial);
+  const auto is_beside = [&](const Rate& rate) {
+    return std::ranges::any_of(trial.rates, [&](const Rate& other) {
+      return &other != slowed && other.more_time > rate.more_time + kLeastTime &&
+             FunctionOf(catalogue, other.fault) == FunctionOf(catalogue, rate.fault);
+    });
+  };
+  std::optional<Rate> most;
+  for (const Rate& rate : trial.rates)
+    if (slowed != nullptr && &rate != slowed && IsWork(rate.fault) && rate.usual > 0 &&
+        AreNested(catalogue, rate, *slowed) && !is_beside(rate) &&
+        (!most || rate.per_second / rate.usual > most->per_second / most->usual))
+      most = rate;
+  return most;
+}
+
+bool IsBusy(const Rate& rate) { return rate.more_time >= kLacks * kLeastTime; }
+
+// The time of a loop includes its pauses and the loops that it calls. So a client's retries and a server's loop over
+// requests have more of it than the work that they wait for. Only that work moves, and the others stay near the front.
+void LeadWithWorker(const model::Catalogue& catalogue, std::span<const Rate> all, std::vector<Rate>& work) {
+  std::map<Fault, FunctionId> busy;
+  for (const Rate& rate : work)
+    if (const model::Site* loop = catalogue.Find(rate.fault.site); loop != nullptr && !loop->paced() && IsBusy(rate))
+      busy.emplace(rate.fault, loop->function);
+  const auto worker = std::ranges::find_if(work, [&](const Rate& rate) {
+    if (!busy.contains(rate.fault)) return false;
+    auto callees = PathsFrom(catalogue, all, busy.at(rate.fault));
+    callees.erase(busy.at(rate.fault));
+    return std::ranges::none_of(busy, [&](const auto& other) { return callees.contains(other.second); });
+  });
+  if (worker != work.end()) std::rotate(work.begin(), worker, worker + 1);
+}
+
+// The functions in which the busiest loop and the finding's lines run, each before its callers.
+std::vector<FunctionId> StepsOf(const model::Catalogue& catalogue, std::span<const Rate> all,
+                                const model::Confirmation& outage) {
+  std::vector<FunctionId> steps;
+  const auto add = [&](const Fault& fault) {
+    const auto rate = std::ranges::find(all, fault, &Rate::fault);
+    if (rate == all.end()) return;
+    if (const model::Site* site = catalogue.Find(fault.site)) steps.push_back(site->function);
+    steps.insert(steps.end(), rate->callers.begin(), rate->callers.end());
+  };
+  if (!outage.work.empty()) add(outage.work.front().fault);
+  for (const model::Prevention& line : outage.prevented_by) add(line.fault);
+  return steps;
+}
+
+// A cost in a loop has kept the outage going, which says more than the time that the loop takes today. It says most where
+// the same line has prevented that too. Of the many loops that take no time, those around a step of the cycle are part of it.
+void RankWork(const model::Catalogue& catalogue, std::span<const Rate> all, const std::optional<Rate>& nested,
+              const Trials& cured, model::Confirmation& outage) {
+  std::vector<Rate>& work = outage.work;
+  const std::vector<FunctionId> steps = StepsOf(catalogue, all, outage);
+  const Fault busiest = work.empty() ? Fault() : work.front().fault;
+  const auto step = [&](const Rate& rate) {
+    const model::Site* loop = catalogue.Find(rate.fault.site);
+    if (rate.fault == busiest || IsBusy(rate)) return steps.begin();
+    return loop != nullptr ? std::ranges::find(steps, loop->function) : steps.end();
+  };
+  std::set<Fault> proven;
+  const auto prove = [&](const std::optional<Rate>& rate) {
+    if (!rate) return;
+    proven.insert(rate->fault);
+    if (std::ranges::count(work, rate->fault, &Rate::fault) == 0) work.push_back(*rate);
+  };
+  prove(nested);
+  for (const Trial* trial : cured) prove(RateIn({trial}, trial->setup.condition.slowed.value_or(Fault())));
+  std::ranges::stable_sort(work, {}, [&](const Rate& rate) {
+    return std::tuple(rate.fault != outage.setup.condition.slowed, !nested || rate.fault != nested->fault,
+                      !proven.contains(rate.fault),
+                      std::ranges::find(outage.other_conditions, rate.fault, &model::Condition::slowed), step(rate));
+  });
+}
+
+// Two loops of one function lead a reader to one place, so other functions come before the second.
+void LeadWithEachFunction(const model::Catalogue& catalogue, std::vector<Rate>& work) {
+  std::set<FunctionId> named;
+  std::set<Fault> again;
+  for (const Rate& rate : work)
+    if (const model::Site* loop = catalogue.Find(rate.fault.site);
+        loop != nullptr && loop->function && !named.insert(loop->function).second)
+      again.insert(rate.fault);
+  std::ranges::stable_partition(work, [&](const Rate& rate) { return !again.contains(rate.fault); });
+}
+
+}  // namespace
+
+void AddRates(const model::Catalogue& catalogue, const Series& series, const Trials& cured,
+              model::Confirmation& outage) {
+  const std::vector<Fault> failures = InMost(series.stayed, &Trial::failures);
+  const std::optional<Fault> lead = model::CauseOf(outage);
+  std::vector<Rate> all;
+  for (const Fault& fault : outage.persists)
+    if (const auto rate = RateIn(series.stayed, fault)) all.push_back(*rate);
+  if (const auto rate = RateIn(series.stayed, outage.setup.condition.slowed.value_or(Fault()));
+      lead && rate && std::ranges::count(all, rate->fault, &Rate::fault) == 0)
+    all.push_back(*rate);
+  for (const Rate& rate : all)
+    if (IsWork(rate.fault))
+      outage.work.push_back(rate);
+    else if (rate.fault == lead || std::ranges::count(failures, rate.fault) > 0)
+      outage.failures.push_back(rate);
+  std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
+  std::ranges::stable_sort(outage.work, std::greater(),
+                           [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
+  LeadWithWorker(catalogue, all, outage.work);
+  RankWork(catalogue, all, lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
+  LeadWithEachFunction(catalogue, outage.work);
+  if (lead && !outage.prevented_by.empty() && FunctionOf(catalogue, *lead))
+    outage.path = PathOf(catalogue, all, FunctionOf(catalogue, *lead),
+                         outage.work.empty() ? FunctionId{} : FunctionOf(catalogue, outage.work.front().fault));
+}
+
+}  // namespace csnake::soak
