@@ -162,9 +162,13 @@ class Session {
   int64_t GraceNs() const { return runner::GraceOf(options_.budget_ns).count(); }
   int Allowed() const { return machines_ * jobs_.AllowedAtMost(FirstClock(config_)); }
   int AllowedLike(const Task& task) const { return task.alone ? 1 : jobs_.Allowed(task.plan); }
+  // Of a machine. What is left on several machines does not add up.
+  double ShareOf(const Task& task) const {
+    return 1 / (task.alone || options_.machines ? AllowedLike(task) : jobs_.Room(task.plan));
+  }
   bool HasRoom(const Task& task) const {
     constexpr double kRounding = 1e-9;
-    return taken_ + 1.0 / AllowedLike(task) <= machines_ + kRounding;
+    return taken_ + ShareOf(task) <= machines_ + kRounding;
   }
   bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
 
@@ -187,7 +191,8 @@ class Session {
       }
       systems_ = std::max(systems_, ++working_);
       const int allowed = AllowedLike(*task);
-      taken_ += 1.0 / allowed;
+      const double share = ShareOf(*task);
+      taken_ += share;
       recorder.ShareAmong(allowed);
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
@@ -196,7 +201,7 @@ class Session {
       if (!good) Drop(*task, good.error(), recorder);
       if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(AsMade(task->plan), usage);
       --working_;
-      taken_ -= 1.0 / allowed;
+      taken_ -= share;
       changed_.notify_all();
     }
     lock.unlock();  // Ending its system may take seconds.

@@ -6,9 +6,18 @@ namespace csnake::soak {
 
 using model::Clock;
 
+namespace {
+
+// A stress setting may overload a control.
+std::pair<model::SoakSetup, bool> KeyOf(const model::TrialPlan& plan) {
+  return {AsConfigured(plan.setup), plan.role == model::TrialRole::kControl && plan.setup.condition.IsNone()};
+}
+
+}  // namespace
+
 void Jobs::Add(const model::TrialPlan& plan, Usage usage) {
   if (usage.wall_ns <= 0) return;
-  Need& need = needs_[AsConfigured(plan.setup)];
+  Need& need = needs_[KeyOf(plan)];
   const bool is_real = plan.clock == Clock::kReal;
   if (!is_real && need.clock == Clock::kReal) return;
   if (plan.clock != need.clock) need = {.clock = plan.clock};
@@ -25,14 +34,15 @@ void Jobs::Starved(const model::TrialPlan& plan, int allowed, int running) {
   if (const int now = Allowed(plan); now >= allowed) fed_ = std::max(1, std::min(now, running) - 1);
 }
 
-int Jobs::InRealTime(double each) const {
+double Jobs::InRealTime(double each) const {
   const double fit = fixed_ ? most_ : needs_.empty() ? 1 : kProcessorShare * cores_ / std::max(kLeastProcessors, each);
-  return std::max(1, static_cast<int>(std::min({fit, fed_, static_cast<double>(most_)})));
+  return std::max(1.0, std::min({fit, fed_, static_cast<double>(most_)}));
 }
 
-int Jobs::Allowed(const model::TrialPlan& plan) const {
+double Jobs::Room(const model::TrialPlan& plan) const {
   if (plan.clock == Clock::kSimulated) return InSimulatedTime();
-  if (const auto own = needs_.find(AsConfigured(plan.setup)); own != needs_.end()) return InRealTime(own->second.cores);
+  for (const auto& key : {KeyOf(plan), {AsConfigured(plan.setup), false}})
+    if (const auto own = needs_.find(key); own != needs_.end()) return InRealTime(own->second.cores);
   double most = 0;  // A soak that has not run yet counts as the largest.
   for (const auto& [setup, need] : needs_) most = std::max(most, need.cores);
   return InRealTime(most);
@@ -40,7 +50,7 @@ int Jobs::Allowed(const model::TrialPlan& plan) const {
 
 int Jobs::AllowedAtMost(Clock first) const {
   int most = Allowed({.setup = {}, .clock = first});
-  for (const auto& [setup, need] : needs_) most = std::max(most, InRealTime(need.cores));
+  for (const auto& [setup, need] : needs_) most = std::max(most, static_cast<int>(InRealTime(need.cores)));
   return most;
 }
 

@@ -2,13 +2,14 @@
 //
 // In simulated time each has a core. In real time a system that is down takes several times the processor time of a
 // healthy one, and on a saturated machine its neighbours tip over without a trigger. So there the number follows what
-// the latest trials of each soak asked for. Pure.
+// the latest trials of each soak asked for, its controls apart. Pure.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <utility>
 
 #include "model/trial_record.h"
 
@@ -38,7 +39,9 @@ class Jobs {
 
   // Systems like that of `plan` on one machine; at least 1. Unless the number is fixed, it is 1 in real time until
   // something was added.
-  int Allowed(const model::TrialPlan& plan) const;
+  int Allowed(const model::TrialPlan& plan) const { return static_cast<int>(Room(plan)); }
+  // The same before it is rounded down. What a system that is down leaves may still hold a control.
+  double Room(const model::TrialPlan& plan) const;
   int AllowedAtMost(model::Clock first) const;  // Of any soak. `first`: the clock that each tries first.
 
  private:
@@ -48,13 +51,13 @@ class Jobs {
     model::Clock clock = model::Clock::kSimulated;  // On which it was measured.
   };
 
-  int InRealTime(double each) const;
+  double InRealTime(double each) const;
   int InSimulatedTime() const { return fixed_ ? most_ : std::clamp(static_cast<int>(cores_), 1, most_); }
 
   double cores_;
   int most_;
   bool fixed_;
-  std::map<model::SoakSetup, Need> needs_;
+  std::map<std::pair<model::SoakSetup, bool>, Need> needs_;  // By soak, and whether it is of a control.
   double fed_ = std::numeric_limits<double>::infinity();
 };
 

@@ -72,5 +72,18 @@ TEST(Jobs, EachSoakHasItsOwnNumberAndANewOneThatOfTheLargest) {
   EXPECT_EQ(jobs.AllowedAtMost(Clock::kSimulated), 8);
 }
 
+TEST(Jobs, AControlFitsBesideASystemThatIsDown) {
+  model::TrialPlan control = In("shop");
+  control.role = model::TrialRole::kControl;
+  Jobs jobs(2);
+  jobs.Add(In("shop"), Taking(0.8));
+  EXPECT_EQ(jobs.Room(control), jobs.Room(In("shop"))) << "no control has run yet";
+  jobs.Add(control, Taking(0.25));
+  EXPECT_EQ(jobs.Allowed(In("shop")), 1);
+  EXPECT_LT(1 / jobs.Room(In("shop")) + 1 / jobs.Room(control), 1);
+  jobs.Starved(In("shop"), 1, 1);
+  EXPECT_EQ(jobs.Room(control), 1) << "each runs alone from now on";
+}
+
 }  // namespace
 }  // namespace csnake::soak
