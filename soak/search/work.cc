@@ -89,7 +89,8 @@ void LeadWithWorker(const model::Catalogue& catalogue, std::span<const Rate> all
   if (worker != work.end()) std::rotate(work.begin(), worker, worker + 1);
 }
 
-// The functions in which the busiest loop and the finding's lines run, each before its callers.
+// The functions in which the busiest loop and the finding's lines run, each before its callers. None if no loop is busy:
+// the loops that grew least are then the best guess for the saturated one, and must stay in front.
 std::vector<FunctionId> StepsOf(const model::Catalogue& catalogue, std::span<const Rate> all,
                                 const model::Confirmation& outage) {
   std::vector<FunctionId> steps;
@@ -99,7 +100,8 @@ std::vector<FunctionId> StepsOf(const model::Catalogue& catalogue, std::span<con
     if (const model::Site* site = catalogue.Find(fault.site)) steps.push_back(site->function);
     steps.insert(steps.end(), rate->callers.begin(), rate->callers.end());
   };
-  if (!outage.work.empty()) add(outage.work.front().fault);
+  if (std::ranges::none_of(outage.work, IsBusy)) return steps;
+  add(outage.work.front().fault);
   for (const model::Prevention& line : outage.prevented_by) add(line.fault);
   return steps;
 }

@@ -165,13 +165,13 @@ TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
 TEST(ExtraWork, OfTheLoopsThatTakeNoTimeThoseAroundAStepOfTheCycleComeFirst) {
   constexpr Fault kJob{kJobLoop, Kind::kDelay}, kSync{kSyncLoop, Kind::kDelay};
   const auto searched = Simulation({.attempts = 5}).Search();
-  const auto second = [&](model::SiteId called_by_sync, double time_of_job) {
+  const auto second = [&](model::SiteId called_by_sync, double time_of_job, double time_of_serve = 0.5) {
     auto trials = searched;
     for (Trial& trial : trials) {
       if (trial.outcome != model::Outcome::kStayed) continue;
       std::erase_if(trial.persists, [](const Fault& one) { return one.site == kAskLoop; });
       for (model::Rate& rate : trial.rates) {
-        rate.more_time = rate.fault == kServe ? 0.5 : 0;
+        rate.more_time = rate.fault == kServe ? time_of_serve : 0;
         if (rate.fault.site == called_by_sync) rate.callers = {{kSyncLoop.value}};
       }
       trial.persists.insert(trial.persists.end(), {kJob, kSync});
@@ -186,6 +186,7 @@ TEST(ExtraWork, OfTheLoopsThatTakeNoTimeThoseAroundAStepOfTheCycleComeFirst) {
   EXPECT_EQ(second(kServeLoop, 0.05), kSync);
   EXPECT_EQ(second(kTimeout, 0.05), kSync);
   EXPECT_EQ(second(kTimeout, 0.2), kJob);
+  EXPECT_EQ(second(kTimeout, 0, 0), kJob) << "without a busy loop, any of those that grew little may be saturated";
 }
 
 }  // namespace
