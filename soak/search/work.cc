@@ -53,20 +53,13 @@ FunctionId FunctionOf(const model::Catalogue& catalogue, const Fault& fault) {
 }
 
 // Of the loops around and inside the slowed one, that which has grown most. A cost in a dispatcher or a helper says little
-// about the work that is done again. Callers tell only functions, and of two loops in one the time tells which has the call.
+// about the work that is done again.
 std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& trial) {
   const Rate* slowed = RateOfSlowed(trial);
-  const auto is_beside = [&](const Rate& rate) {
-    return std::ranges::any_of(trial.rates, [&](const Rate& other) {
-      return &other != slowed && other.more_time > rate.more_time + kLeastTime &&
-             FunctionOf(catalogue, other.fault) == FunctionOf(catalogue, rate.fault);
-    });
-  };
   std::optional<Rate> most;
   for (const Rate& rate : trial.rates)
     if (slowed != nullptr && &rate != slowed && IsWork(rate.fault) && rate.usual > 0 &&
-        AreNested(catalogue, rate, *slowed) && !is_beside(rate) &&
-        (!most || rate.per_second / rate.usual > most->per_second / most->usual))
+        AreNested(catalogue, rate, *slowed) && (!most || rate.per_second / rate.usual > most->per_second / most->usual))
       most = rate;
   return most;
 }

@@ -127,14 +127,6 @@ TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
   model::Catalogue catalogue = SimulatedCatalogue();
   catalogue.sites.at(kJobLoop).function = kCaller;
   EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
-
-  constexpr Fault kBeside{kSyncLoop, Kind::kDelay};
-  catalogue.sites.at(kSyncLoop).function = kCaller;
-  for (Trial& trial : trials) {
-    trial.rates.back().more_time = 0.5;
-    trial.rates.push_back({.fault = kBeside, .per_second = 90, .usual = 1});
-  }
-  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter) << "the other one has no time";
 }
 
 TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
