@@ -42,8 +42,7 @@ inline bool LostItsCondition(const Story& before, const Story& now) {
 
 // Of two that are the same: the entry needed nearly all of the capacity, and the outage needs clearly less now.
 inline bool OutgrewItsNote(const Story& before, const Story& now) {
-  return before.condition && now.condition &&
-         model::Vulnerability{.capacity = 1, .stays_from = before.condition->share}.IsNearCapacity() &&
+  return before.condition && now.condition && before.condition->share >= model::Vulnerability::kNearCapacity &&
          IsClearlyNearer(*before.condition, *now.condition);
 }
 

@@ -12,7 +12,7 @@ namespace {
 // What a campaign did not get to stays as it was: the outage of a cycle, or the explanation of an outage.
 Story BroughtUpToDate(const Story& before, const Story& now, const Tried& tried) {
   if (now.condition && before.margin && !before.condition && !WhyNotChecked(before, tried).empty()) return before;
-  if (LostItsCondition(before, now)) return now;
+  if (IsNewAgain(before, now)) return now;
   if (now.open && (before.damage || !before.prevented_by.empty()) && now.prevented_by.empty()) return before;
   if (now.open && before.amplifier && !CauseOf(now)) return before;
   Story story = now;

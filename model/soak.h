@@ -266,8 +266,9 @@ struct Vulnerability {
 
   // The share of its capacity from which the system is vulnerable; 0: at any load. Findings are ranked by it.
   double Share() const { return capacity > 0 ? stays_from / capacity : 0; }
-  // It needs over 80 %, as a report rounds it. With a capacity that may be higher, the share may be lower.
-  bool IsNearCapacity() const { return Share() >= 0.805 && bound == Bound::kSystem && !rough; }
+  static constexpr double kNearCapacity = 0.805;  // Over 80 %, as a report rounds it.
+  // With a capacity that may be higher, the share may be lower.
+  bool IsNearCapacity() const { return Share() >= kNearCapacity && bound == Bound::kSystem && !rough; }
   bool operator==(const Vulnerability&) const = default;
 };
 

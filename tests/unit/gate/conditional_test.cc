@@ -146,6 +146,17 @@ TEST(Conditional, AnAcceptedNoteExcusesNoFinding) {
       << "two searches of one build differ by as much";
 }
 
+TEST(Conditional, AFindingReplacesItsNoteBeforeItsAblationsAreMade) {
+  Confirmation note = Outage(kSlowAppend, 0.9), open = Outage(kSlowAppend, 0.3);
+  note.amplifier = open.amplifier = {.fault = kTimeout};
+  open.prevented_by.clear();
+  open.explanation = model::Explanation::kOpen;
+  const Known known = Committed(StoriesWith({note}));
+  const Stories now = StoriesWith({open});
+  ASSERT_TRUE(First(known, now).is_new_again);
+  EXPECT_EQ(EndingFor("new-conditional", Committed(now, known), now), Ending::kPass);
+}
+
 TEST(Conditional, AStitchedOneIsAsNewAsItsCycle) {
   const Stories now = Stitched(StoriesWith({Outage(kSlowAppend)}));
   EXPECT_EQ(EndingFor("new-plausible", {}, now), Ending::kFail);
