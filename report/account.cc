@@ -198,7 +198,9 @@ std::string Persisting(const Catalogue& catalogue, const Account& account) {
 std::string Amplification(const Catalogue& catalogue, const Confirmation& outage, const model::Amplifier& amplifier) {
   const Condition condition = ConditionOf(catalogue, amplifier.fault);
   const auto rate = std::ranges::find(outage.failures, amplifier.fault, &model::Rate::fault);
-  const bool is_told = !outage.prevented_by.empty() && outage.prevented_by.front().fault == amplifier.fault;
+  // A timed wait and its error are two fault points of one line.
+  const bool is_told = !outage.prevented_by.empty() &&
+                       ConditionOf(catalogue, outage.prevented_by.front().fault).Name() == condition.Name();
   return fmt::format(
       "The {} amplifies the work: forcing it for {} in a healthy instance gave {} {} extra iterations ({} a second are "
       "usual).{}",

@@ -77,6 +77,17 @@ TEST(ConditionalTest, AnAmplifierIsToldWithItsMeasurementAndIsNoLineToRepair) {
   EXPECT_TRUE(Has(AccountOf(sample.catalogue, OutageIn(sample)).cause, "No suspect could be disabled"));
 }
 
+TEST(ConditionalTest, TheRateOfAnAmplifierInTheLineToRepairIsToldOnce) {
+  Sample sample = UnderCost();
+  model::Fault& line = OutageIn(sample).prevented_by.at(0).fault;
+  model::Site twin = sample.catalogue.sites.at(line.site);
+  twin.id = line.site = {~line.site.value};
+  sample.catalogue.sites[twin.id] = twin;
+  EXPECT_FALSE(Has(Tell(sample.catalogue, OutageIn(sample), 100), "In the outage it"));
+  ++sample.catalogue.sites.at(twin.id).line;
+  EXPECT_TRUE(Has(Tell(sample.catalogue, OutageIn(sample), 100), "In the outage it"));
+}
+
 TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   Sample sample = UnderCost();
   const std::string words = WordsIn(sample);
