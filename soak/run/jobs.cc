@@ -20,11 +20,14 @@ void Jobs::Add(const model::TrialPlan& plan, Usage usage) {
   Need& need = needs_[KeyOf(plan)];
   const bool is_real = plan.clock == Clock::kReal;
   if (!is_real && need.clock == Clock::kReal) return;
-  if (plan.clock != need.clock) need = {.clock = plan.clock};
-  const auto wall_ns = static_cast<double>(usage.wall_ns);
+  const auto cpu_ns = static_cast<double>(usage.cpu_ns), wall_ns = static_cast<double>(usage.wall_ns);
+  if (plan.clock != need.clock) {
+    if (need.cores > 0)
+      dearer_ = std::max(dearer_.value_or(1), std::min(kDearerInRealTime, cpu_ns / wall_ns / need.cores));
+    need = {.clock = plan.clock};
+  }
   need.seen_ns = std::min(need.seen_ns, kUsageNs) + usage.wall_ns;
-  need.cores += (static_cast<double>(usage.cpu_ns) * (is_real ? 1 : kDearerInRealTime) - need.cores * wall_ns) /
-                static_cast<double>(need.seen_ns);
+  need.cores += (cpu_ns - need.cores * wall_ns) / static_cast<double>(need.seen_ns);
   // The machine may have been busy for a while only: one more system is allowed for each kUsageNs without starvation.
   if (is_real) fed_ += wall_ns / static_cast<double>(kUsageNs) / fed_;
 }
@@ -32,6 +35,10 @@ void Jobs::Add(const model::TrialPlan& plan, Usage usage) {
 // Neighbours starve together, and the first of them to end has lowered the number for all.
 void Jobs::Starved(const model::TrialPlan& plan, int allowed, int running) {
   if (const int now = Allowed(plan); now >= allowed) fed_ = std::max(1, std::min(now, running) - 1);
+}
+
+double Jobs::CoresOf(const Need& need) const {
+  return need.cores * (need.clock == Clock::kReal ? 1 : dearer_.value_or(kDearerInRealTime));
 }
 
 double Jobs::InRealTime(double each) const {
@@ -42,15 +49,15 @@ double Jobs::InRealTime(double each) const {
 double Jobs::Room(const model::TrialPlan& plan) const {
   if (plan.clock == Clock::kSimulated) return InSimulatedTime();
   for (const auto& key : {KeyOf(plan), {AsConfigured(plan.setup), false}})
-    if (const auto own = needs_.find(key); own != needs_.end()) return InRealTime(own->second.cores);
+    if (const auto own = needs_.find(key); own != needs_.end()) return InRealTime(CoresOf(own->second));
   double most = 0;  // A soak that has not run yet counts as the largest.
-  for (const auto& [setup, need] : needs_) most = std::max(most, need.cores);
+  for (const auto& [setup, need] : needs_) most = std::max(most, CoresOf(need));
   return InRealTime(most);
 }
 
 int Jobs::AllowedAtMost(Clock first) const {
   int most = Allowed({.setup = {}, .clock = first});
-  for (const auto& [setup, need] : needs_) most = std::max(most, static_cast<int>(InRealTime(need.cores)));
+  for (const auto& [setup, need] : needs_) most = std::max(most, static_cast<int>(InRealTime(CoresOf(need))));
   return most;
 }
 

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "model/trial_record.h"
@@ -46,11 +47,12 @@ class Jobs {
 
  private:
   struct Need {
-    double cores = 0;  // Of one system in real time: a moving average over time.
+    double cores = 0;  // Of one system: a moving average over time.
     int64_t seen_ns = 0;
     model::Clock clock = model::Clock::kSimulated;  // On which it was measured.
   };
 
+  double CoresOf(const Need& need) const;  // In real time.
   double InRealTime(double each) const;
   int InSimulatedTime() const { return fixed_ ? most_ : std::clamp(static_cast<int>(cores_), 1, most_); }
 
@@ -58,6 +60,8 @@ class Jobs {
   int most_;
   bool fixed_;
   std::map<std::pair<model::SoakSetup, bool>, Need> needs_;  // By soak, and whether it is of a control.
+  // How many times as much a system has taken in real time as in simulated time, at most. It depends on the machine.
+  std::optional<double> dearer_;
   double fed_ = std::numeric_limits<double>::infinity();
 };
 

@@ -62,6 +62,16 @@ TEST(Jobs, SimulatedTimeStandsInOnlyUntilASystemHasRunInRealTime) {
   EXPECT_EQ(jobs.Allowed(In("shop")), 5);
 }
 
+TEST(Jobs, OneSoakOnBothClocksTellsWhatTheOthersWillTakeInRealTime) {
+  Jobs jobs(2);
+  for (const char* soak : {"first", "second", "third"}) jobs.Add(In(soak, Clock::kSimulated), Taking(0.25));
+  EXPECT_EQ(jobs.Allowed(In("third")), 1);
+  jobs.Add(In("first"), Taking(0.1));
+  EXPECT_EQ(jobs.Allowed(In("third")), 4) << "never less than in simulated time";
+  jobs.Add(In("second"), Taking(0.5));
+  EXPECT_EQ(jobs.Allowed(In("third")), 2) << "the highest ratio counts";
+}
+
 TEST(Jobs, EachSoakHasItsOwnNumberAndANewOneThatOfTheLargest) {
   Jobs jobs(2);
   jobs.Add(In("large"), Taking(0.5));
