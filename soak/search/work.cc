@@ -90,7 +90,7 @@ std::vector<FunctionId> StepsOf(const model::Catalogue& catalogue, std::span<con
   const auto add = [&](const Fault& fault) {
     const auto rate = std::ranges::find(all, fault, &Rate::fault);
     if (rate == all.end()) return;
-    if (const model::Site* site = catalogue.Find(fault.site)) steps.push_back(site->function);
+    if (const FunctionId own = FunctionOf(catalogue, fault)) steps.push_back(own);
     steps.insert(steps.end(), rate->callers.begin(), rate->callers.end());
   };
   if (std::ranges::none_of(outage.work, IsBusy)) return steps;
@@ -107,9 +107,8 @@ void RankWork(const model::Catalogue& catalogue, std::span<const Rate> all, cons
   const std::vector<FunctionId> steps = StepsOf(catalogue, all, outage);
   const Fault busiest = work.empty() ? Fault() : work.front().fault;
   const auto step = [&](const Rate& rate) {
-    const model::Site* loop = catalogue.Find(rate.fault.site);
     if (rate.fault == busiest || IsBusy(rate)) return steps.begin();
-    return loop != nullptr ? std::ranges::find(steps, loop->function) : steps.end();
+    return std::ranges::find(steps, FunctionOf(catalogue, rate.fault));
   };
   std::set<Fault> proven;
   const auto prove = [&](const std::optional<Rate>& rate) {
@@ -131,8 +130,7 @@ void LeadWithEachFunction(const model::Catalogue& catalogue, std::vector<Rate>& 
   std::set<FunctionId> named;
   std::set<Fault> again;
   for (const Rate& rate : work)
-    if (const model::Site* loop = catalogue.Find(rate.fault.site);
-        loop != nullptr && loop->function && !named.insert(loop->function).second)
+    if (const FunctionId own = FunctionOf(catalogue, rate.fault); own && !named.insert(own).second)
       again.insert(rate.fault);
   std::ranges::stable_partition(work, [&](const Rate& rate) { return !again.contains(rate.fault); });
 }
