@@ -5,9 +5,7 @@
 
 namespace csnake::model {
 
-// A search for the capacity never does, whatever its setup: its outcome is no recovery and no outage.
-inline bool IsAsConfigured(const Trial& trial) {
-  return trial.setup.condition.IsNone() && trial.role != TrialRole::kCapacity;
-}
+// A probe never does, whatever its setup: its outcome is no recovery and no outage.
+inline bool IsAsConfigured(const Trial& trial) { return trial.setup.condition.IsNone() && !IsProbe(trial.role); }
 
 }  // namespace csnake::model

@@ -5,7 +5,7 @@ csnake_library(soak SOURCES margin_summary.cc session.cc stored.cc survival.cc s
                             judge/margins.cc judge/measures.cc judge/sources.cc judge/trials.cc run/healthy.cc run/jobs.cc
                             run/real_world.cc run/recorder.cc run/speed.cc run/start.cc run/survey.cc run/system.cc
                             search/agenda.cc search/amplifiers.cc search/bisection.cc search/capacity.cc search/conclusions.cc
-                            search/confirm.cc search/costs.cc search/follow.cc search/knock_outs.cc search/outages.cc
+                            search/confirm.cc search/costs.cc search/feedback.cc search/follow.cc search/knock_outs.cc search/outages.cc
                             search/required.cc search/search.cc search/shrink.cc search/stalls.cc search/suspects.cc
                             search/table.cc search/wanted.cc search/work.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)

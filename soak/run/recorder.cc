@@ -327,6 +327,11 @@ void KeepNewest(std::deque<Sample>& samples) {
     samples.pop_front();
 }
 
+// What a cost or a forced check has done to a system must not be blamed on the soak as configured.
+bool Strains(const model::TrialPlan& plan) {
+  return IsRamp(plan) || plan.role == TrialRole::kForce || plan.setup.condition.slowed;
+}
+
 model::Error Advised(model::Error error) {
   if (runner::TellsOfRealTime(error.message)) error.message += "; --clock auto would run this soak in real time";
   return error;
@@ -380,10 +385,8 @@ Result<void> Recorder::Prepare(const model::TrialPlan& plan) {
   const bool any_system = plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect ||
                           plan.role == TrialRole::kForce || IsRamp(plan);
   const model::SoakSetup ground = WithoutCost(plan.setup);
-  // What an earlier cost has done to a system must not be blamed on the soak as configured.
-  const bool any_strain = IsRamp(plan) || plan.setup.condition.slowed;
   if (started_ && (WithoutCost(started_->setup) != ground || started_->clock != plan.clock ||
-                   (started_->used && !any_system) || (started_->strained && !any_strain)))
+                   (started_->used && !any_system) || (started_->strained && !Strains(plan))))
     started_.reset();
   for (;;) {
     const bool is_new = !started_;
@@ -443,7 +446,7 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   TrialRecord begun = BeginRecord(*started, plan, healthy_);
   begun.processors = world_.processors;
   started->used = true;
-  started->strained = started->strained || IsRamp(plan) || plan.setup.condition.slowed;
+  started->strained = started->strained || Strains(plan);
   Recording recording(*started, std::move(begun), healthy_);
   auto record = recording.Run();
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);

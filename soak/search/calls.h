@@ -12,13 +12,15 @@
 
 namespace csnake::soak {
 
-// Whether the function of one loop calls that of the other, so that both do the same work.
+// Whether the function of the outer loop calls that of the inner one.
+inline bool IsInside(const model::Catalogue& catalogue, const model::Rate& inner, const model::Fault& outer) {
+  const model::Site* loop = catalogue.Find(outer.site);
+  return loop != nullptr && std::ranges::count(inner.callers, loop->function) > 0;
+}
+
+// Both then do the same work.
 inline bool AreNested(const model::Catalogue& catalogue, const model::Rate& one, const model::Rate& other) {
-  const auto is_inside = [&](const model::Rate& inner, const model::Rate& outer) {
-    const model::Site* loop = catalogue.Find(outer.fault.site);
-    return loop != nullptr && std::ranges::count(inner.callers, loop->function) > 0;
-  };
-  return is_inside(one, other) || is_inside(other, one);
+  return IsInside(catalogue, one, other.fault) || IsInside(catalogue, other, one.fault);
 }
 
 // For each function that `from` leads to, itself included: a shortest chain of calls that begins with `from`.

@@ -11,6 +11,7 @@
 #include "model/process_name.h"
 #include "model/work.h"
 #include "soak/judge/levels.h"
+#include "soak/search/feedback.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -132,11 +133,12 @@ class Ladders {
     }
     const std::optional<model::Borne>& borne = ramps.back()->borne;
     if (!borne || ramps.back()->outcome == Outcome::kNotMade) return;
-    // At its capacity a system never catches up, so a longer trigger at a lower cost tells more.
-    under.cost_ns = NextRung(under, trigger, static_cast<double>(borne->cost_ns)).value_or(0);
+    const auto borne_ns = static_cast<double>(borne->cost_ns);
+    under.cost_ns = NextRung(under, trigger, borne_ns).value_or(0);
+    // Near the capacity an outage is only a note, so a longer trigger or a lighter load tells more.
+    const bool is_near = static_cast<double>(under.cost_ns) > kKeepsUp * borne_ns;
     if (under.cost_ns > 0)
-      Offer({table_.With(under), trigger},
-            promise * std::pow(left, 2.0 / 3) * (under.cost_ns >= borne->cost_ns ? kLetDown : 1));
+      Offer({table_.With(under), trigger}, promise * std::pow(left, 2.0 / 3) * (is_near ? kLetDown : 1));
   }
 
   // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
@@ -197,6 +199,7 @@ class Chooser {
         subject_(subject),
         table_(table),
         options_(options),
+        feedback_(catalogue, subject, table, first),
         margins_(MarginsOfFirst(first, table)) {
     std::vector<model::Margin> all;
     for (const auto& [role, some] : margins_) {
@@ -218,6 +221,8 @@ class Chooser {
     if (longest_ns > kPatientNs) recoveries_ns_.push_back(kPatientNs);
   }
 
+  const Feedback& feedback() const { return feedback_; }
+
   // `growth`: how many times its usual work it has had in an outage; at least 1.
   std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders,
                                    double growth) const {
@@ -233,8 +238,10 @@ class Chooser {
                           std::sqrt(static_cast<double>(roles)) * (reached.of_load ? kUnlikely : 1);
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::find_first_of(reached.roles, awaited_) != reached.roles.end();
-    double gain = std::sqrt(std::min(kLeap, std::log2(growth)));
-    for (const Feeder& one : feeders) gain = std::max(gain, std::sqrt(one.Gain()));
+    double gain = std::max(kLeap * feedback_.Of(loop, reached.roles), std::sqrt(std::min(kLeap, std::log2(growth))));
+    // Extra work from a stall of its own thread closes the cycle too.
+    for (const Feeder& one : feeders)
+      gain = std::max(gain, std::sqrt(one.Gain()) * (SharesThread(reached, one) ? kMoved : 1));
     // Its own stall comes first: another trigger mostly sets off several sustaining loops, which no knock-out separates.
     const double promise = weight * ((is_awaited ? 1 : kUnlikely) + gain);
     const int64_t beyond_ns = BeyondTimeOutsNs(reached, margins_, subject_.survey.clock);
@@ -251,12 +258,14 @@ class Chooser {
 
   std::optional<Wanted> OfRecovery(const Fault& loop, std::span<const Feeder> feeders) const {
     Ladders ladders(subject_, table_, loop);
+    // No stall shows which check waits for this loop, so its feedback counts less than that of a busy one.
+    const double weight = WeightOf(loop) * (1 + feedback_.Of(loop, {}));
     // What runs after a stall mostly passes its errors on, and what runs after an event mostly copies data.
     for (const Feeder& one : feeders)
-      if (one.IsOfRecovery() || WeightOf(loop) > 1)
+      if (one.IsOfRecovery() || options_.IsFirst(loop))
         ladders.OfRecovery(
             one, recoveries_ns_,
-            WeightOf(loop) * (one.trial->trigger.fault ? kUnlikely : 1) * std::log10(kLacks + one.work.iterations));
+            weight * (one.trial->trigger.fault ? kUnlikely : 1) * std::log10(kLacks + one.work.iterations));
     return std::move(ladders.best());
   }
 
@@ -306,6 +315,7 @@ class Chooser {
   const Subject& subject_;
   const Table& table_;
   const SweepOptions& options_;
+  Feedback feedback_;
   MarginsOfThreads margins_;
   std::set<size_t> awaited_;  // The kinds of thread that somebody waits for.
   std::vector<int64_t> recoveries_ns_;
@@ -323,6 +333,12 @@ double Feeder::Gain() const {
 void Costs::Add(const Trial& trial) {
   if (const auto loop = trial.role == TrialRole::kCapacity ? trial.trigger.fault : trial.setup.condition.slowed)
     next_.erase(*loop);
+  if (model::IsProbe(trial.role) && trial.setup.condition.IsNone()) {
+    if (trial.role == TrialRole::kForce)
+      for (const model::ExtraWork& work : trial.extra) fed_.insert(work.fault);
+    for (const Fault& loop : fed_) next_.erase(loop);
+    return;
+  }
   // A cost in shared code may show an outage whose own loop has had no turn yet.
   if (trial.role == TrialRole::kLongWatch && trial.outcome == Outcome::kStayed)
     for (const model::Rate& rate : trial.rates)
@@ -330,9 +346,7 @@ void Costs::Add(const Trial& trial) {
         growth_[rate.fault] = rate.per_second / rate.usual;
         next_.erase(rate.fault);
       }
-  if (!trial.setup.condition.IsNone() || trial.outcome != Outcome::kRecovered || !trial.trigger.IsFromOutside() ||
-      trial.role == TrialRole::kCapacity)
-    return;
+  if (!trial.setup.condition.IsNone() || trial.outcome != Outcome::kRecovered || !trial.trigger.IsFromOutside()) return;
   for (const model::ExtraWork& work : trial.extra) {
     std::vector<Feeder>& some = feeders_[work.fault];
     next_.erase(work.fault);
@@ -345,6 +359,9 @@ void Costs::Add(const Trial& trial) {
 void Costs::Want(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
                  const SweepOptions& options, std::span<const Reached* const> first, std::vector<Wanted>& wanted) {
   const Chooser chooser(catalogue, subject, table, options, first);
+  if (!options.only)  // Loops that the user has chosen need no order.
+    for (const model::TrialPlan& plan : chooser.feedback().missing())
+      wanted.push_back({.plan = plan, .promise = kLikely * kLeap, .is_conditional = true});
   std::set<Fault> seen;
   const auto want = [&](const Fault& loop, const auto& choose) {
     if (!seen.insert(loop).second || !IsChosen({.fault = loop}, options)) return;

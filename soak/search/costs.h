@@ -1,6 +1,6 @@
 // soak/search/costs.h — explores what happens when one loop is slower: which loop, at which rate, after which trigger?
 //
-//   the extra work that each trigger gave each loop => a cost that rises until the system is overloaded
+//   the extra work from each trigger and forced check => a cost that rises until the system is overloaded
 //     => that trigger just below => higher if it recovers, lower if it is unhealthy without the trigger
 //
 // A loop can sustain an outage only if a failure gives it more work, so that is its promise. A recovery under a
@@ -9,6 +9,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "soak/search/stalls.h"
@@ -37,6 +38,7 @@ class Costs {
  private:
   std::map<model::Fault, std::vector<Feeder>> feeders_;  // The best few of each loop.
   std::map<model::Fault, double> growth_;  // Its highest rate in an outage, as a multiple of the usual one.
+  std::set<model::Fault> fed_;             // By a forced check. The ramp of one moves the others back (feedback.h).
   std::map<model::Fault, std::optional<Wanted>> next_;  // Of the loops that have had no trial since.
 };
 

@@ -9,6 +9,7 @@
 #include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/search/calls.h"
+#include "soak/search/feedback.h"
 #include "soak/search/stalls.h"
 
 namespace csnake::soak {
@@ -153,6 +154,9 @@ class Sorter {
       if (outage.state == State::kRefuted && !(no_more && WasDownAsLong(known, trial) && ++refuted == kFewFresh))
         continue;
       if (is_live && !one.lines.empty() && !HaveSameCallers(one.lines.front().fault, seen, outage)) continue;
+      if (may_explain && outage.condition.slowed && condition.slowed != outage.condition.slowed &&
+          HasOtherFeedback(table_, trial, one.lines))
+        continue;
       // Under a cost, the knock-out of a line that fires here too tells more than the work.
       const bool goes_on = condition.slowed && !one.lines.empty() &&
                            AnyHas(seen, &Trial::persists, one.lines.front().fault) &&
@@ -207,14 +211,18 @@ class Sorter {
 
   void NoteInVain(const Trial& trial) { in_vain_.push_back(&trial); }
 
-  // Distinct::in_vain. An attempt with the same slowed loop counts several times.
+  // Distinct::in_vain. An attempt with the same slowed loop counts several times, and so does a finding whose loop runs
+  // inside it: a dispatcher slows that loop and all beside it.
   int CountInVain(const Trial& trial) const {
     const auto has_its_loop = [&](const Trial* other) { return SlowedIn(other) == SlowedIn(&trial); };
     int count = 0;
     for (const Trial* other : in_vain_)
       if (SameOutage(other->failures, trial.failures)) count += has_its_loop(other) ? kFresh : 1;
-    for (const Distinct& one : all_)
-      if (!one.lines.empty() && std::ranges::any_of(one.others, has_its_loop)) count += kFresh;
+    for (const Distinct& one : all_) {
+      const model::Rate* known = RateOfSlowed(*one.outage->seen.front());
+      const bool is_around = known != nullptr && IsInside(catalogue_, *known, SlowedIn(&trial).value_or(Fault()));
+      if (!one.lines.empty() && (is_around || std::ranges::any_of(one.others, has_its_loop))) count += kFresh;
+    }
     return count;
   }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "model/activity.h"
+#include "model/configured.h"
 #include "soak/search/capacity.h"
 #include "soak/search/shrink.h"
 #include "soak/tuning.h"
@@ -56,10 +57,8 @@ void SoakSearch::Add(const Trial* trial) {
   table_.Add(trial);
   outages_.Add(table_, *trial);
   costs_.Add(*trial);
-  if (!trial->setup.condition.IsNone() || trial->role == TrialRole::kCapacity || trial->trigger.IsNothing()) return;
-  const auto is_its = [&](const Reached* loop) {
-    return WithLength(loop->trigger, kStallNs.front()) == trial->trigger;
-  };
+  if (!model::IsAsConfigured(*trial) || trial->trigger.IsNothing()) return;
+  const auto is_its = [&](const Reached* loop) { return SameTrigger(loop->trigger, trial->trigger); };
   if (std::ranges::any_of(first_, is_its)) costs_.Forget();
   // Another loop stands in for one that the load did not reach.
   if (trial->outcome == Outcome::kNotMade)

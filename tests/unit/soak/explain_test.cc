@@ -7,6 +7,7 @@
 #include "model/cause.h"
 #include "simulated_system.h"
 #include "soak/judge/judge.h"
+#include "soak/judge/levels.h"
 #include "soak/search/conclusions.h"
 #include "soak/search/outages.h"
 
@@ -57,7 +58,8 @@ TEST_F(Explained, TheTimeOutThatBringsRetriesIsItsAmplifier) {
   EXPECT_EQ(std::pair(found.fault.site, found.work.fault), std::pair(kTimeout, kServe));
   const double retries = kIdle.requests * (kIdle.attempts - 1) * static_cast<double>(found.forced_ns) / kSecond;
   EXPECT_NEAR(found.work.iterations, retries, retries / 4);
-  First(TrialRole::kForce).extra.clear();
+  for (Trial& trial : trials_)
+    if (trial.role == TrialRole::kForce) trial.extra.clear();
   EXPECT_FALSE(Found().amplifier);
 }
 
@@ -111,7 +113,10 @@ TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItsAmplifierOrItsCallers
   for (Trial trial : std::vector(trials_)) {
     if (trial.role != TrialRole::kForce && (trial.setup.condition != own || !trial.knocked_out.empty())) continue;
     trial.setup.condition.slowed = job;
-    if (trial.role == TrialRole::kForce) forced = trial;
+    if (trial.role == TrialRole::kForce) {
+      trial.setup.condition.cost_ns = RoundLevel(static_cast<double>(own.cost_ns) / kLeap);
+      forced = trial;
+    }
     if (trial.outcome == Outcome::kStayed) {
       trial.failures.push_back(late);
       trial.rates.push_back({.fault = late, .reversed = true});
@@ -230,6 +235,43 @@ TEST_F(Explained, AnOutageThatOutlivesTheLineOfALowerRungIsComparedWithTheOtherF
   EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(1).checks, testing::Contains(check));
 }
 
+TEST_F(Explained, ItsLineDoesNotStandForAnOutageWhoseLoopGetsItsWorkFromAnotherCheck) {
+  const model::Fault job{kJobLoop, model::Kind::kDelay}, late{kSyncTimeout, model::Kind::kDetector, 1};
+  Trial other = First(TrialRole::kLongWatch), forced = First(TrialRole::kForce);
+  other.role = TrialRole::kSweep;
+  other.setup.condition.slowed = job;
+  other.failures.push_back(late);
+  other.persists.insert(other.persists.end(), {late, job});
+  trials_.push_back(other);
+  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
+  forced.trigger.fault = late;
+  forced.extra = {{job, 500, 5}};
+  trials_.push_back(forced);
+  EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
+  for (Trial& trial : trials_)
+    if (trial.role == TrialRole::kForce) trial.extra.push_back({job, 500, 5});
+  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty()) << "the known line brings that work too";
+}
+
+TEST_F(Explained, AnOutageUnderACostInACallerOfItsLoopWaits) {
+  const model::Fault job{kJobLoop, model::Kind::kDelay}, late{kSyncTimeout, model::Kind::kDetector, 1};
+  Trial other = First(TrialRole::kLongWatch);
+  other.role = TrialRole::kSweep;
+  other.setup.condition.slowed = job;
+  other.failures = {late};
+  other.persists = {late, job};
+  trials_.push_back(other);
+  const auto in_vain = [&] {
+    const Table table(Simulation::Setup(), trials_);
+    return Outages(table).All(catalogue_, table, model::Clock::kReal).at(1).in_vain;
+  };
+  EXPECT_EQ(in_vain(), 0);
+  for (Trial& trial : trials_)
+    for (model::Rate& rate : trial.rates)
+      if (rate.fault == kServe) rate.callers = {{kJobLoop.value}};
+  EXPECT_GT(in_vain(), 0);
+}
+
 TEST_F(Explained, ACollapseInWhichItsLineNeverFiresIsAnother) {
   Trial lighter = First(TrialRole::kLongWatch);
   lighter.role = TrialRole::kSweep;
@@ -299,6 +341,13 @@ TEST_F(Explained, AKnockOutThatStopsTheServiceIsNoCure) {
     if (record.looks[look].health && look + kSecond / kLookNs < record.released) record.looks[look].health = 0;
   }
   EXPECT_THAT(Judge(record).note, testing::HasSubstr("stopped the service"));
+}
+
+TEST_F(Explained, AKnockOutAfterAShortTriggerIsHeldUntilACollapseWouldShow) {
+  model::TrialPlan plan = model::PlanOf(First(TrialRole::kKnockOut));
+  plan.trigger.length_ns = kStallNs.back();
+  const auto record = Simulation(kIdle).recorder().Record(plan).value();
+  EXPECT_GE(record.released.value_or(0), record.trigger_end + kFullWatchNs / kLookNs);
 }
 
 TEST_F(Explained, ABurstOfHealthIsNoCureWhileTheExtraWorkGoesOn) {
