@@ -69,6 +69,10 @@ class Searching {
       if (suspect.state == State::kNecessary)
         search.prevented_by.push_back(
             {suspect.fault, suspect.stayed, suspect.stayed + suspect.prevented, suspect.rank != Rank::kEnded});
+    // Amplifiers are knocked out first, and a line that is found later must not change the finding's id.
+    std::ranges::stable_partition(search.prevented_by, [&](const model::Prevention& line) {
+      return std::ranges::count(leads.amplifiers, line.fault) > 0;
+    });
     search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Tried& suspect) {
       return suspect.rank == Rank::kEnded || suspect.state == State::kCleared ||
              (suspect.rank == Rank::kOther && suspect.state == State::kSilent);
@@ -251,12 +255,16 @@ class Searching {
   }
 
   // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
-  // Under a cost, one that gives the slowed loop no work is mostly an effect of the outage.
+  // Under a cost, one that gives the slowed loop no work is mostly an effect of the outage, unless a line passes it on.
   void AskOthers(const Leads& leads, Search& search) const {
     Search soon, late;
     for (const Tried& one : suspects_ | std::views::take(kGroup)) {
+      const auto passes_it_on = [&](const Tried& line) {
+        return line.state == State::kNecessary && std::ranges::count(line.passes_on, one.fault) > 0;
+      };
       const bool is_likely = !plan_.setup.condition.slowed || one.state == State::kPromising ||
-                             std::ranges::count(leads.amplifiers, one.fault) > 0;
+                             std::ranges::count(leads.amplifiers, one.fault) > 0 ||
+                             std::ranges::any_of(suspects_, passes_it_on);
       if (one.rank <= Rank::kLimit && one.state <= State::kPromising) Ask({one.fault}, 1, is_likely ? soon : late);
     }
     search.others = std::move(soon.missing);

@@ -161,24 +161,51 @@ TEST_F(Explained, ALineIsRepeatedMoreOftenWhereSystemsRecoverByChance) {
   EXPECT_THAT(Missing(), IsEmpty());
 }
 
-TEST_F(Explained, AFurtherTimeOutIsKnockedOutSoonOnlyIfItBringsWork) {
-  const model::Fault late{kSyncTimeout, model::Kind::kDetector, 1};
-  for (Trial& trial : trials_) {
-    if (trial.outcome != Outcome::kStayed) continue;
-    for (auto* list : {&trial.failures, &trial.persists, &trial.rose}) list->push_back(late);
-    trial.rates.push_back({.fault = late, .reversed = true});
+// A second time-out keeps firing in the outage, in a function that the line's function calls.
+class TwoTimeOuts : public Explained {
+ protected:
+  static constexpr model::Fault kInner{kSyncTimeout, model::Kind::kDetector, 1};
+
+  TwoTimeOuts() {
+    for (Trial& trial : trials_) {
+      if (trial.outcome != Outcome::kStayed) continue;
+      for (auto* list : {&trial.failures, &trial.persists, &trial.rose}) list->push_back(kInner);
+      trial.rates.push_back({.fault = kInner, .callers = {catalogue_.sites.at(kTimeout).function}, .reversed = true});
+    }
+    Trial forced = First(TrialRole::kForce);
+    forced.trigger.fault = kInner;
+    forced.setup.condition = Found().setup.condition;
+    forced.setup.condition.cost_ns = RoundLevel(static_cast<double>(forced.setup.condition.cost_ns) / kLeap);
+    forced.extra.clear();
+    trials_.push_back(std::move(forced));
   }
-  const Table table(Simulation::Setup(), trials_);
-  Outages outages(table);
-  const Outage& outage = *outages.All(catalogue_, table, model::Clock::kReal).at(0).outage;
-  const auto search = [&](std::vector<model::Fault> amplifiers) {
+
+  void LetTheLinePassItOn() { catalogue_.sites.at(kTimeout).role.checks = model::Checks::kWait; }
+
+  Search SearchWith(std::vector<model::Fault> amplifiers) const {
+    const Table table(Simulation::Setup(), trials_);
+    Outages outages(table);
+    const Outage& outage = *outages.All(catalogue_, table, model::Clock::kReal).at(0).outage;
     return KnockOuts(catalogue_, outage.series, table.WithControls(outage.condition, outage.trigger),
                      {.amplifiers = std::move(amplifiers)}, model::Clock::kReal);
-  };
-  const auto asks_late = testing::ElementsAre(testing::Field(&model::TrialPlan::knocked_out, std::vector{late}));
-  EXPECT_THAT(search({}).others, IsEmpty());
-  EXPECT_THAT(search({}).again, asks_late);
-  EXPECT_THAT(search({late}).others, asks_late);
+  }
+};
+
+TEST_F(TwoTimeOuts, TheSecondIsKnockedOutSoonOnlyIfItBringsWorkOrTheLinePassesItOn) {
+  const auto asks_inner = testing::ElementsAre(testing::Field(&model::TrialPlan::knocked_out, std::vector{kInner}));
+  EXPECT_THAT(SearchWith({}).others, IsEmpty());
+  EXPECT_THAT(SearchWith({}).again, asks_inner);
+  EXPECT_THAT(SearchWith({kInner}).others, asks_inner);
+  LetTheLinePassItOn();
+  EXPECT_THAT(SearchWith({}).others, asks_inner);
+}
+
+TEST_F(TwoTimeOuts, TheFindingKeepsItsIdWhenTheSecondBecomesALine) {
+  LetTheLinePassItOn();
+  const std::string id = model::FingerprintOfCause(catalogue_, Found());
+  for (int i = 0; i < kFewFresh; ++i) KnockOut(kInner.site, TrialRole::kKnockOut);
+  EXPECT_EQ(Found().prevented_by.at(1).fault, kInner);
+  EXPECT_EQ(model::FingerprintOfCause(catalogue_, Found()), id);
 }
 
 TEST_F(Explained, AtAnotherRateAKnockOutAtTheLowestCostTellsWhetherTheOutageIsKnown) {
