@@ -334,12 +334,15 @@ class Follower {
     outage_.why = "the system keeps this error: the shortest trigger is enough, and no ablation prevents the outage";
   }
 
-  // No knock-out shows that work is done again. The backlog of a stall is gone within its watch, but a restart or a join
-  // leaves work of any size. So a lower cost has to recover first, and much sooner than this one was watched.
+  // No knock-out shows that work is done again. The backlog of a stall is gone within its watch if the loop's capacity
+  // bounds the cost. But a loop without a capacity, a restart or a join may have work of any size. So a lower cost has to
+  // recover first, and much sooner than this one was watched.
   void RuleOutCatchingUp() {
-    if (!outage_.condition.slowed || outage_.trigger.length_ns > 0) return;
-    const auto watched_ns = std::ranges::max(outage_.series.stayed, {}, &Trial::watched_ns)->watched_ns;
+    if (!outage_.condition.slowed) return;
     const Levels levels = LevelsOf(table_, outage_.condition, outage_.trigger).value_or(Levels());
+    const bool bears_any_cost = levels.vulnerability.capacity > 0 && levels.vulnerability.bound == model::Bound::kNone;
+    if (outage_.trigger.length_ns > 0 && !bears_any_cost) return;
+    const auto watched_ns = std::ranges::max(outage_.series.stayed, {}, &Trial::watched_ns)->watched_ns;
     if (2 * CatchUpNs(table_, outage_.condition, outage_.trigger) > watched_ns) {
       outage_.state = State::kRefuted;
     } else if (levels.vulnerability.heals_below == 0 && levels.next) {

@@ -18,16 +18,14 @@ using model::TrialRole;
 
 constexpr int64_t kCostNs = 8 * kMillisecond;
 
-// Follows up a restart under a cost. `recovery_s` gets the milliseconds of a cost; `work` is measured without one.
-State Followed(double work, const std::function<double(double)>& recovery_s) {
-  const model::Fault read = model::FaultOf(Activity::kRead, "db");
-  const model::Trigger restart{.event = "restart db"};
-  std::deque<Trial> trials = {
-      {.setup = {}, .trigger = restart, .outcome = Outcome::kRecovered},
-  };
-  trials.front().extra = {{read, work}};
+using RecoverySeconds = std::function<double(double cost_ms)>;
+
+// Follows up the outage of `trigger` under `condition`. `before` is the only earlier trial.
+State Followed(const model::Condition& condition, const model::Trigger& trigger, const Trial& before,
+               const RecoverySeconds& recovery_s) {
+  std::deque<Trial> trials;
   Table table;
-  table.Add(&trials.front());
+  table.Add(&before);
   const auto make = [&](const model::TrialPlan& plan) {
     Trial& trial = trials.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .repeat = plan.repeat});
     const double length_s = plan.trigger.IsNothing() ? 0 : recovery_s(1e-6 * double(plan.setup.condition.cost_ns));
@@ -39,13 +37,11 @@ State Followed(double work, const std::function<double(double)>& recovery_s) {
     trial.outcome = stays ? Outcome::kStayed : Outcome::kRecovered;
     trial.recovery_ns = stays ? 0 : static_cast<int64_t>(length_s * kSecond);
     trial.health = {100, stays ? 0.0 : 100.0, !stays};
-    if (stays) trial.rose = trial.persists = {read};
+    if (stays) trial.rose = trial.persists = {condition.slowed.value_or(model::Fault())};
     table.Add(&trial);
     return &trial;
   };
-  const Trial* first = make({.setup = table.With({.slowed = read, .cost_ns = kCostNs, .recovery_ns = kSecond}),
-                             .trigger = restart,
-                             .clock = model::Clock::kSimulated});
+  const Trial* first = make({.setup = table.With(condition), .trigger = trigger, .clock = model::Clock::kSimulated});
   for (;;) {
     const Outage outage = Follow({}, table, {first}, {}, model::Clock::kSimulated);
     if (outage.missing.empty()) return outage.state;
@@ -54,17 +50,40 @@ State Followed(double work, const std::function<double(double)>& recovery_s) {
   }
 }
 
+// `work` is measured without a cost.
+State AfterRestart(double work, const RecoverySeconds& recovery_s) {
+  const model::Fault read = model::FaultOf(Activity::kRead, "db");
+  Trial plain{.setup = {}, .trigger = {.event = "restart db"}, .outcome = Outcome::kRecovered};
+  plain.extra = {{read, work}};
+  return Followed({.slowed = read, .cost_ns = kCostNs, .recovery_ns = kSecond}, plain.trigger, plain, recovery_s);
+}
+
+// `bound` has ended the ramp of the stalled loop.
+State AfterStall(model::Bound bound, const RecoverySeconds& recovery_s) {
+  const model::Fault loop{{1}, model::Kind::kDelay};
+  Trial ramp{.setup = {}, .trigger = {.fault = loop}, .role = TrialRole::kCapacity};
+  ramp.borne = {.cost_ns = 2 * kCostNs, .bound = bound};
+  return Followed({.slowed = loop, .cost_ns = kCostNs}, {.fault = loop, .length_ns = kSecond}, ramp, recovery_s);
+}
+
+TEST(CatchingUp, ALoopThatBearsAnyCostMayHaveAnyBacklogAfterAStall) {
+  const auto in_proportion = [](double cost_ms) { return 20 * cost_ms; };
+  EXPECT_EQ(AfterStall(model::Bound::kNone, in_proportion), State::kRefuted);
+  EXPECT_EQ(AfterStall(model::Bound::kSystem, in_proportion), State::kConfirmed);
+  EXPECT_EQ(AfterStall(model::Bound::kNone, [](double cost_ms) { return cost_ms < 5 ? 1 : 1e9; }), State::kConfirmed);
+}
+
 TEST(CatchingUp, ARecoveryThatIsQuickBelowSomeCostAndEndlessAboveIsAnOutage) {
-  EXPECT_EQ(Followed(1000, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }), State::kConfirmed);
+  EXPECT_EQ(AfterRestart(1000, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }), State::kConfirmed);
 }
 
 TEST(CatchingUp, WorkThatTakesAsLongAsTheWatchAnywayIsNone) {
-  EXPECT_EQ(Followed(16'000, [](double cost_ms) { return cost_ms < 5 ? 0 : 16 * cost_ms; }), State::kRefuted);
+  EXPECT_EQ(AfterRestart(16'000, [](double cost_ms) { return cost_ms < 5 ? 0 : 16 * cost_ms; }), State::kRefuted);
 }
 
 // A stop that the cost makes too slow ends in a crash recovery, which has far more to do.
 TEST(CatchingUp, ARecoveryThatGrowsInProportionToTheCostIsNone) {
-  EXPECT_EQ(Followed(100, [](double cost_ms) { return 20 * cost_ms; }), State::kRefuted);
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }), State::kRefuted);
 }
 
 TEST(CatchingUp, ALongWatchGoesOnWhenTheLastFailuresEndedARecovery) {
