@@ -336,7 +336,8 @@ void Costs::Add(const Trial& trial) {
   if (model::IsProbe(trial.role) && trial.setup.condition.IsNone()) {
     if (trial.role == TrialRole::kForce)
       for (const model::ExtraWork& work : trial.extra) fed_.insert(work.fault);
-    for (const Fault& loop : fed_) next_.erase(loop);
+    if (trial.role == TrialRole::kForce || fed_.contains(trial.trigger.fault.value_or(Fault())))
+      for (const Fault& loop : fed_) next_.erase(loop);
     return;
   }
   // A cost in shared code may show an outage whose own loop has had no turn yet.

@@ -1,7 +1,7 @@
 // How long does the search take to learn of one trial and to choose the next, among many?
 //
 // The trials are made up: 20 kinds of thread run 1,000 loops, a third of the stalls give ten loops more work, and one
-// cost in ten keeps the system down by one of five time-outs.
+// cost in ten keeps the system down by one of five time-outs. Forcing one of those gives 50 loops more work.
 #include <benchmark/benchmark.h>
 
 #include <random>
@@ -18,9 +18,10 @@ using model::Kind;
 using model::Outcome;
 using model::TrialRole;
 
-constexpr uint64_t kLoops = 1000;
+constexpr uint64_t kLoops = 1000, kTimeOuts = 5;
 
 Fault Loop(uint64_t number) { return {{1 + number % kLoops}, Kind::kDelay}; }
+Fault TimeOut(uint64_t number) { return {{kLoops + 1 + number % kTimeOuts}, Kind::kDetector, 1}; }
 
 model::Trial TrialOf(const model::TrialPlan& plan, int64_t number, std::mt19937_64& random) {
   model::Trial trial{.setup = plan.setup,
@@ -32,9 +33,13 @@ model::Trial TrialOf(const model::TrialPlan& plan, int64_t number, std::mt19937_
                      .made_ns = number,
                      .clock = plan.clock};
   const Fault slowed = plan.setup.condition.slowed.value_or(Fault());
-  const Fault timeout{{kLoops + 1 + slowed.site.value / 10 % 5}, Kind::kDetector, 1};
+  const Fault timeout = TimeOut(slowed.site.value / 10);
   if (plan.role == TrialRole::kCapacity) trial.borne = {.cost_ns = 10 * kMillisecond};
-  trial.margins = {{.fault = timeout, .fires_after_ns = 10 * kSecond}};
+  trial.margins = {{.fault = TimeOut(random()), .fires_after_ns = 10 * kSecond}};
+  if (plan.role == TrialRole::kForce) {
+    for (int i = 0; i < 50; ++i) trial.extra.push_back({Loop(random()), 500, 100});
+    return trial;
+  }
   if (plan.setup.condition.IsNone() && random() % 3 == 0)
     for (int i = 0; i < 10; ++i) trial.extra.push_back({Loop(random()), 500, 100});
   if (slowed.site.value % 10 == 1 && !plan.trigger.IsNothing() && plan.setup.condition.cost_ns > 3 * kMillisecond) {
@@ -53,7 +58,12 @@ void LearnAndChoose(benchmark::State& state) {
   for (uint64_t loop = 0; loop < kLoops; ++loop)
     survey.reached.push_back({.trigger = {.fault = Loop(loop)}, .roles = {loop % 20}});
   std::mt19937_64 random(1);  // NOLINT(cert-msc51-cpp): each run has the same trials.
-  const model::Catalogue catalogue;
+  model::Catalogue catalogue;
+  for (uint64_t number = 0; number < kTimeOuts; ++number) {
+    model::Site& site = catalogue.sites[TimeOut(number).site];
+    site.kind = Kind::kDetector;
+    site.role = {model::Checks::kTime, model::Reaction::kHandles};
+  }
 
   // All wishes of a plan are granted at once, which fills the table sooner than one choice after the other.
   const SweepOptions options;

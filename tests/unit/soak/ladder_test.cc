@@ -55,6 +55,13 @@ TEST_F(Ladder, ItClimbsAfterARecovery) {
   EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
 }
 
+TEST_F(Ladder, ABusyLoopGetsALongerStallBeforeARungAtItsCapacity) {
+  subject_.survey.reached.front().count = 600;
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
+}
+
 TEST(Rungs, TheFirstIsNeverRoundedUpToOverFourFifthsOfTheCapacity) {
   EXPECT_EQ(RoundLevel(kStrain * 21'000), 17'000);
   EXPECT_EQ(RoundDown(kStrain * 21'000), 16'000);
