@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/configured.h"
 #include "report/condition.h"
 #include "report/json_parts.h"
 #include "report/margins.h"
@@ -22,7 +23,6 @@ namespace {
 constexpr size_t kListed = 10;
 
 bool OnlyMeasures(const model::Trial& trial) { return model::IsProbe(trial.role); }
-bool IsAsConfigured(const model::Trial& trial) { return trial.setup.condition.IsNone(); }
 
 // "300 ms of delay in kv::Log::Apply (src/apply.cc:120) (soak writers)".
 std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup& setup, const model::Trigger& trigger) {
@@ -34,7 +34,7 @@ std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup&
 std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial> trials) {
   std::erase_if(trials, [](const model::Trial& trial) {
     return trial.outcome != model::Outcome::kRecovered || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
-           !trial.knocked_out.empty() || OnlyMeasures(trial) || !IsAsConfigured(trial);
+           !trial.knocked_out.empty() || !model::IsAsConfigured(trial);
   });
   const auto recovery_ns = [](const model::Trial& trial) {
     return report::OnSystemClocks(trial.setup, trial.recovery_ns);
@@ -85,7 +85,7 @@ std::string VerdictOf(const soak::Report& report) {
   const size_t notes = count(&model::Confirmation::IsNote);
   const size_t conditional = count(&model::Confirmation::IsConditional) - notes;
   const size_t confirmed = found.confirmed.size() - conditional - notes;
-  const bool open = std::ranges::any_of(found.unconfirmed, IsAsConfigured);
+  const bool open = std::ranges::any_of(found.unconfirmed, model::IsAsConfigured);
   if (confirmed > 0)
     return fmt::format("{} confirmed{}.", report::Counted(confirmed, "outage"),
                        conditional > 0 ? fmt::format(", and {} conditional", conditional) : "");
@@ -119,7 +119,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
                         report::Tell(catalogue, outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
     text +=
-        fmt::format("stayed down, not {} yet: after {}: {}\n", IsAsConfigured(outage) ? "confirmed" : "repeated",
+        fmt::format("stayed down, not {} yet: after {}: {}\n", model::IsAsConfigured(outage) ? "confirmed" : "repeated",
                     TriggerIn(catalogue, outage.setup, outage.trigger), outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
@@ -140,7 +140,7 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
                       {"why", one.why}});
     damage.back().update(report::ConditionFields(catalogue, one.setup.condition));
   }
-  const auto unconfirmed = std::ranges::count_if(report.conclusions.unconfirmed, IsAsConfigured);
+  const auto unconfirmed = std::ranges::count_if(report.conclusions.unconfirmed, model::IsAsConfigured);
   const Json json = {{"verdict", VerdictOf(report)},
                      {"interrupted", report.interrupted},
                      {"trials",

@@ -347,12 +347,12 @@ model::Trial Judge(const TrialRecord& record) {
 
 bool IsAtRest(const TrialRecord& record) {
   const Measures measures(record);
-  const auto quiet = QuietSpan(measures, measures.watch());
   // Under a cost health may stay for some time-outs before it falls. A collapse after so early a release would pass for
   // the knock-out's effect.
   if (SlowedAtRest(record) != nullptr &&
       measures.Length(measures.watch()) < kFullWatchNs + kSweepWatchTriggers * TriggerNs(measures))
     return false;
+  const auto quiet = QuietSpan(measures, measures.watch());
   // Under a cost soft time-outs fire at rest too, so only the backlog tells.
   if (quiet && measures.health_gap_ns() > 0)
     if (const auto strained = IsStrained(measures, *quiet))
