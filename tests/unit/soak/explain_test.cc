@@ -98,6 +98,20 @@ TEST_F(Explained, AShorterTriggerThatStaysDownTooTakesNoEvidenceAway) {
   EXPECT_EQ(All().size(), 1U);
 }
 
+TEST_F(Explained, AHealthyControlAboveItsRampRaisesItsCapacity) {
+  const auto capacity = [&] { return Found().vulnerability.value_or(model::Vulnerability()).capacity; };
+  const model::SoakSetup setup = Found().setup;
+  std::erase_if(trials_, [&](const Trial& one) { return one.setup.condition.cost_ns > setup.condition.cost_ns; });
+  const double of_ramp = capacity();
+  Trial control = First(TrialRole::kControl);
+  control.setup = setup;
+  control.setup.condition.cost_ns = static_cast<int64_t>(2 * of_ramp);
+  trials_.push_back(control);
+  EXPECT_NEAR(capacity(), 2 * of_ramp, of_ramp / 10);
+  trials_.back().outcome = Outcome::kUndecided;
+  EXPECT_EQ(capacity(), of_ramp);
+}
+
 TEST_F(Explained, ACrashAfterAForcedTimeOutIsNoFinding) {
   const Conclusions before = Conclude(catalogue_, trials_);
   First(TrialRole::kForce).outcome = Outcome::kDown;
