@@ -144,7 +144,7 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   if (outage.knock_outs == 0)
     return advice.empty() ? "No suspect could be disabled, so its cause is not known." : advice;
   return Counted(static_cast<size_t>(outage.knock_outs), "ablation") +
-         " did not prevent it, so its cause is not known." + (advice.empty() ? "" : " " + advice);
+         " found no line to repair, so its cause is not known." + (advice.empty() ? "" : " " + advice);
 }
 
 // Lambdas go by the name of the function around them, so neighbours of the path may have one name.

@@ -106,7 +106,8 @@ TEST_F(OutageTest, WithoutAKnockOutThatPreventsItNoLineIsBlamed) {
   EXPECT_TRUE(Has(Told(), "still to be made; `csnake soak` makes them"));
   sample() = WithoutCause(model::Explanation::kUnexplained);
   EXPECT_EQ(account().title, "The system does not recover from a stall of 300 ms in `NameNode::ApplyReport`");
-  for (const char* part : {"9 ablations did not prevent it", "the time-out at", "the limit at", "5.0 times the work"})
+  for (const char* part :
+       {"9 ablations found no line to repair", "the time-out at", "the limit at", "5.0 times the work"})
     EXPECT_TRUE(Has(Told(), part));
 }
 
