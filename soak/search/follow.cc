@@ -343,12 +343,16 @@ class Follower {
     const bool bears_any_cost = levels.vulnerability.capacity > 0 && levels.vulnerability.bound == model::Bound::kNone;
     if (outage_.trigger.length_ns > 0 && !bears_any_cost) return;
     const auto watched_ns = std::ranges::max(outage_.series.stayed, {}, &Trial::watched_ns)->watched_ns;
+    const Trial* plain = SweepIn(table_.Row({}, outage_.trigger), outage_.trigger.length_ns);
     if (2 * CatchUpNs(table_, outage_.condition, outage_.trigger) > watched_ns) {
       outage_.state = State::kRefuted;
     } else if (levels.vulnerability.heals_below == 0 && levels.next) {
       outage_.state = State::kUnconfirmed;
       outage_.missing = {
           table_.Next({table_.With(*levels.next), outage_.trigger, TrialRole::kBisect, {}, 0, outage_.clock})};
+    } else if (levels.vulnerability.heals_below == 0 && (plain == nullptr || plain->outcome != Outcome::kRecovered)) {
+      outage_.state = State::kUnclear;
+      outage_.why = "no trial with less latency has recovered, so it may only have a long backlog";
     }
   }
 

@@ -73,6 +73,12 @@ TEST(CatchingUp, ALoopThatBearsAnyCostMayHaveAnyBacklogAfterAStall) {
   EXPECT_EQ(AfterStall(model::Bound::kNone, [](double cost_ms) { return cost_ms < 5 ? 1 : 1e9; }), State::kConfirmed);
 }
 
+TEST(CatchingUp, ItIsNotRuledOutUntilSomeSystemHasRecoveredFromThatTrigger) {
+  const auto never = [](double) { return 1e9; };
+  EXPECT_EQ(AfterStall(model::Bound::kNone, never), State::kUnclear);
+  EXPECT_EQ(AfterRestart(1000, never), State::kConfirmed);
+}
+
 TEST(CatchingUp, ARecoveryThatIsQuickBelowSomeCostAndEndlessAboveIsAnOutage) {
   EXPECT_EQ(AfterRestart(1000, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }), State::kConfirmed);
 }
