@@ -255,16 +255,12 @@ class Searching {
   }
 
   // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
-  // Under a cost, one that gives the slowed loop no work is mostly an effect of the outage, unless a line passes it on.
+  // Under a cost, one that gives the slowed loop no work is mostly an effect of the outage.
   void AskOthers(const Leads& leads, Search& search) const {
     Search soon, late;
     for (const Tried& one : suspects_ | std::views::take(kGroup)) {
-      const auto passes_it_on = [&](const Tried& line) {
-        return line.state == State::kNecessary && std::ranges::count(line.passes_on, one.fault) > 0;
-      };
       const bool is_likely = !plan_.setup.condition.slowed || one.state == State::kPromising ||
-                             std::ranges::count(leads.amplifiers, one.fault) > 0 ||
-                             std::ranges::any_of(suspects_, passes_it_on);
+                             std::ranges::count(leads.amplifiers, one.fault) > 0;
       if (one.rank <= Rank::kLimit && one.state <= State::kPromising) Ask({one.fault}, 1, is_likely ? soon : late);
     }
     search.others = std::move(soon.missing);

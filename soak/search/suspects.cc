@@ -1,10 +1,9 @@
 #include "soak/search/suspects.h"
 
 #include <algorithm>
-#include <ranges>
+#include <map>
 #include <set>
 #include <tuple>
-#include <utility>
 
 #include "model/knock_out.h"
 #include "soak/judge/signs.h"
@@ -80,24 +79,26 @@ bool IsReversed(const Trial& trial, const Fault& fault) {
 std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series) {
   const std::vector<Suspect> all = Arisen(catalogue, series);
   std::vector<Suspect> suspects;
-  for (Suspect one : all) {
-    auto peers = all | std::views::filter([&](const Suspect& other) { return other.rank == one.rank; });
+  std::map<Fault, std::tuple<Rank, bool, bool>> places;
+  for (const Suspect& one : all) {
+    const auto any = [&](const auto& test) {
+      return std::ranges::any_of(all,
+                                 [&](const Suspect& other) { return other.rank == one.rank && test(*other.site); });
+    };
     const model::Site& site = *one.site;
     // `if (!Wait(deadline)) return kTimedOut;` has two fault points, and one knock-out will do.
-    const auto is_its_error = [&](const model::Site* other) {
-      return !model::HasOutcomes(other->kind) && other->function == site.function && other->line == site.line;
-    };
-    if (site.kind == model::Kind::kNegation && std::ranges::any_of(peers, is_its_error, &Suspect::site)) continue;
-    auto callees = PathsFrom(catalogue, series.stayed.front()->rates, site.function);
-    callees.erase(site.function);
-    for (const Suspect& other : peers)
-      if (site.role.checks == model::Checks::kWait && callees.contains(other.site->function))
-        one.passes_on.push_back(other.fault);
-    suspects.push_back(std::move(one));
+    if (site.kind == model::Kind::kNegation && any([&](const model::Site& other) {
+          return !model::HasOutcomes(other.kind) && other.function == site.function && other.line == site.line;
+        }))
+      continue;
+    const auto callees = PathsFrom(catalogue, series.stayed.front()->rates, site.function);
+    const bool passes_on = site.role.checks == model::Checks::kWait && any([&](const model::Site& other) {
+                             return other.function != site.function && callees.contains(other.function);
+                           });
+    places[one.fault] = {one.rank, passes_on, !HasSetting(catalogue, site)};
+    suspects.push_back(one);
   }
-  std::ranges::stable_sort(suspects, {}, [&](const Suspect& one) {
-    return std::tuple(one.rank, !one.passes_on.empty(), !HasSetting(catalogue, *one.site));
-  });
+  std::ranges::stable_sort(suspects, {}, [&](const Suspect& one) { return places.at(one.fault); });
   return suspects;
 }
 

@@ -27,8 +27,6 @@ struct Suspect {
   model::Fault fault;
   Rank rank = Rank::kOther;
   const model::Site* site = nullptr;
-  std::vector<model::Fault> passes_on =
-      {};  // Of the result of a wait: the suspects of its rank in the code that it calls.
 };
 
 // Whether a healthy system asks this condition too, and gets the other answer than in `trial`.

@@ -194,8 +194,6 @@ class TwoTimeOuts : public Explained {
     trials_.push_back(std::move(forced));
   }
 
-  void LetTheLinePassItOn() { catalogue_.sites.at(kTimeout).role.checks = model::Checks::kWait; }
-
   Search SearchWith(std::vector<model::Fault> amplifiers) const {
     const Table table(Simulation::Setup(), trials_);
     Outages outages(table);
@@ -205,17 +203,15 @@ class TwoTimeOuts : public Explained {
   }
 };
 
-TEST_F(TwoTimeOuts, TheSecondIsKnockedOutSoonOnlyIfItBringsWorkOrTheLinePassesItOn) {
+TEST_F(TwoTimeOuts, TheSecondIsKnockedOutSoonOnlyIfItBringsWork) {
   const auto asks_inner = testing::ElementsAre(testing::Field(&model::TrialPlan::knocked_out, std::vector{kInner}));
   EXPECT_THAT(SearchWith({}).others, IsEmpty());
   EXPECT_THAT(SearchWith({}).again, asks_inner);
   EXPECT_THAT(SearchWith({kInner}).others, asks_inner);
-  LetTheLinePassItOn();
-  EXPECT_THAT(SearchWith({}).others, asks_inner);
 }
 
 TEST_F(TwoTimeOuts, TheFindingKeepsItsIdWhenTheSecondBecomesALine) {
-  LetTheLinePassItOn();
+  catalogue_.sites.at(kTimeout).role.checks = model::Checks::kWait;  // The second is then the first suspect.
   const std::string id = model::FingerprintOfCause(catalogue_, Found());
   for (int i = 0; i < kFewFresh; ++i) KnockOut(kInner.site, TrialRole::kKnockOut);
   EXPECT_EQ(Found().prevented_by.at(1).fault, kInner);
