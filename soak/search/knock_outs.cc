@@ -69,9 +69,9 @@ class Searching {
       if (suspect.state == State::kNecessary)
         search.prevented_by.push_back(
             {suspect.fault, suspect.stayed, suspect.stayed + suspect.prevented, suspect.rank != Rank::kEnded});
-    // Amplifiers are knocked out first, and a line that is found later must not change the finding's id.
-    std::ranges::stable_partition(search.prevented_by, [&](const model::Prevention& line) {
-      return std::ranges::count(leads.amplifiers, line.fault) > 0;
+    // Amplifiers are knocked out first and in their order. A line that is found later must not change the finding's id.
+    std::ranges::stable_sort(search.prevented_by, {}, [&](const model::Prevention& line) {
+      return std::ranges::find(leads.amplifiers, line.fault);
     });
     search.nothing_sustains = !has_untouchable_ && std::ranges::all_of(suspects_, [](const Tried& suspect) {
       return suspect.rank == Rank::kEnded || suspect.state == State::kCleared ||
