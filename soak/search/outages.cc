@@ -284,6 +284,9 @@ class Sorter {
         if (is_its) known.cured.push_back(&trial);
         return !is_its;
       }
+    // Such a knock-out would change nothing, and the collapse would hide until it had its turn.
+    const auto fires = [&](const Fault& line) { return Has(trial.rose, line); };
+    if (condition.slowed && HasLostHealth(trial) && std::ranges::none_of(plan.knocked_out, fires)) return true;
     known.checks.push_back(plan);
     return false;
   }

@@ -216,6 +216,8 @@ TEST_F(TwoTimeOuts, TheFindingKeepsItsIdWhenTheSecondBecomesALine) {
   for (int i = 0; i < kFewFresh; ++i) KnockOut(kInner.site, TrialRole::kKnockOut);
   EXPECT_EQ(Found().prevented_by.at(1).fault, kInner);
   EXPECT_EQ(model::FingerprintOfCause(catalogue_, Found()), id);
+  const model::Fault outer = Found().prevented_by.at(0).fault;
+  EXPECT_EQ(SearchWith({outer, kInner}).prevented_by.at(0).fault, outer) << "the second brings less work";
 }
 
 TEST_F(Explained, AtAnotherRateAKnockOutAtTheLowestCostTellsWhetherTheOutageIsKnown) {
@@ -320,6 +322,16 @@ TEST_F(Explained, ACollapseInWhichItsLineNeverFiresIsAnother) {
   check.outcome = Outcome::kNotMade;
   EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
   check.note = kNotHeld;
+  EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
+}
+
+TEST_F(Explained, ACollapseThatLacksItsLineWaitsForNoKnockOut) {
+  Trial lighter = First(TrialRole::kLongWatch);
+  lighter.role = TrialRole::kSweep;
+  lighter.setup.condition.rate = 17;
+  Trial& added = trials_.emplace_back(std::move(lighter));
+  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
+  std::erase(added.rose, Found().prevented_by.at(0).fault);
   EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
 }
 
