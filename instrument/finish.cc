@@ -114,6 +114,7 @@ void FunctionRewriter::FinishLoops() {
         "{ " + (nests ? "csnake_loop " + around + " __attribute__((cleanup(csnake_loop_leave))); " : "") +
         "csnake_u64* const " + loop.name + " = csnake_enter(" + Frame() + ", &" + SiteName(loop.site) + ", " +
         (nests ? "&" + around : "0") + "); ";
+    if (!nests) unit_.edits.After(loop.wrap) = " csnake_done(" + loop.name + "); }";
   }
 }
 

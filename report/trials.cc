@@ -111,7 +111,7 @@ std::string IdOf(const model::Trial& trial) {
 std::string WordsOf(const model::Borne& borne) {
   std::string text = "a load of " + FormatRate(borne.load);
   if (borne.cost_ns > 0) text += " with an injected latency of " + FormatCost(static_cast<double>(borne.cost_ns));
-  if (borne.today_ns > 0) text += " (today " + FormatCost(static_cast<double>(borne.today_ns)) + " or more)";
+  if (borne.today_ns > 0) text += " (today " + FormatCost(static_cast<double>(borne.today_ns)) + ")";
   text += fmt::format(", on {:.2f} processors", borne.processors);
   const bool gave_up = borne.bound == model::Bound::kLoadTool || borne.bound == model::Bound::kMachine;
   return gave_up || borne.cost_ns > 0 ? text + "; " + BoundPhrase(borne.bound) : text;

@@ -174,6 +174,12 @@ void csnake_occur_keyed(csnake_frame* caller, csnake_site* site, csnake_u64 func
 
 void csnake_time_outlined(csnake_counters* slot) { csnake_slot_time((csnake_spool_slot*)(void*)slot); }
 
+_Static_assert(offsetof(csnake_spool_slot, entries) == CSNAKE_WORD_OF_ENTRIES * sizeof(csnake_u64) &&
+                   offsetof(csnake_spool_slot, checked_entry) == CSNAKE_WORD_OF_CHECKED_ENTRY * sizeof(csnake_u64),
+               "csnake_done reads these words");
+
+void csnake_done_outlined(csnake_u64* slot) { csnake_slot_done((csnake_spool_slot*)(void*)slot); }
+
 /* The site is not settled. */
 static __attribute__((noinline)) csnake_u64 NegateAsking(csnake_frame* caller, csnake_site* site, csnake_u64 function,
                                                          csnake_u64 seen, csnake_u64 taken, int natural) {

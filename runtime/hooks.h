@@ -82,6 +82,9 @@ typedef struct csnake_counters {
   __extension__ unsigned long long count;
   __extension__ unsigned long long next_check;
 } csnake_counters;
+/* The words of csnake_spool_slot that are equal while an execution of a loop is being timed. */
+#define CSNAKE_WORD_OF_ENTRIES 6
+#define CSNAKE_WORD_OF_CHECKED_ENTRY 16
 
 /* Where an event is counted. One that a signal handler has replaced while it was read fails its check. */
 typedef struct csnake_memo {
@@ -138,6 +141,8 @@ long csnake_owed_ms_outlined(csnake_frame* caller, csnake_site* site, csnake_u64
 void csnake_skip_outlined(csnake_site* site);
 /* Reads the clock for counters that have reached their next check. */
 void csnake_time_outlined(csnake_counters* slot);
+/* Reads the clock at the end of an execution that is being timed. */
+void csnake_done_outlined(csnake_u64* slot);
 /* Reads the clock when that is due, and sleeps if the loop is to be delayed. */
 void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                  csnake_u64* slot);
@@ -388,7 +393,19 @@ CSNAKE_CALLED csnake_u64* csnake_enter(csnake_path* path, csnake_frame* frame, c
                                         : csnake_enter_outlined(csnake_caller(frame), site, CSNAKE_PATH(path), loop);
 }
 
-CSNAKE_INLINE void csnake_loop_leave(csnake_loop* loop) { csnake_top_loop = loop->parent; }
+CSNAKE_SELDOM csnake_done_seldom(csnake_u64* slot) { csnake_done_outlined(slot); }
+
+/* Behind a loop. Under a light load most batches have one item, and only this can time it. */
+CSNAKE_CALLED void csnake_done(csnake_u64* slot) {
+  if (slot != csnake_uncounted &&
+      __builtin_expect(slot[CSNAKE_WORD_OF_ENTRIES] == slot[CSNAKE_WORD_OF_CHECKED_ENTRY], 0))
+    csnake_done_seldom(slot);
+}
+
+CSNAKE_INLINE void csnake_loop_leave(csnake_loop* loop) {
+  csnake_top_loop = loop->parent;
+  csnake_done(loop->slot);
+}
 
 CSNAKE_SELDOM csnake_tick_seldom(csnake_frame* frame, csnake_site* site, CSNAKE_COPIED, csnake_u64* slot) {
   csnake_tick(csnake_caller(frame), site, CSNAKE_OF_COPY, slot);

@@ -183,6 +183,8 @@ CSNAKE_INLINE csnake_spool_slot* csnake_recall(const csnake_memo* memos, csnake_
 
 /* Reads the clock: first and last time, windows, and when to read it again. */
 void csnake_slot_time(csnake_spool_slot* slot);
+/* Times the rest of the execution in which the clock was read last. */
+void csnake_slot_done(csnake_spool_slot* slot);
 
 /* Nanoseconds since the spool's start. */
 int64_t csnake_now(void);

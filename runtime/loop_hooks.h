@@ -13,7 +13,7 @@
 
 /* Closed by goto. `loop->site` is null while it does not run. */
 CSNAKE_INLINE void csnake_goto_leave(csnake_loop* loop) {
-  if (loop->site) csnake_top_loop = loop->parent;
+  if (loop->site) csnake_loop_leave(loop);
   loop->site = 0;
 }
 CSNAKE_INLINE void csnake_goto_iterate(csnake_path* path, csnake_frame* frame, csnake_site* site, csnake_loop* loop,

@@ -408,6 +408,15 @@ void csnake_slot_time(csnake_spool_slot* slot) {
   slot->next_check = slot->count + (step ? step : 1);
 }
 
+/* A last iteration may leave before its work, so it does not count for `least_ns`. */
+void csnake_slot_done(csnake_spool_slot* slot) {
+  if (!recording || !slot->first_ns) return; /* The child of a fork did not see it begin. */
+  const int64_t now = csnake_now();
+  slot->timed += slot->count - slot->checked + 1;
+  if (now > slot->last_ns) slot->timed_ns += now - slot->last_ns;
+  slot->checked_entry = UINT64_MAX; /* In a recursion the execution around this one has the same slot. */
+}
+
 /* Makes `chunk`, which is the parent's, one of this process's file with the same keys and no counts. */
 static int MoveChunk(csnake_spool_chunk* chunk, uint64_t bytes) {
   csnake_spool_chunk* copy = Extend(bytes);

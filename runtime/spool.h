@@ -72,7 +72,7 @@ typedef struct csnake_spool_slot { /* One model::Observation. Empty while `ready
   uint64_t timed;
   int64_t timed_ns;
   int64_t least_ns;       /* 0: no span yet. */
-  uint64_t checked_entry; /* `entries` when the clock was read last. */
+  uint64_t checked_entry; /* `entries` when the clock was read last, until that execution ends. */
   uint32_t windows[CSNAKE_WINDOWS];
   uint32_t window_ms; /* Width; doubled when the process outlives the last window. */
   uint32_t state;     /* Index + 1 of the newest state in the same chunk, 0 for none. */

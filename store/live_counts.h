@@ -54,7 +54,7 @@ using Counts = std::vector<std::pair<Monitor, uint64_t>>;
 std::optional<uint64_t> CountOf(const Counts& counts, const Monitor& monitor);
 
 // Of each loop, in ns, since the system began and over all threads and processes: how long its iterations took, waiting
-// included. A lower bound: the last iteration of an execution is not timed (model::Observation::timed). Sorted.
+// included. It is estimated from those that were timed (model::Observation::timed). Sorted.
 using LoopTimes = std::vector<std::pair<model::SiteId, uint64_t>>;
 
 // What one thread counted at one site with the same two callers.

@@ -105,6 +105,23 @@ void LiveSpool::FindSlots(Chunk& chunk, uint32_t process, LiveSums<Monitor>& cou
   }
 }
 
+// A hot loop is timed in only some of its executions, which stand for all. One of them may have waited for long, but a
+// thread cannot spend more time in a loop than has passed.
+uint64_t LiveSpool::GainTime(Counter& counter) const {
+  const auto load = [&](size_t field) { return Load<uint64_t>(counter.at + field); };
+  const Timing now{.checked = load(offsetof(csnake_spool_slot, checked)),
+                   .last_ns = load(offsetof(csnake_spool_slot, last_ns)),
+                   .timed = load(offsetof(csnake_spool_slot, timed)),
+                   .timed_ns = load(offsetof(csnake_spool_slot, timed_ns))};
+  Timing before = std::exchange(counter.timing, now);
+  before.last_ns = std::max(before.last_ns, load(offsetof(csnake_spool_slot, first_ns)));
+  const auto gain = [&](uint64_t Timing::* field) { return now.*field - std::min(now.*field, before.*field); };
+  const __uint128_t of_all_ns =
+      __uint128_t{gain(&Timing::timed_ns)} * gain(&Timing::checked) / std::max<uint64_t>(1, gain(&Timing::timed));
+  return std::max(gain(&Timing::timed_ns),
+                  static_cast<uint64_t>(std::min<__uint128_t>(of_all_ns, gain(&Timing::last_ns))));
+}
+
 void LiveSpool::Read(uint32_t process, LiveSums<Monitor>& counts, LiveSums<model::SiteId>& times, bool last) {
   if (!Grow()) return;
   FindChunks();
@@ -119,10 +136,9 @@ void LiveSpool::Read(uint32_t process, LiveSums<Monitor>& counts, LiveSums<model
     __builtin_prefetch(ahead + offsetof(csnake_spool_slot, timed_ns));
     Counter& counter = counters_[i];
     counts.Add(counter.sum, Load<uint64_t>(counter.at));
-    const auto timed_ns = Load<uint64_t>(counter.at + offsetof(csnake_spool_slot, timed_ns));
-    if (timed_ns <= counter.timed_ns) continue;
-    if (counter.timed_ns == 0) counter.time_sum = times.NumberOf(counter.site);
-    times.Add(counter.time_sum, timed_ns - std::exchange(counter.timed_ns, timed_ns));
+    if (Load<uint64_t>(counter.at + offsetof(csnake_spool_slot, timed_ns)) <= counter.timing.timed_ns) continue;
+    if (counter.timing.timed_ns == 0) counter.time_sum = times.NumberOf(counter.site);
+    times.Add(counter.time_sum, GainTime(counter));
   }
 }
 
@@ -135,7 +151,7 @@ void LiveSpool::AddSlots(uint32_t process, std::vector<LiveSlot>& slots) const {
                      .thread = counter.thread,
                      .callers = {{{Load<uint64_t>(callers)}, {Load<uint64_t>(callers + sizeof(uint64_t))}}},
                      .count = Load<uint64_t>(counter.at),
-                     .time_ns = counter.timed_ns});
+                     .time_ns = counter.timing.timed_ns});
   }
 }
 

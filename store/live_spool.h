@@ -38,19 +38,23 @@ class LiveSpool {
     std::vector<bool> known;  // Which ones.
     uint32_t thread;
   };
+  struct Timing {  // Fields of csnake_spool_slot.
+    uint64_t checked = 0, last_ns = 0, timed = 0, timed_ns = 0;
+  };
   struct Counter {
     uint64_t at;  // In the file.
     model::SiteId site;
     uint32_t thread;
     uint32_t sum;           // Its number in the counts,
     uint32_t time_sum = 0;  // and in the times once `timed_ns` is above 0.
-    uint64_t timed_ns = 0;  // That the times have of it.
+    Timing timing = {};     // What the times have of it.
   };
 
   LiveSpool(int file, const csnake_spool_header& header);
   bool Grow();
   void FindChunks();
   void FindSlots(Chunk& chunk, uint32_t process, LiveSums<Monitor>& counts);
+  uint64_t GainTime(Counter& counter) const;
   template <typename T>
   T Load(uint64_t at) const;
 

@@ -91,12 +91,11 @@ TEST(ConditionalTest, TheRateOfAnAmplifierInTheLineToRepairIsToldOnce) {
 TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   Sample sample = UnderCost();
   const std::string words = WordsIn(sample);
-  EXPECT_EQ(
-      words,
-      "As configured, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
-      "iteration (today 4 µs or more), the system still sustains the load, but never recovers from a stall of 8.0 s in "
-      "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it sustains 2 "
-      "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
+  EXPECT_EQ(words,
+            "As configured, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
+            "iteration (today 4 µs), the system still sustains the load, but never recovers from a stall of 8.0 s in "
+            "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it sustains 2 "
+            "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
   const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
   EXPECT_TRUE(told.starts_with(words + "\n\n  The time-out at src/name_node_monitor.cc:13")) << told;
   EXPECT_TRUE(Has(told, "the same errors with:\n    `NameNode::ApplyReport` (src/name_node.cc:168) 3 ms slower"));
@@ -184,8 +183,7 @@ TEST(ConditionalTest, FasterClocksGiveTheDurationsThatTheSystemSaw) {
 TEST(ConditionalTest, NoFormatCallsItConfirmedOrFailsWithoutAGate) {
   const Sample sample = UnderCost();
   const Subject subject = sample.subject();
-  for (const Format& format : Formats())
-    EXPECT_TRUE(Has(format.render(subject), "(today 4 µs or more)")) << format.name;
+  for (const Format& format : Formats()) EXPECT_TRUE(Has(format.render(subject), "(today 4 µs)")) << format.name;
   const json run = json::parse(ToSarif(subject))["runs"][0];
   const json& result = run["results"][0];
   EXPECT_EQ(run["tool"]["driver"]["rules"][result["ruleIndex"].get<size_t>()]["name"], "ConditionalCascade");
@@ -277,7 +275,7 @@ TEST(TrialsTest, IdsDifferByConditionAndACapacityTrialSaysWhatItBore) {
   const std::string text = TrialList(sample.catalogue, {trial});
   EXPECT_TRUE(text.starts_with("measured")) << text;
   EXPECT_TRUE(Has(text, "with clocks 2 times faster: rising latency in the loop in blockstore::NameNode::Replicate"));
-  EXPECT_TRUE(Has(text, "sustained: a load of 500 with an injected latency of 2 ms (today 4 µs or more)"));
+  EXPECT_TRUE(Has(text, "sustained: a load of 500 with an injected latency of 2 ms (today 4 µs)"));
   EXPECT_EQ(TrialDetailsJson(sample.catalogue, trial)["borne"]["cost_ns"], 2'000'000);
   model::Trial overloaded = trial;
   overloaded.role = model::TrialRole::kSweep;

@@ -55,9 +55,28 @@ TEST(Counts, IterationsAreTimedWithinOneExecution) {
   });
   for (const auto& [key, seen] : trace.run.observations) {
     if (key.site.value != kLoop) continue;
-    EXPECT_EQ(seen.timed, 9u) << "the last iteration of each execution has no end that is seen";
+    EXPECT_EQ(seen.timed, 12u);
     EXPECT_GE(seen.least_ns, 2'000'000);
-    EXPECT_GE(seen.timed_ns, 9 * seen.least_ns);
+    EXPECT_GE(seen.timed_ns, 12 * 2'000'000);
+  }
+}
+
+TEST(Counts, NoIterationIsTimedTwice) {
+  const Trace trace = Record([] {
+    Begin();
+    int depth = 0;
+    const std::function<void(int)> recurse = [&](int) {
+      usleep(2'000);
+      if (++depth < 8) Work(1, recurse);
+    };
+    Work(1, recurse);
+    for (int execution = 0; execution < 10'000; ++execution) Work(execution % 3);
+  });
+  EXPECT_EQ(trace.run.losses, (std::map<std::string, uint64_t>{}));
+  EXPECT_EQ(trace.Count(kLoop), 8u + 9'999u);
+  for (const auto& [key, seen] : trace.run.observations) {
+    EXPECT_GT(seen.timed, 0u);
+    EXPECT_LE(seen.timed, seen.count);
   }
 }
 

@@ -115,6 +115,18 @@ TEST_F(LiveCountsTest, AddsUpTheTimeOfALoopOnce) {
   EXPECT_EQ(live_.times(), (LoopTimes{{{5}, 170}}));
 }
 
+TEST_F(LiveCountsTest, TimedIterationsStandForAllWithinTheTimeThatHasPassed) {
+  SpoolBuilder spool = Own();
+  for (const auto& [site, timed_ns] : {std::pair(5U, 30), {6U, 4'000}}) {
+    csnake_spool_slot& slot = spool.Slot(site, 100, 1'000, 10'000);
+    slot.timed = 10;
+    slot.timed_ns = timed_ns;
+  }
+  Write("1.spool", spool.Bytes());
+  Read();
+  EXPECT_EQ(live_.times(), (LoopTimes{{{5}, 300}, {{6}, 9'000}}));
+}
+
 TEST_F(LiveCountsTest, FollowsWhatAProcessWrites) {
   Write("1.spool", "");
   EXPECT_TRUE(Read().empty());
