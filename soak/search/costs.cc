@@ -12,6 +12,7 @@
 #include "model/work.h"
 #include "soak/judge/levels.h"
 #include "soak/search/feedback.h"
+#include "soak/search/follow.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -43,6 +44,14 @@ double LeftBy(const Trial& trial) {
   if (trial.outcome != Outcome::kRecovered) return kKeepsUp;
   if (!trial.extra.empty() && trial.setup.condition.recovery_ns == 0) return 1 / kStrain;
   return std::ranges::count(trial.rose, trial.setup.condition.slowed) > 0 ? kStrain : kLetDown;
+}
+
+// Loops of one request mostly lead to one outage, and the first is named. That should be the one which does the work, and
+// not one that would have to become a million times slower. At most 1.
+double NearnessOf(const model::Borne& borne) {
+  if (borne.today_ns == 0) return 1;
+  const double times = static_cast<double>(borne.cost_ns) / static_cast<double>(borne.today_ns);
+  return std::sqrt(std::log(kFarOff) / std::log(std::max(kFarOff, times)));
 }
 
 // A background task may fall behind without any harm to health.
@@ -110,6 +119,11 @@ class Ladders {
   std::optional<Wanted>& best() { return best_; }
 
  private:
+  // Its control has taken a long watch to show the same work in good health, and one at a higher cost would too.
+  bool IsInVain(const Trial& trial) const {
+    return trial.outcome == Outcome::kStayed && !HasLostHealth(trial) && NeedsNoTrigger(table_, trial);
+  }
+
   double Left(const Condition& like) const {
     double left = 1;
     for (const auto& [key, row] : table_.Slowing(like))
@@ -118,7 +132,7 @@ class Ladders {
         if (trial->role != TrialRole::kSweep)
           left *= LeftBy(*trial);
         else if (!is_shrunk)
-          left *= LeftBy(*trial) * subject_.SpeedOf(*trial);
+          left *= (IsInVain(*trial) ? kLetDown : LeftBy(*trial)) * subject_.SpeedOf(*trial);
       }
     return std::min(left, kMoved);
   }
@@ -134,15 +148,17 @@ class Ladders {
     const std::optional<model::Borne>& borne = ramps.back()->borne;
     if (!borne || ramps.back()->outcome == Outcome::kNotMade) return;
     const auto borne_ns = static_cast<double>(borne->cost_ns);
-    under.cost_ns = NextRung(under, trigger, borne_ns).value_or(0);
+    under.cost_ns = NextRung(under, trigger, borne_ns, static_cast<double>(borne->today_ns)).value_or(0);
     // Near the capacity an outage is only a note, so a longer trigger or a lighter load tells more.
     const bool is_near = static_cast<double>(under.cost_ns) > kKeepsUp * borne_ns;
     if (under.cost_ns > 0)
-      Offer({table_.With(under), trigger}, promise * std::pow(left, 2.0 / 3) * (is_near ? kLetDown : 1));
+      Offer({table_.With(under), trigger},
+            promise * std::pow(left, 2.0 / 3) * (is_near ? kLetDown : 1) * NearnessOf(*borne));
   }
 
   // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
-  std::optional<int64_t> NextRung(const Condition& like, const Trigger& trigger, double borne_ns) const {
+  std::optional<int64_t> NextRung(const Condition& like, const Trigger& trigger, double borne_ns,
+                                  double today_ns) const {
     double holds_ns = 0, fails_ns = INFINITY;
     const double lowest_ns = borne_ns / kDeepest;
     int rungs = 0, refused = 0;
@@ -176,7 +192,9 @@ class Ladders {
                                                    : holds_ns * (rungs > 1 ? kCostStep : 1 / kStrain);
     if (rungs >= kRungs || next_ns <= lowest_ns || next_ns > kMostCostNs || fails_ns <= kTippingRatio * holds_ns)
       return std::nullopt;
-    return holds_ns == 0 ? RoundDown(next_ns) : RoundLevel(next_ns);
+    // The loop's own time counts towards its capacity too.
+    const double note_ns = model::Vulnerability::kNearCapacity * (today_ns + borne_ns) - today_ns;
+    return holds_ns == 0 ? RoundDown(std::clamp(note_ns, kStrain * next_ns, next_ns)) : RoundLevel(next_ns);
   }
 
   void Offer(model::TrialPlan plan, double promise) {

@@ -1,6 +1,7 @@
 #include "soak/search/feedback.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "soak/judge/signs.h"
 #include "soak/search/amplifiers.h"
@@ -26,7 +27,8 @@ std::set<Fault> ChecksBehind(const model::Catalogue& catalogue, const Trials& ro
   return checks;
 }
 
-// What forcing `check` has added to the work of `loop`, as a share of the usual work; at most 1. Absent: no trial tells.
+// What forcing `check` has added to the work of `loop`, as a share of the usual work. Beyond 1 each further 1 takes ten
+// times as much. Absent: no trial tells.
 std::optional<double> WorkFrom(const Table& table, const Fault& check, const Fault& loop) {
   const Trials& made = table.Probes({}, {.fault = check});
   if (made.empty() || made.front()->outcome == model::Outcome::kNotMade) return std::nullopt;
@@ -34,7 +36,8 @@ std::optional<double> WorkFrom(const Table& table, const Fault& check, const Fau
   if (!amplifier) return 0;
   const model::ExtraWork& work = amplifier->work;
   const double usual = work.usual * static_cast<double>(amplifier->forced_ns) / kSecond;
-  return work.iterations >= usual ? 1 : work.iterations / usual;
+  if (work.iterations < usual) return work.iterations / usual;
+  return usual < kTellingIterations ? 1 : 1 + std::log10(work.iterations / usual);
 }
 
 // Of `loop` among the loops of a forced check, by the time of their first cost; from 1.
@@ -76,7 +79,7 @@ bool HasOtherFeedback(const Table& table, const Trial& outage, std::span<const m
   const Fault loop = outage.setup.condition.slowed.value_or(Fault());
   const auto brings_none = [&](const model::Prevention& line) { return WorkFrom(table, line.fault, loop) == 0; };
   return !lines.empty() && FeedsSlowedLoop(outage) && std::ranges::all_of(lines, brings_none) &&
-         std::ranges::any_of(outage.failures, [&](const Fault& check) { return WorkFrom(table, check, loop) == 1; });
+         std::ranges::any_of(outage.failures, [&](const Fault& check) { return WorkFrom(table, check, loop) >= 1; });
 }
 
 }  // namespace csnake::soak

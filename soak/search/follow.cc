@@ -53,7 +53,7 @@ class Follower {
       outage_.why = "it stays down, but only after a forced internal error, which may be an impossible state";
     } else if (!works && !IsAsConfigured()) {
       outage_.state = State::kDamage;
-    } else if (HasSteadyCost() && !IsBegun(first_, row_) && NeedsNoTrigger()) {
+    } else if (HasSteadyCost() && !IsBegun(first_, row_) && NeedsNoTrigger(table_, first_)) {
       outage_.state = State::kRefuted;
     } else if (IsBegun(first_, row_) ||
                !(IsAsConfigured() ? AskShorter()
@@ -81,15 +81,6 @@ class Follower {
   bool IsSeenInRealTime() const { return std::ranges::count(outage_.seen, Clock::kReal, &Trial::clock) > 0; }
 
   bool HasSteadyCost() const { return outage_.condition.slowed && outage_.condition.recovery_ns == 0; }
-
-  // Whether the controls at this cost or a lower one have the outage's work already. No long watch could confirm it then.
-  bool NeedsNoTrigger() const {
-    return std::ranges::any_of(table_.Slowing(outage_.condition), [&](const auto& one) {
-      const auto& [key, row] = one;
-      return key.second.IsNothing() && key.first.cost_ns <= outage_.condition.cost_ns &&
-             std::ranges::all_of(row, [&](const Trial* control) { return HasMostOfItsWork(*control, first_); });
-    });
-  }
 
   bool HasFaded() const {
     return outage_.condition.slowed &&
@@ -393,6 +384,14 @@ bool IsBegun(const Trial& seen, const Trials& row) {
   const int64_t least_ns = seen.setup.condition.slowed ? seen.trigger.length_ns : 0;
   return std::ranges::any_of(
       row, [&](const Trial* one) { return model::Repeats(one->role) && one->trigger.length_ns >= least_ns; });
+}
+
+bool NeedsNoTrigger(const Table& table, const Trial& seen) {
+  return std::ranges::any_of(table.Slowing(seen.setup.condition), [&](const auto& one) {
+    const auto& [key, row] = one;
+    return key.second.IsNothing() && key.first.cost_ns <= seen.setup.condition.cost_ns &&
+           std::ranges::all_of(row, [&](const Trial* control) { return HasMostOfItsWork(*control, seen); });
+  });
 }
 
 Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads, Clock fastest) {

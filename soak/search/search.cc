@@ -29,7 +29,7 @@ double PromiseOf(const Distinct& one) {
   // At a higher rate simulated time gains little, so its long watch would take minutes.
   if (!is_begun && outage.condition.rate > 0 && !outage.condition.slowed && SignsOf(seen) < 2)
     return kUnlikely * kUnlikely;
-  const double signs = is_begun ? kAtOnce : std::array{kUnlikely, kLikely, kAtOnce}.at(SignsOf(seen));
+  const double signs = is_begun ? kAtOnce : std::array{kUnlikely, kLikely * kLeap, kAtOnce}.at(SignsOf(seen));
   if (outage.condition.IsNone() || (is_begun && outage.search.is_hopeful)) return signs;
   const int in_vain = one.in_vain + (outage.search.is_hopeful ? 0 : outage.search.trials);
   const bool is_fed = FeedsSlowedLoop(seen) || model::IsActivity(outage.condition.slowed.value_or(model::Fault()));

@@ -113,6 +113,29 @@ TEST_F(Forced, TheSecondLoopOfOneCheckWaitsForTheFirstOfAnother) {
   EXPECT_GT(OfRamp(kJob), OfRamp(kSync));
 }
 
+TEST_F(Forced, TheSecondLoopOfOneCheckDoesNotWaitIfItGetsAHundredTimesItsWork) {
+  Force(kLate, {kServe, kJob});
+  trials_.back().extra.back().iterations *= 100;
+  Force(kFull, {kAsk});
+  Add({.setup = {}, .trigger = {.fault = kServe}, .outcome = Outcome::kRecovered, .role = TrialRole::kCapacity});
+  EXPECT_GT(OfRamp(kJob), OfRamp(kAsk));
+}
+
+TEST_F(Forced, AnOutageInGoodHealthIsFollowedUpBeforeTheMostPromisingLoop) {
+  Force(kLate, {kSync});
+  trials_.back().extra.back().iterations *= 1'000;
+  Force(kFull, {kSync});
+  Trial outage = Collapse();
+  outage.health = {100, 100, true};
+  Add(outage);
+  double of_outage = 0, of_ramps = 0;
+  for (const Wanted& one : search_.wanted()) {
+    if (one.plan.setup.condition.slowed == kJob) of_outage = std::max(of_outage, ScoreOf(one));
+    if (one.plan.role == TrialRole::kCapacity) of_ramps = std::max(of_ramps, ScoreOf(one));
+  }
+  EXPECT_GT(of_outage, of_ramps);
+}
+
 TEST_F(Forced, ExtraWorkFromAStallOfItsOwnThreadCountsMoreThanThatFromAnother) {
   Trial stall{.setup = {}, .trigger = Simulation::Stall(2), .outcome = Outcome::kRecovered};
   stall.extra = {{kJob, 200, 100}, {kAsk, 200, 100}};

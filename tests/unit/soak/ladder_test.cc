@@ -23,11 +23,27 @@ class Ladder : public testing::Test {
     table_.Add(&trials_.front());
   }
 
-  // Makes the next trial with a cost, and returns that cost in microseconds; 0: there is none.
-  int64_t Next(model::Outcome outcome, bool overloaded = false) {
+  Wanted Want() const {
     std::vector<Wanted> wanted;
     Costs().Want({}, subject_, table_, {}, {}, wanted);
-    const model::TrialPlan plan = wanted.at(0).plan;
+    return wanted.at(0);
+  }
+
+  void TakesToday(int64_t each_ns) { trials_.front().borne = {.cost_ns = 10 * kMillisecond, .today_ns = each_ns}; }
+
+  // A control at the last cost, in which the slowed loop has this share of its usual work in good health.
+  void Control(double share) {
+    Trial& control = trials_.emplace_back(trials_.back());
+    control.trigger = {};
+    control.role = TrialRole::kControl;
+    control.persists = {kServe};
+    Collapse(share, {100, 100, true});
+    table_.Add(&control);
+  }
+
+  // Makes the next trial with a cost, and returns that cost in microseconds; 0: there is none.
+  int64_t Next(model::Outcome outcome, bool overloaded = false) {
+    const model::TrialPlan plan = Want().plan;
     Trial& trial = trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = outcome});
     trial.recovery_ns = 4 * plan.trigger.length_ns;
     if (overloaded) trial.borne.emplace();
@@ -66,6 +82,30 @@ TEST(Rungs, TheFirstIsNeverRoundedUpToOverFourFifthsOfTheCapacity) {
   EXPECT_EQ(RoundLevel(kStrain * 21'000), 17'000);
   EXPECT_EQ(RoundDown(kStrain * 21'000), 16'000);
   EXPECT_EQ(RoundDown(kStrain * 10'000), 8'000);
+}
+
+TEST_F(Ladder, TheFirstRungLeavesRoomForTheOwnTimeOfTheLoop) {
+  TakesToday(5 * kMillisecond);
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 7'000) << "12 ms of 15";
+}
+
+TEST_F(Ladder, ALoopThatHardlyTakesTimeTodayComesLater) {
+  subject_.survey.reached.front().count = 600;
+  TakesToday(10'000);
+  const double of_worker = Want().promise;
+  TakesToday(10);
+  EXPECT_LT(Want().promise, of_worker);
+}
+
+TEST_F(Ladder, ALoopComesLaterWhenItsControlHasTheWorkOfItsOutage) {
+  subject_.survey.reached.front().count = 600;
+  Next(model::Outcome::kStayed);
+  Collapse(3, {100, 100, true});
+  const double before = Want().promise;
+  Control(3);
+  EXPECT_LT(Want().promise, before / 2);
+  Collapse(1.3, {100, 100, true});
+  EXPECT_EQ(Want().promise, before);
 }
 
 TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {
