@@ -43,6 +43,17 @@ bool IsOfSoak(const Trial& trial, const model::SoakSetup& setup) {
   return trial.setup.name == setup.name && trial.setup.settings == setup.settings;
 }
 
+// The highest cost in the loop of the setup's condition under which a control stayed healthy. A ramp may end below it.
+int64_t MostOfControlsNs(model::SoakSetup setup, std::span<const Trial> trials) {
+  int64_t most_ns = 0;
+  for (const Trial& trial : trials) {
+    setup.condition.cost_ns = trial.setup.condition.cost_ns;
+    if (trial.setup == setup && trial.role == model::TrialRole::kControl && trial.outcome == model::Outcome::kRecovered)
+      most_ns = std::max(most_ns, setup.condition.cost_ns);
+  }
+  return most_ns;
+}
+
 // The most that was borne in the loop of the setup's condition, and what the loop takes today. Both may be 0.
 model::Borne CostCapacity(const model::SoakSetup& setup, std::span<const Trial> trials) {
   model::Borne most;
@@ -56,6 +67,7 @@ model::Borne CostCapacity(const model::SoakSetup& setup, std::span<const Trial> 
     for (const model::ExtraWork& work : trial.extra)
       if (work.fault == setup.condition.slowed) most.today_ns = work.each_ns;
   }
+  if (most.cost_ns > 0) most.cost_ns = std::max(most.cost_ns, MostOfControlsNs(setup, trials));
   return most;
 }
 

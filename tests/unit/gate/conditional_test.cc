@@ -215,6 +215,10 @@ TEST(Conditional, IsFixedOnlyUnderItsKindOfConditionAtAsHighAShare) {
   EXPECT_EQ(status({borne, Stall({}), Stall({.slowed = kCopy, .cost_ns = 8 * kMs})}), Status::kNotChecked);
   EXPECT_EQ(status({borne, Stall(kSlowAppend, Outcome::kRecovered, 2'000)}), Status::kNotChecked);
   EXPECT_EQ(status({borne, Stall(kSlowAppend), Stall(kSlowAppend, Outcome::kStayed)}), Status::kNotChecked);
+  Trial control = Stall({.slowed = kAppend, .cost_ns = 40 * kMs});
+  control.role = model::TrialRole::kControl;
+  control.trigger = {};
+  EXPECT_EQ(status({borne, control, Stall(kSlowAppend)}), Status::kNotChecked) << "it bears more than its ramp said";
   Trial fresh = Stall(kSlowAppend);
   fresh.role = model::TrialRole::kConfirm;
   EXPECT_EQ(status({borne, Stall(kSlowAppend, Outcome::kStayed), fresh}), Status::kFixed) << "that was a backlog";
