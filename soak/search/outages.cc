@@ -92,6 +92,16 @@ bool IsSameLoop(const model::Catalogue& catalogue, const Fault& cause, const Out
          SlowSameWork(catalogue, outage, other) || DifferOnlyInLatency(outage.seen, other);
 }
 
+// Whether `inner` prevents the outage too, and fires in calls from the function of its line `outer`. The two are then one
+// time-out, and either may lead a finding.
+bool PassesOn(const model::Catalogue& catalogue, const Outage& outage, const Fault& outer, const Fault& inner) {
+  const auto line = std::ranges::find(outage.search.prevented_by, inner, &model::Prevention::fault);
+  if (line == outage.search.prevented_by.end() || line->jointly) return false;
+  return std::ranges::any_of(outage.series.stayed.front()->rates, [&](const model::Rate& rate) {
+    return rate.fault == inner && IsInside(catalogue, rate, outer);
+  });
+}
+
 // Whether the lines of `known` have ended an outage with less latency in the same place. More only fires more time-outs.
 bool CuresWithLess(const Distinct& known, model::Condition condition) {
   const int64_t cost_ns = condition.cost_ns;
@@ -229,7 +239,10 @@ class Sorter {
   // The earlier finding of which `outage` is another case, if `line` is its line.
   Distinct* KnownBy(const Fault& line, const Outage& outage) {
     const auto known = std::ranges::find_if(all_, [&](const Distinct& one) {
-      return !one.lines.empty() && one.lines.front().fault == line && IsSameLoop(catalogue_, line, outage, one);
+      if (one.lines.empty()) return false;
+      const Fault& its = one.lines.front().fault;
+      return (its == line || PassesOn(catalogue_, outage, line, its) || PassesOn(catalogue_, *one.outage, its, line)) &&
+             IsSameLoop(catalogue_, its, outage, one);
     });
     return known == all_.end() ? nullptr : &*known;
   }

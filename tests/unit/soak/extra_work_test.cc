@@ -104,6 +104,33 @@ TEST_F(SecondCost, LoopsThatNeverMeetAreOneFindingIfTheFailureRepeatsTheSameOthe
   EXPECT_EQ(findings_with({}, {}), 2U) << "each slowed loop is all the work of its outage";
 }
 
+TEST_F(SecondCost, ATimeOutAndTheErrorThatPassesItOnLeadOneFinding) {
+  constexpr model::FunctionId kCaller{9};
+  const Fault inner = Found(trials_).at(0).prevented_by.at(0).fault, outer{kLeaseEnded, Kind::kDetector, 1};
+  Repeat(true);
+  // Both lines prevent the second outage, and the outer one leads there because it amplifies the work.
+  std::vector<Trial> of_outer;
+  for (Trial& trial : trials_) {
+    for (auto* faults : {&trial.persists, &trial.failures, &trial.rose})
+      if (std::ranges::count(*faults, inner) > 0) faults->push_back(outer);
+    if (const auto rate = std::ranges::find(trial.rates, inner, &model::Rate::fault); rate != trial.rates.end()) {
+      rate->callers = {kCaller};
+      trial.rates.emplace_back(model::Rate(*rate)).fault = outer;
+    }
+    if (trial.knocked_out == std::vector{inner} && trial.setup.condition.slowed == kJob)
+      of_outer.emplace_back(trial).knocked_out = {outer};
+  }
+  std::ranges::copy(of_outer, std::back_inserter(trials_));
+  std::erase_if(trials_, [](const Trial& one) { return one.role == TrialRole::kForce; });
+  for (const auto& [check, iterations] : {std::pair(inner, 100.0), {outer, 1'000.0}})
+    trials_.emplace_back(Trial{.setup = Simulation::Setup(), .trigger = {.fault = check}, .role = TrialRole::kForce})
+        .extra = {{kJob, iterations, 5}};
+  model::Catalogue catalogue = SimulatedCatalogue();
+  EXPECT_EQ(Conclude(catalogue, trials_).confirmed.size(), 2U);
+  catalogue.sites.at(outer.site).function = kCaller;
+  EXPECT_EQ(Conclude(catalogue, trials_).confirmed.size(), 1U);
+}
+
 TEST_F(SecondCost, TheOlderOfTwoOutagesWithOneLineLeadsTheFinding) {
   Repeat(true);
   const int64_t later_ns = std::ranges::max(trials_, {}, &Trial::made_ns).made_ns + 1;
