@@ -147,6 +147,7 @@ class Sorter {
           failures.empty() != known.failures.empty())
         continue;
       const model::Condition& condition = trial.setup.condition;
+      if (!condition.IsNone() && NeedsInjectedError(outage)) continue;
       if (outage.is_note && (outage.condition.slowed != condition.slowed || outage.condition.rate != condition.rate ||
                              outage.condition.cost_ns > condition.cost_ns))
         continue;
@@ -318,6 +319,10 @@ bool AmplifiesOtherLoop(const model::Catalogue& catalogue, const Outage& outage,
   const bool is_shared =
       known.outage->amplifiers.Has(own) || std::ranges::count(known.lines, own, &model::Prevention::fault) > 0;
   return !is_shared || !IsSameLoop(catalogue, own, outage, known);
+}
+
+bool NeedsInjectedError(const Outage& outage) {
+  return outage.condition.IsNone() && outage.trigger.fault && model::IsError(outage.trigger.fault->kind);
 }
 
 size_t SignsOf(const Trial& trial) {

@@ -58,4 +58,7 @@ bool AmplifiesOtherLoop(const model::Catalogue& catalogue, const Outage& outage,
 // without hooks count as health, and so does a recovery that never ends: both are far above all that it does by itself.
 size_t SignsOf(const model::Trial& trial);
 
+// Errors are tried after the stalls, so those have not led to it, and it says nothing about them under a condition.
+bool NeedsInjectedError(const Outage& outage);
+
 }  // namespace csnake::soak

@@ -39,11 +39,6 @@ double PromiseOf(const Distinct& one) {
   return left * (signs >= kAtOnce ? kLikely : 1);
 }
 
-// Errors are tried after the stalls, so those have not led to it, and it says nothing about them under a condition.
-bool NeedsInjectedError(const Outage& outage) {
-  return outage.condition.IsNone() && outage.trigger.fault && model::IsError(outage.trigger.fault->kind);
-}
-
 }  // namespace
 
 SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)

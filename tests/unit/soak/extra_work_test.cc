@@ -131,6 +131,21 @@ TEST_F(SecondCost, ATimeOutAndTheErrorThatPassesItOnLeadOneFinding) {
   EXPECT_EQ(Conclude(catalogue, trials_).confirmed.size(), 1U);
 }
 
+TEST_F(SecondCost, AnOutageThatNeedsAnInjectedErrorTakesNoLoopFromAFinding) {
+  Repeat(true);
+  std::erase_if(trials_,
+                [](const Trial& one) { return one.setup.condition.slowed == kJob && model::Repeats(one.role); });
+  const auto before = Found(trials_).at(0).other_conditions;
+  ASSERT_EQ(before.size(), 1U);
+  Trial error = *std::ranges::find_if(trials_, [](const Trial& one) {
+    return one.setup.condition.slowed == kJob && one.outcome == model::Outcome::kStayed;
+  });
+  error.setup.condition = {};
+  error.trigger.fault = {kRefused, Kind::kLibraryError};
+  trials_.push_back(error);
+  EXPECT_EQ(Found(trials_).at(0).other_conditions, before);
+}
+
 TEST_F(SecondCost, TheOlderOfTwoOutagesWithOneLineLeadsTheFinding) {
   Repeat(true);
   const int64_t later_ns = std::ranges::max(trials_, {}, &Trial::made_ns).made_ns + 1;
