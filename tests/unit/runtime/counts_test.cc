@@ -57,6 +57,7 @@ TEST(Counts, IterationsAreTimedWithinOneExecution) {
     if (key.site.value != kLoop) continue;
     EXPECT_EQ(seen.timed, 12u);
     EXPECT_GE(seen.least_ns, 2'000'000);
+    EXPECT_GE(seen.timed_ns, 9 * seen.least_ns);
     EXPECT_GE(seen.timed_ns, 12 * 2'000'000);
   }
 }
