@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "soak/judge/judge.h"
+#include "soak/search/calls.h"
 #include "soak/search/suspects.h"
 #include "soak/search/vote.h"
 
@@ -49,7 +50,9 @@ std::optional<double> LossOf(const Trials& stayed) {
 class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials, model::Clock clock)
-      : plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut, {}, 0, clock},
+      : catalogue_(catalogue),
+        rates_(series.stayed.front()->rates),
+        plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut, {}, 0, clock},
         needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
         trials_(trials),
         has_untouchable_(HasUntouchable(catalogue, series)),
@@ -254,12 +257,20 @@ class Searching {
     search.again = std::move(asked.missing);
   }
 
+  // Whether it is a limit on the way to `line`, such as the attempts of a caller that retries.
+  bool LimitsCallsOf(const Tried& one, const Fault& line) const {
+    return one.rank == Rank::kLimit &&
+           PathsFrom(catalogue_, rates_, one.site->function).contains(catalogue_.Find(line.site)->function);
+  }
+
   // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
   // Under a cost, one that gives the slowed loop no work is mostly an effect of the outage.
   void AskOthers(const Leads& leads, Search& search) const {
     Search soon, late;
-    for (const Tried& one : suspects_ | std::views::take(kGroup)) {
-      const bool is_likely = !plan_.setup.condition.slowed || one.state == State::kPromising ||
+    for (size_t place = 0; const Tried& one : suspects_) {
+      const bool reacts = LimitsCallsOf(one, search.prevented_by.front().fault);
+      if (place++ >= kGroup && !reacts) continue;
+      const bool is_likely = reacts || !plan_.setup.condition.slowed || one.state == State::kPromising ||
                              std::ranges::count(leads.amplifiers, one.fault) > 0;
       if (one.rank <= Rank::kLimit && one.state <= State::kPromising) Ask({one.fault}, 1, is_likely ? soon : late);
     }
@@ -315,6 +326,8 @@ class Searching {
     }
   }
 
+  const model::Catalogue& catalogue_;
+  std::span<const model::Rate> rates_;  // In the outage.
   model::TrialPlan plan_;
   int needed_;  // Times that a suspect has to prevent the outage.
   const Trials& trials_;

@@ -210,6 +210,18 @@ TEST_F(TwoTimeOuts, TheSecondIsKnockedOutSoonOnlyIfItBringsWork) {
   EXPECT_THAT(SearchWith({kInner}).others, asks_inner);
 }
 
+TEST_F(TwoTimeOuts, ALimitIsKnockedOutSoonIfItsFunctionCallsTheLine) {
+  model::Site& limit = catalogue_.sites.at(kInner.site);
+  limit.role.checks = model::Checks::kLimit;
+  limit.function = {77};
+  EXPECT_THAT(SearchWith({}).others, IsEmpty());
+  for (Trial& trial : trials_)
+    for (model::Rate& rate : trial.rates)
+      if (rate.fault.site == kTimeout) rate.callers = {{78}, limit.function};
+  EXPECT_THAT(SearchWith({}).others,
+              testing::ElementsAre(testing::Field(&model::TrialPlan::knocked_out, std::vector{kInner})));
+}
+
 TEST_F(TwoTimeOuts, TheFindingKeepsItsIdWhenTheSecondBecomesALine) {
   catalogue_.sites.at(kTimeout).role.checks = model::Checks::kWait;  // The second is then the first suspect.
   const std::string id = model::FingerprintOfCause(catalogue_, Found());
