@@ -1,12 +1,38 @@
 #include "model/cause.h"
 
 #include <algorithm>
+#include <filesystem>
+#include <ranges>
 #include <set>
 
 #include "model/activity.h"
 #include "model/ids.h"
 
 namespace csnake::model {
+namespace {
+
+// The function of a fault, and then its callers.
+std::vector<FunctionId> StackOf(const Catalogue& catalogue, const Rate& rate) {
+  const Site* site = catalogue.Find(rate.fault.site);
+  std::vector stack{site != nullptr ? site->function : FunctionId{}};
+  stack.insert(stack.end(), rate.callers.begin(), rate.callers.end());
+  return stack;
+}
+
+// A rate has only two callers. The errors that pass the cause on know those further out.
+std::vector<FunctionId> WholeStackOf(const Catalogue& catalogue, const Confirmation& outage, const Rate& cause) {
+  std::vector<FunctionId> whole = StackOf(catalogue, cause);
+  for (size_t place = 1; place < whole.size(); ++place)
+    for (const Rate& failure : outage.failures) {
+      const std::vector<FunctionId> stack = StackOf(catalogue, failure);
+      const auto [known, further] = std::ranges::mismatch(whole | std::views::drop(place), stack);
+      if (known == whole.end() && further != stack.end() && std::ranges::count(whole, *further) == 0)
+        whole.insert(whole.end(), further, stack.end());
+    }
+  return whole;
+}
+
+}  // namespace
 
 std::optional<Fault> CauseOf(const Confirmation& outage) {
   if (!outage.prevented_by.empty()) return outage.prevented_by.front().fault;
@@ -25,6 +51,18 @@ std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmatio
   for (const FunctionId caller : rate->callers)
     if (const Function* function = catalogue.Find(caller)) names.push_back(function->name);
   return names;
+}
+
+std::optional<FunctionId> ReactingCaller(const Catalogue& catalogue, const Confirmation& outage) {
+  const Rate* cause = RateOfLine(outage);
+  if (cause == nullptr || cause->callers.empty()) return std::nullopt;
+  const std::vector<FunctionId> stack = WholeStackOf(catalogue, outage, *cause);
+  const auto stem_of = [&](FunctionId id) {
+    const Function* function = catalogue.Find(id);
+    return std::filesystem::path(function != nullptr ? function->file : "").stem();
+  };
+  const auto outside = std::ranges::find_if(stack, [&](FunctionId id) { return stem_of(id) != stem_of(stack[0]); });
+  return outside != stack.end() ? *outside : cause->callers.front();
 }
 
 // Names stay when a function is edited, and loops that lie inside each other share theirs.

@@ -21,6 +21,10 @@ const Rate* RateOfLine(const Confirmation& outage);
 // The names of the nearest callers of its cause, the nearest first. Empty: they are not known.
 std::vector<std::string> CallersOf(const Catalogue& catalogue, const Confirmation& outage);
 
+// The caller that reacts to its cause: the nearest outside that source file and its header, or else the nearest of all.
+// Transport code mostly passes an error through several functions of its own. Absent: the callers are not known.
+std::optional<FunctionId> ReactingCaller(const Catalogue& catalogue, const Confirmation& outage);
+
 // These have 16 hexadecimal digits, and need a cause.
 // `work` is a place in Confirmation::work. Another campaign or release may have led with another loop than the first.
 std::string FingerprintOfCause(const Catalogue& catalogue, const Confirmation& outage, size_t work = 0);

@@ -63,10 +63,9 @@ std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bo
 // A timed wait mostly lies in transport code that many share, so the finding leads with the caller that reacts to it.
 std::string Lead(const Catalogue& catalogue, const Confirmation& outage, const model::Fault& cause) {
   const model::Site* site = catalogue.Find(cause.site);
-  const model::Rate* rate = model::RateOfLine(outage);
-  if (site == nullptr || site->role.checks != model::Checks::kWait || rate == nullptr || rate->callers.empty())
-    return "The";
-  return "In calls from " + FunctionPhrase(catalogue, rate->callers.front()) + ", the";
+  const std::optional<model::FunctionId> caller = model::ReactingCaller(catalogue, outage);
+  if (site == nullptr || site->role.checks != model::Checks::kWait || !caller) return "The";
+  return "In calls from " + FunctionPhrase(catalogue, *caller) + ", the";
 }
 
 // What the trials have shown of its cause.
