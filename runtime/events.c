@@ -244,7 +244,7 @@ csnake_u64* csnake_enter_known(csnake_site* site, csnake_u64 key, csnake_loop* l
 
 static inline void Tick(const csnake_frame* own, csnake_site* site, csnake_u64* slot, int64_t* owed_ns) {
   const unsigned open = csnake_settled(site) ? 0 : csnake_ask(site);
-  if (slot != csnake_uncounted && (open || slot[0] >= slot[1])) csnake_slot_time((csnake_spool_slot*)(void*)slot);
+  if (csnake_is_counted(slot) && (open || slot[0] >= slot[1])) csnake_slot_time((csnake_spool_slot*)(void*)slot);
   if (open) csnake_delay(own, site, open, owed_ns);
   if (open & CSNAKE_COSTLY) csnake_pay(site, owed_ns);
 }

@@ -395,9 +395,12 @@ CSNAKE_CALLED csnake_u64* csnake_enter(csnake_path* path, csnake_frame* frame, c
 
 CSNAKE_SELDOM csnake_done_seldom(csnake_u64* slot) { csnake_done_outlined(slot); }
 
+/* The address does not tell: a fiber may have entered its loop in another thread, with that thread's csnake_uncounted. */
+CSNAKE_INLINE int csnake_is_counted(const csnake_u64* slot) { return slot[1] != ~(csnake_u64)0; }
+
 /* Behind a loop. Under a light load most batches have one item, and only this can time it. */
 CSNAKE_CALLED void csnake_done(csnake_u64* slot) {
-  if (slot != csnake_uncounted &&
+  if (csnake_is_counted(slot) &&
       __builtin_expect(slot[CSNAKE_WORD_OF_ENTRIES] == slot[CSNAKE_WORD_OF_CHECKED_ENTRY], 0))
     csnake_done_seldom(slot);
 }

@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <set>
 #include <thread>
@@ -60,6 +61,18 @@ TEST(Counts, IterationsAreTimedWithinOneExecution) {
     EXPECT_GE(seen.timed_ns, 9 * seen.least_ns);
     EXPECT_GE(seen.timed_ns, 12 * 2'000'000);
   }
+}
+
+TEST(Counts, AnUncountedLoopOfAnotherThreadEndsWithoutTouchingWhatLiesBehindItsCounters) {
+  const Trace trace = Record([] {
+    Begin();
+    std::vector<csnake_u64> memory(64, 1);
+    std::thread([&] { std::ranges::copy(csnake_uncounted, memory.begin()); }).join();
+    const std::vector<csnake_u64> before = memory;
+    csnake_done(memory.data());
+    Work(memory == before ? 1 : 2);
+  });
+  EXPECT_EQ(trace.Count(kLoop), 1u);
 }
 
 TEST(Counts, NoIterationIsTimedTwice) {
