@@ -63,7 +63,6 @@ struct LiveSlot {
   uint32_t thread = 0;  // Within its process. A thread that starts later may take over the number of one that ended.
   std::array<model::FunctionId, 2> callers = {};
   uint64_t count = 0;
-  uint64_t time_ns = 0;  // As LoopTimes.
 };
 
 // What is wrong with a program of older wrappers in a soak; the program's name goes before it.

@@ -150,8 +150,7 @@ void LiveSpool::AddSlots(uint32_t process, std::vector<LiveSlot>& slots) const {
     slots.push_back({.monitor = {process, counter.site, Load<uint8_t>(counter.at + offsetof(csnake_spool_slot, value))},
                      .thread = counter.thread,
                      .callers = {{{Load<uint64_t>(callers)}, {Load<uint64_t>(callers + sizeof(uint64_t))}}},
-                     .count = Load<uint64_t>(counter.at),
-                     .time_ns = counter.timing.timed_ns});
+                     .count = Load<uint64_t>(counter.at)});
   }
 }
 

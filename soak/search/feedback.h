@@ -24,9 +24,8 @@ class Feedback {
 
   const std::vector<model::TrialPlan>& missing() const { return missing_; }
 
-  // It is 1 for a loop whose work one of these checks doubles, and grows slowly beyond that.
-  // The loops of one check mostly lead to one
-  // outage, so each counts less than those that have had a cost before it.
+  // It is 1 for a loop whose work one of these checks doubles, and grows slowly beyond that. The loops of one check
+  // mostly lead to one outage, so each counts less than those that have had a cost before it.
   // `roles`: the threads that run it. A loop that runs only in a recovery has none, and any check may wait for it.
   double Of(const model::Fault& loop, const std::set<size_t>& roles) const;
 
