@@ -11,14 +11,6 @@
 namespace csnake::model {
 namespace {
 
-// The function of a fault, and then its callers.
-std::vector<FunctionId> StackOf(const Catalogue& catalogue, const Rate& rate) {
-  const Site* site = catalogue.Find(rate.fault.site);
-  std::vector stack{site != nullptr ? site->function : FunctionId{}};
-  stack.insert(stack.end(), rate.callers.begin(), rate.callers.end());
-  return stack;
-}
-
 // A rate has only two callers. The errors that pass the cause on know those further out.
 std::vector<FunctionId> WholeStackOf(const Catalogue& catalogue, const Confirmation& outage, const Rate& cause) {
   std::vector<FunctionId> whole = StackOf(catalogue, cause);
@@ -33,6 +25,13 @@ std::vector<FunctionId> WholeStackOf(const Catalogue& catalogue, const Confirmat
 }
 
 }  // namespace
+
+std::vector<FunctionId> StackOf(const Catalogue& catalogue, const Rate& rate) {
+  const Site* site = catalogue.Find(rate.fault.site);
+  std::vector stack{site != nullptr ? site->function : FunctionId{}};
+  stack.insert(stack.end(), rate.callers.begin(), rate.callers.end());
+  return stack;
+}
 
 std::optional<Fault> CauseOf(const Confirmation& outage) {
   if (!outage.prevented_by.empty()) return outage.prevented_by.front().fault;

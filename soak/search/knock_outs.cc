@@ -51,7 +51,7 @@ class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials, model::Clock clock)
       : catalogue_(catalogue),
-        rates_(series.stayed.front()->rates),
+        calls_(catalogue, series.stayed.front()->rates),
         plan_{series.stayed.front()->setup, series.stayed.front()->trigger, model::TrialRole::kKnockOut, {}, 0, clock},
         needed_(plan_.setup.condition.IsNone() ? kFresh : kFewFresh),
         trials_(trials),
@@ -260,7 +260,7 @@ class Searching {
   // Whether it is a limit on the way to `line`, such as the attempts of a caller that retries.
   bool LimitsCallsOf(const Tried& one, const Fault& line) const {
     return one.rank == Rank::kLimit &&
-           PathsFrom(catalogue_, rates_, one.site->function).contains(catalogue_.Find(line.site)->function);
+           calls_.PathsFrom(one.site->function).contains(catalogue_.Find(line.site)->function);
   }
 
   // One time-out of a loop sets off the next, and the first that was tried need not be the best place for a repair.
@@ -327,7 +327,7 @@ class Searching {
   }
 
   const model::Catalogue& catalogue_;
-  std::span<const model::Rate> rates_;  // In the outage.
+  Calls calls_;  // In the outage.
   model::TrialPlan plan_;
   int needed_;  // Times that a suspect has to prevent the outage.
   const Trials& trials_;

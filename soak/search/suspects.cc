@@ -78,6 +78,7 @@ bool IsReversed(const Trial& trial, const Fault& fault) {
 
 std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series) {
   const std::vector<Suspect> all = Arisen(catalogue, series);
+  const Calls calls(catalogue, series.stayed.front()->rates);
   std::vector<Suspect> suspects;
   std::map<Fault, std::tuple<Rank, bool, bool>> places;
   for (const Suspect& one : all) {
@@ -91,10 +92,8 @@ std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series&
           return !model::HasOutcomes(other.kind) && other.function == site.function && other.line == site.line;
         }))
       continue;
-    const auto callees = PathsFrom(catalogue, series.stayed.front()->rates, site.function);
-    const bool passes_on = site.role.checks == model::Checks::kWait && any([&](const model::Site& other) {
-                             return other.function != site.function && callees.contains(other.function);
-                           });
+    const bool passes_on = site.role.checks == model::Checks::kWait &&
+                           any([&](const model::Site& other) { return calls.Leads(site.function, other.function); });
     places[one.fault] = {one.rank, passes_on, !HasSetting(catalogue, site)};
     suspects.push_back(one);
   }

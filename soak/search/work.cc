@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <tuple>
@@ -40,9 +42,8 @@ std::optional<Rate> RateIn(const Trials& trials, const Fault& fault) {
 
 // Among the calls that were recorded for what persists: the shortest way from `from` to `to`, or else the longest
 // from `from`, which ends where the work is handed to another thread or process.
-std::vector<FunctionId> PathOf(const model::Catalogue& catalogue, const std::vector<Rate>& rates, FunctionId from,
-                               FunctionId to) {
-  const auto paths = PathsFrom(catalogue, rates, from);
+std::vector<FunctionId> PathOf(const Calls& calls, FunctionId from, FunctionId to) {
+  const auto paths = calls.PathsFrom(from);
   if (paths.contains(to)) return paths.at(to);
   return std::ranges::max_element(paths, {}, [](const auto& path) { return path.second.size(); })->second;
 }
@@ -53,31 +54,36 @@ FunctionId FunctionOf(const model::Catalogue& catalogue, const Fault& fault) {
 }
 
 // Of the loops around and inside the slowed one, that which has grown most. A cost in a dispatcher or a helper says little
-// about the work that is done again.
+// about the work that is done again. Calls are known by function, and of a caller's loops only that around the call has its time.
 std::optional<Rate> NestedWork(const model::Catalogue& catalogue, const Trial& trial) {
   const Rate* slowed = RateOfSlowed(trial);
-  std::optional<Rate> most;
-  for (const Rate& rate : trial.rates)
-    if (slowed != nullptr && &rate != slowed && IsWork(rate.fault) && rate.usual > 0 &&
-        AreNested(catalogue, rate, *slowed) && (!most || rate.per_second / rate.usual > most->per_second / most->usual))
-      most = rate;
-  return most;
+  if (slowed == nullptr) return std::nullopt;
+  const Calls calls(catalogue, trial.rates);
+  const FunctionId own = FunctionOf(catalogue, slowed->fault);
+  std::map<FunctionId, const Rate*> busiest;
+  for (const Rate& rate : trial.rates) {
+    const FunctionId its = FunctionOf(catalogue, rate.fault);
+    if (!IsWork(rate.fault) || rate.usual == 0 || !(calls.Leads(its, own) || calls.Leads(own, its))) continue;
+    if (const Rate*& loop = busiest[its]; loop == nullptr || rate.more_time > loop->more_time) loop = &rate;
+  }
+  if (busiest.empty()) return std::nullopt;
+  return *std::ranges::max(busiest | std::views::values, {},
+                           [](const Rate* one) { return one->per_second / one->usual; });
 }
 
 bool IsBusy(const Rate& rate) { return rate.more_time >= kLacks * kLeastTime; }
 
 // The time of a loop includes its pauses and the loops that it calls. So a client's retries and a server's loop over
 // requests have more of it than the work that they wait for. Only that work moves, and the others stay near the front.
-void LeadWithWorker(const model::Catalogue& catalogue, std::span<const Rate> all, std::vector<Rate>& work) {
+void LeadWithWorker(const model::Catalogue& catalogue, const Calls& calls, std::vector<Rate>& work) {
   std::map<Fault, FunctionId> busy;
   for (const Rate& rate : work)
     if (const model::Site* loop = catalogue.Find(rate.fault.site); loop != nullptr && !loop->paced() && IsBusy(rate))
       busy.emplace(rate.fault, loop->function);
   const auto worker = std::ranges::find_if(work, [&](const Rate& rate) {
-    if (!busy.contains(rate.fault)) return false;
-    auto callees = PathsFrom(catalogue, all, busy.at(rate.fault));
-    callees.erase(busy.at(rate.fault));
-    return std::ranges::none_of(busy, [&](const auto& other) { return callees.contains(other.second); });
+    return busy.contains(rate.fault) && std::ranges::none_of(busy, [&](const auto& other) {
+             return calls.Leads(busy.at(rate.fault), other.second);
+           });
   });
   if (worker != work.end()) std::rotate(work.begin(), worker, worker + 1);
 }
@@ -89,9 +95,8 @@ std::vector<FunctionId> StepsOf(const model::Catalogue& catalogue, std::span<con
   std::vector<FunctionId> steps;
   const auto add = [&](const Fault& fault) {
     const auto rate = std::ranges::find(all, fault, &Rate::fault);
-    if (rate == all.end()) return;
-    if (const FunctionId own = FunctionOf(catalogue, fault)) steps.push_back(own);
-    steps.insert(steps.end(), rate->callers.begin(), rate->callers.end());
+    if (rate != all.end())
+      std::ranges::remove_copy(model::StackOf(catalogue, *rate), std::back_inserter(steps), FunctionId{});
   };
   if (std::ranges::none_of(outage.work, IsBusy)) return steps;
   add(outage.work.front().fault);
@@ -155,11 +160,12 @@ void AddRates(const model::Catalogue& catalogue, const Series& series, const Tri
   std::ranges::stable_partition(outage.failures, [&](const Rate& rate) { return rate.fault == lead; });
   std::ranges::stable_sort(outage.work, std::greater(),
                            [](const Rate& rate) { return std::max(kLeastTime, rate.more_time); });
-  LeadWithWorker(catalogue, all, outage.work);
+  const Calls calls(catalogue, all);
+  LeadWithWorker(catalogue, calls, outage.work);
   RankWork(catalogue, all, lead ? NestedWork(catalogue, *series.stayed.front()) : std::nullopt, cured, outage);
   LeadWithEachFunction(catalogue, outage.work);
   if (lead && !outage.prevented_by.empty() && FunctionOf(catalogue, *lead))
-    outage.path = PathOf(catalogue, all, FunctionOf(catalogue, *lead),
+    outage.path = PathOf(calls, FunctionOf(catalogue, *lead),
                          outage.work.empty() ? FunctionId{} : FunctionOf(catalogue, outage.work.front().fault));
 }
 

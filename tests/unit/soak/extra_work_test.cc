@@ -169,6 +169,19 @@ TEST(VulnerableState, TheLoopAroundTheSlowedOneIsNamedAsWorkThoughItIsRare) {
   model::Catalogue catalogue = SimulatedCatalogue();
   catalogue.sites.at(kJobLoop).function = kCaller;
   EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter);
+
+  constexpr model::FunctionId kFarCaller{10};
+  catalogue.sites.at(kJobLoop).function = kFarCaller;
+  EXPECT_EQ(std::ranges::count(Conclude(catalogue, trials).confirmed.at(0).work, kOuter, &model::Rate::fault), 0);
+  for (Trial& trial : trials)
+    trial.rates.push_back({.fault = {kSyncLoop, Kind::kDelay}, .callers = {kCaller, kFarCaller}});
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kOuter)
+      << "another loop knows the caller's caller";
+
+  constexpr Fault kBusier{kTickLoop, Kind::kDelay};
+  catalogue.sites.at(kTickLoop).function = kFarCaller;
+  for (Trial& trial : trials) trial.rates.push_back({.fault = kBusier, .per_second = 8, .usual = 1, .more_time = 1});
+  EXPECT_EQ(Conclude(catalogue, trials).confirmed.at(0).work.at(1).fault, kBusier) << "the other lies beside the call";
 }
 
 TEST(ExtraWork, ALoopThatPausesOrCallsTheBusyLoopComesBehindIt) {
