@@ -37,12 +37,16 @@ std::optional<int64_t> Bisection::Between() const {
   return tried != tried_.end() && tried->second.unknown >= Votes::kUnknownMax ? std::nullopt : std::optional(level);
 }
 
+Votes::Result Bisection::FailsAt(int64_t level) const {
+  return tried_.contains(level) ? tried_.at(level).By({kFewFresh, kFewFresh}) : Votes::Result::kOpen;
+}
+
 bool Bisection::IsRough() const { return !tried_.empty() && Between(); }
 
 std::optional<int64_t> Bisection::Next() const {
   if (IsRough()) return Between();
   for (const int64_t level : {holds(), fails()})
-    if (level > 0 && tried_.at(level).By({kFewFresh, kFewFresh}) == Votes::Result::kOpen) return level;
+    if (level > 0 && FailsAt(level) == Votes::Result::kOpen) return level;
   return std::nullopt;
 }
 

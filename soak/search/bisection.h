@@ -25,6 +25,7 @@ class Bisection {
   int64_t holds() const;  // The highest level up to `most` at which most trials did not fail; 0: none.
   int64_t fails() const;  // The lowest above that at which most did; 0: none.
   bool IsRough() const;   // The two are further apart than `ratio`, and a trial could still narrow that.
+  Votes::Result FailsAt(int64_t level) const;  // Whatever the other levels have shown.
 
  private:
   std::optional<int64_t> Between() const;

@@ -313,14 +313,18 @@ class Follower {
   }
 
   // A store that turns read-only after one failed write keeps its clients retrying, and no knock-out ends that. A
-  // sustaining loop has a line, or at least a trigger that is too short for it.
+  // sustaining loop has a line, or at least a trigger that is too short for it. A bisection may never get to the
+  // shortest one: a longer error can bring a failover, which replaces the damaged node.
   void RuleOutLatchedError() {
     const std::optional<model::Fault>& fault = outage_.trigger.fault;
     if (!IsAsConfigured() || !fault || !model::IsError(fault->kind) || outage_.search.trials == 0 ||
         !outage_.search.prevented_by.empty() || !outage_.explaining.empty())
       return;
-    const Bisection lengths = LengthsOf(table_, outage_.condition, outage_.trigger);
-    if (lengths.Next() || lengths.fails() != kShortestNs) return;
+    const Votes::Result stays = LengthsOf(table_, outage_.condition, outage_.trigger).FailsAt(kShortestNs);
+    const Trigger shortest = WithLength(outage_.trigger, kShortestNs);
+    if (stays == Votes::Result::kOpen)
+      outage_.explaining = {table_.Next({first_.setup, shortest, TrialRole::kBisect, {}, 0, outage_.clock})};
+    if (stays != Votes::Result::kYes) return;
     outage_.state = State::kDamage;
     outage_.why = "the system keeps this error: the shortest trigger is enough, and no ablation prevents the outage";
   }

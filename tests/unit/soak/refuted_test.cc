@@ -7,6 +7,7 @@
 
 #include "simulated_system.h"
 #include "soak/search/conclusions.h"
+#include "soak/search/outages.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -48,7 +49,7 @@ TEST(Refuted, QuickRecoveriesAndThoseFromMuchLongerStallsDoNot) {
 }
 
 // The trials of an outage that no knock-out prevents, as if a fault of this kind had set it off.
-Conclusions Unexplained(Kind kind, bool has_tipping_point) {
+std::vector<Trial> TrialsOfUnexplained(Kind kind, bool has_tipping_point) {
   std::vector<Trial> trials = Simulation({.attempts = 5, .can_be_held = false}).Search();
   const model::Trigger own = std::ranges::find(trials, TrialRole::kConfirm, &Trial::role)->trigger;
   std::erase_if(trials, [&](const Trial& one) {
@@ -64,7 +65,11 @@ Conclusions Unexplained(Kind kind, bool has_tipping_point) {
   }
   for (Trial& one : trials)
     if (!one.trigger.IsNothing()) one.trigger = {.fault = {{kRefused, kind}}, .length_ns = one.trigger.length_ns};
-  return Conclude(SimulatedCatalogue(), trials);
+  return trials;
+}
+
+Conclusions Unexplained(Kind kind, bool has_tipping_point) {
+  return Conclude(SimulatedCatalogue(), TrialsOfUnexplained(kind, has_tipping_point));
 }
 
 TEST(LatchedError, AnErrorOfAnyLengthThatNoKnockOutCuresIsAPermanentFailure) {
@@ -72,6 +77,23 @@ TEST(LatchedError, AnErrorOfAnyLengthThatNoKnockOutCuresIsAPermanentFailure) {
   EXPECT_THAT(found.confirmed, testing::IsEmpty());
   ASSERT_EQ(found.damage.size(), 1U);
   EXPECT_THAT(found.damage.front().why, testing::HasSubstr("keeps this error"));
+}
+
+TEST(LatchedError, ARecoveryFromALongerErrorDoesNotHideIt) {
+  std::vector<Trial> trials = TrialsOfUnexplained(Kind::kLibraryError, false);
+  Trial failover = *std::ranges::find(trials, TrialRole::kConfirm, &Trial::role);
+  failover.role = TrialRole::kBisect;
+  failover.outcome = Outcome::kRecovered;
+  failover.trigger.length_ns -= kShortestNs;
+  trials.insert(trials.end(), kFewFresh, failover);
+  EXPECT_EQ(Conclude(SimulatedCatalogue(), trials).damage.size(), 1U);
+
+  std::erase_if(trials, [](const Trial& one) { return one.trigger.length_ns == kShortestNs; });
+  const Table table(Simulation::Setup(), trials);
+  Outages outages(table);
+  const Outage& open = *outages.All(SimulatedCatalogue(), table, model::Clock::kSimulated).at(0).outage;
+  EXPECT_EQ(open.state, State::kConfirmed);
+  EXPECT_EQ(open.explaining.at(0).trigger.length_ns, kShortestNs);
 }
 
 TEST(LatchedError, AnOutageWithATippingPointOrAfterAStallStaysConfirmed) {
