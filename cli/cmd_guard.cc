@@ -13,6 +13,7 @@
 #include "gate/guard.h"
 #include "report/condition.h"
 #include "report/log_text.h"
+#include "report/trials.h"
 #include "runner/project.h"
 #include "soak/judge/borne.h"
 #include "soak/run/real_world.h"
@@ -182,9 +183,7 @@ class GuardCommand final : public Command {
   static int Judge(const soak::MakeTrial& make, const model::TrialPlan& wanted, const gate::Guard& guard) {
     const auto answer = soak::Ask(wanted.setup, wanted.trigger, kRule, [&](const model::TrialPlan& plan) {
       auto trial = make(plan);
-      if (trial)
-        Print(fmt::format("{}: {}{}\n", plan.trigger.IsNothing() ? "without the trigger" : "with the trigger",
-                          model::ToName(trial->outcome), trial->note.empty() ? "" : ": " + trial->note));
+      if (trial) Print(report::GuardLine(*trial));
       return trial;
     });
     if (!answer) return Report(answer.error());

@@ -63,9 +63,9 @@ std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bo
 // A timed wait mostly lies in transport code that many share, so the finding leads with the caller that reacts to it.
 std::string Lead(const Catalogue& catalogue, const Confirmation& outage, const model::Fault& cause) {
   const model::Site* site = catalogue.Find(cause.site);
+  if (site == nullptr || site->role.checks != model::Checks::kWait) return "The";
   const std::optional<model::FunctionId> caller = model::ReactingCaller(catalogue, outage);
-  if (site == nullptr || site->role.checks != model::Checks::kWait || !caller) return "The";
-  return "In calls from " + FunctionPhrase(catalogue, *caller) + ", the";
+  return caller ? "In calls from " + FunctionPhrase(catalogue, *caller) + ", the" : "The";
 }
 
 // What the trials have shown of its cause.

@@ -137,4 +137,11 @@ std::string Quoted(std::string_view output) {
   return text;
 }
 
+std::string GuardLine(const model::Trial& trial) {
+  const bool has_only_errors = trial.outcome == model::Outcome::kStayed && trial.health && trial.health->back;
+  return fmt::format("{} the trigger: {}{}{}\n", trial.trigger.IsNothing() ? "without" : "with",
+                     model::ToName(trial.outcome), trial.note.empty() ? "" : ": " + trial.note,
+                     has_only_errors ? ", but health is normal" : "");
+}
+
 }  // namespace csnake::report

@@ -23,4 +23,7 @@ std::string TrialList(const model::Catalogue& catalogue, const std::vector<model
 // The output of a program for a terminal, with a bar in front of each line.
 std::string Quoted(std::string_view output);
 
+// What `csnake guard --run` prints for each of its trials.
+std::string GuardLine(const model::Trial& trial);
+
 }  // namespace csnake::report

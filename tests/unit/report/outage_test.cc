@@ -52,6 +52,23 @@ TEST_F(OutageTest, TheLineToRepairLeadsToTheExtraWork) {
             "before), called by `NameNode::MarkDead`.");
 }
 
+TEST_F(OutageTest, TheTitleOfATimedWaitLeadsWithItsCaller) {
+  outage().failures.front().callers = outage().work.front().callers;
+  EXPECT_TRUE(account().title.starts_with(kLine));
+  line().role.checks = model::Checks::kWait;
+  EXPECT_TRUE(Has(account().title, "In calls from `NameNode::MarkDead`, the time-out at"));
+  outage().failures.front().callers.clear();
+  EXPECT_TRUE(account().title.starts_with(kLine));
+}
+
+TEST(GuardLine, AControlWithErrorsDoesNotReadLikeACollapse) {
+  model::Trial control{.setup = {}, .trigger = {}, .outcome = model::Outcome::kStayed};
+  control.note = "failures keep occurring";
+  EXPECT_EQ(GuardLine(control), "without the trigger: stayed: failures keep occurring\n");
+  control.health = {.before = 500, .after = 498, .back = true};
+  EXPECT_EQ(GuardLine(control), "without the trigger: stayed: failures keep occurring, but health is normal\n");
+}
+
 TEST_F(OutageTest, TheTerminalGetsFewLinesAndNoBystander) {
   const std::string text = Told();
   EXPECT_TRUE(text.starts_with(kLine)) << text;
