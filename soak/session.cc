@@ -28,6 +28,8 @@
 namespace csnake::soak {
 namespace {
 
+constexpr int64_t kMinute = 60 * kSecond;
+
 using model::Code;
 using model::Result;
 using model::SoakSetup;
@@ -127,6 +129,7 @@ class Session {
     if (!cut_off_.empty() && !Stopped() && OutOfTime())
       sink_.OnMessage(Severity::kWarning, "the budget cut off " + runner::Names(cut_off_));
     if (failed_) return std::unexpected(*failed_);
+    NoteIfBudgetIsShort();
     auto report = ReportOf(config_, *sites_.Now(), setups_, campaign_);
     if (!report) return report;
     report->notes.insert(report->notes.begin(), notes_.begin(), notes_.end());
@@ -289,11 +292,17 @@ class Session {
     return true;
   }
 
+  void NoteIfBudgetIsShort() {
+    if (const int64_t needed_ns = agenda_.BudgetToConfirmNs(); options_.budget_ns > 0 && needed_ns > options_.budget_ns)
+      notes_.push_back(fmt::format(
+          "the confirmation of an outage in real time waits for a larger budget: run `csnake soak --budget {}m`",
+          (needed_ns / kMinute) + 1));
+  }
+
   void SayIfLong(const model::TrialPlan& plan) {
     const int64_t length_ns = std::max(plan.trigger.length_ns, plan.setup.condition.recovery_ns);
     const bool begins = plan.role == model::TrialRole::kSweep || model::Repeats(plan.role);
     if (!begins || !IsLongInRealTime(plan)) return;
-    constexpr int64_t kMinute = 60 * kSecond;
     const std::string told = fmt::format(
         "{}: a time-out or limit needs {} s of real time; such a trial takes up to {} min, and each that confirms it "
         "{} min",

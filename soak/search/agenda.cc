@@ -36,6 +36,13 @@ bool IsDue(const Wanted& one) {
   return !one.is_conditional && (one.urgency != Urgency::kByScore || one.promise >= kAtOnce);
 }
 
+// However urgent it is, such a trial could take the rest of the budget and leave no result.
+bool FollowsLong(const model::TrialPlan& plan) {
+  return IsLongInRealTime(plan) && plan.role != model::TrialRole::kSweep;
+}
+
+int64_t NeededNs(const Wanted& one, int64_t start_ns) { return one.trials * (start_ns + ExpectedNs(one.plan)); }
+
 }  // namespace
 
 Agenda::Agenda(std::vector<Subject> subjects, std::span<const model::Trial> stored, SweepOptions options,
@@ -105,11 +112,8 @@ const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns, int64_t grace_
     if ((next != nullptr && place(one) >= place(*next)) || taken_.contains(one.plan)) continue;
     const bool is_optional = one.urgency == Urgency::kByScore && one.promise < kAtOnce &&
                              (one.is_conditional || (!options_.only && Probes(one.plan)));
-    // However urgent it is, such a trial would take the rest of the budget and leave no result.
-    const bool follows_long = IsLongInRealTime(one.plan) && one.plan.role != model::TrialRole::kSweep;
-    if (one.is_required || !(is_optional || follows_long) ||
-        entry.start_ns + ExpectedNs(one.plan) - grace_ns <=
-            OnItsClock(entry.search.subject().survey, one.plan, left_ns))
+    if (one.is_required || !(is_optional || FollowsLong(one.plan)) ||
+        NeededNs(one, entry.start_ns) - grace_ns <= OnItsClock(entry.search.subject().survey, one.plan, left_ns))
       next = &one;
   }
   return next;
@@ -175,6 +179,15 @@ Agenda::Left Agenda::LeftIn(const model::SoakSetup& setup) const {
   const auto conditional = static_cast<size_t>(std::ranges::count_if(search.wanted(), &Wanted::is_conditional));
   return {search.wanted().size() - conditional + search.left_out(),
           std::max<size_t>(conditional, search.Searches() && search.waits_for_stalls() ? 1 : 0)};
+}
+
+int64_t Agenda::BudgetToConfirmNs() const {
+  int64_t most_ns = 0;
+  for (const auto& [setup, entry] : entries_)
+    for (const Wanted& one : entry.search.wanted())
+      if (entry.progress == Progress::kSurveyed && one.urgency == Urgency::kConfirm && FollowsLong(one.plan))
+        most_ns = std::max(most_ns, NeededNs(one, entry.start_ns));
+  return most_ns;
 }
 
 Agenda::Left Agenda::LeftInAll() const {

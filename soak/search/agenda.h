@@ -64,6 +64,8 @@ class Agenda {
   };
   Left LeftIn(const model::SoakSetup& setup) const;  // With those that `required_only` leaves out.
   Left LeftInAll() const;                            // Without them.
+  // With a smaller budget, the confirmation of some outage as configured does not go on. 0: any budget will do.
+  int64_t BudgetToConfirmNs() const;
   bool IsIdle() const { return taken_.empty() && surveys_ == 0; }
 
  private:

@@ -157,10 +157,16 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   const bool may_shorten = urgency == Urgency::kConfirm && !can_wait && !IsBegun(seen, table_.Row({}, seen.trigger)) &&
                            std::ranges::count(outage.missing, TrialRole::kSweep, &TrialPlan::role) == 0;
   const auto shortcuts = may_shorten ? ShortcutsToTry(subject_, table_, options_, seen) : std::vector<TrialPlan>();
+  const int to_verdict = outage.series.stayed.empty() ? 2 * kFresh : static_cast<int>(outage.missing.size());
   for (const TrialPlan& plan : shortcuts.empty() ? outage.missing : shortcuts)
-    wanted_.push_back(can_wait && plan.clock == model::Clock::kSimulated
-                          ? Wanted{plan, kMoved}
-                          : Wanted{plan, promise, urgency, !as_configured});
+    if (can_wait && plan.clock == model::Clock::kSimulated)
+      wanted_.push_back({plan, kMoved});
+    else
+      wanted_.push_back({.plan = plan,
+                         .promise = promise,
+                         .urgency = urgency,
+                         .is_conditional = !as_configured,
+                         .trials = can_wait ? to_verdict : 1});
   if (outage.state != State::kConfirmed) return;
   for (const TrialPlan& plan : one.checks)
     if (plan.setup.condition.IsNone())

@@ -66,6 +66,7 @@ struct Wanted {
   Urgency urgency = Urgency::kByScore;
   bool is_conditional = false;  // It belongs to the search for a vulnerable state.
   bool is_required = false;
+  int trials = 1;  // It is worth its time only if the budget has room for so many like it.
 };
 
 // Of a stall that outlasts a time-out. One of minutes takes as long as several ladders of costs, where those are searched.

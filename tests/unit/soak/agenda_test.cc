@@ -34,29 +34,49 @@ TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
   EXPECT_THAT(lengths, ElementsAre(kStallNs[0], kStallNs[2], kStallNs[1], 96 * kSecond));
 }
 
-TEST(Agenda, AConfirmationOfTwentyMinutesWaitsForABudgetThatItFits) {
-  const model::Trigger stall = Simulation::Stall(96);
+// The first trial has stayed down after this stall, and the others have recovered from the usual ones.
+std::vector<Trial> StayedAfter(double seconds) {
+  const model::Trigger stall = Simulation::Stall(seconds);
   std::vector<Trial> stored = {
       {.setup = {}, .trigger = stall, .outcome = model::Outcome::kStayed, .persists = {kServe}}};
   for (const int64_t length_ns : kStallNs)
     stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
-  Agenda agenda({{.setup = {}}}, stored, {});
+  return stored;
+}
+
+TEST(Agenda, AConfirmationOfTwentyMinutesWaitsForABudgetThatItFits) {
+  Agenda agenda({{.setup = {}}}, StayedAfter(96), {});
   ASSERT_TRUE(agenda.Take(nullptr));
   agenda.Surveyed({}, {}, {});
   EXPECT_FALSE(agenda.Take(nullptr, 600 * kSecond));
   EXPECT_EQ(agenda.LeftInAll().as_configured, 1U);
-  EXPECT_EQ(agenda.Take(nullptr, 1500 * kSecond).value_or(Task()).plan.trigger, stall);
+  EXPECT_EQ(agenda.Take(nullptr, 1500 * kSecond).value_or(Task()).plan.trigger, Simulation::Stall(96));
+}
+
+TEST(Agenda, ErrorsInGoodHealthGetHoursOfRealTimeOnlyIfTheBudgetReachesAVerdict) {
+  const std::vector<std::string> conditions = {"cost"};
+  const auto begins = [&](int64_t minutes, bool is_healthy, const SweepOptions& options) {
+    std::vector<Trial> stored = StayedAfter(96);
+    stored.front().health = {100, is_healthy ? 100.0 : 0, is_healthy};
+    Agenda agenda({{.setup = {}, .conditions = conditions}}, stored, options);
+    EXPECT_TRUE(agenda.Take(nullptr));
+    agenda.Surveyed({}, {}, {});
+    const int64_t budget_ns = minutes * 60 * kSecond;
+    const bool has_begun = model::Repeats(agenda.Take(nullptr, budget_ns).value_or(Task()).plan.role);
+    EXPECT_EQ(has_begun, budget_ns >= agenda.BudgetToConfirmNs());
+    return has_begun;
+  };
+  EXPECT_FALSE(begins(100, true, {}));
+  EXPECT_TRUE(begins(130, true, {}));
+  EXPECT_TRUE(begins(25, false, {}));
+  EXPECT_TRUE(begins(25, true, {.required_first = true}));
 }
 
 TEST(Agenda, ErrorsInGoodHealthWaitTheirTurnExceptInAGate) {
   const std::vector<std::string> conditions = {"rate"};
   const auto roles = [&](bool is_healthy, const SweepOptions& options) {
-    const model::Trigger stall = Simulation::Stall(24);
-    std::vector<Trial> stored = {
-        {.setup = {}, .trigger = stall, .outcome = model::Outcome::kStayed, .persists = {kServe}}};
+    std::vector<Trial> stored = StayedAfter(24);
     stored.front().health = {100, is_healthy ? 100.0 : 0, is_healthy};
-    for (const int64_t length_ns : kStallNs)
-      stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
     Agenda agenda({{.setup = {}, .conditions = conditions, .rate = 100}}, stored, options);
     EXPECT_TRUE(agenda.Take(nullptr));
     agenda.Surveyed({}, {.clock = model::Clock::kSimulated}, {});
