@@ -111,6 +111,7 @@ Result<void> CheckCommands(const Config& config, const input::Node& file) {
         for (const input::Node& server : {group, group["first"]}) {
           commands.emplace_back(": servers: run", server["run"]);
           commands.emplace_back(": servers: ready: run", server["ready"]["run"]);
+          AddSetup(server["setup_once"], ": servers: setup_once", commands);
           AddSetup(server["setup"], ": servers: setup", commands);
           AddSetup(server["replace"], ": servers: replace", commands);
         }

@@ -93,6 +93,8 @@ struct Server {
   bool restarts = false;                          // It is started again whenever it ends by itself.
   // Commands that prepare its empty {dir} in a join, in place of `setup`.
   std::vector<std::vector<std::string>> replace = {};
+  // Commands before `setup` whose result later systems get as a copy.
+  std::vector<std::vector<std::string>> setup_once = {};
 
   bool operator==(const Server&) const = default;
 };

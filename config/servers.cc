@@ -19,8 +19,9 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-constexpr auto kKeys = std::to_array<std::string_view>({"name", "run", "env", "after", "setup", "ready", "auto_events",
-                                                        "user", "files", "restart", "replace", "count", "first"});
+constexpr auto kKeys =
+    std::to_array<std::string_view>({"name", "run", "env", "after", "setup", "ready", "auto_events", "user", "files",
+                                     "restart", "replace", "count", "first", "setup_once"});
 constexpr std::array<std::string_view, 3> kReadyKeys = {"port", "log", "run"};
 
 struct ServerEntry : Server {
@@ -40,6 +41,16 @@ bool ReadRestart(Entry& entry) {
   entry.Text("restart", text);
   if (text != "always" && text != "never") entry.Complain("restart", "expected always or never, not " + Quoted(text));
   return text == "always";
+}
+
+void ReadSetupOnce(Entry& entry, Server& server) {
+  entry.Commands("setup_once", server.setup_once);
+  for (const Words& command : server.setup_once)
+    for (const std::string& word : command)
+      if (!NamesIn(word, "port").empty() || !NamesIn(word, "dir").empty())
+        return entry.Complain(
+            "setup_once",
+            Quoted(word) + " differs in each instance, so a copy would be wrong; move this command to setup");
 }
 
 void ReadReady(const Config& config, Entry& server, Ready& ready) {
@@ -65,6 +76,7 @@ model::Result<ServerEntry> ReadServer(const Config& config, const input::Node& n
   entry.Variables("env", server.env);
   entry.Texts("after", server.after);
   entry.Commands("setup", server.setup);
+  ReadSetupOnce(entry, server);
   entry.Commands("replace", server.replace);
   server.restarts = ReadRestart(entry);
   entry.Text("user", server.user);

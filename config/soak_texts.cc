@@ -19,6 +19,7 @@ std::vector<SoakCommand> CommandsOf(const Soak& soak) {
   for (const Server& server : soak.servers) {
     all.push_back({"servers", &server, &server.run});
     all.push_back({"servers", &server, &server.ready.run});
+    for (const auto& words : server.setup_once) all.push_back({"servers", &server, &words});
     for (const auto& words : server.setup) all.push_back({"servers", &server, &words});
     for (const auto& words : server.replace) all.push_back({"servers", &server, &words});
   }

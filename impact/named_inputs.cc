@@ -48,6 +48,7 @@ uint64_t HashOf(const config::Server& server, uint64_t hash) {
   if (!server.user.empty()) hash = HashOf(Words{"user", server.user}, hash);
   if (server.restarts) hash = model::Hash("restart", hash);
   for (const Words& command : server.replace) hash = HashOf(command, model::Hash("replace", hash));
+  for (const Words& command : server.setup_once) hash = HashOf(command, model::Hash("once", hash));
   hash = HashOf(server.files, hash);
   return HashOf(server.env, HashOf(server.after, HashOf(server.run, hash)));
 }

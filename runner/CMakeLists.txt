@@ -9,7 +9,7 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc links.cc test_rules.cc unrecorded.cc)
-target_sources(csnake_runner PRIVATE server_devices.cc slow_processor.cc)
+target_sources(csnake_runner PRIVATE server_devices.cc setup_steps.cc slow_processor.cc)
 target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_tool_readers.cc numbers.cc shared_files.cc terminal.cc)
 target_sources(csnake_runner PRIVATE keeper/core.cc keeper/packets.cc keeper/refusals.cc keeper/threads.cc preload.cc
                                      keeper/paused_listeners.cc mapped_code.cc own_clocks.cc simulated_clock.cc)

@@ -66,6 +66,7 @@ class SoakCommands {
   int64_t LastGraceNs() const;
 
   const config::Soak& soak() const { return soak_; }
+  const Settings& settings() const { return settings_; }
   const std::string& directory() const { return directory_; }
   const FastClocks& clocks() const { return clocks_; }
   SimulatedClock* simulated() const { return simulated_.get(); }  // Null in real time.

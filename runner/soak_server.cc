@@ -15,7 +15,6 @@
 #include "runner/ports.h"
 #include "runner/shared_files.h"
 #include "runner/shell.h"
-#include "runtime/clocks/simulated.h"
 
 namespace csnake::runner {
 namespace {
@@ -40,35 +39,6 @@ int64_t SizeOf(const std::string& path) {
 }
 
 }  // namespace
-
-std::string SetupSteps::Explain(const std::string& what) const {
-  const std::string own = replaces_ ? "`replace`" : "the setup";
-  return commands_.Explain(own + (server_ != nullptr ? " of server " + server_->name : "") + " " + what, command_);
-}
-
-Result<bool> SetupSteps::Advance() {
-  if (process_) {
-    if (!process_->Gone()) return false;
-    const auto exit = process_->End();
-    process_.reset();
-    if (!exit) return Fail(Code::kUnavailable, Explain("failed: " + exit.error().message));
-    if (exit->ending != model::Ending::kPassed)
-      return Fail(Code::kUnavailable,
-                  Explain("ended with " + EndingOf(*exit, commands_.soak().timeouts, &Timeouts::setup_ns)));
-  }
-  const auto& all = server_ == nullptr ? commands_.soak().setup : replaces_ ? server_->replace : server_->setup;
-  if (begun_ == all.size()) return true;
-  command_ = commands_.OfHelper(all[begun_++], server_, server_ != nullptr ? "setup." + server_->name : "setup",
-                                commands_.soak().timeouts.setup_ns);
-  SetVariable(command_.environment,
-              CSNAKE_ENV_PART "=the setup" + (server_ != nullptr ? " of server " + server_->name : ""));
-  // It may write times into the folder, which the server compares with its own clock.
-  if (server_ != nullptr) commands_.clocks().GiveTo(command_);
-  auto process = Process::Start(command_);
-  if (!process) return std::unexpected(process.error());
-  process_.emplace(*std::move(process));
-  return false;
-}
 
 SoakServer::SoakServer(const config::Server& server, const SoakCommands& commands, SoakActivity& activity,
                        ProcessTree& system)
@@ -160,7 +130,7 @@ Result<void> SoakServer::Step() {
                             commands_.Limit(&Timeouts::stop_ns));
     process_.reset();
     phase_ = Phase::kPreparing;
-    if (joins_) setup_.emplace(commands_, &server_, starts_ > 0 && !server_.replace.empty());
+    if (joins_) setup_.emplace(commands_, &server_, starts_ > 0);
     if (joins_ && starts_ > 0)
       if (auto made = commands_.EmptyFolderOf(server_); !made) return made;
   }

@@ -19,32 +19,11 @@
 #include "model/status.h"
 #include "runner/process.h"
 #include "runner/process_tree.h"
+#include "runner/setup_steps.h"
 #include "runner/soak_activity.h"
 #include "runner/soak_commands.h"
 
 namespace csnake::runner {
-
-// Runs the commands of a `setup` one after the other.
-class SetupSteps {
- public:
-  // `server`: whose `setup` it is; null for the soak's own.
-  // `replaces`: those of its `replace` run instead.
-  SetupSteps(const SoakCommands& commands, const config::Server* server, bool replaces = false)
-      : commands_(commands), server_(server), replaces_(replaces) {}
-
-  // True when all have ended with 0. Errors: kUnavailable  one has not; the message has its command and output.
-  model::Result<bool> Advance();
-  // `what` happened to the command that began last.
-  std::string Explain(const std::string& what) const;
-
- private:
-  const SoakCommands& commands_;
-  const config::Server* server_;
-  bool replaces_;
-  size_t begun_ = 0;
-  Command command_;
-  std::optional<Process> process_;
-};
 
 class SoakServer {
  public:
