@@ -30,8 +30,8 @@ Production OfCost(const model::Condition& condition, const model::Vulnerability&
   // The level of a factor leaves out the work itself.
   const double own_ns = stress != nullptr && stress->unit == Stress::Unit::kFactor ? OrdinaryNs(*stress) : 0;
   Production terms{.each_ns = own_ns + level, .ordinary_ns = stress != nullptr ? OrdinaryNs(*stress) : found.today};
-  if (condition.recovery_ns > 0 && cost_ns > 0) {
-    terms.iterations = static_cast<double>(condition.recovery_ns) * condition.clock_factor / cost_ns;
+  if (condition.recovery_ns > 0) {
+    terms.iterations = found.iterations;
     terms.recovery_ns = terms.iterations * terms.each_ns;
     terms.distance = terms.recovery_ns / kRecoveryNs;
     return terms;

@@ -277,6 +277,7 @@ struct Vulnerability {
   std::vector<TriedPoint> points = {};  // Sorted by level and length.
   bool is_bandwidth = false;            // An iteration is kActivityBytes of a disk or link (activity.h).
   std::optional<Fault> activity = {};   // Of a cost in an activity. Its kind of stress gives the unit of a level.
+  double iterations = 0;                // Of the slowed work in a recovery without the cost; 0: no trial has told.
 
   // The share of its capacity from which the system is vulnerable; 0: at any load. Findings are ranked by it.
   double Share() const { return capacity > 0 ? stays_from / capacity : 0; }

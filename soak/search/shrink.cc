@@ -42,6 +42,16 @@ const Trials& RampsOf(const Table& table, const Condition& condition) {
   return other == table.probes().end() ? own : other->second;
 }
 
+// A longer absence leaves more to recover, so the measured trigger of the nearest length tells.
+double IterationsOf(const Table& table, const Condition& condition, const model::Trigger& trigger) {
+  std::map<int64_t, double> by_distance;
+  for (const Trial* trial : table.Row({.clock_factor = condition.clock_factor, .scales = condition.scales}, trigger))
+    for (const model::ExtraWork& work : trial->extra)
+      if (work.fault == condition.slowed)
+        by_distance.emplace(std::abs(trial->trigger.length_ns - trigger.length_ns), work.iterations);
+  return by_distance.empty() ? 0 : by_distance.begin()->second;
+}
+
 // What trials without this cost have shown of the slowed loop. One that runs only in a recovery has no capacity.
 Vulnerability OfCost(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   Vulnerability cost{.knob = Vulnerability::Knob::kCost, .bound = model::Bound::kNone};
@@ -53,7 +63,10 @@ Vulnerability OfCost(const Table& table, const Condition& condition, const model
     if (const auto loop = std::ranges::find(trial->extra, condition.slowed, &model::ExtraWork::fault);
         loop != trial->extra.end() && cost.today == 0)
       cost.today = static_cast<double>(loop->each_ns);
-  if (condition.recovery_ns > 0) return cost;
+  if (condition.recovery_ns > 0) {
+    cost.iterations = IterationsOf(table, condition, trigger);
+    return cost;
+  }
   // A ramp is brief, and health may fall long after the loop has run out of time.
   int64_t overloads_ns = INT64_MAX, borne_ns = condition.cost_ns;
   for (const auto& [key, row] : table.Slowing(condition)) {

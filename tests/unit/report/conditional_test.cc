@@ -157,12 +157,13 @@ Sample Stressed(model::Activity activity, double level, double iterations, doubl
   model::AddServer("db", "", sample.catalogue);
   const model::Fault slowed = model::FaultOf(activity, "db");
   OutageIn(sample).setup.condition = {
-      .slowed = slowed, .cost_ns = std::llround(2 * level), .recovery_ns = std::llround(2 * level * iterations)};
+      .slowed = slowed, .cost_ns = std::llround(2 * level), .recovery_ns = iterations > 0 ? 1 : 0};
   OutageIn(sample).vulnerability = {.knob = model::Vulnerability::Knob::kCost,
                                     .capacity = capacity,
                                     .stays_from = level,
                                     .heals_below = 0.7 * level,
-                                    .activity = slowed};
+                                    .activity = slowed,
+                                    .iterations = iterations};
   return sample;
 }
 
@@ -175,6 +176,7 @@ TEST(ProductionTest, ARecoveryIsToldByItsLengthAndItsSize) {
             "a recovery spends 60 s on the disk reads of db: 20 MB at 341 kB/s, or (extrapolated) 6.0 GB at 100 MB/s");
   EXPECT_EQ(SoakIn(disk)["production"]["recovery_ms"], 60'000);
   EXPECT_TRUE(Has(WhenIn(Changed(disk, [](auto& found) { found.rough = true; })), "60 s (perhaps less) on"));
+  EXPECT_EQ(WhenIn(Changed(disk, [](auto& found) { found.iterations = 0; })), "");
   EXPECT_TRUE(Has(WhenIn(Stressed(kSync, 50e6, 200)), "200 syncs at 50 ms a sync, or (extrapolated) 10,000 syncs"));
   EXPECT_TRUE(Has(WhenIn(Stressed(kProcessor, 4e6, 2000)),
                   "2 s of work at 20 % of today's speed, or (extrapolated) 10 s of work at today's speed"));
