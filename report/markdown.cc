@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "model/log_lines.h"
 #include "report/formats.h"
 #include "report/internal/characters.h"
 #include "report/internal/markdown_text.h"
@@ -63,12 +64,12 @@ std::string FaultList(std::string_view title, const std::vector<FaultInWords>& f
 }
 
 std::string OutageList(const model::Confirmation& outage, const Account& account) {
-  constexpr size_t kLogColumns = 200;
+  constexpr size_t kLogColumns = 200, kLogLines = 30;
   std::string text;
   if (outage.prevented_by.empty())
     text = FaultList("These keep occurring", account.failures) + FaultList("The extra work", account.work);
   if (!outage.log.empty()) text += "- Its logs repeat:\n";
-  for (const model::LogLine& line : outage.log)
+  for (const model::LogLine& line : model::MostTelling(outage.log, kLogLines))
     text += fmt::format("  - {} ({}/s)\n", ToMarkdown(Code(line.text, kLogColumns)), FormatRate(line.per_second));
   text += "- " + ToMarkdown(account.systems) + "\n";
   if (!account.tipping_point.empty()) text += "- " + ToMarkdown(account.tipping_point) + "\n";

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/activity.h"
+#include "model/log_lines.h"
 #include "model/process_name.h"
 #include "report/account.h"
 #include "report/condition.h"
@@ -39,10 +40,12 @@ std::string List(const std::string& title, const std::vector<FaultInWords>& faul
 
 std::string Log(const model::Confirmation& outage, bool whole) {
   std::vector<std::string> lines;
-  for (const model::LogLine& line : outage.log)
+  const size_t most = whole ? outage.log.size() : kLogListed;
+  for (const model::LogLine& line : model::MostTelling(outage.log, most))
     lines.push_back(fmt::format("{:>6}/s  {}{}", FormatRate(line.per_second), OneLine(line.text),
                                 line.usual > 0 ? fmt::format("  ({}/s before)", FormatRate(line.usual)) : ""));
-  return List("Its logs repeat:", lines, whole ? lines.size() : kLogListed);
+  lines.resize(outage.log.size());  // The others are only counted.
+  return List("Its logs repeat:", lines, most);
 }
 
 // Unless all is asked for, it has the health and the rates that the text names.

@@ -8,7 +8,6 @@
 #include <set>
 #include <tuple>
 
-#include "soak/judge/log_lines.h"
 #include "soak/judge/signs.h"
 #include "soak/search/outages.h"
 #include "soak/search/peers.h"
@@ -37,7 +36,6 @@ std::vector<model::LogLine> LogOf(const Series& series) {
     const model::LogLine told{line.text, mean(series.stayed, line.text, true), mean(series.controls, line.text, false)};
     if (told.per_second > kMoved * told.usual) lines.push_back(told);
   }
-  KeepCommonest(lines, kLogLinesShown);
   return lines;
 }
 

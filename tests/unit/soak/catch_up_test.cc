@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "model/activity.h"
+#include "model/log_lines.h"
 #include "soak/judge/judge.h"
 #include "soak/search/outages.h"
 
@@ -110,6 +111,11 @@ TEST(CatchingUp, ALongWatchGoesOnWhenTheLastFailuresEndedARecovery) {
   EXPECT_FALSE(Decide(record));
   counts.back() = 1;
   EXPECT_EQ(Decide(record).value_or(Verdict()).outcome, Outcome::kStayed);
+}
+
+TEST(WithoutHooks, ALongLogKeepsItsTroubleAndItsOrder) {
+  const std::vector<model::LogLine> log = {{"size = #", 1}, {"sync", 2}, {"\tat Error.raise", 9}, {"WARN late", 1}};
+  EXPECT_EQ(model::MostTelling(log, 2), (std::vector{log[1], log[3]}));
 }
 
 TEST(WithoutHooks, TheSameSignsAndLogLinesAreOneOutageUnderAnyStress) {
