@@ -68,7 +68,7 @@ std::vector<std::string> StressGaps(const config::Config& config, const model::B
     const config::Soak& entry = *std::ranges::find(config.soaks, one.setup.name, &config::Soak::name);
     if (!entry.names_conditions) continue;
     for (const config::Server& server : entry.servers)
-      for (const disturb::Stress* stress : disturb::Stresses())
+      for (const disturb::Stress* stress : disturb::AllStresses())
         if (const std::string why = soak::WhyNoStress(*stress, server.name, entry.conditions, one.notes);
             stress->NeedsRelay(true) && !why.empty() && why != soak::kSwitchedOff)
           gaps.insert(

@@ -1,5 +1,6 @@
 #include "disturb/stress.h"
 
+#include <algorithm>
 #include <array>
 
 #include "disturb/stresses/bandwidth.h"
@@ -8,24 +9,32 @@
 #include "disturb/stresses/processor.h"
 #include "disturb/stresses/read.h"
 #include "disturb/stresses/sync.h"
+#include "disturb/stresses/transfer.h"
 #include "disturb/stresses/write.h"
 
 namespace csnake::disturb {
 
-std::span<const Stress* const> Stresses() {
-  static constexpr std::array kAll = {&kRead, &kWrite, &kSync, &kMessage, &kBandwidth, &kDelay, &kProcessor};
+// The joint ones come last.
+std::span<const Stress* const> AllStresses() {
+  static constexpr std::array kAll = {&kRead,      &kWrite, &kSync,      &kMessage,
+                                      &kBandwidth, &kDelay, &kProcessor, &kTransfer};
   return kAll;
+}
+
+std::span<const Stress* const> Stresses() {
+  return {AllStresses().begin(),
+          std::ranges::find_if_not(AllStresses(), [](const Stress* one) { return one->parts.empty(); })};
 }
 
 const Stress* StressOf(model::SiteId site) {
   if (const auto activity = model::ActivityOf(site))
-    for (const Stress* stress : Stresses())
+    for (const Stress* stress : AllStresses())
       if (stress->activity == activity) return stress;
   return nullptr;
 }
 
 const Stress* StressNamed(std::string_view name) {
-  for (const Stress* stress : Stresses())
+  for (const Stress* stress : AllStresses())
     if (model::ToName(stress->activity) == name) return stress;
   return nullptr;
 }
@@ -40,6 +49,15 @@ bool Covers(model::SiteId site, std::string_view server) {
   return IsOfAllServers(site) || (stress != nullptr && model::FaultOf(stress->activity, server).site == site);
 }
 
+bool Applies(model::SiteId site, const Stress& stress) {
+  return StressOf(site) == &stress || std::ranges::count(PartsOf(site), &stress) > 0;
+}
+
+std::span<const Stress* const> PartsOf(model::SiteId site) {
+  const Stress* stress = StressOf(site);
+  return stress != nullptr ? stress->parts : std::span<const Stress* const>();
+}
+
 std::vector<std::string_view> ConditionsOf(model::SiteId site, bool is_unseen) {
   const Stress* stress = StressOf(site);
   if (stress == nullptr) return {kCost};
@@ -52,7 +70,7 @@ bool NeedsOnlyCost(model::SiteId site, bool is_unseen) { return ConditionsOf(sit
 
 std::vector<std::string> ConditionsBeyondCost() {
   std::vector<std::string> names;
-  for (const Stress* stress : Stresses())
+  for (const Stress* stress : AllStresses())
     if (stress->condition != kCost) names.emplace_back(stress->condition);
   names.emplace_back(kRelayedDisk);
   names.emplace_back(kInAllServers);

@@ -46,15 +46,15 @@ struct Stress {
   enum class Way : uint8_t { kLibrary, kLibraryOrRelay, kRelay, kSignals };
 
   struct Words {
-    std::string_view name;     // Before a server: "the disk reads of".
-    std::string_view verb;     // Between a server and a rate: "reads".
-    std::string_view premise;  // With {} for a server and a level.
-    std::string_view plural;   // After "slow".
-    std::string_view each;     // After "per".
-    std::string_view device;   // After "a faster".
-    std::string_view row;      // In the table of what a soak survives,
-    std::string_view topic;    // and there before "with a trigger".
-    std::string_view idle;     // Why there is nothing to slow.
+    std::string_view name;        // Before a server: "the disk reads of".
+    std::string_view verb;        // Between a server and a rate: "reads".
+    std::string_view premise;     // With {} for a server and a level.
+    std::string_view plural;      // After "slow".
+    std::string_view each;        // After "per".
+    std::string_view device;      // After "a faster".
+    std::string_view row = {};    // In the table of what a soak survives,
+    std::string_view topic = {};  // and there before "with a trigger".
+    std::string_view idle = {};   // Why there is nothing to slow.
   };
 
   model::Activity activity;
@@ -66,16 +66,21 @@ struct Stress {
   bool is_shared = false;       // All threads of a server queue for one device.
   Words words;
   uint64_t (*count)(const Usage& usage);  // Its iterations.
-  void (*apply)(Devices& devices, int64_t each_ns);
+  void (*apply)(Devices& devices, int64_t each_ns) = nullptr;
+  // Of a joint stress, which applies these at one level. It only slows recoveries, so it has no ramp and no row.
+  std::span<const Stress* const> parts = {};
 
   bool NeedsRelay(bool is_unseen) const { return way == Way::kRelay || (way == Way::kLibraryOrRelay && is_unseen); }
 };
 
-std::span<const Stress* const> Stresses();
+std::span<const Stress* const> Stresses();         // Of one device each.
+std::span<const Stress* const> AllStresses();      // With the joint ones.
 const Stress* StressOf(model::SiteId site);        // Null for code, and for a sign of an outage.
 const Stress* StressNamed(std::string_view name);  // By the name of its activity, or null.
 bool IsOfAllServers(model::SiteId site);
-bool Covers(model::SiteId site, std::string_view server);  // Whether it is a stress of that server, or of all.
+bool Covers(model::SiteId site, std::string_view server);    // Whether it is a stress of that server, or of all.
+bool Applies(model::SiteId site, const Stress& stress);      // Whether it is that stress, or has it as a part.
+std::span<const Stress* const> PartsOf(model::SiteId site);  // Empty unless it is a joint stress.
 
 // A ramp has it as its trigger. For a trial without a cost, it is no activity.
 inline model::SiteId SlowedSite(const model::Condition& condition, const model::Trigger& trigger) {

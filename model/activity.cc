@@ -11,9 +11,9 @@ namespace {
 constexpr uint64_t kMark = 0xac71b17e;
 constexpr int kMarkShift = 32, kActivityShift = 28;
 constexpr uint64_t kActivityMask = 0xf, kNameMask = (uint64_t{1} << kActivityShift) - 1;
-constexpr std::array<std::string_view, 12> kNames = {"read",    "write",     "sync",    "message",
-                                                     "connect", "accept",    "process", "log line",
-                                                     "signal",  "bandwidth", "delay",   "processor"};
+constexpr std::array<std::string_view, 13> kNames = {"read",   "write",     "sync",     "message", "connect",
+                                                     "accept", "process",   "log line", "signal",  "bandwidth",
+                                                     "delay",  "processor", "transfer"};
 constexpr std::string_view kFile = "csnake.yml";
 
 // Its owner stands where a function would: "server replica".

@@ -28,6 +28,7 @@ enum class Activity : uint8_t {
   kBandwidth = 9,   // kActivityBytes cross its links.
   kDelay = 10,      // A piece of data crosses one. Its cost holds up no other piece.
   kProcessor = 11,  // It computes for kProcessorTickNs.
+  kTransfer = 12,   // kActivityBytes are read, are written or cross its links.
 };
 
 inline constexpr int64_t kActivityBytes = 1024;
@@ -38,7 +39,6 @@ inline constexpr int64_t kProcessorTickNs = 1'000'000;
 inline constexpr std::string_view kAllServers = "*";
 
 inline bool CanCost(Activity activity) { return activity <= Activity::kMessage || activity > Activity::kSignal; }
-inline bool CountsBytes(Activity activity) { return activity <= Activity::kWrite || activity == Activity::kBandwidth; }
 std::string_view ToName(Activity activity);  // "read", "write", "sync", "message", "connect", and so on.
 
 // `name` is that of the server or the signal.

@@ -67,7 +67,7 @@ void SoakActivity::SetCost(model::SiteId site, int64_t each_ns) {
   slow_.clear();
   for (auto& [name, server] : servers_) {
     for (const disturb::Stress* stress : disturb::Stresses())
-      stress->apply(*server.devices, stress == disturb::StressOf(site) && disturb::Covers(site, name) ? each_ns : 0);
+      stress->apply(*server.devices, disturb::Applies(site, *stress) && disturb::Covers(site, name) ? each_ns : 0);
     if (SlowProcessor& processor = server.devices->processor(); processor.is_slow()) slow_.push_back(&processor);
   }
 }
@@ -84,7 +84,7 @@ void SoakActivity::AddWork(store::Counts& counts) {
   std::map<Activity, uint64_t> most;
   for (auto& [name, server] : servers_) {
     const disturb::Usage before = std::exchange(server.used, server.devices->Used());
-    for (const disturb::Stress* stress : disturb::Stresses()) {
+    for (const disturb::Stress* stress : disturb::AllStresses()) {
       const uint64_t count = stress->count(server.used);
       if (count == 0) continue;
       Add(stress->activity, name, count, counts);

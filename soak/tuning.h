@@ -84,8 +84,6 @@ inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a 
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
 // Nothing tells the time-outs of a server without hooks. Pauses and recoveries of these lengths outlast the usual ones.
 inline constexpr std::array<int64_t, 2> kBlindNs = {16 * kSecond, 96 * kSecond};
-// So many of an outage's busiest loops get a shorter stall. Retries and dispatchers often rank before the work itself.
-inline constexpr size_t kShortcutLoops = 4;
 inline constexpr double kSameRole = 0.75;  // Two threads have one role when they share this part of their loops.
 inline constexpr size_t kTurn = 4;         // A soak has so many trials of its sweep before another has its turn.
 inline constexpr int kFresh = 3;           // Fresh systems for a confirmation, its controls and each knock-out.
@@ -148,9 +146,8 @@ inline constexpr double kSaturated = 0.7;    // Of its rate: a loop that has los
 inline constexpr double kMostlyWaits = 0.5;  // Seconds a second in a loop of a system at rest.
 
 // --- logs ---
-inline constexpr double kRepeatedLine = 3;    // A line repeats when a system writes it so often in a watch.
-inline constexpr size_t kLogLines = 100;      // Patterns that are kept of a trial.
-inline constexpr size_t kLogLinesShown = 30;  // Patterns that are kept of an outage.
+inline constexpr double kRepeatedLine = 3;  // A line repeats when a system writes it so often in a watch.
+inline constexpr size_t kLogLines = 100;    // Patterns that are kept of a trial.
 
 // --- a load that waits for answers (load_check.h) ---
 // Of the health expected during a trigger: less is the noise of a healthy second.

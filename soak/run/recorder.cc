@@ -15,11 +15,11 @@
 #include "config/timeouts.h"
 #include "config/victims.h"
 #include "disturb/stress.h"
+#include "model/log_lines.h"
 #include "runner/links.h"
 #include "runner/preload.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/judge.h"
-#include "soak/judge/log_lines.h"
 #include "soak/run/relaying.h"
 #include "soak/tuning.h"
 
@@ -359,7 +359,7 @@ class Recording {
       if (count.times >= kRepeatedLine && seconds > 0)
         record_.log.push_back({.text = text, .per_second = count.times / seconds});
     std::ranges::stable_sort(record_.log, {}, [&](const model::LogLine& line) { return counts.at(line.text).order; });
-    KeepCommonest(record_.log, kLogLines);
+    record_.log = model::MostTelling(std::move(record_.log), kLogLines);
   }
 
   Started& started_;
@@ -373,6 +373,32 @@ class Recording {
 
 // Its outcome says nothing about an outage, so what an earlier one has left in its system blames no trigger.
 bool SharesSystem(const model::TrialPlan& plan) { return model::IsProbe(plan.role) && plan.trigger.fault; }
+
+// It only explores, and leaves all processes and data in place. So such trials can follow each other in one system.
+bool IsPassingEvent(const config::Soak& soak, const model::TrialPlan& plan) {
+  const config::SoakEvent* event = config::FindEvent(soak, plan.trigger.event);
+  return event != nullptr && plan.role == TrialRole::kSweep && plan.setup.condition.IsNone() &&
+         !config::Asks(soak, {}, plan.trigger) && !config::KindOf(*event).Restarts() &&
+         config::KindOf(*event).fate != disturb::Fate::kStaysAway;
+}
+
+bool HasRecovered(const TrialRecord& record) {
+  return Decide(record).value_or(Verdict()).outcome == model::Outcome::kRecovered;
+}
+
+// After a failover an event that names a member would miss the leader. One that names a role asks for its holder again.
+bool KeepsVictims(const config::Soak& soak, const TrialRecord& record) {
+  const auto has_role = [&](const config::SoakEvent& one) {
+    return one.victims.empty() || !config::RolesIn(soak, one).empty();
+  };
+  const Measures measures(record);
+  const Span late = measures.watch().Part(2, 3);
+  return std::ranges::all_of(soak.unasked_events, has_role) ||
+         std::ranges::none_of(record.series, [&](const model::Series& one) {
+           return model::ActivityOf(one.fault.site) == model::Activity::kMessage &&
+                  (measures.IsAbove(one, late, kMoreWork) || measures.IsBelow(one, late, kMoreWork));
+         });
+}
 
 model::Error Advised(model::Error error) {
   if (runner::TellsOfRealTime(error.message)) error.message += "; --clock auto would run this soak in real time";
@@ -440,7 +466,7 @@ Result<void> Recorder::Prepare(const config::Soak& soak, const model::TrialPlan&
   const auto relaying = [&] { return RelayingFor(soak, plan, unseen_[soak.name]); };
   const model::SoakSetup ground = WithoutCost(plan.setup);
   if (started_ && (WithoutCost(started_->setup) != ground || started_->clock != plan.clock ||
-                   (started_->used && !SharesSystem(plan))))
+                   (started_->used && !SharesSystem(plan) && !(started_->is_kept && IsPassingEvent(soak, plan)))))
     started_.reset();
   for (;;) {
     const bool is_new = !started_;
@@ -502,14 +528,21 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   TrialRecord begun = BeginRecord(*started, plan, healthy_);
   begun.processors = world_.processors;
   begun.unasked = unasked;
-  started->used = true;
+  const bool is_reused = std::exchange(started->used, true) && !SharesSystem(plan);
   begun.least_watch_ns = LeastWatchNs(begun.plan, started->soak->longest_timeout_ns);
   Recording recording(*started, std::move(begun), healthy_);
   auto record = recording.Run();
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);
-  if (record && SharesSystem(plan) && Decide(*record).value_or(Verdict()).outcome == model::Outcome::kRecovered)
-    started_ = std::move(started);
+  const bool has_recovered = record && HasRecovered(*record);
+  if (is_reused && !has_recovered && stop_ == 0) {
+    started.reset();
+    return RecordOnItsClock(plan);
+  }
   if (!record) return skip(record.error(), unasked);
+  // In real time a start is a small part of a trial, and a repeat in a fresh system would take minutes.
+  started->is_kept = plan.clock == model::Clock::kSimulated && IsPassingEvent(**soak, plan) && has_recovered &&
+                     KeepsVictims(**soak, *record);
+  if (started->is_kept || (has_recovered && SharesSystem(plan))) started_ = std::move(started);
   return record;
 }
 

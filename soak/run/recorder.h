@@ -2,7 +2,8 @@
 //
 //   model::TrialPlan => a system (start.h) => cost => knock-out => trigger => release => watch => model::TrialRecord
 //
-// Each trigger gets a fresh system, so a late outage is never blamed on the next one. Threads: one at a time.
+// Only a fresh system can show an outage, so a late one is never blamed on the next trigger. An event that only explores
+// may follow another in one system, and is made anew unless that recovers. Threads: one at a time.
 #pragma once
 
 #include <atomic>

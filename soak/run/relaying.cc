@@ -13,10 +13,10 @@ runner::Relaying RelayingFor(const config::Soak& soak, const model::TrialPlan& p
                              const std::set<std::string>& unseen) {
   runner::Relaying relaying;
   if (const auto* event = config::FindEvent(soak, plan.trigger.IsNothing() ? plan.control_of : plan.trigger.event)) {
-    relaying.links = config::KindOf(*event).needs_links;
-    if (config::KindOf(*event).touches_disk) relaying.disks = unseen;  // Any of them may come to hold a role.
-    // Only the relay shows what the return of such a server moves. A machine that refuses it still gets the event.
     const disturb::Trigger& kind = config::KindOf(*event);
+    relaying.links = kind.needs_links;
+    if (kind.touches_disk) relaying.disks = unseen;  // Any of them may come to hold a role.
+    // Only the relay shows what the return of such a server moves. A machine that refuses it still gets the event.
     if (!unseen.empty() && kind.Restarts() && kind.HasLength() && plan.setup.condition.IsNone() &&
         std::ranges::count(soak.conditions, disturb::kRelayedDisk) > 0 && runner::WhyNoRelay().empty()) {
       relaying.links = true;
@@ -24,7 +24,8 @@ runner::Relaying RelayingFor(const config::Soak& soak, const model::TrialPlan& p
     }
   }
   const model::SiteId slowed = disturb::SlowedSite(plan.setup.condition, plan.trigger);
-  if (const disturb::Stress* stress = disturb::StressOf(slowed)) {
+  for (const disturb::Stress* stress : disturb::Stresses()) {
+    if (!disturb::Applies(slowed, *stress)) continue;
     relaying.links |= stress->way == disturb::Stress::Way::kRelay;
     for (const std::string& server : unseen)
       if (stress->way == disturb::Stress::Way::kLibraryOrRelay && disturb::Covers(slowed, server))

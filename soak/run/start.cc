@@ -156,7 +156,7 @@ void AddRelayed(const config::Soak& soak, Survey& survey) {
   std::vector<std::string_view> servers(soak.servers.size() > 1 ? 1 : 0, model::kAllServers);
   for (const config::Server& server : soak.servers) servers.emplace_back(server.name);
   bool needs_relay = false;
-  for (const disturb::Stress* stress : disturb::Stresses())
+  for (const disturb::Stress* stress : disturb::AllStresses())
     for (const std::string_view server : servers) {
       const bool is_unseen = !WhyUnseen(survey.notes, server).empty();
       if (!stress->NeedsRelay(is_unseen) || !WhyNoStress(*stress, server, soak.conditions, survey.notes).empty())

@@ -27,6 +27,7 @@ struct Started {
   int64_t begun_ns = 0;             // Its first look.
   bool loaded = false;              // Its load has begun.
   bool used = false;                // A trial has begun in it.
+  bool is_kept = false;             // It has recovered from an event, and may get another.
   Speed speed = {};                 // At rest, before its first trial.
 };
 

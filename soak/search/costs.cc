@@ -49,14 +49,6 @@ double LeftBy(const Trial& trial) {
   return std::ranges::count(trial.rose, trial.setup.condition.slowed) > 0 ? kStrain : kLetDown;
 }
 
-// Loops of one request mostly lead to one outage, and the first is named. That should be the one which does the work, and
-// not one that would have to become a million times slower. At most 1.
-double NearnessOf(const model::Borne& borne) {
-  if (borne.today_ns == 0) return 1;
-  const double times = static_cast<double>(borne.cost_ns) / static_cast<double>(borne.today_ns);
-  return std::sqrt(std::log(kFarOff) / std::log(std::max(kFarOff, times)));
-}
-
 // A background task may fall behind without any harm to health.
 bool IsCollapse(const Trial& trial, const Trials& row) {
   return trial.role == TrialRole::kSweep && trial.outcome == Outcome::kStayed &&
@@ -155,8 +147,7 @@ class Ladders {
     // Near the capacity an outage is only a note, so a longer trigger or a lighter load tells more.
     const bool is_near = static_cast<double>(under.cost_ns) > kKeepsUp * borne_ns;
     if (under.cost_ns > 0)
-      Offer({table_.With(under), trigger},
-            promise * std::pow(left, 2.0 / 3) * (is_near ? kLetDown : 1) * NearnessOf(*borne));
+      Offer({table_.With(under), trigger}, promise * std::pow(left, 2.0 / 3) * (is_near ? kLetDown : 1));
   }
 
   // Work in bursts misleads a ramp, so the ladder goes on until the system is overloaded. Absent: it is at its end.
@@ -244,12 +235,10 @@ class Chooser {
 
   const Feedback& feedback() const { return feedback_; }
 
-  // `growth`: how many times its usual work it has had in an outage; at least 1.
-  std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders,
-                                   double growth) const {
+  std::optional<Wanted> OfBusyLoop(const Reached& reached, const Fault& loop, std::span<const Feeder> feeders) const {
     Ladders ladders(subject_, table_, loop);
     // The busier a loop is, the lower is the cost that saturates it, and the nearer to what a slower device brings.
-    const double busy = std::log10(1 + growth * static_cast<double>(reached.count) / Seconds(2 * kBaselineNs)) / 2;
+    const double busy = std::log10(1 + static_cast<double>(reached.count) / Seconds(2 * kBaselineNs)) / 2;
     // Code that many kinds of thread share mostly carries the work of others.
     size_t roles = 0;
     for (const Reached& one : subject_.survey.reached)
@@ -259,7 +248,7 @@ class Chooser {
                           std::sqrt(static_cast<double>(roles)) * (reached.of_load ? kUnlikely : 1);
     // A time-out may bring more work only when the loop is slow, or only behind a long backlog.
     const bool is_awaited = std::ranges::find_first_of(reached.roles, awaited_) != reached.roles.end();
-    double gain = std::max(kLeap * feedback_.Of(loop, reached.roles), std::sqrt(std::min(kLeap, std::log2(growth))));
+    double gain = kLeap * feedback_.Of(loop, reached.roles);
     // Extra work from a stall of its own thread closes the cycle too.
     for (const Feeder& one : feeders)
       gain = std::max(gain, std::sqrt(one.Gain()) * (SharesThread(reached, one) ? kMoved : 1));
@@ -360,13 +349,6 @@ void Costs::Add(const Trial& trial) {
       for (const Fault& loop : fed_) next_.erase(loop);
     return;
   }
-  // A cost in shared code may show an outage whose own loop has had no turn yet.
-  if (trial.role == TrialRole::kLongWatch && trial.outcome == Outcome::kStayed)
-    for (const model::Rate& rate : trial.rates)
-      if (rate.usual > 0 && rate.per_second > std::max(kMoved, growth_[rate.fault]) * rate.usual) {
-        growth_[rate.fault] = rate.per_second / rate.usual;
-        next_.erase(rate.fault);
-      }
   if (!trial.setup.condition.IsNone() || trial.outcome != Outcome::kRecovered || !trial.trigger.IsFromOutside()) return;
   for (const model::ExtraWork& work : trial.extra) {
     // It must not take the place of a trigger that the gate of this file counts.
@@ -400,14 +382,14 @@ void Costs::Want(const model::Catalogue& catalogue, const Subject& subject, cons
       const std::vector<Feeder>& some = feeders_[loop];
       want(loop, [&] {
         const bool is_rare = !some.empty() && some.front().IsOfRecovery();
-        return std::ranges::max(chooser.OfBusyLoop(reached, loop, some, std::max(1.0, growth_[loop])),
+        return std::ranges::max(chooser.OfBusyLoop(reached, loop, some),
                                 is_rare ? chooser.OfRecovery(loop, some) : std::nullopt, {},
                                 [](const std::optional<Wanted>& one) { return one ? ScoreOf(*one) : 0; });
       });
     }
   for (const Reached& reached : subject.survey.reached)
     if (const Fault activity = reached.trigger.fault.value_or(Fault());
-        model::IsActivity(activity) && reached.count > 0)
+        model::IsActivity(activity) && reached.count > 0 && disturb::PartsOf(activity.site).empty())
       want(activity, [&] { return chooser.OfActivity(activity, feeders_[activity]); });
   for (const auto& [loop, some] : feeders_)
     if (!model::IsActivity(loop)) want(loop, [&] { return chooser.OfRecovery(loop, some); });

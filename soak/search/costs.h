@@ -37,8 +37,7 @@ class Costs {
 
  private:
   std::map<model::Fault, std::vector<Feeder>> feeders_;  // The best few of each loop.
-  std::map<model::Fault, double> growth_;  // Its highest rate in an outage, as a multiple of the usual one.
-  std::set<model::Fault> fed_;             // By a forced check. The ramp of one moves the others back (feedback.h).
+  std::set<model::Fault> fed_;  // By a forced check. The ramp of one moves the others back (feedback.h).
   std::map<model::Fault, std::optional<Wanted>> next_;  // Of the loops that have had no trial since.
 };
 

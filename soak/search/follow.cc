@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "disturb/stress.h"
 #include "model/activity.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
@@ -55,9 +56,9 @@ class Follower {
       outage_.state = State::kDamage;
     } else if (HasSteadyCost() && !IsBegun(first_, row_) && IsInControls(table_, first_)) {
       outage_.state = State::kRefuted;
-    } else if (IsBegun(first_, row_) ||
-               !(IsAsConfigured() ? AskSameAge() || AskShorter()
-                                  : HasSteadyCost() && (AskLowerCost() || AskShorterUnderCost() || AskControl()))) {
+    } else if (IsBegun(first_, row_) || !(IsAsConfigured()  ? AskSameAge() || AskShorter()
+                                          : HasSteadyCost() ? AskLowerCost()
+                                                            : AskEachPart())) {
       works ? ConfirmAtSomeLength() : Damaged(FirstLine(first_.note) + ", and no loop has more to do than before");
     }
     if (outage_.state == State::kConfirmed ? HasFaded() : !IsAsConfigured() && table_.IsOverloaded(outage_.condition)) {
@@ -157,32 +158,16 @@ class Follower {
     return true;
   }
 
-  // A long stall fires every time-out, and each may then keep the system down alone. A short one fires only the first, so
-  // one knock-out prevents its outage, and each knock-out takes a fraction of the time.
-  bool AskShorterUnderCost() {
-    const int64_t own_ns = first_.trigger.length_ns;
-    const auto* shorter = std::ranges::find_if(kStallNs, [&](int64_t one_ns) { return 2 * one_ns <= own_ns; });
-    if (!HasLostHealth(first_) || ShareOfItsWork(first_) || shorter == kStallNs.end() || first_.fixed_length)
-      return false;
-    int64_t length_ns = *shorter;
-    // More than a backlog has followed the shorter one, so little more may be enough.
-    if (const Trial* made = SweepIn(row_, length_ns);
-        made != nullptr && made->recovery_ns > kStrainedWatchTriggers * length_ns)
-      length_ns = Outlasting(length_ns);
-    if (SweepIn(row_, length_ns) != nullptr) return false;
-    outage_.missing = {{.setup = first_.setup, .trigger = WithLength(first_.trigger, length_ns), .clock = fastest_}};
-    return true;
-  }
-
-  // A system under strain often fails by itself, which a control shows much sooner than a long watch ends. It is as long
-  // as that watch will be.
-  bool AskControl() {
-    if (!table_.Controls(outage_.condition).empty()) return false;
-    Trial watch = first_;
-    watch.watched_ns = LongWatchNs(first_.trigger.length_ns, fastest_);
-    const Trigger wait{.length_ns = ControlNs(first_.trigger.length_ns, {&watch})};
-    outage_.missing = {{.setup = first_.setup, .trigger = wait, .role = TrialRole::kControl, .clock = fastest_}};
-    return true;
+  // One slow device tells an operator more than several. If it is enough, its outage stands for this one.
+  bool AskEachPart() {
+    const model::SiteId joint = disturb::SlowedSite(outage_.condition, {});
+    for (const disturb::Stress* part : disturb::PartsOf(joint)) {
+      model::Condition alone = outage_.condition;
+      alone.slowed = model::SiblingOf(joint, part->activity);
+      if (table_.Row(alone, first_.trigger).empty())
+        outage_.missing.push_back({.setup = table_.With(alone), .trigger = first_.trigger, .clock = fastest_});
+    }
+    return !outage_.missing.empty();
   }
 
   // The system may have healed only after the watch in which it seemed to stay down.
@@ -211,6 +196,16 @@ class Follower {
     outage_.series = Confirm(first_.setup, outage_.trigger, trials_, rule);
     // A system under strain often fails by itself, so its control goes first.
     std::ranges::stable_partition(outage_.series.missing, &Trigger::IsNothing, &model::TrialPlan::trigger);
+    // RuleOutCatchingUp() will ask for it, and real time has room beside the long watch.
+    if (!is_real || outage_.series.answer != Answer::kOpen || !SlowsRecovery(outage_.condition)) return;
+    if (const auto less = WithLessStress(Clock::kReal)) outage_.series.missing.push_back(*less);
+  }
+
+  // Absent: such a trial has recovered, or no lower level is left.
+  std::optional<model::TrialPlan> WithLessStress(Clock clock) const {
+    const Levels levels = LevelsOf(table_, outage_.condition, outage_.trigger).value_or(Levels());
+    if (levels.vulnerability.heals_below > 0 || !levels.next) return std::nullopt;
+    return table_.Next({table_.With(*levels.next), outage_.trigger, TrialRole::kBisect, {}, 0, clock});
   }
 
   Answer ConfirmAt(int64_t length_ns) {
@@ -346,10 +341,9 @@ class Follower {
     const Trial* plain = SweepIn(table_.Row({}, outage_.trigger), outage_.trigger.length_ns);
     if (2 * CatchUpNs(table_, outage_.condition, outage_.trigger) > watched_ns) {
       outage_.state = State::kRefuted;
-    } else if (levels.vulnerability.heals_below == 0 && levels.next) {
+    } else if (const auto less = WithLessStress(outage_.clock)) {
       outage_.state = State::kUnconfirmed;
-      outage_.missing = {
-          table_.Next({table_.With(*levels.next), outage_.trigger, TrialRole::kBisect, {}, 0, outage_.clock})};
+      outage_.missing = {*less};
     } else if (levels.vulnerability.heals_below == 0 && (plain == nullptr || plain->outcome != Outcome::kRecovered)) {
       outage_.state = State::kUnclear;
       outage_.why = "no trial with less stress has recovered, so it may only have a long backlog";

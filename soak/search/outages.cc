@@ -5,13 +5,13 @@
 #include <set>
 #include <tuple>
 
+#include "disturb/stress.h"
 #include "model/activity.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/search/calls.h"
 #include "soak/search/feedback.h"
 #include "soak/search/peers.h"
-#include "soak/search/stalls.h"
 
 namespace csnake::soak {
 namespace {
@@ -151,7 +151,7 @@ bool HaveSameSigns(const model::Catalogue& catalogue, const Table& table, const 
 }
 
 // The first four are of outages under a condition. One with a line of its own goes before one that needs several.
-enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBegun, kSeen, kHasShortcut };
+enum class Progress : uint8_t { kLine, kJointLines, kAmplifier, kConfirmed, kBegun, kSeen, kJoint };
 
 Progress ProgressOf(const Outage& outage) {
   const std::vector<model::Prevention>& lines = outage.search.prevented_by;
@@ -451,8 +451,8 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
     Progress progress = Progress::kSeen;
     if (one.is_begun)
       progress = changed ? ProgressOf(*one.outage) : Progress::kBegun;
-    else if (HasShortcut(table, trial))
-      progress = Progress::kHasShortcut;
+    else if (!disturb::PartsOf(disturb::SlowedSite(condition, {})).empty())
+      progress = Progress::kJoint;
     sorted.emplace_back(Place{trial.unasked, changed, !trial.trigger.IsFromOutside(), progress,
                               progress < Progress::kConfirmed ? one.outage->series.stayed.front()->made_ns : 0,
                               changed ? -static_cast<int>(SignsOf(trial)) : 0,

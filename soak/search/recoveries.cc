@@ -55,6 +55,15 @@ const config::SoakEvent* EventOf(const Subject& subject, const model::Trigger& t
   return nullptr;
 }
 
+// Whether a joint stress would slow little more than one of its parts does alone.
+bool IsOfOnePart(const Recovery& one) {
+  return std::ranges::any_of(one.stress->parts, [&](const disturb::Stress* part) {
+    const auto work = std::ranges::find(one.trial->extra, model::SiblingOf(one.work.fault.site, part->activity),
+                                        &model::ExtraWork::fault);
+    return work != one.trial->extra.end() && kTippingRatio * work->iterations > one.work.iterations;
+  });
+}
+
 void Weigh(const model::Catalogue& catalogue, const Subject& subject, int64_t longest_ns, Recovery& one) {
   const model::Fault& device = one.work.fault;
   const bool is_blind = subject.LacksHooks(model::OwnerOf(catalogue, device.site).name);
@@ -92,7 +101,7 @@ std::vector<Recovery> RecoveriesOf(const model::Catalogue& catalogue, const Subj
   for (const Trial* trial : trials)
     for (const model::ExtraWork& work : trial->extra) {
       Recovery one{trial, work, disturb::StressOf(work.fault.site)};
-      if (one.stress == nullptr || !one.stress->adds_up || work.iterations < kLacks ||
+      if (one.stress == nullptr || !one.stress->adds_up || work.iterations < kLacks || IsOfOnePart(one) ||
           one.Lasting(longest_ns).recovery_ns < kStallNs.front() || !IsChosen({.fault = work.fault}, options))
         continue;
       const std::string_view server = model::OwnerOf(catalogue, work.fault.site).name;

@@ -162,11 +162,8 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   // Errors in good health mostly come from a background task, and watching them must not hold up the search for a collapse.
   const bool can_wait = urgency == Urgency::kConfirm && SignsOf(seen) < 2 && Searches() && !options_.required_first &&
                         !options_.required_only;
-  const bool may_shorten = urgency == Urgency::kConfirm && !can_wait && !IsBegun(seen, table_.Row({}, seen.trigger)) &&
-                           std::ranges::count(outage.missing, TrialRole::kSweep, &TrialPlan::role) == 0;
-  const auto shortcuts = may_shorten ? ShortcutsToTry(subject_, table_, options_, seen) : std::vector<TrialPlan>();
   const int to_verdict = outage.series.stayed.empty() ? 2 * kFresh : static_cast<int>(outage.missing.size());
-  for (const TrialPlan& plan : shortcuts.empty() ? outage.missing : shortcuts)
+  for (const TrialPlan& plan : outage.missing)
     // All later trials are judged against the first control.
     if (can_wait && plan.clock == model::Clock::kSimulated &&
         !(plan.trigger.IsNothing() && table_.Controls({}).empty()))

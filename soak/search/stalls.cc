@@ -36,39 +36,7 @@ std::vector<const Reached*> LoopsOf(const Subject& subject, const Table& table, 
   return loops;
 }
 
-// They name no process, and the shortest comes first. An event is never replaced, because it tells an operator more.
-std::vector<Trigger> ShortcutsOf(const Trial& seen) {
-  std::vector<Trigger> stalls;
-  if (!seen.trigger.fault || !seen.setup.condition.IsNone() || seen.outcome == model::Outcome::kDown) return stalls;
-  for (const int64_t length_ns : kStallNs | std::views::reverse)
-    for (const model::Fault& loop : seen.persists | std::views::filter(IsWork) | std::views::take(kShortcutLoops))
-      if (2 * length_ns <= seen.trigger.length_ns && loop != seen.trigger.fault)
-        stalls.push_back({.fault = loop, .length_ns = length_ns});
-  return stalls;
-}
-
 }  // namespace
-
-std::vector<model::TrialPlan> ShortcutsToTry(const Subject& subject, const Table& table, const SweepOptions& options,
-                                             const Trial& seen) {
-  std::vector<model::TrialPlan> plans;
-  const std::vector<const Reached*> loops = LoopsOf(subject, table, options);
-  for (const Trigger& stall : ShortcutsOf(seen)) {
-    const auto loop = std::ranges::find(loops, stall.fault, [](const Reached* one) { return one->trigger.fault; });
-    if (loop != loops.end() && SweepIn(table.InAnyProcess({}, stall), stall.length_ns) == nullptr)
-      plans.push_back({.setup = subject.setup,
-                       .trigger = WithLength((*loop)->trigger, stall.length_ns),
-                       .clock = subject.survey.clock});
-  }
-  return plans;
-}
-
-bool HasShortcut(const Table& table, const Trial& seen) {
-  return std::ranges::any_of(ShortcutsOf(seen), [&](const Trigger& stall) {
-    const Trial* made = SweepIn(table.InAnyProcess({}, stall), stall.length_ns);
-    return made != nullptr && made->outcome == model::Outcome::kStayed;
-  });
-}
 
 // The time-out that a pause fires is in another server, or in the load. Real time is too dear for the latter alone.
 std::vector<Trigger> BlindPauses(const Subject& subject, const SweepOptions& options) {
@@ -153,9 +121,11 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
         want(kUnlikely, trigger, length_ns);
   }
 
+  // In real time the shorter one runs beside the longer, whose confirmation would have to wait for it.
+  const double shorter = subject.survey.clock == model::Clock::kReal ? kStrain : kLetDown;
   for (const Trigger& pause : BlindPauses(subject, options))
     for (const int64_t length_ns : kBlindNs)
-      want(PromiseFor(length_ns == pause.length_ns ? 1 : kLetDown, {subject.setup, WithLength(pause, length_ns)},
+      want(PromiseFor(length_ns == pause.length_ns ? 1 : shorter, {subject.setup, WithLength(pause, length_ns)},
                       options.seed),
            pause, length_ns);
   const MarginsOfThreads margins = MarginsOfFirst(first, table);

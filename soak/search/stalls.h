@@ -26,12 +26,6 @@ MarginsOfThreads MarginsOfFirst(std::span<const Reached* const> first, const Tab
 // A stall of this length outlasts the longest of them in the threads that run `loop`, as far as the clock allows.
 int64_t BeyondTimeOutsNs(const Reached& loop, const MarginsOfThreads& margins, model::Clock clock);
 
-// Each second of a stall costs its confirmation many in real time. The loops that work most in an outage mostly
-// set it off with a much shorter stall than the first that did. `seen` has stayed down in the soak as configured.
-std::vector<model::TrialPlan> ShortcutsToTry(const Subject& subject, const Table& table, const SweepOptions& options,
-                                             const model::Trial& seen);
-bool HasShortcut(const Table& table, const model::Trial& seen);  // Whether one of them has stayed down too.
-
 // Adds the trials that are not made yet.
 void WantStalls(const Subject& subject, const Table& table, const SweepOptions& options,
                 std::span<const Reached* const> first, std::vector<Wanted>& wanted);

@@ -38,7 +38,7 @@ void Instance::Show(size_t member, const runner::Relaying& relaying) {
   Machine& own = service_.machines[member];
   const std::string& name = soak_.servers[member].name;
   const bool is_opaque = blueprint_.sight == kOpaque;
-  for (const disturb::Stress* stress : disturb::Stresses()) {
+  for (const disturb::Stress* stress : disturb::AllStresses()) {
     using enum disturb::Stress::Way;
     const bool is_relayed = stress->way == kRelay ? relaying.links : relaying.disks.contains(name);
     if (is_opaque && stress->way != kSignals && (stress->way == kLibrary || !is_relayed)) continue;
@@ -61,6 +61,9 @@ void Instance::Show(size_t member, const runner::Relaying& relaying) {
 }
 
 void Instance::CountAllServers() {
+  using enum Activity;
+  for (Machine& own : service_.machines)
+    own[kTransfer].counts[0] = own[kRead].counts[0] + own[kWrite].counts[0] + own[kBandwidth].counts[0];
   for (size_t device = 0; device < kActivities; ++device) {
     double most = 0;
     for (size_t member = 0; member < counted_.size(); ++member) {
@@ -159,7 +162,7 @@ void Instance::SetCost(model::SiteId site, int64_t each_ns, uint32_t process) {
   for (size_t member = 0; member < blueprint_.members; ++member)
     for (const disturb::Stress* stress : disturb::Stresses())
       service_.machines[member][stress->activity].cost_s =
-          stress == disturb::StressOf(site) && disturb::Covers(site, soak_.servers[member].name) ? cost_s : 0;
+          disturb::Applies(site, *stress) && disturb::Covers(site, soak_.servers[member].name) ? cost_s : 0;
 }
 
 std::vector<store::LiveSlot> Instance::Slots() const {

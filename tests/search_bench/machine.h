@@ -9,7 +9,7 @@
 
 namespace csnake::search_bench {
 
-inline constexpr size_t kActivities = std::to_underlying(model::Activity::kProcessor) + 1;
+inline constexpr size_t kActivities = std::to_underlying(model::Activity::kTransfer) + 1;
 
 // A fault point or an activity.
 struct Meter {

@@ -34,6 +34,18 @@ TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
   EXPECT_LE(sum.false_conditional, 2U);
 }
 
+TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
+  int kept = 0;
+  for (uint64_t seed = 0; seed < kSightNames.size() * 2; ++seed)
+    for (const model::Trial& trial :
+         Explore(Draw(seed), ConfigOf(Draw(seed)), Explorer::kSearch, 900 * soak::kSecond).trials) {
+      if (trial.fresh || model::IsProbe(trial.role)) continue;
+      ++kept;
+      EXPECT_TRUE(trial.unasked && trial.outcome == model::Outcome::kRecovered) << seed;
+    }
+  EXPECT_GT(kept, 0);
+}
+
 TEST(SearchBench, RetriesAtTwoLayersAreNoDamage) {
   const Marks marks = Mark(Draw(1008), Explorer::kSearch);
   EXPECT_EQ(marks.false_confirmed, 0U);

@@ -104,6 +104,12 @@ TEST_P(Stressed, ByANarrowLink) {
   ExpectRoundsOf(110, Activity::kBandwidth, "a", 10 * kMs);
 }
 
+TEST_P(Stressed, ByAJointStressThroughItsParts) {
+  if (!WhyNoRelay().empty()) GTEST_SKIP() << WhyNoRelay();
+  StartTalk(true);
+  ExpectRoundsOf(110, Activity::kTransfer, "a", 10 * kMs);
+}
+
 TEST_P(Stressed, ByADelayOfAllLinks) {
   if (!WhyNoRelay().empty()) GTEST_SKIP() << WhyNoRelay();
   StartTalk(true);

@@ -110,46 +110,6 @@ TEST(Agenda, ErrorsInGoodHealthAtAHigherRateAreWatchedLast) {
   EXPECT_EQ(first_role(true), TrialRole::kCapacity);
 }
 
-// `first` keeps the system down from 6 s on, and a stall of the loop that then has the extra work from `tips_ns` on.
-// Returns the triggers that fresh systems repeat.
-std::set<model::Trigger> Repeated(const model::Trigger& first, int64_t tips_ns, const SweepOptions& options = {},
-                                  model::SiteId second_failure = kTimeout) {
-  int64_t made_ns = 0;
-  const auto make = [&](const model::TrialPlan& plan) {
-    Trial trial{.setup = {}, .trigger = plan.trigger, .repeat = plan.repeat, .role = plan.role, .made_ns = ++made_ns};
-    const bool is_second = plan.trigger.fault == kServe;
-    const bool stays = is_second ? plan.trigger.length_ns >= tips_ns : plan.trigger == first;
-    trial.outcome = stays ? model::Outcome::kStayed : model::Outcome::kRecovered;
-    if (!stays) return trial;
-    trial.failures = {{is_second ? second_failure : kTimeout, Kind::kDetector, 1}};
-    trial.rose = trial.persists = {trial.failures.front(), kServe};
-    return trial;
-  };
-  Agenda agenda({{.setup = {}}}, std::vector{make({.setup = {}, .trigger = first})}, options);
-  EXPECT_TRUE(agenda.Take(nullptr));
-  agenda.Surveyed({}, {.reached = {{.trigger = {.fault = kServe}, .roles = {0}}}}, {});
-  std::set<model::Trigger> repeated;
-  for (auto task = agenda.Take(nullptr); task && made_ns < 100; task = agenda.Take(nullptr)) {
-    if (model::Repeats(task->plan.role)) repeated.insert(task->plan.trigger);
-    agenda.Made(make(task->plan), {});
-  }
-  return repeated;
-}
-
-TEST(Agenda, AShorterStallOfTheLoopWithTheExtraWorkIsConfirmedInPlaceOfTheFirst) {
-  const model::Trigger first = Simulation::Stall(6, kAskLoop);
-  EXPECT_THAT(Repeated(first, kSecond), ElementsAre(Simulation::Stall(2)));
-  EXPECT_THAT(Repeated(first, 1), ElementsAre(Simulation::Stall(1.2)));
-  EXPECT_THAT(Repeated(first, 5 * kSecond), ElementsAre(first));
-}
-
-TEST(Agenda, NoOtherStallReplacesAnEventAChosenFaultOrAnotherOutage) {
-  const model::Trigger first = Simulation::Stall(6, kAskLoop), pause{.event = "pause", .length_ns = 6 * kSecond};
-  EXPECT_THAT(Repeated(pause, kSecond), ElementsAre(pause));
-  EXPECT_THAT(Repeated(first, kSecond, {.only = std::set{kAskLoop}}), ElementsAre(first));
-  EXPECT_THAT(Repeated(first, kSecond, {}, kSyncTimeout), ElementsAre(Simulation::Stall(2), first));
-}
-
 TEST(Agenda, AnOutageAfterAnInjectedErrorDoesNotPutOffTheSearchUnderStress) {
   const std::vector<std::string> conditions = {"rate"};
   const auto promise_after = [&](Kind kind, model::Outcome outcome) {

@@ -92,14 +92,6 @@ TEST_F(Ladder, TheFirstRungLeavesRoomForTheOwnTimeOfTheLoop) {
   EXPECT_EQ(Next(model::Outcome::kRecovered), 7'000) << "12 ms of 15";
 }
 
-TEST_F(Ladder, ALoopThatHardlyTakesTimeTodayComesLater) {
-  subject_.survey.reached.front().count = 600;
-  TakesToday(10'000);
-  const double of_worker = Want().promise;
-  TakesToday(10);
-  EXPECT_LT(Want().promise, of_worker);
-}
-
 TEST_F(Ladder, ALoopComesLaterWhenItsControlHasTheWorkOfItsOutage) {
   subject_.survey.reached.front().count = 600;
   Next(model::Outcome::kStayed);
@@ -156,15 +148,6 @@ Wanted OfRareLoop(const Trial& trial) {
   costs.Add(trial);
   costs.Want({}, subject, Table(), {}, {}, wanted);
   return wanted.at(1);
-}
-
-TEST(RareLoop, ItsTurnComesSoonerWhenAnOutageHasMultipliedItsWork) {
-  Trial outage{.setup = {}, .trigger = {}, .outcome = model::Outcome::kStayed, .role = TrialRole::kLongWatch};
-  const double before = OfRareLoop(outage).promise;
-  outage.rates = {{.fault = kServe, .per_second = 0.6, .usual = 0.5}};
-  EXPECT_EQ(OfRareLoop(outage).promise, before);
-  outage.rates.front().per_second = 5;
-  EXPECT_GT(OfRareLoop(outage).promise, 10 * before);
 }
 
 TEST(RareLoop, ItGetsALadderThoughItAlsoRunsInARecovery) {

@@ -9,7 +9,8 @@
 #include "model/peers.h"
 #include "soak/judge/judge.h"
 #include "soak/run/jobs.h"
-#include "soak/search/confirm.h"
+#include "soak/search/follow.h"
+#include "soak/search/shrink.h"
 
 namespace csnake::soak {
 namespace {
@@ -87,6 +88,32 @@ TEST_F(Recoveries, OnlyAGuardWatchesForTwelveLengths) {
   EXPECT_EQ(FullWatchNs(PaceNs(plan, 0)), 8 * First().recovery_ns);
   plan.role = TrialRole::kConfirm;
   EXPECT_EQ(FullWatchNs(PaceNs(plan, 0)), 12 * First().recovery_ns);
+}
+
+TEST_F(Recoveries, SeveralDevicesAreSlowedAtOnceAndThenAlone) {
+  conditions_.front() = "transfer";
+  trials_.front().extra.push_back({FaultOf(Activity::kTransfer, "a"), 10'000});
+  EXPECT_TRUE(Sorted().empty()) << "nearly all of it is reading";
+  trials_.front().extra.back().iterations *= 2;
+  const model::TrialPlan plan = Sorted().at(0).plan;
+  const Trial& seen = trials_.emplace_back(Trial{.setup = plan.setup,
+                                                 .trigger = plan.trigger,
+                                                 .outcome = Outcome::kStayed,
+                                                 .persists = {FaultOf(Activity::kTransfer, "a")}});
+  table_.Add(&seen);
+  const auto missing = [&] { return Follow(catalogue_, table_, {&seen}, {}, plan.clock).missing; };
+  for (const Activity part : {Activity::kRead, Activity::kWrite, Activity::kBandwidth}) {
+    const model::SoakSetup alone = missing().at(0).setup;
+    EXPECT_EQ(alone.condition.slowed, FaultOf(part, "a"));
+    table_.Add(&trials_.emplace_back(Trial{.setup = alone, .trigger = plan.trigger, .outcome = Outcome::kRecovered}));
+  }
+  EXPECT_EQ(missing().at(0).setup, plan.setup);
+}
+
+TEST_F(Recoveries, TheirSizeIsMeasuredWhateverTimeAGuardAllows) {
+  model::Condition guarded = First();
+  guarded.recovery_ns *= 10;
+  EXPECT_EQ(LevelsOf(table_, guarded, {.event = "restart b"}).value().vulnerability.iterations, 9600);
 }
 
 TEST_F(Recoveries, TheSeedDecidesTheScore) {

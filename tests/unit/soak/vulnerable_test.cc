@@ -413,13 +413,6 @@ TEST(VulnerableState, OneKnockOutTellsWhetherAnOutageUnderAnotherCostIsKnown) {
   EXPECT_THAT(outages_and_checks(), testing::Pair(1, 0));
 }
 
-TEST(VulnerableState, AnOutageIsExplainedAtAShorterStallThanTheOneThatFoundIt) {
-  const auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
-  const auto knock_out = std::ranges::find(trials, TrialRole::kKnockOut, &Trial::role);
-  ASSERT_NE(knock_out, trials.end());
-  EXPECT_LT(knock_out->trigger.length_ns, kStallNs.front());
-}
-
 TEST(KnockOuts, AnOutageThatNoneOfThemPreventsIsExplainedAtItsTippingPoint) {
   constexpr SimulatedOptions kStorm{.attempts = 4};
   std::vector<Trial> trials = Simulation(kStorm).Search();
@@ -486,7 +479,6 @@ TEST(VulnerableState, ALoopWithoutExtraWorkIsAFindingOnlyWithALineToRepair) {
 TEST(VulnerableState, AfterAShortStallHasHealedTheNextLongerOneIsWatched) {
   auto trials = Simulation(kIdle).Search({.conditions = {"cost"}});
   trials.erase(std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role) + 1, trials.end());
-  ASSERT_LT(trials.back().trigger.length_ns, kStallNs.front());
   Trial between = trials.back();
   between.role = TrialRole::kSweep;
   between.trigger.length_ns += kSecond;
