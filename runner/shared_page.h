@@ -16,11 +16,13 @@
 namespace csnake::runner {
 
 // The folder keeps strangers out. Its space is taken now, since a full disk would end a process with SIGBUS later.
-// Errors: kUnavailable.
+// The caller sees to what lies beyond `taken`. Errors: kUnavailable.
 template <typename Page>
-model::Result<std::shared_ptr<Page>> MakeSharedPage(const std::string& path) {
+model::Result<std::shared_ptr<Page>> MakeSharedPage(const std::string& path, off_t taken = sizeof(Page)) {
   const Descriptor file(open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, DEFFILEMODE));
-  int error = file && fchmod(*file, DEFFILEMODE) == 0 ? posix_fallocate(*file, 0, sizeof(Page)) : errno;
+  int error = file && fchmod(*file, DEFFILEMODE) == 0 && ftruncate(*file, sizeof(Page)) == 0
+                  ? posix_fallocate(*file, 0, taken)
+                  : errno;
   void* const memory =
       error != 0 ? MAP_FAILED : mmap(nullptr, sizeof(Page), PROT_READ | PROT_WRITE, MAP_SHARED, *file, 0);
   if (memory != MAP_FAILED)

@@ -56,8 +56,15 @@ constexpr int64_t kRestTimes = 20;           // and the next one comes after so 
 constexpr int64_t kCreditNs = 400'000'000;   // So much of that rest is waived where losses are rare.
 constexpr int kChecksWhenPreempted = 3;      // In a row. A check of very many threads is always preempted.
 constexpr int64_t kNever = INT64_MAX / 2;
+constexpr off_t kTicksAt = offsetof(csnake_simulated, tick_ns);
 
 int64_t RealNs() { return std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count(); }
+
+int64_t FileClockNs() {
+  timespec now{};
+  clock_gettime(CLOCK_REALTIME_COARSE, &now);
+  return (now.tv_sec * kSecond) + now.tv_nsec;
+}
 
 template <typename T>
 T Load(const T& field) {
@@ -97,6 +104,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     page_->wall_lead_ns =
         std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count() - RealNs();
     page_->next_ns = kNever;
+    page_->first_tick_ns = FileClockNs();
+    NoteTicks();
     static_assert(sizeof page_->processors == sizeof(cpu_set_t));
     std::memcpy(page_->processors, &core_.allowed(), sizeof page_->processors);
     Store(page_->magic, CSNAKE_SIMULATED_MAGIC);
@@ -121,6 +130,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     const OnCore on_core(core_);
     Store(page_->horizon_ns, std::max(end_ns, NowNs()) + kJumpErrorMaxNs);
     if (!TrustsYields()) unchecked_ns_ = kNever;  // The caller may have signalled something.
+    NoteTicks();
     Mark();
     for (int64_t now_ns = NowNs(); now_ns < end_ns; now_ns = NowNs()) {
       const int64_t next_ns = WakeDue(now_ns);
@@ -134,6 +144,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
         Sleep(true);
         LookIfLong(0);
       }
+      NoteTicks();
     }
     CallObservers();
   }
@@ -158,6 +169,17 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
  private:
   uint32_t SlotsUsed() const { return std::min<uint32_t>(Load(page_->slots_used), CSNAKE_SLOTS); }
   void Mark() { mark_ = {RealNs(), NowNs()}; }
+
+  void NoteTicks() {
+    constexpr int64_t kAhead = 4096;
+    const int64_t tick = (FileClockNs() - page_->first_tick_ns) / CSNAKE_TICK_NS;
+    if (const int64_t room = tick + (2 * kAhead); tick + kAhead > Load(page_->ticks_room) && room <= CSNAKE_TICKS) {
+      const Descriptor file(open(file_.c_str(), O_RDWR | O_CLOEXEC));
+      if (file && posix_fallocate(*file, kTicksAt, room * int64_t{sizeof(int64_t)}) == 0)
+        Store(page_->ticks_room, static_cast<uint32_t>(room));
+    }
+    csnake_note_ticks(page_.get(), tick);
+  }
 
   void Free(uint32_t slot) {
     Store(page_->deadline_ns[slot], 0);
@@ -485,7 +507,7 @@ Result<std::shared_ptr<SimulatedClock>> SimulatedClock::Make(const std::string& 
   if (!threads) return std::unexpected(threads.error());
   std::error_code error;  // The memory map of a process has the path without links.
   const std::string file = std::filesystem::weakly_canonical(directory, error) / "clock";
-  auto page = MakeSharedPage<csnake_simulated>(error ? directory + "/clock" : file);
+  auto page = MakeSharedPage<csnake_simulated>(error ? directory + "/clock" : file, kTicksAt);
   if (!page) return std::unexpected(page.error());
   return std::make_shared<Keeper>(file, *std::move(library), root, *std::move(page), *std::move(threads));
 }

@@ -2,7 +2,7 @@
 set(common derived.c next.c syscalls.c)
 add_library(csnake_clocks MODULE ${common} scale.c timers.c waits.c)
 add_library(csnake_simulated MODULE ${common} simulated/calls.c simulated/now.c simulated/sockets.c simulated/timers.c
-            simulated/streams.c simulated/transfers.c simulated/wait.c simulated/waits.c)
+            simulated/files.c simulated/streams.c simulated/transfers.c simulated/wait.c simulated/waits.c)
 # ThreadSanitizer asks for these functions by their version.
 file(CONFIGURE OUTPUT csnake_clocks.map CONTENT "GLIBC_2.3.2 { pthread_cond_timedwait; };\n")
 file(CONFIGURE OUTPUT csnake_simulated.map CONTENT "GLIBC_2.3.2 { pthread_cond_timedwait; pthread_cond_wait; };\n")

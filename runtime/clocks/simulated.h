@@ -18,8 +18,10 @@
 
 #define CSNAKE_SLOTS 32768
 #define CSNAKE_WATCHED_SOCKETS 1024
-#define CSNAKE_PORT_SHIFT 48 /* A watched socket that connects has its peer's port there, above its inode. */
-#define CSNAKE_BITS 65536    /* Of the sets of ports and of processes. */
+#define CSNAKE_PORT_SHIFT 48   /* A watched socket that connects has its peer's port there, above its inode. */
+#define CSNAKE_BITS 65536      /* Of the sets of ports and of processes. */
+#define CSNAKE_TICK_NS 4000000 /* Of real time. The kernel stamps files about so finely. */
+#define CSNAKE_TICKS (1 << 21) /* Over two hours. The file has holes, so only the past takes memory. */
 
 /* What a deadline becomes when it is due. */
 #define CSNAKE_WAKING (-1)      /* The keeper is about to send the signal. */
@@ -67,6 +69,11 @@ typedef struct csnake_simulated {
   uint64_t active[CSNAKE_SLOTS / 64]; /* The thread has not said that it waits. */
   int64_t deadline_ns[CSNAKE_SLOTS];  /* 0: none. */
   csnake_clock_slot slot[CSNAKE_SLOTS];
+
+  int64_t first_tick_ns; /* The real CLOCK_REALTIME_COARSE at the start. */
+  uint32_t ticks_noted;
+  uint32_t ticks_room;           /* The keeper has taken the space for so many. */
+  int64_t tick_ns[CSNAKE_TICKS]; /* `now_ns` when that tick had ended, or when a file of it was first looked at. */
 } csnake_simulated;
 
 static inline int csnake_has_bit(const uint64_t* bits, uint32_t number) {
@@ -136,6 +143,18 @@ static inline int64_t csnake_advance(csnake_simulated* clock, int64_t by_ns) {
       __atomic_load_n(&clock->horizon_ns, __ATOMIC_RELAXED) - __atomic_load_n(&clock->now_ns, __ATOMIC_RELAXED);
   if (by_ns > room_ns) by_ns = room_ns;
   return __atomic_add_fetch(&clock->now_ns, by_ns > 0 ? by_ns : 1, __ATOMIC_RELAXED);
+}
+
+/* A tick is noted once and in order, so a file keeps its time, and a later file has a later one. */
+static inline void csnake_note_ticks(csnake_simulated* clock, int64_t end) {
+  const uint32_t room = __atomic_load_n(&clock->ticks_room, __ATOMIC_SEQ_CST);
+  for (uint32_t i = __atomic_load_n(&clock->ticks_noted, __ATOMIC_SEQ_CST); i < end && i < room && i < CSNAKE_TICKS;
+       ++i) {
+    int64_t none = 0;
+    __atomic_compare_exchange_n(&clock->tick_ns[i], &none, csnake_advance(clock, 0), 0, __ATOMIC_SEQ_CST,
+                                __ATOMIC_RELAXED);
+    csnake_raise_to(&clock->ticks_noted, i + 1);
+  }
 }
 
 /* The thread has had `total_ns` of processor time. Both it and the keeper may say so. Returns the new time. */

@@ -122,6 +122,18 @@ TEST_F(Simulated, EachWaitOfAMinuteIsJumpedOverAndIsAMinuteForTheProgram) {
 
 TEST_F(Simulated, ClocksAndTimesThatAreLeftAreTheProgramsOwn) { EXPECT_EQ(Run({"./waits", "rest"}), ""); }
 
+// The work lets the kernel's clock for files move on. `date -r` calls stat, and `stat` calls statx.
+TEST_F(Simulated, AFileHasTheTimeOfItsChangeAndKeepsIt) {
+  const auto seconds = Numbers({"sh", "-c", R"(
+    rest() { head -c 50M /dev/zero | md5sum >/dev/null; sleep $1; }
+    sleep 600; rest 0; date +%s; touch beat; touch -d @$(($(date +%s) + 5000)) lease; rest 600
+    date -r beat +%s; rest 600; stat -c %Z beat; date -r lease +%s)"},
+                               4);
+  EXPECT_NEAR(seconds[1], seconds[0], 100);
+  EXPECT_EQ(seconds[2], seconds[1]);
+  EXPECT_NEAR(seconds[3], seconds[0] + 5000, 100);
+}
+
 TEST_F(Simulated, ItHoldsAcrossForkExecAndStop) {
   const auto seconds =
       Numbers({"sh", "-c",
