@@ -32,6 +32,14 @@ int StopsOf(pid_t pid) {
   return stops;
 }
 
+// It changes whenever a process or thread begins on this machine.
+pid_t NewestId() {
+  std::string word;
+  pid_t id = 0;
+  std::ifstream("/proc/loadavg") >> word >> word >> word >> word >> id;
+  return id;
+}
+
 }  // namespace
 
 void SlowProcessor::SetCost(int64_t each_ns) {
@@ -71,6 +79,8 @@ int64_t SlowProcessor::Step(int64_t now_ns) {
     Continue(now_ns);
     return now_ns + kSliceNs;
   }
+  // A new worker would otherwise do much of its start at full speed.
+  if (const pid_t newest = NewestId(); std::exchange(newest_, newest) != newest) Follow(server_->Find());
   Measure();
   if (used_ns_ - charged_ns_ >= kLeastWorkNs) {
     const double ticks = static_cast<double>(used_ns_ - std::exchange(charged_ns_, used_ns_)) / model::kProcessorTickNs;

@@ -39,6 +39,7 @@ class SlowProcessor {
   ProcessTree* server_;
   std::map<pid_t, int64_t> used_by_;
   std::vector<HeldProcess> stopped_;
+  pid_t newest_ = 0;
   int64_t each_ns_ = 0;
   int64_t used_ns_ = 0;
   int64_t charged_ns_ = 0;  // So much of that has gone into the debt.

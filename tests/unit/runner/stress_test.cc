@@ -131,6 +131,15 @@ TEST_P(Stressed, ByASlowProcessorWhichEndsNoPause) {
   ExpectHeldBy("pause b");
 }
 
+TEST_P(Stressed, ByASlowProcessorInNewProcessesToo) {
+  Start("run: [sleep, 600]", "run: [sh, -c, 'while :; do ./work compute | head -n 3; done']");
+  system_->SetCost(model::FaultOf(Activity::kProcessor, "b").site, 19 * kMs, 0);
+  const uint64_t before = Rounds("b");
+  const int64_t begin_ns = state_.at_ns;
+  AwaitRounds("b", 12);
+  EXPECT_LE(Rounds("b") - before, 6 + ((state_.at_ns - begin_ns) / (150 * kMs)));
+}
+
 TEST_P(Stressed, BySlowSyncsOfAllAndAStalledDisk) {
   Start(syncs_, syncs_);
   ExpectHeldBy("stall");
