@@ -187,6 +187,7 @@ class GuardCommand final : public Command {
     const auto answer = soak::Ask(wanted.setup, wanted.trigger, soak::kGuardRule, [&](const model::TrialPlan& plan) {
       auto trial = make(plan);
       if (trial) Print(report::GuardLine(*trial));
+      std::fflush(stdout);  // A CI service ends a job that is silent for long.
       return trial;
     });
     if (!answer) return Report(answer.error());
