@@ -57,7 +57,7 @@ class Follower {
     } else if (HasSteadyCost() && !IsBegun(first_, row_) && IsInControls(table_, first_)) {
       outage_.state = State::kRefuted;
     } else if (IsBegun(first_, row_) || !(IsAsConfigured()  ? AskSameAge() || AskShorter()
-                                          : HasSteadyCost() ? AskLowerCost()
+                                          : HasSteadyCost() ? AskLowerCost() || AskControl()
                                                             : AskEachPart())) {
       works ? ConfirmAtSomeLength() : Damaged(FirstLine(first_.note) + ", and no loop has more to do than before");
     }
@@ -155,6 +155,17 @@ class Follower {
     }
     if (higher >= kFewFresh || lower == own) return false;
     outage_.missing = {table_.Next({.setup = table_.With(lower), .trigger = trigger, .clock = fastest_})};
+    return true;
+  }
+
+  // A system under strain often fails by itself, which a control shows much sooner than a long watch ends. It is as long
+  // as that watch will be.
+  bool AskControl() {
+    if (!table_.Controls(outage_.condition).empty()) return false;
+    Trial watch = first_;
+    watch.watched_ns = LongWatchNs(first_.trigger.length_ns, fastest_);
+    const Trigger wait{.length_ns = ControlNs(first_.trigger.length_ns, {&watch})};
+    outage_.missing = {{.setup = first_.setup, .trigger = wait, .role = TrialRole::kControl, .clock = fastest_}};
     return true;
   }
 
