@@ -289,9 +289,10 @@ TEST(SoakStoryTest, AnOutageUnderACostIsConditionalBesideTheSameCycleConfirmedIn
 TEST(SoakStoryTest, TheShorterRecoveryRanksFirstAndNoIdMoves) {
   model::Confirmation one = Explained(kTimeout, {kTimeout}), other = Explained(kRefused, {kRefused});
   one.setup.condition = other.setup.condition = {.slowed = kApply, .cost_ns = 1000, .recovery_ns = 8000};
+  one.vulnerability = other.vulnerability = model::Vulnerability{.iterations = 8};
   model::Findings equal, ranked;
   AddSoaks({}, {one, other}, {}, equal);
-  other.setup.condition.recovery_ns /= 2;
+  other.vulnerability = model::Vulnerability{.iterations = 4};
   AddSoaks({}, {one, other}, {}, ranked);
   EXPECT_EQ(ranked.clusters.at(0).confirmation, 1U);
   EXPECT_EQ(ranked.clusters.at(0).id, equal.clusters.at(1).id);

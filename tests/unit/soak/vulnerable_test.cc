@@ -484,6 +484,8 @@ TEST(VulnerableState, AfterAShortStallHasHealedTheNextLongerOneIsWatched) {
   between.trigger.length_ns += kSecond;
   trials.back().outcome = model::Outcome::kRecovered;
   trials.push_back(between);
+  std::erase_if(trials,
+                [&](const Trial& one) { return one.setup.condition.cost_ns > between.setup.condition.cost_ns; });
   const auto more = Simulation(kIdle).Search({{"cost"}, {}, trials});
   const auto next =
       std::ranges::find(more.begin() + std::ssize(trials), more.end(), TrialRole::kLongWatch, &Trial::role);
