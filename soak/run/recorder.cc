@@ -534,7 +534,7 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   auto record = recording.Run();
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);
   const bool has_recovered = record && HasRecovered(*record);
-  if (is_reused && !has_recovered && stop_ == 0) {
+  if (is_reused && !has_recovered && (record || record.error().code != Code::kInterrupted)) {
     started.reset();
     return RecordOnItsClock(plan);
   }
