@@ -176,7 +176,7 @@ TEST_F(Simulated, ItKeepsItsBoundBesideBusySessions) {
     alarm(kRealLimitNs / kSecond);  // In case that this test is killed.
     for (setsid();;) getppid();
   }
-  int beyond = 0;  // On a crowded core a single jump may exceed it.
+  int beyond = 0;  // On a crowded core a single run may exceed it.
   for (int i = 0; i < 3; ++i) beyond += Numbers({"./cases", "session"}, 2)[0] > kBoundMs + 2 ? 1 : 0;
   EXPECT_LE(beyond, 1);
   for (const pid_t one : busy) EXPECT_TRUE(one > 0 && kill(one, SIGKILL) == 0 && waitpid(one, nullptr, 0) == one);

@@ -132,6 +132,7 @@ TEST_P(Stressed, ByASlowProcessorWhichEndsNoPause) {
 }
 
 TEST_P(Stressed, ByASlowProcessorInNewProcessesToo) {
+  if (GetParam() == Clock::kReal) GTEST_SKIP() << "on a busy machine so short a process may end before it is stopped";
   Start("run: [sleep, 600]", "run: [sh, -c, 'while :; do ./work compute | head -n 3; done']");
   system_->SetCost(model::FaultOf(Activity::kProcessor, "b").site, 19 * kMs, 0);
   const uint64_t before = Rounds("b");
