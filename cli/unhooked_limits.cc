@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "cli/catalogue.h"
+#include "model/asynchronous.h"
 #include "model/failure_switches.h"
 #include "report/json.h"
 #include "soak/thresholds.h"
@@ -30,7 +31,8 @@ std::vector<const model::Site*> SortedIn(const model::Catalogue& catalogue) {
 bool IsUnhookedLimit(const model::Site& site) {
   const model::Checks checks = site.role.checks;
   return !site.excluded.empty() && site.excluded != model::kOwnSwitch &&
-         (checks == model::Checks::kTime || checks == model::Checks::kWait || checks == model::Checks::kLimit);
+         (checks == model::Checks::kTime || checks == model::Checks::kWait || checks == model::Checks::kLimit ||
+          model::IsGivenError(site));
 }
 
 void SortByThreshold(const model::Catalogue& catalogue, std::vector<const model::Site*>& sites) {
@@ -43,9 +45,12 @@ std::optional<UnhookedLimits> FindUnhookedLimits(const config::Config& config) {
   std::vector<const model::Site*> sites = SortedIn(*catalogue);
   const size_t count = sites.size();
   if (count == 0) return std::nullopt;
+  const auto of_handlers = std::ranges::count_if(
+      sites, [](const model::Site* site) { return model::IsTimer(*site) || model::IsGivenError(*site); });
   sites.resize(std::min(count, kShown));
   std::string text = count == 1 ? "1 comparison with a clock or a limit is no fault point"
                                 : fmt::format("{} comparisons with a clock or a limit are no fault points", count);
+  if (of_handlers > 0) text += fmt::format(", counting {} timers and errors that a handler is given", of_handlers);
   text += fmt::format("; `{}` lists all", kListAll);
   auto shown = nlohmann::ordered_json::array();
   for (const model::Site* site : sites) {

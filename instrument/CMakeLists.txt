@@ -6,7 +6,7 @@ add_custom_command(OUTPUT ${hooks} COMMAND ${CMAKE_COMMAND} -DHOOKS=${PROJECT_SO
     -DCC=${CMAKE_C_COMPILER} -DOUT=${hooks} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake
   DEPENDS ${PROJECT_SOURCE_DIR}/runtime/hooks.h ${PROJECT_SOURCE_DIR}/runtime/library_hooks.h
           ${PROJECT_SOURCE_DIR}/runtime/loop_hooks.h ${PROJECT_SOURCE_DIR}/runtime/margin_hooks.h ${PROJECT_SOURCE_DIR}/runtime/wait_hooks.h
-          ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake VERBATIM)
+          ${PROJECT_SOURCE_DIR}/runtime/timer_hooks.h ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake VERBATIM)
 
 set(tables library/asio.yml library/databases.yml library/posix.yml library/rpc.yml library/std.yml library/tls.yml library/uv.yml)
 list(TRANSFORM tables PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE table_paths)
@@ -23,7 +23,7 @@ csnake_library(instrument
           detector_sites.cc grounds.cc knock_outs.cc limits.cc unit.cc value_flow.cc waits.cc written_text.cc
           command_line.cc compile_entry.cc compiler.cc diagnostics.cc harness.cc line_repair.cc options.cc precompiled.cc process.cc
           project_files.cc recorder.cc response_file.cc source_compilation.cc ${hooks} ${library}
-          columns.cc dialect.cc gcc_text.cc target_compiler.cc
+          async_sites.cc given_errors.cc timers.cc columns.cc dialect.cc gcc_text.cc target_compiler.cc
   PRECOMPILED clang ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS}
   PUBLIC csnake::model
   PRIVATE csnake::config clang-cpp LLVM)

@@ -107,6 +107,7 @@ void FunctionRewriter::Visit() {
     VisitHandlers(tried);
   if (!coroutine_) HookGotoLoops();  // A coroutine may go on in another thread.
   HookRepetition();
+  HookAsynchronous();
   DescribeResult();
   for (const model::SiteId site : site_ids_)
     NoteSwitchFunction(unit_.catalogue.sites.at(site), function_, unit_.across.flows);
@@ -326,6 +327,8 @@ void FunctionRewriter::AddBranch(const Stmt* owner, const clang::Expr* condition
 
 void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
   if (IsSetjmp(call)) HookSetjmp(call);
+  VisitTimerCall(call);
+  VisitInterfaceCall(call);
   if (VisitThrowingCall(call) || VisitLibraryCall(call)) return;
   VisitAlgorithm(call);
   Verdict verdict = ClassifyPredicate(unit_.scope, call);
@@ -359,7 +362,8 @@ model::FunctionId FunctionRewriter::PredicateOf(const clang::CallExpr* call) con
   if (call->getNumArgs() > 0 || (method && (HasStatusShape(method->getParent()) || HasErrorShape(method->getParent()))))
     return {};
   const clang::FunctionDecl* pattern = callee->getTemplateInstantiationPattern();
-  return model::FunctionId{model::Hash(SignatureOf(unit_, pattern ? pattern : callee))};
+  const auto object = SharedObjectOf(call);
+  return model::FunctionId{object ? model::Hash(SignatureOf(unit_, pattern ? pattern : callee) + *object) : 0};
 }
 
 bool FunctionRewriter::IsAllThatFunctionReturns(const clang::CallExpr* call) const {

@@ -36,6 +36,7 @@
 #include "instrument/library_table.h"
 #include "instrument/scope.h"
 #include "instrument/subjects.h"
+#include "instrument/timers.h"
 #include "instrument/unit.h"
 #include "instrument/written_text.h"
 #include "model/site.h"
@@ -66,6 +67,7 @@ struct UnitState {
   WrittenText written = {};
   model::Across across = {};  // What this unit tells others, and what it must know of them.
   Handlers handlers = {};
+  Timers timers = {};
   std::string sleep = {};                       // faults.sleep
   std::unique_ptr<GroundsFinder> grounds = {};  // Only while functions are visited.
   std::set<model::SiteId> kept_branches = {};   // Sites whose condition a knock-out must not force.
@@ -77,6 +79,9 @@ std::string TitleOf(const UnitState& unit, const clang::FunctionDecl* function);
 // Tells overloads apart without template arguments, so that all instances share it; functions that other units cannot
 // see get their file as well. Its hash is the function's id.
 std::string SignatureOf(const UnitState& unit, const clang::FunctionDecl* function);
+
+// Tells other units which functions of interfaces this one implements (slow_calls.cc).
+void NoteImplementations(UnitState& unit);
 
 class FunctionRewriter {
  public:
@@ -154,6 +159,12 @@ class FunctionRewriter {
   bool ArmsItself() const;
   bool IsHandler() const;
   void HookHandlerOfOthers();
+  // Timers, and errors that a handler is given (async_sites.cc).
+  void HookAsynchronous();
+  void HookTimer(const std::vector<TimerSetting>& settings);
+  void HookSetting(const TimerSetting& setting, const std::string& site);
+  void HookGivenError();
+  void VisitTimerCall(const clang::CallExpr* call);
   void VisitThrow(const clang::CXXThrowExpr* expr);
   void VisitReturn(const clang::Stmt* stmt, const clang::Expr* value);
   void VisitGoto(const clang::GotoStmt* jump);
@@ -181,6 +192,7 @@ class FunctionRewriter {
   bool VisitLibraryCall(const clang::CallExpr* call);
   // It may have to wait for what is behind it (slow_calls.cc).
   void VisitSlowCall(const clang::CallExpr* call);
+  void VisitInterfaceCall(const clang::CallExpr* call);
   // The loop around a child of the end of the path, or else the function's body, when each execution of that comes to
   // the child; null when it may not.
   const clang::Stmt* AlwaysWithin(const clang::Stmt* stmt) const;

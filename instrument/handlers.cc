@@ -195,6 +195,8 @@ std::string DeclareMark(const std::string& function) {
   return "__attribute__((weak, visibility(\"default\"))) char " + MarkOf(function);
 }
 
+const FunctionDecl* FunctionNamedBy(const Expr* expr) { return NamedBy(expr); }
+
 Handlers FindHandlers(const clang::ASTContext& context, const Scope& scope) {
   Finder finder(scope);
   finder.LookWithin(context.getTranslationUnitDecl());

@@ -23,6 +23,9 @@ struct Handlers {
   bool MayBeKeptElsewhere(const clang::FunctionDecl* function) const;
 };
 
+// The function or lambda that the expression names; null when it is none.
+const clang::FunctionDecl* FunctionNamedBy(const clang::Expr* expr);
+
 Handlers FindHandlers(const clang::ASTContext& context, const Scope& scope);
 
 // The linker tells a function whether another unit keeps it: that unit defines a weak variable, the function's mark,

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "instrument/error_values.h"
+#include "instrument/status_types.h"
 #include "instrument/value_flow.h"
 
 namespace csnake::instrument {
@@ -110,6 +111,12 @@ bool IsLocking(const FunctionDecl* callee) {
                                                  "pthread_rwlock_unlock"});
 }
 
+bool IsGetter(const FunctionDecl* function) {
+  const auto* only =
+      function->hasBody() ? llvm::dyn_cast<clang::ReturnStmt>(function->getBody()->IgnoreContainers()) : nullptr;
+  return only && llvm::isa_and_nonnull<clang::MemberExpr>(Strip(only->getRetValue()));
+}
+
 class Looker {
  public:
   Looker(const Scope& scope, const std::function<std::string(const FunctionDecl*)>& title)
@@ -171,6 +178,17 @@ bool MayBePredicate(const Scope& scope, const clang::CallExpr* call) {
   if (callee->isConstexpr() || callee->getBuiltinID() != 0) return false;
   const FunctionDecl* definition = nullptr;
   return !callee->hasBody(definition) || AnswersYesOrNo(definition, kDepthMax);
+}
+
+std::optional<std::string> SharedObjectOf(const clang::CallExpr* call) {
+  const auto* member = llvm::dyn_cast<clang::CXXMemberCallExpr>(call);
+  if (!member) return "";
+  const Expr* object = Strip(member->getImplicitObjectArgument());
+  const auto* smart = llvm::dyn_cast<clang::CXXOperatorCallExpr>(object);
+  if (LocalOf(smart ? smart->getArg(0) : object))
+    return IsGetter(call->getDirectCallee()) ? std::nullopt : std::optional<std::string>("");
+  const auto* named = llvm::dyn_cast_or_null<clang::ValueDecl>(object->getReferencedDeclOfCallee());
+  return named && named->getType()->isRecordType() ? named->getQualifiedNameAsString() : "";
 }
 
 std::map<std::string, model::Look> LooksIn(clang::ASTContext& context, const Scope& scope,

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,10 @@ bool IsTruthValue(const std::vector<const clang::Stmt*>& path, const clang::Stmt
 // Whether it calls a function of the target that returns `int` and may answer yes or no; a body in
 // view may tell that it does not.
 bool MayBePredicate(const Scope& scope, const clang::CallExpr* call);
+
+// What a predicate's call asks, as far as other calls can ask the same: the name of a field or global that is the object,
+// or "" for any object of its class. Absent for a getter of an object that was passed in, such as a message.
+std::optional<std::string> SharedObjectOf(const clang::CallExpr* call);
 
 // Functions of this unit that do not act themselves, by the names that `title` gives.
 std::map<std::string, model::Look> LooksIn(clang::ASTContext& context, const Scope& scope,

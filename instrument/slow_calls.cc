@@ -36,7 +36,59 @@ bool AlwaysComesTo(const Stmt* parent, const Stmt* child) {
   return !llvm::isa<clang::BinaryConditionalOperator, clang::CXXCatchStmt, clang::StmtExpr>(parent);
 }
 
+// An interface may give some of its functions a default.
+bool IsLeftToOthers(const clang::FunctionDecl* function) {
+  const auto* method = llvm::dyn_cast<clang::CXXMethodDecl>(function);
+  return method && method->isVirtual() && !method->isConst() && method->getParent()->isAbstract() &&
+         (method->isPureVirtual() || method->getParent()->field_empty());
+}
+
+std::string ImplementationOf(const UnitState& unit, const clang::FunctionDecl* function) {
+  return "(implements)" + TitleOf(unit, AsWritten(function));
+}
+
+void NoteOverridden(UnitState& unit, const clang::CXXMethodDecl* method) {
+  for (const clang::CXXMethodDecl* base : method->overridden_methods()) {
+    if (IsLeftToOthers(base) && unit.scope.Contains(base)) unit.across.handlers.insert(ImplementationOf(unit, base));
+    NoteOverridden(unit, base);
+  }
+}
+
+// A logger or a metric is given a literal text, and a getter nothing.
+bool HandsOverData(const clang::CallExpr* call) {
+  return call->getNumArgs() > 0 &&
+         ForEachStmt(call, [](const Stmt* part) { return !llvm::isa<clang::StringLiteral>(part); });
+}
+
 }  // namespace
+
+void NoteImplementations(UnitState& unit) {
+  ForEachFunction(unit.context, unit.scope, [&](const clang::FunctionDecl* function) {
+    if (const auto* method = llvm::dyn_cast<clang::CXXMethodDecl>(function)) NoteOverridden(unit, method);
+  });
+}
+
+// A library leaves its storage and its state machine to its user, and its tests put fakes there that take no time. The
+// linker tells whether hooked code implements the function, as it does for handlers.
+void FunctionRewriter::VisitInterfaceCall(const clang::CallExpr* call) {
+  const clang::FunctionDecl* callee = call->getDirectCallee();
+  if (!callee || !IsLeftToOthers(callee) || !unit_.scope.Contains(callee) || !HandsOverData(call)) return;
+  const std::string title = ImplementationOf(unit_, callee);
+  if (unit_.across.handlers.contains(title) || !IsWritten(call)) return;
+  const model::Site& site =
+      AddSite(model::Kind::kDelay, call->getExprLoc(), TextOf(unit_.context, call->getSourceRange()), "");
+  unit_.across.open[site.id] = {{title},
+                                "calls an interface that no hooked code implements",
+                                "hooked code implements this interface",
+                                "",
+                                {.work = model::Work::kSlowCall}};
+  unit_.constants += "extern " + DeclareMark(title) + ";\n";
+  const size_t begin = OffsetOf(call->getBeginLoc());
+  other_loops_.push_back(begin);
+  unit_.edits.Wrap(begin, EndOf(call->getEndLoc()),
+                   "(&" + MarkOf(title) + " ? void() : csnake_call(" + Frame() + ", &" + SiteName(site.id) + "), ",
+                   ")");
+}
 
 const Stmt* FunctionRewriter::AlwaysWithin(const Stmt* stmt) const {
   const size_t place = OffsetOf(stmt->getBeginLoc());

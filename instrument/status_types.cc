@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "instrument/value_flow.h"
 #include "instrument/words.h"
 
 namespace csnake::instrument {
@@ -85,6 +86,19 @@ bool IsStdComputation(const clang::FunctionDecl* callee) {
   return callee->isInStdNamespace() || (space && IsInStd(space) && IsNamed(space, {"chrono"}));
 }
 
+// `bool Timer::Expired() { asked_ = true; return Clock::now() > end_; }`
+bool AsksClockAlone(const clang::FunctionDecl* definition) {
+  return definition->getNumParams() == 0 && !ForEachStmt(definition->getBody(), [](const clang::Stmt* stmt) {
+           const auto* call = llvm::dyn_cast<clang::CallExpr>(stmt);
+           return !call || !call->getDirectCallee() || !IsClock(call->getDirectCallee());
+         });
+}
+
+bool SetsFlagOrTime(const clang::Stmt* stmt) {
+  const clang::Expr* target = AssignmentOf(stmt).first;
+  return target && (target->getType()->isBooleanType() || IsChronoTime(target->getType()));
+}
+
 bool BodyLooks(const Scope& scope, const clang::FunctionDecl* function, int depth) {
   const clang::FunctionDecl* definition = nullptr;
   if (depth == 0 || !function->hasBody(definition)) return false;
@@ -92,6 +106,7 @@ bool BodyLooks(const Scope& scope, const clang::FunctionDecl* function, int dept
     if (llvm::isa<clang::CXXNewExpr, clang::CXXDeleteExpr, clang::CXXThrowExpr, clang::LambdaExpr, clang::AsmStmt>(
             stmt))
       return false;
+    if (SetsFlagOrTime(stmt) && AsksClockAlone(definition)) return true;
     if (const clang::Expr* target = WrittenBy(stmt)) return WritesOwn(target);
     if (const auto* construct = llvm::dyn_cast<clang::CXXConstructExpr>(stmt))
       return IsLock(construct->getConstructor()->getParent()) || IsInStd(construct->getConstructor()) ||
@@ -117,6 +132,11 @@ bool LooksInView(const Scope& scope, const clang::FunctionDecl* function) {
 
 bool IsStd(const CXXRecordDecl* record, llvm::StringRef name) {
   return record && IsInStd(record) && record->getDeclContext()->isFileContext() && IsNamed(record, {name});
+}
+
+bool IsChronoTime(clang::QualType type) {
+  const CXXRecordDecl* record = type.isNull() ? nullptr : type->getAsCXXRecordDecl();
+  return IsStd(record, "duration") || IsStd(record, "time_point");
 }
 
 bool HasStatusShape(const CXXRecordDecl* record) { return !IsHolder(record) && SelfOrBase(record, HasOwnStatusShape); }

@@ -12,6 +12,7 @@
 namespace csnake::instrument {
 
 bool IsStd(const clang::CXXRecordDecl* record, llvm::StringRef name);
+bool IsChronoTime(clang::QualType type);  // A duration or a time_point.
 
 // A class that can be asked `ok()`-like questions, or converts to bool and tells an error, message or code. A
 // conversion to bool alone does not count: handles, pointers and functions have one as well.
@@ -39,7 +40,7 @@ bool NamesFailure(const clang::EnumConstantDecl* enumerator);
 // Whether it looks and does not act: a const method, or a free function that gets nothing it could change.
 bool OnlyLooks(const clang::FunctionDecl* function);
 // The same, or by its body, where every caller sees that: it takes locks and reads, and writes
-// nothing but its own variables.
+// nothing but its own variables. The question of a timer class may also set its flags and times.
 bool LooksInView(const Scope& scope, const clang::FunctionDecl* function);
 
 }  // namespace csnake::instrument

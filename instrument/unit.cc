@@ -14,6 +14,7 @@
 #include "instrument/parse.h"
 #include "instrument/predicates.h"
 #include "instrument/switch_facts.h"
+#include "model/knock_out.h"
 
 namespace csnake::instrument {
 
@@ -165,9 +166,8 @@ std::string Sites(const UnitState& unit, Family family) {
   std::string text;
   for (const auto& [id, site] : unit.catalogue.sites) {
     if (!site.excluded.empty()) continue;
-    const bool keeps_branch =
-        unit.kept_branches.contains(id) ||
-        (model::HasOutcomes(site.kind) ? site.role.checks == model::Checks::kResult : site.guard < 0);
+    const bool keeps_branch = unit.kept_branches.contains(id) ||
+                              (model::HasOutcomes(site.kind) ? !model::CanBeKnockedOut(site) : site.guard < 0);
     const std::string name = "csnake_s_" + model::ToHex(id.value);
     text += std::string("__attribute__((section(\"csnake_sites\"), visibility(\"hidden\"), no_sanitize(\"address\")") +
             (is_inline ? ")) inline" : ", weak))") + " csnake_site " + name + " = {0x" + model::ToHex(id.value) +
@@ -248,6 +248,8 @@ UnitState Hook(const UnitRequest& request, clang::ASTContext& context, const Sco
   unit.handlers = FindHandlers(context, scope);
   for (const clang::FunctionDecl* handler : unit.handlers.kept)
     if (!handler->isDefined() && scope.Contains(handler)) unit.across.handlers.insert(TitleOf(unit, handler));
+  unit.timers = FindTimers(context, scope, unit.library);
+  NoteImplementations(unit);
   unit.across.flows = unit.subjects.flow().Flows();
   unit.across.flows.merge(SwitchFacts(context, scope));
   unit.across.looks =

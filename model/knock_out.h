@@ -1,6 +1,7 @@
 // model/knock_out.h — which fault points a soak trial can switch off (docs/fault-points.md#knock-outs).
 #pragma once
 
+#include "model/asynchronous.h"
 #include "model/site.h"
 
 namespace csnake::model {
@@ -8,7 +9,7 @@ namespace csnake::model {
 // Whether holding the site lets the program go on as if the condition had been otherwise.
 inline bool CanBeKnockedOut(const Site& site) {
   // The code behind a test of a result uses a value that a failed call did not deliver.
-  if (!site.excluded.empty() || site.role.checks == Checks::kResult) return false;
+  if (!site.excluded.empty() || (site.role.checks == Checks::kResult && !IsGivenError(site))) return false;
   if (HasOutcomes(site.kind)) return true;
   return (site.kind == Kind::kThrow || site.kind == Kind::kErrorReturn) && site.guard >= 0;
 }

@@ -151,8 +151,10 @@ void Decide(const Across& across, Catalogue& catalogue) {
     const auto& known = site.kind == Kind::kNegation ? predicates
                         : site.kind == Kind::kDelay  ? across.handlers
                                                      : clocks;
-    const bool is = std::ranges::any_of(
+    const bool is_known = std::ranges::any_of(
         open.asks, [&](const std::string& name) { return known.contains(name) || waits.contains(name); });
+    // The call of an interface asks for an implementation, and is a fault point without one.
+    const bool is = is_known != (open.role.work == Work::kSlowCall);
     site.excluded = is ? "" : open.excluded;
     site.basis = is ? open.basis : open.otherwise;
     site.role = is ? open.role : open.otherwise_role;

@@ -9,7 +9,7 @@
 namespace csnake::model {
 
 inline bool IsSlowCall(const Site& site) { return site.role.work == Work::kSlowCall; }
-inline bool IsHandler(const Site& site) { return site.role.work == Work::kHandler; }
+inline bool IsHandler(const Site& site) { return site.kind == Kind::kDelay && site.role.work == Work::kHandler; }
 
 // "loop", "call", "handler"
 inline std::string_view WorkOf(const Site& site) {

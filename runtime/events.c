@@ -151,6 +151,13 @@ static csnake_u64* Count(csnake_frame* caller, csnake_site* site, csnake_u64 fun
   return kept ? &slot->count : NULL;
 }
 
+void csnake_count_alone(csnake_site* site, int value) {
+  if (!csnake_this_thread.memos && !csnake_recording()) return;
+  const csnake_frame own = {0};
+  csnake_spool_state state;
+  CountIn(csnake_slot_for(&own, site, value, &state, 0));
+}
+
 __attribute__((noinline)) void csnake_occur_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken) {
   ++csnake_raised;
   if (__builtin_expect(forced_site == site->id && forced_below == caller, 0)) {

@@ -119,6 +119,16 @@ static void Note(csnake_page_fault* fault, uint64_t site, const csnake_frame* ow
   Unlock();
 }
 
+int csnake_will_fire(unsigned open, int value) {
+  for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i) {
+    csnake_page_fault* fault = &csnake_the_page()->fault[i];
+    if (open & 1u << i && (int)fault->value == value && CSNAKE_LOAD(fault->fired) < fault->hits &&
+        csnake_clock() >= fault->begin_ns && Claim(fault))
+      return 1;
+  }
+  return 0;
+}
+
 int csnake_fires(const csnake_frame* own, csnake_site* site, unsigned open, int natural) {
   for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i) {
     csnake_page_fault* fault = &csnake_the_page()->fault[i];

@@ -81,6 +81,10 @@ csnake_page_hold* csnake_hold_of(const csnake_site* site);
 /* Whether this outcome (0 for an error) must not happen now. The page counts each yes. */
 int csnake_holds(const csnake_site* site, int outcome);
 
+/* Counts an outcome outside of the site's function, so without a path or callers. */
+void csnake_count_alone(csnake_site* site, int value);
+/* Whether a fault of `open` that forces `value` has begun and has hits left. */
+int csnake_will_fire(unsigned open, int value);
 /* Whether a fault of `open` is made at this hit. `natural`: the answer to negate, or -1. */
 int csnake_fires(const csnake_frame* own, csnake_site* site, unsigned open, int natural);
 

@@ -1,5 +1,5 @@
-# Boost.Asio and Asio alone. Functions without an error_code throw. Asynchronous operations report to their handler: the
-# handler's own conditions on its error_code are the fault points, so there is no entry for async_*.
+# Boost.Asio and Asio alone. Functions without an error_code throw. Asynchronous operations report to their handler,
+# whose error_code is the fault point (given_errors.h), so there is no entry for async_*.
 - call: ["boost::asio::basic_socket::connect", "boost::asio::connect"]
   throws: boost::system::system_error(boost::system::error_code(111, boost::system::system_category()))
   error_code: ECONNREFUSED

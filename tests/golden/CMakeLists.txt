@@ -118,6 +118,8 @@ list(APPEND cases
 list(APPEND cases
     cases/bounds.c cases/bounds_flags.c cases/knock_out_forms.cc cases/knock_out_polls.cc cases/knock_out_sockets.c cases/knock_out_waits.c
     cases/knock_out_waits.cc cases/pacing.cc cases/margins.c cases/margins.cc cases/roles_elsewhere.cc)
+# Timers, errors that a handler is given, and interfaces that others implement.
+list(APPEND cases cases/async_asio.cc cases/async_libuv.c cases/async_own.cc cases/interface_calls.cc)
 foreach(case IN LISTS cases)
   get_filename_component(name ${case} NAME)
   string(REGEX REPLACE "[^a-zA-Z0-9]" "_" parameter ${name})
@@ -132,7 +134,7 @@ function(golden_with name cc cxx filter labels)
   add_test(NAME golden.with.${name} COMMAND golden_test --gtest_brief=1 --gtest_filter=${filter})
   set_tests_properties(golden.with.${name} PROPERTIES LABELS ${labels} TIMEOUT 3600 ENVIRONMENT "GOLDEN_CC=${cc};GOLDEN_CXX=${cxx}")
 endfunction()
-golden_with(gcc /usr/bin/gcc /usr/bin/g++ "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc" golden)
+golden_with(gcc /usr/bin/gcc /usr/bin/g++ "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc:*/async_*:*/interface_calls_cc" golden)
 golden_with(clang-14 /usr/bin/clang-14 /usr/bin/clang++-14 "*/errors_c" golden)
 golden_with(gcc.all /usr/bin/gcc /usr/bin/g++ Golden.* slow)
 foreach(version 14 16)

@@ -15,7 +15,7 @@ class Server {
   explicit Server(boost::asio::io_context& context) : timer_(context), once_(context) {}
   void Start() {
     timer_.expires_after(std::chrono::milliseconds(1));
-    timer_.async_wait([](const Error& error) { std::printf("woken %d\n", error.value()); });  // [delay] // iterations 1
+    timer_.async_wait([](const Error& error) { std::printf("woken %d\n", error.value()); });  // [delay] // iterations 1 // [detector=1]
     once_.expires_after(std::chrono::milliseconds(5));
     once_.async_wait(std::bind(&Server::OnEnd, this, std::placeholders::_1));
   }
@@ -23,7 +23,7 @@ class Server {
   void Call(const std::string& name, int n) { handlers_.at(name)(n); }
 
  private:
-  void OnEnd(const Error&) { std::printf("end\n"); }  // [delay] // iterations 1
+  void OnEnd(const Error&) { std::printf("end\n"); }  // [delay] // iterations 1 // [detector=1]
   boost::asio::steady_timer timer_, once_;
   std::map<std::string, std::function<void(int)>> handlers_;
 };
