@@ -56,7 +56,10 @@ Result<void> MergeWorkloads(const std::vector<store::Workload>& in, store::Campa
   const auto stored = out.ReadWorkloads();
   if (!stored) return std::unexpected(stored.error());
   const auto weight = [](const store::Workload& one) {
-    return one.excluded == runner::kNotRunYet || one.excluded == runner::kCutOff ? 0 : one.excluded.empty() ? 1 : 2;
+    return one.excluded == runner::kNotRunYet || one.excluded == runner::kTooFewRuns || one.excluded == runner::kCutOff
+               ? 0
+           : one.excluded.empty() ? 1
+                                  : 2;
   };
   std::map<std::string, store::Workload> by_name;
   for (const auto* workloads : {&*stored, &in})

@@ -38,8 +38,8 @@ TestStrategy StrategyFor(const config::Config& config, const Possible& possible,
 // Minutes are turned into runs, by how long runs took so far.
 class Purse {
  public:
-  Purse(const config::Budget& budget, steady_clock::time_point deadline, double run_ns)
-      : budget_(budget), deadline_(deadline), run_ns_(run_ns) {}
+  Purse(const config::Budget& budget, steady_clock::time_point deadline, double run_ns, int64_t before = 0)
+      : budget_(budget), deadline_(deadline), run_ns_(run_ns), before_(before) {}
 
   Means Look(int64_t spent) const {
     int64_t left = budget_.runs > 0 ? budget_.runs - spent : kUnlimited;
@@ -50,6 +50,7 @@ class Purse {
     return {spent, left};
   }
   double RunNs(int64_t spent) const {
+    spent -= before_;
     if (spent < kLeastRound) return std::max(1.0, run_ns_);
     return static_cast<double>(nanoseconds(steady_clock::now() - begin_).count()) / static_cast<double>(spent);
   }
@@ -58,7 +59,8 @@ class Purse {
   const config::Budget budget_;
   const steady_clock::time_point deadline_;
   const steady_clock::time_point begin_ = steady_clock::now();
-  const double run_ns_;  // Expected.
+  const double run_ns_;   // Expected.
+  const int64_t before_;  // Runs of earlier rounds.
 };
 
 class Processes final : public TestExecutor {
@@ -91,7 +93,7 @@ Result<void> Experiments(const config::Config& config, const TestOptions& option
   report.outlook = Look(*possible, run_ns);
   if (options.planned) options.planned(report.outlook);
   if (const auto recalled = Recall(session, *possible); !recalled) return std::unexpected(recalled.error());
-  const Purse purse(options.budget, deadline, run_ns);
+  const Purse purse(options.budget, deadline, run_ns, static_cast<int64_t>(session.summary().injection_runs));
   Processes executor(session, campaign, purse);
   TestStrategy strategy = StrategyFor(config, *possible, options.order);
   const auto done = RunLoop(strategy, executor, config, options.found);
@@ -103,8 +105,8 @@ Result<void> Experiments(const config::Config& config, const TestOptions& option
   return {};
 }
 
-// Runs without faults, then experiments with the tests that have them. When the experiments leave time, the tests that
-// the profile did not reach get another round.
+// Runs without faults, then experiments with the tests that have them. While tests lack those runs, the two take turns,
+// and each round is twice as long as the one before.
 class Rounds {
  public:
   Rounds(const config::Config& config, const TestOptions& options, store::Campaign& campaign,
@@ -124,7 +126,8 @@ class Rounds {
       if (!done) return std::unexpected(done.error());
       if (session_.profiled()) break;
       report_.complete = false;
-      if (!*done || steady_clock::now() >= deadline_.start_by) break;
+      if ((!*done && !IsTurnOver()) || steady_clock::now() >= deadline_.start_by) break;
+      profile_ns_ = std::min(2 * profile_ns_, options_.budget.time_ns);
       // Perhaps all tests are slow, and none hangs.
       patience_ns_ = std::min(2 * patience_ns_, runner::kNoTimeout);
     }
@@ -133,10 +136,14 @@ class Rounds {
   }
 
  private:
+  // The experiments have left time for another round.
+  bool IsTurnOver() const { return turn_.start_by < deadline_.start_by && !session_.summary().interrupted; }
+
   Result<void> Profile(bool first) {
     runner::Deadline part = deadline_;
     if (options_.budget.time_ns > 0)
-      part.start_by = steady_clock::now() + nanoseconds(runner::LeftNs(deadline_.start_by) / kProfilePart);
+      part.start_by =
+          steady_clock::now() + nanoseconds(std::min(profile_ns_, runner::LeftNs(deadline_.start_by) / kProfilePart));
     session_.EndAt(part);
     return first ? session_.Profile(patience_ns_) : session_.ContinueProfile(patience_ns_);
   }
@@ -146,11 +153,15 @@ class Rounds {
     const auto tests = campaign_.ReadWorkloads();
     if (!tests) return std::unexpected(tests.error());
     for (const std::string& test : session_.summary().changed) options_.aim.known_tests.erase(test);
-    session_.EndAt(deadline_);
+    turn_ = deadline_;
+    if (!session_.profiled() && options_.budget.time_ns > 0 &&
+        runner::LeftNs(deadline_.start_by) > kProfilePart * profile_ns_)
+      turn_.start_by = steady_clock::now() + nanoseconds((kProfilePart - 1) * profile_ns_);
+    session_.EndAt(turn_);
     if (session_.ended()) return false;
     if (std::ranges::none_of(*tests, [](const store::Workload& test) { return test.excluded.empty(); })) return true;
     sink_.OnProgress({.phase = runner::Phase::kPlan});
-    const auto good = Experiments(config_, options_, campaign_, deadline_.start_by, session_, report_);
+    const auto good = Experiments(config_, options_, campaign_, turn_.start_by, session_, report_);
     if (good) return report_.complete;
     if (good.error().code == model::Code::kNothingToTest && !session_.profiled()) return true;
     return std::unexpected(good.error());
@@ -162,6 +173,8 @@ class Rounds {
   runner::ProgressSink& sink_;
   runner::Session& session_;
   runner::Deadline deadline_;
+  runner::Deadline turn_;  // Of this round's experiments.
+  int64_t profile_ns_ = kFirstProfileNs;
   int64_t patience_ns_ = runner::kNoTimeout;
   TestReport report_;
 };

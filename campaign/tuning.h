@@ -43,6 +43,8 @@ inline constexpr int64_t kConfirming = 10;
 inline constexpr int kSettlings = 10;
 inline constexpr int64_t kNotWorth = 50;    // One of so many parts of a budget is not worth another analysis.
 inline constexpr int64_t kProfilePart = 3;  // Runs without a fault take at most one of so many parts of a time.
+// The first of them start for so long, so that the first fault comes within a minute.
+inline constexpr int64_t kFirstProfileNs = 35 * kSecond;
 // At first a run without a fault may take one of so many parts of a time, and at least so long; then it is cut off. Half
 // of the profile's part, so that the tests behind one that hangs still start, also with one job. Chosen, not fitted.
 inline constexpr int64_t kPatiencePart = 2 * kProfilePart;

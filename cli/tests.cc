@@ -94,6 +94,9 @@ std::string Describe(const runner::Summary& summary) {
   std::string text;
   for (const store::Workload& workload : summary.excluded)
     text += fmt::format("left out: {}: {}\n", workload.name, workload.excluded);
+  if (!summary.unready.empty())
+    text += fmt::format("left out: {}: the time ended before their runs without a fault; the same command continues\n",
+                        runner::Names(summary.unready));
   if (const size_t real = summary.in_real_time.size(); summary.simulated + real > 0)
     text += fmt::format("clock: {} of {} tests run in simulated time\n", summary.simulated, summary.simulated + real);
   std::map<std::string, std::vector<std::string>> by_reason;

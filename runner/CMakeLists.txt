@@ -8,7 +8,7 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                        ports.cc soak_clocks.cc soak_commands.cc soak_load.cc soak_network.cc soak_server.cc soak_servers.cc starts.cc
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
-target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc links.cc test_rules.cc unrecorded.cc)
+target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc links.cc test_network.cc test_rules.cc unrecorded.cc)
 target_sources(csnake_runner PRIVATE server_devices.cc setup_steps.cc slow_processor.cc)
 target_sources(csnake_runner PRIVATE health_pattern.cc health_readers.cc load_tool_readers.cc numbers.cc shared_files.cc terminal.cc)
 target_sources(csnake_runner PRIVATE keeper/core.cc keeper/packets.cc keeper/refusals.cc keeper/threads.cc preload.cc

@@ -1,12 +1,15 @@
 #include "runner/batch.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <utility>
 
+#include "config/processors.h"
+#include "runner/pressure.h"
 #include "runner/process.h"
 #include "runner/recording.h"
 
@@ -28,6 +31,30 @@ struct Job {
 
 bool IsSimulated(const RunRequest& request) { return request.clock == model::Clock::kSimulated; }
 
+// How many jobs run beside the usual ones. Each look that finds the processors half idle adds one for each of them.
+class Overlap {
+ public:
+  explicit Overlap(int most) : most_(most) {}
+
+  int Jobs() {
+    constexpr auto kLook = std::chrono::milliseconds(180);
+    const auto now = std::chrono::steady_clock::now();
+    if (most_ <= 0 || now - looked_ < kLook) return jobs_;
+    const int64_t busy_ns = meter_.Look({}).busy_ns;
+    const auto passed_ns = static_cast<double>(std::chrono::nanoseconds(now - std::exchange(looked_, now)).count());
+    const bool idle = static_cast<double>(busy_ns - std::exchange(busy_ns_, busy_ns)) < passed_ns * processors_ / 2;
+    return jobs_ = std::clamp(jobs_ + static_cast<int>(std::ceil(processors_)) * (idle ? 1 : -1), 0, most_);
+  }
+
+ private:
+  const int most_;
+  const double processors_ = config::UsableProcessors().count;
+  PressureMeter meter_;
+  int64_t busy_ns_ = meter_.Look({}).busy_ns;
+  std::chrono::steady_clock::time_point looked_ = std::chrono::steady_clock::now();
+  int jobs_ = 0;
+};
+
 class Scheduler {
  public:
   Scheduler(std::vector<Series>& series, const Batch& batch)
@@ -35,8 +62,9 @@ class Scheduler {
         state_(series.size()),
         batch_(batch),
         jobs_(batch.machines ? batch.machines->count * batch.jobs : batch.jobs),
-        executor_(batch.machines ? batch.machines->executor(batch.jobs)
-                                 : LocalExecutor(batch.jobs, batch.root, batch.directories)) {
+        executor_(batch.machines
+                      ? batch.machines->executor(batch.jobs)
+                      : LocalExecutor(std::max(batch.jobs, batch.jobs_when_idle), batch.root, batch.directories)) {
     for (size_t i = 0; i < series.size(); ++i) {
       state_[i].judged = series[i].judged;
       Offer(i);
@@ -75,15 +103,19 @@ class Scheduler {
 
   bool IsLate() const { return batch_.machines && std::chrono::steady_clock::now() - kLate > batch_.deadline.end_by; }
 
+  std::pair<size_t, size_t> TurnOf(size_t index) const {
+    return {batch_.completes_series ? 0 : state_[index].started, index};
+  }
+
   // Queues the next repeat of a series, if it may start.
   void Offer(size_t index) {
     const State& state = state_[index];
     if (!state.ended && state.started < series_[index].repeats.size() && (state.started == 0 || state.judged))
-      ready_.emplace(state.started, index);
+      ready_.insert(TurnOf(index));
   }
 
   void End(size_t index) {
-    ready_.erase({state_[index].started, index});
+    ready_.erase(TurnOf(index));
     state_[index].ended = true;
   }
 
@@ -91,7 +123,8 @@ class Scheduler {
   bool StartNext() {
     if (ready_.empty() || !MayStart()) return false;
     const size_t index = ready_.begin()->second;
-    if (busy_ > 0 && busy_ + WeightOf(series_[index].request) > jobs_) return false;  // It keeps its turn.
+    if (busy_ > 0 && busy_ + WeightOf(series_[index].request) > jobs_ + overlap_.Jobs())
+      return false;  // It keeps its turn.
     ready_.erase(ready_.begin());
     Start(index, series_[index].repeats[state_[index].started++], 1);
     Offer(index);
@@ -170,7 +203,8 @@ class Scheduler {
   std::vector<Series>& series_;
   std::vector<State> state_;
   const Batch& batch_;
-  const int jobs_;                             // Of all machines.
+  const int jobs_;  // Of all machines.
+  Overlap overlap_{batch_.jobs_when_idle - batch_.jobs};
   std::set<std::pair<size_t, size_t>> ready_;  // Round and series of the repeats that may start, in their order.
   std::map<uint64_t, Job> running_;
   uint64_t started_ = 0;

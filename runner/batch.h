@@ -46,6 +46,8 @@ struct Batch {
   std::function<bool(const RunRequest&)> excused;
   std::optional<Machines> machines = {};  // Absent: this one.
   int jobs_of_simulated = 1;              // A run in simulated time never waits, so it counts for so many jobs.
+  int jobs_when_idle = 0;                 // Up to so many jobs run while they leave the processors idle.
+  bool completes_series = false;          // The repeats of a series start before the first run of a later one.
 };
 
 // True when everything was done, false when `stop` or the deadline ended it early, or a run was cut off.

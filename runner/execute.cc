@@ -4,10 +4,13 @@
 #include <filesystem>
 #include <system_error>
 
+#include "runner/namespaces.h"
 #include "runner/process.h"
 #include "runner/recording.h"
 #include "runner/run_page.h"
 #include "runner/simulated_clock.h"
+#include "runner/soak_network.h"
+#include "runner/test_network.h"
 #include "runner/test_rules.h"
 #include "runner/unrecorded.h"
 #include "runtime/spool.h"
@@ -58,6 +61,7 @@ Command CommandFor(const RunRequest& request, const std::string& root, const std
   Command command{request.target->arguments, TargetEnvironment(),
                   workload.directory.empty() ? root : workload.directory, directory + "/output", request.timeout_ns};
   command.real_timeout_ns = request.real_timeout_ns;
+  if (HasOwnNetwork(workload) && NamespaceRefusal().empty()) command.network = kNewNetwork;
   for (const std::string& entry : workload.environment)
     if (!IsRule(entry)) SetVariable(command.environment, entry);
   if (!request.fault && request.repeat < model::kFirstControl && RulesOf(workload).has_steps)

@@ -15,6 +15,9 @@ namespace csnake::runner {
 inline constexpr std::string_view kHoldNetwork = "--hold-network";
 inline constexpr std::string_view kTryNetwork = "--try-network";
 
+// As Command::network: the command gets a namespace that ends with it.
+inline constexpr int kNewNetwork = -1;
+
 // Moves into a new namespace that has only a loopback interface. With `holds` it then prints its process id and waits
 // to be killed. Returns the exit code: 0, or an errno.
 int MakeNetwork(bool holds);

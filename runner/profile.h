@@ -59,6 +59,7 @@ model::Result<WorkloadProfile> SummariseProfile(const store::Campaign& campaign,
 bool IsRed(const WorkloadProfile& profile);
 
 inline constexpr std::string_view kNotRunYet = "it was not run yet";
+inline constexpr std::string_view kTooFewRuns = "it does not have all its runs without a fault yet";
 inline constexpr std::string_view kCutOff = "the budget cut off its run: it hangs, or it needs a longer --budget";
 inline constexpr std::string_view kMisbehaves = "misbehaves: ";  // Begins a reason; Exit::misbehaviour follows.
 

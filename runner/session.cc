@@ -116,7 +116,9 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
             return lost;
           },
       .machines = options_.machines,
-      .jobs_of_simulated = options_.jobs > 0 || config_.jobs > 0 ? 1 : RunsEachCore(phase) / kSimulatedEachCore};
+      .jobs_of_simulated = options_.jobs > 0 || config_.jobs > 0 ? 1 : RunsEachCore(phase) / kSimulatedEachCore,
+      .jobs_when_idle = options_.machines ? 0 : JobsOf(config_, options_, Phase::kInjection),
+      .completes_series = phase == Phase::kProfile};
   const size_t before = summary_.profile_runs + summary_.injection_runs;
   const auto complete = RunAll(series, batch);
   const auto spent = tracker_->End();

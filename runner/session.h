@@ -23,7 +23,7 @@ namespace csnake::runner {
 inline constexpr int kProfileRepeatsMin = 5;
 
 struct RunOptions {
-  int jobs = 0;                  // 0: run.jobs, and for auto eight times the cores, twice in the profile.
+  int jobs = 0;                  // 0: run.jobs, and for auto eight times the cores, twice in a busy profile.
   std::optional<uint64_t> seed;  // Absent: that of the campaign, or 1.
   std::string tests;             // Regular expression over workload names; empty: all.
   std::function<model::Result<void>()> listed = {};  // Called when the tests are known, before the first run.
@@ -45,6 +45,7 @@ struct Summary {
   size_t injection_runs = 0;
   size_t stored_before = 0;                // Runs that were wanted and already stored.
   std::vector<store::Workload> excluded;   // With the reason.
+  std::vector<std::string> unready;        // The time did not do for their runs without a fault.
   std::vector<std::string> fell_back;      // Workloads without a body hook: armed from the process's start.
   std::set<std::string> changed;           // Workloads that are run in another way now: their runs were forgotten.
   std::set<model::Experiment> unfired;     // The fault was never made: not repeated.
@@ -127,6 +128,8 @@ class Session {
   // Keeps the clock of a test's first run for its others. Returns whether the test has to begin anew in real time.
   bool SettleClock(Series& series, const RunOutcome& outcome);
   void CountClocks(const store::Workload& workload, const WorkloadProfile& profile);
+  model::Result<Verdict> TryMachineNetwork(const std::string& test);
+  void WarnOfCollision(const store::Workload& workload, const RunOutcome& outcome);
   model::Result<Verdict> JudgeProfile(Series& series, RunOutcome outcome);
   // Adds the programs and libraries that only runs can tell: plugins, what a command starts.
   model::Result<void> AddLoadedModules(Project& project);

@@ -9,6 +9,8 @@
 #include "runner/origin.h"
 #include "runner/recording.h"
 #include "runner/session.h"
+#include "runner/soak_network.h"
+#include "runner/test_network.h"
 #include "runner/test_rules.h"
 
 namespace csnake::runner {
@@ -47,7 +49,8 @@ int64_t OwnTimeoutNs(const store::Workload& workload) {
 }
 
 // The project may have lain elsewhere when `before` was stored.
-bool IsRunAlike(const store::Workload& before, const store::Workload& now, const std::string& root) {
+bool IsRunAlike(store::Workload before, const store::Workload& now, const std::string& root) {
+  SetOwnNetwork(before, HasOwnNetwork(now));
   const auto alike = [&](const std::string& old_word, const std::string& word) {
     const size_t first = word.find(root);
     if (first == std::string::npos) return old_word == word;
@@ -56,6 +59,24 @@ bool IsRunAlike(const store::Workload& before, const store::Workload& now, const
   };
   return alike(before.directory, now.directory) && std::ranges::equal(before.arguments, now.arguments, alike) &&
          std::ranges::equal(before.environment, now.environment, alike);
+}
+
+// Why no test gets a network namespace; empty when they may.
+std::string WhyOneNetwork(const config::Config& config, const RunOptions& options) {
+  if (config.jobs == 1) return "run.jobs is 1";
+  return options.machines ? "they run on Slurm" : NamespaceRefusal();
+}
+
+int RepeatsOf(const config::Config& config, const RunOptions& options) {
+  return options.profile_repeats > 0 ? options.profile_repeats : std::max(kProfileRepeatsMin, config.repeat_min);
+}
+
+// The programs take turns, so that a short budget reaches each.
+void InterleavePrograms(std::vector<Series>& all) {
+  std::map<std::string, size_t> tests_of;
+  std::map<const Target*, size_t> turns;
+  for (const Series& one : all) turns[one.request.target] = tests_of[one.request.target->workload.binary]++;
+  std::ranges::stable_sort(all, {}, [&](const Series& one) { return turns.at(one.request.target); });
 }
 
 Result<void> CheckAnyLeft(const std::vector<store::Workload>& selected, size_t red) {
@@ -106,11 +127,17 @@ Result<void> Session::WriteListed() {
     if (workload.excluded != kNotRunYet) folders_.insert(workload.directory);
   }
   std::vector<store::Workload> listed;
-  for (const Target& target : project_.targets) {
+  for (Target& target : project_.targets) {
     store::Workload& workload = listed.emplace_back(target.workload);
     const auto before = known.find(workload.name);
     const bool same = before != known.end() && IsRunAlike(*before->second, workload, config_.root);
     workload.excluded = same ? before->second->excluded : std::string(kNotRunYet);
+    const auto has_run = campaign_.HasRun({.workload = workload.name, .repeat = 0});
+    if (!has_run) return std::unexpected(has_run.error());
+    const bool own =
+        WhyOneNetwork(config_, options_).empty() && (!*has_run || (same && HasOwnNetwork(*before->second)));
+    SetOwnNetwork(workload, own);
+    SetOwnNetwork(target.workload, own);
     if (workload.excluded.starts_with(kMisbehaves)) misbehaving_[workload.name] = workload.excluded;
     if (!workload.directory.empty() && IsFolder(workload.directory)) folders_.insert(workload.directory);
   }
@@ -157,9 +184,7 @@ Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns)
   if (profile.timed_out > 0 || misbehaving_.contains(name) || left_out_.contains(name) ||
       LostItsFolder(target.workload))
     return series;
-  const int repeats =
-      options_.profile_repeats > 0 ? options_.profile_repeats : std::max(kProfileRepeatsMin, config_.repeat_min);
-  for (int repeat = 0; repeat < repeats; ++repeat) {
+  for (int repeat = 0; repeat < RepeatsOf(config_, options_); ++repeat) {
     const auto has = profile.runs > 0 ? campaign_.HasRun({.workload = name, .repeat = repeat}) : Result<bool>(false);
     if (!has) return std::unexpected(has.error());
     if (!*has) series.repeats.push_back(repeat);
@@ -195,8 +220,30 @@ void Session::CountClocks(const store::Workload& workload, const WorkloadProfile
                                       : "its stored runs were made in real time; --fresh tries both clocks again";
 }
 
+// No other run of the test has begun, so nobody reads its target.
+Result<Verdict> Session::TryMachineNetwork(const std::string& test) {
+  store::Workload& workload = std::ranges::lower_bound(project_.targets, test, {}, NameOf)->workload;
+  SetOwnNetwork(workload, false);
+  store::Workload listed = workload;
+  listed.excluded = kNotRunYet;
+  if (auto good = WriteSelected({listed}); !good) return std::unexpected(good.error());
+  return Verdict::kAgain;
+}
+
+void Session::WarnOfCollision(const store::Workload& workload, const RunOutcome& outcome) {
+  if (HasOwnNetwork(workload) || !TellsOfCollision(outcome.output)) return;
+  const std::string why = WhyOneNetwork(config_, options_);
+  Warn("a port of " + workload.name + " was in use. Its runs share the machine's network, because " +
+       (why.empty() ? "no first run of it has passed in a network namespace" : why) +
+       (config_.jobs == 1 ? "" : "; set run.jobs: 1 in csnake.yml, and begin anew with --fresh"));
+}
+
 Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   const store::Workload& workload = series.request.target->workload;
+  const bool first = profiles_.find(workload.name) == profiles_.end() && !series.judged;
+  if (first && HasOwnNetwork(workload) && outcome.misbehaviour.empty() &&
+      (outcome.run.ending != model::Ending::kPassed || !outcome.left_out.empty()))
+    return TryMachineNetwork(workload.name);
   if (!outcome.left_out.empty()) {
     // The run is not stored: what makes a test skip itself often lies in the machine.
     if (left_out_.try_emplace(workload.name, outcome.left_out).second && !profiles_.contains(workload.name) &&
@@ -204,7 +251,6 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
       tracker_->Shrink(series.repeats.size());
     return Verdict::kEndSeries;
   }
-  const bool first = profiles_.find(workload.name) == profiles_.end() && !series.judged;
   if (first && series.request.body == Body::kHook && outcome.run.ending == model::Ending::kPassed &&
       outcome.run.start_ns == 0) {
     // Nothing in the program marks the test's body: what counts is the process from its start.
@@ -222,6 +268,7 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   modules_.insert(outcome.modules.begin(), outcome.modules.end());
   ++summary_.profile_runs;
   if (!outcome.output.empty()) WriteLog(outcome);
+  WarnOfCollision(workload, outcome);
   return !behaves || outcome.run.ending == model::Ending::kTimedOut ? Verdict::kEndSeries : Verdict::kContinue;
 }
 
@@ -251,13 +298,16 @@ std::string Session::ReasonAgainst(const store::Workload& workload, const Worklo
   if (profile.timed_out > 0 && OwnTimeoutNs(workload) < config_.timeout_max_ns) return TooSlow(RulesOf(workload));
   if (profile.runs == 0 && (cut_off_.contains(workload.name) || cut_before_.contains(workload.name)))
     return std::string(kCutOff);
-  return ReasonToExclude(profile, project_.catalogue);
+  std::string reason = ReasonToExclude(profile, project_.catalogue);
+  const bool lacks_runs = profile.runs < std::min(kProfileRepeatsMin, RepeatsOf(config_, options_));
+  return reason.empty() && lacks_runs ? std::string(kTooFewRuns) : reason;
 }
 
 Result<void> Session::Conclude(const Project& project) {
   std::vector<store::Workload> selected;
   size_t red = 0;
   summary_.excluded.clear();
+  summary_.unready.clear();
   summary_.simulated = 0;
   summary_.in_real_time.clear();
   for (const Target& target : project.targets) {
@@ -267,7 +317,9 @@ Result<void> Session::Conclude(const Project& project) {
     workload.excluded = ReasonAgainst(workload, **profile);
     CountClocks(workload, **profile);
     if (IsRed(**profile) && !LostItsFolder(workload)) ++red;
-    if (workload.excluded.empty() || (ended() && workload.excluded == kNotRunYet)) continue;
+    const bool waits = ended() && (workload.excluded == kNotRunYet || workload.excluded == kTooFewRuns);
+    if (waits) summary_.unready.push_back(workload.name);
+    if (workload.excluded.empty() || waits) continue;
     summary_.excluded.push_back(workload);
     if (workload.excluded == kCutOff) continue;  // That was told, and the test may get another turn.
     Warn(workload.name + " takes no part: " + workload.excluded +
@@ -297,6 +349,7 @@ Result<std::vector<Series>> Session::OpenProfiles(int64_t patience_ns) {
     if (!series) return std::unexpected(series.error());
     if (!series->repeats.empty()) all.push_back(*std::move(series));
   }
+  InterleavePrograms(all);
   std::ranges::stable_partition(all,
                                 [&](const Series& one) { return !cut_before_.contains(NameOf(*one.request.target)); });
   return all;

@@ -94,8 +94,7 @@ std::string WhyNoNamespace(const config::Config& config, const config::Soak& soa
   if (config.jobs == 1) return "run.jobs is 1";
   if (const std::string address = OutsideAddressOf(soak); !address.empty())
     return "it talks to " + address + ", which a network namespace would cut off";
-  static const std::string kRefusal = RefusalIn(Execute(SupervisorCommand(kTryNetwork, "/dev/null"), kNeverStop));
-  return kRefusal.empty() ? "" : "this machine permits no network namespace (" + kRefusal + ")";
+  return NamespaceRefusal();
 }
 
 Result<SoakNetwork> MachineNetwork(const config::Soak& soak) {
@@ -109,6 +108,11 @@ Result<SoakNetwork> MachineNetwork(const config::Soak& soak) {
 }
 
 }  // namespace
+
+std::string NamespaceRefusal() {
+  static const std::string kRefusal = RefusalIn(Execute(SupervisorCommand(kTryNetwork, "/dev/null"), kNeverStop));
+  return kRefusal.empty() ? "" : "this machine permits no network namespace (" + kRefusal + ")";
+}
 
 std::optional<std::string> MustRunAlone(const config::Config& config, const config::Soak& soak) {
   const std::string collides = WhatCollides(soak);

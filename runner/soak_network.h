@@ -25,6 +25,9 @@ struct SoakNetwork {
   std::string advice = {};             // A last line for an error that the namespace may have caused.
 };
 
+// Why this machine gives a process no network namespace; empty when it does. It asks the machine once.
+std::string NamespaceRefusal();
+
 // `directory` is that of the run. Errors: kUnavailable  another program listens on a fixed port of the machine's
 // network; the namespace cannot be made.
 model::Result<SoakNetwork> MakeSoakNetwork(const config::Config& config, const config::Soak& soak,

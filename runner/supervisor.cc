@@ -282,7 +282,7 @@ int main(int count, char** arguments) {
       strtoll(arguments[6], nullptr, 10)};
   Report& report = *static_cast<Report*>(memory);
   if (const auto holder = static_cast<pid_t>(strtol(arguments[7], nullptr, 10)); holder != 0)
-    report.start_error = EnterNetwork(holder);
+    report.start_error = holder == kNewNetwork ? MakeNetwork(false) : EnterNetwork(holder);
   if (report.start_error == 0 && report.core >= 0) {
     cpu_set_t one{};
     CPU_SET(static_cast<size_t>(report.core), &one);
