@@ -86,6 +86,7 @@ class Phases {
     auto order = OrderOf(campaign_);
     if (!order) return std::unexpected(order.error());
     order_ = *std::move(order);
+    if (auto good = NoteUnexplained(campaign_); !good) return good;
     auto renewal = Renew(config_, options_.since, campaign_, sink_);
     if (!renewal) return std::unexpected(renewal.error());
     renewal_ = *std::move(renewal);

@@ -9,6 +9,7 @@
 #include "runner/origin.h"
 #include "runner/soak.h"
 #include "slurm/cluster.h"
+#include "store/unexplained.h"
 
 namespace csnake::campaign {
 namespace {
@@ -57,10 +58,24 @@ Result<std::vector<model::SoakSetup>> ChosenSetups(const config::Config& config,
                                         : "no soak of csnake.yml matches `" + expression + "`");
 }
 
+Result<void> NoteUnexplained(store::Campaign& campaign) {
+  const auto trials = campaign.ReadTrials();
+  if (!trials) return std::unexpected(trials.error());
+  if (trials->empty()) return {};
+  const auto catalogue = campaign.ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  std::vector<model::TrialPlan> scenarios;
+  for (const model::Confirmation& outage : soak::Conclude(*catalogue, *trials).confirmed)
+    if (outage.prevented_by.empty()) scenarios.push_back({.setup = outage.setup, .trigger = outage.trigger});
+  return store::WriteUnexplained(scenarios, campaign);
+}
+
 Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
                               runner::ProgressSink& sink, const std::atomic<int>& stop) {
   const auto setups = ChosenSetups(config, options.soaks);
   if (!setups) return std::unexpected(setups.error());
+  if (auto good = options.fresh ? store::WriteUnexplained({}, campaign) : NoteUnexplained(campaign); !good)
+    return std::unexpected(good.error());
   const auto recording = impact::Recording::Begin(config, impact::User::kSoaks, campaign, sink);
   if (!recording) return std::unexpected(recording.error());
   auto project = runner::JoinCampaign(config, options.seed, campaign, sink);
@@ -70,6 +85,13 @@ Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options,
   const auto analysis = Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   options.session.sweep.first = FaultsOfFindings(analysis->findings);
+  auto unexplained = store::ReadUnexplained(campaign);
+  if (!unexplained) return std::unexpected(unexplained.error());
+  // Where its trials are still there, the search has had its turn.
+  std::erase_if(*unexplained, [&](const model::TrialPlan& plan) {
+    return std::ranges::count(analysis->soak_trials, plan.setup, &model::Trial::setup) > 0;
+  });
+  options.session.sweep.unexplained = *std::move(unexplained);
   const auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());
   if (const auto& stored = *meta) options.session.sweep.seed = stored->seed;

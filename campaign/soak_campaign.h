@@ -34,6 +34,10 @@ struct SoakOptions {
 // Errors: kInvalidArgument  it is no regular expression;  kNothingToTest  there is no such soak.
 model::Result<std::vector<model::SoakSetup>> ChosenSetups(const config::Config& config, const std::string& expression);
 
+// Notes the scenarios of stored outages that have no line. Call it before a change makes their trials worthless.
+// Errors: those of the store.
+model::Result<void> NoteUnexplained(store::Campaign& campaign);
+
 // Faults of findings come first, if there are any.
 // Errors: kNothingToTest  no soak is configured or chosen, or no program has hooks;
 //         kUnavailable    a soak cannot be started, ends by itself or stands still; those of

@@ -45,6 +45,13 @@ std::optional<double> LossOf(const Trials& stayed) {
   return loss;
 }
 
+double FailuresPerSecond(const Trial& trial) {
+  double sum = 0;
+  for (const model::Rate& rate : trial.rates)
+    if (std::ranges::count(trial.failures, rate.fault) > 0) sum += rate.per_second;
+  return sum;
+}
+
 class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials, model::Clock clock)
@@ -55,6 +62,7 @@ class Searching {
         trials_(trials),
         has_untouchable_(HasUntouchable(catalogue, series)),
         loss_(LossOf(series.stayed)),
+        failures_(FailuresPerSecond(*series.stayed.front())),
         extra_(ExtraOfSlowed(*series.stayed.front())) {
     for (const Suspect& suspect : SuspectsOf(catalogue, series)) suspects_.push_back({suspect});
     const Background ordinary = BackgroundOf(trials);
@@ -107,10 +115,13 @@ class Searching {
     if (trial.role != plan_.role) return;
     Votes& votes = results_[trial.knocked_out];
     // A lesser failure may come and go when the collapse is gone. Near the capacity, any help brings a little health back.
-    const bool is_cured =
+    const bool has_health =
         loss_ && trial.health && trial.health->back &&
         (trial.outcome == model::Outcome::kRecovered ||
          (kLeap * LossOf(*trial.health) <= *loss_ && (extra_ <= 0 || kMoved * ExtraOfSlowed(trial) <= extra_)));
+    // Without health the outage is its failures. A stray one, or rates that have moved, leave the trial undecided.
+    const bool is_cured = has_health || (!trial.health && trial.outcome == model::Outcome::kUndecided &&
+                                         kLeap * kLeap * FailuresPerSecond(trial) < failures_);
     const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed ||
                          (is_cured && trial.outcome == model::Outcome::kUndecided);
     // Health under the knock-out says nothing about an outage that has it too.
@@ -321,6 +332,7 @@ class Searching {
   std::vector<Tried> suspects_;
   bool has_untouchable_;
   std::optional<double> loss_;
+  double failures_;  // A second, in the outage.
   double extra_;     // Of the slowed loop in the outage.
   Votes untouched_;  // Trials without a knock-out, or with one that changed nothing.
   int repeats_ = 0;  // Times that a line has to prevent it in the end; 0: no system has recovered by chance.

@@ -99,6 +99,29 @@ void SoakSearch::WantUntriggered() {
   for (TrialPlan& plan : plans) wanted_.push_back({std::move(plan), kAtOnce});
 }
 
+void SoakSearch::WantUnexplained(const model::Catalogue& catalogue) {
+  const auto is_known = [&](const std::optional<model::Fault>& fault) { return !fault || catalogue.Find(fault->site); };
+  for (TrialPlan plan : options_.unexplained) {
+    const model::Condition& condition = plan.setup.condition;
+    const auto is_in = [&](auto events) {
+      return std::ranges::count(events, plan.trigger.event, &config::SoakEvent::name) > 0;
+    };
+    if (model::AsConfigured(plan.setup) != subject_.setup || !table_.Row(condition, plan.trigger).empty() ||
+        !is_known(condition.slowed) || !is_known(plan.trigger.fault) || !IsChosen(SubjectOf(plan), options_) ||
+        !(condition.IsNone() || Searches()) ||
+        !(plan.trigger.fault || is_in(subject_.events) || is_in(subject_.unasked_events)))
+      continue;
+    plan.clock = subject_.survey.clock;
+    wanted_.push_back({.plan = plan, .promise = kAtOnce, .urgency = Urgency::kExplain, .is_conditional = true});
+  }
+}
+
+bool SoakSearch::WasUnexplained(const Outage& outage) const {
+  return std::ranges::any_of(options_.unexplained, [&](const TrialPlan& plan) {
+    return plan.setup == table_.With(outage.condition) && SameTrigger(plan.trigger, outage.trigger);
+  });
+}
+
 void SoakSearch::WantRequired(std::vector<Required> required) {
   std::ranges::stable_sort(required, {}, [&](const Required& one) {
     return std::pair(!one.is_scenario, std::ranges::find(options_.order, WithLength(one.plan.trigger, 0)));
@@ -251,6 +274,8 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
     WantFollowUps(one);
     const Outage& outage = *one.outage;
     for (Wanted& follows : std::span(wanted_).subspan(before)) {
+      if (WasUnexplained(outage) && std::ranges::count(outage.missing, follows.plan) > 0)
+        follows.urgency = std::min(follows.urgency, Urgency::kExplain);
       follows.is_conditional |= outage.seen.front()->unasked;
       if (follows.plan.trigger.IsNothing()) follows.plan.control_of = outage.trigger.event;
     }
@@ -261,6 +286,7 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
   }
   const std::vector<Required> required = RequiredOf(demands_, table_);
   WantRequired(required);
+  WantUnexplained(catalogue);
 
   std::vector<Wanted> stalls;
   WantStalls(subject_, table_, options_, first_, stalls);

@@ -37,6 +37,8 @@ class SoakSearch {
  private:
   void ChooseFirstLoops();
   void WantUntriggered();
+  void WantUnexplained(const model::Catalogue& catalogue);
+  bool WasUnexplained(const Outage& outage) const;
   void WantRequired(std::vector<Required> required);
   void WantFollowUps(const Distinct& one);
   void WantShrunk(const Outage& outage);

@@ -36,6 +36,8 @@ struct SweepOptions {
   std::vector<model::Trigger> order = {};    // Of the required set, without lengths. The others follow.
   model::Clock clock = model::Clock::kReal;  // That each soak tries first.
   uint64_t seed = 1;                         // It orders trials of about the same score.
+  // They led to outages without a line in an earlier build. They and their ablations go before the search.
+  std::vector<model::TrialPlan> unexplained = {};
 
   bool IsFirst(const std::optional<model::Fault>& fault) const { return std::ranges::count(first, fault) > 0; }
 };
