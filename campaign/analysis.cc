@@ -11,6 +11,7 @@
 #include <tuple>
 #include <utility>
 
+#include "campaign/exclusions.h"
 #include "campaign/put_to_test.h"
 #include "campaign/soak_story.h"
 #include "fca/calibration.h"
@@ -39,6 +40,7 @@ struct Settings {
   solver::Level level;
   double fdr;
   int length_max;
+  std::vector<config::Exclusion> exclusions;
 };
 
 Result<Settings> SettingsOf(const config::Config& config, const AnalysisOptions& options) {
@@ -48,11 +50,12 @@ Result<Settings> SettingsOf(const config::Config& config, const AnalysisOptions&
     return Fail(Code::kInvalidArgument,
                 "unknown compatibility level `" + compat + "`: use none, trace, paths or chain");
   return Settings{*level, options.fdr > 0 ? options.fdr : config.fdr,
-                  options.length_max > 0 ? options.length_max : config.length_max};
+                  options.length_max > 0 ? options.length_max : config.length_max, config.exclusions};
 }
 
 // It takes the edges out of the report.
 Result<model::Findings> Stitch(const model::Catalogue& catalogue, fca::EdgeReport& report, const Settings& settings) {
+  DropExcluded(catalogue, settings.exclusions, report.edges);
   solver::Compatibility compatible(catalogue, {.level = settings.level, .unstable = report.unstable_terms});
   stitcher::CycleOptions cycles;
   cycles.length_max = settings.length_max;
@@ -121,8 +124,9 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   if (!settings) return std::unexpected(settings.error());
   auto analysis = Begin(campaign);
   if (!analysis) return analysis;
-  const std::string key = fmt::format("{} {} {} {} {}", analysis->campaign, campaign.Version(),
-                                      static_cast<int>(settings->level), settings->fdr, settings->length_max);
+  std::string key = fmt::format("{} {} {} {} {}", analysis->campaign, campaign.Version(),
+                                static_cast<int>(settings->level), settings->fdr, settings->length_max);
+  for (const config::Exclusion& one : settings->exclusions) key += fmt::format(" {}@{}", one.function, one.file);
   auto reading = std::async([&campaign] { return campaign.ReadCatalogue(); });
   auto known = store::ReadAnalysis(config.root, key);
   auto catalogue = reading.get();

@@ -7,6 +7,7 @@
 #include <iterator>
 #include <tuple>
 
+#include "campaign/leads.h"
 #include "campaign/tuning.h"
 
 namespace csnake::campaign {
@@ -16,7 +17,13 @@ using model::Fault;
 using runner::Wanted;
 
 Explorer::Explorer(const ExperimentPlan& plan, uint64_t seed, Order order)
-    : left_(plan.experiments), suspects_(plan.suspects), length_ns_(plan.length_ns), seed_(seed), order_(order) {
+    : left_(plan.experiments),
+      suspects_(plan.suspects),
+      alarms_(plan.alarms),
+      timeouts_(plan.timeouts),
+      length_ns_(plan.length_ns),
+      seed_(seed),
+      order_(order) {
   std::map<Fault, std::set<std::string>> tests;
   size_t widest = 1;
   for (const Experiment& experiment : left_) {
@@ -84,6 +91,13 @@ void Explorer::TakeSuspects(size_t most, std::vector<Wanted>& next) {
   }
 }
 
+void Explorer::TakeLeads(const Known& known, size_t most, std::vector<Wanted>& next) {
+  DropTaken();
+  for (const Experiment& lead : Leads(left_, known.outcomes, alarms_, timeouts_, slow_))
+    if (next.size() < most)
+      Take(lead, "it may close a cycle of a time-out or error and the work that this brings", next);
+}
+
 void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>& next) {
   std::map<Fault, std::vector<const Experiment*>> untried;
   for (const Experiment& experiment : left_)
@@ -95,7 +109,8 @@ void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>&
   for (const auto& [fault, experiments] : untried) order.push_back(&experiments);
   std::ranges::sort(order, {}, [&](const auto* experiments) {
     const Experiment& first = *experiments->front();
-    return std::tuple(!caused.contains(first.fault), first.fault.kind != model::Kind::kDelay, Draw(first));
+    return std::tuple(!alarms_.contains(first.fault), !caused.contains(first.fault),
+                      first.fault.kind != model::Kind::kDelay, Draw(first));
   });
   const auto part = [&](const Experiment* e) {
     return std::tuple(
@@ -120,6 +135,7 @@ void Explorer::TakePromising(const Known& known, size_t most, std::vector<Wanted
   for (const Fault& fault : fresh_) record_[fault].at_first = known.outcomes.EffectsOf(fault).size();
   fresh_.clear();
   TakeSuspects(most, next);
+  TakeLeads(known, most / 2, next);
   TakeUntried(known, most, next);
   if (next.size() == most) return;
 

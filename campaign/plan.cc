@@ -6,8 +6,10 @@
 #include <tuple>
 
 #include "campaign/doses.h"
+#include "campaign/exclusions.h"
 #include "config/glob.h"
 #include "model/ordinary.h"
+#include "stitcher/clarity.h"
 
 namespace csnake::campaign {
 namespace {
@@ -42,17 +44,6 @@ std::optional<model::Fault> FaultAt(const model::Site& site, const SiteProfile& 
     default:
       return fault;
   }
-}
-
-bool IsExcluded(const model::Catalogue& catalogue, const model::Site& site,
-                const std::vector<config::Exclusion>& exclusions) {
-  if (exclusions.empty()) return false;
-  const model::Function* function = catalogue.Find(site.function);
-  return std::ranges::any_of(exclusions, [&](const config::Exclusion& exclusion) {
-    const bool named =
-        exclusion.function.empty() || (function != nullptr && config::MatchesGlob(exclusion.function, function->name));
-    return named && (exclusion.file.empty() || config::MatchesGlob(exclusion.file, site.file));
-  });
 }
 
 using Candidates = std::map<model::Fault, std::vector<Candidate>>;
@@ -140,6 +131,12 @@ ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const Workl
                     [&](const model::Fault& fault) { return std::tuple(HashOf(options.seed, fault), fault); });
   ExperimentPlan plan;
   plan.faults = order.size();
+  for (const model::Fault& fault : order) {
+    if (stitcher::AlarmOf(catalogue, fault) == stitcher::Alarm::kNone) continue;
+    plan.alarms.insert(fault);
+    const model::Checks checks = catalogue.Find(fault.site)->role.checks;
+    if (checks == model::Checks::kTime || checks == model::Checks::kWait) plan.timeouts.insert(fault);
+  }
   for (const WorkloadProfile& profile : profiles) plan.length_ns[profile.workload] = profile.duration_ns;
   bool more = true;
   for (size_t round = 0; more; ++round) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "fca/helpers.h"
+
 namespace csnake::fca {
 namespace {
 
@@ -100,6 +102,7 @@ Effects EffectsOf(const std::string& workload, const WorkloadTests& tests, std::
   Effects result;
   Maker maker(workload, tests, pool);
   Structure structure(tests.nests, maker.states());
+  const std::set<model::SiteId> helpers = HelpersIn(tests);
   std::vector<Growth> grown;
   result.effects.reserve(findings.size());  // `grown` points into it.
   while (!findings.empty()) {
@@ -110,7 +113,8 @@ Effects EffectsOf(const std::string& workload, const WorkloadTests& tests, std::
     const Effect& effect = result.effects.emplace_back(maker.Make({findings.begin(), end}, fdr));
     findings = {end, findings.end()};
     if (!model::IsGrowth(effect.edge.type)) continue;
-    if (const Growth growth{&effect.edge, tested.holds_more}; structure.GrewAtClock(growth, catalogue))
+    if (const Growth growth{&effect.edge, tested.holds_more};
+        helpers.contains(effect.edge.effect.site) || structure.GrewAtClock(growth, catalogue))
       result.effects.pop_back();
     else if (effect.shown)
       grown.push_back(growth);

@@ -164,7 +164,7 @@ std::string_view Explain(model::Reason reason) {
     case model::Reason::kDiesOut:
       return "its errors alone would have to sustain it, and some of them stopped when the injection ended";
     case model::Reason::kReturnsLess:
-      return "its loops only pass work on, and each round produces less work than it consumes";
+      return "no failure repeats its slow work, and each round produces less work than it consumes";
     case model::Reason::kStayed:
       return "in soak trials the outage continued after a short trigger, and the controls had none";
     case model::Reason::kStayedUnderCondition:

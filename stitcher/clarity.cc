@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/asynchronous.h"
 #include "model/timeouts.h"
 #include "model/work.h"
 
@@ -11,6 +12,9 @@ Alarm AlarmOf(const model::Catalogue& catalogue, const model::Fault& fault) {
   if (fault.kind == model::Kind::kThrow) return Alarm::kLoud;
   if (fault.kind == model::Kind::kErrorReturn) return Alarm::kQuiet;
   const model::Site* site = catalogue.Find(fault.site);
+  // `if (timer.Expired())` is as much a time-out as the comparison behind it.
+  if (site && site->kind == model::Kind::kNegation && site->role.checks == model::Checks::kTime) return Alarm::kLoud;
+  if (site && model::IsGivenError(*site) && fault.value != 0) return Alarm::kQuiet;
   if (site == nullptr || !model::IsHandledCase(*site, fault.value != 0)) return Alarm::kNone;
   const model::Role& role = site->role;
   if (role.reaction == model::Reaction::kWaits) return Alarm::kNone;

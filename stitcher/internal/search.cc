@@ -11,6 +11,7 @@
 #include "stitcher/internal/distances.h"
 #include "stitcher/internal/leaders.h"
 #include "stitcher/internal/paths.h"
+#include "stitcher/strength.h"
 #include "stitcher/verdict.h"
 
 namespace csnake::stitcher {
@@ -38,6 +39,7 @@ class Search {
         compatible_(compatible),
         options_(options),
         cores_(catalogue, edges),
+        catalogue_(catalogue),
         edges_(edges),
         extender_(graph, compatible, scope_),
         doubtful_(graph.faults.size()),
@@ -198,6 +200,8 @@ class Search {
       candidate.measured += lane.measured ? 1 : 0;
     }
     candidate.reason = Judge(edges_, candidate.edges);
+    if (model::VerdictOf(candidate.reason) != model::Verdict::kDamped && IsTooWeak(catalogue_, edges_, candidate.edges))
+      candidate.reason = model::Reason::kReturnsLess;
     if (told_.FindWithin(cores_.Of(candidate.edges))) return;
     if (model::VerdictOf(candidate.reason) == model::Verdict::kPlausible)
       ++(candidate.doubtful ? doubtful_[scope_.start] : sure_);
@@ -209,6 +213,7 @@ class Search {
   solver::Compatibility& compatible_;
   const CycleOptions& options_;
   const Cores cores_;
+  const model::Catalogue& catalogue_;
   const std::vector<model::Edge>& edges_;
   Scope scope_;
   PathExtender extender_;
