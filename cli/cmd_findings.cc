@@ -14,7 +14,9 @@
 #include "model/cause.h"
 #include "model/cycle.h"
 #include "report/account.h"
+#include "report/brief.h"
 #include "report/condition.h"
+#include "report/evidence.h"
 #include "report/fold.h"
 #include "report/json.h"
 #include "report/log_text.h"
@@ -22,6 +24,7 @@
 #include "report/story.h"
 #include "report/survival.h"
 #include "report/tested.h"
+#include "report/trials.h"
 #include "report/verdict.h"
 #include "score/score.h"
 #include "stitcher/ask.h"
@@ -284,7 +287,10 @@ class ShowCommand final : public Command {
  private:
   std::string Text(const config::Config& config, const campaign::Analysis& analysis, const model::Cycle& cycle) const {
     const model::Confirmation* outage = report::ConfirmationOf(analysis.findings, cycle);
-    std::string text = outage ? Outage(config, analysis, cycle, *outage) + Namesakes(config, analysis, *outage) : "";
+    std::string text = outage ? report::BriefOf(analysis.catalogue, *outage).Lines() + "\n" +
+                                    Outage(config, analysis, cycle, *outage) + Trials(analysis, *outage) +
+                                    Namesakes(config, analysis, *outage)
+                              : "";
     if (outage && !evidence_) return text + fmt::format("  More: csnake show {} --evidence\n", fingerprint_);
     if (cycle.edges.empty()) return text;
     text += (outage ? "\n" : "") + report::Show(analysis.catalogue, analysis.findings, cycle, config.root, lines_);
@@ -301,6 +307,17 @@ class ShowCommand final : public Command {
         telling.source = report::SourceLines(config.root, *site, lines_);
     if (!cycle.edges.empty()) telling.from_tests = report::Arrows(analysis.catalogue, analysis.findings, cycle);
     return report::Tell(analysis.catalogue, outage, TerminalWidth(), telling);
+  }
+
+  std::string Trials(const campaign::Analysis& analysis, const model::Confirmation& outage) const {
+    const std::string retries = report::ClientRetriesIn(outage, analysis.soak_trials);
+    std::string text = retries.empty() ? "" : "  " + retries + "\n";
+    for (const model::Trial* trial : report::TrialsOf(outage, analysis.soak_trials)) {
+      text += fmt::format("  Logs: csnake runs --trial {} -v ({}, {})\n", report::IdOf(*trial),
+                          model::ToName(trial->role), model::ToName(trial->outcome));
+      if (!evidence_) break;
+    }
+    return text;
   }
 
   // Outages in other soaks or under other conditions share the id of their line to repair, so no id leads to them.

@@ -40,8 +40,9 @@ class ReportCommand final : public Command {
     if (wanted.empty()) wanted.push_back({report::FindFormat("html"), std::string(report::FindFormat("html")->file)});
     const auto assessment = Recall(*config);
     if (!assessment) return EndEarly(wanted, &*config, assessment.error());
-    const auto subject = JudgedSubject(*config, *assessment, finding_);
+    auto subject = JudgedSubject(*config, *assessment, finding_);
     if (!subject) return Report(subject.error());
+    subject->of_search = true;
     if (const auto good = WriteReports(wanted, *subject); !good) return Report(good.error());
     std::string written;
     for (const WantedReport& one : wanted)

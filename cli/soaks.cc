@@ -9,6 +9,7 @@
 
 #include "disturb/production.h"
 #include "model/configured.h"
+#include "report/brief.h"
 #include "report/condition.h"
 #include "report/json_parts.h"
 #include "report/margins.h"
@@ -121,8 +122,9 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : Ranked(report.conclusions.confirmed))
-    text += fmt::format("\n{}: {}\n", outage.IsNote() ? "note" : report::VerdictNameOf(outage),
-                        report::Tell(catalogue, outage, width));
+    text +=
+        fmt::format("\n{}\n{}: {}\n", report::BriefOf(catalogue, outage).Lines(),
+                    outage.IsNote() ? "note" : report::VerdictNameOf(outage), report::Tell(catalogue, outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
     text +=
         fmt::format("stayed down, not {} yet: after {}: {}\n", model::IsAsConfigured(outage) ? "confirmed" : "repeated",

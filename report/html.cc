@@ -117,13 +117,23 @@ std::string ToHtml(const Subject& subject) {
   Node main = Add(Add(html, "body"), "main");
   if (subject.only.empty()) {
     Add(main, "h1", {}, "Metastable failures of " + subject.project);
-    if (subject.verdict)
+    const auto add_verdict = [&] {
       Add(Add(main, "p", {{"style", "overflow-wrap:anywhere"}}), "strong", {}, subject.verdict->sentence);
+    };
+    const auto add_tables = [&] {
+      for (const model::Survival& one : subject.findings.survival) AddSurvival(main, TableOf(subject.catalogue, one));
+    };
+    if (subject.verdict && subject.LeadsWithVerdict()) add_verdict();
     if (!summary.empty()) Add(main, "p", {}, summary);
     if (!findings.empty()) AddList(main, findings);
     AddGone(main, subject);
+    if (!subject.LeadsWithVerdict()) {
+      add_tables();
+      Add(main, "h3", {}, "What a gate would say now");
+      add_verdict();
+    }
     if (subject.verdict) AddSections(main, *subject.verdict);
-    for (const model::Survival& one : subject.findings.survival) AddSurvival(main, TableOf(subject.catalogue, one));
+    if (subject.LeadsWithVerdict()) add_tables();
   }
   for (const Finding& finding : findings) AddArticle(main, subject, finding);
   AddFooter(main, subject, left_out);

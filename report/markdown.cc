@@ -127,10 +127,12 @@ std::string ToSummary(const Subject& subject) {
   const auto conditional = std::ranges::count_if(findings, &Finding::conditional);
   std::string text =
       fmt::format("## CSnake: {}{} confirmed, {}{} plausible\n\n",
-                  subject.verdict && subject.verdict->ending == Ending::kInconclusive ? "inconclusive; " : "",
+                  subject.verdict && subject.LeadsWithVerdict() && subject.verdict->ending == Ending::kInconclusive
+                      ? "inconclusive; "
+                      : "",
                   confirmed, conditional > 0 ? fmt::format("{} conditional, ", conditional) : "",
                   std::ssize(findings) - confirmed - conditional);
-  if (subject.verdict) text += VerdictText(*subject.verdict);
+  if (subject.verdict && subject.LeadsWithVerdict()) text += VerdictText(*subject.verdict);
   if (findings.empty() && subject.checked()) text += "No metastable failure was found.\n";
   for (size_t i = 0; i < findings.size(); ++i) {
     const Finding& finding = findings[i];
@@ -144,7 +146,9 @@ std::string ToSummary(const Subject& subject) {
     text += fmt::format("- {}: {} {}{}\n", judged->status == Status::kFixed ? "Fixed" : "Not checked",
                         ToMarkdown(Code(id)), PlainToMarkdown(ToPlain(judged->story)),
                         judged->reason.empty() ? "" : "; " + PlainToMarkdown(judged->reason));
-  return subject.only.empty() ? text + SurvivalMarkdown(subject.catalogue, subject.findings.survival) : text;
+  if (subject.only.empty()) text += SurvivalMarkdown(subject.catalogue, subject.findings.survival);
+  return subject.LeadsWithVerdict() ? text
+                                    : text + "\n### What a gate would say now\n\n" + VerdictText(*subject.verdict);
 }
 
 std::string ToIssue(const Subject& subject) {

@@ -32,7 +32,12 @@ struct Subject {
   std::optional<Verdict> verdict = {};     // On the whole build. Absent: no gate has looked.
   std::string folder = {};                 // project.root as seen from the top of its repository; empty: it is the top.
   std::string config_file = "csnake.yml";  // Relative to project.root.
+  bool of_search = false;                  // No gate has asked for it.
 
+  // A search is seldom complete, so what a gate would still miss is not the first thing to say of it.
+  bool LeadsWithVerdict() const {
+    return !of_search || !verdict || verdict->ending != Ending::kInconclusive || findings.survival.empty();
+  }
   // That no finding occurs is good news only if the build was checked.
   bool checked() const { return !verdict || (verdict->gaps.empty() && verdict->violations.empty()); }
 };

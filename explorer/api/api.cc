@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "explorer/api/answers.h"
+#include "explorer/api/lanes.h"
 #include "explorer/api/triage.h"
 
 namespace csnake::explorer {
@@ -119,6 +120,7 @@ Response Api::AnswerOne(const Target& target) {
                                         : MarksOf(snapshot, {});
     answer = FindingAnswer(snapshot, marks, options_.conclusions, name);
   }
+  if (kind == "trials" && alone) answer = LanesAnswer(snapshot, name);
   if (kind == "runs" && alone) answer = RunAnswer(snapshot, options_.conclusions, name);
   if (const auto site = SiteFrom(name); kind == "sites" && site) {
     if (alone) answer = SiteAnswer(snapshot, *site);

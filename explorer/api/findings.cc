@@ -7,13 +7,16 @@
 #include "explorer/api/answers.h"
 #include "model/cycle.h"
 #include "report/account.h"
+#include "report/brief.h"
 #include "report/condition.h"
 #include "report/drawing.h"
+#include "report/evidence.h"
 #include "report/json.h"
 #include "report/json_parts.h"
 #include "report/levels.h"
 #include "report/story.h"
 #include "report/tested.h"
+#include "report/trials.h"
 
 namespace csnake::explorer {
 namespace {
@@ -175,8 +178,16 @@ std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks,
   const auto cluster = std::ranges::find(findings.clusters, id, &model::Cluster::id);
   if (cluster == findings.clusters.end()) return std::nullopt;
   Value json = ClusterValue(snapshot, *cluster);
-  if (cluster->confirmation)
-    json.update(OutageValue(snapshot.catalogue, findings.confirmations[*cluster->confirmation]));
+  if (cluster->confirmation) {
+    const model::Confirmation& outage = findings.confirmations[*cluster->confirmation];
+    json.update(OutageValue(snapshot.catalogue, outage));
+    const report::Brief brief = report::BriefOf(snapshot.catalogue, outage);
+    json["brief"] = {{"what", brief.what}, {"when", brief.when}, {"change", brief.change}};
+    json["client_retries"] = report::ClientRetriesIn(outage, snapshot.trials);
+    json["trials"] = Value::array();
+    for (const model::Trial* trial : report::TrialsOf(outage, snapshot.trials))
+      json["trials"].push_back(report::IdOf(*trial));
+  }
   json["tests"] = report::TestsOf(snapshot.catalogue, findings, *cluster);
   json["other_outages"] = OtherOutages(snapshot, *cluster);
   json["situations"] = SituationsOf(snapshot, findings.cycles[cluster->cycles.front()]);

@@ -44,6 +44,11 @@ paths:
       responses: {"200": {$ref: "#/components/responses/RunDetail"}, "404": {$ref: "#/components/responses/Problem"}}
   /api/trials:
     get: {operationId: trials, responses: {"200": {$ref: "#/components/responses/TrialList"}}}
+  /api/trials/{trial}:
+    get:
+      operationId: lanes
+      parameters: [{name: trial, in: path, required: true, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Lanes"}, "404": {$ref: "#/components/responses/Problem"}}
   /api/health:
     get: {operationId: health, responses: {"200": {$ref: "#/components/responses/Health"}}}
   /api/live:
@@ -73,6 +78,7 @@ components:
     Source: {description: Lines of source, content: {application/json: {schema: {$ref: "#/components/schemas/Source"}}}}
     RunList: {description: Runs of tests, content: {application/json: {schema: {$ref: "#/components/schemas/RunList"}}}}
     RunDetail: {description: One run, content: {application/json: {schema: {$ref: "#/components/schemas/RunDetail"}}}}
+    Lanes: {description: One trial member by member, content: {application/json: {schema: {$ref: "#/components/schemas/Lanes"}}}}
     TrialList: {description: Soak trials, content: {application/json: {schema: {$ref: "#/components/schemas/TrialList"}}}}
     Health: {description: What was left out or lost, content: {application/json: {schema: {$ref: "#/components/schemas/Health"}}}}
     Problem: {description: What went wrong and what to do, content: {application/json: {schema: {$ref: "#/components/schemas/Problem"}}}}
@@ -259,6 +265,9 @@ components:
         soak: {$ref: "#/components/schemas/Soak"}
         account: {$ref: "#/components/schemas/Account"}
         picture: {$ref: "#/components/schemas/Picture"}
+        brief: {type: object, required: [what, when, change], properties: {what: {type: string}, when: {type: string}, change: {type: string}}}
+        client_retries: {type: string, description: It is empty unless the load reports its retries.}
+        trials: {type: array, description: The ids of the trials behind its outage., items: {type: string}}
         other_outages:
           type: array
           description: Outages with the same id, in other soaks or under other conditions
@@ -595,6 +604,30 @@ components:
         output: {type: string, description: The end of what the soak printed}
         note: {type: string}
         timeline: {$ref: "#/components/schemas/Timeline"}
+    Points: {type: array, description: "Each is [seconds from the trigger, value].", items: {type: array, items: {type: number}}}
+    Lanes:
+      type: object
+      required: [from_s, trigger_s, to_s, lanes]
+      properties:
+        from_s: {type: number}
+        trigger_s: {type: number, description: The trigger lasts from 0 until then.}
+        to_s: {type: number}
+        control: {type: string, description: The id of the trial that is drawn beside it.}
+        lanes:
+          type: array
+          items:
+            type: object
+            required: [name, struck, lines]
+            properties:
+              name: {type: string}
+              struck: {type: boolean}
+              log: {type: string}
+              lines:
+                type: array
+                items:
+                  type: object
+                  required: [unit, trial, control]
+                  properties: {unit: {type: string}, trial: {$ref: "#/components/schemas/Points"}, control: {$ref: "#/components/schemas/Points"}}
     TrialList:
       type: object
       required: [trials, sites]

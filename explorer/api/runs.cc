@@ -87,7 +87,8 @@ void AddCommand(Value& json, const Snapshot& snapshot, const store::Campaign& ca
   } else if (const auto known = std::ranges::find(snapshot.workloads, run.workload, &store::Workload::name);
              known != snapshot.workloads.end()) {
     command = known->arguments;
-    environment = known->environment;
+    for (const std::string& entry : known->environment)
+      if (!entry.starts_with("csnake:")) environment.push_back(entry);  // Those are the test's rules.
     json["directory"] = known->directory.empty() ? snapshot.root : known->directory;
   }
   json["command"] = std::move(command);

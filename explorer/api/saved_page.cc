@@ -4,6 +4,10 @@
 #include <set>
 #include <span>
 
+#include "explorer/api/lanes.h"
+#include "report/evidence.h"
+#include "report/trials.h"
+
 namespace csnake::explorer {
 namespace {
 
@@ -11,6 +15,7 @@ constexpr std::string_view kPlace = R"(<script type="application/json" id="answe
 constexpr std::string_view kEnd = "</script>";
 constexpr size_t kFindings = 300;
 constexpr size_t kSites = 1000;
+constexpr size_t kWithLogs = 5;  // Outages whose first trial has its lanes.
 
 // No text in it can end the element that holds it.
 std::string ForHtml(const Value& value) {
@@ -60,6 +65,11 @@ model::Result<std::string> SavedPage(std::string_view page, const Snapshot& snap
     for (const model::Fault& fault : model::FaultsOf(findings, findings.cycles[cluster.cycles.front()]))
       if (sites.size() < kSites) sites.insert(fault.site);
   }
+  for (const model::Confirmation& outage :
+       std::span(findings.confirmations).first(std::min(kWithLogs, findings.confirmations.size())))
+    if (const auto trials = report::TrialsOf(outage, snapshot.trials); !trials.empty())
+      if (const auto lanes = LanesAnswer(snapshot, report::IdOf(*trials.front())))
+        answers.Add("/api/trials/" + report::IdOf(*trials.front()), *lanes);
   for (const model::SiteId site : sites)
     if (const auto answer = SiteAnswer(snapshot, site)) answers.Add("/api/sites/" + model::ToHex(site.value), *answer);
   const size_t inside = place + kPlace.size() - kEnd.size();

@@ -97,7 +97,9 @@ std::string RebuildAdvice(const model::Catalogue& catalogue, const model::Confir
     if (const auto [server, program] = model::OwnerOf(catalogue, fault.site);
         model::IsActivity(fault) && KindOf(fault) != Activity::kSignal && !server.empty() &&
         server != model::kAllServers && (!has_code || fault != outage.setup.condition.slowed))
-      programs.insert(program.empty() ? "the program of " + Code(server) : Code(program));
+      programs.insert(program.empty() || program == "sh" || program == "bash" || program == "env"
+                          ? "the program of " + Code(server)
+                          : Code(program));
   if (programs.empty()) return "";
   return fmt::format("To learn the line to repair, rebuild {} with the wrappers: {}.", fmt::join(programs, " and "),
                      Code("csnake build -- CMD"));

@@ -33,6 +33,7 @@ export async function ask(base) {
   const answers = Object.fromEntries(await Promise.all(['overview', 'findings', 'map', 'runs', 'trials', 'health'].map((name) => get(`/api/${name}`))));
   const { findings } = answers['/api/findings'], { runs } = answers['/api/runs'];
   const more = [...findings.slice(0, 20).map((row) => `/api/findings/${row.id}`), ...runs.slice(0, 20).map((run) => `/api/runs/${run.id}`),
+    ...answers['/api/trials'].trials.slice(0, 5).map((trial) => `/api/trials/${trial.id}`),
     ...new Set(findings.flatMap((row) => row.faults.map((fault) => `/api/sites/${fault.site}`)).slice(0, 20))];
   for (const path of more) answers[path] = (await get(path))[1];
   return answers;

@@ -52,6 +52,7 @@ test('trials are told in the words of the manual, and a search finds those and t
   const kinds = [['stayed', 'did not recover', {}], ['does not come back', 'crashed or hung', { outcome: 'does not come back' }],
     ['not made', 'skipped', { outcome: 'not made' }], ['void', 'invalid', { outcome: 'undecided', void: true }]];
   answers['/api/trials'].trials = kinds.map(([, , fields], i) => ({ ...first, ...fields, id: `0000000${i}` }));
+  kinds.forEach((_, i) => (answers[`/api/trials/0000000${i}`] = answers['/api/trials/0000000b']));
   return withPage(async (page) => {
     for (const [i, [value, words]] of kinds.entries()) {
       for (const query of [value, words]) {

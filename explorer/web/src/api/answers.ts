@@ -98,6 +98,7 @@ export const api = {
   runs: () => ask<Schemas['RunList']>('/api/runs'),
   run: (id: string) => ask<RunDetail>(`/api/runs/${encodeURIComponent(id)}`),
   trials: () => ask<Schemas['TrialList']>('/api/trials'),
+  lanes: (id: string) => ask<Schemas['Lanes']>(`/api/trials/${encodeURIComponent(id)}`),
   health: () => ask<Health>('/api/health'),
 };
 

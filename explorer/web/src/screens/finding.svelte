@@ -1,6 +1,8 @@
 <!-- One finding, in the order in which one judges it: sentence, timeline, the line to repair or the loop, proof, steps, conditions, decision. -->
 <script lang="ts">
   import { api, type Fault, type Site } from '../api/answers';
+  import Brief from '../finding/brief.svelte';
+  import ItsTrials from '../finding/its_trials.svelte';
   import Decision from '../finding/decision.svelte';
   import DecisionHistory from '../finding/decision_history.svelte';
   import HopView from '../finding/hop.svelte';
@@ -90,6 +92,7 @@
           {#if live.now?.running && live.now.finding === id}<span class="status">Tried right now</span>{/if}
         </p>
         <h1><Phrase phrase={title} /></h1>
+        {#if finding.brief}<Brief brief={finding.brief} />{/if}
         {#if soak}
           <div class="timeline">
             <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor} />
@@ -101,6 +104,7 @@
             <h2 class="repair"><Phrase phrase={marked(finding.account.title)} /></h2>
           {/if}
           <Outage account={finding.account} {soak} {siteFor} />
+          {#if finding.client_retries}<p class="why"><Phrase phrase={marked(finding.client_retries)} /></p>{/if}
         {:else}
           {@render loop()}
           {#each finding.tests ?? [] as test, i (i)}<p class="why"><Phrase phrase={marked(test)} /></p>{/each}
@@ -116,6 +120,7 @@
           <h2>See it happen</h2>
           <Command text="csnake repro {cycle.fingerprint.slice(0, 8)}" />
         </section>
+        {#if finding.trials?.length}<section><h2>Its trials</h2><ItsTrials ids={finding.trials} /></section>{/if}
       </aside>
     </div>
 

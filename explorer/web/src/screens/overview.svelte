@@ -47,10 +47,11 @@
 {#if answer.problem && !overview}<p class="problem">{answer.problem}</p>
 {:else if overview}
   <article class="page">
-    <h1>{verdict}</h1>
+    <h1>{#if first && overview.survival?.length}<a href={href(`findings/${first.id}`)}>{verdict}</a>{:else}{verdict}{/if}</h1>
     <p class="lead muted">{plural(overview.done.runs, 'run')} of {plural(overview.done.workloads, 'test')}{overview.done.wall_ms ? ` in ${span(overview.done.wall_ms)}` : ''}, and {plural(overview.done.trials, 'soak trial')}{overview.created_s ? `, begun ${date(overview.created_s)}` : ''}.
       {#if !overview.complete}The search reached a bound: there may be more.{/if}</p>
     <Running />
+    {#each overview.survival ?? [] as one, i (i)}<section><Survival table={one.table} /></section>{/each}
     {#each groups as group (group.standing)}
       <section>
         <header><h2>{verdicts[group.standing]}</h2><span class="muted">{verdictMeanings[group.standing]}</span></header>
@@ -65,7 +66,6 @@
         <p class="all"><a href={href('runs', { of: 'soaks' })}>The soak trials, with their output</a></p>
       </section>
     {/if}
-    {#each overview.survival ?? [] as one, i (i)}<section><Survival table={one.table} /></section>{/each}
     <div class="two">
       <section>
         <h2>What this rests on</h2>

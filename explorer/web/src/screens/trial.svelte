@@ -7,6 +7,7 @@
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
+  import Lanes from '../trial/lanes.svelte';
   import { capital, phraseOf, placeOf } from '../words/phrases';
   import { conditionOf, isProbe, outcomeOf, phaseText, settingsText, triggerOf } from '../words/runs';
   import { rate, span } from '../words/units';
@@ -51,6 +52,7 @@
       {#if trial.void}<dt>Invalid</dt><dd>It says nothing about the system, so CSnake repeats it.</dd>{/if}
       {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}
     </dl>
+    {#key id}<section><Lanes {id} event={trial.trigger.event ?? 'the trigger'} /></section>{/key}
     {#if trial.timeline && !isProbe(trial)}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} clockFactor={trial.clock_factor} {faultOf} /></section>{/if}
     <FaultList faults={(trial.persists ?? []).map(faultOf)} skip={0} />
     {#if trial.output}<section><h2>End of its output</h2><!-- svelte-ignore a11y_no_noninteractive_tabindex --><pre class="card" tabindex="0">{trial.output}</pre></section>{/if}

@@ -1,0 +1,19 @@
+// From a finding to its trial, and from a moment of that trial to the logs.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { confirmed, see, visit, withPage } from './pages.js';
+
+test('a finding leads to its trial, where a click opens all logs at that moment', () => withPage(async (page, server) => {
+  const brief = { what: 'Health falls.', when: 'It follows a stall.', change: 'Repair the time-out.' };
+  Object.assign(server.answers[`/api/findings/${confirmed}`], { brief, trials: ['0000000a'] });
+  await visit(page, `findings/${confirmed}`);
+  await see(page, 'Repair the time-out');
+  await page.getByRole('link', { name: '0000000a' }).click();
+  for (const text of ['struck by', 'its control', 'up to 80 messages/s']) await see(page, text);
+  assert.equal(await page.locator('pre mark').count(), 0);
+  await page.locator('.lane svg').first().click();
+  await see(page, 'The log of load');
+  const logs = await page.locator('pre:has(mark)').allInnerTexts();
+  assert.match(logs[0], /<b>lost<\/b>\s+at 5 s\s+\+9.0 asks again/);
+  assert.match(logs[1], /ops\/s: 9\s+at 5 s/);
+}));
