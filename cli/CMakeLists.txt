@@ -14,8 +14,13 @@ foreach(pair "ci|CiTopic" "faults|FaultsTopic" "soak|SoakTopic")
   list(APPEND topics ${text})
 endforeach()
 
+set(prelude ${CMAKE_CURRENT_BINARY_DIR}/script_prelude.cc)
+add_custom_command(OUTPUT ${prelude} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/bundle/prelude.sh -DHEADER=cli/bundle/script.h
+    -DFUNCTION=csnake::cli::ScriptPrelude -DOUT=${prelude} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake
+  DEPENDS bundle/prelude.sh ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
+
 # These files do not use CLI11. Its header would add about three seconds to each, for the validators that it defines.
-csnake_library(cli SOURCES ${topics}
+csnake_library(cli SOURCES ${topics} ${prelude} bundle/script.cc recipes.cc
   assess.cc bazel_build.cc bazel_scan.cc build_verdict.cc committed.cc common.cc completion.cc compose.cc
   exit_codes.cc files.cc foreground.cc guards.cc interrupt.cc known.cc log.cc open_campaign.cc output.cc own_compilers.cc
   program_scan.cc progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
@@ -27,7 +32,7 @@ add_executable(csnake
   cmd_baseline.cc cmd_build.cc cmd_clean.cc cmd_completion.cc cmd_doctor.cc cmd_explore.cc cmd_export.cc
   cmd_findings.cc cmd_gate.cc cmd_guard.cc cmd_help.cc cmd_init.cc cmd_merge.cc cmd_plan.cc cmd_report.cc cmd_repro.cc
   cmd_run.cc cmd_runs.cc cmd_sites.cc cmd_soak.cc cmd_status.cc cmd_task.cc doctor_soaks.cc executor.cc main.cc
-  tests.cc tree.cc usage.cc)
+  bundle/bundle.cc tests.cc tree.cc usage.cc)
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::cli CLI11::CLI11)
 csnake_precompile(csnake program)

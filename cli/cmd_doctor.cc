@@ -190,6 +190,9 @@ class DoctorCommand final : public Command {
     std::vector<std::pair<std::string, std::string>> flags;
     if (!clock_.empty()) flags.emplace_back("run.clock", clock_);
     const auto config = LoadConfig(globals, std::move(flags));
+    if (config && config->tests.empty() && config->programs.empty() && !config->soaks.empty())
+      for (Check& check : checks)
+        if (!check.good) check = {check.name, true, "not installed; only a build with hooks needs it"};
     checks.push_back({"csnake.yml", config.has_value(), config ? config->file : config.error().message});
     std::vector<const config::Soak*> startable;
     if (config) CheckProject(*config, checks, startable);

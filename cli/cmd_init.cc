@@ -8,6 +8,7 @@
 #include "cli/command.h"
 #include "cli/output.h"
 #include "cli/project_scan.h"
+#include "cli/recipes.h"
 #include "store/folder.h"
 
 namespace csnake::cli {
@@ -39,10 +40,19 @@ std::string CompilerLine(const Scan& scan) {
 class InitCommand final : public Command {
  public:
   const char* name() const override { return "init"; }
-  const char* help() const override { return "Look at the project and write a first csnake.yml"; }
-  const char* example() const override { return "csnake init   or, after a build,   csnake init --from-ctest build"; }
+  const char* help() const override {
+    return "Write a first csnake.yml, from a recipe or from what the project looks like";
+  }
+  const char* example() const override {
+    return "csnake init --from etcd   or, after a build,   csnake init --from-ctest build";
+  }
   void AddFlags(CLI::App& app) override {
     app.add_option("--from-ctest", ctest_, "Take the tests that ctest lists in this build folder")->type_name("DIR");
+    app.add_option("--from", recipe_,
+                   "Write a whole soak with its load: redis, redis-sentinel, redis-cluster, postgresql, galera, "
+                   "mongodb, etcd, zookeeper or http")
+        ->type_name("NAME")
+        ->excludes("--from-ctest");
     app.add_flag("--print", print_, "Print the file instead of writing it");
   }
 
@@ -53,6 +63,7 @@ class InitCommand final : public Command {
     const std::string yaml = root + "/csnake.yaml";
     const std::string path = std::filesystem::exists(yaml, error) ? yaml : root + "/csnake.yml";
     if (!print_ && std::filesystem::exists(path, error)) return Report(WriteNew(path, "").error());
+    if (recipe_) return FromRecipe(*recipe_, root);
     const auto scan = ScanProject(root, ctest_.empty() ? "" : (std::filesystem::path(root) / ctest_).string());
     if (!scan) return Report(scan.error());
     if (print_) return PrintData(Compose(*scan)), kPass;
@@ -72,6 +83,26 @@ class InitCommand final : public Command {
   }
 
  private:
+  int FromRecipe(const std::string& name, const std::string& root) const {
+    auto recipe = ReadRecipe(name);
+    if (!recipe) return Report(recipe.error());
+    if (print_) return PrintData(recipe->files["csnake.yml"]), kPass;
+    for (const auto& [file, text] : recipe->files)
+      if (std::error_code ignored; std::filesystem::exists(root + "/" + file, ignored))
+        return Report({Code::kInvalidArgument,
+                       root + "/" + file + " exists already, so nothing was written: use an empty folder"});
+    std::string written;
+    for (const auto& [file, text] : recipe->files) {
+      if (auto good = WriteFile(root + "/" + file, text); !good) return Report(good.error());
+      written += " " + file;
+    }
+    if (auto good = store::MakeFolder(root); !good) return Report(good.error());
+    Print(fmt::format("{}Next:\n{}  csnake doctor\n  csnake soak --budget 10m\nwritten:{}\n",
+                      recipe->installs.empty() ? "" : "Packages are missing.\n", recipe->installs, written));
+    return kPass;
+  }
+
+  std::optional<std::string> recipe_;
   std::string ctest_;
   bool print_ = false;
 };

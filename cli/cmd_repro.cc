@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "campaign/analysis.h"
+#include "cli/bundle/bundle.h"
 #include "cli/command.h"
 #include "cli/interrupt.h"
 #include "cli/known.h"
@@ -34,6 +35,11 @@ class ReproCommand final : public Command {
     app.add_option("--clock", clock_, "The clock of the soak trial; auto: the one on which the outage was seen")
         ->check(CLI::IsMember({"auto", "simulated", "real"}));
     app.add_flag("--gdb", gdb_, "Start the test of one edge, FP/EDGE, in gdb with its fault armed");
+    app.add_option("--bundle", bundle_,
+                   "Run nothing: write a bug report into this new folder, with a script that needs no CSnake")
+        ->type_name("DIR")
+        ->excludes("--gdb", "--times", "--clock")
+        ->check([](const std::string& folder) { return folder.empty() ? "name a folder" : ""; });
   }
 
   int Run(const Globals& globals) override {
@@ -59,6 +65,12 @@ class ReproCommand final : public Command {
     if (!analysis) return Report(analysis.error());
     const auto cycle = campaign::FindCycle(*analysis, finding_.substr(0, slash));
     if (!cycle) return Report(cycle.error());
+    if (!bundle_.empty()) {
+      const auto how = WriteBundle(*config, **campaign, *analysis, finding_.substr(0, slash), bundle_);
+      if (!how) return Report(how.error());
+      Print(*how + "Look for passwords in it before you pass it on.\nwritten: " + bundle_ + "\n");
+      return kPass;
+    }
     for (const model::Cluster& cluster : analysis->findings.clusters)
       if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
         return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
@@ -139,7 +151,7 @@ class ReproCommand final : public Command {
     return kPass;
   }
 
-  std::string finding_, clock_;
+  std::string finding_, clock_, bundle_;
   int times_ = 1;
   bool gdb_ = false;
 };

@@ -48,9 +48,14 @@ std::vector<char*> WithoutSeparator(int argc, char** argv) {
 int RunCommand(int argc, char** argv) {
   using namespace csnake::cli;
   CLI::App app{
-      "CSnake finds metastable failures in C and C++ systems: outages that continue after their trigger is gone. It "
-      "runs your tests with one fault each, links the effects into cycles, and confirms them under steady load."};
-  app.footer("First steps: csnake init; csnake build -- make; csnake doctor; csnake run; csnake cycles");
+      "CSnake finds metastable failures: outages that continue after their trigger is gone.\n\n"
+      "    csnake init --from NAME   writes a soak for a cluster, such as etcd or redis-sentinel\n"
+      "    csnake doctor             tries the soak once\n"
+      "    csnake soak --budget 10m  searches it for outages\n"
+      "    csnake show ID            explains a finding\n"
+      "    csnake guard ID           keeps it as a regression test\n"
+      "    csnake gate               judges a build in CI\n"};
+  app.footer("With hooks and tests: csnake init; csnake build -- make; csnake doctor; csnake run; csnake cycles");
   app.name("csnake");
   app.formatter(PlainFormatter());
   app.failure_message(Complain);
@@ -60,11 +65,11 @@ int RunCommand(int argc, char** argv) {
   Globals globals;
   AddGlobals(app, globals);
 
-  std::array commands = {MakeBuild(),   MakeDoctor(), MakeSites(),    MakeProfile(), MakePlan(),  MakeRun(),
-                         MakeRuns(),    MakeSoak(),   MakeAnalyze(),  MakeCycles(),  MakeShow(),  MakeRepro(),
-                         MakeExplore(), MakeScore(),  MakeInit(),     MakeStatus(),  MakeClean(), MakeCompletion(),
-                         MakeHelp(),    MakeGate(),   MakeBaseline(), MakeTriage(),  MakeDiff(),  MakeGuard(),
-                         MakeMerge(),   MakeReport(), MakeExport(),   MakeTask()};
+  std::array commands = {MakeInit(),       MakeDoctor(), MakeSoak(),    MakeCycles(),  MakeShow(),   MakeGuard(),
+                         MakeGate(),       MakeRepro(),  MakeExplore(), MakeReport(),  MakeRuns(),   MakeStatus(),
+                         MakeBuild(),      MakeSites(),  MakeRun(),     MakeProfile(), MakePlan(),   MakeAnalyze(),
+                         MakeBaseline(),   MakeTriage(), MakeDiff(),    MakeMerge(),   MakeExport(), MakeClean(),
+                         MakeCompletion(), MakeHelp(),   MakeScore(),   MakeTask()};
   for (const auto& command : commands) {
     CLI::App* sub = app.add_subcommand(command->name(), command->help());
     sub->footer(std::string("Example: ") + command->example());

@@ -1,17 +1,24 @@
 # What `cmake --install` adds to the programs, and the packages that `cpack` makes: a Debian package, which depends on the clang of
 # Debian, and a tarball, which brings its libraries along and needs nothing but a clang 19. `./dev package` makes both.
+# Without CSNAKE_INSTRUMENT they are named csnake-soak, and need no LLVM.
 install(FILES ${PROJECT_SOURCE_DIR}/runtime/csnake.h DESTINATION include)
 install(FILES ${PROJECT_SOURCE_DIR}/config/schema.json DESTINATION share/csnake)
 # `csnake build` looks for Bazel's toolchain above its own folder, installed or not.
 configure_file(${PROJECT_SOURCE_DIR}/cmake/bazel/toolchain.bzl ${CMAKE_BINARY_DIR}/share/csnake/bazel/toolchain.bzl COPYONLY)
 install(FILES ${PROJECT_SOURCE_DIR}/cmake/bazel/toolchain.bzl DESTINATION share/csnake/bazel)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/csnake)
+set(leftovers REGEX "/(\\.csnake|__pycache__|build)$" EXCLUDE)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/csnake ${leftovers})
+# `csnake init` looks for its recipes here, because container images delete share/doc.
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/examples ${CMAKE_BINARY_DIR}/share/csnake/recipes SYMBOLIC)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples/ DESTINATION share/csnake/recipes ${leftovers})
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/csnake RENAME copyright)
 
 # Where a tarball has its libraries. Those libraries look there for their own, too, so it must not be a RUNPATH.
-set_target_properties(csnake csnake-cc csnake-relay PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/csnake")
 foreach(program csnake csnake-cc csnake-relay)
-  target_link_options(${program} PRIVATE -Wl,--disable-new-dtags)
+  if(TARGET ${program})
+    set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/csnake")
+    target_link_options(${program} PRIVATE -Wl,--disable-new-dtags)
+  endif()
 endforeach()
 
 # Man pages and completions come from the program itself.
@@ -28,6 +35,13 @@ set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/cmake/BundleLibraries.cmake)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "clang-19, llvm-19")  # The compiler, and the archiver that csnake-llvm-ar leads to.
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "lld-19, git")
+if(CSNAKE_INSTRUMENT)
+  set(CPACK_DEBIAN_PACKAGE_DEPENDS "clang-19, llvm-19")  # The compiler, and the archiver that csnake-llvm-ar leads to.
+  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "lld-19, git, python3")
+  set(CPACK_DEBIAN_PACKAGE_CONFLICTS csnake-soak)
+  set(CPACK_DEBIAN_PACKAGE_REPLACES csnake-soak)
+else()
+  set(CPACK_PACKAGE_NAME csnake-soak)
+  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "git, python3")
+endif()
 include(CPack)

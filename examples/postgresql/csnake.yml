@@ -1,43 +1,22 @@
-# Debian's PostgreSQL and PgBouncer with their default settings: apt-get install postgresql-15 pgbouncer
+# PostgreSQL with a streaming standby, with its default settings.
 version: 1
 soaks:
   - name: standby
-    env: {PATH: "/usr/lib/postgresql/15/bin:/usr/bin:/bin", PGHOST: 127.0.0.1, PGPORT: "{port:primary}", PGUSER: bench, PGDATABASE: postgres}
+    env: {PATH: "/usr/lib/postgresql/17/bin:/usr/lib/postgresql/16/bin:/usr/lib/postgresql/15/bin:/usr/bin:/bin"}  # To test your own build, put its folder first.
     servers:
       - name: primary
-        user: postgres
-        setup: [initdb, --no-sync, -U, bench, "{dir}"]
-        run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, ""]
+        user: nobody
+        setup_once: [initdb, --no-sync, -U, bench, "{dir}"]
+        run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, "", -p, "{port:primary}"]
         ready: {log: "ready to accept connections"}
       - name: standby
-        user: postgres
+        user: nobody
         after: primary
-        setup: [pg_basebackup, --checkpoint=fast, --write-recovery-conf, -D, "{dir}"]
+        setup: [pg_basebackup, -h, 127.0.0.1, -p, "{port:primary}", -U, bench, --checkpoint=fast, --write-recovery-conf, -D, "{dir}"]
         run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, "", -p, "{port:standby}"]
         ready: {log: "started streaming"}
-    setup: [pgbench, -i]
-    run: [pgbench, -R, "{rate}", -c, "8", -P, "1", -T, "1000000"]
+    setup: [/usr/bin/python3, load.py, --prepare, "{port:primary}", "{port:standby}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{port:primary}", "{port:standby}"]
     rate: 50
-    health: {tool: pgbench}
-    signals:
-      - {name: standby-lag, at_most: 10, run: [psql, -p, "{port:standby}", -Atc, "select extract(epoch from now() - pg_last_xact_replay_timestamp())"]}
-
-  - name: pgbouncer
-    env: {PATH: "/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin:/bin", PGHOST: 127.0.0.1, PGPORT: "{port:db}", PGUSER: bench, PGDATABASE: postgres}
-    servers:
-      - name: db
-        user: postgres
-        setup: [initdb, --no-sync, -U, bench, "{dir}"]
-        run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, ""]
-        ready: {log: "ready to accept connections"}
-      - name: pool
-        user: postgres
-        after: db
-        files: {pgbouncer.ini: {template: pgbouncer.ini}}
-        run: [pgbouncer, "{dir}/pgbouncer.ini"]
-        ready: {port: pool}
-        auto_events: [pause, restart]
-    setup: [pgbench, -i]
-    run: [pgbench, -p, "{port:pool}", -S, -R, "{rate}", -c, "8", -P, "1", -T, "1000000"]
-    rate: 200
-    health: {tool: pgbench}
+    health: "answered/s: {number}"
+    signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

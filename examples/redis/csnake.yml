@@ -1,7 +1,8 @@
-# Debian's Redis with a replica and its default settings: apt-get install redis-server python3
+# Redis with a replica, with its default settings.
 version: 1
 soaks:
   - name: replicated
+    env: {PATH: "/usr/sbin:/usr/bin:/bin"}  # To test your own build, put its folder first.
     servers:
       - name: primary
         run: [redis-server, --bind, 127.0.0.1, --port, "{port:primary}", --dir, "{dir}"]
@@ -10,7 +11,8 @@ soaks:
         run: [redis-server, --bind, 127.0.0.1, --port, "{port:replica}", --dir, "{dir}", --replicaof, 127.0.0.1, "{port:primary}"]
         after: primary
         ready: {log: "Finished with success"}
-    run: [/usr/bin/python3, load.py, "{port:primary}", "{rate}"]
-    rate: 1000
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{port:primary}", "{port:replica}"]
+    rate: 50
+    health: "answered/s: {number}"
+    signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     warmup: 6s
-    health: "writes/s: {number}"

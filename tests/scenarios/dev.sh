@@ -63,14 +63,25 @@ called 'apt-get .* install .*clang-tidy-19'
 called '^run a.cc$'
 not_called '^cmake'
 
-# A full build adds the tests with the demo's other settings, and a later demo leaves them configured.
+# The programs need no package of the tests. The whole lint adds the tests with the demo's other settings, and a later demo leaves them configured.
 stand_in ../stand-ins/npm <<<'mkdir -p dist'
 ./dev build >said
+./dev install "$work/my prefix" >said
+called '^cmake --install build/release --prefix /.*/my prefix$'
+not_called 'apt-get .*chromium|TESTS=ON'
+expect 1 "expected [--soak] [PREFIX]" ./dev install --sock
+./dev lint >said
 called 'apt-get .* install .*chromium'
 called 'cmake .*--preset release -DCSNAKE_TESTS=ON -DCSNAKE_PCH=ON'
 : >"$CALLS"
 ./dev demo >said
 not_called '--preset|^apt-get'
+
+rm "$CALLS.installed"
+mkdir build/soak
+./dev install --soak "$work/soak" >said
+called '^cmake --install build/soak'
+not_called 'llvm-19-dev|libclang|chromium'
 
 # The stages of the tests, their order, and the count over all of them.
 stand_in ../stand-ins/git <<'END'

@@ -1,16 +1,16 @@
 #!/bin/bash
-# real_servers.sh redis|postgresql: an example for Debian's own programs, as its README tells.
+# real_servers.sh redis|pgbouncer: an example for Debian's own programs, as its README tells.
 # shellcheck source=tests/scenarios/lib.sh
 source "$(dirname "$0")/lib.sh"
-cp -r "$here/../../examples/$1" "$work/p"
+cp -rL "$here/../../examples/$1" "$work/p"
 cd "$work/p"
 rm -rf .csnake
 # Installing the packages would start their servers, so ./dev only unpacks them. They lie where another user can run them.
 chmod 755 "$work"
 mkdir "$work/bin"
 ln -s /usr/bin/redis-check-rdb "$work/bin/redis-server" # It is the server under another name.
-PATH=$PATH:$work/bin
-if [[ $1 == postgresql ]]; then
+sed -i "s|PATH: \"|&$work/bin:|" csnake.yml
+if [[ $1 == pgbouncer ]]; then
   cp -r "$here/../../build/postgresql/usr" "$work/usr"
   sed -i "s|PATH: \"|&$work/usr/lib/postgresql/15/bin:$work/usr/sbin:|; s/user: postgres/user: nobody/" csnake.yml
 fi
@@ -28,12 +28,10 @@ csnake soak --budget 10m --format json | /usr/bin/python3 -c '
 import json, sys
 answer = json.load(sys.stdin)
 assert answer["confirmed"] == [], answer["confirmed"]
-assert [table["name"] for table in answer["survival"]] == ["standby", "pgbouncer"]
+assert [table["name"] for table in answer["survival"]] == ["pgbouncer"]
 for table in answer["survival"]:
     assert table["capacity"]["rate"] > table["capacity"]["rate_today"], table
     assert all("message" in server["slowest"] for server in table["servers"]), table
     for server in table["servers"]:
         assert server["pause"]["survived"] and server["restart"]["survived"], server
-# The load of the other soak only reads, from memory.
-assert "write" in answer["survival"][0]["servers"][0]["slowest"], answer["survival"][0]
 '

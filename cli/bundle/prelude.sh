@@ -1,0 +1,74 @@
+#!/bin/bash
+# Starts the system under its load, applies the trigger, and shows what the load prints. It runs in real time, and needs
+# bash, util-linux and the system's own programs.
+#
+#   ./repro.sh              with the trigger
+#   ./repro.sh --control    without it
+#
+# WATCH is for how many seconds it watches afterwards, and PORT the first of the ports that it uses.
+set -u
+[[ $# == 0 || $* == --control ]] || { echo "usage: $0 [--control]" >&2; exit 2; }
+cd "$(dirname "$0")/files" || exit 2
+: "${PORT:=23400}"
+work=$(mktemp -d) || exit 2
+chmod 755 "$work"
+mkdir "$work/load" "$work/servers"
+declare -A groups
+
+say() { echo "=== $SECONDS s: $*"; }
+fail() { say "$*" >&2; exit 2; }
+
+# background NAME COMMAND...: the command gets a process group of its own.
+background() {
+  set -m
+  "${@:2}" </dev/null &
+  groups[$1]=$!
+  disown
+  set +m
+}
+
+signal() { [[ -n ${groups[$2]:-} ]] && kill "-$1" -- "-${groups[$2]}" 2>/dev/null; }
+
+# end SIGNAL NAME SECONDS: SIGKILL follows after that time.
+end() {
+  local until=$((SECONDS + $3))
+  signal "$1" "$2"
+  signal CONT "$2"
+  while signal 0 "$2" && ((SECONDS <= until)); do sleep 0.1; done
+  signal KILL "$2"
+  unset "groups[$2]"
+}
+
+finish() {
+  for name in "${!groups[@]}"; do end TERM "$name" 1; done
+  rm -rf "$work/servers" "$work/load"
+  say "the logs are in $work"
+}
+trap finish EXIT
+trap 'exit 130' INT TERM HUP
+
+as_user() {
+  if [[ -n $1 && $EUID == 0 ]]; then setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups "${@:2}"; else "${@:2}"; fi
+}
+give_folder() { [[ -z $2 || $EUID != 0 ]] || chown -R "$2:" "$work/servers/$1"; }
+empty_folder() { rm -rf "$work/servers/$1" && mkdir -m 700 "$work/servers/$1" && give_folder "$@"; }
+write_file() { mkdir -p "${1%/*}" && printf %s "$3" >"$1" && chmod "$2" "$1"; }
+listens() { (: <"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
+has_logged() { grep -qF -- "$2" "$work/$1.log"; }
+again() { while :; do "$@"; sleep 1; done; }
+labelled() { echo "$1: $("${@:2}" 2>&1)"; }
+prepare() { "${2:-prepare}_$1" >>"$work/$1.setup.log" 2>&1 || fail "the setup of $1 failed"; }
+
+start() {
+  [[ ! -e $work/$1.log ]] || cat "$work/$1.log" >>"$work/$1.earlier.log"
+  background "$1" "run_$1" >"$work/$1.log" 2>&1
+}
+
+# await NAME SECONDS
+await() {
+  local until=$((SECONDS + $2))
+  until "ready_$1" >/dev/null 2>&1; do
+    ((SECONDS <= until)) || fail "$1 is not ready after $2 s: $(tail -n 3 "$work/$1.log")"
+    sleep 0.2
+  done
+}

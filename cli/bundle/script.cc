@@ -1,0 +1,204 @@
+#include "cli/bundle/script.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <ranges>
+#include <set>
+
+#include "config/asked.h"
+#include "config/placeholders.h"
+#include "config/soak_texts.h"
+#include "config/victims.h"
+#include "runner/programs.h"
+#include "runner/shell.h"
+
+namespace csnake::cli {
+namespace {
+
+using config::Server;
+using runner::ShellWord;
+using Words = std::vector<std::string>;
+
+constexpr char kMark = '\0';  // It stands around what the shell expands, and no command or file name can hold it.
+constexpr int64_t kSteadySeconds = 10;
+
+// What is done to each victim `$v` when an event begins, and when it ends.
+struct Steps {
+  std::string_view begin, end;
+};
+
+const std::map<std::string_view, Steps>& StepsByKind() {
+  static const std::map<std::string_view, Steps> kSteps = {
+      {"pause", {R"(signal STOP "$v")", R"(signal CONT "$v")"}},
+      {"restart", {R"(end TERM "$v" "$stop_s")", R"(start "$v")"}},
+      {"stop", {R"(end TERM "$v" "$stop_s")", R"(start "$v")"}},
+      {"join", {R"(end TERM "$v" "$stop_s")", R"(prepare "$v" replace; start "$v")"}},
+      {"crash", {R"(end KILL "$v" 0)", R"(start "$v")"}},
+      {"kill", {R"(end KILL "$v" 0)", ":"}},
+      {"spike", {R"(CSNAKE_LOAD_COPY=$v background "copy $v" again load >/dev/null)", R"(end TERM "copy $v" 0)"}}};
+  return kSteps;
+}
+
+int64_t Seconds(int64_t ns) { return (ns + 999'999'999) / 1'000'000'000; }
+std::string Expanded(const std::string& text) { return kMark + text + kMark; }
+std::string FolderOf(const Server* server) {
+  return Expanded("$work") + (server ? "/servers/" + server->name : "/load");
+}
+
+class Writer {
+ public:
+  Writer(const config::Soak& soak, const model::Trial& trial)
+      : soak_(soak), trial_(trial), values_(trial.setup.settings) {
+    const model::Condition& condition = trial.setup.condition;
+    values_.emplace("rate", config::FormatRate(condition.rate > 0 ? static_cast<double>(condition.rate) : soak.rate));
+    for (const auto* scales : {&condition.scales, &soak.scales})
+      for (const auto& [name, value] : *scales) values_.emplace(name, std::to_string(value));
+    for (int offset = 0; const std::string& name : config::PortNamesOf(soak))
+      values_["port:" + name] = Expanded(fmt::format("$((PORT + {}))", offset++));
+    for (const Server& server : soak.servers) values_["dir:" + server.name] = FolderOf(&server);
+  }
+
+  std::string Text(const std::string& warning) const {
+    std::string text = fmt::format("{}\nready_s={} stop_s={}\n", ScriptPrelude(), Seconds(soak_.timeouts.ready_ns),
+                                   Seconds(soak_.timeouts.stop_ns));
+    for (const Server& server : soak_.servers) text += Functions(server);
+    text += fmt::format("\nload() {{ {}; }}\n\ntrigger() {{\n{}}}\n\n", Command(soak_.run), Trigger());
+    if (!warning.empty()) text += "say " + ShellWord(warning) + "\n";
+    if (!soak_.dir.empty()) text += fmt::format("mkdir -p {0} && cd {0} || exit 2\n", ShellWord(soak_.dir));
+    text += Starts();
+    for (const Words& words : soak_.setup) text += Command(words) + " || fail 'the setup failed'\n";
+    text += "say 'the load begins'\nbackground 'the load' again load\n";
+    if (!soak_.health_run.empty()) text += Asked("health", soak_.health_run);
+    for (const config::Signal& signal : soak_.signals)
+      if (!signal.run.empty()) text += Asked(signal.name, signal.run);
+    return text + fmt::format(
+                      "sleep {}\nif [[ $# == 0 ]]; then say {}; trigger; say 'the trigger is over'; fi\nsleep "
+                      "\"${{WATCH:-{}}}\"\n",
+                      Seconds(soak_.warmup_ns) + kSteadySeconds,
+                      ShellWord("the trigger begins: " + trial_.trigger.event), Seconds(trial_.watched_ns));
+  }
+
+ private:
+  std::string Word(const std::string& text, const Server* server) const {
+    auto values = values_;
+    values.emplace("dir", FolderOf(server));
+    std::string own = text;
+    std::erase(own, kMark);
+    const std::string filled = config::Fill(own, values);
+    std::string word;
+    for (bool expands = false; const auto range : filled | std::views::split(kMark)) {
+      const std::string part(range.begin(), range.end());
+      if (!part.empty()) word += expands ? '"' + part + '"' : ShellWord(part);
+      expands = !expands;
+    }
+    return word.empty() ? "''" : word;
+  }
+
+  std::string Command(const Words& words, const Server* server = nullptr) const {
+    std::string text = server && !server->user.empty() ? "as_user " + ShellWord(server->user) + " env" : "env";
+    for (const auto& [name, value] : runner::VariablesOf(soak_, server))
+      text += " " + ShellWord(name + "=") + Word(value, server);
+    for (const std::string& word : words) text += " " + Word(word, server);
+    return text;
+  }
+
+  std::string Asked(const std::string& label, const Words& words) const {
+    return fmt::format("background {} again labelled {} {}\n", ShellWord("ask " + label), ShellWord(label),
+                       Command(words));
+  }
+
+  std::string Preparation(const Server& server, const std::vector<Words>& setup) const {
+    const std::string owner = server.name + " " + Word(server.user, nullptr);
+    std::string text = "  empty_folder " + owner + " &&\n";
+    for (const auto* commands : {&server.setup_once, &setup})
+      for (const Words& words : *commands) text += "  " + Command(words, &server) + " &&\n";
+    for (const auto& [path, content] : server.files)
+      text += fmt::format("  write_file {} {} {} &&\n", Word("{dir}/" + path, &server),
+                          std::ranges::count(server.executable, path) > 0 ? "700" : "600", Word(content, &server));
+    return text + "  give_folder " + owner + "\n";
+  }
+
+  std::string Readiness(const Server& server) const {
+    const config::Ready& ready = server.ready;
+    if (!ready.run.empty()) return Command(ready.run, &server);
+    if (!ready.log.empty()) return "has_logged " + server.name + " " + Word(ready.log, &server);
+    if (ready.port.empty()) return "true";
+    return "listens " + Word(config::PortNumber(ready.port) != 0 ? ready.port : "{port:" + ready.port + "}", &server);
+  }
+
+  std::string Functions(const Server& server) const {
+    return fmt::format(
+        "\nprepare_{0}() {{\n{1}}}\nreplace_{0}() {{\n{2}}}\nrun_{0}() {{ {3}{4}; }}\nready_{0}() {{ {5}; }}\n",
+        server.name, Preparation(server, server.setup),
+        server.replace.empty() ? "  prepare_" + server.name + "\n" : Preparation(server, server.replace),
+        server.restarts ? "again " : "", Command(server.run, &server), Readiness(server));
+  }
+
+  // Servers that do not wait for each other start together, because they may need each other to get ready.
+  std::string Starts() const {
+    std::string text;
+    std::set<std::string> ready;
+    for (size_t round = 0; round < soak_.servers.size(); ++round) {
+      Words together;
+      for (const Server& server : soak_.servers)
+        if (!ready.contains(server.name) &&
+            std::ranges::all_of(server.after, [&](const auto& name) { return ready.contains(name); }))
+          together.push_back(server.name);
+      for (const std::string& name : together) text += fmt::format("prepare {0}; start {0}\n", name);
+      for (const std::string& name : together) text += fmt::format("await {} \"$ready_s\"\n", name);
+      ready.insert(together.begin(), together.end());
+    }
+    return text;
+  }
+
+  // A role is asked anew, because another member may hold it this time.
+  std::string Victims(const config::SoakEvent& event) const {
+    if (event.level > 0) return fmt::format("$(seq {})", event.level - 1);
+    if (config::RolesIn(soak_, event).empty())
+      return ShellWord(fmt::to_string(fmt::join(config::MembersOf(soak_, event.victims), " ")));
+    if (event.victims.size() == 1) return "$(" + Command(soak_.roles.at(event.victims.front())) + ")";
+    return ShellWord(fmt::to_string(fmt::join(trial_.struck, " ")));
+  }
+
+  std::string Trigger() const {
+    const config::SoakEvent& event = *config::FindEvent(soak_, trial_.trigger.event);
+    if (!event.run.empty()) return "  " + Command(event.run) + " || fail 'the event failed'\n";
+    const Steps& steps = StepsByKind().at(event.kind);
+    std::string text;
+    for (const config::SoakEvent& turn : config::TurnsOf(soak_, event)) {
+      if (!text.empty() && config::KindOf(event).Restarts())
+        text += "  for v in $victims; do await \"$v\" \"$ready_s\"; done\n";
+      text += fmt::format(
+          "  victims={}\n  [[ -n $victims ]] || fail 'nobody holds the role'\n  for v in $victims; do {}; done\n  "
+          "sleep {}\n"
+          "  for v in $victims; do {}; done\n",
+          Victims(turn), steps.begin, static_cast<double>(trial_.trigger.length_ns) / 1e9, steps.end);
+    }
+    return text;
+  }
+
+  const config::Soak& soak_;
+  const model::Trial& trial_;
+  std::map<std::string, std::string> values_;
+};
+
+}  // namespace
+
+std::string WhyNoScript(const config::Soak& soak, const model::Trigger& trigger) {
+  if (trigger.fault) return "its trigger is a fault inside the code, which needs CSnake's hooks";
+  const config::SoakEvent* event = config::FindEvent(soak, trigger.event);
+  if (event == nullptr) return "csnake.yml no longer has its event";
+  if (!event->victims.empty() && !event->of_server)
+    return "its event strikes the processes of a program, which needs CSnake";
+  if (event->run.empty() && !StepsByKind().contains(event->kind))
+    return "an event of the kind `" + event->kind + "` needs CSnake between a server and its links or disk";
+  return "";
+}
+
+std::string ScriptOf(const config::Soak& soak, const model::Trial& trial, const std::string& warning) {
+  return Writer(soak, trial).Text(warning);
+}
+
+}  // namespace csnake::cli

@@ -1,0 +1,35 @@
+"""Puts values of 1 kB through the HTTP interface of all members."""
+import base64
+import json
+import os
+from contextlib import closing
+from http.client import HTTPConnection
+from typing import Any
+
+from csnake_load import Load
+
+load = Load()
+
+
+def connect(port: int) -> HTTPConnection:
+    return HTTPConnection("127.0.0.1", port, timeout=load.timeout)
+
+
+def call(member: HTTPConnection, path: str, **fields: bytes) -> Any:
+    body = {name: base64.b64encode(value).decode() for name, value in fields.items()}
+    member.request("POST", "/v3/" + path, json.dumps(body))
+    answer = member.getresponse()
+    if answer.status != 200:
+        raise OSError(answer.read())
+    return json.load(answer)
+
+
+def status(port: int) -> Any:
+    with closing(connect(port)) as member:
+        return call(member, "maintenance/status")
+
+
+load.main(connect=connect,
+          request=lambda member, n: call(member, "kv/put", key=b"%d" % (n % 1000), value=os.urandom(1000)),
+          is_leader=lambda port: bool((said := status(port)).get("leader") == said["header"]["member_id"]),
+          position=lambda port: status(port)["header"]["revision"])

@@ -1,0 +1,24 @@
+# MariaDB Galera with three nodes, with its default time-outs.
+version: 1
+soaks:
+  - name: cluster
+    env: {PATH: "/usr/sbin:/usr/bin:/bin"}  # To test your own build, put its folder first.
+    servers:
+      - name: m
+        count: 3
+        after: m
+        user: nobody
+        # io_uring prevents simulated time, in the setup too.
+        setup_once: [mariadb-install-db, --no-defaults, "--datadir={dir}/data", --auth-root-authentication-method=normal, --innodb-use-native-aio=0]
+        files: {my.cnf: {template: my.cnf}}
+        run: [mariadbd, "--defaults-file={dir}/my.cnf"]
+        # Only the first start may form a new cluster.
+        first: {run: [sh, -c, "exec mariadbd --defaults-file={dir}/my.cnf $(test -e {dir}/data/grastate.dat || echo --wsrep-new-cluster)"]}
+        ready: {log: "Synchronized with group"}
+    setup: [/usr/bin/python3, load.py, --prepare, "{each:m:{port}}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{each:m:{port}}"]
+    rate: 30
+    health: "answered/s: {number}"
+    signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
+    roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
+    timeouts: {stop: 30s}

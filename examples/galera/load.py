@@ -1,0 +1,27 @@
+"""Updates rows of 1 kB through all nodes. Galera has no leader, so the first node of the group stands for one."""
+import os
+from typing import Any
+
+import pymysql  # type: ignore
+from csnake_load import Load
+
+load = Load()
+
+
+def connect(port: int) -> Any:
+    return pymysql.connect(host="127.0.0.1", port=port, user="root", database="test", autocommit=True,
+                           connect_timeout=load.timeout, read_timeout=load.timeout)
+
+
+def status(port: int, name: str) -> str:
+    with connect(port) as node, node.cursor() as sql:
+        sql.execute("show status like %s", name)
+        return str(sql.fetchone()[1])
+
+
+load.main(connect=connect,
+          request=lambda node, n: node.query(f"update kv set v = '{os.urandom(500).hex()}' where k = {n % 5000}"),
+          prepare=lambda: connect(load.ports[0]).query(
+              "create table kv (k int primary key, v text) select seq k, repeat('x', 1000) v from seq_0_to_5000"),
+          is_leader=lambda port: status(port, "wsrep_local_index") == "0",
+          position=lambda port: status(port, "wsrep_last_committed"))

@@ -1,0 +1,29 @@
+"""Writes values of 1 kB to all shards. The leader is the primary of the first slot."""
+import functools
+import os
+from typing import Any
+
+import redis  # type: ignore
+from csnake_load import Load
+
+load = Load()
+
+
+@functools.cache
+def server(port: int) -> Any:
+    return redis.Redis("127.0.0.1", port, socket_timeout=load.timeout)
+
+
+def primaries(port: int) -> list[tuple[int, int]]:
+    """The last slot and the primary's port of each shard, as this member knows them."""
+    return sorted((shard[1], shard[2][1]) for shard in server(port).execute_command("CLUSTER", "SLOTS"))
+
+
+def write(shards: list[tuple[int, int]], n: int) -> None:
+    key = b"%d" % (n % 5000)
+    server(next(port for last, port in shards if redis.crc.key_slot(key) <= last)).set(key, os.urandom(1000))
+
+
+load.main(connect=primaries, request=write,
+          is_leader=lambda port: primaries(port)[0][1] == port,
+          position=lambda port: server(port).info("replication")["master_repl_offset"])

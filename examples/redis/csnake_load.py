@@ -1,0 +1,1 @@
+../csnake_load.py

@@ -1,0 +1,51 @@
+"""What examples/csnake_load.py counts, with requests that need no server."""
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+EXAMPLES = Path(__file__).resolve().parents[2] / "examples"
+LOAD = """
+import time, csnake_load
+seen = set()
+def request(port, n):
+    {}
+csnake_load.Load().main(lambda port: port, request, is_leader=lambda port: 2 // (port - 1) == 1, position=int)
+"""
+
+
+def start(request, *flags):
+    return subprocess.Popen([sys.executable, "-B", "-c", LOAD.format(request), *flags, "a=1", "b=2", "c=3"],
+                            cwd=EXAMPLES, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+
+
+def totals(request, until, *flags):
+    """The sums of its reports, once that of `until` has reached 20."""
+    sums = dict.fromkeys(["answered", "offered", "repeated", "failed"], 0)
+    load = start(request, "--rate=30", *flags)
+    try:
+        while sums[until] < 20:
+            line = load.stdout.readline()
+            assert line.startswith("last error") or ("offered/s: 30 " in line and "stalled: " in line), line
+            for name, count in re.findall(r"(\w+)/s: (\d+)", line):
+                sums[name] += int(count)
+    finally:
+        load.kill()
+    return sums
+
+
+FIRST_FAILS = "if n not in seen: seen.add(n); raise OSError()"
+stuck = totals("time.sleep(1000)", "offered")
+assert stuck == {"answered": 0, "offered": 30, "repeated": 0, "failed": 0}, stuck
+retried = totals(FIRST_FAILS, "answered", "--retries=1", "--timeout=1000")
+assert retried["failed"] == 0 and retried["repeated"] >= retried["answered"], retried
+given_up = totals(FIRST_FAILS, "failed")
+assert given_up["answered"] == given_up["repeated"] == 0, given_up
+assert totals("time.sleep(0.2)", "failed", "--timeout=0.1")["answered"] == 0
+assert totals(FIRST_FAILS, "offered", "--retries=1", "--backoff=1000")["repeated"] == 0
+moved = totals("assert port == 3", "answered", "--clients=1", "--timeout=1000")
+assert moved["failed"] == 2, moved
+assert start("pass", "--leader").communicate()[0] == "c\n"
+for flag in "--rate=0", "--rate=nan", "--clients=0", "--backoff=-1", "--prepare":
+    refused = start("pass", flag)
+    assert flag.split("=")[0] in refused.communicate()[0].splitlines()[-1] and refused.returncode != 0, flag
