@@ -39,6 +39,18 @@ std::vector<model::Fault> FaultsOfFindings(const model::Findings& findings) {
   return loops;
 }
 
+// Those of the stored scenarios that no trial of this build has had.
+Result<std::vector<model::TrialPlan>> UntriedScenarios(const store::Campaign& campaign,
+                                                       const std::vector<model::Trial>& trials) {
+  auto scenarios = store::ReadUnexplained(campaign);
+  if (!scenarios) return scenarios;
+  std::erase_if(*scenarios, [&](const model::TrialPlan& plan) {
+    return std::ranges::any_of(
+        trials, [&](const model::Trial& one) { return one.setup == plan.setup && one.trigger == plan.trigger; });
+  });
+  return scenarios;
+}
+
 }  // namespace
 
 Result<std::vector<model::SoakSetup>> ChosenSetups(const config::Config& config, const std::string& expression) {
@@ -64,10 +76,11 @@ Result<void> NoteUnexplained(store::Campaign& campaign) {
   if (trials->empty()) return {};
   const auto catalogue = campaign.ReadCatalogue();
   if (!catalogue) return std::unexpected(catalogue.error());
-  std::vector<model::TrialPlan> scenarios;
+  auto scenarios = UntriedScenarios(campaign, *trials);
+  if (!scenarios) return std::unexpected(scenarios.error());
   for (const model::Confirmation& outage : soak::Conclude(*catalogue, *trials).confirmed)
-    if (outage.prevented_by.empty()) scenarios.push_back({.setup = outage.setup, .trigger = outage.trigger});
-  return store::WriteUnexplained(scenarios, campaign);
+    if (outage.prevented_by.empty()) scenarios->push_back({.setup = outage.setup, .trigger = outage.trigger});
+  return store::WriteUnexplained(*scenarios, campaign);
 }
 
 Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
@@ -85,12 +98,8 @@ Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options,
   const auto analysis = Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   options.session.sweep.first = FaultsOfFindings(analysis->findings);
-  auto unexplained = store::ReadUnexplained(campaign);
+  auto unexplained = UntriedScenarios(campaign, analysis->soak_trials);
   if (!unexplained) return std::unexpected(unexplained.error());
-  // Where its trials are still there, the search has had its turn.
-  std::erase_if(*unexplained, [&](const model::TrialPlan& plan) {
-    return std::ranges::count(analysis->soak_trials, plan.setup, &model::Trial::setup) > 0;
-  });
   options.session.sweep.unexplained = *std::move(unexplained);
   const auto meta = campaign.ReadMeta();
   if (!meta) return std::unexpected(meta.error());

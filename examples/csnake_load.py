@@ -5,7 +5,7 @@
 
 Each second it prints a line like this one, and needs no CSnake for that:
 
-    answered/s: 98 offered/s: 100 repeated/s: 4 failed/s: 2 p50: 1.1ms p99: 240.0ms
+    answered/s: 98 offered/s: 100 sent/s: 104 repeated/s: 4 failed/s: 2 p50: 1.1ms p99: 240.0ms
 
 Requests are due by the clock, and wait for a free client. One that has waited for longer than the time-out fails without
 being sent, so the load keeps no endless backlog of its own. The latency counts from when a request was first due.
@@ -135,6 +135,7 @@ class Load:
             attempt = self._due.get()
             with self._lock:
                 if time.monotonic() - attempt.due <= self.timeout:
+                    self._counts["sent"] += 1
                     self._counts["repeated"] += attempt.retries > 0
                     return attempt
                 self._counts["failed"] += 1
@@ -184,7 +185,7 @@ class Load:
             counts, latencies, error = self._counts, sorted(self._latencies), self._error
             self._counts, self._latencies, self._error = Counter(), [], ""
         counts["answered"] = len(latencies)
-        parts = [f"{name}/s: {counts[name]}" for name in ("answered", "offered", "repeated", "failed")]
+        parts = [f"{name}/s: {counts[name]}" for name in ("answered", "offered", "sent", "repeated", "failed")]
         parts += [f"p{part}: {1000 * latencies[len(latencies) * part // 100]:.1f}ms" for part in (50, 99) if latencies]
         if self._moved:
             parts.append(f"stalled: {time.monotonic() - min(self._moved.values()):.1f}")

@@ -30,6 +30,7 @@ std::string ObstacleIn(const clang::FunctionDecl* function) {
   if (!llvm::isa<clang::CompoundStmt>(function->getBody())) return "its function is a coroutine or a try block";
   if (llvm::isa<clang::CXXConstructorDecl>(function) || ReturnsValue(function) || function->isNoReturn())
     return "its function has to deliver a value";
+  if (clang::isComputedNoexcept(function->getExceptionSpecType())) return "its function's noexcept has a condition";
   return "";
 }
 
@@ -113,8 +114,9 @@ void FunctionRewriter::HookGivenError() {
   if (is_const) {
     unit_.edits.Wrap(OffsetOf(given->parameter->getLocation()), EndOf(given->parameter->getLocation()),
                      "csnake_passed_");
-    text +=
-        "auto " + error + " = " + injected + "; auto& " + name + " = " + fault + " ? " + error + " : " + passed + "; ";
+    const std::string type = "decltype(" + passed + ")";
+    text += "auto " + error + " = " + injected + "; " + type + " " + name + " = static_cast<" + type + "&&>(" + fault +
+            " ? " + error + " : " + passed + "); ";
   } else {
     text += "if (" + fault + ") { " + name + " = " + injected + "; } ";
   }

@@ -50,7 +50,9 @@ const ParmVarDecl* ErrorCodeOf(const clang::FunctionDecl* function) {
     // The function reports its own error through a reference that is not const.
     if (parameter->getType()->isLValueReferenceType() && !type.isConstQualified()) continue;
     const clang::CXXRecordDecl* record = type->getAsCXXRecordDecl();
-    if (record && IsNamed(record, {"error_code"})) return parameter;
+    if (record && IsNamed(record, {"error_code"}) && record->hasDefinition() &&
+        llvm::any_of(record->methods(), [](const auto* method) { return IsNamed(method, {"category"}); }))
+      return parameter;
     if (type->isTemplateTypeParmType() && parameter->getFunctionScopeIndex() == 0 &&
         IsNamed(parameter, {"ec", "error_code"}))
       return parameter;

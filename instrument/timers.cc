@@ -1,5 +1,7 @@
 #include "instrument/timers.h"
 
+#include <clang/AST/ASTLambda.h>
+
 #include <algorithm>
 #include <string>
 
@@ -29,21 +31,25 @@ bool TakesAndReturnsNothing(const FunctionDecl* function) {
   return function->getReturnType()->isVoidType() && function->getNumParams() == 0;
 }
 
-// `Reschedule(delay, task)`, but not `RunEvery(period, task)` or `RunWithin(limit, task)`.
-bool RunsLater(const FunctionDecl* callee, const Expr* time) {
+// `RunAfter(delay, task)` and `Scheduler::Add(when, task)`, but not `RunEvery(period, task)` or `ForEachOlder(now, visit)`.
+bool RunsLater(const FunctionDecl* callee) {
   Words words = WordsIn(callee);
-  if (Remove(words, {"every", "periodic", "periodically", "repeat", "repeating", "interval", "until"})) return false;
-  return IsStd(time->getType()->getAsCXXRecordDecl(), "time_point") ||
-         Remove(words, {"after", "schedule", "reschedule", "timer", "later", "delayed", "defer"});
+  if (Remove(words, {"every", "each", "periodic", "periodically", "repeat", "repeating", "interval", "until"}))
+    return false;
+  if (const auto* method = llvm::dyn_cast<clang::CXXMethodDecl>(callee))
+    std::ranges::move(WordsOf(method->getParent()->getName()), std::back_inserter(words));
+  return Remove(words,
+                {"after", "schedule", "scheduler", "reschedule", "timer", "timers", "later", "delayed", "defer"});
 }
 
-// The only argument of that kind; null when there are none or several.
+// The only time that the callee cannot change; null when there are none or several.
 const Expr* OnlyTime(const CallExpr* call) {
   const auto is_time = [](const Expr* argument) {
     const auto* made = llvm::dyn_cast<clang::CXXConstructExpr>(argument->IgnoreImplicit());
     const bool only_braces = llvm::isa<clang::InitListExpr>(argument->IgnoreImplicit()) ||
                              (made && made->isListInitialization() && !llvm::isa<clang::CXXTemporaryObjectExpr>(made));
-    return IsChronoTime(argument->getType()) && !argument->isDefaultArgument() && !only_braces;
+    return IsChronoTime(argument->getType()) && !argument->isDefaultArgument() && !only_braces &&
+           (argument->isPRValue() || argument->getType().isConstQualified());
   };
   return llvm::count_if(call->arguments(), is_time) == 1 ? *llvm::find_if(call->arguments(), is_time) : nullptr;
 }
@@ -68,6 +74,7 @@ class Finder {
   Finder(const Scope& scope, const LibraryTable& library) : scope_(scope), library_(library) {}
 
   void LookAt(const FunctionDecl* function) {
+    if (function->isConstexprSpecified() && !clang::isLambdaCallOperator(function)) return;
     NoteName(function);
     ForEachStmt(function->getBody(), [this](const clang::Stmt* stmt) {
       if (const auto* call = llvm::dyn_cast<CallExpr>(stmt); call && call->getDirectCallee()) NoteCall(call);
@@ -108,7 +115,7 @@ class Finder {
       Add(call, {Form::kAsio, wait});
     } else if (entry && entry->arms_timer) {
       Add(call, time ? TimerSetting{Form::kChrono, time} : TimerSetting{Form::kNumber, FirstNumber(call)});
-    } else if (time && scope_.Contains(callee) && RunsLater(callee, time) && HandlerIn(call)) {
+    } else if (time && scope_.Contains(callee) && RunsLater(callee) && HandlerIn(call)) {
       Add(call, {Form::kChrono, time});
     }
   }

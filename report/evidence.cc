@@ -11,7 +11,7 @@ namespace {
 
 using model::Trial;
 
-constexpr double kFewRetries = 0.1;  // For each new request.
+constexpr double kFewRetries = 0.1;  // Of the requests that were sent.
 
 bool IsControlIn(const model::SoakSetup& setup, const Trial& trial) {
   return trial.setup == setup && trial.trigger.IsNothing() && !model::IsProbe(trial.role) &&
@@ -54,11 +54,11 @@ const Trial* ControlOf(const Trial& trial, std::span<const Trial> trials) {
 std::string ClientRetriesIn(const model::Confirmation& outage, std::span<const Trial> trials) {
   const std::vector<const Trial*> behind = TrialsOf(outage, trials);
   const std::string output = behind.empty() ? "" : behind.front()->output;
-  const double offered = SumAfter("offered/s:", output);
-  if (offered <= 0 || !output.contains("repeated/s:")) return "";
-  const double share = SumAfter("repeated/s:", output) / offered;
+  const double sent = SumAfter("sent/s:", output);
+  if (sent <= 0 || !output.contains("repeated/s:")) return "";
+  const double share = SumAfter("repeated/s:", output) / sent;
   return fmt::format(
-      "At the end of the outage's trial, the load's retries added {:.0f} % to its requests{}", 100 * share,
+      "At the end of the outage's trial, {:.0f} % of the load's requests were retries{}", 100 * share,
       share < kFewRetries ? ", so they hardly sustain it." : ". They sustain it if it recovers with `--retries 0`.");
 }
 

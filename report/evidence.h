@@ -15,7 +15,7 @@ std::vector<const model::Trial*> TrialsOf(const model::Confirmation& outage, std
 // The longest trial without a trigger under the same stress. Null when there is none, or `trial` is one itself.
 const model::Trial* ControlOf(const model::Trial& trial, std::span<const model::Trial> trials);
 
-// One sentence on whether the clients' retries take part. Empty unless the load prints `offered/s: N repeated/s: N`, as
+// One sentence on whether the clients' retries take part. Empty unless the load prints `sent/s: N repeated/s: N`, as
 // csnake_load.py does.
 std::string ClientRetriesIn(const model::Confirmation& outage, std::span<const model::Trial> trials);
 

@@ -253,6 +253,9 @@ model::Result<Verdict> Session::JudgeInjection(Series& series, RunOutcome outcom
   for (const auto& [key, seen] : outcome.run.observations)
     if (!catalogue_.Find(key.site)) ++outcome.run.losses[std::string(store::kSpoolDamaged)];
   if (auto good = Store(outcome); !good) return std::unexpected(good.error());
+  // An injected failure of bind() says the same.
+  if (!outcome.run.fault || outcome.run.fault->kind != model::Kind::kLibraryError)
+    WarnOfCollision(series.request.target->workload, outcome);
   ++(outcome.run.fault ? summary_.injection_runs : summary_.profile_runs);
   if (!outcome.run.fault || outcome.run.repeat != 0 || series.judged) return Verdict::kContinue;
   const auto dull = IsDull(model::ExperimentOf(outcome.run), outcome.run);

@@ -134,8 +134,8 @@ Result<void> Session::WriteListed() {
     workload.excluded = same ? before->second->excluded : std::string(kNotRunYet);
     const auto has_run = campaign_.HasRun({.workload = workload.name, .repeat = 0});
     if (!has_run) return std::unexpected(has_run.error());
-    const bool own =
-        WhyOneNetwork(config_, options_).empty() && (!*has_run || (same && HasOwnNetwork(*before->second)));
+    // All runs of a test have the same network.
+    const bool own = *has_run ? same && HasOwnNetwork(*before->second) : WhyOneNetwork(config_, options_).empty();
     SetOwnNetwork(workload, own);
     SetOwnNetwork(target.workload, own);
     if (workload.excluded.starts_with(kMisbehaves)) misbehaving_[workload.name] = workload.excluded;
@@ -269,6 +269,10 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
   ++summary_.profile_runs;
   if (!outcome.output.empty()) WriteLog(outcome);
   WarnOfCollision(workload, outcome);
+  if (first && !HasOwnNetwork(workload) && outcome.run.ending == model::Ending::kPassed &&
+      WhyOneNetwork(config_, options_).empty())
+    Warn(workload.name +
+         " failed in a network namespace and passed without one, so its runs share the machine's network");
   return !behaves || outcome.run.ending == model::Ending::kTimedOut ? Verdict::kEndSeries : Verdict::kContinue;
 }
 

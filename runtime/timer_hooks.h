@@ -34,8 +34,9 @@ CSNAKE_CALLED int csnake_given(csnake_path* path, csnake_frame* frame, csnake_si
 #if defined(__cplusplus) && __cplusplus >= 201103L
 /* A length or a point of time. */
 template <class T>
-CSNAKE_INLINE T csnake_timer_time(csnake_site* site, T time) {
-  return csnake_timer_set(site) ? T() : time;
+CSNAKE_INLINE const T& csnake_timer_time(csnake_site* site, const T& time) {
+  static const T none = T();
+  return csnake_timer_set(site) ? none : time;
 }
 
 /* A timer of Asio, before its async_wait(). */
@@ -50,10 +51,14 @@ CSNAKE_INLINE T& csnake_waitable_timer(csnake_site* site, T& timer) {
   return timer;
 }
 
-/* An error_code of the same category. */
+/* An error_code of the same category. A template's parameter may turn out to be a number. */
 template <class E>
-CSNAKE_INLINE E csnake_error_like(const E& code, int number) {
+CSNAKE_INLINE auto csnake_error_like(const E& code, int number) -> decltype(E(number, code.category())) {
   return E(number, code.category());
+}
+template <class E>
+CSNAKE_INLINE E csnake_error_like(const E&, long number) {
+  return static_cast<E>(number);
 }
 #endif
 

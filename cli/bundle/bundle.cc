@@ -94,16 +94,18 @@ class Bundle {
     const store::Inputs inputs = stored->value_or(store::Inputs());
     for (const auto& [name, input] : inputs.files) {
       const std::string path = runner::AbsolutePath(config_, name);
-      if (std::error_code ignored; !input.soaks || fs::is_directory(path, ignored) || name.ends_with(".pyc")) continue;
+      if (std::error_code ignored; !input.soaks || fs::is_directory(path, ignored)) continue;
+      if (const fs::path cached(name); cached.parent_path().filename() == "__pycache__") {
+        AddText(cached.parent_path().parent_path() / cached.stem().replace_extension(".py"));
+        continue;
+      }
       if (store::DigestOf(path) != input.digest) versions += name + " has changed since the trials.\n";
       if (name.starts_with('/') || name.starts_with("../"))
         outside.push_back(path);
-      else if (std::string text = impact::ScriptOf(path); !text.empty())
-        Add("files/" + name, std::move(text), access(path.c_str(), X_OK) == 0);
-      else
+      else if (!AddText(name))
         versions += fmt::format("{} ({}) is no small text, so you have to put it into files/.\n", name, input.digest);
     }
-    AddNamedIn("csnake.yml", impact::TextOf(config_.file));
+    AddConfiguration();
     return versions + PackagesOf(outside);
   }
 
@@ -120,25 +122,27 @@ class Bundle {
   }
 
  private:
-  // No trial opens a template, and Python reads a module from its cache. So the texts that name these are followed.
-  void AddNamedIn(const std::string& own_name, const std::string& text) {
-    static const std::regex kNamed(
-        R"(template:\s{1,20}["']?([\w./-]{1,200})|(?:from|import) (\w{1,100})|([\w./-]{1,200}\.py))");
-    if (text.empty() || !followed_.insert(own_name).second) return;
-    Add("files/" + own_name, text);
-    for (std::sregex_iterator it(text.begin(), text.end(), kNamed), end; it != end; ++it) {
-      const fs::path named = it->str(2).empty() ? it->str(1) + it->str(3) : it->str(2) + ".py";
-      const std::string name = (fs::path(own_name).parent_path() / named).lexically_normal();
-      if (!name.starts_with('/') && !name.starts_with(".."))
-        AddNamedIn(name, impact::ScriptOf(runner::AbsolutePath(config_, name)));
-    }
+  // False: it is no small text of the project.
+  bool AddText(const fs::path& relative) {
+    const std::string name = relative.lexically_normal(), path = runner::AbsolutePath(config_, name);
+    std::string text = name.starts_with('/') || name.starts_with("../") ? "" : impact::ScriptOf(path);
+    if (text.empty()) return false;
+    Add("files/" + name, std::move(text), access(path.c_str(), X_OK) == 0);
+    return true;
+  }
+
+  // No trial opens a template, so the stored inputs lack them. The script has their texts itself.
+  void AddConfiguration() {
+    static const std::regex kTemplate(R"(template:\s{1,20}["']?([\w./-]{1,200}))");
+    const std::string text = impact::TextOf(config_.file);
+    Add("files/csnake.yml", text);
+    for (std::sregex_iterator it(text.begin(), text.end(), kTemplate), end; it != end; ++it) AddText(it->str(1));
   }
 
   const config::Config& config_;
   const store::Campaign& campaign_;
   std::map<std::string, std::string> files_;
   std::set<std::string> executable_;
-  std::set<std::string> followed_;
 };
 
 // Returns how the outage can be repeated.

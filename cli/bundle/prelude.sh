@@ -64,6 +64,17 @@ start() {
   background "$1" "run_$1" >"$work/$1.log" 2>&1
 }
 
+# holders COMMAND...: prints the servers that the command names, and waits for an election.
+holders() {
+  local names name until=$((SECONDS + 15))
+  until names=$("$@") && [[ -n $names ]]; do
+    ((SECONDS <= until)) || fail "nobody holds the role"
+    sleep 0.5
+  done
+  for name in $names; do [[ -n ${groups[$name]:-} ]] || fail "the role's command names $name, which is no running server"; done
+  echo "$names"
+}
+
 # await NAME SECONDS
 await() {
   local until=$((SECONDS + $2))

@@ -109,10 +109,10 @@ class Writer {
                        Command(words));
   }
 
-  std::string Preparation(const Server& server, const std::vector<Words>& setup) const {
+  std::string Preparation(const Server& server, std::initializer_list<const std::vector<Words>*> steps) const {
     const std::string owner = server.name + " " + Word(server.user, nullptr);
     std::string text = "  empty_folder " + owner + " &&\n";
-    for (const auto* commands : {&server.setup_once, &setup})
+    for (const auto* commands : steps)
       for (const Words& words : *commands) text += "  " + Command(words, &server) + " &&\n";
     for (const auto& [path, content] : server.files)
       text += fmt::format("  write_file {} {} {} &&\n", Word("{dir}/" + path, &server),
@@ -131,8 +131,8 @@ class Writer {
   std::string Functions(const Server& server) const {
     return fmt::format(
         "\nprepare_{0}() {{\n{1}}}\nreplace_{0}() {{\n{2}}}\nrun_{0}() {{ {3}{4}; }}\nready_{0}() {{ {5}; }}\n",
-        server.name, Preparation(server, server.setup),
-        server.replace.empty() ? "  prepare_" + server.name + "\n" : Preparation(server, server.replace),
+        server.name, Preparation(server, {&server.setup_once, &server.setup}),
+        server.replace.empty() ? "  prepare_" + server.name + "\n" : Preparation(server, {&server.replace}),
         server.restarts ? "again " : "", Command(server.run, &server), Readiness(server));
   }
 
@@ -158,8 +158,7 @@ class Writer {
     if (event.level > 0) return fmt::format("$(seq {})", event.level - 1);
     if (config::RolesIn(soak_, event).empty())
       return ShellWord(fmt::to_string(fmt::join(config::MembersOf(soak_, event.victims), " ")));
-    if (event.victims.size() == 1) return "$(" + Command(soak_.roles.at(event.victims.front())) + ")";
-    return ShellWord(fmt::to_string(fmt::join(trial_.struck, " ")));
+    return "$(holders " + Command(soak_.roles.at(event.victims.front())) + ")";
   }
 
   std::string Trigger() const {
@@ -171,7 +170,7 @@ class Writer {
       if (!text.empty() && config::KindOf(event).Restarts())
         text += "  for v in $victims; do await \"$v\" \"$ready_s\"; done\n";
       text += fmt::format(
-          "  victims={}\n  [[ -n $victims ]] || fail 'nobody holds the role'\n  for v in $victims; do {}; done\n  "
+          "  victims={} || exit\n  for v in $victims; do {}; done\n  "
           "sleep {}\n"
           "  for v in $victims; do {}; done\n",
           Victims(turn), steps.begin, static_cast<double>(trial_.trigger.length_ns) / 1e9, steps.end);
@@ -192,6 +191,8 @@ std::string WhyNoScript(const config::Soak& soak, const model::Trigger& trigger)
   if (event == nullptr) return "csnake.yml no longer has its event";
   if (!event->victims.empty() && !event->of_server)
     return "its event strikes the processes of a program, which needs CSnake";
+  if (event->victims.size() > 1 && !config::RolesIn(soak, *event).empty())
+    return "its event chooses among a role and other victims, which needs CSnake";
   if (event->run.empty() && !StepsByKind().contains(event->kind))
     return "an event of the kind `" + event->kind + "` needs CSnake between a server and its links or disk";
   return "";

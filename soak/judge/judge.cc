@@ -313,12 +313,16 @@ bool WasHeld(std::span<const TrialLook> looks) {
 }
 
 // Whether neither health nor the usual work of the slowed loop came back while the knock-out lasted.
-bool ShedsLoad(const Measures& measures) {
+bool ShedsLoad(const Measures& measures, Outcome outcome) {
   const TrialRecord& record = measures.record();
   const Series* loop = SlowedAtRest(record);
   if (loop == nullptr || !record.released) return false;
   const Span late = Span{record.trigger_end, *record.released}.Part(2, 3);
-  return !measures.IsHealthBack(late) && measures.IsBelow(*loop, late, kMoved);
+  // Without health an undecided trial can count as a cure too, so the loop alone has to tell.
+  const bool may_lack_health = outcome == Outcome::kRecovered
+                                   ? !measures.IsHealthBack(late)
+                                   : outcome == Outcome::kUndecided && measures.health_gap_ns() == 0;
+  return may_lack_health && measures.IsBelow(*loop, late, kMoved);
 }
 
 // Without a trigger, or with a knock-out, no recovery need come in which the loop runs.
@@ -424,7 +428,7 @@ std::optional<Verdict> Decide(const TrialRecord& record) {
   if (measures.IsStarved(all)) return Void("other processes took the processors that the system asked for");
   if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
     return Verdict{Outcome::kNotMade, std::string(kNotHeld)};
-  if (verdict->outcome == Outcome::kRecovered && ShedsLoad(measures))
+  if (ShedsLoad(measures, verdict->outcome))
     return Verdict{Outcome::kNotMade, "the ablation stopped the service, which ends any overload"};
   if (LacksCost(record)) return Verdict{Outcome::kNotMade, std::string(kCostNotPaid)};
   return verdict;

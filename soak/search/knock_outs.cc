@@ -120,8 +120,9 @@ class Searching {
         (trial.outcome == model::Outcome::kRecovered ||
          (kLeap * LossOf(*trial.health) <= *loss_ && (extra_ <= 0 || kMoved * ExtraOfSlowed(trial) <= extra_)));
     // Without health the outage is its failures. A stray one, or rates that have moved, leave the trial undecided.
-    const bool is_cured = has_health || (!trial.health && trial.outcome == model::Outcome::kUndecided &&
-                                         kLeap * kLeap * FailuresPerSecond(trial) < failures_);
+    const bool is_cured =
+        has_health || (!trial.health && !trial.is_void && trial.outcome == model::Outcome::kUndecided &&
+                       kLeap * kLeap * FailuresPerSecond(trial) < failures_);
     const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed ||
                          (is_cured && trial.outcome == model::Outcome::kUndecided);
     // Health under the knock-out says nothing about an outage that has it too.

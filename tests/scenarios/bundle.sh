@@ -42,7 +42,7 @@ id=$(csnake cycles | awk '$2 == "confirmed" { print $1; exit }')
 [[ -n $id ]] || die "nothing is confirmed: $(<said)"
 csnake show "$id" >said
 [[ $(head -n 3 said) == "What:   Health falls from 5"*"When:"*nap*"Change:"* ]] || die "$(<said)"
-grep -qE "retries added [0-9]{3} %" said || die "the retries are not told: $(<said)"
+grep -qE "[5-9][0-9] % of the load's requests were retries" said || die "the retries are not told: $(<said)"
 
 expect 0 "./repro.sh" csnake repro "$id" --bundle "$work/bug report"
 expect 2 "no empty folder" csnake repro "$id" --bundle "$work/bug report"

@@ -27,7 +27,7 @@ def totals(request, until, *flags):
         while sums[until] < 20:
             line = load.stdout.readline()
             assert line.startswith("last error") or ("offered/s: 30 " in line and "stalled: " in line), line
-            for name, count in re.findall(r"(\w+)/s: (\d+)", line):
+            for name, count in re.findall(r"(\w+ed)/s: (\d+)", line):
                 sums[name] += int(count)
     finally:
         load.kill()

@@ -49,6 +49,15 @@ assert 25e3 < soak["production"]["recovery_ms"] < 60e3, soak["production"]
 assert answer["survival"][0]["servers"][1]["restart"]["failed"] is None
 ' "$here/../../docs/formats/findings.schema.json"
 
+# After a rebuild with hooks the search begins with that outage.
+rebuilt=$work/rebuilt
+mkdir "$rebuilt"
+cp -r .csnake csnake.yml "$here/unhooked/mirror.c" "$rebuilt"
+(cd "$rebuilt" && csnake-cc -O1 mirror.c -o mirror && csnake soak --until-found --jobs 1 --budget 10m >said)
+csnake -C "$rebuilt" runs >"$rebuilt/trials"
+[[ $(head -n 1 "$rebuilt/trials") == *stayed*"disk reads"* ]] || die "the search began anew: $(<"$rebuilt/trials")"
+rm -r "$rebuilt"
+
 id=$(csnake cycles | grep -o '^c-[0-9a-f]*')
 csnake guard "$id" >/dev/null
 expect 1 "with the disk reads of copy at" csnake guard --run "csnake-guards/$id.yml"

@@ -50,7 +50,14 @@ static void RunAfter(std::chrono::seconds delay, const std::function<void()>& ta
   task();
 }
 
+// Neither is a timer: one changes its caller's time, and the other calls at once.
+static void Schedule(std::chrono::seconds& back_off, const std::function<void()>& task) { back_off *= 2, task(); }
+static void Visit(Clock::time_point, const std::function<void()>& visit) { visit(); }
+
 int main() {
+  std::chrono::seconds back_off(1);
+  Schedule(back_off, [] { std::puts("again"); });
+  Visit(Clock::time_point(), [&] { std::printf("back-off %d\n", static_cast<int>(back_off.count())); });
   OnRead({});
   OnWritten({});
   OnWritten(std::make_error_code(std::errc::broken_pipe));
