@@ -59,14 +59,16 @@ std::vector<Experiment> Leads(std::span<const Experiment> left, const model::Out
                               const std::set<Fault>& alarms, const std::set<Fault>& timeouts,
                               const std::map<std::string, double>& slow) {
   const std::map<Fault, Halves> all = HalvesOf(left, outcomes, alarms);
-  std::set<std::pair<Fault, std::string>> tried;
+  std::set<std::pair<Fault, std::string>> tried;  // A single error shows no more than many did.
   for (const auto& [one, effects] : outcomes.rows())
-    if (one.dose.hits > 1 || !model::IsError(one.fault.kind)) tried.emplace(one.fault, one.workload);
+    if (one.dose.hits > 1) tried.emplace(one.fault, one.workload);
   std::vector<std::pair<double, const Experiment*>> ranked;
   for (const Experiment& one : left)
     if (const double worth = WorthOf(one, all, timeouts); worth > 0 && !tried.contains({one.fault, one.workload}))
       ranked.emplace_back(worth / slow.at(one.workload), &one);
-  std::ranges::stable_sort(ranked, {}, [](const auto& one) { return std::tuple(-one.first, -one.second->dose.hits); });
+  std::ranges::stable_sort(ranked, {}, [](const auto& one) {
+    return std::tuple(-one.first, -one.second->dose.hits, -one.second->dose.delay_ns);
+  });
   std::set<Fault> taken;
   std::vector<Experiment> leads;
   for (const auto& [worth, one] : ranked)

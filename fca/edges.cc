@@ -7,6 +7,7 @@
 
 #include "fca/all_cores.h"
 #include "fca/effects.h"
+#include "fca/helpers.h"
 #include "fca/mediators.h"
 #include "fca/read_workload.h"
 #include "fca/refuted.h"
@@ -88,6 +89,19 @@ void JudgeAll(std::vector<Part>& parts, size_t tests) {
     for (Finding& finding : part.findings) finding.q = *next++;
 }
 
+// A busy machine spoils the times of some tests, so those that have the loop vote.
+std::set<model::SiteId> CommonHelpers(const std::vector<Part>& parts) {
+  std::map<model::SiteId, int> votes;
+  for (const Part& part : parts) {
+    const std::set<model::SiteId> own = HelpersIn(part.tests);
+    for (const LoopSeconds& one : part.tests.seconds) votes[one.loop] += own.contains(one.loop) ? 1 : -1;
+  }
+  std::set<model::SiteId> helpers;
+  for (const auto& [loop, lead] : votes)
+    if (lead >= 0) helpers.insert(loop);
+  return helpers;
+}
+
 // What one workload showed tells of the edges of others.
 void CompleteEffects(std::vector<Part>& parts, const model::Catalogue& catalogue) {
   Caused caused;
@@ -140,10 +154,11 @@ model::Result<EdgeReport> FindEdges(const store::Reader& reader, const model::Ca
   OnAllCores(parts.size(),
              [&](size_t index) { parts[index].findings = FindingsOf(parts[index].tests, *campaign, fdr); });
   JudgeAll(parts, std::max(report.tests, kLeastTests));
+  const std::set<model::SiteId> helpers = CommonHelpers(parts);
   StatesPool pool;
   OnAllCores(parts.size(), [&](size_t index) {
     Part& part = parts[index];
-    part.effects = EffectsOf(part.name, part.tests, part.findings, catalogue, fdr, pool);
+    part.effects = EffectsOf(part.name, part.tests, part.findings, catalogue, helpers, fdr, pool);
     part.tests = {};
   });
   CompleteEffects(parts, catalogue);

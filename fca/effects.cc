@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <limits>
 
-#include "fca/helpers.h"
-
 namespace csnake::fca {
 namespace {
 
@@ -98,11 +96,11 @@ class Maker {
 }  // namespace
 
 Effects EffectsOf(const std::string& workload, const WorkloadTests& tests, std::span<const Finding> findings,
-                  const model::Catalogue& catalogue, double fdr, StatesPool& pool) {
+                  const model::Catalogue& catalogue, const std::set<model::SiteId>& helpers, double fdr,
+                  StatesPool& pool) {
   Effects result;
   Maker maker(workload, tests, pool);
   Structure structure(tests.nests, maker.states());
-  const std::set<model::SiteId> helpers = HelpersIn(tests);
   std::vector<Growth> grown;
   result.effects.reserve(findings.size());  // `grown` points into it.
   while (!findings.empty()) {

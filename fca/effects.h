@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -42,6 +43,7 @@ struct Effects {
 
 // The contexts in which one experiment showed one effect become one edge. `findings` are in the order of the candidates.
 Effects EffectsOf(const std::string& workload, const WorkloadTests& tests, std::span<const Finding> findings,
-                  const model::Catalogue& catalogue, double fdr, StatesPool& pool);
+                  const model::Catalogue& catalogue, const std::set<model::SiteId>& helpers, double fdr,
+                  StatesPool& pool);
 
 }  // namespace csnake::fca

@@ -5,7 +5,7 @@
 namespace csnake::fca {
 namespace {
 
-constexpr double kShortSeconds = 20e-6;  // Of the shortest iteration, which a busy machine changes least.
+constexpr double kShortSeconds = 20e-6;  // In the mean. The shortest iteration is 0 in simulated time.
 constexpr size_t kManyCallers = 8;
 
 }  // namespace
@@ -13,8 +13,7 @@ constexpr size_t kManyCallers = 8;
 std::set<model::SiteId> HelpersIn(const WorkloadTests& tests) {
   std::map<model::SiteId, std::set<model::FunctionId>> callers;
   for (const LoopSeconds& one : tests.seconds)
-    if (one.seconds.low > 0 && one.seconds.low < kShortSeconds && one.seconds.mid < 10 * kShortSeconds)
-      callers[one.loop];
+    if (one.seconds.mid > 0 && one.seconds.mid < kShortSeconds) callers[one.loop];
   for (const Nest& nest : tests.nests) callers.erase(nest.within.parent);
   std::set<model::SiteId> helpers;
   for (const Unit& unit : tests.tables.units) {

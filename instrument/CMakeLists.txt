@@ -23,7 +23,7 @@ csnake_library(instrument
           detector_sites.cc grounds.cc knock_outs.cc limits.cc unit.cc value_flow.cc waits.cc written_text.cc
           command_line.cc compile_entry.cc compiler.cc diagnostics.cc harness.cc line_repair.cc options.cc precompiled.cc process.cc
           project_files.cc recorder.cc response_file.cc source_compilation.cc ${hooks} ${library}
-          async_sites.cc given_errors.cc timers.cc columns.cc dialect.cc gcc_text.cc target_compiler.cc
+          async_sites.cc given_errors.cc state_timeouts.cc timers.cc columns.cc dialect.cc gcc_text.cc target_compiler.cc
   PRECOMPILED clang ${LLVM_INCLUDE_DIRS} ${CLANG_INCLUDE_DIRS}
   PUBLIC csnake::model
   PRIVATE csnake::config clang-cpp LLVM)

@@ -167,6 +167,7 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
     AddLongWaits(id, grounds);
   }
   point->second.detector = id;
+  if (site.role.checks == Checks::kTime) AddStateTimeouts(owner, detector, point->second);
 }
 
 model::SiteId FunctionRewriter::AddDetectorSite(const Expr* condition, const Detector& detector, bool written) {

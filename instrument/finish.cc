@@ -88,6 +88,10 @@ void FunctionRewriter::FinishBranches(bool jumps) {
       before += hook + site + ", " + (force.wanted ? "1" : "0") + ", ";
       after += force.claimed ? "))" : ")";
     }
+    for (const auto& [site, is_in_state] : point.states) {
+      before += "csnake_detect_in(" + point.frame + ", &" + SiteName(site) + ", " + is_in_state + ", ";
+      after += ")";
+    }
     if (point.detector) {
       before += "csnake_detect(" + point.frame + ", &" + SiteName(point.detector) + ", ";
       after += ")";

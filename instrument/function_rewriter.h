@@ -124,6 +124,7 @@ class FunctionRewriter {
     const clang::Stmt* around;  // The outermost loop around it, its own included; null if none.
     const clang::Stmt* inside;  // The innermost.
     std::string frame;          // Frame() there.
+    std::vector<std::pair<model::SiteId, std::string>> states = {};  // Detectors for one state each, with its test.
   };
   struct LongWait {
     TimedWait::Time time;
@@ -215,6 +216,7 @@ class FunctionRewriter {
   void AddDetector(const clang::Stmt* owner, bool guards_error);
   // The site's id when it is hooked (detector_sites.cc). `written`: no macro brought it along.
   model::SiteId AddDetectorSite(const clang::Expr* condition, const Detector& detector, bool written);
+  void AddStateTimeouts(const clang::Stmt* owner, const Detector& detector, BranchPoint& point);
   void VisitComparison(const clang::Expr* expr);
   // Whether the calls of this function are negations.
   bool IsPredicate() const;

@@ -185,6 +185,7 @@ std::optional<std::string> SharedObjectOf(const clang::CallExpr* call) {
   if (!member) return "";
   const Expr* object = Strip(member->getImplicitObjectArgument());
   const auto* smart = llvm::dyn_cast<clang::CXXOperatorCallExpr>(object);
+  if (const clang::VarDecl* own = LocalOf(object); own && own->getType()->isRecordType()) return std::nullopt;
   if (LocalOf(smart ? smart->getArg(0) : object))
     return IsGetter(call->getDirectCallee()) ? std::nullopt : std::optional<std::string>("");
   const auto* named = llvm::dyn_cast_or_null<clang::ValueDecl>(object->getReferencedDeclOfCallee());

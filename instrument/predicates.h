@@ -25,7 +25,7 @@ bool IsTruthValue(const std::vector<const clang::Stmt*>& path, const clang::Stmt
 bool MayBePredicate(const Scope& scope, const clang::CallExpr* call);
 
 // What a predicate's call asks, as far as other calls can ask the same: the name of a field or global that is the object,
-// or "" for any object of its class. Absent for a getter of an object that was passed in, such as a message.
+// or "" for any object of its class. Absent for a local object, and for a getter of an object that was passed in, such as a message.
 std::optional<std::string> SharedObjectOf(const clang::CallExpr* call);
 
 // Functions of this unit that do not act themselves, by the names that `title` gives.

@@ -26,6 +26,12 @@ CSNAKE_CALLED int csnake_expires(csnake_path* path, csnake_frame* frame, csnake_
   return csnake_negate(path, frame, site, was_due) || !was_due;
 }
 
+/* The deadline of a state machine, as a detector of one of its states. */
+CSNAKE_CALLED int csnake_detect_in(csnake_path* path, csnake_frame* frame, csnake_site* site, int is_in_state,
+                                   int value) {
+  return is_in_state ? csnake_detect(path, frame, site, value) : value;
+}
+
 /* 1: the handler is to get an error although none occurred. -1: it is not to hear of its error. Else 0. */
 CSNAKE_CALLED int csnake_given(csnake_path* path, csnake_frame* frame, csnake_site* site, int failed) {
   return csnake_negate(path, frame, site, failed) - failed;

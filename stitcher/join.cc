@@ -244,10 +244,11 @@ void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
   const auto is_sure = [&](const Cluster& cluster) { return IsSure(findings.cycles[cluster.cycles.front()]); };
   const auto sure = std::ranges::find_if(clusters, is_sure);
   const std::ranges::subrange reported(sure, std::find_if_not(sure, clusters.end(), is_sure));
-  std::map<size_t, std::tuple<int, int, int, ptrdiff_t>> ranks;  // By first cycle.
+  std::map<size_t, std::tuple<int, bool, bool, int, int, ptrdiff_t>> ranks;  // By first cycle.
   for (const Cluster& cluster : reported) {
     const Clarity clarity = ClarityOf(catalogue, findings.edges, findings.cycles[cluster.cycles.front()]);
-    ranks[cluster.cycles.front()] = {clarity.missing, TierOf(clarity), clarity.steps, -std::ssize(cluster.loops)};
+    ranks[cluster.cycles.front()] = {clarity.missing, TierOf(clarity) == kLastTier, clarity.slight, TierOf(clarity),
+                                     clarity.steps,   -std::ssize(cluster.loops)};
   }
   std::ranges::stable_sort(reported, {}, [&](const Cluster& cluster) { return ranks.at(cluster.cycles.front()); });
   findings.clusters = std::move(clusters);

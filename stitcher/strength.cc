@@ -10,8 +10,6 @@ namespace {
 
 using model::Checks;
 
-constexpr double kLeastGain = 1e-3;
-
 // An error, a time-out or a limit, and not a mere flag or role.
 bool IsFailure(const model::Catalogue& catalogue, const model::Fault& fault) {
   if (!model::HasOutcomes(fault.kind)) return model::IsError(fault.kind);
@@ -41,7 +39,7 @@ bool IsTooWeak(const model::Catalogue& catalogue, const std::vector<model::Edge>
   }
   if (!has_work || (fails && !waits)) return false;
   // A call is not timed. Its gain counts all the time between two calls, which shows no strength.
-  return gain.high < kLeastGain || (has_call && !fails);
+  return gain.high < kLeastGain || has_call;
 }
 
 }  // namespace csnake::stitcher

@@ -12,6 +12,8 @@
 
 namespace csnake::stitcher {
 
+inline constexpr double kLeastGain = 1e-3;
+
 // `cycle` is indices into the edges.
 bool IsTooWeak(const model::Catalogue& catalogue, const std::vector<model::Edge>& edges,
                const std::vector<size_t>& cycle);

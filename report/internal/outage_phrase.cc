@@ -5,6 +5,7 @@
 #include <cstddef>
 
 #include "model/activity.h"
+#include "model/asynchronous.h"
 #include "model/process_name.h"
 #include "model/work.h"
 #include "report/internal/activity_phrase.h"
@@ -64,6 +65,7 @@ Condition ConditionOf(const model::Catalogue& catalogue, const model::Fault& fau
   condition.function = Code(step.who);
   condition.source = site != nullptr && !site->text.empty() ? Code(site->text, kWholeSource) : "a line";
   if (model::HasOutcomes(fault.kind)) condition.source += fault.value != 0 ? " is true" : " is false";
+  if (site != nullptr && model::IsTimer(*site) && fault.value != 0) condition.source = Words(site->text);
   if (fault.kind == model::Kind::kLibraryError) condition.source += " fails";
   return condition;
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/activity.h"
+#include "model/asynchronous.h"
 #include "model/work.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
@@ -69,6 +70,8 @@ std::string Does(const model::Fault& fault, const model::Site* site) {
     case model::Kind::kLibraryError:
       return fmt::format("gets an error from {}", CalledIn(text).empty() ? "a library" : Code(CalledIn(text)));
     default:
+      if (site && model::IsTimer(*site)) return fault.value ? "runs as its timer expires" : "has its timer set";
+      if (site && model::IsGivenError(*site)) return fault.value ? "is given an error" : "is given no error";
       return fmt::format("finds {} {}", text.empty() ? "a condition" : Code(text), fault.value ? "true" : "false");
   }
 }

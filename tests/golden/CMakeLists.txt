@@ -119,7 +119,7 @@ list(APPEND cases
     cases/bounds.c cases/bounds_flags.c cases/knock_out_forms.cc cases/knock_out_polls.cc cases/knock_out_sockets.c cases/knock_out_waits.c
     cases/knock_out_waits.cc cases/pacing.cc cases/margins.c cases/margins.cc cases/roles_elsewhere.cc)
 # Timers, errors that a handler is given, and interfaces that others implement.
-list(APPEND cases cases/async_asio.cc cases/async_libuv.c cases/async_own.cc cases/interface_calls.cc)
+list(APPEND cases cases/async_asio.cc cases/async_libuv.c cases/async_own.cc cases/async_states.c cases/interface_calls.cc)
 foreach(case IN LISTS cases)
   get_filename_component(name ${case} NAME)
   string(REGEX REPLACE "[^a-zA-Z0-9]" "_" parameter ${name})

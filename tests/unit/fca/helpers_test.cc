@@ -9,7 +9,7 @@ constexpr model::SiteId kLoop{7};
 
 WorkloadTests Loop(double seconds, uint64_t callers) {
   WorkloadTests tests;
-  tests.seconds.push_back({kLoop, {seconds, seconds, seconds}});
+  tests.seconds.push_back({kLoop, {0, seconds, seconds}});
   for (uint64_t caller = 1; caller <= callers; ++caller)
     tests.tables.units.push_back({{kLoop, model::Kind::kDelay, 0}, {model::FunctionId{caller}}});
   return tests;
