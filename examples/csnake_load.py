@@ -7,8 +7,8 @@ Each second it prints a line like this one, and needs no CSnake for that:
 
     answered/s: 98 offered/s: 100 sent/s: 104 repeated/s: 4 failed/s: 2 p50: 1.1ms p99: 240.0ms
 
-Requests are due by the clock, and wait for a free client. One that has waited for longer than the time-out fails without
-being sent, so the load keeps no endless backlog of its own. The latency counts from when a request was first due.
+Requests are due by the clock, and wait for a free client. One that has waited for longer than the time-out fails
+without being sent, so the load keeps no endless backlog. The latency counts from when a request was first due.
 """
 import argparse
 import heapq

@@ -3,7 +3,7 @@ import math
 import os
 from typing import Any
 
-import psycopg2  # type: ignore
+import psycopg2
 from csnake_load import Load
 
 load = Load()

@@ -240,7 +240,7 @@ test('a decision has its history', () => withPage(async (page) => {
 test('text from the program never becomes markup', () => {
   const evil = `</script><img src=x onerror="globalThis.hacked=1"><script>globalThis.hacked=1</script>`;
   const soiled = JSON.parse(JSON.stringify(story()), (key, value) =>
-    (['function', 'text', 'reason', 'condition', 'output', 'workload', 'project', 'explanation', 'title', 'symptom', 'round', 'words', 'note'].includes(key) && typeof value === 'string' ? value + evil : key === 'lines' ? value.map((line) => line + evil) : value));
+    (['function', 'text', 'reason', 'condition', 'output', 'workload', 'project', 'explanation', 'title', 'symptom', 'round', 'words', 'note', 'log'].includes(key) && typeof value === 'string' ? value + evil : key === 'lines' ? value.map((line) => (typeof line === 'string' ? line + evil : line)) : value));
   return withPage(async (page) => {
     for (const path of Object.keys(screens)) {
       await visit(page, path);

@@ -14,6 +14,7 @@
 #include "campaign/possible.h"
 #include "runner/repro.h"
 #include "runner/session.h"
+#include "runner/soak_network.h"
 #include "store/binary_catalogue.h"
 
 namespace csnake::campaign {
@@ -251,7 +252,8 @@ TEST_F(TestCampaignTest, AHangingTestIsExcludedAfterOneRun) {
   ASSERT_TRUE(summary) << summary.error().message;
   EXPECT_TRUE(ExcludedBecause("Suite.Hang").starts_with("too slow"));
   const auto log = Log();
-  EXPECT_EQ(std::ranges::count(log, "Suite.Hang hook - -"), 1);
+  // It has one on each network, since it may be waiting for a service of the machine.
+  EXPECT_EQ(std::ranges::count(log, "Suite.Hang hook - -"), runner::NamespaceRefusal().empty() ? 2 : 1);
 }
 
 TEST_F(TestCampaignTest, RunsAreListedBeforeTheProfileIsComplete) {

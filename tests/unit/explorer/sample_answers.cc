@@ -21,6 +21,8 @@ int main() {
   const std::string site = "/api/sites/" + model::ToHex(explorer::kThrow.value);
   for (const char* all : {"overview", "findings", "map", "runs", "trials", "health"}) ask("/api/" + std::string(all));
   for (const json& run : ask("/api/runs")["runs"]) ask("/api/runs/" + run["id"].get<std::string>());
+  const json trials = ask("/api/trials")["trials"];
+  for (const json& trial : trials) ask("/api/trials/" + trial["id"].get<std::string>());
   for (const std::string& one : {"/api/findings/" + std::string(explorer::kFinding),
                                  std::string("/api/findings/c-000000000000"), site, site + "/source?lines=3"})
     ask(one);
