@@ -29,8 +29,11 @@ class Queue {
 static std::atomic<bool> stopping{false};
 static bool Stopping() { return stopping.load(); }
 
+static Queue queue;
+
 int main() {
-  Queue queue;
+  Queue own;  // No other function can ask about it.
+  std::printf("%s\n", own.Full() ? "packed" : "free");  // [negation=1] packed // asks nothing
   queue.Push(1);
   std::printf("%s\n", queue.Full() ? "full" : "room");  // [negation=1] full // asks Queue::Full
   std::printf("%s\n", Stopping() ? "stopping" : "running");  // [negation=1] stopping // asks Stopping
