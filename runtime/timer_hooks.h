@@ -5,6 +5,10 @@
 #ifndef CSNAKE_RUNTIME_TIMER_HOOKS_H_
 #define CSNAKE_RUNTIME_TIMER_HOOKS_H_
 
+#ifndef CSNAKE_RUNTIME_HOOKS_H_
+#include <runtime/hooks.h> /* Only a tool that reads this part alone comes here. */
+#endif
+
 #ifdef __cplusplus
 extern "C" {
 #endif
