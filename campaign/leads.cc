@@ -67,7 +67,8 @@ std::vector<Experiment> Leads(std::span<const Experiment> left, const model::Out
     if (const double worth = WorthOf(one, all, timeouts); worth > 0 && !tried.contains({one.fault, one.workload}))
       ranked.emplace_back(worth / slow.at(one.workload), &one);
   std::ranges::stable_sort(ranked, {}, [](const auto& one) {
-    return std::tuple(-one.first, -one.second->dose.hits, -one.second->dose.delay_ns);
+    const model::Dose& dose = one.second->dose;
+    return std::tuple(-one.first, -dose.hits, -dose.total_ns, dose.delay_ns);
   });
   std::set<Fault> taken;
   std::vector<Experiment> leads;

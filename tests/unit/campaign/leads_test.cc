@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "campaign/doses.h"
 #include "campaign/exclusions.h"
 
 namespace csnake::campaign {
@@ -38,6 +39,25 @@ TEST(Leads, ItsOwnWorkIsSlowedInTheSameTestUntilTheCycleCloses) {
   EXPECT_EQ(LeadsIn(left, outcomes), (std::vector{left[2], left[0]}));
   outcomes.Add(EdgeOf(kCopy, kLate));
   EXPECT_EQ(LeadsIn(left, outcomes), std::vector{left[0]});
+}
+
+TEST(Leads, WorkInAShortTestIsFirstSlowedStepByStepBeyondTheTimeOuts) {
+  constexpr int64_t kTotalNs = 5'000'000'000;
+  model::Site site;
+  site.id = kCopy.site;
+  site.kind = kCopy.kind;
+  runner::WorkloadProfile profile;
+  profile.clock = model::Clock::kSimulated;
+  model::Outcomes outcomes;
+  outcomes.Add(EdgeOf(kLate, kCopy));
+  for (const double iterations : {1, 20}) {
+    profile.sites[site.id].iterations = iterations;
+    std::vector<Experiment> left;
+    for (const model::Dose& dose : DosesFor(site, profile, kTotalNs)) left.push_back({kCopy, dose, "b"});
+    const model::Dose first = LeadsIn(left, outcomes).at(0).dose;
+    EXPECT_EQ(first.total_ns, kTotalNs);
+    EXPECT_EQ(first.delay_ns < kTotalNs, iterations > 1);
+  }
 }
 
 TEST(Exclusions, ExcludedCodeIsNoEffectAndHoldsNothingUp) {
