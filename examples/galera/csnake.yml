@@ -1,5 +1,6 @@
 # MariaDB Galera with three nodes, with its default time-outs.
 version: 1
+gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: cluster
     env: {PATH: "/usr/sbin:/usr/bin:/bin"}  # To test your own build, put its folder first.
@@ -22,3 +23,4 @@ soaks:
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
     timeouts: {stop: 30s}
+    auto_events: [pause, restart, kill, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.

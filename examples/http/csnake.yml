@@ -1,5 +1,6 @@
 # Three HTTP servers, and clients that take the next one after an error.
 version: 1
+gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: service
     servers:
@@ -13,3 +14,4 @@ soaks:
     rate: 10
     health: "answered/s: {number}"
     signals: [{name: p99, line: "p99: {number}ms", at_most: 1000}]
+    auto_events: [pause, restart, kill, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.

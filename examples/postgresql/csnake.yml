@@ -1,5 +1,6 @@
 # PostgreSQL with a streaming standby, with its default settings.
 version: 1
+gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: standby
     env: {PATH: "/usr/lib/postgresql/17/bin:/usr/lib/postgresql/16/bin:/usr/lib/postgresql/15/bin:/usr/bin:/bin"}  # To test your own build, put its folder first.
@@ -20,3 +21,4 @@ soaks:
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
+    auto_events: [pause, restart, join, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.

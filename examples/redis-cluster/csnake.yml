@@ -1,5 +1,6 @@
 # Redis Cluster with three primaries and three replicas, with its default time-outs.
 version: 1
+gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: cluster
     env: {PATH: "/usr/sbin:/usr/bin:/bin"}  # To test your own build, put its folder first.
@@ -15,3 +16,4 @@ soaks:
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
     warmup: 10s
+    auto_events: [pause, restart, kill, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.

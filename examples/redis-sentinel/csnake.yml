@@ -1,5 +1,6 @@
 # Three Redis servers and three sentinels, with their default time-outs.
 version: 1
+gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: cluster
     env: {PATH: "/usr/bin:/bin", SENTINELS: "{all:s:,:{port}}"}  # To test your own build, put its folder first.
@@ -23,3 +24,4 @@ soaks:
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
+    auto_events: [pause, restart, kill, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.

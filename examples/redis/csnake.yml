@@ -1,5 +1,6 @@
 # Redis with a replica, with its default settings.
 version: 1
+gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: replicated
     env: {PATH: "/usr/sbin:/usr/bin:/bin"}  # To test your own build, put its folder first.
@@ -16,3 +17,4 @@ soaks:
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     warmup: 6s
+    auto_events: [pause, restart, join, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.

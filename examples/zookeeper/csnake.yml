@@ -1,5 +1,6 @@
 # ZooKeeper with three members, with the time-outs of its sample configuration.
 version: 1
+gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: cluster
     env: {CLASSPATH: "/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar"}  # To test your own build, name its jars.
@@ -16,3 +17,4 @@ soaks:
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
     warmup: 10s
+    auto_events: [pause, restart, kill, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.
