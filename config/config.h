@@ -95,6 +95,7 @@ struct Server {
   std::vector<std::vector<std::string>> replace = {};
   // Commands before `setup` whose result later systems get as a copy.
   std::vector<std::vector<std::string>> setup_once = {};
+  std::vector<std::string> templates = {};  // From which `files` were read, as csnake.yml names them.
 
   bool operator==(const Server&) const = default;
 };

@@ -15,7 +15,8 @@ namespace fs = std::filesystem;
 constexpr std::array<std::string_view, 1> kKeys = {"template"};
 constexpr uintmax_t kTemplateMax = 1 << 20;
 
-std::string ReadTemplate(const Config& config, Entry& server, const input::Node& node, bool& executable) {
+void ReadTemplate(const Config& config, Entry& outer, const input::Node& node, const std::string& file,
+                  Server& server) {
   Entry entry(config, node, "servers: files", kKeys);
   std::string name;
   entry.Text("template", name);
@@ -30,9 +31,11 @@ std::string ReadTemplate(const Config& config, Entry& server, const input::Node&
     entry.Complain("template", path.string() + " is no file of at most 1 MiB that can be read");
   else
     text << in.rdbuf();
-  executable = in.is_open() && (fs::status(path, error).permissions() & fs::perms::owner_exec) != fs::perms::none;
-  server.Take(entry);
-  return std::move(text).str();
+  if (in.is_open() && (fs::status(path, error).permissions() & fs::perms::owner_exec) != fs::perms::none)
+    server.executable.push_back(file);
+  server.files[file] = std::move(text).str();
+  server.templates.push_back(name);
+  outer.Take(entry);
 }
 
 }  // namespace
@@ -45,9 +48,10 @@ void ReadFiles(const Config& config, Entry& entry, Server& server) {
                             "files: \"" + input::Excerpt(name) + "\" is no path of a file within the server's {dir}");
     if (!node.IsScalar() && !node.IsMap())
       return entry.Complain(node, "files: " + input::Excerpt(name) + ": expected the file's text, or {template: PATH}");
-    bool executable = false;
-    server.files[path.string()] = node.IsMap() ? ReadTemplate(config, entry, node, executable) : node.Scalar();
-    if (executable) server.executable.push_back(path.string());
+    if (node.IsMap())
+      ReadTemplate(config, entry, node, path.string(), server);
+    else
+      server.files[path.string()] = node.Scalar();
     if (!entry.End()) return;
   }
 }

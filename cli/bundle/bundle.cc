@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <regex>
 #include <set>
 #include <sstream>
 
@@ -133,10 +132,10 @@ class Bundle {
 
   // No trial opens a template, so the stored inputs lack them. The script has their texts itself.
   void AddConfiguration() {
-    static const std::regex kTemplate(R"(template:\s{1,20}["']?([\w./-]{1,200}))");
-    const std::string text = impact::TextOf(config_.file);
-    Add("files/csnake.yml", text);
-    for (std::sregex_iterator it(text.begin(), text.end(), kTemplate), end; it != end; ++it) AddText(it->str(1));
+    Add("files/csnake.yml", impact::TextOf(config_.file));
+    for (const config::Soak& soak : config_.soaks)
+      for (const config::Server& server : soak.servers)
+        for (const std::string& name : server.templates) AddText(name);
   }
 
   const config::Config& config_;

@@ -18,14 +18,14 @@ while True:
         except OSError:
             pass
 END
-echo -n 'rate {rate}' >greeting.in
+echo -n 'rate {rate}' >'a greeting.in'
 cat >csnake.yml <<'END'
 version: 1
 soaks:
   - name: storm
     servers:
       - name: web-1
-        files: {greeting: {template: greeting.in}}
+        files: {greeting: {template: a greeting.in}}
         run: [/usr/bin/python3, server.py, "{port:web}", "{dir}/greeting", "it's $(text) `too`"]
         ready: {log: rate}
     run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "30", --timeout, "0.5", --retries, "4", --backoff, "0", "{port:web}"]
@@ -48,7 +48,7 @@ expect 0 "./repro.sh" csnake repro "$id" --bundle "$work/bug report"
 expect 2 "no empty folder" csnake repro "$id" --bundle "$work/bug report"
 cd "$work/bug report"
 rm -r "$work/p"
-ls finding.svg logs/{outage,control}/web-1.log files/{csnake.yml,greeting.in}
+ls finding.svg logs/{outage,control}/web-1.log files/{csnake.yml,'a greeting.in'}
 grep -q "python3" README.md || die "no version is named: $(<README.md)"
 port=$(/usr/bin/python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])')
 env -i PATH=/usr/bin:/bin TMPDIR="$work" PORT="$port" WATCH=8 ./repro.sh >said
