@@ -192,7 +192,7 @@ class DoctorCommand final : public Command {
     const auto config = LoadConfig(globals, std::move(flags));
     if (config && config->tests.empty() && config->programs.empty() && !config->soaks.empty())
       for (Check& check : checks)
-        if (!check.good) check = {check.name, true, "not installed; only a build with hooks needs it"};
+        if (!check.good) check = {check.name, true, "only a build with hooks needs it: " + check.detail};
     checks.push_back({"csnake.yml", config.has_value(), config ? config->file : config.error().message});
     std::vector<const config::Soak*> startable;
     if (config) CheckProject(*config, checks, startable);

@@ -108,7 +108,8 @@ std::vector<model::Confirmation> Ranked(std::vector<model::Confirmation> outages
 }
 
 std::string CountsOf(const soak::Report& report) {
-  std::string text = fmt::format("{} trials made in {:.1f} minutes; {} left as configured", report.made,
+  std::string text = fmt::format("{} made in {:.1f} minutes; {} left as configured",
+                                 report::Counted(static_cast<size_t>(report.made), "trial"),
                                  static_cast<double>(report.elapsed_ns) / 60e9, report.left);
   if (report.left_conditional > 0) text += fmt::format(", and {} under stress settings", report.left_conditional);
   if (const auto refuted = static_cast<size_t>(report.conclusions.refuted); refuted > 0)

@@ -126,6 +126,7 @@ Result<void> Session::WriteListed() {
     if (workload.excluded == kCutOff) cut_before_.insert(workload.name);
     if (workload.excluded != kNotRunYet) folders_.insert(workload.directory);
   }
+  const bool isolates = WhyOneNetwork(config_, options_).empty();
   std::vector<store::Workload> listed;
   for (Target& target : project_.targets) {
     store::Workload& workload = listed.emplace_back(target.workload);
@@ -135,7 +136,7 @@ Result<void> Session::WriteListed() {
     const auto has_run = campaign_.HasRun({.workload = workload.name, .repeat = 0});
     if (!has_run) return std::unexpected(has_run.error());
     // All runs of a test have the same network.
-    const bool own = *has_run ? same && HasOwnNetwork(*before->second) : WhyOneNetwork(config_, options_).empty();
+    const bool own = *has_run ? same && HasOwnNetwork(*before->second) : isolates;
     SetOwnNetwork(workload, own);
     SetOwnNetwork(target.workload, own);
     if (workload.excluded.starts_with(kMisbehaves)) misbehaving_[workload.name] = workload.excluded;
