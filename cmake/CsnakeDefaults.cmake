@@ -1,5 +1,6 @@
 # What every target of ours shares, and csnake_library(), which declares a room.
 include(GNUInstallDirs)
+include(CsnakeBatches)
 include(CsnakePrecompiledHeaders)
 
 set(CMAKE_CXX_STANDARD 23)

@@ -2,7 +2,7 @@
 #
 # Parsing the standard library, fmt, JSON, CLI11, GoogleTest or Clang's AST is a third to a half of each file's compile
 # time. All targets of a set share one precompiled header. The sets have no header of ours, so an edit never rebuilds them.
-option(CSNAKE_PCH "Precompile the headers of third parties (needs Clang; ./dev does it)" OFF)
+option(CSNAKE_PCH "Precompile the headers of third parties (only with Clang; ./dev does it)" OFF)
 # By default CMake also passes the header's source by its absolute path, which would keep clones from sharing ccache.
 set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
 
@@ -39,7 +39,7 @@ endfunction()
 
 # Further arguments are folders in which the set's headers are found.
 function(csnake_precompile target set)
-  if(NOT CSNAKE_PCH)
+  if(NOT CSNAKE_PCH OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     return()
   endif()
   if(NOT TARGET csnake_pch_${set})

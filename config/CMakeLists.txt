@@ -7,3 +7,4 @@ csnake_library(config SOURCES commands.cc config.cc entry.cc glob.cc library.cc 
                tests.cc units.cc PUBLIC csnake::model csnake::disturb PRIVATE csnake::input)
 target_sources(csnake_config PRIVATE asked.cc automatic_events.cc events.cc victims.cc)
 target_sources(csnake_config PRIVATE health.cc load_tools.cc members.cc processors.cc scales.cc server_files.cc signals.cc timeouts.cc)
+csnake_batch(csnake_config 4 servers.cc signals.cc soaks.cc tests.cc timeouts.cc members.cc)

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path, PurePath
 
-from cache import key_of, scan, unit_of
+from cache import Entry, key_of, scan, unit_of
 from new_files import LintError
 
 HERE = Path(__file__).resolve().parent
@@ -57,15 +57,26 @@ def tool(name: str | Path) -> str:
     raise LintError(f"{name} is not installed; ./dev lint installs it")
 
 
-def without_precompiled_headers(build: Path) -> Path:
-    """Returns the folder of a copy of the compilation database. A precompiled header would hide a missing #include."""
+def members_of(root: Path, entry: Entry) -> list[Entry]:
+    """Gives each file of a batch (cmake/CsnakeBatches.cmake) the command that would compile it alone."""
+    batch = unit_of(entry)
+    if not batch.name.endswith(".batch.cc"):
+        return [entry]
+    return [{**entry, "file": str(root / name),
+             "command": entry["command"].replace(str(batch), str(root / name)).replace(batch.name, in_room)}
+            for name, in_room in re.findall(r'^#include "([^/]*/(.*))"', batch.read_text(), re.M)]
+
+
+def each_file_alone(root: Path, build: Path) -> Path:
+    """Returns the folder of a compilation database in which no batch or precompiled header hides a missing #include."""
     database = build / "compile_commands.json"
     if not database.exists():
         raise LintError(f"{database} does not exist; ./dev build writes it")
     folder = build / "lint"
     folder.mkdir(exist_ok=True)
     with tempfile.NamedTemporaryFile("w", dir=folder, delete=False) as copy:  # Another lint may read the last one.
-        copy.write(re.sub(r"-Xclang -include-pch -Xclang .*?\.pch\S* ", "", database.read_text()))
+        entries = json.loads(re.sub(r"-Xclang -include-pch -Xclang .*?\.pch\S* ", "", database.read_text()))
+        json.dump([member for entry in entries for member in members_of(root, entry)], copy)
     Path(copy.name).replace(folder / database.name)
     return folder
 
@@ -84,7 +95,7 @@ def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
     included = {name for path in units for name in re.findall(r'^#include "(.*)"', (root / path).read_text(), re.M)}
     units += [path for path in headers if path not in included]
     units.sort(key=lambda unit: -(root / unit).stat().st_size)
-    database = without_precompiled_headers(build)
+    database = each_file_alone(root, build)
     program = tool("clang-tidy-19")
     reported = "(^|/)(" + "|".join(re.escape(path) for path in headers or ["no header"]) + ")$"
     options = ["--quiet", "-p", str(database)]

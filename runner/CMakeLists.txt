@@ -30,3 +30,4 @@ elseif(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")  # It would turn vfork into 
 endif()
 install(TARGETS csnake-supervisor RUNTIME)
 add_dependencies(csnake_runner csnake-relay csnake-supervisor csnake_activity csnake_clocks csnake_simulated)
+csnake_batch(csnake_runner 8 health_readers.cc soak.cc)

@@ -12,3 +12,5 @@ csnake_library(soak SOURCES margin_summary.cc obstacles.cc session.cc stored.cc 
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE judge/device_knee.cc run/relaying.cc search/events.cc tolerance.cc untried.cc
                                    run/spare.cc search/recoveries.cc)
+csnake_batch(csnake_soak 6 judge/borne.cc judge/describe.cc judge/device_knee.cc judge/effort.cc judge/judge.cc judge/margins.cc
+  judge/measures.cc judge/sources.cc)

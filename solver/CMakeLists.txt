@@ -4,3 +4,4 @@ csnake_library(solver
           internal/literals.cc internal/situations.cc z3/session.cc
   PUBLIC csnake::model
   PRIVATE PkgConfig::Z3)
+csnake_batch(csnake_solver 2)

@@ -4,3 +4,4 @@ csnake_library(stitcher
           internal/link_graph.cc internal/paths.cc internal/search.cc single_run.cc strength.cc verdict.cc
   PUBLIC csnake::model csnake::solver
   PRIVATE Boost::headers)
+csnake_batch(csnake_stitcher 2 join.cc)

@@ -17,3 +17,4 @@ target_sources(csnake_store PRIVATE usual.cc internal/cache_file.cc internal/run
 # Records for the verdict.
 target_sources(csnake_store PRIVATE retries.cc sweeps.cc unexplained.cc)
 target_sources(csnake_store PRIVATE libtool.cc program_outline.cc)
+csnake_batch(csnake_store 6)

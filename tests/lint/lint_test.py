@@ -87,6 +87,16 @@ class Lint(unittest.TestCase):
         self.compile_as("")
         self.assertIn("1 call(s) of checkers made, 0 known", self.lint(0, "lib/a.cc"))
 
+    def test_a_file_of_a_batch_is_checked_with_its_flags(self):
+        self.cached_unit()
+        self.compile_as("-DWHOLE")
+        self.write("build/one.batch.cc", '#include "lib/a.cc"\n')
+        database = self.root / "build/release/compile_commands.json"
+        database.write_text(database.read_text().replace("lib/a.cc", "build/one.batch.cc"))
+        self.assertIn("a.cc:5", self.lint(1, "lib/a.cc"))
+        database.write_text(database.read_text().replace("-DWHOLE", ""))
+        self.assertIn("0 call(s) of checkers made, 1 known", self.lint(0, "lib/a.cc"))
+
     def test_a_pass_is_known_in_another_clone(self):
         self.cached_unit()
         other = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve() / "clone"

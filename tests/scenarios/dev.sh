@@ -82,6 +82,12 @@ mkdir build/soak
 ./dev install --soak "$work/soak" >said
 called '^cmake --install build/soak'
 not_called 'llvm-19-dev|libclang|chromium'
+rm "$CALLS" "$CALLS.installed"
+mkdir build/soak-gcc
+stand_in ../stand-ins/clang++-19 <<<'exit 127'
+./dev install --soak "$work/soak" >said
+called '^cmake --install build/soak-gcc'
+not_called '^apt-get .*(llvm|clang|lld)'
 
 # The stages of the tests, their order, and the count over all of them.
 stand_in ../stand-ins/git <<'END'
