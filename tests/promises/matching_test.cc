@@ -14,6 +14,8 @@
 #include "gate/guard.h"
 #include "gate/update.h"
 #include "gate/verdict.h"
+#include "runner/test_network.h"
+#include "store/unexplained.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::gate {
@@ -37,6 +39,18 @@ Finding About(const Judgement& judgement, const std::string& id) {
   if (found != judgement.findings.end()) return *found;
   ADD_FAILURE() << id << " is missing from\n" << ToText(judgement);
   return {};
+}
+
+TEST(AfterARebuild, TheScenarioAndTheNetworkOfATestAreKept) {
+  const support::Scratch folder;
+  const std::string unpack = "tar -xzf '" CSNAKE_STORED "/rebuilt.tar.gz' -C '" + folder.path().string() + "'";
+  ASSERT_EQ(std::system(unpack.c_str()), 0);
+  const auto campaign = store::Campaign::Open(folder.path(), store::OpenMode::kRead);
+  ASSERT_TRUE(campaign) << campaign.error().message;
+  const model::TrialPlan scenario = store::ReadUnexplained(**campaign).value().at(0);
+  EXPECT_EQ(scenario.setup.name, "mirrored");
+  EXPECT_TRUE(scenario.setup.condition.slowed);
+  EXPECT_TRUE(runner::HasOwnNetwork((*campaign)->ReadWorkloads().value().at(0)));
 }
 
 class MatchingTest : public testing::Test {
