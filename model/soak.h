@@ -165,6 +165,7 @@ struct Borne {
   Bound bound = Bound::kSystem;  // Without a rising cost: kNone, or kMachine when all processors were busy.
   double processors = 0;         // That the system took.
   double rate_today = 0;         // The soak's own `rate`; 0: it has none.
+  double reports = 0;            // Of health, in a second. It is 0 in the trials of releases that did not count them.
 
   bool operator==(const Borne&) const = default;
 };

@@ -78,6 +78,7 @@ void PutHeadroom(const model::Trial& trial, schema::Trial& out) {
   borne.set_bound(static_cast<uint32_t>(trial.borne->bound));
   borne.set_processors(trial.borne->processors);
   borne.set_rate_today(trial.borne->rate_today);
+  borne.set_reports(trial.borne->reports);
 }
 
 bool TakeHeadroom(const schema::Trial& stored, model::Trial& out) {
@@ -92,8 +93,8 @@ bool TakeHeadroom(const schema::Trial& stored, model::Trial& out) {
   if (!stored.has_borne()) return true;
   const schema::Borne& borne = stored.borne();
   if (borne.bound() > static_cast<uint32_t>(model::Bound::kNone)) return false;
-  out.borne = {borne.load(),       borne.cost_ns(),   borne.today_ns(), static_cast<model::Bound>(borne.bound()),
-               borne.processors(), borne.rate_today()};
+  out.borne = {borne.load(),       borne.cost_ns(),    borne.today_ns(), static_cast<model::Bound>(borne.bound()),
+               borne.processors(), borne.rate_today(), borne.reports()};
   return true;
 }
 

@@ -136,6 +136,7 @@ model::Borne BorneOf(const Measures& measures) {
   double busy = 0;
   for (const model::TrialLook& look : std::span(record.looks).first(span.end)) {
     borne.processors += static_cast<double>(look.cpu_ns) / static_cast<double>(measures.Length(span));
+    borne.reports += look.reports / measures.Seconds(span);
     busy += static_cast<double>(look.machine_busy_ns) / static_cast<double>(measures.Length(span));
   }
   if (busy > kStarvedBusy * record.processors) borne.bound = Bound::kMachine;

@@ -41,6 +41,12 @@ bool CatchesUpAt(const Table& table, double load, double usual) {
   return has_level;
 }
 
+// A load that reports after so many rounds of its own, and not by the clock, prints the full rate however late it is.
+bool ReportsLate(const model::Borne& probe, const model::Borne& base) {
+  constexpr double kLate = 1.5;  // A probe has few reports, so one more or less means nothing.
+  return probe.reports > 0 && kLate * probe.reports < base.reports;
+}
+
 // Absent: the soak carries the rate of `probe`. `half` is the health at half of the configured rate.
 std::optional<Bound> BoundOf(const Table& table, const Trial& probe, const model::Borne& base, double half) {
   const double factor = static_cast<double>(probe.setup.condition.rate) / base.rate_today;
@@ -48,7 +54,7 @@ std::optional<Bound> BoundOf(const Table& table, const Trial& probe, const model
   // Requests may come at random, so the lower of two samples tells what to expect.
   const double expected = follows ? factor * std::min(base.load, 2 * half) : base.load;
   const bool runs = probe.outcome == model::Outcome::kRecovered && probe.borne;
-  if (runs && probe.borne->load >= kKeepsUp * expected) return std::nullopt;
+  if (runs && probe.borne->load >= kKeepsUp * expected && !ReportsLate(*probe.borne, base)) return std::nullopt;
   if (probe.borne && probe.borne->bound == Bound::kMachine) return Bound::kMachine;
   if (!runs || !follows || WasOffered(probe, factor)) return Bound::kSystem;
   // In simulated time the servers and the load share one core.

@@ -337,6 +337,14 @@ TEST(VulnerableState, ALoadToolThatGivesUpFirstIsNotTakenForTheSystemsCapacity) 
   EXPECT_NEAR(static_cast<double>(capacity.rate), 300, 50);
 }
 
+TEST(VulnerableState, ALoadThatPrintsItsFullRateTooSeldomDoesNotCarryIt) {
+  auto trials = Simulation({.requests = 50, .served = 5000, .counts_reports = true}).Search({.conditions = {"rate"}});
+  EXPECT_GT(CapacityOf(Table(Simulation::Setup(), trials)).rate, 3000);
+  for (Trial& trial : trials)
+    if (trial.borne && trial.setup.condition.rate > 200) trial.borne->reports /= 4;
+  EXPECT_EQ(CapacityOf(Table(Simulation::Setup(), trials)).rate, 200);
+}
+
 TEST(VulnerableState, AFullCoreInSimulatedTimeIsNotBlamedOnTheLoadTool) {
   auto trials = Simulation({.requests = 50, .served = 5000, .tool_most = 300}).Search({.conditions = {"rate"}});
   for (Trial& trial : trials) {
