@@ -32,12 +32,8 @@ std::vector<model::Dose> DosesFor(const model::Site& site, const runner::Workloa
   const int64_t total_ns =
       std::min(max_total_ns, std::max({2 * profile.body_ns, kTotalMinNs, kIterationsMin * delay_ns}));
   std::vector<model::Dose> doses = {{.delay_ns = delay_ns, .total_ns = total_ns}};
-  if (profile.clock != model::Clock::kSimulated || max_total_ns <= total_ns) return doses;
-  // Many slow steps outlast a deadline for the whole work, as more data would. A stall also outlasts one for each step.
-  const auto seen = profile.sites.find(site.id);
-  if (seen != profile.sites.end() && seen->second.iterations >= kIterationsMin && kDelayMaxNs < max_total_ns)
-    doses.push_back({.delay_ns = kDelayMaxNs, .total_ns = max_total_ns});
-  doses.push_back({.delay_ns = max_total_ns, .total_ns = max_total_ns});
+  if (profile.clock == model::Clock::kSimulated && max_total_ns > total_ns)
+    doses.push_back({.delay_ns = max_total_ns, .total_ns = max_total_ns});
   return doses;
 }
 

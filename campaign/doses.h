@@ -14,8 +14,7 @@ namespace csnake::campaign {
 // as in an outage, unless the test comes by only once: one retry more does not show among a hundred. Delays, with B the
 // median length of the body: per iteration B/4, from 20 to 300 ms, so that a test of any length notices; in all 2 B, at
 // least 300 ms, since time-outs do not get shorter with the test, and four iterations' worth; at most `max_total_ns`,
-// so that no run lasts for ever. In simulated time also all of `max_total_ns`, which outlasts shipped time-outs: in
-// steps of 300 ms where the loop has a few iterations, and as one stall.
+// so that no run lasts for ever. In simulated time also one stall of `max_total_ns`, which outlasts shipped time-outs.
 std::vector<model::Dose> DosesFor(const model::Site& site, const runner::WorkloadProfile& profile,
                                   int64_t max_total_ns);
 

@@ -9,17 +9,21 @@ namespace {
 using model::Experiment;
 using model::Fault;
 
-// The worth of a lead is 1 when nothing else has shown its half, and in the same test.
+// The worth of a lead is 1 when nothing else has shown its half, and its test has had either end as an effect.
 constexpr double kInOtherTest = 0.3;
 constexpr double kOfError = 0.3;  // Beside a time-out, which a delay is far more likely to cause.
 constexpr int kTestsEach = 4;     // In which a time-out is forced without a lead.
+
+using Strength = std::pair<int64_t, int64_t>;
+Strength StrengthOf(const model::Dose& dose) { return {dose.hits, dose.delay_ns}; }
 
 // What speaks for injecting one fault.
 struct Halves {
   std::map<Fault, std::set<std::string>> open;  // The faults that cause it and that it has not caused, with the tests.
   std::set<Fault> causes;
   std::set<std::string> reached_in;
-  int tried = 0;
+  std::set<std::string> caused_in;
+  std::map<std::string, Strength> tried;  // The strongest dose in each test.
 };
 
 std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::Outcomes& outcomes,
@@ -28,9 +32,11 @@ std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::
   for (const Experiment& one : left) all[one.fault].reached_in.insert(one.workload);
   for (const auto& [one, effects] : outcomes.rows()) {
     all[one.fault].reached_in.insert(one.workload);
-    ++all[one.fault].tried;
+    Strength& strongest = all[one.fault].tried[one.workload];
+    strongest = std::max(strongest, StrengthOf(one.dose));
     for (const auto& [effect, conclusion] : effects) {
       all[effect].causes.insert(one.fault);
+      all[effect].caused_in.insert(one.workload);
       const bool is_half = model::IsError(effect.kind) ? alarms.contains(effect) && !model::IsError(one.fault.kind)
                                                        : alarms.contains(one.fault);
       if (is_half && !outcomes.EffectsOf(effect).contains(one.fault)) all[effect].open[one.fault].insert(one.workload);
@@ -42,15 +48,18 @@ std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::
 // Work that many faults bring says little about any of them.
 double WorthOf(const Experiment& one, const std::map<Fault, Halves>& all, const std::set<Fault>& timeouts) {
   const Halves& own = all.at(one.fault);
+  // A weaker dose shows no more. Another test may, since each sets its own time-outs.
+  if (const auto made = own.tried.find(one.workload); made != own.tried.end() && made->second >= StrengthOf(one.dose))
+    return 0;
   double worth = 0;
   for (const auto& [cause, tests] : own.open) {
     if (!all.at(cause).reached_in.contains(one.workload)) continue;
-    worth += (tests.contains(one.workload) ? 1 : kInOtherTest) *
+    worth += (tests.contains(one.workload) || all.at(cause).caused_in.contains(one.workload) ? 1 : kInOtherTest) *
              (timeouts.contains(cause) || timeouts.contains(one.fault) ? 1 : kOfError) /
              static_cast<double>(own.causes.size());
   }
-  if (timeouts.contains(one.fault) && own.tried < kTestsEach) worth += 1;
-  return worth / (1 + own.tried);
+  if (timeouts.contains(one.fault) && std::ssize(own.tried) < kTestsEach) worth += 1;
+  return worth / static_cast<double>(1 + own.tried.size());
 }
 
 }  // namespace
@@ -59,16 +68,12 @@ std::vector<Experiment> Leads(std::span<const Experiment> left, const model::Out
                               const std::set<Fault>& alarms, const std::set<Fault>& timeouts,
                               const std::map<std::string, double>& slow) {
   const std::map<Fault, Halves> all = HalvesOf(left, outcomes, alarms);
-  std::set<std::pair<Fault, std::string>> tried;  // A single error shows no more than many did.
-  for (const auto& [one, effects] : outcomes.rows())
-    if (one.dose.hits > 1) tried.emplace(one.fault, one.workload);
   std::vector<std::pair<double, const Experiment*>> ranked;
   for (const Experiment& one : left)
-    if (const double worth = WorthOf(one, all, timeouts); worth > 0 && !tried.contains({one.fault, one.workload}))
+    if (const double worth = WorthOf(one, all, timeouts); worth > 0)
       ranked.emplace_back(worth / slow.at(one.workload), &one);
   std::ranges::stable_sort(ranked, {}, [](const auto& one) {
-    const model::Dose& dose = one.second->dose;
-    return std::tuple(-one.first, -dose.hits, -dose.total_ns, dose.delay_ns);
+    return std::tuple(-one.first, -one.second->dose.hits, -one.second->dose.delay_ns);
   });
   std::set<Fault> taken;
   std::vector<Experiment> leads;

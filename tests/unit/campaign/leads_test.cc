@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "campaign/doses.h"
 #include "campaign/exclusions.h"
 
 namespace csnake::campaign {
@@ -41,23 +40,15 @@ TEST(Leads, ItsOwnWorkIsSlowedInTheSameTestUntilTheCycleCloses) {
   EXPECT_EQ(LeadsIn(left, outcomes), std::vector{left[0]});
 }
 
-TEST(Leads, WorkInAShortTestIsFirstSlowedStepByStepBeyondTheTimeOuts) {
-  constexpr int64_t kTotalNs = 5'000'000'000;
-  model::Site site;
-  site.id = kCopy.site;
-  site.kind = kCopy.kind;
-  runner::WorkloadProfile profile;
-  profile.clock = model::Clock::kSimulated;
+TEST(Leads, WhereAStallHasNotFiredTheTimeOutAnotherTestFollows) {
+  constexpr model::Dose kSlow{.delay_ns = 1, .total_ns = 4}, kStall{.delay_ns = 9, .total_ns = 9};
+  const std::vector<Experiment> left = {{kCopy, kSlow, "b"}, {kCopy, kSlow, "a"}, {kCopy, kStall, "a"}};
   model::Outcomes outcomes;
   outcomes.Add(EdgeOf(kLate, kCopy));
-  for (const double iterations : {1, 20}) {
-    profile.sites[site.id].iterations = iterations;
-    std::vector<Experiment> left;
-    for (const model::Dose& dose : DosesFor(site, profile, kTotalNs)) left.push_back({kCopy, dose, "b"});
-    const model::Dose first = LeadsIn(left, outcomes).at(0).dose;
-    EXPECT_EQ(first.total_ns, kTotalNs);
-    EXPECT_EQ(first.delay_ns < kTotalNs, iterations > 1);
-  }
+  outcomes.AddTried({kLate, {}, "a"});
+  EXPECT_EQ(LeadsIn(left, outcomes), std::vector{left[0]});
+  outcomes.AddTried({kCopy, kStall, "b"});
+  EXPECT_EQ(LeadsIn(left, outcomes), std::vector{left[2]});
 }
 
 TEST(Exclusions, ExcludedCodeIsNoEffectAndHoldsNothingUp) {
