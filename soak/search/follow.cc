@@ -350,7 +350,7 @@ class Follower {
     const auto watched_ns = std::ranges::max(outage_.series.stayed, {}, &Trial::watched_ns)->watched_ns;
     if (outage_.condition.slowed && outage_.trigger.length_ns > 0 && !bears_any_cost && !IsWatchedBriefly()) return;
     const Trial* plain = SweepIn(table_.Row({}, outage_.trigger), outage_.trigger.length_ns);
-    if (2 * CatchUpNs(table_, outage_.condition, outage_.trigger) > watched_ns) {
+    if (2 * CatchUpNs(table_, outage_.condition, outage_.trigger) > watched_ns && !OutlastsBacklogWithLess()) {
       outage_.state = State::kRefuted;
     } else if (const auto less = WithLessStress(outage_.clock)) {
       outage_.state = State::kUnconfirmed;
@@ -359,6 +359,20 @@ class Follower {
       outage_.state = State::kUnclear;
       outage_.why = "no trial with less stress has recovered, so it may only have a long backlog";
     }
+  }
+
+  // The hardest case may lie far beyond the edge, where even a backlog would fill the watch. A lower cost tells more.
+  bool OutlastsBacklogWithLess() const {
+    if (!SlowsRecovery(outage_.condition)) return false;
+    for (const auto& [key, row] : table_.Slowing(outage_.condition) | std::views::reverse)
+      for (const Trial* one : row) {
+        if (key.first.cost_ns >= outage_.condition.cost_ns || one->trigger != outage_.trigger ||
+            !one->knocked_out.empty())
+          continue;
+        if (!Stays(*one, table_.Ordinary(outage_.condition))) return false;
+        if (2 * CatchUpNs(table_, key.first, outage_.trigger) <= one->watched_ns) return true;
+      }
+    return false;
   }
 
   // A limit that only cuts work into batches prevents any backlog when it is knocked out, and throws nothing away.

@@ -84,6 +84,11 @@ TEST(CatchingUp, ARecoveryThatIsQuickBelowSomeCostAndEndlessAboveIsAnOutage) {
   EXPECT_EQ(AfterRestart(1000, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }), State::kConfirmed);
 }
 
+TEST(CatchingUp, FarBeyondItsEdgeAnOutageIsToldByALowerCost) {
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return cost_ms < 1.5 ? 20 * cost_ms : 1e9; }), State::kConfirmed);
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 100 * cost_ms; }), State::kRefuted);
+}
+
 TEST(CatchingUp, WorkThatTakesAsLongAsTheWatchAnywayIsNone) {
   EXPECT_EQ(AfterRestart(16'000, [](double cost_ms) { return cost_ms < 5 ? 0 : 16 * cost_ms; }), State::kRefuted);
 }
