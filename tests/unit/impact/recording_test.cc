@@ -1,6 +1,7 @@
 // What runs and trials used is noted, and their results count only until it changes.
 #include "impact/recording.h"
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -111,6 +112,18 @@ TEST_F(RecordingTest, AScriptThatAnotherNamesConcernsAllTests) {
   Read(User::kTests, {"first.sh", "second.sh"});
   Write("first.sh", "false");
   EXPECT_EQ(Kept(), Names{});
+}
+
+TEST_F(RecordingTest, OurOwnOutputIsNoInputThoughSomebodyLooksAtIt) {
+  Write("said", "");
+  const int saved = dup(STDERR_FILENO), file = open(Path("said").c_str(), O_WRONLY | O_CLOEXEC);
+  ASSERT_EQ(dup2(file, STDERR_FILENO), STDERR_FILENO);
+  Read(User::kTests, {"said"});
+  dup2(saved, STDERR_FILENO);
+  close(saved);
+  close(file);
+  Write("said", "4 findings");
+  EXPECT_EQ(Kept(), (Names{"a", "b"}));
 }
 
 TEST_F(RecordingTest, WhatARunWritesIsNoInput) {
