@@ -16,6 +16,7 @@ import itertools
 import math
 import queue
 import random
+import socket
 import sys
 import threading
 import time
@@ -67,6 +68,14 @@ def read_settings() -> argparse.Namespace:
     return settings
 
 
+def is_closed(port: int, timeout: float) -> bool:
+    try:
+        socket.create_connection(("127.0.0.1", port), timeout).close()
+    except OSError as error:
+        return isinstance(error, ConnectionRefusedError)
+    return False
+
+
 class Load:
     """Reads its settings from the command line. Give `timeout` to your driver, because nothing interrupts a request."""
 
@@ -90,7 +99,8 @@ class Load:
         connect(port) returns a connection. A client closes it after an error, and connects to the next port.
         request(connection, number) raises an exception when it fails.
         position(port) tells how far a member has applied the writes. With it the load also prints `stalled: SECONDS`,
-        the longest time for which a member's position has not changed.
+        the longest time for which a member's position has not changed. A member whose port is closed does not count:
+        a `kill` event takes it away for good, and CSnake itself sees one that should run and does not.
         """
         if self._settings.prepare:
             (prepare or sys.exit("--prepare: this load has no `prepare`"))()
@@ -178,6 +188,8 @@ class Load:
                     before, self._moved[port] = now, time.monotonic()
             except Exception as error:
                 self._error = f"position({port}): {error!r}"
+                if is_closed(port, self.timeout):
+                    self._moved[port] = time.monotonic()
             time.sleep(1)
 
     def _report(self) -> None:

@@ -14,4 +14,4 @@ soaks:
     rate: 10
     health: "answered/s: {number}"
     signals: [{name: p99, line: "p99: {number}ms", at_most: 1000}]
-    auto_events: [pause, restart, kill, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.
+    events: [{name: crash m1, crash: m1}, {name: isolate m1, isolate: m1}]  # The gate requires these too.

@@ -24,4 +24,4 @@ soaks:
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
-    auto_events: [pause, restart, kill, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.
+    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}]  # The gate requires these too.

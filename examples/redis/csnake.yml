@@ -17,4 +17,4 @@ soaks:
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
     warmup: 6s
-    auto_events: [pause, restart, join, crash, stop, isolate, cut, reset, stall_disk, spike]  # The gate requires these.
+    events: [{name: crash primary, crash: primary}, {name: isolate primary, isolate: primary}]  # The gate requires these too.

@@ -1,5 +1,6 @@
 """What examples/csnake_load.py counts, with requests that need no server."""
 import re
+import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -34,6 +35,22 @@ def totals(request, until, *flags):
     return sums
 
 
+def keeps_stalling(listens):
+    """Whether `stalled` only rises for a member that tells no position."""
+    with socket.socket() as member:
+        member.bind(("127.0.0.1", 0))
+        if listens:
+            member.listen()
+        code = "import csnake_load; csnake_load.Load().main(int, max, position=lambda port: port / 0)"
+        with subprocess.Popen([sys.executable, "-B", "-c", code, str(member.getsockname()[1])],
+                              cwd=EXAMPLES, stdout=subprocess.PIPE, text=True) as load:
+            reports = (float(line.split()[-1]) for line in load.stdout if "stalled: " in line)
+            fourth = [next(reports) for _ in range(4)][-1]
+            load.kill()
+    return fourth >= 4
+
+
+assert keeps_stalling(listens=True) and not keeps_stalling(listens=False)
 FIRST_FAILS = "if n not in seen: seen.add(n); raise OSError()"
 stuck = totals("time.sleep(1000)", "offered")
 assert stuck == {"answered": 0, "offered": 30, "repeated": 0, "failed": 0}, stuck
