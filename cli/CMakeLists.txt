@@ -37,5 +37,6 @@ target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::cli CLI11::CLI11)
 csnake_precompile(csnake program)
 install(TARGETS csnake RUNTIME)
-csnake_batch(csnake_cli 4 soak_draft.cc unknown_clocks.cc bazel_build.cc)
+# The unhooked_ files call into the program, which the unit tests do not link.
+csnake_batch(csnake_cli 4 bazel_build.cc soak_draft.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc)
 csnake_batch(csnake 4 doctor_soaks.cc)
