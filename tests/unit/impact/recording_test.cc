@@ -117,6 +117,7 @@ TEST_F(RecordingTest, AScriptThatAnotherNamesConcernsAllTests) {
 TEST_F(RecordingTest, OurOwnOutputIsNoInputThoughSomebodyLooksAtIt) {
   Write("said", "");
   const int saved = dup(STDERR_FILENO), file = open(Path("said").c_str(), O_WRONLY | O_CLOEXEC);
+  if (saved < 0 || file < 0) FAIL() << "no descriptor";
   ASSERT_EQ(dup2(file, STDERR_FILENO), STDERR_FILENO);
   Read(User::kTests, {"said"});
   dup2(saved, STDERR_FILENO);
