@@ -69,7 +69,8 @@ TEST_F(ServersTest, UsersFilesAndSignalsAreRead) {
   EXPECT_EQ(soak.servers[0], (Server{.name = "a",
                                      .run = {"db"},
                                      .user = "nobody",
-                                     .files = {{"etc/db.conf", "events { port {port:a}; }"}, {"id", "7"}}}));
+                                     .files = {{"etc/db.conf", "events { port {port:a}; }"}, {"id", "7"}},
+                                     .templates = {"db.in"}}));
   EXPECT_EQ(soak.signals, (std::vector<Signal>{{.name = "lag", .run = {"ask"}, .at_most = 2.5},
                                                {.name = "up", .line = "up {number}", .at_least = -1}}));
 }
