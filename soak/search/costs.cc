@@ -351,11 +351,16 @@ void Costs::Add(const Trial& trial) {
   }
   if (!trial.setup.condition.IsNone() || trial.outcome != Outcome::kRecovered || !trial.trigger.IsFromOutside()) return;
   for (const model::ExtraWork& work : trial.extra) {
-    // It must not take the place of a trigger that the gate of this file counts.
-    if (trial.unasked && !disturb::IsGauge(work.fault.site)) continue;
     std::vector<Feeder>& some = feeders_[work.fault];
-    next_.erase(work.fault);
     const Feeder now{&trial, work};
+    if (!disturb::IsGauge(work.fault.site)) {
+      // An unasked event must not take the place of a trigger that the gate of this file counts. But a long absence may
+      // bring a recovery that none of those does.
+      const auto is_asked_recovery = [](const Feeder& one) { return !one.trial->unasked && one.IsOfRecovery(); };
+      if (trial.unasked && (!now.IsOfRecovery() || std::ranges::any_of(some, is_asked_recovery))) continue;
+      if (is_asked_recovery(now)) std::erase_if(some, [](const Feeder& one) { return one.trial->unasked; });
+    }
+    next_.erase(work.fault);
     some.insert(std::ranges::upper_bound(some, MeritOf(now), std::greater(), MeritOf), now);
     if (some.size() > kFeeders) some.pop_back();
   }

@@ -42,6 +42,14 @@ double PromiseOf(const Distinct& one) {
   return left * (signs >= kAtOnce ? kLikely : 1);
 }
 
+// Whether a chosen finding has work that the healthy soak never does. Only an event's recovery may bring it.
+bool AwaitsRecovery(const Subject& subject, const SweepOptions& options) {
+  return std::ranges::any_of(options.first, [&](const model::Fault& fault) {
+    return fault.kind == model::Kind::kDelay && IsChosen({.fault = fault}, options) &&
+           std::ranges::none_of(subject.survey.reached, [&](const Reached& one) { return one.trigger.fault == fault; });
+  });
+}
+
 }  // namespace
 
 SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
@@ -69,6 +77,11 @@ void SoakSearch::Add(const Trial* trial) {
 
 void SoakSearch::Surveyed(Survey survey) {
   subject_.survey = std::move(survey);
+  if (options_.only && AwaitsRecovery(subject_, options_)) {
+    for (const config::SoakEvent& event : subject_.events) options_.events.insert(event.name);
+    if (Searches())
+      for (const config::SoakEvent& event : subject_.unasked_events) options_.events.insert(event.name);
+  }
   outages_.Forget();
   ChooseFirstLoops();
 }

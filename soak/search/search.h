@@ -15,7 +15,6 @@ namespace csnake::soak {
 
 class SoakSearch {
  public:
-  // `options` must outlive it.
   SoakSearch(Subject subject, const SweepOptions& options);
   void Add(const model::Trial* trial);  // It must outlive the search.
   void Require(model::TrialPlan scenario) { demands_.scenarios.push_back(std::move(scenario)); }
@@ -46,7 +45,7 @@ class SoakSearch {
   bool VariesRate() const;
 
   Subject subject_;
-  const SweepOptions& options_;
+  SweepOptions options_;
   Table table_;
   Outages outages_;
   Costs costs_;

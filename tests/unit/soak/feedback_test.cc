@@ -82,16 +82,18 @@ class Forced : public testing::Test {
 
   model::Catalogue catalogue_ = SimulatedCatalogue();
   std::vector<std::string> conditions_ = {"cost"};
-  SweepOptions options_;
   std::deque<Trial> trials_;
-  SoakSearch search_{{.setup = {}, .conditions = conditions_}, options_};
+  SoakSearch search_{{.setup = {}, .conditions = conditions_}, {}};
 };
 
 TEST_F(Forced, EachTimeOutAndLimitThatAStallCanFireIsForcedOnce) {
   EXPECT_THAT(ToForce(), ElementsAre(kLate, kFull));
   Force(kLate, {}, Outcome::kNotMade);
   EXPECT_THAT(ToForce(), ElementsAre(kFull));
-  options_.as_configured = true;
+  const Subject subject = search_.subject();
+  search_ = SoakSearch(subject, {.as_configured = true});
+  search_.Surveyed(subject.survey);
+  for (const Trial& trial : trials_) search_.Add(&trial);
   search_.Plan(catalogue_);
   EXPECT_THAT(ToForce(), IsEmpty());
 }

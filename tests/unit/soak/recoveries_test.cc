@@ -9,6 +9,7 @@
 #include "model/peers.h"
 #include "soak/judge/judge.h"
 #include "soak/run/jobs.h"
+#include "soak/search/costs.h"
 #include "soak/search/follow.h"
 #include "soak/search/shrink.h"
 
@@ -64,6 +65,22 @@ TEST_F(Recoveries, WhatAServerDoesForAnotherComesFirstAndOutlastsTheTimeOuts) {
   EXPECT_EQ(First().recovery_ns, 192 * kSecond);
   subject_.survey.clock = model::Clock::kReal;
   EXPECT_EQ(First().recovery_ns, 40 * kSecond);
+}
+
+TEST_F(Recoveries, CodeIsSlowedAfterAnUnaskedEventUntilAnAskedOneRunsItToo) {
+  Costs costs;
+  const auto event_after = [&](const std::string& event, bool unasked, double iterations) {
+    Trial trial{.setup = subject_.setup, .trigger = {.event = event}, .outcome = Outcome::kRecovered};
+    trial.extra = {{{{7}, model::Kind::kDelay}, iterations}};
+    trial.unasked = unasked;
+    costs.Add(trials_.emplace_back(trial));
+    std::vector<Wanted> wanted;
+    costs.Want(catalogue_, subject_, table_, {}, {}, wanted);
+    return wanted.at(0).plan.trigger.event;
+  };
+  EXPECT_EQ(event_after("isolate b", true, 2000), "isolate b");
+  EXPECT_EQ(event_after("restart b", false, 200), "restart b");
+  EXPECT_EQ(event_after("stop b", true, 4000), "restart b");
 }
 
 TEST_F(Recoveries, EqualMembersAreSlowedAtOnce) {
