@@ -52,6 +52,18 @@ double FailuresPerSecond(const Trial& trial) {
   return sum;
 }
 
+// At full health an outage is its failures. A long watch may still have a stray one that the outage never had. If
+// another time-out has taken over, the failures are about as many as before.
+bool HasOnlyStrayFailures(const Trial& trial, const Trials& stayed, const Background& ordinary) {
+  const auto is_healthy = [](const Trial& one) { return one.health && one.health->back; };
+  const std::vector<Fault> left = FailuresOf(trial, ordinary);
+  return is_healthy(trial) && !left.empty() && std::ranges::all_of(stayed, [&](const Trial* outage) {
+           const std::vector<Fault> own = FailuresOf(*outage, ordinary);
+           return is_healthy(*outage) && std::ranges::find_first_of(left, own) == left.end() &&
+                  static_cast<size_t>(kLeap) * left.size() <= own.size();
+         });
+}
+
 class Searching {
  public:
   Searching(const model::Catalogue& catalogue, const Series& series, const Trials& trials, model::Clock clock)
@@ -67,7 +79,7 @@ class Searching {
     for (const Suspect& suspect : SuspectsOf(catalogue, series)) suspects_.push_back({suspect});
     const Background ordinary = BackgroundOf(trials);
     for (const Trial* trial : trials)
-      if (trial->trigger == plan_.trigger) Count(*trial, ordinary);
+      if (trial->trigger == plan_.trigger) Count(*trial, series.stayed, ordinary);
     repeats_ = RepeatsAgainstChance();
     for (Tried& suspect : suspects_) suspect.state = StateOf(suspect);
   }
@@ -109,7 +121,7 @@ class Searching {
 
  private:
   // Yes: the outage was prevented.
-  void Count(const Trial& trial, const Background& ordinary) {
+  void Count(const Trial& trial, const Trials& stayed, const Background& ordinary) {
     const bool has_changed = !trial.knocked_out.empty() && !trial.note.starts_with(kNotHeld);
     if (!has_changed && trial.health) ++(trial.health->back ? untouched_.yes : untouched_.no);
     if (trial.role != plan_.role) return;
@@ -120,9 +132,9 @@ class Searching {
         (trial.outcome == model::Outcome::kRecovered ||
          (kLeap * LossOf(*trial.health) <= *loss_ && (extra_ <= 0 || kMoved * ExtraOfSlowed(trial) <= extra_)));
     // Without health the outage is its failures. A stray one, or rates that have moved, leave the trial undecided.
-    const bool is_cured =
-        has_health || (!trial.health && !trial.is_void && trial.outcome == model::Outcome::kUndecided &&
-                       kLeap * kLeap * FailuresPerSecond(trial) < failures_);
+    const bool is_cured = has_health || HasOnlyStrayFailures(trial, stayed, ordinary) ||
+                          (!trial.health && !trial.is_void && trial.outcome == model::Outcome::kUndecided &&
+                           kLeap * kLeap * FailuresPerSecond(trial) < failures_);
     const bool decided = trial.outcome == model::Outcome::kRecovered || trial.outcome == model::Outcome::kStayed ||
                          (is_cured && trial.outcome == model::Outcome::kUndecided);
     // Health under the knock-out says nothing about an outage that has it too.

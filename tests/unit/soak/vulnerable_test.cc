@@ -203,6 +203,36 @@ TEST(VulnerableState, HealthUnderAKnockOutIsNoCureOfAnOutageInGoodHealth) {
   EXPECT_THAT(Found(trials), IsEmpty());
 }
 
+TEST(VulnerableState, AStrayFailureThatTheOutageLacksHidesNoCure) {
+  const auto made = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
+  const auto error = [](uint64_t number) { return Fault{{100 + number}, Kind::kErrorReturn}; };
+  const auto found_if_left = [&](const std::vector<Fault>& left) {
+    std::vector<Trial> trials = made;
+    for (Trial& trial : trials)
+      if (trial.outcome == model::Outcome::kStayed) {
+        trial.failures.insert(trial.failures.end(), {error(1), error(2), error(3)});
+      } else if (trial.role == TrialRole::kKnockOut) {
+        trial.outcome = model::Outcome::kStayed;
+        trial.failures = left;
+      }
+    return Found(trials);
+  };
+  EXPECT_EQ(found_if_left({error(4)}).at(0).prevented_by.at(0).fault.site, kSyncTimeout);
+  EXPECT_THAT(found_if_left({error(1)}), IsEmpty());
+  EXPECT_THAT(found_if_left({error(4), error(5), error(6)}), IsEmpty());
+}
+
+TEST(VulnerableState, AChosenCycleThatRunsOnlyInARecoveryIsReachedByAnEvent) {
+  const SweepOptions aimed{.first = {{kSyncLoop, Kind::kDelay}}, .only = std::set{kSyncLoop, kSyncTimeout}};
+  const auto found = Found(Simulation({.requests = 100, .served = 5000, .copy_keys = 1000})
+                               .Search({.conditions = {"cost"}, .options = aimed}));
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().trigger.event, "pause");
+  EXPECT_EQ(found.front().prevented_by.at(0).fault.site, kSyncTimeout);
+  for (const Trial& trial : Simulation({}).Search({.options = {.first = {kServe}, .only = std::set{kServeLoop}}}))
+    EXPECT_EQ(trial.trigger.event, "");
+}
+
 TEST(VulnerableState, ARecoveryBeginsBeforeItsTimeOutIsKnockedOut) {
   const auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
   const model::TrialPlan plan = model::PlanOf(*std::ranges::find(trials, TrialRole::kKnockOut, &Trial::role));
