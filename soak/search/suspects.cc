@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <tuple>
 
 #include "model/knock_out.h"
 #include "soak/judge/signs.h"
 #include "soak/search/calls.h"
+#include "soak/tuning.h"
 
 namespace csnake::soak {
 namespace {
@@ -70,6 +72,18 @@ std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& ser
   return suspects;
 }
 
+// Where a healthy system never asks a timer, both of its answers are new. The far commoner one means "not yet", and so
+// does the return that it leads to. Their knock-out would fire the time-out, and spoil any group that has them.
+bool MeansNotYet(const Suspect& one, std::span<const Suspect> all, const Trials& stayed) {
+  return one.rank <= Rank::kInNewCode && ChecksTime(one.site->role) &&
+         std::ranges::any_of(all, [&](const Suspect& fires) {
+           return fires.rank == Rank::kInNewCode && ChecksTime(fires.site->role) &&
+                  fires.site->function == one.site->function &&
+                  std::ranges::count(all, fires.site, &Suspect::site) > 1 &&
+                  kLacks * HighestRate(stayed, fires.fault) < HighestRate(stayed, one.fault);
+         });
+}
+
 }  // namespace
 
 bool IsReversed(const Trial& trial, const Fault& fault) {
@@ -82,7 +96,8 @@ std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series&
   const Calls calls(catalogue, series.stayed.front()->rates);
   std::vector<Suspect> suspects;
   std::map<Fault, std::tuple<Rank, bool, bool>> places;
-  for (const Suspect& one : all) {
+  for (Suspect one : all) {
+    if (MeansNotYet(one, all, series.stayed)) one.rank = Rank::kOther;
     const auto any = [&](const auto& test) {
       return std::ranges::any_of(all,
                                  [&](const Suspect& other) { return other.rank == one.rank && test(*other.site); });

@@ -1,0 +1,31 @@
+// Which answer of a timer is the suspect, where a healthy system never asks it.
+#include "soak/search/suspects.h"
+
+#include <gtest/gtest.h>
+
+#include "simulated_system.h"
+
+namespace csnake::soak {
+namespace {
+
+TEST(Suspects, TheCommonAnswerOfANewTimerMeansNotYet) {
+  model::Catalogue catalogue = SimulatedCatalogue();
+  model::Site& timer = catalogue.sites.at(kSyncTimeout);
+  timer.kind = model::Kind::kNegation;
+  const model::Fault yes{timer.id, timer.kind, 1}, no{timer.id, timer.kind, 0};
+  const auto time_outs = [&](double of_yes, double of_no) {
+    model::Trial trial{.setup = {}, .trigger = {}, .persists = {no, yes}};
+    trial.failures = trial.persists;
+    trial.rates = {{yes, of_yes}, {no, of_no}};
+    std::vector<model::Fault> faults;
+    for (const Suspect& one : SuspectsOf(catalogue, {.stayed = {&trial}}))
+      if (one.rank == Rank::kInNewCode) faults.push_back(one.fault);
+    return faults;
+  };
+  EXPECT_EQ(time_outs(1, 100), std::vector{yes});
+  EXPECT_EQ(time_outs(100, 1), std::vector{no});
+  EXPECT_EQ(time_outs(1, 2).size(), 2U);
+}
+
+}  // namespace
+}  // namespace csnake::soak
