@@ -41,12 +41,6 @@ bool CatchesUpAt(const Table& table, double load, double usual) {
   return has_level;
 }
 
-// A load that reports after so many rounds of its own, and not by the clock, prints the full rate however late it is.
-bool ReportsLate(const model::Borne& probe, const model::Borne& base) {
-  constexpr double kLate = 1.5;  // A probe has few reports, so one more or less means nothing.
-  return probe.reports > 0 && kLate * probe.reports < base.reports;
-}
-
 // Absent: the soak carries the rate of `probe`. `half` is the health at half of the configured rate.
 std::optional<Bound> BoundOf(const Table& table, const Trial& probe, const model::Borne& base, double half) {
   const double factor = static_cast<double>(probe.setup.condition.rate) / base.rate_today;
@@ -68,6 +62,11 @@ model::TrialPlan Probe(const Table& table, const Condition& condition) {
 }
 
 }  // namespace
+
+bool ReportsLate(const model::Borne& probe, const model::Borne& base) {
+  constexpr double kLate = 1.5;  // A probe has few reports, so one more or less means nothing.
+  return probe.reports > 0 && kLate * probe.reports < base.reports;
+}
 
 Capacity CapacityOf(const Table& table) {
   const Trials& bases = table.Probes({});

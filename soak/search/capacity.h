@@ -32,4 +32,7 @@ Capacity CapacityOf(const Table& table, const model::Condition& like, int64_t to
 void WantRates(const Subject& subject, const Table& table, std::span<const model::Trigger> triggers,
                std::vector<Wanted>& wanted);
 
+// A load that reports after so many rounds of its own, and not by the clock, prints the full rate however late it is.
+bool ReportsLate(const model::Borne& probe, const model::Borne& base);
+
 }  // namespace csnake::soak

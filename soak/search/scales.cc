@@ -57,7 +57,9 @@ Capacity CapacityOf(const Table& table, const std::string& scale) {
   if (bases.empty() || load(*bases.front()) == 0) return {.today = today};
   // Nothing says whether health follows this scale, so it only must not fall.
   return CapacityOf(table, At(scale, today), today, kMostScale, [&](const Trial& probe) -> std::optional<Bound> {
-    if (load(probe) >= kHealthBack * load(*bases.front())) return std::nullopt;
+    const std::optional<model::Borne>& base = bases.front()->borne;
+    if (base && probe.borne && load(probe) >= kHealthBack * base->load && !ReportsLate(*probe.borne, *base))
+      return std::nullopt;
     return probe.borne && probe.borne->bound == Bound::kMachine ? Bound::kMachine : Bound::kSystem;
   });
 }

@@ -14,6 +14,7 @@
 #include "report/trials.h"
 #include "simulated_system.h"
 #include "soak/search/conclusions.h"
+#include "soak/search/scales.h"
 #include "soak/survival.h"
 #include "soak/tuning.h"
 
@@ -54,6 +55,13 @@ TEST(Scales, ACopyThatOutlastsItsTimeOutIsFoundWithTheSizeFromWhichItDoes) {
   EXPECT_THAT(TableText(trials, "rows", 10'000), HasSubstr("230000, but NOT 320000 after"));
   std::set<std::string> ids;
   for (const Trial& trial : trials) EXPECT_TRUE(ids.insert(report::IdOf(trial)).second);
+}
+
+TEST(Scales, ALoadThatReportsLateDoesNotCarryItsScale) {
+  auto trials = Raise(kRoomy, "rows", 10);
+  for (Trial& trial : trials)
+    if (trial.borne) trial.borne->reports = trial.setup.condition.scales.at("rows") > 40 ? 0.2 : 1;
+  EXPECT_EQ(CapacityOf(Table(Simulation::Setup(), trials), "rows").rate, 40);
 }
 
 TEST(Scales, MoreClientsShowAStormOnlyWithRetriesAndStayBelowTheCapacity) {
