@@ -19,10 +19,13 @@ using model::Outcome;
 using model::Survived;
 using model::Trial;
 
-bool Counts(const Trial& trial) {
-  return !trial.unasked && !model::IsProbe(trial.role) && trial.knocked_out.empty() && !trial.trigger.IsNothing() &&
+bool IsTest(const Trial& trial) {
+  return !model::IsProbe(trial.role) && trial.knocked_out.empty() && !trial.trigger.IsNothing() &&
          trial.outcome != Outcome::kNotMade;
 }
+
+// An event that csnake.yml does not ask for is told, but changes no verdict that a gate reads.
+bool Counts(const Trial& trial) { return !trial.unasked && IsTest(trial); }
 
 bool HadErrors(const Trial& trial, const std::vector<Fault>& faults) {
   return std::ranges::all_of(faults, [&](const Fault& fault) {
@@ -37,7 +40,7 @@ bool CameBack(const Trial& trial, std::span<const Trial> trials) {
 
 // A sweep knows only what its own trials reached, and not those of a release that kept no such list.
 std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const Trial> trials,
-                             std::span<const store::Sweep> sweeps) {
+                             std::span<const store::Sweep> sweeps, bool (*counts)(const Trial&)) {
   std::vector<Fault> unreached;
   if (std::ranges::all_of(sweeps, [](const store::Sweep& sweep) { return sweep.reached.empty(); })) return unreached;
   std::ranges::copy_if(faults, std::back_inserter(unreached), [&](const Fault& fault) {
@@ -45,7 +48,7 @@ std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const T
                sweeps,
                [&](const store::Sweep& sweep) { return std::ranges::binary_search(sweep.reached, fault.site); }) &&
            std::ranges::none_of(trials, [&](const Trial& trial) {
-             return Counts(trial) && (trial.trigger.fault == fault || std::ranges::count(trial.rose, fault) > 0);
+             return counts(trial) && (trial.trigger.fault == fault || std::ranges::count(trial.rose, fault) > 0);
            });
   });
   return unreached;
@@ -114,14 +117,15 @@ bool Shows(const Trial& trial, const model::Confirmation& outage) {
 
 // Of each soak: a trial whose outage a finding has, or else the one with the lowest cost.
 std::vector<model::Stayed> StayedIn(std::span<const Trial> trials, const std::vector<Fault>& faults,
-                                    const model::Findings& findings) {
+                                    const std::vector<Fault>& loops, const model::Findings& findings) {
   std::map<model::SoakSetup, model::Stayed> best;
   const auto place = [](const model::Stayed& one) {
     return std::pair(one.finding.empty(), one.setup.condition.cost_ns);
   };
   for (const Trial& trial : trials) {
-    const bool is_its = IsTriggeredBy(trial, faults) || HasCostIn(trial, faults);
-    if (!is_its || !Counts(trial) || trial.outcome == Outcome::kUndecided || CameBack(trial, trials)) continue;
+    const bool is_its = IsTriggeredBy(trial, faults) || HasCostIn(trial, faults) ||
+                        (HasCostIn(trial, loops) && HadErrors(trial, faults));
+    if (!is_its || !IsTest(trial) || trial.outcome == Outcome::kUndecided || CameBack(trial, trials)) continue;
     const auto owner = std::ranges::find_if(findings.clusters, [&](const model::Cluster& cluster) {
       return cluster.confirmation && Shows(trial, findings.confirmations[*cluster.confirmation]);
     });
@@ -139,7 +143,7 @@ void AddRecoveries(std::span<const Trial> trials, std::span<const store::Sweep> 
   for (model::Cluster& cluster : findings.clusters) {
     model::Cycle& first = findings.cycles[cluster.cycles.front()];
     const std::vector<Fault> faults = MeasuredFaults(findings, first);
-    if (first.verdict != model::Verdict::kPlausible || !Unreached(faults, trials, sweeps).empty()) continue;
+    if (first.verdict != model::Verdict::kPlausible || !Unreached(faults, trials, sweeps, Counts).empty()) continue;
     if (std::ranges::any_of(trials, [&](const Trial& trial) {
           return Counts(trial) && IsTriggeredBy(trial, faults) && !CameBack(trial, trials);
         }))
@@ -156,8 +160,8 @@ void AddWhyPlausible(std::span<const Trial> trials, std::span<const store::Sweep
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
     if (first.verdict != model::Verdict::kPlausible) continue;
     const std::vector<Fault> faults = MeasuredFaults(findings, first);
-    cluster.unreached = Unreached(faults, trials, sweeps);
-    cluster.stayed = StayedIn(trials, faults, findings);
+    cluster.unreached = Unreached(faults, trials, sweeps, IsTest);
+    cluster.stayed = StayedIn(trials, faults, cluster.loops, findings);
   }
 }
 
