@@ -136,7 +136,7 @@ std::string WrittenText::Of(model::Kind kind, const std::string& file, int line,
   const bool is_case = FirstWord(text) == "case";
   if (kind == model::Kind::kDetector && !is_case) {
     piece = Condition(written, From(file, line, 1));
-  } else if (const size_t at = FindWord(written, FirstWord(text)); at != std::string::npos) {
+  } else if (const size_t at = FindWord(written, FirstWord(text)); at < From(file, line, 1).size()) {
     const std::string_view rest = std::string_view(written).substr(at);
     const bool call = kind == model::Kind::kNegation || kind == model::Kind::kLibraryError;
     piece = call ? Call(rest) : Piece(rest, kind == model::Kind::kDelay ? "{" : is_case ? ":" : ";");

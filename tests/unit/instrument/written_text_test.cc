@@ -45,6 +45,11 @@ TEST_F(Written, AConditionThatAMacroBringsIsNotLookedForFurtherDown) {
   EXPECT_EQ(text_.Of(Kind::kDetector, file_, 9, "took >= server.slow"), "NOTE_SLOW(\"fork\", took);");
 }
 
+TEST_F(Written, AFunctionWhoseTypeHasItsOwnLineIsNotTakenForTheNext) {
+  std::ofstream(file_) << "static int\nput(int a)\n{ return a; }\nstatic int\nget(void)\n{ return 0; }\n";
+  EXPECT_EQ(text_.Of(Kind::kDelay, file_, 2, "static int put(int a)"), "put(int a)");
+}
+
 TEST_F(Written, WhatHasNoMacroStaysAsItIs) {
   EXPECT_EQ(text_.Of(Kind::kDetector, file_, 4, "used > limit"), "used > limit");
   EXPECT_EQ(text_.Of(Kind::kDetector, file_ + ".not", 1, "a > 1"), "a > 1");
