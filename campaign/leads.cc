@@ -1,7 +1,8 @@
 #include "campaign/leads.h"
 
 #include <algorithm>
-#include <tuple>
+#include <functional>
+#include <utility>
 
 namespace csnake::campaign {
 namespace {
@@ -48,7 +49,7 @@ std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::
 // Work that many faults bring says little about any of them.
 double WorthOf(const Experiment& one, const std::map<Fault, Halves>& all, const std::set<Fault>& timeouts) {
   const Halves& own = all.at(one.fault);
-  // A weaker dose shows no more. Another test may, since each sets its own time-outs.
+  // A dose that is no stronger can wait. Another test may, since each sets its own time-outs.
   if (const auto made = own.tried.find(one.workload); made != own.tried.end() && made->second >= StrengthOf(one.dose))
     return 0;
   double worth = 0;
@@ -72,9 +73,8 @@ std::vector<Experiment> Leads(std::span<const Experiment> left, const model::Out
   for (const Experiment& one : left)
     if (const double worth = WorthOf(one, all, timeouts); worth > 0)
       ranked.emplace_back(worth / slow.at(one.workload), &one);
-  std::ranges::stable_sort(ranked, {}, [](const auto& one) {
-    return std::tuple(-one.first, -one.second->dose.hits, -one.second->dose.delay_ns);
-  });
+  std::ranges::stable_sort(ranked, std::greater(),
+                           [](const auto& one) { return std::pair(one.first, StrengthOf(one.second->dose)); });
   std::set<Fault> taken;
   std::vector<Experiment> leads;
   for (const auto& [worth, one] : ranked)
