@@ -99,7 +99,7 @@ class Load:
         connect(port) returns a connection. A client closes it after an error, and connects to the next port.
         request(connection, number) raises an exception when it fails.
         position(port) tells how far a member has applied the writes. With it the load also prints `stalled: SECONDS`,
-        the longest time for which a member's position has not changed. A member whose port is closed does not count:
+        the longest time for which a member's position has not changed. A member whose port has closed does not count:
         a `kill` event takes it away for good, and CSnake itself sees one that should run and does not.
         """
         if self._settings.prepare:
@@ -181,14 +181,14 @@ class Load:
             heapq.heappush(self._backing_off, attempt._replace(due=due, retries=attempt.retries + 1))
 
     def _watch(self, port: int, position: Callable[[int], object]) -> None:
-        before = None
+        before, was_open = None, not is_closed(port, self.timeout)
         while True:
             try:
                 if (now := position(port)) != before:
                     before, self._moved[port] = now, time.monotonic()
             except Exception as error:
                 self._error = f"position({port}): {error!r}"
-                if is_closed(port, self.timeout):
+                if was_open and is_closed(port, self.timeout):
                     self._moved[port] = time.monotonic()
             time.sleep(1)
 

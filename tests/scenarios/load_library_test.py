@@ -35,7 +35,7 @@ def totals(request, until, *flags):
     return sums
 
 
-def keeps_stalling(listens):
+def keeps_stalling(listens, ends=False):
     """Whether `stalled` only rises for a member that tells no position."""
     with socket.socket() as member:
         member.bind(("127.0.0.1", 0))
@@ -45,12 +45,16 @@ def keeps_stalling(listens):
         with subprocess.Popen([sys.executable, "-B", "-c", code, str(member.getsockname()[1])],
                               cwd=EXAMPLES, stdout=subprocess.PIPE, text=True) as load:
             reports = (float(line.split()[-1]) for line in load.stdout if "stalled: " in line)
-            fourth = [next(reports) for _ in range(4)][-1]
+            next(reports)
+            if ends:
+                member.close()
+            fourth = [next(reports) for _ in range(3)][-1]
             load.kill()
     return fourth >= 4
 
 
-assert keeps_stalling(listens=True) and not keeps_stalling(listens=False)
+assert keeps_stalling(listens=True) and not keeps_stalling(listens=True, ends=True)
+assert keeps_stalling(listens=False), "a member on another address never counts as killed"
 FIRST_FAILS = "if n not in seen: seen.add(n); raise OSError()"
 stuck = totals("time.sleep(1000)", "offered")
 assert stuck == {"answered": 0, "offered": 30, "repeated": 0, "failed": 0}, stuck
