@@ -20,7 +20,7 @@ add_custom_command(OUTPUT ${prelude} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CUR
   DEPENDS bundle/prelude.sh ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
 
 # These files do not use CLI11. Its header would add about three seconds to each, for the validators that it defines.
-csnake_library(cli SOURCES ${topics} ${prelude} bundle/script.cc recipes.cc
+csnake_library(cli SOURCES ${topics} ${prelude} bundle/script.cc catalogue.cc recipes.cc
   assess.cc bazel_build.cc bazel_scan.cc build_verdict.cc committed.cc common.cc completion.cc compose.cc
   exit_codes.cc files.cc foreground.cc guards.cc interrupt.cc known.cc log.cc open_campaign.cc output.cc own_compilers.cc
   program_scan.cc progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
@@ -37,6 +37,5 @@ target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::cli CLI11::CLI11)
 csnake_precompile(csnake program)
 install(TARGETS csnake RUNTIME)
-# The unhooked_ files call into the program, which the unit tests do not link.
-csnake_batch(csnake_cli 4 bazel_build.cc soak_draft.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc)
+csnake_batch(csnake_cli 4 bazel_build.cc soak_draft.cc)
 csnake_batch(csnake 4 doctor_soaks.cc)

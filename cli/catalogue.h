@@ -18,7 +18,7 @@ struct HookedCode {
   model::Across across;  // By which its open sites were decided.
 };
 
-// Reads `binaries`, or else the programs of csnake.yml, and decides their open sites together (cmd_sites.cc).
+// Reads `binaries`, or else the programs of csnake.yml, and decides their open sites together.
 // Errors: those of store::ReadModules; kNothingToTest when no program has hooks.
 model::Result<HookedCode> ReadHookedCode(const config::Config& config, const std::vector<std::string>& binaries);
 model::Result<model::Catalogue> ReadCatalogues(const config::Config& config, const std::vector<std::string>& binaries);
