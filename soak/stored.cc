@@ -42,6 +42,15 @@ std::vector<std::string> SearchNotes(const Table& table) {
     notes.push_back(fmt::format(
         "{} had injected latency and a trigger",
         tried.size() == 1 ? "1 loop or activity has" : fmt::format("{} loops or activities have", tried.size())));
+  // The stress itself may be the cause, so this is no finding. But nobody wants to overlook a crash.
+  Trials lost;
+  for (const auto& [key, row] : table.rows())
+    for (const Trial* one : row)
+      if (!key.first.IsNone() && one->outcome == model::Outcome::kDown && one->knocked_out.empty()) lost.push_back(one);
+  if (!lost.empty())
+    notes.push_back(fmt::format(
+        "under stress, the system crashed or hung in {} of its trials, which `csnake runs --failed` shows; in one, {}",
+        lost.size(), lost.front()->note.substr(0, lost.front()->note.find('\n'))));
   std::map<model::Fault, const Trial*> failed;
   for (const auto& [key, row] : table.probes())
     if (key.second.fault && row.back()->role == model::TrialRole::kCapacity &&

@@ -125,14 +125,21 @@ void WantSlowRecoveries(const model::Catalogue& catalogue, const Subject& subjec
   std::map<model::Fault, int> of_device;
   for (const Recovery& one : RecoveriesOf(catalogue, subject, table, options, lengths.front())) {
     double score = kMoved * one.weight / ++of_device[InFirstPeer(catalogue, one.work.fault)];
+    int64_t crashes_ns = INT64_MAX;
     for (const int64_t length_ns : lengths) {
+      if (length_ns > crashes_ns) continue;
       const model::TrialPlan plan{
           .setup = table.With(one.Lasting(length_ns)), .trigger = one.trial->trigger, .clock = subject.survey.clock};
-      if (SweepIn(table.Row(plan.setup.condition, plan.trigger), plan.trigger.length_ns) == nullptr) {
+      const Trial* made = SweepIn(table.Row(plan.setup.condition, plan.trigger), plan.trigger.length_ns);
+      if (made == nullptr) {
         wanted.push_back({.plan = plan, .promise = PromiseFor(score, plan, options.seed), .is_conditional = true});
         break;
       }
-      score *= kUnlikely;
+      // A storm may crash a server, which is no finding under stress. A milder one is as promising as this was.
+      if (made->outcome == model::Outcome::kDown)
+        crashes_ns = length_ns;
+      else
+        score *= kUnlikely;
     }
   }
 }

@@ -12,6 +12,7 @@
 #include "soak/search/costs.h"
 #include "soak/search/follow.h"
 #include "soak/search/shrink.h"
+#include "soak/stored.h"
 
 namespace csnake::soak {
 namespace {
@@ -97,6 +98,14 @@ TEST_F(Recoveries, EachIsTriedOnceAtEachLength) {
     table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger}));
   }
   EXPECT_EQ(made, 9);
+}
+
+TEST_F(Recoveries, OneThatCrashesAServerIsToldAndTriedNextWithLessStress) {
+  const model::TrialPlan plan = Sorted().front().plan;
+  table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = Outcome::kDown}));
+  EXPECT_TRUE(SearchNotes(table_).back().contains("crashed or hung in 1 of"));
+  EXPECT_EQ(First().slowed, plan.setup.condition.slowed);
+  EXPECT_LT(First().cost_ns, plan.setup.condition.cost_ns);
 }
 
 TEST_F(Recoveries, OnlyAGuardWatchesForTwelveLengths) {
