@@ -28,6 +28,7 @@ Result<std::vector<runner::NamedProgram>> ProgramsOf(const config::Config& confi
 
 Result<HookedCode> ReadHookedCode(const config::Config& config, const std::vector<std::string>& binaries) {
   std::vector<runner::NamedProgram> programs;
+  programs.reserve(binaries.size());
   for (const std::string& binary : binaries) programs.push_back({binary, binary});
   if (binaries.empty()) {
     auto named = ProgramsOf(config);
