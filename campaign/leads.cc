@@ -49,7 +49,7 @@ std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::
 // Work that many faults bring says little about any of them.
 double WorthOf(const Experiment& one, const std::map<Fault, Halves>& all, const std::set<Fault>& timeouts) {
   const Halves& own = all.at(one.fault);
-  // A dose that is no stronger can wait. Another test may, since each sets its own time-outs.
+  // A dose that is no stronger can wait. Another test may show more, since each sets its own time-outs.
   if (const auto made = own.tried.find(one.workload); made != own.tried.end() && made->second >= StrengthOf(one.dose))
     return 0;
   double worth = 0;

@@ -75,7 +75,7 @@ std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& ser
 // Where a healthy system never asks a timer, both of its answers are new. The far commoner one means "not yet", and so
 // does the return that it leads to. Their knock-out would fire the time-out, and spoil any group that has them.
 bool MeansNotYet(const Suspect& one, std::span<const Suspect> all, const Trials& stayed) {
-  return one.rank <= Rank::kInNewCode && ChecksTime(one.site->role) &&
+  return one.rank <= Rank::kInNewCode && ChecksTime(one.site->role) && !IsReversed(*stayed.front(), one.fault) &&
          std::ranges::any_of(all, [&](const Suspect& fires) {
            return fires.rank == Rank::kInNewCode && ChecksTime(fires.site->role) &&
                   fires.site->function == one.site->function &&
