@@ -14,7 +14,6 @@
 #include "report/trials.h"
 #include "simulated_system.h"
 #include "soak/search/conclusions.h"
-#include "soak/search/scales.h"
 #include "soak/survival.h"
 #include "soak/tuning.h"
 
