@@ -12,3 +12,4 @@ sed -i -e 's/ URL / "$URL" /' -e 's| ~/| "$PWD"/|' commands
 CCACHE_BASEDIR=$work/csnake URL=file://$top bash -e commands >log 2>&1 || die "the manual's commands fail: $(tail -n 30 log)"
 rm -rf csnake
 PATH=$work/.local/bin:$PATH CSNAKE_INSTALLED=1 "$here/first_use.sh"
+CSNAKE_BIN=$work/.local/bin "$here/recipes.sh" http
