@@ -369,7 +369,7 @@ class Follower {
         if (key.first.cost_ns >= outage_.condition.cost_ns || one->trigger != outage_.trigger ||
             !one->knocked_out.empty())
           continue;
-        if (!Stays(*one, table_.Ordinary(outage_.condition))) return false;
+        if (HasOutageOf(table_, outage_.condition, outage_.trigger, *one) != true) return false;
         if (2 * CatchUpNs(table_, key.first, outage_.trigger) <= one->watched_ns) return true;
       }
     return false;

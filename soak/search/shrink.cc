@@ -31,6 +31,12 @@ std::optional<bool> StayedDown(const Table& table, const Trial& trial, bool is_c
   return !is_harmless && Stays(trial, table.Ordinary(trial.setup.condition));
 }
 
+// A system that heals late in its watch, or has harmless failures, gets no `recovery_ns`.
+int64_t HealedNs(const Trial& trial) {
+  if (trial.outcome == Outcome::kRecovered) return trial.recovery_ns;
+  return std::max(trial.back_ns.value_or(0), trial.unavailable_ns.value_or(0)) - trial.trigger.length_ns;
+}
+
 // A stored outage that was repeated in real time has only the ramp that faster clocks showed.
 const Trials& RampsOf(const Table& table, const Condition& condition) {
   const Trials& own =
@@ -101,6 +107,11 @@ Bisection LengthsOf(const Table& table, const Condition& condition, const model:
   return lengths;
 }
 
+std::optional<bool> HasOutageOf(const Table& table, const Condition& condition, const model::Trigger& trigger,
+                                const Trial& other) {
+  return StayedDown(table, other, AlwaysCollapses(table.Row(condition, trigger), trigger));
+}
+
 int64_t CatchUpNs(const Table& table, const Condition& condition, const model::Trigger& trigger) {
   if (!condition.slowed) return ScaledRecoveryNs(table, condition, trigger);
   double iterations = 0;
@@ -111,8 +122,9 @@ int64_t CatchUpNs(const Table& table, const Condition& condition, const model::T
   for (const auto& [key, row] : table.Slowing(condition)) {
     if (!SameTrigger(key.second, trigger) || key.first.cost_ns >= condition.cost_ns) continue;
     for (const Trial* trial : row)
-      if (trial->outcome == Outcome::kRecovered && trial->knocked_out.empty())
-        iterations = static_cast<double>(std::max<int64_t>(0, trial->recovery_ns - fixed_ns)) /
+      if (trial->knocked_out.empty() && HasOutageOf(table, condition, trigger, *trial) == false &&
+          (trial->outcome == Outcome::kRecovered || HealedNs(*trial) > 0))
+        iterations = static_cast<double>(std::max<int64_t>(0, HealedNs(*trial) - fixed_ns)) /
                      static_cast<double>(key.first.cost_ns);
   }
   for (const Trial* trial : table.Row({}, trigger))

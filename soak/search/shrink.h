@@ -24,6 +24,10 @@ struct Levels {
 // Absent: the outage has no cost or scale, and no trial has varied the rate.
 std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
 
+// Whether `other`, a trial with less stress, shows the outage of `condition` too. Absent: it has no verdict on that.
+std::optional<bool> HasOutageOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger,
+                                const model::Trial& other);
+
 // For how long mere catching up may keep a system down under this cost. It is the longer of two times: that of the extra
 // work which the trigger brings without the cost, and the recovery at the next lower cost, in proportion.
 // Without a cost it is ScaledRecoveryNs().

@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <functional>
+#include <utility>
 
 #include "model/activity.h"
 #include "model/log_lines.h"
@@ -22,8 +23,9 @@ constexpr int64_t kCostNs = 8 * kMillisecond;
 using RecoverySeconds = std::function<double(double cost_ms)>;
 
 // Follows up the outage of `trigger` under `condition`. `before` is the only earlier trial.
+// With `has_chores`, a periodic job looks like a failure at the end of each recovery.
 State Followed(const model::Condition& condition, const model::Trigger& trigger, const Trial& before,
-               const RecoverySeconds& recovery_s) {
+               const RecoverySeconds& recovery_s, bool has_chores = false) {
   std::deque<Trial> trials;
   Table table;
   table.Add(&before);
@@ -39,6 +41,11 @@ State Followed(const model::Condition& condition, const model::Trigger& trigger,
     trial.recovery_ns = stays ? 0 : static_cast<int64_t>(length_s * kSecond);
     trial.health = {100, stays ? 0.0 : 100.0, !stays};
     if (stays) trial.rose = trial.persists = {condition.slowed.value_or(model::Fault())};
+    if (has_chores && trial.recovery_ns > 0) {
+      trial.outcome = Outcome::kStayed;
+      trial.back_ns = std::exchange(trial.recovery_ns, 0);
+      trial.failures = trial.persists = {model::FaultOf(Activity::kConnect, "db")};
+    }
     table.Add(&trial);
     return &trial;
   };
@@ -52,11 +59,12 @@ State Followed(const model::Condition& condition, const model::Trigger& trigger,
 }
 
 // `work` is measured without a cost.
-State AfterRestart(double work, const RecoverySeconds& recovery_s) {
+State AfterRestart(double work, const RecoverySeconds& recovery_s, bool has_chores = false) {
   const model::Fault read = model::FaultOf(Activity::kRead, "db");
   Trial plain{.setup = {}, .trigger = {.event = "restart db"}, .outcome = Outcome::kRecovered};
   plain.extra = {{read, work}};
-  return Followed({.slowed = read, .cost_ns = kCostNs, .recovery_ns = kSecond}, plain.trigger, plain, recovery_s);
+  return Followed({.slowed = read, .cost_ns = kCostNs, .recovery_ns = kSecond}, plain.trigger, plain, recovery_s,
+                  has_chores);
 }
 
 // `bound` has ended the ramp of the stalled loop.
@@ -96,6 +104,11 @@ TEST(CatchingUp, WorkThatTakesAsLongAsTheWatchAnywayIsNone) {
 // A stop that the cost makes too slow ends in a crash recovery, which has far more to do.
 TEST(CatchingUp, ARecoveryThatGrowsInProportionToTheCostIsNone) {
   EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }), State::kRefuted);
+}
+
+TEST(CatchingUp, ARecoveryCountsWithItsLengthThoughHarmlessFailuresFollowIt) {
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }, true), State::kRefuted);
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }, true), State::kConfirmed);
 }
 
 TEST(CatchingUp, ALongWatchGoesOnWhenTheLastFailuresEndedARecovery) {
