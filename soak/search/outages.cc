@@ -419,10 +419,17 @@ void Outages::Add(const Table& table, const Trial& trial) {
   if (!trial.trigger.IsNothing() && !model::IsProbe(trial.role))
     Renew(table, {condition, WithLength(trial.trigger, 0)});
   // A control bears on all outages of its condition, and a trial with a cost on those with other costs in its loop.
-  if (!condition.slowed && trial.role != TrialRole::kControl) return;
+  const auto bears_on = [&](const model::Condition& other) {
+    return condition.slowed ? other.slowed == condition.slowed
+                            : trial.role == TrialRole::kControl && other == condition;
+  };
+  // A follow-up may ask for any other trial too, and would do so for ever if it did not see the answer.
+  const auto answers = [&](const model::TrialPlan& plan) {
+    return plan.setup.condition == condition && SameTrigger(plan.trigger, trial.trigger);
+  };
   std::vector<Table::Key> keys;
   for (const auto& [key, candidate] : candidates_)
-    if (condition.slowed ? key.first.first.slowed == condition.slowed : key.first.first == condition)
+    if (bears_on(key.first.first) || (candidate.outage && std::ranges::any_of(candidate.outage->missing, answers)))
       keys.push_back(key.first);
   for (const Table::Key& key : keys) Renew(table, key);
 }

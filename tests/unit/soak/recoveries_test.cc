@@ -10,7 +10,7 @@
 #include "soak/judge/judge.h"
 #include "soak/run/jobs.h"
 #include "soak/search/costs.h"
-#include "soak/search/follow.h"
+#include "soak/search/outages.h"
 #include "soak/search/shrink.h"
 #include "soak/stored.h"
 
@@ -127,11 +127,13 @@ TEST_F(Recoveries, SeveralDevicesAreSlowedAtOnceAndThenAlone) {
                                                  .outcome = Outcome::kStayed,
                                                  .persists = {FaultOf(Activity::kTransfer, "a")}});
   table_.Add(&seen);
-  const auto missing = [&] { return Follow(catalogue_, table_, {&seen}, {}, plan.clock).missing; };
+  Outages outages(table_);
+  const auto missing = [&] { return outages.All(catalogue_, table_, plan.clock).at(0).outage->missing; };
   for (const Activity part : {Activity::kRead, Activity::kWrite, Activity::kBandwidth}) {
     const model::SoakSetup alone = missing().at(0).setup;
     EXPECT_EQ(alone.condition.slowed, FaultOf(part, "a"));
     table_.Add(&trials_.emplace_back(Trial{.setup = alone, .trigger = plan.trigger, .outcome = Outcome::kRecovered}));
+    outages.Add(table_, trials_.back());
   }
   EXPECT_EQ(missing().at(0).setup, plan.setup);
 }
