@@ -135,6 +135,7 @@ class Session {
             std::max(std::min(Allowed(), working_ + Allowed() / machines_), MayAddSystem() ? working_ + 1 : 0);
         while (std::cmp_less(workers.size(), threads) && MayStart()) workers.emplace_back([&] { Work(world); });
         changed_.wait_for(lock, std::chrono::milliseconds(200));
+        ended_ = ended_ || (found_ && owed_ == 0);
         if (Stopped() || ended_ || failed_ || OutOfTime(GraceNs())) halt_ = runner::kStopStarting;
         ShowProgress();
       }
@@ -175,6 +176,9 @@ class Session {
     return soak::IsUnasked(config_, plan, log_.SweepOf(AsConfigured(plan.setup)).notes);
   }
 
+  // If it is cut off, it joins the required set.
+  bool IsOwed(const Task& task) const { return !task.is_survey && Probes(task.plan) && !IsUnasked(task.plan); }
+
   int64_t ElapsedNs() const { return std::chrono::nanoseconds(SteadyClock::now() - begin_).count(); }
   bool Stopped() const { return stop_.load() >= runner::kStopStarting; }
   bool OutOfTime(int64_t more_ns = 0) const {
@@ -200,7 +204,7 @@ class Session {
     return std::ranges::any_of(setups_,
                                [&](const SoakSetup& setup) { return jobs_.Fits({setup}, working_, spare_.cores()); });
   }
-  bool MayStart() const { return !failed_ && !ended_ && !Stopped() && !OutOfTime(); }
+  bool MayStart() const { return !failed_ && !ended_ && !found_ && !Stopped() && !OutOfTime(); }
 
   void Work(const World& world) {
     const auto executor = options_.machines ? options_.machines->executor(sites_, healthy_, halt_)
@@ -230,10 +234,13 @@ class Session {
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
       doing_ = WordsFor(*task);
+      const int owed = IsOwed(*task) ? 1 : 0;
+      owed_ += owed;
       const auto good = task->is_survey ? Survey(task->plan, recorder, lock) : Try(*task, allowed, recorder, lock);
       if (!good) Drop(*task, good.error(), recorder);
       if (const Usage usage = recorder.TakeUsage(); !task->alone) jobs_.Add(AsMade(task->plan), usage);
       --working_;
+      owed_ -= owed;
       taken_ -= share;
       on_spare_ -= beyond;
       changed_.notify_all();
@@ -351,7 +358,7 @@ class Session {
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));
       if (ended_ || !options_.until_found) continue;
       const auto level = LevelsOf(search.table(), outage.condition, outage.trigger).value_or(Levels()).vulnerability;
-      ended_ = !level.rough && !level.IsNearCapacity();
+      found_ = found_ || (!level.rough && !level.IsNearCapacity());
     }
     if (whole <= std::exchange(announced_[setup], whole)) return;
     ended_ = ended_ || (options_.is_decided && options_.is_decided());
@@ -364,7 +371,7 @@ class Session {
     const SoakSetup setup = AsConfigured(task.plan.setup);
     agenda_.Dropped(task);
     if (error.code == Code::kInterrupted) cut_off_.push_back(recorder.unfinished());
-    if (error.code == Code::kInterrupted && !task.is_survey && !IsUnasked(task.plan)) log_.CutOff(task.plan);
+    if (error.code == Code::kInterrupted && IsOwed(task)) log_.CutOff(task.plan);
     if (error.code != Code::kInterrupted && recorder.IsBroken()) Fails(error);
     if (error.code == Code::kInterrupted || failed_ || !unusable_.insert(setup).second) return;
     log_.Failed(setup, error.message);
@@ -443,6 +450,9 @@ class Session {
   int64_t real_ns_ = 0;    // and on the machine's.
   std::string doing_;
   bool ended_ = false;  // Nothing is left to do.
+  // A conditional finding ends the search. It decides no gate, so the trials that a gate would miss may finish.
+  bool found_ = false;
+  int owed_ = 0;  // So many of them are under way.
 };
 
 }  // namespace

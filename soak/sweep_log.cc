@@ -51,7 +51,6 @@ model::Result<void> SweepLog::Started(const model::SoakSetup& setup, std::vector
 }
 
 void SweepLog::CutOff(const model::TrialPlan& plan) {
-  if (!Probes(plan)) return;
   store::Sweep& sweep = entries_.at(plan.setup).sweep;
   std::vector<model::Trigger>& again = plan.clock == model::Clock::kReal ? sweep.again : sweep.again_simulated;
   if (std::ranges::count(again, plan.trigger) == 0) again.push_back(plan.trigger);

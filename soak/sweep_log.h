@@ -25,7 +25,7 @@ class SweepLog {
   // Errors: those of the store.
   model::Result<void> Started(const model::SoakSetup& setup, std::vector<std::string> notes, int64_t start_ns,
                               const Agenda& agenda, store::Campaign& campaign);
-  void CutOff(const model::TrialPlan& plan);
+  void CutOff(const model::TrialPlan& plan);  // It joins the required set.
   void Reached(const model::TrialRecord& record);
   void Failed(const model::SoakSetup& setup, const std::string& why);
   // A soak that the sweep did not get to keeps what was stored about it. Errors: those of the store.
