@@ -99,24 +99,6 @@ void WantScales(const Subject& subject, const Table& table, std::span<const Trig
   }
 }
 
-// A part of each recovery does not grow, such as an election. So each value gives an upper bound, and the least counts.
-int64_t ScaledRecoveryNs(const Table& table, const Condition& condition, const Trigger& trigger) {
-  const Knob knob(condition, CapacityOf(table, ScaleOf(condition)).today);
-  std::set<double> bounds;
-  for (const auto& [key, row] : table.rows()) {
-    const int64_t value = knob.Of(key.first);
-    if (!SameTrigger(key.second, trigger) || !knob.Reaches(key.first) || value == 0 || value >= knob.Of(condition))
-      continue;
-    int64_t slowest_ns = 0;
-    for (const Trial* one : row)
-      if (one->outcome == Outcome::kRecovered && one->knocked_out.empty())
-        slowest_ns =
-            std::max({slowest_ns, kSecond, one->recovery_ns, one->back_ns.value_or(0) - one->trigger.length_ns});
-    if (slowest_ns > 0) bounds.insert(static_cast<double>(slowest_ns) / static_cast<double>(value));
-  }
-  return bounds.empty() ? 0 : static_cast<int64_t>(*bounds.begin() * static_cast<double>(knob.Of(condition)));
-}
-
 model::ScaleSurvival SurvivalAt(const Table& table, const std::string& scale, int64_t today) {
   model::ScaleSurvival one{.name = scale, .today = today, .overloaded = CapacityOf(table, scale).fails};
   for (const int64_t value : ValuesIn(table.rows(), scale)) {

@@ -22,9 +22,6 @@ Capacity CapacityOf(const Table& table, const std::string& scale);
 void WantScales(const Subject& subject, const Table& table, std::span<const model::Trigger> triggers,
                 std::vector<Wanted>& wanted);
 
-// For how long a mere recovery may take at the scale of `condition`, if it grows in proportion. 0: no lower one tells.
-int64_t ScaledRecoveryNs(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
-
 model::ScaleSurvival SurvivalAt(const Table& table, const std::string& scale, int64_t today);
 // Why no trigger has a result at a higher value; empty: the search has not got that far.
 std::string WhyNotRaised(const Table& table, const std::string& scale);

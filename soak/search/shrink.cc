@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "disturb/stress.h"
 #include "soak/search/scales.h"
@@ -35,6 +36,30 @@ std::optional<bool> StayedDown(const Table& table, const Trial& trial, bool is_c
 int64_t HealedNs(const Trial& trial) {
   if (trial.outcome == Outcome::kRecovered) return trial.recovery_ns;
   return std::max(trial.back_ns.value_or(0), trial.unavailable_ns.value_or(0)) - trial.trigger.length_ns;
+}
+
+// Whether `other`, a trial with less stress, tells how long a recovery takes.
+bool HasHealed(const Table& table, const Condition& condition, const model::Trigger& trigger, const Trial& other) {
+  return other.knocked_out.empty() && HasOutageOf(table, condition, trigger, other) == false &&
+         (other.outcome == Outcome::kRecovered || HealedNs(other) > 0);
+}
+
+// For how long a mere recovery may take at the scale of `condition`, if it grows in proportion. 0: no lower one tells.
+// A part of each recovery does not grow, such as an election. So each value gives an upper bound, and the least counts.
+int64_t ScaledRecoveryNs(const Table& table, const Condition& condition, const model::Trigger& trigger) {
+  const Knob knob(condition, CapacityOf(table, ScaleOf(condition)).today);
+  std::set<double> bounds;
+  for (const auto& [key, row] : table.rows()) {
+    const int64_t value = knob.Of(key.first);
+    if (!SameTrigger(key.second, trigger) || !knob.Reaches(key.first) || value == 0 || value >= knob.Of(condition))
+      continue;
+    int64_t slowest_ns = 0;
+    for (const Trial* one : row)
+      if (HasHealed(table, condition, trigger, *one))
+        slowest_ns = std::max({slowest_ns, kSecond, HealedNs(*one), one->back_ns.value_or(0) - one->trigger.length_ns});
+    if (slowest_ns > 0) bounds.insert(static_cast<double>(slowest_ns) / static_cast<double>(value));
+  }
+  return bounds.empty() ? 0 : static_cast<int64_t>(*bounds.begin() * static_cast<double>(knob.Of(condition)));
 }
 
 // A stored outage that was repeated in real time has only the ramp that faster clocks showed.
@@ -122,8 +147,7 @@ int64_t CatchUpNs(const Table& table, const Condition& condition, const model::T
   for (const auto& [key, row] : table.Slowing(condition)) {
     if (!SameTrigger(key.second, trigger) || key.first.cost_ns >= condition.cost_ns) continue;
     for (const Trial* trial : row)
-      if (trial->knocked_out.empty() && HasOutageOf(table, condition, trigger, *trial) == false &&
-          (trial->outcome == Outcome::kRecovered || HealedNs(*trial) > 0))
+      if (HasHealed(table, condition, trigger, *trial))
         iterations = static_cast<double>(std::max<int64_t>(0, HealedNs(*trial) - fixed_ns)) /
                      static_cast<double>(key.first.cost_ns);
   }

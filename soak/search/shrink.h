@@ -30,7 +30,7 @@ std::optional<bool> HasOutageOf(const Table& table, const model::Condition& cond
 
 // For how long mere catching up may keep a system down under this cost. It is the longer of two times: that of the extra
 // work which the trigger brings without the cost, and the recovery at the next lower cost, in proportion.
-// Without a cost it is ScaledRecoveryNs().
+// Without a cost it is the recovery at a lower scale, in proportion, or 0 if there is none.
 int64_t CatchUpNs(const Table& table, const model::Condition& condition, const model::Trigger& trigger);
 
 }  // namespace csnake::soak

@@ -9,6 +9,7 @@
 #include "model/log_lines.h"
 #include "soak/judge/judge.h"
 #include "soak/search/outages.h"
+#include "soak/search/shrink.h"
 
 namespace csnake::soak {
 namespace {
@@ -109,6 +110,21 @@ TEST(CatchingUp, ARecoveryThatGrowsInProportionToTheCostIsNone) {
 TEST(CatchingUp, ARecoveryCountsWithItsLengthThoughHarmlessFailuresFollowIt) {
   EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }, true), State::kRefuted);
   EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }, true), State::kConfirmed);
+}
+
+TEST(CatchingUp, SuchARecoveryAlsoTellsHowLongOneWithMoreDataTakes) {
+  const auto with_four_times_the_data = [](bool is_back) {
+    Trial less{.setup = {}, .trigger = {.event = "restart db"}, .outcome = Outcome::kStayed};
+    less.setup.condition.scales = {{"rows", 100}};
+    less.health = {100, is_back ? 100.0 : 0.0, is_back};
+    less.back_ns = 50 * kSecond;
+    less.failures = less.persists = {model::FaultOf(Activity::kConnect, "db")};
+    Table table;
+    table.Add(&less);
+    return CatchUpNs(table, {.scales = {{"rows", 400}}}, less.trigger);
+  };
+  EXPECT_EQ(with_four_times_the_data(true), 200 * kSecond);
+  EXPECT_EQ(with_four_times_the_data(false), 0);
 }
 
 TEST(CatchingUp, ALongWatchGoesOnWhenTheLastFailuresEndedARecovery) {
