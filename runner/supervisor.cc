@@ -290,5 +290,6 @@ int main(int count, char** arguments) {
     report.start_error = system_time::Follow(getenv(CSNAKE_ENV_SIMULATED));
   }
   if (report.start_error == 0) Supervise(launch, report);
-  return 0;
+  // The owner kills each descendant. LeakSanitizer starts one at a normal exit, and would wait for it for ever.
+  _exit(0);
 }
