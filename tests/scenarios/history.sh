@@ -72,7 +72,7 @@ verdict 0 "1 known" "a comment"
 sed -i '/name: answers/a\  - {adapter: command, name: deliveries, run: [sh, -c, "exit 1"]}' csnake.yml
 csnake profile >profile.log 2>&1 </dev/null
 verdict 0 "left out: deliveries: red" "a test is broken"
-sed -i '/name: deliveries/s/exit 1/! mkdir first.log/' csnake.yml  # Fails once.
+sed -i '/name: deliveries/s/exit 1/mkdir 1.log || mkdir 2.log || mkdir 3.log/' csnake.yml  # The first runs choose its network and clock, and pass.
 csnake profile >profile.log 2>&1 </dev/null
 verdict 0 "left out: deliveries: flaky" "a test is flaky"
 git rm -q csnake-baseline.json

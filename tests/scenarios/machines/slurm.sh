@@ -85,7 +85,7 @@ runs() {
 }
 
 trials() {
-  local serve pid
+  local serve pid all_down='\([3-9]\) of \1 instances stayed down'
   cp -r "$here/history" shop && cd shop || exit
   sed -i 's/attempt < 1)/attempt < 6)/' src/shop.cc
   csnake-c++ -std=c++20 -O1 src/shop.cc -o shop -pthread
@@ -97,9 +97,10 @@ trials() {
   end_daemon controller
   start_controller
   wait $pid || die "$(<../log)"
-  for text in "is lost" "3 of 3 instances stayed down"; do grep "$text" ../log || die "$(<../log)"; done
+  for text in "is lost" "$all_down"; do grep "$text" ../log || die "$(<../log)"; done
   shown 1 "it was reproduced just now" csnake gate "${slurm[@]}"
-  expect 0 "3 of 3 instances stayed down" csnake -C ../here soak --fault "$serve" --until-confirmed
+  csnake -C ../here soak --fault "$serve" --until-confirmed >../log 2>&1 || die "$(<../log)"
+  grep "$all_down" ../log || die "$(<../log)"
   [[ $(findings .) == "$(findings ../here)" ]] || die "the outage on Slurm is another one"
 }
 
