@@ -130,7 +130,7 @@ class StatusCommand final : public Command {
            fmt::format("{:<12} {} made, of {} possible; {} runs with a fault, {} in all\n", "experiments",
                        analysis.experiments, status.possible, analysis.runs,
                        FormatTime(static_cast<int64_t>(analysis.wall_s * 1e9))) +
-           fmt::format("{:<12} {}\n", "soak trials", analysis.trials) +
+           fmt::format("{:<12} {} in all, with controls and stress\n", "soak trials", analysis.trials) +
            fmt::format("{:<12} {}\n", "findings", findings.empty() ? "none" : findings);
   }
 };

@@ -206,6 +206,9 @@ SoakAnswer AnswerOf(const Choice& choice, const doctor::Tried& tried, const mode
   answer.json["tried"] = true;
   answer.warns = tried.checkup.warns;
   AddHealth(*choice.soak, tried.checkup, answer);
+  answer.json["signals"] = tried.checkup.signals;
+  for (const auto& [name, value] : tried.checkup.signals)
+    answer.lines += Line(fmt::format("signal {}: {}, within its bounds", name, Number(value)));
   AddLoad(tried.checkup, answer);
   AddProcessors(tried.checkup, answer);
   AddClock(tried, answer);

@@ -58,10 +58,11 @@ struct Checkup {
   std::set<model::SiteId> reached = {};  // From the start until the first stall.
   std::vector<EventReach> events = {};   // The stalls come first, as one.
   std::vector<std::string> notes = {};
-  int64_t rested_ns = 0;              // For so long the load ran before the first stall.
-  std::set<model::SiteId> seen = {};  // Under load and before any event, with the activities of the servers.
-  std::string why_left = {};          // Why some of `events` were not tried.
-  bool warns = false;                 // One of `notes` limits what the try or the trials can show.
+  int64_t rested_ns = 0;                       // For so long the load ran before the first stall.
+  std::set<model::SiteId> seen = {};           // Under load and before any event, with the activities of the servers.
+  std::string why_left = {};                   // Why some of `events` were not tried.
+  bool warns = false;                          // One of `notes` limits what the try or the trials can show.
+  std::map<std::string, double> signals = {};  // At rest.
 };
 
 double MeanOf(std::span<const HealthValue> values);  // 0 for none.

@@ -221,6 +221,8 @@ class Try {
     if (auto good = CheckServers(); !good) return good;
     rest_end_ = state();
     checkup_.health = watch_.TakeHealth();
+    for (size_t i = 0; i < rest_end_.signals.size(); ++i)
+      if (const auto value = rest_end_.signals[i]) checkup_.signals[soak_.signals[i].name] = *value;
     checkup_.reached = watch_.TakeReached();
     checkup_.rested_ns = state().at_ns - loaded_ns;
     checkup_.processors = Seconds(state().cpu_ns - rest_begin_.cpu_ns) / RestSeconds();

@@ -208,6 +208,7 @@ class RunningSoak : public Soak {
     if (!failure) return std::unexpected(failure.error());
     state.signal_failure = *std::move(failure);
     state.headroom = signals_.Headroom();
+    state.signals = signals_.Values();
     state.health_is_whole = health_.IsWhole();
     if (std::string remark = health_.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
     if (events_.HasCommand()) commanded_ns_ = state.at_ns;

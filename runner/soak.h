@@ -75,6 +75,7 @@ struct SoakState {
   std::string signal_failure = {};        // Of the first of the soak's `signals` that is out of its bounds: how.
   ClockUse clock = {};                    // Of simulated time.
   std::vector<std::optional<double>> headroom = {};  // As model::TrialLook.
+  std::vector<std::optional<double>> signals = {};   // The values that have this headroom.
   uint32_t server_restarts = 0;                      // How often a server has ended by itself, and was started again.
   std::string spoiled = {};                          // As model::TrialRecord. It stays.
 };

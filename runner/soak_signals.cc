@@ -61,12 +61,19 @@ model::Result<std::string> SoakSignals::Look(int64_t now_ns) {
   return first;
 }
 
-std::vector<std::optional<double>> SoakSignals::Headroom() const {
+std::vector<std::optional<double>> SoakSignals::Values() const {
   std::vector<std::optional<double>> all;
   for (const Watched& one : all_) {
     const std::optional<Health>& newest = one.health.newest();
-    all.push_back(newest && IsRecent(*newest) ? std::optional(HeadroomOf(one.signal, newest->value)) : std::nullopt);
+    all.push_back(newest && IsRecent(*newest) ? std::optional(newest->value) : std::nullopt);
   }
+  return all;
+}
+
+std::vector<std::optional<double>> SoakSignals::Headroom() const {
+  std::vector<std::optional<double>> all = Values();
+  for (size_t i = 0; i < all.size(); ++i)
+    all[i] = all[i].transform([&](double value) { return HeadroomOf(all_[i].signal, value); });
   return all;
 }
 

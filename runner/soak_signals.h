@@ -31,6 +31,7 @@ class SoakSignals {
   model::Result<std::string> Look(int64_t now_ns);
   // As model::TrialLook::headroom, at the last look.
   std::vector<std::optional<double>> Headroom() const;
+  std::vector<std::optional<double>> Values() const;  // Absent: it has no recent one.
   // Appends how long each has been out of its bounds, unsorted.
   void AddTo(store::Counts& counts) const;
 

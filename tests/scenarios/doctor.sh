@@ -92,12 +92,13 @@ for line in "health: [0-9]" "load: open-loop: after a pause of the server" "proc
   "src/log.c: Compact [0-9]*, Recover" "reached later: [0-9]* by \"again\"" "other choices of .vary. were not tried"; do
   grep -q "$line" said || die "no '$line' in: $(<said)"
 done
-with '/^ *events:/d'
+with 's/^    events:.*/    signals: [{name: lag, run: [echo, "7"], at_most: 10}]/'
 decided csnake --config other.yml doctor -q --json --soak load=closed
 python3 - said <<'END' || die "$(<said)"
 import json, sys
 [soak] = json.load(open(sys.argv[1]))["soaks"]
 assert soak["tried"] and soak["settings"] == {"load": "closed"} and soak["health"]["mean"] > 0
+assert soak["signals"] == {"lag": 7}
 assert soak["load"]["kind"] == "closed-loop"
 assert soak["unreached"][0]["file"] == "src/log.c"
 END
