@@ -222,6 +222,18 @@ SurvivalTable TableOf(const model::Catalogue& catalogue, const Survival& surviva
   return table;
 }
 
+// A row that begins with dots needs the one that it continues.
+void DropEmptyRows(Rows& block) {
+  bool is_continued = false;
+  for (auto row = block.end(); --row != block.begin();) {
+    const bool continues = row->front().starts_with("...");
+    if (std::count(row->begin(), row->end(), kUntried) + 1 < std::ssize(*row) || (is_continued && !continues))
+      is_continued = continues;
+    else
+      row = block.erase(row);
+  }
+}
+
 std::vector<Rows> BlocksOf(const SurvivalTable& table) {
   std::vector<Rows> blocks;
   size_t used = kPageColumns;
@@ -235,6 +247,7 @@ std::vector<Rows> BlocksOf(const SurvivalTable& table) {
     used += width;
     for (size_t row = 0; row < table.rows.size(); ++row) blocks.back()[row].push_back(table.rows[row][column]);
   }
+  if (blocks.size() > 1) std::ranges::for_each(blocks, DropEmptyRows);
   return blocks;
 }
 

@@ -145,6 +145,15 @@ TEST(Survival, ThirtyPeersFitOnAPage) {
   for (const auto line : std::views::split(text, '\n')) EXPECT_LE(line.size(), 132) << text;
 }
 
+TEST(Survival, EachBlockOfAWideTableHasOnlyTheRowsOfItsServers) {
+  const model::Survival survival{.servers = {{std::string(70, 'a'), {{"pause", {model::Aftermath()}}}},
+                                             {std::string(70, 'b'), {{"crash", {model::Aftermath()}}}}}};
+  const std::string text = Text(survival);
+  const size_t second = text.find("bbb");
+  EXPECT_THAT(text.substr(0, second), AllOf(HasSubstr("longest pause"), Not(HasSubstr("longest crash"))));
+  EXPECT_THAT(text.substr(second), AllOf(HasSubstr("longest crash"), Not(HasSubstr("longest pause"))));
+}
+
 TEST(Survival, AServerThatCatchesUpAtItsHighestRateIsFull) {
   std::vector<Trial> trials;
   for (const auto& [rate, load] : {std::pair{0, 20.0}, {10, 10}, {50, 50}, {58, 50}, {58, 50}})
