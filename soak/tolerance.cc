@@ -5,6 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include "soak/search/shrink.h"
+
 namespace csnake::soak {
 namespace {
 
@@ -12,8 +14,25 @@ using model::Aftermath;
 using model::Outcome;
 using model::Trial;
 
+// A bisection has no controls of its own, so a periodic job may look like a failure. The table takes the verdict that
+// the finding has.
+bool IsBelowEdge(const Table& table, const Trial& trial) {
+  if (trial.role != model::TrialRole::kBisect) return false;
+  bool is_below = false;
+  for (const auto& [key, row] : table.rows()) {
+    if (key.first.slowed != trial.setup.condition.slowed || !SameTrigger(key.second, trial.trigger)) continue;
+    for (const Trial* outage : row) {
+      if (!model::Repeats(outage->role) || outage->outcome != Outcome::kStayed) continue;
+      is_below = HasOutageOf(table, key.first, outage->trigger, trial) == false;
+      if (!is_below) return false;
+    }
+  }
+  return is_below;
+}
+
 bool IsDown(const Table& table, const Trial& trial) {
-  return trial.outcome == Outcome::kDown || Stays(trial, table.Ordinary(trial.setup.condition));
+  return trial.outcome == Outcome::kDown ||
+         (Stays(trial, table.Ordinary(trial.setup.condition)) && !IsBelowEdge(table, trial));
 }
 
 // A restart has no length of its own: it lasts until the server is ready, and only then the watch begins.
@@ -45,7 +64,7 @@ std::pair<Aftermath, Aftermath> OfOneLength(const Table& table, const Trials& tr
     if (trial->outcome == Outcome::kRecovered || (trial->outcome == Outcome::kStayed && !IsDown(table, *trial))) {
       ++up.of;
       KeepSlowest({.trigger = trial->trigger,
-                   .lasted_ns = trial->recovery_ns,
+                   .lasted_ns = std::max(trial->recovery_ns, HealedNs(*trial)),
                    .whole_ns = WholeNs(*trial),
                    .unavailable_ns = trial->unavailable_ns,
                    .back_ns = trial->back_ns},

@@ -32,12 +32,6 @@ std::optional<bool> StayedDown(const Table& table, const Trial& trial, bool is_c
   return !is_harmless && Stays(trial, table.Ordinary(trial.setup.condition));
 }
 
-// A system that heals late in its watch, or has harmless failures, gets no `recovery_ns`.
-int64_t HealedNs(const Trial& trial) {
-  if (trial.outcome == Outcome::kRecovered) return trial.recovery_ns;
-  return std::max(trial.back_ns.value_or(0), trial.unavailable_ns.value_or(0)) - trial.trigger.length_ns;
-}
-
 // Whether `other`, a trial with less stress, tells how long a recovery takes.
 bool HasHealed(const Table& table, const Condition& condition, const model::Trigger& trigger, const Trial& other) {
   return other.knocked_out.empty() && HasOutageOf(table, condition, trigger, other) == false &&
@@ -135,6 +129,11 @@ Bisection LengthsOf(const Table& table, const Condition& condition, const model:
 std::optional<bool> HasOutageOf(const Table& table, const Condition& condition, const model::Trigger& trigger,
                                 const Trial& other) {
   return StayedDown(table, other, AlwaysCollapses(table.Row(condition, trigger), trigger));
+}
+
+int64_t HealedNs(const Trial& trial) {
+  if (trial.outcome == Outcome::kRecovered) return trial.recovery_ns;
+  return std::max(trial.back_ns.value_or(0), trial.unavailable_ns.value_or(0)) - trial.trigger.length_ns;
 }
 
 int64_t CatchUpNs(const Table& table, const Condition& condition, const model::Trigger& trigger) {

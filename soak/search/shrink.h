@@ -28,6 +28,9 @@ std::optional<Levels> LevelsOf(const Table& table, const model::Condition& condi
 std::optional<bool> HasOutageOf(const Table& table, const model::Condition& condition, const model::Trigger& trigger,
                                 const model::Trial& other);
 
+// A system that heals late in its watch, or has harmless failures, gets no `recovery_ns`.
+int64_t HealedNs(const model::Trial& trial);  // It may be negative.
+
 // For how long mere catching up may keep a system down under this cost. It is the longer of two times: that of the extra
 // work which the trigger brings without the cost, and the recovery at the next lower cost, in proportion.
 // Without a cost it is the recovery at a lower scale, in proportion, or 0 if there is none.

@@ -62,6 +62,20 @@ TEST(Survival, ABriefWatchIsNoFailureOnceALongerPauseWasSurvivedInAFullOne) {
   EXPECT_THAT(Text(Of(trials)), HasSubstr("none, but NOT 1.0 s"));
 }
 
+TEST(Survival, ABisectionThatEndsInGoodHealthCountsAsItDoesForItsFinding) {
+  Trial collapse = Pause(16, Outcome::kStayed, 120), shorter = Pause(6, Outcome::kStayed, 120);
+  collapse.role = model::TrialRole::kLongWatch;
+  collapse.health = {100, 0, false};
+  shorter.role = model::TrialRole::kBisect;
+  shorter.health = {100, 100, true};
+  shorter.failures = shorter.persists = {model::FaultOf(model::Activity::kConnect, "db")};
+  shorter.back_ns = 26 * kSecond;
+  EXPECT_THAT(Text(Of({collapse, shorter})), ContainsRegex("6.0 s, but NOT 16 s.*recovery from it +20 s"));
+  EXPECT_THAT(Text(Of({shorter})), HasSubstr("none, but NOT 6.0 s"));
+  shorter.health = collapse.health;
+  EXPECT_THAT(Text(Of({collapse, shorter})), HasSubstr("none, but NOT 6.0 s"));
+}
+
 TEST(Survival, SkippedTrialsAreNotMadeAndTheRestTakesTime) {
   const std::vector<Trial> trials = {Pause(6, Outcome::kNotMade, 0), Pause(2, Outcome::kUndecided, 9)};
   const auto survival = Of(trials, {{.setup = {"s", {}}, .left = 4, .left_conditional = 6, .systems = 2}});
