@@ -30,8 +30,15 @@ answer = json.load(sys.stdin)
 assert answer["confirmed"] == [], answer["confirmed"]
 assert [table["name"] for table in answer["survival"]] == ["pgbouncer"]
 for table in answer["survival"]:
-    assert table["capacity"]["rate"] > table["capacity"]["rate_today"], table
     assert all("message" in server["slowest"] for server in table["servers"]), table
     for server in table["servers"]:
         assert server["pause"]["survived"] and server["restart"]["survived"], server
+'
+
+# The search for outages goes before that for the capacity, and may take the whole budget.
+echo "    conditions: [rate]" >>csnake.yml
+csnake soak --budget 2m --format json | /usr/bin/python3 -c '
+import json, sys
+[table] = json.load(sys.stdin)["survival"]
+assert table["capacity"]["rate"] > table["capacity"]["rate_today"], table
 '
