@@ -17,6 +17,7 @@ namespace {
 constexpr int64_t kSecond = 1'000'000'000;
 constexpr int64_t kSliceNs = 4'000'000;      // Between two looks at a server that runs.
 constexpr int64_t kLeastWorkNs = 2'000'000;  // A stop wakes every thread, and that work must not bring the next one.
+constexpr int64_t kRecentStops = 16;
 constexpr int64_t kMostDebtNs = kSecond;
 constexpr int64_t kMostCreditNs = 20'000'000;
 
@@ -58,18 +59,20 @@ int64_t SlowProcessor::UsedNs() {
 }
 
 void SlowProcessor::Follow(const std::vector<pid_t>& processes) {
-  std::map<pid_t, int64_t> living;
+  std::map<pid_t, Use> living;
   for (const pid_t pid : processes) living[pid] = used_by_[pid];
   used_by_ = std::move(living);
 }
 
 void SlowProcessor::Measure() {
-  for (auto& [pid, before_ns] : used_by_) {
+  for (auto& [pid, use] : used_by_) {
     clockid_t clock = 0;
     timespec used{};
     if (clock_getcpuclockid(pid, &clock) != 0 || clock_gettime(clock, &used) != 0) continue;
     const int64_t total_ns = used.tv_sec * kSecond + used.tv_nsec;
-    used_ns_ += std::max<int64_t>(0, total_ns - std::exchange(before_ns, total_ns));
+    const int64_t more_ns = std::max<int64_t>(0, total_ns - std::exchange(use.total_ns, total_ns));
+    used_ns_ += more_ns;
+    use.recent_ns += more_ns;
   }
 }
 
@@ -88,7 +91,7 @@ int64_t SlowProcessor::Step(int64_t now_ns) {
   }
   if (debt_ns_ <= 0) return now_ns + kSliceNs;
   // What an event has paused is not this one's to continue.
-  for (const auto& [pid, used_ns] : used_by_)
+  for (const auto& [pid, use] : used_by_)
     if (auto held = server_->Hold(pid); held && StopsOf(pid) == 0 && held->Signal(SIGSTOP))
       stopped_.push_back(*std::move(held));
   if (stopped_.empty()) {
@@ -103,8 +106,12 @@ int64_t SlowProcessor::Step(int64_t now_ns) {
 void SlowProcessor::Continue(int64_t now_ns) {
   if (stopped_.empty()) return;
   debt_ns_ = std::max(-kMostCreditNs, debt_ns_ - (now_ns - stopped_ns_));
-  for (const HeldProcess& process : stopped_)
-    if (StopsOf(process.pid()) < 2) process.Signal(SIGCONT);
+  // The process that wakes first may take the whole slice, so it is the one that has had least of late.
+  std::multimap<int64_t, const HeldProcess*> in_turn;
+  for (const HeldProcess& process : stopped_) in_turn.emplace(used_by_[process.pid()].recent_ns, &process);
+  for (const auto& [recent_ns, process] : in_turn)
+    if (StopsOf(process->pid()) < 2) process->Signal(SIGCONT);
+  for (auto& [pid, use] : used_by_) use.recent_ns -= use.recent_ns / kRecentStops;
   stopped_.clear();
 }
 

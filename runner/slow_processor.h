@@ -31,13 +31,18 @@ class SlowProcessor {
   static void RestUntil(std::span<SlowProcessor* const> all, SimulatedClock* clock, int64_t end_ns);
 
  private:
+  struct Use {
+    int64_t total_ns = 0;
+    int64_t recent_ns = 0;  // It fades with each stop.
+  };
+
   void Follow(const std::vector<pid_t>& processes);
   void Measure();
   int64_t Step(int64_t now_ns);  // Returns when the next is due.
   void Continue(int64_t now_ns);
 
   ProcessTree* server_;
-  std::map<pid_t, int64_t> used_by_;
+  std::map<pid_t, Use> used_by_;
   std::vector<HeldProcess> stopped_;
   pid_t newest_ = 0;
   int64_t each_ns_ = 0;
