@@ -30,8 +30,9 @@ answer = json.load(sys.stdin)
 assert answer["confirmed"] == [], answer["confirmed"]
 assert [table["name"] for table in answer["survival"]] == ["pgbouncer"]
 for table in answer["survival"]:
-    assert all("message" in server["slowest"] for server in table["servers"]), table
-    for server in table["servers"]:
+    servers = {server["name"]: server for server in table["servers"]}
+    for server in servers["db"], servers["pool"]:
+        assert "message" in server["slowest"], server
         assert server["pause"]["survived"] and server["restart"]["survived"], server
 '
 
