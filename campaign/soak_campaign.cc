@@ -7,7 +7,7 @@
 #include "campaign/analysis.h"
 #include "impact/recording.h"
 #include "runner/origin.h"
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 #include "slurm/cluster.h"
 #include "store/unexplained.h"
 

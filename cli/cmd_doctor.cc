@@ -17,8 +17,8 @@
 #include "cli/unknown_clocks.h"
 #include "config/processors.h"
 #include "runner/adapters.h"
+#include "runner/process/run_directories.h"
 #include "runner/programs.h"
-#include "runner/run_directories.h"
 #include "store/binary_catalogue.h"
 #include "store/live_counts.h"
 

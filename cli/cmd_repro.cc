@@ -14,8 +14,8 @@
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
+#include "runner/process/run_directories.h"
 #include "runner/repro.h"
-#include "runner/run_directories.h"
 #include "soak/run/real_world.h"
 
 namespace csnake::cli {

@@ -7,7 +7,7 @@
 #include "campaign/basis.h"
 #include "cli/known.h"
 #include "config/asked.h"
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 
 namespace csnake::cli {
 

@@ -19,7 +19,7 @@
 #include "report/outage.h"
 #include "report/survival.h"
 #include "runner/programs.h"
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 #include "soak/tuning.h"
 #include "soak/untried.h"
 

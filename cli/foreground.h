@@ -1,7 +1,7 @@
 // cli/foreground.h — runs the user's command as if it had taken csnake's place, but comes back after it.
 //
 // The command keeps the terminal, the process group and all open files, such as make's job server. A signal that is
-// sent to csnake goes on to it. Not here: tests and soaks, which are supervised (runner/process.h).
+// sent to csnake goes on to it. Not here: tests and soaks, which are supervised (runner/process/process.h).
 #pragma once
 
 #include <string>

@@ -3,7 +3,7 @@
 #include <csignal>
 
 #include "cli/command.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
 
 namespace csnake::cli {
 namespace {

@@ -10,7 +10,7 @@
 #include "disturb/trigger.h"
 #include "model/activity.h"
 #include "report/outage.h"
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 #include "soak/obstacles.h"
 #include "soak/search/confirm.h"
 

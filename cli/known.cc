@@ -14,7 +14,7 @@
 #include "input/limits.h"
 #include "input/text.h"
 #include "report/outage.h"
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 #include "soak/judge/background.h"
 #include "soak/judge/trials.h"
 #include "soak/search/capacity.h"

@@ -16,7 +16,7 @@
 #include "cli/project_text.h"
 #include "config/paths.h"
 #include "runner/adapters.h"
-#include "runner/run_directories.h"
+#include "runner/process/run_directories.h"
 #include "runner/shell.h"
 
 namespace csnake::cli {

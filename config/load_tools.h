@@ -1,6 +1,6 @@
 // config/load_tools.h — the load tools that `health: {tool: NAME}` can name, and what makes each print its progress.
 //
-// To add one: its entry in load_tools.cc, its lines in runner/load_tool_readers.cc, its name in schema.json, and its row
+// To add one: its entry in load_tools.cc, its lines in runner/health/load_tool_readers.cc, its name in schema.json, and its row
 // in docs/soaks.md.
 #pragma once
 

@@ -15,7 +15,7 @@
 #include "impact/stale.h"
 #include "impact/work_tree.h"
 #include "model/records.h"
-#include "runner/mapped_code.h"
+#include "runner/clock/mapped_code.h"
 #include "runner/programs.h"
 #include "runner/project.h"
 #include "runner/revision.h"

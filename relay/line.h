@@ -9,7 +9,7 @@
 
 #include <optional>
 
-#include "runner/descriptor.h"
+#include "runner/process/descriptor.h"
 
 namespace csnake::relay {
 

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "runner/descriptor.h"
+#include "runner/process/descriptor.h"
 
 namespace csnake::relay {
 

@@ -21,7 +21,7 @@ inline constexpr int64_t kCostBytes = 1024;
 
 enum DiskWork : uint8_t { kRead, kWrite, kSync, kDiskWorks };
 
-// runner/links.h explains the settings and the counts.
+// runner/system/links.h explains the settings and the counts.
 struct Settings {
   bool cut_to[kMembersMax];
   bool resets[kMembersMax];

@@ -11,7 +11,7 @@
 #include "config/config.h"
 #include "model/status.h"
 #include "runner/deadline.h"
-#include "runner/run_directories.h"
+#include "runner/process/run_directories.h"
 #include "store/reader.h"
 
 namespace csnake::runner {

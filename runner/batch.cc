@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "config/processors.h"
-#include "runner/pressure.h"
-#include "runner/process.h"
+#include "runner/process/pressure.h"
+#include "runner/process/process.h"
 #include "runner/recording.h"
 
 namespace csnake::runner {

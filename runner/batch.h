@@ -13,7 +13,7 @@
 
 #include "runner/deadline.h"
 #include "runner/executor.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
 
 namespace csnake::runner {
 

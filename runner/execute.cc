@@ -4,12 +4,12 @@
 #include <filesystem>
 #include <system_error>
 
-#include "runner/namespaces.h"
-#include "runner/process.h"
+#include "runner/clock/simulated_clock.h"
+#include "runner/process/namespaces.h"
+#include "runner/process/process.h"
 #include "runner/recording.h"
 #include "runner/run_page.h"
-#include "runner/simulated_clock.h"
-#include "runner/soak_network.h"
+#include "runner/system/soak_network.h"
 #include "runner/test_network.h"
 #include "runner/test_rules.h"
 #include "runner/unrecorded.h"

@@ -13,8 +13,8 @@
 #include "model/run.h"
 #include "model/status.h"
 #include "runner/adapters.h"
-#include "runner/process.h"
-#include "runner/run_directories.h"
+#include "runner/process/process.h"
+#include "runner/process/run_directories.h"
 
 namespace csnake::runner {
 

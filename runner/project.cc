@@ -10,8 +10,8 @@
 #include "config/paths.h"
 #include "model/activity.h"
 #include "model/peers.h"
+#include "runner/health/soak_signals.h"
 #include "runner/programs.h"
-#include "runner/soak_signals.h"
 #include "store/binary_catalogue.h"
 
 namespace csnake::runner {

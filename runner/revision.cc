@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "model/records.h"
-#include "runner/process.h"
-#include "runner/run_directories.h"
+#include "runner/process/process.h"
+#include "runner/process/run_directories.h"
 
 namespace csnake::runner {
 namespace {

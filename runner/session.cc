@@ -6,7 +6,7 @@
 
 #include "config/processors.h"
 #include "runner/names.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
 #include "runner/recording.h"
 #include "store/losses.h"
 

@@ -9,7 +9,7 @@
 #include "runner/origin.h"
 #include "runner/recording.h"
 #include "runner/session.h"
-#include "runner/soak_network.h"
+#include "runner/system/soak_network.h"
 #include "runner/test_network.h"
 #include "runner/test_rules.h"
 

@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "runner/names.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
 #include "runner/programs.h"
 #include "slurm/executors.h"
 #include "slurm/task.h"

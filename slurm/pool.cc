@@ -7,7 +7,7 @@
 #include <future>
 #include <system_error>
 
-#include "runner/process.h"
+#include "runner/process/process.h"
 
 namespace csnake::slurm {
 namespace {

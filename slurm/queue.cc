@@ -14,8 +14,8 @@
 #include <utility>
 
 #include "model/records.h"
-#include "runner/process.h"
-#include "runner/run_directories.h"
+#include "runner/process/process.h"
+#include "runner/process/run_directories.h"
 #include "runner/shell.h"
 #include "slurm/tuning.h"
 

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "impact/recording.h"
-#include "runner/mapped_code.h"
-#include "runner/process.h"
+#include "runner/clock/mapped_code.h"
+#include "runner/process/process.h"
 #include "slurm/letters.h"
 #include "slurm/tuning.h"
 #include "slurm/worker.h"

@@ -6,7 +6,7 @@
 
 #include "config/processors.h"
 #include "runner/project.h"
-#include "runner/soak_network.h"
+#include "runner/system/soak_network.h"
 #include "soak/run/recorder.h"
 
 namespace csnake::slurm {

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "config/config.h"
-#include "runner/run_directories.h"
+#include "runner/process/run_directories.h"
 #include "slurm/work.h"
 #include "soak/run/real_world.h"
 

@@ -17,7 +17,7 @@
 #include "model/configured.h"
 #include "runner/deadline.h"
 #include "runner/names.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
 #include "soak/asked.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/signs.h"

@@ -11,7 +11,7 @@
 #include "config/asked.h"
 #include "config/victims.h"
 #include "model/activity.h"
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 #include "soak/margin_summary.h"
 #include "soak/search/capacity.h"
 #include "soak/search/scales.h"

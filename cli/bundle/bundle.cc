@@ -19,9 +19,9 @@
 #include "report/evidence.h"
 #include "report/fold.h"
 #include "report/outage.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
+#include "runner/process/run_directories.h"
 #include "runner/programs.h"
-#include "runner/run_directories.h"
 #include "store/inputs.h"
 
 namespace csnake::cli {

@@ -9,7 +9,7 @@
 #include <optional>
 
 #include "runner/adapters.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
 
 namespace csnake::runner {
 

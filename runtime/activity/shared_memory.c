@@ -1,5 +1,5 @@
 /* runtime/activity/shared_memory.c — notes the shared memory that a server makes (page.h). It outlives a server that
- * is killed, and csnake removes it (runner/shared_memory.h). */
+ * is killed, and csnake removes it (runner/system/shared_memory.h). */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>

@@ -1,7 +1,7 @@
 /* runtime/clocks/simulated.h — the simulated clock of one system: a file that its processes and csnake map.
  *
  *   a thread ── adds its processor time to `now_ns`; notes its deadline; waits without a limit
- *   the keeper (runner/simulated_clock.h) ── sets `now_ns` to the next deadline when all wait; wakes with a signal
+ *   the keeper (runner/clock/simulated_clock.h) ── sets `now_ns` to the next deadline when all wait; wakes with a signal
  *
  * `active` only tells the keeper when it is worth looking. Whether a thread can run is for the kernel to say.
  * Everything is read and written by atomics: a process may be killed at any time, so nobody may hold a lock here. */

@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include "runner/process/run_directories.h"
 #include "runner/project.h"
-#include "runner/run_directories.h"
 #include "soak/run/executor.h"
 #include "soak/run/system.h"
 #include "soak/search/confirm.h"

@@ -5,7 +5,7 @@
 #include "config/asked.h"
 #include "config/victims.h"
 #include "disturb/stress.h"
-#include "runner/links.h"
+#include "runner/system/links.h"
 
 namespace csnake::soak {
 

@@ -6,7 +6,7 @@
 
 #include "config/config.h"
 #include "model/soak.h"
-#include "runner/relaying.h"
+#include "runner/system/relaying.h"
 
 namespace csnake::soak {
 

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-#include "runner/pressure.h"
+#include "runner/process/pressure.h"
 
 namespace csnake::soak {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "runner/preload.h"
+#include "runner/clock/preload.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 
 namespace csnake::soak {
 

@@ -12,7 +12,7 @@
 #include "model/activity.h"
 #include "model/ordinary.h"
 #include "model/process_name.h"
-#include "runner/links.h"
+#include "runner/system/links.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/obstacles.h"

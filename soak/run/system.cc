@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "model/process_name.h"
-#include "runner/process.h"
+#include "runner/process/process.h"
 #include "soak/judge/margins.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"

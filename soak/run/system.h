@@ -23,7 +23,7 @@
 #include "config/config.h"
 #include "model/site.h"
 #include "model/trial_record.h"
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 
 namespace csnake::soak {
 

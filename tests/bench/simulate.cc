@@ -6,8 +6,8 @@
 #include <fstream>
 #include <iostream>
 
-#include "runner/run_directories.h"
-#include "runner/simulated_clock.h"
+#include "runner/clock/simulated_clock.h"
+#include "runner/process/run_directories.h"
 
 namespace {
 

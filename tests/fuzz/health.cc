@@ -4,8 +4,8 @@
 
 #include "config/load_tools.h"
 #include "require.h"
-#include "runner/health_pattern.h"
-#include "runner/health_readers.h"
+#include "runner/health/health_pattern.h"
+#include "runner/health/health_readers.h"
 #include "targets.h"
 
 namespace csnake::fuzz {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 #include "service.h"
 
 namespace csnake::search_bench {

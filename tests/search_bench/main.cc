@@ -8,7 +8,7 @@
 #include <thread>
 
 #include "marks.h"
-#include "runner/links.h"
+#include "runner/system/links.h"
 
 namespace csnake::search_bench {
 namespace {

@@ -9,9 +9,9 @@
 #include <stdexcept>
 #include <string>
 
-#include "runner/descriptor.h"
-#include "runner/run_directories.h"
-#include "runner/soak_commands.h"
+#include "runner/process/descriptor.h"
+#include "runner/process/run_directories.h"
+#include "runner/system/soak_commands.h"
 
 namespace csnake::support {
 

@@ -14,7 +14,7 @@
 #include "campaign/possible.h"
 #include "runner/repro.h"
 #include "runner/session.h"
-#include "runner/soak_network.h"
+#include "runner/system/soak_network.h"
 #include "store/binary_catalogue.h"
 
 namespace csnake::campaign {

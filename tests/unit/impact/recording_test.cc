@@ -13,7 +13,7 @@
 
 #include "impact/named_inputs.h"
 #include "impact/stale.h"
-#include "runner/mapped_code.h"
+#include "runner/clock/mapped_code.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::impact {

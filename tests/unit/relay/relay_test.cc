@@ -8,9 +8,9 @@
 #include <fstream>
 
 #include "model/member.h"
-#include "runner/preload.h"
-#include "runner/process_tree.h"
-#include "runner/shared_page.h"
+#include "runner/clock/preload.h"
+#include "runner/process/process_tree.h"
+#include "runner/process/shared_page.h"
 #include "runtime/activity/page.h"
 #include "store/live_counts.h"
 #include "tests/support/relayed.h"

@@ -1,4 +1,4 @@
-#include "runner/health_pattern.h"
+#include "runner/health/health_pattern.h"
 
 #include <gtest/gtest.h>
 

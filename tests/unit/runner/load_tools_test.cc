@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "runner/soak_health.h"
+#include "runner/health/soak_health.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

@@ -1,4 +1,4 @@
-#include "runner/process.h"
+#include "runner/process/process.h"
 
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -11,7 +11,7 @@
 #include <fstream>
 #include <thread>
 
-#include "runner/run_directories.h"
+#include "runner/process/run_directories.h"
 
 namespace csnake::runner {
 namespace {

@@ -1,5 +1,5 @@
 // The processes of a run are found and signalled, also where the kernel has no pidfds.
-#include "runner/process_tree.h"
+#include "runner/process/process_tree.h"
 
 #include <gtest/gtest.h>
 #include <linux/filter.h>
@@ -13,7 +13,7 @@
 #include <cstddef>
 #include <thread>
 
-#include "runner/process.h"
+#include "runner/process/process.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

@@ -16,8 +16,8 @@
 #include <thread>
 #include <vector>
 
-#include "runner/process.h"
-#include "runner/soak.h"
+#include "runner/process/process.h"
+#include "runner/system/soak.h"
 
 namespace csnake::runner {
 

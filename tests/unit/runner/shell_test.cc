@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "runner/process.h"
+#include "runner/process/process.h"
 #include "runner/repro.h"
 #include "tests/support/scratch.h"
 

@@ -1,10 +1,10 @@
-#include "runner/signal_reader.h"
+#include "runner/health/signal_reader.h"
 
 #include <gtest/gtest.h>
 
 #include <sstream>
 
-#include "runner/health_pattern.h"
+#include "runner/health/health_pattern.h"
 
 namespace csnake::runner {
 namespace {

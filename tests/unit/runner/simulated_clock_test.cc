@@ -1,6 +1,6 @@
 // Simulated time: each wait follows it, it never jumps over work, and it names who cannot follow.
 // All times that these tests assert are simulated ones, which a busy machine does not change.
-#include "runner/simulated_clock.h"
+#include "runner/clock/simulated_clock.h"
 
 #include <gtest/gtest.h>
 #include <netinet/in.h>
@@ -20,11 +20,11 @@
 #include <vector>
 
 #include "model/activity.h"
-#include "runner/descriptor.h"
-#include "runner/keeper/packets.h"
-#include "runner/keeper/threads.h"
-#include "runner/mapped_code.h"
-#include "runner/soak.h"
+#include "runner/clock/keeper/packets.h"
+#include "runner/clock/keeper/threads.h"
+#include "runner/clock/mapped_code.h"
+#include "runner/process/descriptor.h"
+#include "runner/system/soak.h"
 
 namespace csnake::runner {
 namespace {

@@ -1,5 +1,5 @@
 // Faster clocks: the library in single programs, who gets it in a soak, and who is found to keep real time.
-#include "runner/soak_clocks.h"
+#include "runner/clock/soak_clocks.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -17,9 +17,9 @@
 #include <thread>
 #include <vector>
 
-#include "runner/process.h"
-#include "runner/process_tree.h"
-#include "runner/soak.h"
+#include "runner/process/process.h"
+#include "runner/process/process_tree.h"
+#include "runner/system/soak.h"
 
 namespace csnake::runner {
 namespace {

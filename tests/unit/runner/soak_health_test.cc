@@ -1,4 +1,4 @@
-#include "runner/soak_health.h"
+#include "runner/health/soak_health.h"
 
 #include <gtest/gtest.h>
 
@@ -9,8 +9,8 @@
 #include <thread>
 
 #include "config/load_tools.h"
-#include "runner/health_pattern.h"
-#include "runner/soak_logs.h"
+#include "runner/health/health_pattern.h"
+#include "runner/system/soak_logs.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

@@ -1,4 +1,4 @@
-#include "runner/soak_logs.h"
+#include "runner/system/soak_logs.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -6,7 +6,7 @@
 
 #include <array>
 
-#include "runner/kept_logs.h"
+#include "runner/system/kept_logs.h"
 #include "store/convert.h"
 #include "tests/support/scratch.h"
 

@@ -7,10 +7,10 @@
 #include <set>
 
 #include "model/activity.h"
-#include "runner/ports.h"
-#include "runner/process_tree.h"
+#include "runner/process/process_tree.h"
 #include "runner/programs.h"
-#include "runner/shared_files.h"
+#include "runner/system/ports.h"
+#include "runner/system/shared_files.h"
 #include "servers.h"
 
 namespace csnake::runner {

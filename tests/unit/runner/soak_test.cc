@@ -1,4 +1,4 @@
-#include "runner/soak.h"
+#include "runner/system/soak.h"
 
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -12,8 +12,8 @@
 #include <functional>
 #include <thread>
 
-#include "runner/process.h"
-#include "runner/process_tree.h"
+#include "runner/process/process.h"
+#include "runner/process/process_tree.h"
 
 namespace csnake::runner {
 namespace {

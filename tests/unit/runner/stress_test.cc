@@ -9,8 +9,8 @@
 
 #include "config/asked.h"
 #include "model/activity.h"
-#include "runner/links.h"
-#include "runner/soak.h"
+#include "runner/system/links.h"
+#include "runner/system/soak.h"
 
 namespace csnake::runner {
 namespace {

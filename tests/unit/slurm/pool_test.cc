@@ -9,7 +9,7 @@
 #include <fstream>
 #include <thread>
 
-#include "runner/process.h"
+#include "runner/process/process.h"
 #include "slurm/executors.h"
 #include "slurm/task.h"
 #include "tests/support/scratch.h"

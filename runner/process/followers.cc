@@ -1,0 +1,89 @@
+#include "runner/process/followers.h"
+
+#include <elf.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <string_view>
+
+#include "runner/process/descendants.h"
+#include "runtime/page.h"
+
+namespace csnake::runner {
+namespace {
+
+using descendants::ProcPath;
+using descendants::ReadProcFile;
+
+constexpr size_t kTextMax = 4 << 20;  // Of the names of sections.
+constexpr std::string_view kSection = "csnake_info";
+
+template <typename T>
+bool ReadAt(int file, uint64_t offset, T& value) {
+  return pread(file, &value, sizeof value, static_cast<off_t>(offset)) == static_cast<ssize_t>(sizeof value);
+}
+
+// Whether an ELF file has the section of fault points.
+bool HasSection(int file) {
+  Elf64_Ehdr header{};
+  Elf64_Shdr names{};
+  if (!ReadAt(file, 0, header) || std::string_view(reinterpret_cast<const char*>(header.e_ident), SELFMAG) != ELFMAG ||
+      header.e_ident[EI_CLASS] != ELFCLASS64 ||
+      !ReadAt(file, header.e_shoff + uint64_t{header.e_shstrndx} * sizeof names, names))
+    return false;
+  std::string text(names.sh_size < kTextMax ? names.sh_size : 0, '\0');
+  return pread(file, text.data(), text.size(), static_cast<off_t>(names.sh_offset)) > 0 &&
+         text.find(kSection) != std::string::npos;
+}
+
+}  // namespace
+
+Followers::Followers(const char* spools) {
+  struct stat page{};
+  if (spools != nullptr && *spools != '\0' && stat((std::string(spools) + "/" CSNAKE_PAGE_FILE).c_str(), &page) == 0)
+    page_inode_ = " " + std::to_string(page.st_ino) + " ";
+}
+
+bool Followers::HasFaultPoints(pid_t pid, File& program) {
+  const int file = open(ProcPath(pid, "exe").c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0) return false;  // It has ended, or is none of our business.
+  struct stat status{};
+  fstat(file, &status);
+  program = {status.st_dev, status.st_ino};
+  const auto [known, fresh] = programs_.try_emplace(program, false);
+  if (fresh) known->second = HasSection(file);
+  close(file);
+  return known->second;
+}
+
+// The number of the file, not its path: a process may have another view of the file system.
+bool Followers::Follows(pid_t pid) const {
+  const std::string maps = ReadProcFile(pid, "maps");
+  for (size_t at = 0; (at = maps.find(page_inode_, at)) != std::string::npos; at += page_inode_.size()) {
+    const std::string line = maps.substr(at, maps.find('\n', at) - at);
+    if (line.find("/" CSNAKE_PAGE_FILE) != std::string::npos) return true;
+  }
+  return maps.empty();  // It has ended.
+}
+
+void Followers::Look() {
+  if (page_inode_.empty()) return;
+  std::map<pid_t, File> suspects;
+  for (const pid_t pid : descendants::List()) {
+    File program;
+    if (!HasFaultPoints(pid, program) || Follows(pid)) continue;
+    suspects[pid] = program;
+    const auto before = suspects_.find(pid);
+    if (before == suspects_.end() || before->second != program || !lost_.emplace(pid, program).second ||
+        !program_.empty())
+      continue;
+    char path[4096];
+    const ssize_t length = readlink(ProcPath(pid, "exe").c_str(), path, sizeof path);
+    if (length > 0) program_.assign(path, static_cast<size_t>(length));
+  }
+  suspects_ = std::move(suspects);
+}
+
+}  // namespace csnake::runner

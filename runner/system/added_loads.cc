@@ -1,0 +1,36 @@
+#include "runner/system/added_loads.h"
+
+#include <cstdio>
+#include <string>
+#include <tuple>
+
+namespace csnake::runner {
+
+model::Result<void> AddedLoads::Set(int copies) {
+  copies_.clear();
+  for (int number = 1; number <= copies; ++number) {
+    Command command = commands_.OfLoad("output-copy-" + std::to_string(number));
+    std::ignore = std::remove(command.output.c_str());  // An earlier spike may have written it.
+    UnbufferLoad(commands_.soak(), command);
+    SetVariable(command.environment, "CSNAKE_LOAD_COPY=" + std::to_string(number));
+    if (auto started = copies_.emplace_back(number, command, commands_, system_).load.Start(); !started) return started;
+  }
+  return {};
+}
+
+void AddedLoads::Look() {
+  const bool prints = commands_.soak().ReportsHealth() && commands_.soak().health_run.empty();
+  copies_.remove_if([&](Copy& copy) {
+    SoakState state{.at_ns = commands_.NowNs()};
+    if (prints && copy.health.Look(state.at_ns))
+      if (const auto& newest = copy.health.newest()) state.health = newest->value;
+    const bool fails = !copy.load.Look(state);
+    if (fails)
+      working_.erase(copy.number);
+    else if (state.health || !prints)
+      working_.insert(copy.number);
+    return fails;
+  });
+}
+
+}  // namespace csnake::runner

@@ -1,0 +1,199 @@
+#include "runner/system/links.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <system_error>
+#include <utility>
+
+#include "relay/page.h"
+#include "runner/clock/simulated_clock.h"
+#include "runner/process/descriptor.h"
+#include "runner/process/run_directories.h"
+#include "runner/process/shared_page.h"
+#include "runner/system/relay.h"
+
+namespace csnake::runner {
+namespace {
+
+using model::Activity;
+using model::Code;
+using model::Fail;
+using model::Result;
+
+static_assert(relay::kCostBytes == model::kActivityBytes && relay::kRead == std::to_underlying(Activity::kRead) &&
+              relay::kWrite == std::to_underlying(Activity::kWrite) &&
+              relay::kSync == std::to_underlying(Activity::kSync));
+
+constexpr int64_t kPatienceNs = 30'000'000'000;  // Real time, for an answer that takes less than a millisecond.
+constexpr size_t kOutputTail = 1 << 10;
+
+std::string RelayPath() { return SupervisorPath().substr(0, SupervisorPath().rfind('/')) + "/csnake-relay"; }
+
+// A clause about a run of csnake-relay that has failed.
+std::string WhyEnded(const Result<Exit>& exit, const std::string& output) {
+  if (!exit) return exit.error().message.substr(0, exit.error().message.rfind(';'));  // Its advice is for targets.
+  const std::string printed = TailOf(output, kOutputTail);
+  return printed.empty() ? ToText(*exit) : printed;
+}
+
+class RunningRelay final : public Relay {
+ public:
+  RunningRelay(std::vector<std::string> members, Command command, std::shared_ptr<relay::Page> page, Descriptor bell,
+               Process process)
+      : members_(std::move(members)),
+        command_(std::move(command)),
+        page_(std::move(page)),
+        bell_(std::move(bell)),
+        process_(std::move(process)) {
+    Tell();
+  }
+
+  void GiveTo(const std::string& member, Command& command) const override {
+    if (HasLinks() || HasDiskOf(member))
+      SetVariable(command.environment, std::string(relay::kMemberVariable) + "=" + std::to_string(NumberOf(member)) +
+                                           ":" + command_.directory);
+  }
+
+  void Cut(const std::string& from, const std::string& to, bool is_cut) override {
+    if (Knows(from) && Knows(to)) Set(Of(from).cut_to[NumberOf(to)], is_cut);
+  }
+  void Reset(const std::string& one, const std::string& other, bool is_on) override {
+    if (!Knows(one) || !Knows(other)) return;
+    Of(one).resets[NumberOf(other)] = is_on;
+    Set(Of(other).resets[NumberOf(one)], is_on);
+  }
+  void SetBandwidth(const std::string& member, int64_t each_ns) override {
+    if (Knows(member)) Set(Of(member).link_ns, each_ns);
+  }
+  void SetDelay(const std::string& member, int64_t delay_ns) override {
+    if (Knows(member)) Set(Of(member).delay_ns, delay_ns);
+  }
+  void SetDiskCost(const std::string& member, Activity activity, int64_t each_ns) override {
+    if (Knows(member) && activity <= Activity::kSync) Set(Of(member).disk_ns[std::to_underlying(activity)], each_ns);
+  }
+  void StallDisk(const std::string& member, bool is_stalled) override {
+    if (Knows(member)) Set(Of(member).is_stalled, is_stalled);
+  }
+
+  bool HasLinks() const override { return page_->has_links; }
+  bool HasDiskOf(const std::string& member) const override {
+    return NumberOf(member) < members_.size() && page_->has_disk[NumberOf(member)];
+  }
+
+  LinkCounts CountsOf(const std::string& member) const override {
+    if (NumberOf(member) == members_.size()) return {};
+    const relay::Counts& counts = page_->counts[NumberOf(member)];
+    return {.bytes = counts.bytes,
+            .pieces = counts.pieces,
+            .held = counts.held,
+            .resets = counts.resets,
+            .read_bytes = counts.disk[relay::kRead],
+            .written_bytes = counts.disk[relay::kWrite],
+            .syncs = counts.disk[relay::kSync],
+            .stalled = counts.stalled,
+            .paid = counts.paid};
+  }
+
+  std::string Failure() override {
+    if (!process_.Running()) return "the relay has ended: " + WhyEnded(process_.End(), command_.output);
+    if (!page_->has_missed) return failure_;
+    return "the relay has missed calls of " + members_.at(page_->missed_member) + ", because " + page_->missed_because;
+  }
+
+ private:
+  size_t NumberOf(const std::string& member) const {
+    return static_cast<size_t>(std::ranges::find(members_, member) - members_.begin());
+  }
+  relay::Settings& Of(const std::string& member) { return page_->settings[NumberOf(member)]; }
+
+  bool Knows(const std::string& member) {
+    if (NumberOf(member) < members_.size()) return true;
+    failure_ = "the relay has no member \"" + member + "\"";
+    return false;
+  }
+
+  template <typename Value>
+  void Set(Value& setting, Value value) {
+    if (std::exchange(setting, value) != value) Tell();
+  }
+
+  // The relay answers while a simulated clock stands, too.
+  void Tell() {
+    constexpr useconds_t kLookUs = 50;
+    const uint64_t asked = ++page_->asked;
+    const int64_t end_ns = write(*bell_, "", 1) == 1 && failure_.empty() ? NowNsOn(nullptr) + kPatienceNs : 0;
+    while (page_->obeyed != asked && process_.Running() && NowNsOn(nullptr) < end_ns) usleep(kLookUs);
+    if (page_->obeyed != asked && failure_.empty()) failure_ = "the relay does not answer";
+  }
+
+  const std::vector<std::string> members_;
+  const Command command_;
+  const std::shared_ptr<relay::Page> page_;
+  const Descriptor bell_;
+  Process process_;
+  std::string failure_;
+};
+
+// Runs a relay with one member, and returns what went wrong.
+std::string TryRelay(const std::string& directory) {
+  const std::string member = "a test program";
+  const auto started = Relay::Start({member}, {.links = true}, directory, 0, nullptr);
+  if (!started) return started.error().message;
+  Command command{{RelayPath(), relay::kTryArgument}, TargetEnvironment(), "/", directory + "/output", kPatienceNs};
+  (*started)->GiveTo(member, command);
+  const auto exit = Execute(command, std::atomic<int>());
+  if (std::string failure = (*started)->Failure(); !failure.empty()) return failure;
+  if (exit && exit->ending == model::Ending::kPassed) return "";
+  const std::string why = WhyEnded(exit, command.output);
+  return exit ? why : "the kernel refuses its seccomp filter" + why.substr(std::min(why.rfind(':'), why.size()));
+}
+
+}  // namespace
+
+Result<std::shared_ptr<Relay>> Relay::Start(std::vector<std::string> members, const Relaying& relaying,
+                                            const std::string& directory, int network, SimulatedClock* clock) {
+  if (members.size() > relay::kMembersMax)
+    return Fail(Code::kInvalidArgument,
+                "faults of links and disks work for " + std::to_string(relay::kMembersMax - 1) + " servers at most");
+  for (const std::string& name : relaying.disks)
+    if (std::ranges::count(members, name) == 0)
+      return Fail(Code::kInvalidArgument, "the relay has no member \"" + name + "\"");
+  const std::string folder = directory + "/relay", bell_path = folder + "/" + relay::kBellFile;
+  const bool is_made = mkdir(folder.c_str(), S_IRWXU) == 0 && mkfifo(bell_path.c_str(), S_IRUSR | S_IWUSR) == 0;
+  Descriptor bell(is_made ? open(bell_path.c_str(), O_RDWR | O_NONBLOCK | O_CLOEXEC) : -1);
+  if (!bell)
+    return Fail(Code::kUnavailable, "cannot make " + bell_path + ": " + std::generic_category().message(errno));
+  auto page = MakeSharedPage<relay::Page>(folder + "/" + relay::kPageFile);
+  if (!page) return std::unexpected(page.error());
+  (*page)->members = members.size();
+  (*page)->has_links = relaying.links;
+  for (size_t i = 0; i < members.size(); ++i) (*page)->has_disk[i] = relaying.disks.contains(members[i]);
+  Command command{{RelayPath()}, TargetEnvironment(), folder, folder + "/output", kNoTimeout};
+  command.network = network;
+  if (clock != nullptr) clock->GiveTo(command);
+  auto process = Process::Start(command);
+  if (!process) return std::unexpected(process.error());
+  auto running = std::make_shared<RunningRelay>(std::move(members), std::move(command), *std::move(page),
+                                                std::move(bell), *std::move(process));
+  if (std::string failure = running->Failure(); !failure.empty()) return Fail(Code::kUnavailable, std::move(failure));
+  return running;
+}
+
+const std::string& WhyNoRelay() {
+  static const std::string kWhy = []() -> std::string {
+    if (access(RelayPath().c_str(), X_OK) != 0) return RelayPath() + " is missing; build or install CSnake again";
+    const auto directories = RunDirectories::Make();
+    if (!directories) return directories.error().message;
+    const std::string why = TryRelay((*directories)->path());
+    if (why.empty()) return "";
+    return "this machine cannot relay links and disks (" + why +
+           "); use Linux 5.19 or later, outside any sandbox that forbids seccomp's user notification or uses it itself";
+  }();
+  return kWhy;
+}
+
+}  // namespace csnake::runner

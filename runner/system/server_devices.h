@@ -1,0 +1,45 @@
+// runner/system/server_devices.h — the disk, links and processor of one server: what it uses of them, and what slows them.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "disturb/stress.h"
+#include "runner/system/links.h"
+#include "runner/system/slow_processor.h"
+
+struct csnake_activity;
+
+namespace csnake::runner {
+
+// A cost that needs the relay is never paid without one. Threads: one at a time.
+class ServerDevices final : public disturb::Devices {
+ public:
+  // `links`: null without a relay.
+  ServerDevices(std::string name, csnake_activity& page, Links* links, ProcessTree& processes)
+      : name_(std::move(name)), page_(page), links_(links), processor_(processes) {}
+
+  void SlowDisk(model::Activity activity, int64_t each_ns) override;
+  void SlowMessages(int64_t each_ns) override;
+  void NarrowLinks(int64_t each_ns) override;
+  void DelayLinks(int64_t each_ns) override;
+  void SlowProcessor(int64_t each_ns) override { processor_.SetCost(each_ns); }
+  void StallDisk(bool is_stalled);
+
+  disturb::Usage Used();
+  uint64_t Paid() const;
+  uint64_t Stalled() const;
+  runner::SlowProcessor& processor() { return processor_; }
+
+ private:
+  bool RelaysDisk() const { return links_ != nullptr && links_->HasDiskOf(name_); }
+  LinkCounts Relayed() const { return links_ != nullptr ? links_->CountsOf(name_) : LinkCounts(); }
+
+  std::string name_;
+  csnake_activity& page_;
+  Links* links_;
+  runner::SlowProcessor processor_;
+};
+
+}  // namespace csnake::runner

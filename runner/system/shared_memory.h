@@ -1,0 +1,11 @@
+// runner/system/shared_memory.h — removes the shared memory that killed servers have left (runtime/activity/page.h).
+#pragma once
+
+#include <string>
+
+namespace csnake::runner {
+
+// `run` is a run directory whose processes have ended. Only what belongs to the user who noted it is removed.
+void RemoveSharedMemory(const std::string& run);
+
+}  // namespace csnake::runner

@@ -1,0 +1,336 @@
+#include "runner/system/soak.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "config/victims.h"
+#include "runner/clock/mapped_code.h"
+#include "runner/clock/preload.h"
+#include "runner/clock/soak_clocks.h"
+#include "runner/health/soak_health.h"
+#include "runner/health/soak_signals.h"
+#include "runner/process/process.h"
+#include "runner/process/process_tree.h"
+#include "runner/system/kept_logs.h"
+#include "runner/system/links.h"
+#include "runner/system/questions.h"
+#include "runner/system/shared_files.h"
+#include "runner/system/shared_memory.h"
+#include "runner/system/soak_activity.h"
+#include "runner/system/soak_commands.h"
+#include "runner/system/soak_events.h"
+#include "runner/system/soak_load.h"
+#include "runner/system/soak_servers.h"
+#include "runner/system/strike.h"
+#include "store/spool_reader.h"
+
+namespace csnake::runner {
+namespace {
+
+using model::Result;
+
+constexpr size_t kOutputTail = 16 << 10;
+constexpr int64_t kPressureEvery = 900'000'000;  // Reading it costs a file for each thread.
+constexpr unsigned kFilesEvery = 8;  // Of these readings, once a system is no longer new: it may have many descriptors.
+
+// What a run directory is removed with, after everything that writes there has ended.
+class OwnDirectory {
+ public:
+  explicit OwnDirectory(std::string path) : path_(std::move(path)) {}
+  ~OwnDirectory() {
+    RemoveSharedMemory(path_);
+    RunDirectories::Remove(path_);
+  }
+  OwnDirectory(const OwnDirectory&) = delete;
+  OwnDirectory& operator=(const OwnDirectory&) = delete;
+  const std::string& path() const { return path_; }
+
+ private:
+  std::string path_;
+};
+
+struct Parts {
+  std::unique_ptr<OwnDirectory> directory;
+  SoakCommands commands;
+  RunPage page;
+  store::LiveMargins margins;
+  Command command;  // Of the soak's `run`.
+  Command health;
+  SoakActivity activity;
+};
+
+std::string Section(const std::string& title, const std::string& file, size_t bytes_max) {
+  const std::string head = "--- " + title.substr(0, bytes_max / 2) + "\n";
+  const std::string tail = TailOf(file, bytes_max - head.size() - 1);
+  return head + tail + (tail.empty() || tail.ends_with('\n') ? "" : "\n");
+}
+
+class RunningSoak : public Soak {
+ public:
+  RunningSoak(const config::Config& config, const config::Soak& soak, Parts parts)
+      : parts_(std::move(parts)),
+        counts_(parts_.directory->path() + "/spool", store::LiveCounts::Ended::kDelete),
+        starts_(parts_.directory->path() + "/spool"),
+        code_(config.root, parts_.directory->path(), parts_.commands.simulated() != nullptr),
+        servers_(parts_.commands, parts_.activity, tree_),
+        events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), soak.timeouts, tree_, starts_),
+        load_(parts_.command, parts_.commands, tree_),
+        health_(soak, parts_.command.output, parts_.health, parts_.commands.load_clock_factor()),
+        signals_(parts_.commands, parts_.command.output),
+        clocks_(parts_.commands.clocks().factor(), config.root, tree_,
+                [this](pid_t pid) { return parts_.commands.load_clock_factor() == 1 && load_.Owns(pid); }) {
+    for (const SoakServer& server : servers_.all()) kept_.Add(server.config().name, server.output());
+    kept_.Add("the load", parts_.command.output);
+  }
+  ~RunningSoak() override {
+    code_.Look(tree_.Find());
+    for (const SoakServer& server : servers_.all()) parts_.activity.StallDisk(server.config().name, false);
+    servers_.ContinueAll();  // The load may need them to end.
+  }
+
+  Result<void> Start(const std::atomic<int>& stop) {
+    stop_ = &stop;
+    const auto restarts_program = [](const config::SoakEvent& one) {
+      return config::KindOf(one).Restarts() && !one.of_server;
+    };
+    if (std::ranges::any_of(parts_.commands.soak().events, restarts_program))
+      if (auto asked = starts_.AskForNotes(); !asked) return asked;
+    if (auto started = servers_.Start(stop, folders_); !started) return started;
+    return load_.Start();
+  }
+
+  Result<SoakState> Now() override {
+    SoakState state{.at_ns = parts_.commands.NowNs(), .real_ns = NowNsOn(nullptr)};
+    auto counts = counts_.Read();
+    if (!counts) return std::unexpected(counts.error());
+    state.counts = *std::move(counts);
+    AddActivities(state.counts);
+    state.times = counts_.times();
+    state.margins = parts_.margins.Take();
+    return WithTheRest(std::move(state));
+  }
+
+  Result<SoakState> NowWithoutCounts() override {
+    return WithTheRest({.at_ns = parts_.commands.NowNs(), .real_ns = NowNsOn(nullptr)});
+  }
+
+  void RestUntil(int64_t end_ns) override { parts_.activity.RestUntil(parts_.commands.simulated(), end_ns); }
+  Result<int> Arm(const Armed& armed) override { return parts_.page.Arm(armed); }
+  Made MadeOf(int number) const override { return parts_.page.Look(number); }
+  void Disarm(int number) override { parts_.page.Disarm(number); }
+  Result<void> Hold(std::span<const model::Fault> faults, int64_t end_ns) override {
+    return parts_.page.Hold(faults, end_ns);
+  }
+  uint64_t Held() const override { return parts_.page.Held(); }
+  void Release() override { parts_.page.Release(); }
+  void SetCost(model::SiteId loop, int64_t each_ns, uint32_t process) override {
+    parts_.page.SetCost(loop, each_ns, process);
+    parts_.activity.SetCost(loop, each_ns);
+  }
+  uint64_t Paid() const override { return parts_.page.Paid() + parts_.activity.Paid(); }
+  std::vector<store::LiveSlot> Slots() const override { return counts_.Slots(); }
+  model::ProcessName NameOf(const store::LiveProcess& process) const override {
+    const SoakServer* server = servers_.OwnerOf(process.pid);
+    if (server == nullptr) return {process.program};
+    return {process.program, server->config().name, KindOf(process.pid)};
+  }
+  std::vector<std::string> Modules() const override {
+    return store::ReadModuleNames(parts_.directory->path() + "/spool");
+  }
+
+  Result<void> Begin(const config::SoakEvent& event) override {
+    unpaused_ns_ = INT64_MAX;
+    return strike_.emplace(event, parts_.commands, servers_, events_, parts_.activity, tree_).Begin(*stop_);
+  }
+  Result<void> Finish(const config::SoakEvent& event) override {
+    unpaused_ns_ = parts_.commands.NowNs() + kFrozenLagNs;
+    const auto ended = strike_ ? strike_->Finish() : Result<void>();
+    return ended ? events_.Finish(event) : ended;
+  }
+  Effect EffectSoFar() override { return strike_ ? strike_->EffectSoFar() : Effect(); }
+  Result<std::string> Verify() override { return AskToVerify(parts_.commands, *stop_); }
+
+  LogCounts TakeLogs() override {
+    LogCounts all;
+    const auto add = [&](const LogCounts& more) {
+      const size_t before = all.size();
+      for (const auto& [pattern, count] : more)
+        all.try_emplace(pattern, LogCount{.order = before + count.order}).first->second.times += count.times;
+    };
+    for (const SoakServer& server : servers_.all()) add(logs_.Take({}, server.output()));
+    add(logs_.Take(tree_.Find(), parts_.command.output));
+    return all;
+  }
+  void MarkKeptLogs(const std::string& text) override { kept_.Mark(text, parts_.commands.NowNs()); }
+  std::vector<model::ServerLog> TakeKeptLogs() override { return kept_.Take(parts_.commands.NowNs()); }
+  std::string WhyUnseen(const std::string& server) override {
+    for (const pid_t pid : tree_.Find())
+      if (const SoakServer* owner = servers_.OwnerOf(pid); owner != nullptr && owner->config().name == server)
+        if (std::string why = WhyNoActivity(pid); !why.empty()) return why;
+    return "";
+  }
+  std::string WhyNoHealth() const override { return health_.WhyNone(); }
+  std::string Output() const override {
+    if (servers_.all().empty()) return TailOf(parts_.command.output, kOutputTail);
+    const size_t share = kOutputTail / (servers_.all().size() + 1);
+    std::string text;
+    for (const SoakServer& server : servers_.all())
+      text += Section("server " + server.config().name, server.output(), share);
+    return text + Section("load", parts_.command.output, share);
+  }
+
+ private:
+  void AddActivities(store::Counts& counts) {
+    for (const store::LiveProcess& process : counts_.processes())
+      if (process.order < store::kCannotFollow &&
+          process.order > std::exchange(newest_process_, std::max(newest_process_, process.order)))
+        if (const SoakServer* server = servers_.OwnerOf(process.pid)) parts_.activity.NoteHooks(server->config().name);
+    const auto of_hooks = std::ssize(counts);
+    parts_.activity.AddTo(counts);
+    signals_.AddTo(counts);
+    std::sort(counts.begin() + of_hooks, counts.end());
+    std::ranges::inplace_merge(counts, counts.begin() + of_hooks);
+  }
+
+  Result<SoakState> WithTheRest(SoakState state) {
+    if (const auto fits = folders_.Look(); !fits) return std::unexpected(fits.error());
+    state.processes = counts_.processes();
+    LookAtMachine(state);
+    kept_.Look(state.at_ns);
+    state.shared_file = files_.Shared();
+    if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
+    if (const auto& health = health_.newest()) {
+      state.health = health->value;
+      state.health_at_ns = health->at_ns;
+      state.health_reports = health->reports;
+    }
+    auto failure = signals_.Look(state.at_ns);
+    if (!failure) return std::unexpected(failure.error());
+    state.signal_failure = *std::move(failure);
+    state.headroom = signals_.Headroom();
+    state.signals = signals_.Values();
+    state.health_is_whole = health_.IsWhole();
+    if (std::string remark = health_.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
+    if (events_.HasCommand()) commanded_ns_ = state.at_ns;
+    if (state.at_ns >= std::max(unpaused_ns_, commanded_ns_ + kFrozenLagNs)) {
+      if (!parts_.activity.StopsServers()) servers_.EndFrozenOnes();
+      load_.EndIfFrozen();
+    }
+    clocks_.Look(state, state.at_ns < unpaused_ns_);
+    if (const SimulatedClock* simulated = parts_.commands.simulated()) state.keeps_real_time = simulated->Refusal();
+    servers_.Look(state);
+    events_.Look(state);
+    if (strike_) strike_->Look();
+    if (Links* links = parts_.commands.links()) state.spoiled = links->Failure();
+    if (!state.event_failure.empty() && !state.server_failure.empty())
+      state.event_failure += "\nBefore that, " + state.server_failure;
+    if (const auto looked = load_.Look(state); !looked) return std::unexpected(looked.error());
+    health_.NoteRestarts(state.load_restarts);
+    return state;
+  }
+
+  // In simulated time the clock knows the system's work, and other programs take nothing from it.
+  void LookAtMachine(SoakState& state) {
+    const SimulatedClock* const simulated = parts_.commands.simulated();
+    if (simulated != nullptr) state.clock = simulated->Use();
+    state.cpu_ns = simulated != nullptr ? state.clock.work_ns : tree_.CpuNs();
+    if ((readings_ < kFilesEvery ? state.at_ns : state.real_ns) - read_ns_ >= kPressureEvery) {
+      if (simulated == nullptr) pressure_ = meter_.Look(tree_.known());
+      starts_.Tidy();
+      if (++readings_ < kFilesEvery || readings_ % kFilesEvery == 0) {
+        const std::vector<pid_t> processes = simulated != nullptr ? tree_.Find() : tree_.FindRecent();
+        files_.Set(FilesWrittenBy(processes, parts_.directory->path()));
+        code_.Look(processes);
+      }
+      read_ns_ = readings_ < kFilesEvery ? state.at_ns : state.real_ns;
+    }
+    state.pressure = pressure_;
+    state.remarks.insert(state.remarks.end(), code_.remarks().begin(), code_.remarks().end());
+  }
+
+  Parts parts_;  // The directory goes last.
+  ProcessTree tree_;
+  store::LiveCounts counts_;
+  Starts starts_;
+  MappedCode code_;
+  // The system ends from the last of these to the first.
+  SoakServers servers_;
+  SoakEvents events_;
+  SoakLoad load_;
+  std::optional<Strike> strike_;  // The newest.
+  SoakHealth health_;
+  SoakSignals signals_;
+  ClockWatch clocks_;
+  SoakLogs logs_;
+  KeptLogs kept_;
+  FileClaims files_;
+  FolderWatch folders_{parts_.commands};
+  const std::atomic<int>* stop_ = &kNeverStop;
+  uint32_t newest_process_ = 0;  // Of those with hooks.
+  unsigned readings_ = 0;
+  PressureMeter meter_;
+  Pressure pressure_;
+  int64_t read_ns_ = 0;
+  int64_t commanded_ns_ = 0;  // When the command of an event was last seen. It may stop processes too.
+  int64_t unpaused_ns_ = 0;   // From then on, no event explains why processes are stopped.
+};
+
+Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, const model::SoakSetup& setup,
+                      model::Clock clock, const Relaying& relaying, const std::string& path) {
+  auto directory = std::make_unique<OwnDirectory>(path);
+  std::map<std::string, std::string> settings = setup.settings;
+  if (setup.condition.rate > 0) settings["rate"] = std::to_string(setup.condition.rate);
+  for (const auto* scales : {&soak.scales, &setup.condition.scales})
+    for (const auto& [name, value] : *scales) settings[name] = std::to_string(value);
+  auto clocks = FastClocks::Make(setup.condition.clock_factor, path);
+  if (!clocks) return std::unexpected(clocks.error());
+  const bool simulates = clock == model::Clock::kSimulated;
+  if (simulates && clocks->factor() > 1)
+    return model::Fail(model::Code::kInvalidArgument, "faster clocks and simulated time do not go together");
+  auto simulated = simulates ? SimulatedClock::Make(path + "/spool", config.root) : nullptr;
+  if (!simulated) return std::unexpected(simulated.error());
+  auto commands = SoakCommands::Make(config, soak, settings, *std::move(clocks), *std::move(simulated), path, relaying);
+  if (!commands) return std::unexpected(commands.error());
+  Command command = commands->OfLoad("output");
+  UnbufferLoad(soak, command);
+  Command asking = commands->OfHelper(soak.health_run, nullptr, "health", soak.timeouts.health_command_ns);
+  auto page = RunPage::Make(path + "/spool", false);
+  if (!page) return std::unexpected(page.error());
+  auto margins = store::LiveMargins::Make(path + "/spool");
+  if (!margins) return std::unexpected(margins.error());
+  auto activity = SoakActivity::Make(soak, path, commands->links());
+  if (!activity) return std::unexpected(activity.error());
+  return Parts{std::move(directory), *std::move(commands), *std::move(page),    *std::move(margins),
+               std::move(command),   std::move(asking),    *std::move(activity)};
+}
+
+}  // namespace
+
+std::vector<model::SoakSetup> SetupsOf(const config::Soak& soak) {
+  std::vector<model::SoakSetup> setups{{soak.name, {}}};
+  for (const auto& [name, values] : soak.vary) {
+    std::vector<model::SoakSetup> more;
+    for (const model::SoakSetup& setup : setups) {
+      for (const std::string& value : values) {
+        more.push_back(setup);
+        more.back().settings[name] = value;
+      }
+    }
+    setups = std::move(more);
+  }
+  return setups;
+}
+
+Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
+                                        const model::SoakSetup& setup, RunDirectories& directories,
+                                        const std::atomic<int>& stop, model::Clock clock, const Relaying& relaying) {
+  const auto path = directories.Add();
+  if (!path) return std::unexpected(path.error());
+  auto parts = Prepare(config, soak, setup, clock, relaying, *path);
+  if (!parts) return std::unexpected(parts.error());
+  auto system = std::make_unique<RunningSoak>(config, soak, *std::move(parts));
+  if (const auto started = system->Start(stop); !started) return std::unexpected(started.error());
+  return system;
+}
+
+}  // namespace csnake::runner

@@ -1,0 +1,69 @@
+// runner/system/soak_activity.h — what the servers of one system do with files, sockets and their log (model/activity.h).
+//
+//   libcsnake_activity.so in each of their processes => a page for each server => AddTo() => the system's counts
+//                                                       their output           =>
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "config/config.h"
+#include "model/ids.h"
+#include "model/status.h"
+#include "runner/process/process.h"
+#include "runner/system/server_devices.h"
+#include "store/live_counts.h"
+
+namespace csnake::runner {
+
+// Threads: one at a time.
+class SoakActivity {
+ public:
+  // `directory` is that of the run. `links`: null without a relay.
+  // Errors: kUnavailable  the library is missing, or a page cannot be made.
+  static model::Result<SoakActivity> Make(const config::Soak& soak, const std::string& directory, Links* links);
+
+  // `command` starts that server, which then has `processes`. Every server needs this call before the others.
+  void GiveTo(const std::string& server, Command& command, ProcessTree& processes);
+  // Its own errors tell of an outage better, so from now on it has no other signs.
+  void NoteHooks(const std::string& server) { servers_.at(server).has_hooks = true; }
+
+  // Any site may be given: the cost that an activity had is taken away.
+  void SetCost(model::SiteId site, int64_t each_ns);
+  uint64_t Paid() const;
+  // As RestUntilOn(). A slow processor acts only here.
+  void RestUntil(SimulatedClock* clock, int64_t end_ns);
+  bool StopsServers() const { return !slow_.empty(); }
+
+  void StallDisk(const std::string& server, bool is_stalled) { servers_.at(server).devices->StallDisk(is_stalled); }
+  // The calls that have met its stalled disk.
+  uint64_t Stalled(const std::string& server) const { return servers_.at(server).devices->Stalled(); }
+
+  // Appends what was counted since the system began, unsorted.
+  void AddTo(store::Counts& counts);
+
+ private:
+  struct Server {
+    std::shared_ptr<csnake_activity> page;
+    std::string file;
+    std::string output = {};
+    bool has_hooks = false;
+    int64_t read_to = 0;
+    uint64_t lines = 0;
+    std::unique_ptr<ServerDevices> devices = {};
+    disturb::Usage used = {};
+  };
+
+  void AddWork(store::Counts& counts);
+
+  std::string library_;
+  Links* links_ = nullptr;
+  std::map<std::string, Server> servers_;
+  std::vector<SlowProcessor*> slow_;
+  std::map<model::Activity, uint64_t> of_all_;  // At each look, the busiest server stands for all.
+};
+
+}  // namespace csnake::runner

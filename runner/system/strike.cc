@@ -1,0 +1,104 @@
+#include "runner/system/strike.h"
+
+#include <csignal>
+
+#include "config/victims.h"
+#include "runner/system/links.h"
+#include "runner/system/questions.h"
+
+namespace csnake::runner {
+
+using model::Code;
+using model::Result;
+
+Result<void> Strike::Begin(const std::atomic<int>& stop) {
+  if (config::KindOf(event_).needs_links && (commands_.links() == nullptr || !commands_.links()->HasLinks()))
+    return model::Fail(Code::kUnavailable, "the event \"" + event_.name + "\" needs a system with the relay");
+  for (const std::string& role : config::RolesIn(commands_.soak(), event_)) {
+    auto names = AskForHolders(commands_, role, stop);
+    if (!names && names.error().code != Code::kNotFound) return std::unexpected(names.error());
+    if (!names) {
+      not_made_ = names.error().message;
+      return {};
+    }
+    holders_[role] = *std::move(names);
+  }
+  targets_ = config::TargetsOf(commands_.soak(), event_, holders_);
+  // A role may have many holders, and no file has said that the cluster can spare them all.
+  const disturb::Fate fate = config::KindOf(event_).fate;
+  if (event_.automatic && (fate == disturb::Fate::kStaysAway || fate == disturb::Fate::kLosesData)) targets_.resize(1);
+  count_before_ = Count();
+  return Apply(true);
+}
+
+Result<void> Strike::Finish() { return config::KindOf(event_).HasLength() ? Apply(false) : Result<void>(); }
+
+Result<void> Strike::Apply(bool begins) {
+  for (const disturb::Target& target : targets_)
+    if (auto good = config::KindOf(event_).apply(*this, target, begins); !good) return good;
+  return {};
+}
+
+uint64_t Strike::Count() const {
+  const auto count = config::KindOf(event_).count;
+  if (count == nullptr) return Reached();
+  uint64_t sum = 0;
+  for (const disturb::Target& target : targets_) sum += count(*this, target);
+  return sum;
+}
+
+Effect Strike::EffectSoFar() const {
+  if (!not_made_.empty()) return {.not_made = not_made_};
+  Effect effect{.count = Count() - count_before_, .holders = holders_};
+  for (const disturb::Target& target : targets_)
+    if (!target.victim.empty()) effect.struck.push_back(target.victim);
+  return effect;
+}
+
+Result<void> Strike::Reach(const Member& member, Result<void> result) {
+  if (result) reached_.insert(member);
+  return result;
+}
+
+Result<void> Strike::RunCommand() {
+  std::vector<std::string> words = event_.run;
+  for (std::string& word : words) {
+    if (auto good = commands_.Check(word); !good) return good;
+    word = commands_.Fill(word, nullptr);
+  }
+  return Reach("", programs_.Run(event_.name, words));
+}
+
+Result<void> Strike::Send(const Member& member, disturb::Signal signal) {
+  const bool stops = signal == disturb::Signal::kStop;
+  if (signal == disturb::Signal::kContinue) {
+    event_.of_server ? servers_.Continue(member) : programs_.Continue(event_);
+    return {};
+  }
+  if (event_.of_server) return Reach(member, servers_.Send(member, stops ? SIGSTOP : SIGKILL));
+  return Reach(member, stops ? programs_.Pause(event_) : programs_.Kill(event_));
+}
+
+Result<void> Strike::TakeDown(const Member& member, disturb::Ending ending) {
+  // The signal 0 only asks whether it runs.
+  auto sent = servers_.Send(member, ending == disturb::Ending::kSudden ? SIGKILL : 0);
+  if (sent) servers_.Find(member)->TakeDown();
+  return Reach(member, sent);
+}
+
+Result<void> Strike::Start(const Member& member, disturb::Folder folder) {
+  if (event_.of_server) {
+    folder == disturb::Folder::kEmpty ? servers_.Find(member)->Join() : servers_.Find(member)->Restart();
+    return Reach(member, {});
+  }
+  // The configuration of a server says best how to start it.
+  const auto found = programs_.Find(member, event_.match);
+  return Reach(member, found && servers_.RestartOwnersOf(*found) ? Result<void>() : programs_.Restart(event_));
+}
+
+void Strike::Cut(const Member& from, const Member& to, bool is_cut) { commands_.links()->Cut(from, to, is_cut); }
+uint64_t Strike::Held(const Member& member) const { return commands_.links()->CountsOf(member).held; }
+void Strike::Reset(const Member& one, const Member& other, bool is_on) { commands_.links()->Reset(one, other, is_on); }
+uint64_t Strike::Resets(const Member& member) const { return commands_.links()->CountsOf(member).resets; }
+
+}  // namespace csnake::runner

@@ -1,0 +1,73 @@
+// runner/system/strike.h — one event in a real system, from its beginning to its end.
+//
+//   config::SoakEvent => the holders of its roles => its kind (disturb/) => servers, programs, links, loads
+#pragma once
+
+#include <atomic>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "disturb/trigger.h"
+#include "runner/system/added_loads.h"
+#include "runner/system/soak.h"
+#include "runner/system/soak_events.h"
+#include "runner/system/soak_servers.h"
+
+namespace csnake::runner {
+
+// Threads: one at a time.
+class Strike final : private disturb::Cluster {
+ public:
+  // The parts of the system outlive it.
+  Strike(config::SoakEvent event, const SoakCommands& commands, SoakServers& servers, SoakEvents& programs,
+         SoakActivity& activity, ProcessTree& system)
+      : event_(std::move(event)),
+        commands_(commands),
+        servers_(servers),
+        programs_(programs),
+        activity_(activity),
+        loads_(commands, system) {}
+
+  // As those of Soak.
+  model::Result<void> Begin(const std::atomic<int>& stop);
+  model::Result<void> Finish();
+  Effect EffectSoFar() const;
+  void Look() { loads_.Look(); }
+
+ private:
+  using Member = disturb::Member;
+
+  model::Result<void> RunCommand() override;
+  model::Result<void> Send(const Member& member, disturb::Signal signal) override;
+  model::Result<void> TakeDown(const Member& member, disturb::Ending ending) override;
+  model::Result<void> Start(const Member& member, disturb::Folder folder) override;
+  uint64_t Reached() const override { return reached_.size(); }
+  void Cut(const Member& from, const Member& to, bool is_cut) override;
+  uint64_t Held(const Member& member) const override;
+  void Reset(const Member& one, const Member& other, bool is_on) override;
+  uint64_t Resets(const Member& member) const override;
+  void StallDisk(const Member& server, bool is_stalled) override { activity_.StallDisk(server, is_stalled); }
+  uint64_t Stalled(const Member& server) const override { return activity_.Stalled(server); }
+  model::Result<void> SetAddedLoads(int copies) override { return loads_.Set(copies); }
+  uint64_t WorkingLoads() const override { return loads_.working(); }
+
+  model::Result<void> Apply(bool begins);
+  model::Result<void> Reach(const Member& member, model::Result<void> result);
+  uint64_t Count() const;
+
+  config::SoakEvent event_;
+  const SoakCommands& commands_;
+  SoakServers& servers_;
+  SoakEvents& programs_;
+  SoakActivity& activity_;
+  AddedLoads loads_;
+  config::Holders holders_;
+  std::vector<disturb::Target> targets_;
+  std::set<Member> reached_;
+  uint64_t count_before_ = 0;
+  std::string not_made_;
+};
+
+}  // namespace csnake::runner
