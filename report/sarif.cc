@@ -235,6 +235,9 @@ std::string ToSarif(const Subject& subject) {
   Json results = Json::array();
   for (const Finding& finding : FindingsOf(subject)) results.push_back(Result(subject, finding));
   if (subject.verdict && subject.only.empty()) AddResultsOfBuild(subject, *subject.verdict, results);
+  // Either all results of a run have `suppressions`, or none has (SARIF 2.1.0, 3.27.23).
+  if (std::ranges::any_of(results, [](const Json& one) { return one.contains("suppressions"); }))
+    for (Json& one : results) one.emplace("suppressions", Json::array());
   Json rules = Json::array(
       {Rule(kConfirmed, "ConfirmedCascade", "error",
             "A metastable failure: a short trigger takes the system down, and it does not recover.",

@@ -86,6 +86,7 @@ TEST(FormatsTest, SarifTellsEachStoryAsACodeFlowWithOurFingerprint) {
   EXPECT_EQ(first["baselineState"], "new");
   EXPECT_EQ(run["results"][1]["baselineState"], "unchanged");
   EXPECT_EQ(run["results"][2]["suppressions"][0]["justification"], "back-off comes with 2.4");
+  for (const auto& result : run["results"]) EXPECT_TRUE(result.contains("suppressions")) << "all have them, or none";
 }
 
 TEST(FormatsTest, JsonHasWhatTheGateSays) {
