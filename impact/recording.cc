@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "impact/named_inputs.h"
+#include "impact/own_output.h"
 #include "impact/snapshot.h"
 #include "impact/stale.h"
 #include "impact/work_tree.h"
@@ -119,9 +120,7 @@ Result<void> Recording::Watch(std::function<Opened()> elsewhere) {
     for (const auto& [name, file] : build.files) ignored_.insert(name);
   ignored_.insert({NameOf(config_, config_.file), config_.gate.baseline, config_.gate.triage});
   // Our own output is written after the runs. Somebody who looks at it meanwhile would make it an input that changes.
-  std::error_code unknown;
-  for (const char* stream : {"/proc/self/fd/1", "/proc/self/fd/2"})
-    if (fs::is_regular_file(stream, unknown)) ignored_.insert(NameOf(config_, fs::read_symlink(stream, unknown)));
+  for (const std::string& path : OwnOutputFiles()) ignored_.insert(NameOf(config_, path));
   if (auto good = NoteWorkTree(); !good) return good;
   clock_gettime(CLOCK_REALTIME_COARSE, &began_);  // The clock of file times.
   for (const fs::file_type type : {fs::file_type::regular, fs::file_type::directory})
