@@ -146,7 +146,8 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
   soak::Conclusions conclusions = soak::Conclude(analysis->catalogue, *trials);
-  analysis->findings.survival = soak::SurvivalOf(config.soaks, analysis->catalogue, *trials, conclusions.slow, *sweeps);
+  analysis->findings.survival =
+      soak::SurvivalOf(config.soaks, analysis->catalogue, *trials, conclusions.slow, *sweeps, conclusions.suspicions);
   AddSoaks(analysis->catalogue, std::move(conclusions), *trials, analysis->findings, *sweeps);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
   AddWhyPlausible(*trials, *sweeps, analysis->findings);

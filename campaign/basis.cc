@@ -16,9 +16,9 @@
 #include "runner/clock/own_clocks.h"
 #include "runner/system/soak.h"
 #include "soak/asked.h"
+#include "soak/evidence/confirm.h"
+#include "soak/findings/conclusions.h"
 #include "soak/judge/load_check.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/confirm.h"
 #include "soak/search/required.h"
 #include "soak/tuning.h"
 #include "store/losses.h"
@@ -130,6 +130,7 @@ void AddSweep(const store::Sweep& sweep, model::SoakBasis& soak) {
   if (sweep.left) soak.left = soak.left.value_or(0) + *sweep.left;
   if (sweep.left_conditional) soak.conditional_left = soak.conditional_left.value_or(0) + *sweep.left_conditional;
   if (soak.failure.empty()) soak.failure = sweep.failure;
+  soak.obstacles.Add(sweep.obstacles);
   for (const std::string& note : sweep.notes)
     if (std::ranges::find(soak.notes, note) == soak.notes.end()) soak.notes.push_back(note);
 }
@@ -148,7 +149,7 @@ std::vector<std::string> MissingShards(std::span<const store::Sweep> sweeps) {
 }
 
 void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenarios, std::span<const Trial> trials,
-                 std::span<const store::Sweep> sweeps, model::SoakBasis& soak) {
+                 std::span<const store::Sweep> sweeps, const soak::Allowance& allowance, model::SoakBasis& soak) {
   model::RequiredSet& set = soak.required;
   int64_t start_ns = 2 * soak::kBaselineNs;
   int systems = 1;
@@ -182,7 +183,7 @@ void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenari
   set.beyond_reach = soak::BeyondReach(required);
   std::vector<Trial> unconfirmed = soak.unconfirmed;
   std::erase_if(unconfirmed, std::mem_fn(&Trial::unasked));
-  set.enough_ns = soak::EnoughNs(required, unconfirmed, start_ns, systems);
+  set.enough_ns = soak::EnoughNs(required, unconfirmed, start_ns, systems, allowance);
 }
 
 // In whole minutes. The tests may take half of a budget.
@@ -246,7 +247,7 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
   for (model::SoakBasis& soak : basis.soaks) {
     const auto entry = std::ranges::find(config.soaks, soak.setup.name, &config::Soak::name);
     AddRequired({.events = entry->events, .shard = shard, .longest_timeout_ns = entry->longest_timeout_ns}, scenarios,
-                *trials, *sweeps, soak);
+                *trials, *sweeps, soak::AllowanceOf(*entry), soak);
   }
   if (!basis.soaks.empty()) basis.missing_shards = MissingShards(*sweeps);
   // A shard that is missing may have as many stalls as all that are there.

@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "soak/judge/trials.h"
+#include "soak/evidence/trials.h"
 #include "stitcher/clarity.h"
 
 namespace csnake::campaign {
@@ -61,7 +61,7 @@ std::optional<Place> EarlierCycleOf(const model::Catalogue& catalogue, const mod
     const model::Cluster& cluster = findings.clusters[c];
     // Two outages with other errors must not share an id: the gate would take the second for known.
     if (cluster.confirmation &&
-        !soak::SameOutage(ErrorsOf(findings.confirmations[*cluster.confirmation]), ErrorsOf(outage)))
+        !soak::ShareFailures(ErrorsOf(findings.confirmations[*cluster.confirmation]), ErrorsOf(outage)))
       continue;
     for (size_t i = 0; i < cluster.cycles.size(); ++i) {
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "campaign/earlier_outages.h"
-#include "soak/judge/trials.h"
+#include "soak/evidence/trials.h"
 
 namespace csnake::campaign {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "model/cycle.h"
 #include "model/soak.h"
-#include "soak/search/conclusions.h"
+#include "soak/findings/conclusions.h"
 #include "store/sweeps.h"
 
 namespace csnake::campaign {

@@ -100,7 +100,7 @@ std::string Legend(const model::Findings& findings) {
     return model::IsReported(findings.cycles[cluster.cycles.front()]) && report::AwaitsTest(findings, cluster);
   }));
   return fmt::format(
-      "\nConfirmed: soak trials reproduced this metastable failure. {}Plausible: tests showed each edge of a cycle "
+      "\nConfirmed: soak trials reproduced this outage. {}Plausible: tests showed each edge of a cycle "
       "that "
       "leads back to its first fault. {}More: csnake show ID\n",
       CountByStatus(findings).at("conditional") > 0

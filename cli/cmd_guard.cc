@@ -16,7 +16,6 @@
 #include "report/log_text.h"
 #include "report/trials.h"
 #include "runner/project.h"
-#include "soak/judge/borne.h"
 #include "soak/run/real_world.h"
 
 namespace csnake::cli {
@@ -84,8 +83,10 @@ bool HasAllOrdinary(const gate::Guard& guard, const model::Catalogue& catalogue)
                               [&](const gate::Place& place) { return gate::Find(place, code).empty(); });
 }
 
-std::string AdviceOn(const model::Condition& condition, const std::string& why) {
-  if (why.contains(soak::kCostNotPaid)) return "; if the repair does without that loop, this guard has done its job";
+std::string AdviceOn(const model::Condition& condition, const soak::Asked& answer) {
+  const std::string& why = answer.why;
+  if (answer.last.caveat == model::Caveat::kIdleStress)
+    return "; if the repair does without that loop, this guard has done its job";
   if (!condition.slowed_in.empty() && why.contains("has no process " + condition.slowed_in))
     return "; the guard's slowed_in has to name a process of the soak";
   return condition.IsNone() ? "" : "; this machine may be too slow for the guard's stress setting";
@@ -184,7 +185,7 @@ class GuardCommand final : public Command {
   }
 
   static int Judge(const soak::MakeTrial& make, const model::TrialPlan& wanted, const gate::Guard& guard) {
-    const auto answer = soak::Ask(wanted.setup, wanted.trigger, soak::kGuardRule, [&](const model::TrialPlan& plan) {
+    const auto answer = soak::Ask(wanted.setup, wanted.trigger, soak::GuardRule(), [&](const model::TrialPlan& plan) {
       auto trial = make(plan);
       if (trial) Print(report::GuardLine(*trial));
       std::fflush(stdout);  // A CI service ends a job that is silent for long.
@@ -194,28 +195,21 @@ class GuardCommand final : public Command {
     Print(fmt::format("With the trigger, {} of {} instances stayed down.\n", answer->triggered.down,
                       answer->triggered.of));
     if (answer->answer == soak::Answer::kConfirmed) {
-      Print(fmt::format("FAILED: the metastable failure {} is back: {}\n", guard.id, guard.story));
+      Print(fmt::format("FAILED: the outage {} is back: {}\n", guard.id, guard.story));
       return kFindings;
     }
     if (answer->answer != soak::Answer::kRefuted) {
-      Print("INCONCLUSIVE: " + answer->why + AdviceOn(guard.setup.condition, answer->why) + "\n");
+      Print("INCONCLUSIVE: " + answer->why + AdviceOn(guard.setup.condition, *answer) + "\n");
       return kInconclusive;
     }
-    if (!gate::HadItsLoad(guard, answer->last)) return ReportLowLoad(guard, answer->last);
-    if (answer->last.outcome == model::Outcome::kStayed)
+    if (const std::string mild = gate::WhyTooMild(guard, answer->last); !mild.empty()) {
+      Print("INCONCLUSIVE: " + mild + "\n");
+      return kInconclusive;
+    }
+    if (model::Persists(answer->last.outcome))
       Print("The remaining errors come from background tasks: they also occur without the trigger.\n");
     Print(fmt::format("PASSED: the system recovers: {} is not back\n", guard.id));
     return kPass;
-  }
-
-  static int ReportLowLoad(const gate::Guard& guard, const model::Trial& trial) {
-    Print(
-        fmt::format("INCONCLUSIVE: the system recovers, but had less load: its health was {:.0f} before the trigger, "
-                    "and {:.0f} when the finding was confirmed. "
-                    "Give the guard a machine of its own; if the soak was changed on purpose, correct `health` in the "
-                    "guard's file\n",
-                    gate::HealthBefore(trial.course), guard.health));
-    return kInconclusive;
   }
 
   std::string finding_, file_;

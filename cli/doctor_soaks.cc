@@ -214,7 +214,7 @@ SoakAnswer AnswerOf(const Choice& choice, const doctor::Tried& tried, const mode
   AddClock(tried, answer);
   AddReach(catalogue, tried.checkup, answer);
   AddEvents(*choice.soak, tried.checkup, answer);
-  const auto untried = soak::NeverTried(*choice.soak, {tried.checkup.seen, tried.checkup.notes});
+  const auto untried = soak::NeverTried(*choice.soak, {tried.checkup.seen, tried.checkup.obstacles});
   answer.json["not_tried"] = report::UntriedJson(untried);
   for (const model::Untried& one : untried) answer.lines += Line("not covered: " + report::UntriedText(one));
   answer.json["notes"] = tried.checkup.notes;

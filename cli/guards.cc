@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "cli/interrupt.h"
-#include "soak/judge/borne.h"
 #include "soak/run/real_world.h"
 #include "soak/search/required.h"
 
@@ -24,9 +23,7 @@ using store::Retry;
 // An edited guard asks another question.
 std::string KeyOf(const gate::Guard& guard) { return "guard " + model::ToHex(model::Hash(gate::ToText(guard))); }
 
-bool StayedDown(const Trial& trial) {
-  return trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown;
-}
+bool StayedDown(const Trial& trial) { return model::Persists(trial.outcome) || trial.outcome == model::Outcome::kDown; }
 
 // Those with its setup and its trigger, at any length.
 std::vector<Trial> StoredTrials(const model::TrialPlan& plan, const Now& now) {
@@ -69,16 +66,15 @@ Result<Retry> Run(const Workplace& place, const Now& now, const DueGuard& due) {
                                       gate::OrdinaryIn(due.guard, catalogue), slurm::ForTrials(place.cluster));
   if (!fresh) return std::unexpected(fresh.error());
   const auto asked =
-      soak::Ask(wanted.setup, wanted.trigger, soak::kGuardRule, WithStoredRecoveries(wanted, now, *fresh));
+      soak::Ask(wanted.setup, wanted.trigger, soak::GuardRule(), WithStoredRecoveries(wanted, now, *fresh));
   if (!asked) return std::unexpected(asked.error());
   const std::string key = KeyOf(due.guard);
   const auto [stayed, of] = asked->triggered;
   const std::string count = stayed == 0 ? "" : fmt::format("{} of {} instances stayed down", stayed, of);
   if (asked->answer == soak::Answer::kConfirmed) return Retry{key, Retry::Outcome::kHappened, count};
   if (asked->answer != soak::Answer::kRefuted) return Retry{key, Retry::Outcome::kCannot, asked->why};
-  if (gate::HadItsLoad(due.guard, asked->last)) return Retry{key, Retry::Outcome::kDidNot, count};
-  return Retry{key, Retry::Outcome::kCannot,
-               "the system recovers, but has less load than `health` in the guard's file"};
+  const std::string mild = gate::WhyTooMild(due.guard, asked->last);
+  return mild.empty() ? Retry{key, Retry::Outcome::kDidNot, count} : Retry{key, Retry::Outcome::kCannot, mild};
 }
 
 void Apply(const Retry& answer, const gate::Guard& guard, gate::Judgement& judgement) {
@@ -88,8 +84,6 @@ void Apply(const Retry& answer, const gate::Guard& guard, gate::Judgement& judge
         {.kind = "guard",
          .subject = guard.id,
          .words = fmt::format("the outage of {} is back ({}): {}", name, answer.note, guard.story)});
-  else if (answer.note.contains(soak::kCostNotPaid))  // A repair may do without the slowed loop.
-    gate::AddUncheckedGuard(guard, answer.note, judgement);
   else if (answer.outcome == Retry::Outcome::kCannot)
     gate::AddGap(name + " could not decide: " + answer.note, judgement);
   else if (!answer.note.empty())

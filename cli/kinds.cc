@@ -11,8 +11,8 @@
 #include "model/activity.h"
 #include "report/outage.h"
 #include "runner/system/soak.h"
+#include "soak/evidence/confirm.h"
 #include "soak/obstacles.h"
-#include "soak/search/confirm.h"
 
 namespace csnake::cli {
 namespace {
@@ -69,8 +69,9 @@ std::vector<std::string> StressGaps(const config::Config& config, const model::B
     if (!entry.names_conditions) continue;
     for (const config::Server& server : entry.servers)
       for (const disturb::Stress* stress : disturb::AllStresses())
-        if (const std::string why = soak::WhyNoStress(*stress, server.name, entry.conditions, one.notes);
-            stress->NeedsRelay(true) && !why.empty() && why != soak::kSwitchedOff)
+        if (const std::string why = soak::WhyNoStress(*stress, server.name, entry.conditions, one.obstacles);
+            stress->NeedsRelay(true) && !why.empty() &&
+            !soak::IsSwitchedOff(*stress, server.name, entry.conditions, one.obstacles))
           gaps.insert(
               fmt::format("{} has `{}` among its conditions, which could not be tried: {}", report::NameOf(one.setup),
                           disturb::ConditionsOf(FaultOf(stress->activity, server.name).site, true).front(), why));
@@ -81,7 +82,7 @@ std::vector<std::string> StressGaps(const config::Config& config, const model::B
 model::Trigger TriggerToRepeat(const config::Config& config, const model::Confirmation& outage) {
   const auto entry = std::ranges::find(config.soaks, outage.setup.name, &config::Soak::name);
   const config::SoakEvent* event = entry == config.soaks.end() ? nullptr : FindEvent(*entry, outage.trigger.event);
-  return event != nullptr && event->length_ns > 0 ? outage.trigger : soak::Surely(outage.trigger);
+  return event != nullptr && event->length_ns > 0 ? outage.trigger : soak::WellBeyondEdge(outage.trigger);
 }
 
 }  // namespace csnake::cli

@@ -19,7 +19,7 @@ gate::Unasked UnaskedOf(const config::Config& config);
 // One for each named stress that needs the relay, where the kernel that ran the soak has refused that.
 std::vector<std::string> StressGaps(const config::Config& config, const model::Basis& basis);
 
-// soak::Surely(), unless csnake.yml fixes the length of the event.
+// soak::WellBeyondEdge(), unless csnake.yml fixes the length of the event.
 model::Trigger TriggerToRepeat(const config::Config& config, const model::Confirmation& outage);
 
 }  // namespace csnake::cli

@@ -15,9 +15,9 @@
 #include "input/text.h"
 #include "report/outage.h"
 #include "runner/system/soak.h"
-#include "soak/judge/background.h"
-#include "soak/judge/trials.h"
-#include "soak/search/capacity.h"
+#include "soak/axes/capacity.h"
+#include "soak/evidence/background.h"
+#include "soak/evidence/trials.h"
 
 namespace csnake::cli {
 namespace {

@@ -35,7 +35,7 @@ std::string TriggerIn(const model::Catalogue& catalogue, const model::SoakSetup&
 
 std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial> trials) {
   std::erase_if(trials, [](const model::Trial& trial) {
-    return trial.outcome != model::Outcome::kRecovered || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
+    return !model::IsBack(trial.outcome) || trial.recovery_ns == 0 || trial.trigger.IsNothing() ||
            !trial.knocked_out.empty() || !model::IsAsConfigured(trial);
   });
   const auto recovery_ns = [](const model::Trial& trial) {
@@ -52,8 +52,9 @@ std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial>
 std::string Damage(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
   std::string text = all.empty() ? "" : "permanent failures (damage), which nothing sustains:\n";
   for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
-    text += fmt::format("  after {}, {} of {}: {}\n", TriggerIn(catalogue, damage.setup, damage.trigger), damage.with,
-                        damage.with_of, damage.why);
+    text +=
+        fmt::format("  after {}, {} of {}: {}; observed for {}\n", TriggerIn(catalogue, damage.setup, damage.trigger),
+                    damage.with, damage.with_of, damage.why, report::FormatSpan(damage.watched_ns));
     if (!damage.prevented_by.empty())
       text += "    does not happen without: " + report::Describe(catalogue, damage.prevented_by.front().fault) + "\n";
     if (!damage.persists.empty() && model::IsError(damage.persists.front().kind))
@@ -68,7 +69,7 @@ std::string VerdictWithoutOutage(const soak::Report& report) {
   for (const model::Trial& trial : report.trials) {
     if (OnlyMeasures(trial)) continue;
     ++(trial.outcome == model::Outcome::kNotMade ? skipped : made);
-    recovered += trial.outcome == model::Outcome::kRecovered ? 1 : 0;
+    recovered += model::IsBack(trial.outcome) ? 1 : 0;
   }
   if (made == 0)
     return std::ranges::any_of(report.trials, OnlyMeasures) ? "No trial with a trigger was made."
@@ -98,6 +99,8 @@ std::string VerdictOf(const soak::Report& report) {
   if (notes > 0 && found.unconfirmed.empty())
     return fmt::format("The system stays down only near its capacity, which gives {}.", report::Counted(notes, "note"));
   if (found.unconfirmed.empty()) return VerdictWithoutOutage(report);
+  if (std::ranges::all_of(found.unconfirmed, model::HasSuspicion))
+    return "No outage is confirmed. The service came back, but a suspicion is open: `csnake soak` goes on with it.";
   return fmt::format("No outage is confirmed yet, but the system stayed down{}: `csnake soak` goes on with it.",
                      open ? "" : " under a stress setting");
 }
@@ -127,9 +130,10 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
         fmt::format("\n{}\n{}: {}\n", report::BriefOf(catalogue, outage).Lines(),
                     outage.IsNote() ? "note" : report::VerdictNameOf(outage), report::Tell(catalogue, outage, width));
   for (const model::Trial& outage : report.conclusions.unconfirmed)
-    text +=
-        fmt::format("stayed down, not {} yet: after {}: {}\n", model::IsAsConfigured(outage) ? "confirmed" : "repeated",
-                    TriggerIn(catalogue, outage.setup, outage.trigger), outage.note.substr(0, outage.note.find('\n')));
+    text += fmt::format(
+        "{}, not {} yet: after {}: {}\n", model::HasSuspicion(outage) ? "recovered with a suspicion" : "stayed down",
+        model::IsAsConfigured(outage) ? "confirmed" : "repeated", TriggerIn(catalogue, outage.setup, outage.trigger),
+        outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
   text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival);
@@ -146,7 +150,8 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
     damage.push_back({{"name", one.setup.name},
                       {"settings", one.setup.settings},
                       {"trigger", report::TriggerJson(report::OnSystemClocks(one.setup, one.trigger))},
-                      {"why", one.why}});
+                      {"why", one.why},
+                      {"watched_ms", one.watched_ns / 1'000'000}});
     damage.back().update(report::ConditionFields(catalogue, one.setup.condition));
   }
   const auto unconfirmed = std::ranges::count_if(report.conclusions.unconfirmed, model::IsAsConfigured);

@@ -158,6 +158,7 @@ struct Soak {
   std::map<std::string, std::vector<std::string>> roles = {};  // Each command prints the servers that hold its role.
   std::map<std::string, int64_t> scales = {};  // Placeholders that the search raises, at today's values.
   std::vector<std::string> verify = {};        // A command that fails when a recovery has left damage.
+  int64_t horizon_ns = 0;                      // A recovery may take this long; 0: the file does not say.
 
   bool ReportsHealth() const {
     return !health.empty() || !health_run.empty() || !health_tool.empty() || !health_counter.empty();

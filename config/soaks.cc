@@ -19,7 +19,7 @@ namespace {
 constexpr auto kKeys = std::to_array<std::string_view>(
     {"name",     "run",   "dir",    "env",         "vary",       "warmup",   "health",  "events",          "cpus",
      "servers",  "setup", "rate",   "auto_events", "conditions", "timeouts", "signals", "longest_timeout", "dir_limit",
-     "recovery", "roles", "verify", "scales"});
+     "recovery", "roles", "verify", "scales",      "horizon"});
 
 void ReadRate(Entry& entry, Soak& soak) {
   constexpr double kRateMax = 1e12;
@@ -84,15 +84,23 @@ void ReadWarmup(Entry& entry, Soak& soak) {
   soak.warmup_ns = *time;
 }
 
-void ReadLongestTimeout(Entry& entry, Soak& soak) {
+// 0: the file does not say.
+int64_t ReadLength(Entry& entry, const char* key) {
   constexpr int64_t kHourNs = 3'600'000'000'000;
-  if (!entry.Has("longest_timeout")) return;
+  if (!entry.Has(key)) return 0;
   std::string text;
-  entry.Text("longest_timeout", text);
-  soak.longest_timeout_ns = ParseDuration(text).value_or(0);
-  if (soak.longest_timeout_ns <= 0 || soak.longest_timeout_ns > kHourNs)
-    entry.Complain("longest_timeout",
-                   "expected a duration above 0 and up to 1h, such as 30s or 2m, not \"" + text + "\"");
+  entry.Text(key, text);
+  const int64_t length_ns = ParseDuration(text).value_or(0);
+  if (length_ns <= 0 || length_ns > kHourNs)
+    entry.Complain(key, "expected a duration above 0 and up to 1h, such as 30s or 2m, not \"" + text + "\"");
+  return length_ns;
+}
+
+void ReadWindow(Entry& entry, Soak& soak) {
+  soak.longest_timeout_ns = ReadLength(entry, "longest_timeout");
+  soak.horizon_ns = ReadLength(entry, "horizon");
+  if (entry.End() && soak.horizon_ns > 0 && soak.horizon_ns < soak.longest_timeout_ns)
+    entry.Complain("horizon", "it is shorter than longest_timeout, so no time-out could fire within it");
 }
 
 void ReadDirLimit(Entry& entry, Soak& soak) {
@@ -139,7 +147,7 @@ model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
                    "\" needs run: the command that keeps the system under load, such as [\"build/stress\"]");
   ReadVary(entry, soak);
   ReadWarmup(entry, soak);
-  ReadLongestTimeout(entry, soak);
+  ReadWindow(entry, soak);
   ReadTimeouts(config, entry, soak);
   ReadRate(entry, soak);
   ReadConditions(entry, soak);

@@ -33,7 +33,9 @@ Production OfCost(const model::Condition& condition, const model::Vulnerability&
   if (condition.recovery_ns > 0) {
     terms.iterations = found.iterations;
     terms.recovery_ns = terms.iterations * terms.each_ns;
-    terms.distance = terms.recovery_ns / kRecoveryNs;
+    // A recovery whose size no trial has measured is ranked by the length that its stress was chosen for.
+    terms.distance =
+        (terms.iterations > 0 ? terms.recovery_ns : static_cast<double>(condition.recovery_ns)) / kRecoveryNs;
     return terms;
   }
   if (found.capacity > 0) terms.utilisation = std::min(1.0, terms.each_ns / (own_ns + found.capacity));

@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "model/obstacles.h"
 #include "model/site.h"
 
 namespace csnake::doctor {
@@ -63,6 +64,7 @@ struct Checkup {
   std::string why_left = {};                   // Why some of `events` were not tried.
   bool warns = false;                          // One of `notes` limits what the try or the trials can show.
   std::map<std::string, double> signals = {};  // At rest.
+  model::Obstacles obstacles = {};
 };
 
 double MeanOf(std::span<const HealthValue> values);  // 0 for none.

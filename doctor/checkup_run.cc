@@ -174,10 +174,10 @@ class Try {
   // A soak that loses nothing by it gets no warning.
   void WarnOfRefusedRelay() {
     if (soak_.servers.empty() || runner::WhyNoRelay().empty()) return;
-    soak::Seen seen{checkup_.seen, checkup_.notes};
-    seen.notes.push_back(soak::NoRelayNote(runner::WhyNoRelay()));
-    if (std::ranges::count(soak::NeverTried(soak_, seen), runner::WhyNoRelay(), &model::Untried::why) > 0)
-      Warn(seen.notes.back());
+    checkup_.obstacles.no_relay = runner::WhyNoRelay();
+    const auto untried = soak::NeverTried(soak_, {checkup_.seen, checkup_.obstacles});
+    if (std::ranges::count(untried, runner::WhyNoRelay(), &model::Untried::why) > 0)
+      Warn(soak::NoRelayNote(runner::WhyNoRelay()));
   }
 
   Result<void> CheckServers() const {
@@ -252,8 +252,10 @@ class Try {
     Growth rest = GrowthOf(rest_begin_, rest_end_);
     for (const config::Server& server : soak_.servers)
       if (rest[MessagesOf(server)] == 0)
-        if (const std::string why = watch_.system().WhyUnseen(server.name); !why.empty())
+        if (const std::string why = watch_.system().WhyUnseen(server.name); !why.empty()) {
+          checkup_.obstacles.unseen[server.name] = why;
           Warn(soak::UnseenNote(server.name, why));
+        }
     if (!state().lost_program.empty())
       Warn(state().lost_program +
            " has fault points, but nothing is seen of it: it runs for "

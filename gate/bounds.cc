@@ -24,7 +24,8 @@ struct Time {
 };
 
 std::optional<Time> TimeOf(Bound::Kind kind, const Trial& trial) {
-  const bool recovered = trial.outcome == Outcome::kRecovered;
+  // A recovery that was only extrapolated has not ended.
+  const bool recovered = model::IsBack(trial.outcome) && trial.recovery_ns <= trial.watched_ns;
   if (kind == Bound::Kind::kUnavailable) {
     const bool serves = recovered || (trial.health && 2 * trial.health->after >= trial.health->before);
     return trial.unavailable_ns.transform([&](int64_t ns) { return Time{ns, serves}; });

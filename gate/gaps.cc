@@ -102,11 +102,13 @@ std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, co
       return margin.soak == down.soak && margin.trigger == down.trigger && margin.process == down.process &&
              !outage.unasked && !IsKnown(outage, known, tried, rules);
     };
-    if (std::ranges::any_of(tried.unconfirmed, is_open))
+    if (const auto open = std::ranges::find_if(tried.unconfirmed, is_open); open != tried.unconfirmed.end())
       gaps.push_back(fmt::format(
-          "{} stayed down, and new instances have neither confirmed nor refuted that; {}. The trigger was {}, and "
-          "`csnake runs --failed` shows what stayed down",
-          down.soak, MoreTime(tried.basis.value_or(model::Basis())), TriggerText(down)));
+          "{} {}, and new instances have neither confirmed nor refuted that; {}. The trigger was {}, and "
+          "`csnake runs --failed` shows {}",
+          down.soak, open->is_suspicion ? "recovered with a suspicion, because work keeps failing" : "stayed down",
+          MoreTime(tried.basis.value_or(model::Basis())), TriggerText(down),
+          open->is_suspicion ? "that work" : "what stayed down"));
   }
   return gaps;
 }

@@ -1,9 +1,11 @@
 #include "gate/guard.h"
 
+#include <fmt/format.h>
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <iterator>
 #include <map>
 
@@ -80,9 +82,9 @@ Result<Guard> Read(const input::Node& root, const std::string& name) {
   if (root["version"] && root["version"].Scalar() != "1")
     return input::At(name, root["version"].Mark(), "this csnake reads version 1 only");
   input::Fields fields(
-      name, root, {"version", "finding",     "story",        "soak",      "settings", "fault", "answer", "at",
-                   "event",   "program",     "process",      "length_ms", "health",   "rate",  "slowed", "slowed_in",
-                   "cost_ns", "recovery_ms", "clock_factor", "clock",     "ordinary", "scales"});
+      name, root, {"version", "finding",     "story",        "soak",      "settings", "fault",  "answer", "at",
+                   "event",   "program",     "process",      "length_ms", "health",   "rate",   "slowed", "slowed_in",
+                   "cost_ns", "recovery_ms", "clock_factor", "clock",     "ordinary", "scales", "stress"});
   fields.Require({"version", "finding", "story", "soak", "length_ms"});
   Guard guard{.id = fields.Word("finding"),
               .story = input::AsUtf8(fields.Text("story")),
@@ -98,6 +100,7 @@ Result<Guard> Read(const input::Node& root, const std::string& name) {
         "only a guard with a `rate`, `scales` or a `slowed` loop, and without a `clock_factor`, runs in simulated "
         "time; delete `clock`");
   ReadOrdinary(fields, guard);
+  guard.stress = fields.Number("stress");
   // An event such as a restart has no length.
   guard.trigger.length_ns = fields.Whole("length_ms", fields.Has("event") ? 0 : 1, kLengthMaxMs) * kMillisecond /
                             guard.setup.condition.clock_factor;
@@ -153,7 +156,8 @@ Guard GuardOf(const model::Catalogue& catalogue, const model::Confirmation& outa
               .place = {},
               .trigger = outage.trigger,
               .health = HealthBefore(outage.course),
-              .clock = outage.clock};
+              .clock = outage.clock,
+              .stress = std::round(100 * outage.stress) / 100};
   if (guard.trigger.fault) {
     guard.place = PlaceOf(catalogue, guard.trigger.fault->site);
     guard.trigger.fault->site = {};
@@ -180,14 +184,29 @@ double HealthBefore(const model::Course& course) {
   return most > 0 ? std::min(*middle, most) : *middle;
 }
 
-bool HadItsLoad(const Guard& guard, const model::Trial& trial) {
-  return HealthBefore(trial.course) >= kGuardLoad * guard.health;
+std::string WhyTooMild(const Guard& guard, const model::Trial& trial) {
+  constexpr double kLeastLoad = 0.8;    // Of a load at a fixed rate, a machine with room carries all.
+  constexpr double kLeastStress = 0.1;  // Of the stored stress. A repair may well halve the slowed work.
+  constexpr double kUsualStress = 0.1;  // It stands in where the file has none. A lighter stress tips no system over.
+  if (const double health = HealthBefore(trial.course); health < kLeastLoad * guard.health)
+    return fmt::format(
+        "the system recovers, but had less load: its health was {:.0f} before the trigger, and {:.0f} when the finding "
+        "was confirmed. Give the guard a machine of its own; if the soak was changed on purpose, correct `health` in "
+        "the guard's file",
+        health, guard.health);
+  const double usual = guard.stress > 0 ? guard.stress : kUsualStress;
+  if (!guard.slowed || trial.IsOlder() || trial.stress >= kLeastStress * usual) return "";
+  return fmt::format(
+      "the system recovers, but the stress hardly applied: it took {:.1f} % of the time at most{}. If the code no "
+      "longer does that work, or does it in a way that CSnake cannot slow, delete the guard or write it anew",
+      100 * trial.stress,
+      guard.stress > 0 ? fmt::format(", and {:.0f} % when the finding was confirmed", 100 * usual) : "");
 }
 
 std::string ToText(const Guard& guard) {
   YAML::Emitter out;
   out << YAML::Comment(
-      "A metastable failure that must not come back. `csnake guard --run FILE`: 0, the system recovers; 1, it stays "
+      "An outage that must not come back. `csnake guard --run FILE`: 0, the system recovers; 1, it stays "
       "down.");
   out << YAML::BeginMap << YAML::Key << "version" << YAML::Value << 1;
   const auto add = [&](const char* key, const auto& value) { out << YAML::Key << key << YAML::Value << value; };
@@ -215,6 +234,7 @@ std::string ToText(const Guard& guard) {
   if (guard.trigger.instance != 0) add("process", guard.trigger.instance);
   add("length_ms", guard.trigger.length_ns * condition.clock_factor / kMillisecond);
   if (guard.health > 0) add("health", guard.health);
+  if (guard.stress > 0) add("stress", fmt::format("{}", guard.stress));
   std::vector<std::string> ordinary;
   std::ranges::transform(guard.ordinary, std::back_inserter(ordinary), [](const Place& one) { return ToText(one); });
   if (!ordinary.empty()) add("ordinary", ordinary);

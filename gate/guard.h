@@ -28,6 +28,7 @@ struct Guard {
   std::optional<Place> slowed = {};          // The loop of its condition.
   std::vector<Place> ordinary = {};          // Failures that the soak has without a trigger, in good health.
   model::Clock clock = model::Clock::kReal;  // On which the outage was seen.
+  double stress = 0;  // As model::Trial::stress, when the outage was confirmed; 0: the file does not say.
 
   bool operator==(const Guard&) const = default;
 };
@@ -38,11 +39,9 @@ Guard GuardOf(const model::Catalogue& catalogue, const model::Confirmation& outa
 // What the soak's sign of health said before the trigger, most of the time; 0: it has none.
 double HealthBefore(const model::Course& course);
 
-// Whether this trial had the load under which the cascade was confirmed. A busy machine may carry less of it, and
-// survives then what it would not survive otherwise.
-bool HadItsLoad(const Guard& guard, const model::Trial& trial);
-// Of the health at that time. Of a load at a fixed rate a machine with room carries all.
-inline constexpr double kGuardLoad = 0.8;
+// Why the recovery in `trial` says nothing about the guard's outage; empty: it counts. A busy machine may carry less load,
+// and changed code may bypass the stress. The system then survives what it would not survive otherwise.
+std::string WhyTooMild(const Guard& guard, const model::Trial& trial);
 
 std::string ToText(const Guard& guard);
 // Errors: kInvalidArgument  name:line:column, what is wrong, what is expected.

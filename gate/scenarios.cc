@@ -124,12 +124,16 @@ std::vector<DueGuard> DueGuards(const Committed& committed, const model::Catalog
     const auto plan = PlanOf(guard, committed, catalogue);
     const auto in_vain = std::ranges::find(unmade, guard.id, &model::Unmade::id);
     const auto decision = std::ranges::find(known.decisions, guard.id, &Decision::id);
-    if (!plan || in_vain != unmade.end())
-      AddUncheckedGuard(guard, plan ? in_vain->why : plan.error().message, judgement);
-    else if (decision != known.decisions.end() && !IsExpired(*decision, rules.today))
+    if (decision != known.decisions.end() && !IsExpired(*decision, rules.today)) {
       AddUncheckedGuard(guard, "its finding has a triage decision", judgement);
-    else
+    } else if (!plan || in_vain != unmade.end()) {
+      judgement.unchecked_guards.push_back(guard.id);
+      AddGap(fmt::format("the guard {} could not run: {}; correct its file, or delete it", guard.id,
+                         plan ? in_vain->why : plan.error().message),
+             judgement);
+    } else {
       due.push_back({guard, *plan});
+    }
   }
   return due;
 }

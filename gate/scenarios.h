@@ -48,8 +48,8 @@ struct DueGuard {
   model::TrialPlan plan;
 };
 
-// The guards that fail the build when their outage is back. The judgement names the others: those that cannot be made,
-// and those whose finding has a triage decision.
+// The guards that fail the build when their outage is back. The judgement names those whose finding has a triage
+// decision. A guard that cannot run is a gap, because the change that broke it may also have brought its outage back.
 std::vector<DueGuard> DueGuards(const Committed& committed, const model::Catalogue& catalogue,
                                 std::span<const model::Unmade> unmade, const Known& known, const Rules& rules,
                                 Judgement& judgement);

@@ -107,7 +107,8 @@ Story StoryOf(const model::Catalogue& catalogue, const model::Damage& damage) {
           .prevented_by = LinesOf(catalogue, damage.prevented_by),
           .damage = true,
           .triggers = AsOfFirstPeer(catalogue, damage.trigger),
-          .unasked = damage.unasked};
+          .unasked = damage.unasked,
+          .watched_ms = damage.watched_ns / kMillisecond};
 }
 
 }  // namespace
@@ -137,6 +138,8 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     if (outage.IsConditional()) story.condition = ConditionOf(catalogue, outage);
     story.production = report::ProductionPhrase(catalogue, outage);
     story.unasked = outage.unasked;
+    story.is_metastable = outage.is_metastable;
+    story.watched_ms = outage.watched_ns * outage.setup.condition.clock_factor / kMillisecond;
     story.is_note = outage.IsNote();
     story.keeps = KeepsOf(catalogue, outage.persists);
     story.margin = MarginOf(catalogue, outage.setup, outage.trigger);
@@ -169,7 +172,8 @@ Story StoryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
           .crash = trial.outcome == model::Outcome::kDown,
           .only_signs = std::ranges::all_of(trial.persists, model::IsActivity),
           .open = true,
-          .unasked = trial.unasked};
+          .unasked = trial.unasked,
+          .is_suspicion = model::HasSuspicion(trial)};
 }
 
 Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial) {

@@ -68,6 +68,9 @@ struct Story {
   bool unasked = false;          // Its trigger or stress is of a kind that csnake.yml does not name (unasked.h),
   std::string counts_with = {};  // and this line would name it.
   std::string production = {};   // report::ProductionPhrase()
+  int64_t watched_ms = 0;        // These two are as in model::Confirmation.
+  bool is_metastable = true;
+  bool is_suspicion = false;  // Of a trial: its service level was back.
 
   bool operator==(const Story&) const = default;
 };

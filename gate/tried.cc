@@ -156,8 +156,8 @@ void AddTrials(const model::Catalogue& catalogue, std::span<const model::Trial> 
   for (const model::Trial& trial : trials) {
     if (!trial.knocked_out.empty() || model::IsProbe(trial.role)) continue;
     const bool survived = trial.outcome == model::Outcome::kRecovered;
-    const bool stayed = (trial.outcome == model::Outcome::kStayed || trial.outcome == model::Outcome::kDown) &&
-                        trial.trigger.IsFromOutside();
+    const bool stayed =
+        (model::Persists(trial.outcome) || trial.outcome == model::Outcome::kDown) && trial.trigger.IsFromOutside();
     if (IsAsConfigured(trial)) {
       const bool is_real = trial.clock == model::Clock::kReal;
       if (survived && !is_real) tried.simulated.insert(tried.survived.size());

@@ -163,6 +163,13 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
                   .now = one.now,
                   .note = one.why};
   const Decision* decision = DecisionAbout(one, finding.story, known, decisions);
+  // A false alarm about a system that still served excuses no system that has ceased to, though both have one id.
+  if (decision != nullptr && decision->state == State::kFalsePositive && one.before && one.now &&
+      finding.story.only_signs && finding.story.health == 0 && known.baseline.stories[*one.before].health > 0) {
+    finding.status = Status::kNew;
+    finding.note = "the system serves nothing any more; it still did when this was called a false positive";
+    decision = nullptr;
+  }
   if (decision != nullptr) {
     finding.decision = *decision;
     finding.expired = IsExpired(*decision, rules.today);
@@ -170,11 +177,12 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
   if (!one.now) return finding;
   if (finding.story.damage) finding.damage = std::ranges::count(stories.first(*one.now), true, &Story::damage);
   if (one.before) {
-    if (one.why.empty()) finding.note = ChangeOf(known.baseline.stories[*one.before], finding.story, stories, tried);
-    finding.is_new_again = one.status == Status::kNew;
+    if (finding.note.empty())
+      finding.note = ChangeOf(known.baseline.stories[*one.before], finding.story, stories, tried);
+    finding.is_new_again = finding.status == Status::kNew;
   }
   // A decision counts for more than the baseline.
-  const bool open = decision == nullptr ? one.status == Status::kNew : finding.expired;
+  const bool open = decision == nullptr ? finding.status == Status::kNew : finding.expired;
   const bool is_forbidden = rules.Has("new-" + std::string(VerdictName(finding.story))) && !finding.story.is_note;
   finding.fatal = open && !finding.story.unasked && (is_forbidden || FailsAsCycle(finding, known, tried, rules));
   if (finding.story.is_note && finding.note.empty()) finding.note = "it is only a note on spare capacity";

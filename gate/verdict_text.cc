@@ -64,6 +64,7 @@ std::string Lines(const Finding& finding) {
   };
   if (finding.story.condition) add(ConditionText(*finding.story.condition));
   add(ProductionText("", finding.story));
+  if (finding.story.watched_ms > 0) add("observed for " + Span(finding.story.watched_ms) + " after the trigger");
   if (finding.decision) add(DecisionText(finding));
   add(finding.note);
   add(Explain(finding.again));
@@ -178,10 +179,10 @@ std::string Failure(const Finding& bad, const std::string& pictures) {
         "FAILED: {}: {}. Its id is {}; `csnake soak` shows more",
         bad.expired ? "a decision expired, and the permanent failure is still there" : "a new permanent failure",
         OneLine(story.words), story.id);
+  const std::string kind = story.is_metastable ? "metastable failure" : "outage";
   return fmt::format(
       "FAILED: {}: {}{}{}. See it happen: csnake repro {}",
-      bad.expired ? "a decision expired, and the metastable failure is still there" : "a new metastable failure",
-      OneLine(story.words),
+      bad.expired ? "a decision expired, and the " + kind + " is still there" : "a new " + kind, OneLine(story.words),
       story.condition ? "; " + OneLine(ConditionText(*story.condition) + ProductionText("; ", story)) : "",
       pictures.empty() ? "" : fmt::format(". Picture: {}/{}.svg", pictures, story.id), story.id);
 }

@@ -93,6 +93,7 @@ uint64_t HashOf(const config::Soak& soak) {
     if (signal.at_least == -1 || signal.at_most == -1)
       hash = HashOf(Words{signal.name, signal.at_least ? "at_least" : "", signal.at_most ? "at_most" : ""}, hash);
   if (soak.rate > 0) hash = HashOf(Words{"rate", config::FormatRate(soak.rate)}, hash);
+  if (soak.horizon_ns > 0) hash = HashOf(Words{"horizon", std::to_string(soak.horizon_ns)}, hash);
   for (const auto& [name, today] : soak.scales) hash = HashOf(Words{"scale", name, std::to_string(today)}, hash);
   return hash;
 }

@@ -14,6 +14,7 @@ constexpr uint64_t kActivityMask = 0xf, kNameMask = (uint64_t{1} << kActivityShi
 constexpr std::array<std::string_view, 13> kNames = {"read",   "write",     "sync",     "message", "connect",
                                                      "accept", "process",   "log line", "signal",  "bandwidth",
                                                      "delay",  "processor", "transfer"};
+static_assert(kNames.size() <= kActivityMask + 1, "an id has four bits for its activity");
 constexpr std::string_view kFile = "csnake.yml";
 
 // Its owner stands where a function would: "server replica".

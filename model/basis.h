@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "model/obstacles.h"
 #include "model/soak.h"
 
 namespace csnake::model {
@@ -54,6 +55,7 @@ struct SoakBasis {
   std::optional<size_t> conditional_left = {};
   std::vector<Trial> conditional_unconfirmed = {};
   RequiredSet required = {};
+  Obstacles obstacles = {};
 };
 
 // A test that takes no part.

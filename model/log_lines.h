@@ -12,15 +12,18 @@
 
 namespace csnake::model {
 
+inline bool TellsOfTrouble(std::string text) {
+  constexpr std::array kTrouble = {"warn",     "error", "fail",  "fatal", "exception", "timed out", "timeout",
+                                   "time-out", "retry", "again", "abort", "giving up", "gave up"};
+  std::ranges::transform(text, text.begin(), [](unsigned char letter) { return std::tolower(letter); });
+  return std::ranges::any_of(kTrouble, [&](const char* word) { return text.contains(word); });
+}
+
 // A talkative server repeats its settings and stack traces in each round of an outage, as often as its cause. So lines
 // that tell of trouble come first, indented ones last, and otherwise the commonest first.
 inline std::pair<int, double> PlaceInLog(const LogLine& line) {
-  constexpr std::array kTrouble = {"warn", "error", "fail", "fatal", "exception", "timed out"};
-  std::string text = line.text;
-  std::ranges::transform(text, text.begin(), [](unsigned char letter) { return std::tolower(letter); });
-  if (text.starts_with('\t') || text.starts_with("  ")) return {2, -line.per_second};
-  return {std::ranges::any_of(kTrouble, [&](const char* word) { return text.contains(word); }) ? 0 : 1,
-          -line.per_second};
+  if (line.text.starts_with('\t') || line.text.starts_with("  ")) return {2, -line.per_second};
+  return {TellsOfTrouble(line.text) ? 0 : 1, -line.per_second};
 }
 
 // They keep the order in which they were written, which tells one round of an outage.

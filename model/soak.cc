@@ -53,6 +53,7 @@ std::string_view ToName(Explanation explanation) {
 std::string_view ToName(Outcome outcome) {
   switch (outcome) {
     case Outcome::kRecovered:
+    case Outcome::kSuspected:
       return "recovered";
     case Outcome::kStayed:
       return "stayed";

@@ -14,6 +14,7 @@
 #include "model/condition.h"
 #include "model/margin.h"
 #include "model/run.h"
+#include "model/window.h"
 
 namespace csnake::model {
 
@@ -56,7 +57,7 @@ enum class TrialRole : uint8_t {
   // It has no trigger, and asks what the system bears: the condition of its setup, or a cost that rises step by step in
   // the loop that its `trigger` names.
   kCapacity = 6,
-  kLongWatch = 7,  // As kConfirm, until every timer that takes part has run out.
+  kLongWatch = 7,  // As kConfirm, with a full observation window.
   kForce = 8,      // It forces a time-out or limit in a healthy system, and counts the extra work.
 };
 
@@ -77,6 +78,7 @@ struct TrialPlan {
   Clock clock = Clock::kReal;
   // Nor does this. Of a control: the event that it is compared with. It gets the relay if that needs it.
   std::string control_of = {};
+  bool is_required = false;  // Nor does this. A gate rests on the trial, so it gets a full observation window.
 
   auto operator<=>(const TrialPlan& other) const {
     return std::tie(setup, trigger, role, knocked_out, repeat) <=>
@@ -87,13 +89,25 @@ struct TrialPlan {
 
 // Numbers are frozen: they stand in stores.
 enum class Outcome : uint8_t {
-  kRecovered = 1,  // Health is back, and no failure keeps occurring.
-  kStayed = 2,     // Health is not back, or failures that a healthy system lacks keep occurring.
+  kRecovered = 1,  // The service level is back, and no work keeps failing.
+  kStayed = 2,     // The service level is not back. In a soak without health: work keeps failing.
   kDown = 3,       // A process is gone, or the system stands still.
-  kUndecided = 4,  // None of these holds within the time that a trial may take.
+  kUndecided = 4,  // The record ends before there is a verdict.
   kNotMade = 5,    // The trigger or the knock-out did not take place, or the trial is void.
+  kSuspected = 6,  // The service level is back, but work keeps failing. Users see it as recovered, with a suspicion.
 };
+inline bool IsBack(Outcome outcome) { return outcome == Outcome::kRecovered || outcome == Outcome::kSuspected; }
+// Whether the system runs on, and is not as it was.
+inline bool Persists(Outcome outcome) { return outcome == Outcome::kStayed || outcome == Outcome::kSuspected; }
 std::string_view ToName(Outcome outcome);  // "recovered", "stayed", "does not come back", "undecided", "not made".
+
+// What the search has to know about an outcome. Numbers are frozen: they stand in stores.
+enum class Caveat : uint8_t {
+  kNone = 0,
+  kIdleAblation = 1,  // kNotMade: the ablation changed nothing.
+  kIdleStress = 2,    // kNotMade: the stress slowed nothing.
+  kFellBack = 3,      // kRecovered under its ablation, and it collapsed when the ablation ended.
+};
 
 // A rate over the course of a trial.
 struct RateLine {
@@ -177,7 +191,7 @@ struct Trial {
   int repeat = 0;
   bool fresh = false;  // The system was started for this trial.
   Outcome outcome = Outcome::kUndecided;
-  int64_t recovery_ns = 0;  // kRecovered: from the end of the trigger until the service was as before.
+  int64_t recovery_ns = 0;  // IsBack(): from the end of the trigger until the service level was back.
   int64_t watched_ns = 0;   // After the trigger.
   // Unless it recovered: what keeps occurring above its usual rate. `failures` come first, then other answers that a
   // healthy system lacks, then work.
@@ -218,9 +232,22 @@ struct Trial {
   std::optional<uint64_t> effect = {};
   bool unasked = false;       // Its trigger or stress is of a kind that csnake.yml did not name (config/asked.h).
   bool fixed_length = false;  // Its event has a `length`, so no other one is tried.
+  Window window = {};
+  // It took longer than the calm time to recover. If it still improved at the horizon, `recovery_ns` is extrapolated.
+  bool is_slow = false;
+  std::optional<Dips> dips = {};  // Of a control: in all of its life. Of kStayed: in the later half of its window.
+  Caveat caveat = Caveat::kNone;
+  double stress = 0;  // The greatest share of the time that its cost took, over a few seconds.
 
+  // An older release judged it, by other rules.
+  bool IsOlder() const { return window.horizon_ns == 0; }
   bool operator==(const Trial&) const = default;
 };
+
+// What a control keeps doing is ordinary, and so no suspicion.
+inline bool HasSuspicion(const Trial& trial) {
+  return trial.outcome == Outcome::kSuspected && trial.role != TrialRole::kControl;
+}
 
 inline TrialPlan PlanOf(const Trial& trial) {
   return {trial.setup, trial.trigger, trial.role, trial.knocked_out, trial.repeat, trial.clock};
@@ -321,6 +348,9 @@ struct Confirmation {
   Clock clock = Clock::kReal;  // Of the fresh soaks with the trigger. Only a conditional outage can have another.
   std::optional<Amplifier> amplifier = {};  // The strongest. It is sought only under a cost.
   bool unasked = false;                     // As its trials.
+  int64_t watched_ns = 0;                   // The longest that one of its instances was observed after the trigger.
+  double stress = 0;                        // As its first trial.
+  bool is_metastable = true;                // Repeated work was measured. Otherwise it is only called an outage.
 
   // Whether it needs a cost, faster clocks, another scale, or more than the configured rate.
   bool IsConditional() const {
@@ -342,6 +372,7 @@ struct Damage {
   std::vector<Fault> persists = {};           // As Trial::persists.
   std::vector<Prevention> prevented_by = {};  // None of them keeps firing.
   bool unasked = false;                       // As its trials.
+  int64_t watched_ns = 0;                     // As in Confirmation.
 
   bool operator==(const Damage&) const = default;
 };

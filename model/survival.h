@@ -25,6 +25,7 @@ struct Aftermath {
   int64_t whole_ns = 0;
   std::optional<int64_t> unavailable_ns = {};
   std::optional<int64_t> back_ns = {};
+  int suspicions = 0;  // Instances whose service level was back, and whose suspicion is still open.
 
   bool operator==(const Aftermath&) const = default;
 };

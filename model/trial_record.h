@@ -36,6 +36,7 @@ struct TrialLook {
   // For each of the soak's signals: how far it is from its nearest bound, below 0 beyond it. Absent: it has no value.
   std::vector<std::optional<double>> headroom = {};
   uint32_t server_restarts = 0;  // Servers that ended by themselves, and are started again.
+  uint32_t complaints = 0;       // Log lines that tell of trouble (log_lines.h).
 
   bool operator==(const TrialLook&) const = default;
 };
@@ -114,15 +115,19 @@ struct TrialRecord {
   std::string shared = {};                // Says which file the system shared with another one.
   int64_t real_ns = 0;  // In simulated time: how long the looks from `trigger_begin` on took on the machine's clock.
   std::string needs_real_time = {};  // Why simulated time cannot be trusted for this system; empty is the rule.
-  int64_t least_watch_ns = 0;   // No verdict comes sooner after the trigger. 0: none waits for the system to settle.
-  std::string taken_away = {};  // The server or program that the trigger has killed, while it is absent.
-  double lost_with_age = 0;     // The share of their health that controls lose.
+  int64_t least_watch_ns = 0;        // Only older releases wrote it. `window` has taken its place.
+  std::string taken_away = {};       // The server or program that the trigger has killed, while it is absent.
+  double lost_with_age = 0;          // Only older releases wrote it: the share of their health that controls lose.
   std::vector<ServerLog> logs = {};
   std::vector<std::string> struck = {};  // These four are as in Trial.
   std::optional<uint64_t> effect = {};
   bool unasked = false;
   bool fixed_length = false;
   std::string spoiled = {};  // Says which part of CSnake failed during the trial, so that it is void.
+  Window window = {};
+  Dips usual_dips = {};         // Those that controls have too.
+  double health_deviation = 0;  // Of one value of health, in `healthy_ns`.
+  double absent_share = 0;      // Of the health: what `taken_away` may have served.
 
   bool operator==(const TrialRecord&) const = default;
 };

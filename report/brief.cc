@@ -50,7 +50,11 @@ std::string Change(const Catalogue& catalogue, const Confirmation& outage) {
 }  // namespace
 
 Brief BriefOf(const Catalogue& catalogue, const Confirmation& outage) {
-  return {What(catalogue, outage), When(catalogue, outage), Change(catalogue, outage)};
+  const std::string watched =
+      outage.watched_ns == 0
+          ? ""
+          : " CSnake observed this for " + FormatSpan(OnSystemClocks(outage.setup, outage.watched_ns)) + ".";
+  return {What(catalogue, outage) + watched, When(catalogue, outage), Change(catalogue, outage)};
 }
 
 }  // namespace csnake::report

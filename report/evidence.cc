@@ -36,7 +36,7 @@ std::vector<const Trial*> TrialsOf(const model::Confirmation& outage, std::span<
          trial.trigger.event == outage.trigger.event && !model::IsProbe(trial.role)))
       some.push_back(&trial);
   std::ranges::stable_sort(some, {}, [](const Trial* one) {
-    return std::tuple(one->trigger.IsNothing(), !one->knocked_out.empty(), one->outcome != model::Outcome::kStayed,
+    return std::tuple(one->trigger.IsNothing(), !one->knocked_out.empty(), !model::Persists(one->outcome),
                       -one->watched_ns);
   });
   return some;

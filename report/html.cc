@@ -31,9 +31,8 @@ std::string Summary(const Subject& subject, const std::vector<Finding>& findings
   const size_t plausible = findings.size() - confirmed - conditional;
   std::string text;
   if (confirmed > 0)
-    text = fmt::format(
-        "{} confirmed: after a short trigger the system does not recover. ",
-        confirmed == 1 ? "One metastable failure was" : fmt::format("{} metastable failures were", confirmed));
+    text = fmt::format("{} confirmed: after a short trigger the system does not recover. ",
+                       confirmed == 1 ? "One outage was" : fmt::format("{} outages were", confirmed));
   if (conditional > 0)
     text += fmt::format("{} conditional: the system stays down with a higher rate, a slower loop or a slower machine. ",
                         conditional == 1 ? "One finding is" : fmt::format("{} findings are", conditional));

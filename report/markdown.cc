@@ -156,10 +156,10 @@ std::string ToIssue(const Subject& subject) {
   if (findings.empty()) return subject.checked() ? "" : ToSummary(subject);
   const Finding& finding = findings.front();
   const std::string trust =
-      finding.confirmed() ? "CSnake reproduced this metastable failure: nothing is injected after the trigger, and the "
+      finding.confirmed() ? "CSnake reproduced this outage: nothing is injected after the trigger, and the "
                             "system stays down."
       : finding.conditional()
-          ? "CSnake reproduced this metastable failure under the stress setting above, and not as the soak is "
+          ? "CSnake reproduced this outage under the stress setting above, and not as the soak is "
             "configured."
           : "CSnake saw each of these edges in a test of its own. No run has shown the whole cycle: it "
             "may be limited by "

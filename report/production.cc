@@ -62,7 +62,7 @@ std::string Slowed(const model::Catalogue& catalogue, const model::Condition& co
 std::string ProductionPremise(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   const model::Condition& condition = outage.setup.condition;
   const Production terms = disturb::ProductionOf(outage).value_or(Production());
-  if (terms.each_ns == 0 || terms.distance == 0) return "";
+  if (terms.each_ns == 0 || terms.distance == 0 || (condition.recovery_ns > 0 && terms.iterations == 0)) return "";
   const std::string slowed = Slowed(catalogue, condition);
   const std::string_view less = terms.is_upper_bound ? " (perhaps less)" : "";
   const std::string with = condition.scales.empty() ? "" : " with " + Words(ScalesText(condition.scales));

@@ -39,9 +39,10 @@ constexpr size_t kNamesShown = 6;
 
 std::string Recovery(int64_t lasted_ns) { return lasted_ns < kSecondNs ? "under 1 s" : FormatSpan(lasted_ns); }
 
-// Empty where all instances did the same.
+// Empty where all instances did the same, beyond doubt.
 std::string Chance(const Aftermath& one) {
-  return one.stayed == 0 || one.stayed == one.of ? "" : fmt::format(" ({} of {} stayed down)", one.stayed, one.of);
+  if (one.stayed > 0 && one.stayed < one.of) return fmt::format(" ({} of {} stayed down)", one.stayed, one.of);
+  return one.suspicions > 0 ? " (suspicion open)" : "";
 }
 
 std::string Longest(const Tolerance& one) {

@@ -36,6 +36,7 @@ Json ToleranceJson(const Tolerance& one) {
   Json survived;
   if (one.survived) {
     survived = counted(*one.survived, "recovery_ms");
+    survived["suspicions"] = one.survived->suspicions;
     survived["whole_ms"] = Milliseconds(one.survived->whole_ns);
     survived["unavailable_ms"] = Milliseconds(one.survived->unavailable_ns);
     survived["back_ms"] = Milliseconds(one.survived->back_ns);

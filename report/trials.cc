@@ -58,7 +58,7 @@ std::string WhatWasDone(const model::Catalogue& catalogue, const model::Trial& t
 
 std::string Heading(const model::Catalogue& catalogue, const model::Trial& trial) {
   const bool measured = model::IsProbe(trial.role) && trial.outcome != model::Outcome::kNotMade;
-  const bool recovered = !measured && trial.outcome == model::Outcome::kRecovered;
+  const bool recovered = !measured && model::IsBack(trial.outcome);
   const std::string what = fmt::format("{}{}: {}", trial.fresh ? "fresh " : "", NameOf(catalogue, trial.setup),
                                        WhatWasDone(catalogue, trial));
   return fmt::format("{:<18} {:>6}  {}  {:<9}  {}\n", measured ? "measured" : model::ToName(trial.outcome),
@@ -83,6 +83,10 @@ std::string Findings(const model::Catalogue& catalogue, const model::Trial& tria
     text += Detail("health", fmt::format("{} before, {} after{}", FormatRate(trial.health->before),
                                          FormatRate(trial.health->after),
                                          trial.health->back ? "" : "; it or a signal is not back"));
+  if (trial.is_slow) text += Detail("slow recovery", "only a `recovery` bound fails it");
+  if (model::HasSuspicion(trial))
+    text +=
+        Detail("suspicion", "the service is back, but work keeps failing; controls and longer trials decide on that");
   if (trial.settled)
     text += Detail("settled in another state", "the service is as before, but other rates stay changed");
   return text + Faults(catalogue, "keeps occurring", trial.persists, whole) +
@@ -151,7 +155,7 @@ std::string Quoted(std::string_view output) {
 }
 
 std::string GuardLine(const model::Trial& trial) {
-  const bool has_only_errors = trial.outcome == model::Outcome::kStayed && trial.health && trial.health->back;
+  const bool has_only_errors = model::Persists(trial.outcome) && trial.health && trial.health->back;
   return fmt::format("{} the trigger: {}{}{}\n", trial.trigger.IsNothing() ? "without" : "with",
                      model::ToName(trial.outcome), trial.note.empty() ? "" : ": " + trial.note,
                      has_only_errors ? ", but health is normal" : "");

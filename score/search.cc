@@ -31,7 +31,7 @@ bool SameButLength(model::Trigger a, const model::Trigger& b) {
   return a == b;
 }
 
-bool IsDown(const Trial& trial) { return trial.outcome == Outcome::kStayed || trial.outcome == Outcome::kDown; }
+bool IsDown(const Trial& trial) { return model::Persists(trial.outcome) || trial.outcome == Outcome::kDown; }
 
 bool FailsLike(const Trial& control, const Trial& outage) {
   return IsDown(control) && (control.outcome == Outcome::kDown || !control.health || !control.health->back ||

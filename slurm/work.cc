@@ -35,6 +35,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SiteId, value)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, site, kind, value)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Dose, first_hit, hits, delay_ns, total_ns)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Error, code, message)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Dips, health, signals)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Obstacles, unseen, no_relay)
 
 }  // namespace csnake::model
 
@@ -72,12 +74,12 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunOutcome, run, modules, output, wall_ns, lo
 
 namespace csnake::soak {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Totals, length_ns, health, health_values, counts)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Background, rates, health, lost_with_age, failures)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Totals, length_ns, health, health_values, counts, health_squares)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Background, rates, health, dips, failures)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Known, totals, ordinary, backgrounds)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Healthy::Rest, setup, totals, is_first, clock)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reached, trigger, count, roles, process, of_load)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Survey, reached, notes, clock, speed, needs_real_time)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Survey, reached, notes, clock, speed, needs_real_time, obstacles)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Usage, cpu_ns, wall_ns)
 
 }  // namespace csnake::soak

@@ -1,16 +1,19 @@
 find_package(fmt REQUIRED)
 find_package(Threads REQUIRED)
-csnake_library(soak SOURCES margin_summary.cc obstacles.cc session.cc stored.cc survival.cc sweep_log.cc thresholds.cc
-                            judge/borne.cc judge/describe.cc judge/judge.cc judge/levels.cc judge/load_check.cc
-                            asked.cc judge/background.cc judge/convergence.cc judge/effort.cc
-                            judge/margins.cc judge/measures.cc judge/sources.cc judge/trials.cc run/healthy.cc run/jobs.cc
-                            run/real_world.cc run/recorder.cc run/speed.cc run/start.cc run/survey.cc run/system.cc
-                            search/agenda.cc search/amplifiers.cc search/bisection.cc search/capacity.cc search/conclusions.cc
-                            search/confirm.cc search/costs.cc search/feedback.cc search/follow.cc search/knock_outs.cc search/outages.cc
-                            search/required.cc search/search.cc search/shrink.cc search/stalls.cc search/suspects.cc
-                            search/scales.cc search/table.cc search/wanted.cc search/work.cc
+csnake_library(soak SOURCES asked.cc margin_summary.cc obstacles.cc session.cc stored.cc survival.cc sweep_log.cc thresholds.cc
+                            tolerance.cc untried.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
-target_sources(csnake_soak PRIVATE judge/device_knee.cc run/relaying.cc search/events.cc tolerance.cc untried.cc
-                                   run/spare.cc search/recoveries.cc)
-csnake_batch(csnake_soak 6 judge/borne.cc judge/describe.cc judge/device_knee.cc judge/effort.cc judge/judge.cc judge/margins.cc
-  judge/measures.cc judge/sources.cc)
+target_sources(csnake_soak PRIVATE run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc run/relaying.cc run/spare.cc
+                                   run/speed.cc run/start.cc run/survey.cc run/system.cc)
+set(judge judge/borne.cc judge/describe.cc judge/device_knee.cc judge/judge.cc judge/margins.cc judge/measures.cc
+          judge/service_level.cc judge/sources.cc judge/suspicion.cc)
+target_sources(csnake_soak PRIVATE ${judge} judge/levels.cc judge/load_check.cc judge/window.cc)
+target_sources(csnake_soak PRIVATE evidence/background.cc evidence/chance.cc evidence/compare.cc evidence/confirm.cc
+                                   evidence/table.cc evidence/trials.cc)
+target_sources(csnake_soak PRIVATE axes/axis.cc axes/bisection.cc axes/capacity.cc axes/cost.cc axes/length.cc axes/rate.cc
+                                   axes/recovery.cc axes/scale.cc)
+target_sources(csnake_soak PRIVATE follow/ablations.cc follow/amplifiers.cc follow/follow.cc follow/shrink.cc follow/suspects.cc)
+target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/outages.cc findings/work.cc)
+target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/feedback.cc search/loads.cc
+                                   search/recoveries.cc search/required.cc search/search.cc search/stalls.cc search/wanted.cc)
+csnake_batch(csnake_soak 6 ${judge})

@@ -4,17 +4,17 @@
 #include <map>
 
 #include "config/asked.h"
-#include "soak/obstacles.h"
+#include "disturb/stress.h"
 #include "store/sweeps.h"
 
 namespace csnake::soak {
 
-bool IsUnasked(const config::Config& config, const model::TrialPlan& plan, std::span<const std::string> notes) {
+bool IsUnasked(const config::Config& config, const model::TrialPlan& plan, const model::Obstacles& obstacles) {
   const auto soak = std::ranges::find(config.soaks, plan.setup.name, &config::Soak::name);
   if (soak == config.soaks.end()) return false;
   const bool is_unseen = std::ranges::any_of(soak->servers, [&](const config::Server& server) {
     return disturb::Covers(disturb::SlowedSite(plan.setup.condition, plan.trigger), server.name) &&
-           !WhyUnseen(notes, server.name).empty();
+           !obstacles.WhyUnseen(server.name).empty();
   });
   return !config::Asks(*soak, plan.setup.condition, plan.trigger, is_unseen) ||
          !config::Asks(*soak, {}, {.event = plan.control_of});
@@ -25,9 +25,9 @@ model::Result<std::vector<model::Trial>> ReadTrials(const config::Config& config
   if (!trials) return trials;
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
-  std::map<model::SoakSetup, std::vector<std::string>> surveys;
+  std::map<model::SoakSetup, model::Obstacles> surveys;
   for (const store::Sweep& sweep : *sweeps)
-    if (sweep.stalls) surveys[sweep.setup] = sweep.notes;
+    if (sweep.stalls) surveys[sweep.setup] = sweep.obstacles;
   for (model::Trial& trial : *trials) {
     // A stored control no longer knows its event. A change of the events discards it, so its mark holds.
     if (trial.trigger.IsNothing() && trial.setup.condition.IsNone()) continue;

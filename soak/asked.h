@@ -7,13 +7,14 @@
 #include <vector>
 
 #include "config/config.h"
+#include "model/obstacles.h"
 #include "model/soak.h"
 #include "store/campaign.h"
 
 namespace csnake::soak {
 
 // A control counts as the event that it is compared with. `notes` are those of the soak's survey (obstacles.h).
-bool IsUnasked(const config::Config& config, const model::TrialPlan& plan, std::span<const std::string> notes);
+bool IsUnasked(const config::Config& config, const model::TrialPlan& plan, const model::Obstacles& obstacles);
 
 // All stored trials, with Trial::unasked brought up to date. Errors: those of the store.
 model::Result<std::vector<model::Trial>> ReadTrials(const config::Config& config, const store::Campaign& campaign);

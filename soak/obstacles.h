@@ -1,5 +1,4 @@
-// soak/obstacles.h — what keeps a stress from a server. Sweeps store these notes and read them again, so their words are
-// frozen. Pure.
+// soak/obstacles.h — what keeps a stress from a server, and how that is told. Pure.
 #pragma once
 
 #include <span>
@@ -7,6 +6,7 @@
 #include <string_view>
 
 #include "disturb/stress.h"
+#include "model/obstacles.h"
 
 namespace csnake::soak {
 
@@ -15,10 +15,11 @@ inline constexpr const char* kSwitchedOff = "the soak's `conditions` say so";
 std::string UnseenNote(std::string_view server, const std::string& why);  // Its calls bypass the activity library.
 std::string NoRelayNote(const std::string& why);
 
-// In these, model::kAllServers stands for any server, and an empty answer says that nothing is in the way.
-std::string WhyNoRelay(std::span<const std::string> notes);
-std::string WhyUnseen(std::span<const std::string> notes, std::string_view server);
+// In these, model::kAllServers stands for any server.
+bool IsSwitchedOff(const disturb::Stress& stress, std::string_view server, std::span<const std::string> conditions,
+                   const model::Obstacles& obstacles);
+// Empty: nothing is in the way.
 std::string WhyNoStress(const disturb::Stress& stress, std::string_view server, std::span<const std::string> conditions,
-                        std::span<const std::string> notes);
+                        const model::Obstacles& obstacles);
 
 }  // namespace csnake::soak

@@ -19,12 +19,12 @@
 #include "runner/names.h"
 #include "runner/process/process.h"
 #include "soak/asked.h"
+#include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/signs.h"
 #include "soak/run/recorder.h"
 #include "soak/run/spare.h"
 #include "soak/search/agenda.h"
-#include "soak/search/shrink.h"
 #include "soak/sweep_log.h"
 
 namespace csnake::soak {
@@ -55,7 +55,8 @@ std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<
                         soak.rate,
                         soak.longest_timeout_ns,
                         soak.unasked_events,
-                        soak.scales});
+                        soak.scales,
+                        soak.horizon_ns});
   }
   return subjects;
 }
@@ -173,7 +174,7 @@ class Session {
   }
 
   bool IsUnasked(const model::TrialPlan& plan) const {
-    return soak::IsUnasked(config_, plan, log_.SweepOf(AsConfigured(plan.setup)).notes);
+    return soak::IsUnasked(config_, plan, log_.SweepOf(AsConfigured(plan.setup)).obstacles);
   }
 
   // If it is cut off, it joins the required set.
@@ -193,7 +194,6 @@ class Session {
     return 1 / (task.alone || options_.machines ? AllowedLike(task) : jobs_.Room(task.plan));
   }
   bool HasRoom(const Task& task) const {
-    constexpr double kRounding = 1e-9;
     if (!task.alone && jobs_.Fits(task.plan, working_, spare_.cores())) return true;
     // A dozen starts at once tip each other over, and would spoil the trials that decide.
     const bool needs_spare = task.explores && task.plan.clock == model::Clock::kReal && options_.jobs == 0 &&
@@ -265,7 +265,7 @@ class Session {
     for (const std::string& note : survey->notes) notes_.push_back(setup.name + ": " + note);
     SayIfReal(setup, survey->needs_real_time);
     agenda_.Surveyed(setup, *survey, *sites_.Now(), start_ns);
-    if (const auto good = log_.Started(setup, survey->notes, start_ns, agenda_, campaign_); !good) Fails(good.error());
+    if (const auto good = log_.Started(setup, *survey, start_ns, agenda_, campaign_); !good) Fails(good.error());
     Learn(setup);
     return {};
   }
@@ -304,6 +304,22 @@ class Session {
     if (!record->unasked) log_.Reached(*record);
     agenda_.Made(std::move(trial), *sites_.Now());
     Learn(task.plan.setup);
+    return JudgeExcusedAgain(task.plan.setup);
+  }
+
+  // A trial may have been judged before the controls that explain it. Its record then gets their dips and failures, so
+  // that no list shows a healthy system as down.
+  Result<void> JudgeExcusedAgain(const SoakSetup& setup) {
+    const Table& table = agenda_.SearchIn(setup).table();
+    for (const auto& [key, row] : table.rows())
+      for (const model::Trial* trial : key.first == setup.condition && !key.second.IsNothing() ? row : Trials()) {
+        if (trial->IsOlder() || Review(*trial, table.Ordinary(key.first)) == trial->outcome ||
+            !excused_.insert(trial).second)
+          continue;
+        const auto good = JudgeWithControls(*trial, healthy_, table.Ordinary(key.first), campaign_);
+        if (!good) Fails(good.error());
+        if (!good) return good;
+      }
     return {};
   }
 
@@ -331,7 +347,8 @@ class Session {
     if (!begins || !IsLongInRealTime(plan)) return;
     const std::string told =
         fmt::format("{}: a time-out or limit needs {} s of real time; a {} trial takes about {} min if it stays down",
-                    plan.setup.name, length_ns / kSecond, ToName(plan.role), ExpectedNs(plan) / kMinute + 1);
+                    plan.setup.name, length_ns / kSecond, ToName(plan.role),
+                    ExpectedNs(plan, AllowanceOf(SoakOf(config_, plan.setup))) / kMinute + 1);
     SayOnce(Severity::kNote, told);
   }
 
@@ -357,7 +374,7 @@ class Session {
       if (outage.seen.front()->unasked && !options_.sweep.only && !options_.until_found) continue;
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));
       if (ended_ || !options_.until_found) continue;
-      const auto level = LevelsOf(search.table(), outage.condition, outage.trigger).value_or(Levels()).vulnerability;
+      const auto level = ShrinkStress(search.table(), outage.scenario()).vulnerability.value_or(model::Vulnerability());
       found_ = found_ || (!level.rough && !level.IsNearCapacity());
     }
     if (whole <= std::exchange(announced_[setup], whole)) return;
@@ -435,6 +452,7 @@ class Session {
   std::set<SoakSetup> unusable_;
   std::set<SoakSetup> in_real_time_;  // Although simulated time was tried.
   std::set<std::string> warned_;
+  std::set<const model::Trial*> excused_;  // They have been judged again.
   std::vector<std::string> notes_;
   std::vector<std::string> cut_off_;  // What systems were doing when they were halted.
   std::optional<model::Error> failed_;
@@ -460,10 +478,6 @@ class Session {
 Result<Report> RunSession(const config::Config& config, const std::vector<SoakSetup>& setups,
                           const SessionOptions& options, Sites& sites, store::Campaign& campaign,
                           runner::ProgressSink& sink, const std::atomic<int>& stop) {
-  // The stored one has the programs that only a soak's script names, too.
-  const auto catalogue = campaign.ReadCatalogue();
-  if (!catalogue) return std::unexpected(catalogue.error());
-  if (auto good = ForgetUnclear(*catalogue, setups, campaign); !good) return std::unexpected(good.error());
   auto log = SweepLog::Begin(setups, options.sweep, campaign);
   if (!log) return std::unexpected(log.error());
   const auto stored = ReadTrials(config, campaign);

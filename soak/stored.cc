@@ -8,13 +8,11 @@
 
 #include "model/activity.h"
 #include "soak/asked.h"
+#include "soak/evidence/confirm.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/load_check.h"
 #include "soak/margin_summary.h"
-#include "soak/search/capacity.h"
-#include "soak/search/confirm.h"
-#include "soak/search/outages.h"
 #include "soak/survival.h"
 
 namespace csnake::soak {
@@ -57,8 +55,9 @@ std::vector<std::string> SearchNotes(const Table& table) {
         row.back()->outcome == model::Outcome::kNotMade && !row.back()->is_void)
       failed.emplace(*key.second.fault, row.back());
   // A server may be done with an activity, as with its disk once all is cached. Then there is nothing to slow.
-  std::erase_if(failed,
-                [](const auto& one) { return model::IsActivity(one.first) && one.second->note == kCostNotPaid; });
+  std::erase_if(failed, [](const auto& one) {
+    return model::IsActivity(one.first) && one.second->caveat == model::Caveat::kIdleStress;
+  });
   if (!failed.empty())
     notes.push_back(fmt::format("no cost could be added in {} of its loops; of the first: {}", failed.size(),
                                 failed.begin()->second->note));
@@ -96,30 +95,30 @@ Result<Report> ReportOf(const config::Config& config, const model::Catalogue& ca
   if (!sweeps) return std::unexpected(sweeps.error());
   std::erase_if(*sweeps, [&](const store::Sweep& sweep) { return std::ranges::count(setups, sweep.setup) == 0; });
   report.margins = SummariseMargins(catalogue, *trials, *sweeps);
-  report.survival = SurvivalOf(config.soaks, catalogue, *trials, report.conclusions.slow, *sweeps);
+  report.survival =
+      SurvivalOf(config.soaks, catalogue, *trials, report.conclusions.slow, *sweeps, report.conclusions.suspicions);
   report.trials = *std::move(trials);
   return report;
 }
 
-Result<void> ForgetUnclear(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,
-                           store::Campaign& campaign) {
-  const auto trials = OnlyOf(setups, campaign.ReadTrials());
-  if (!trials) return std::unexpected(trials.error());
-  std::set<std::pair<model::SoakSetup, model::Trigger>> unclear;
-  for (const model::SoakSetup& setup : setups) {
-    const Table table(setup, *trials);
-    Outages outages(table);
-    for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal))
-      // A rare outage stays on record.
-      if (one.outage->state == State::kUnclear && one.outage->series.triggered.of < 2 * kRecoveries)
-        unclear.insert({table.With(one.outage->condition), one.outage->trigger});
+Result<void> JudgeWithControls(const Trial& trial, const Healthy& healthy, const Background& background,
+                               store::Campaign& campaign) {
+  auto stored = campaign.ReadTrialRecord(trial);
+  if (!stored) return std::unexpected(stored.error());
+  std::optional<model::TrialRecord>& record = *stored;
+  if (!record) return {};
+  healthy.Fill(*record);
+  Trial again = Judge(*record);
+  // The record may end in a dip that only just counts, and it cannot be observed any longer.
+  if (again.outcome != Review(trial, background)) {
+    again = trial;
+    again.outcome = Review(trial, background);
+    again.note = "controls have the same";
+    if (again.health) again.health->back = true;
+    if (again.outcome == model::Outcome::kRecovered)
+      again.persists.clear(), again.failures.clear(), again.rates.clear();
   }
-  if (unclear.empty()) return {};
-  return campaign.ForgetTrials([&](const Trial& trial) {
-    const bool spoilt = trial.role == model::TrialRole::kControl && trial.outcome != model::Outcome::kRecovered;
-    if (!spoilt) return model::Repeats(trial.role) && unclear.contains({trial.setup, trial.trigger});
-    return std::ranges::any_of(unclear, [&](const auto& one) { return one.first == trial.setup; });
-  });
+  return campaign.WriteTrial(again, &*record);
 }
 
 Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign) {

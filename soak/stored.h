@@ -9,8 +9,9 @@
 #include "config/config.h"
 #include "model/margin_summary.h"
 #include "model/survival.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/table.h"
+#include "soak/evidence/table.h"
+#include "soak/findings/conclusions.h"
+#include "soak/run/healthy.h"
 #include "store/campaign.h"
 
 namespace csnake::soak {
@@ -37,10 +38,10 @@ std::vector<std::string> SearchNotes(const Table& table);
 model::Result<Report> ReportOf(const config::Config& config, const model::Catalogue& catalogue,
                                const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign);
 
-// A series that could not decide asks for no further trial. This forgets it, so that it is made again.
+// Stores `trial` anew, since `background` explains it. `healthy` has learnt that background.
 // Errors: those of the store.
-model::Result<void> ForgetUnclear(const model::Catalogue& catalogue, const std::vector<model::SoakSetup>& setups,
-                                  store::Campaign& campaign);
+model::Result<void> JudgeWithControls(const model::Trial& trial, const Healthy& healthy, const Background& background,
+                                      store::Campaign& campaign);
 
 struct JudgedAgain {
   size_t trials = 0;   // That have a record.

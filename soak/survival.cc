@@ -12,10 +12,9 @@
 #include "config/victims.h"
 #include "model/activity.h"
 #include "runner/system/soak.h"
+#include "soak/evidence/table.h"
 #include "soak/margin_summary.h"
-#include "soak/search/capacity.h"
-#include "soak/search/scales.h"
-#include "soak/search/table.h"
+#include "soak/search/loads.h"
 #include "soak/tolerance.h"
 #include "soak/tuning.h"
 #include "soak/untried.h"
@@ -126,7 +125,7 @@ Seen SeenIn(std::span<const store::Sweep> sweeps, const model::SoakSetup& setup)
   for (const store::Sweep& sweep : sweeps) {
     if (sweep.setup != setup) continue;
     seen.reached.insert(sweep.reached.begin(), sweep.reached.end());
-    seen.notes.insert(seen.notes.end(), sweep.notes.begin(), sweep.notes.end());
+    seen.obstacles.Add(sweep.obstacles);
   }
   return seen;
 }
@@ -135,7 +134,7 @@ Seen SeenIn(std::span<const store::Sweep> sweeps, const model::SoakSetup& setup)
 
 std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, const model::Catalogue& catalogue,
                                         std::span<const Trial> trials, std::span<const Trial> slow,
-                                        std::span<const store::Sweep> sweeps) {
+                                        std::span<const store::Sweep> sweeps, const Suspicions& suspicions) {
   std::map<model::SoakSetup, std::vector<Trial>> trials_of;
   for (const Trial& trial : trials) trials_of[AsConfigured(trial.setup)].push_back(trial);
   std::vector<model::Survival> all;
@@ -143,7 +142,8 @@ std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, con
     for (const model::SoakSetup& setup : runner::SetupsOf(soak)) {
       const auto own = trials_of.find(setup);
       if (own == trials_of.end()) continue;
-      const Table table(setup, own->second);
+      Table table(setup, own->second);
+      table.suspicions = suspicions;
       model::Survival& one = all.emplace_back(model::Survival{.setup = setup, .rate = std::llround(soak.rate)});
       for (const std::string& name : ServersOf(soak)) one.servers.push_back(OfServer(soak, table, name));
       if (auto every = OfServer(soak, table, std::string(model::kAllServers));
@@ -163,7 +163,7 @@ std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, con
       one.nearest = SummariseMargins(catalogue, own->second, {}).nearest;
       one.nearest.resize(std::min(kNearest, one.nearest.size()));
       for (const Trial& trial : slow)
-        if (trial.setup == setup && trial.recovery_ns > kFullWatchNs)
+        if (trial.setup == setup && trial.recovery_ns > kLeastDrainNs)
           one.slow.push_back({trial.trigger, trial.recovery_ns});
       std::ranges::stable_sort(one.slow, std::greater(), &Aftermath::lasted_ns);
       AddProgress(soak, table, own->second, sweeps, one);

@@ -11,6 +11,7 @@
 #include "config/config.h"
 #include "model/site.h"
 #include "model/survival.h"
+#include "soak/evidence/trials.h"
 #include "store/sweeps.h"
 
 namespace csnake::soak {
@@ -18,6 +19,6 @@ namespace csnake::soak {
 // One for each setup that has trials, in the order of `soaks`. `slow`: as Conclusions::slow.
 std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, const model::Catalogue& catalogue,
                                         std::span<const model::Trial> trials, std::span<const model::Trial> slow,
-                                        std::span<const store::Sweep> sweeps);
+                                        std::span<const store::Sweep> sweeps, const Suspicions& suspicions);
 
 }  // namespace csnake::soak

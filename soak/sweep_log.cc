@@ -39,12 +39,13 @@ model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups
   return log;
 }
 
-model::Result<void> SweepLog::Started(const model::SoakSetup& setup, std::vector<std::string> notes, int64_t start_ns,
+model::Result<void> SweepLog::Started(const model::SoakSetup& setup, const Survey& survey, int64_t start_ns,
                                       const Agenda& agenda, store::Campaign& campaign) {
   Entry& entry = entries_.at(setup);
   entry.started = entry.changed = true;
   entry.sweep.failure.clear();
-  entry.sweep.notes = std::move(notes);
+  entry.sweep.notes = survey.notes;
+  entry.sweep.obstacles = survey.obstacles;
   entry.sweep.stalls = agenda.SearchIn(setup).stalls();
   entry.sweep.start_ns = start_ns;
   return Write(campaign);

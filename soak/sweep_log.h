@@ -23,7 +23,7 @@ class SweepLog {
   const store::Sweep& SweepOf(const model::SoakSetup& setup) const { return entries_.at(setup).sweep; }
   // The store has the required set from now on, so that a sweep that is killed leaves the truth behind.
   // Errors: those of the store.
-  model::Result<void> Started(const model::SoakSetup& setup, std::vector<std::string> notes, int64_t start_ns,
+  model::Result<void> Started(const model::SoakSetup& setup, const Survey& survey, int64_t start_ns,
                               const Agenda& agenda, store::Campaign& campaign);
   void CutOff(const model::TrialPlan& plan);  // It joins the required set.
   void Reached(const model::TrialRecord& record);

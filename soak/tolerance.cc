@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "soak/search/shrink.h"
+#include "soak/axes/axis.h"
 
 namespace csnake::soak {
 namespace {
@@ -14,25 +14,12 @@ using model::Aftermath;
 using model::Outcome;
 using model::Trial;
 
-// A bisection has no controls of its own, so a periodic job may look like a failure. The table takes the verdict that
-// the finding has.
-bool IsBelowEdge(const Table& table, const Trial& trial) {
-  if (trial.role != model::TrialRole::kBisect) return false;
-  bool is_below = false;
-  for (const auto& [key, row] : table.rows()) {
-    if (key.first.slowed != trial.setup.condition.slowed || !SameTrigger(key.second, trial.trigger)) continue;
-    for (const Trial* outage : row) {
-      if (!model::Repeats(outage->role) || outage->outcome != Outcome::kStayed) continue;
-      is_below = HasOutageOf(table, key.first, outage->trigger, trial) == false;
-      if (!is_below) return false;
-    }
-  }
-  return is_below;
-}
-
+// A suspicion counts only once it belongs to a finding.
 bool IsDown(const Table& table, const Trial& trial) {
-  return trial.outcome == Outcome::kDown ||
-         (Stays(trial, table.Ordinary(trial.setup.condition)) && !IsBelowEdge(table, trial));
+  const Outcome outcome = Review(trial, table.Ordinary(trial.setup.condition));
+  const bool is_suspicion = outcome == Outcome::kSuspected || (trial.health && trial.health->back && !trial.earlier);
+  return outcome == Outcome::kDown ||
+         (model::Persists(outcome) && (!is_suspicion || table.suspicions.upheld.contains(model::PlanOf(trial))));
 }
 
 // A restart has no length of its own: it lasts until the server is ready, and only then the watch begins.
@@ -47,13 +34,14 @@ void KeepSlowest(const Aftermath& one, Aftermath& slowest) {
   slowest.lasted_ns = std::max(slowest.lasted_ns, one.lasted_ns);
   slowest.whole_ns = std::max(slowest.whole_ns, one.whole_ns);
   slowest.unavailable_ns = std::max(slowest.unavailable_ns, one.unavailable_ns);
+  slowest.suspicions = std::max(slowest.suspicions, one.suspicions);
   slowest.back_ns = std::max(slowest.back_ns, one.back_ns);
 }
 
 // A watch that ended before another instance's slow recovery says nothing against it. That of a sweep is brief, and
 // has to leave room for chance.
 bool EndedTooSoon(const Trial& trial, int64_t recovery_ns) {
-  return trial.outcome == Outcome::kStayed &&
+  return model::Persists(trial.outcome) && (trial.IsOlder() || IsBrief(trial)) &&
          trial.watched_ns < (trial.role == model::TrialRole::kSweep ? 2 : 1) * recovery_ns;
 }
 
@@ -61,8 +49,9 @@ bool EndedTooSoon(const Trial& trial, int64_t recovery_ns) {
 std::pair<Aftermath, Aftermath> OfOneLength(const Table& table, const Trials& trials) {
   Aftermath up{trials.front()->trigger}, down = up;
   for (const Trial* trial : trials)
-    if (trial->outcome == Outcome::kRecovered || (trial->outcome == Outcome::kStayed && !IsDown(table, *trial))) {
+    if (trial->outcome == Outcome::kRecovered || (model::Persists(trial->outcome) && !IsDown(table, *trial))) {
       ++up.of;
+      up.suspicions += table.suspicions.open.contains(model::PlanOf(*trial)) ? 1 : 0;
       KeepSlowest({.trigger = trial->trigger,
                    .lasted_ns = std::max(trial->recovery_ns, HealedNs(*trial)),
                    .whole_ns = WholeNs(*trial),
@@ -80,7 +69,7 @@ std::pair<Aftermath, Aftermath> OfOneLength(const Table& table, const Trials& tr
 }
 
 bool IsLongerSurvived(const Table& table, const Trial& sweep) {
-  return sweep.role == model::TrialRole::kSweep && sweep.outcome == Outcome::kStayed &&
+  return sweep.role == model::TrialRole::kSweep && model::Persists(sweep.outcome) && IsBrief(sweep) &&
          std::ranges::any_of(table.Row(sweep.setup.condition, sweep.trigger), [&](const Trial* other) {
            return model::Repeats(other->role) && other->outcome == Outcome::kRecovered &&
                   other->trigger.length_ns > sweep.trigger.length_ns;

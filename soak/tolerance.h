@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "model/survival.h"
-#include "soak/search/table.h"
+#include "soak/evidence/table.h"
 
 namespace csnake::soak {
 

@@ -19,6 +19,8 @@ inline constexpr size_t kCountsEachAge = 32;
 // system of a soak is watched twice as long.
 inline constexpr int64_t kBaselineNs = 3 * kSecond;
 inline constexpr size_t kBaselineValues = 3;
+inline constexpr int64_t kNoisyBaselineNs =
+    20 * kSecond;  // That system rests for up to so long while its health is noisy.
 // A knock-out that acts so often a second, while the system takes half a core more than twice its usual share, spins.
 inline constexpr double kSpinning = 50'000;
 // A start that goes wrong, or a void trial, is tried so often in a row.
@@ -28,6 +30,8 @@ inline constexpr int kAttempts = 3;
 inline constexpr double kHealthBack = 0.8;  // Of the usual health. A load at a fixed rate varies by less.
 // A smaller loss than that counts from this share on, where so many values show it beyond their noise.
 inline constexpr double kLeastLoss = 0.05;
+inline constexpr double kClearGain = 0.025;  // Of what is lacking, from one part of a window to the next.
+inline constexpr double kRounding = 1e-9;
 inline constexpr int64_t kTellingValues = 5;
 inline constexpr double kHealthLost = 0.5;  // Of the usual health. Less is never taken for noise.
 inline constexpr double kSilentGaps = 3;    // Health is 0 after so many of its usual intervals without a value.
@@ -50,28 +54,25 @@ inline constexpr double kSteadyRound = 1.25;             // The longest round at
 inline constexpr double kLateRound = 1.2;  // Of the usual one. A smaller loss would leave health above kHealthBack.
 inline constexpr uint32_t kReportsEachLookMax = 256;  // It bounds the work for a load that reports each request.
 
-// --- how long a system is watched ---
-inline constexpr int64_t kQuietNs = 2 * kSecond;  // Recovered: as before for so long. Many time-outs last a second.
-// Down: not as before after so long, and after so many lengths of the trigger.
-inline constexpr int64_t kSweepWatchNs = 6 * kSecond;
-inline constexpr int64_t kSweepWatchTriggers = 2;
-// The same where a verdict counts: at 90 % utilisation a mere backlog takes ten lengths of the trigger to drain.
-inline constexpr int64_t kFullWatchNs = 10 * kSecond;
-inline constexpr int64_t kFullWatchTriggers = 12;
-// Real time needs only a few rounds of a loop that has outlasted that watch in simulated time.
-inline constexpr int64_t kRounds = 3;
-// A search under a cost or another rate: at the 80 % of kStrain a mere backlog takes four lengths.
-inline constexpr int64_t kStrainedWatchTriggers = 6;
+// --- the observation window (judge/window.h) ---
 // Few systems ship a longer time-out. It stands in for a soak's `longest_timeout`.
 inline constexpr int64_t kUsualTimeoutNs = 60 * kSecond;
-// In simulated time one system is watched for so long at least. A time-out that the trigger fired has then run out
-// twelve times, and a back-off gets twice its length.
-inline constexpr int64_t kLongWatchNs = 120 * kSecond;
+inline constexpr int64_t kHorizonNs = 600 * kSecond;  // An operator who has waited so long steps in.
+inline constexpr int64_t kRounds = 3;                 // Of a time-out or a loop, to tell that it repeats.
+inline constexpr int64_t kQuietNs = 2 * kSecond;      // The least calm time. Many time-outs last a second.
+// A brief window lasts so long, and so many lengths of its trigger.
+inline constexpr int64_t kSweepWatchNs = 6 * kSecond;
+inline constexpr int64_t kSweepWatchTriggers = 2;
+// The same for a backlog: at 90 % utilisation it takes ten lengths of the trigger to drain.
+inline constexpr int64_t kLeastDrainNs = 10 * kSecond;
+inline constexpr int64_t kDrainTriggers = 12;
+// A search under a cost or another rate: at the 80 % of kStrain a mere backlog takes four lengths.
+inline constexpr int64_t kStrainedWatchTriggers = 6;
 // A control counts when it falls short of a trial by no more than the looks' delays, and is planned with room for the
 // next trial, whose event may take a little longer.
 inline constexpr int64_t kControlSlackNs = 1 * kSecond;
-inline constexpr double kControlRoom = 1.1;
-inline constexpr int64_t kPatience = 4;  // After so many such watches a trial is undecided.
+inline constexpr double kControlRoom = 1.03;
+inline constexpr int64_t kPatience = 4;  // A brief window grows to so many times its length while the system improves.
 
 // --- which trials are made ---
 // The first stall of each role has the first length, and shows its time-outs. The others stand in where it shows none.
@@ -90,8 +91,9 @@ inline constexpr int kFresh = 3;           // Fresh systems for a confirmation, 
 inline constexpr int kFewFresh = 2;        // The same for a first verdict under a condition.
 // After a collapse so many systems have to recover. An outage of every second one gets through once in a thousand times.
 inline constexpr int kRecoveries = 10;
-// The trigger's systems may fare so much worse than controls by luck. Four of five against none of three have 0.071.
-inline constexpr double kByLuck = 0.075;
+inline constexpr int kRepeatsMax = 30;  // Enough to confirm most outages of every fourth instance.
+// A trigger without any effect gets a suspected outage confirmed at most so often (evidence/chance.h).
+inline constexpr double kErrorRate = 0.05;
 // So many suspects of each rank are knocked out alone, and the others in groups of at most kGroup. One harmful
 // knock-out spoils its group, so groups are small.
 inline constexpr size_t kAlone = 4;
@@ -124,7 +126,7 @@ inline constexpr std::array<double, 2> kShareOfTrigger = {0.5, 1.25};
 inline constexpr size_t kMarginsKept = 25;  // Of a trial's sizes, and its checks that fire in health.
 inline constexpr size_t kUnmeasuredKept = 10;
 
-// --- bisections (search/bisection.h) ---
+// --- bisections (axes/bisection.h) ---
 inline constexpr double kLeap = 4;            // From a level to the next, until one is on the other side.
 inline constexpr double kTippingRatio = 1.5;  // Between the highest that was survived and the lowest that was not.
 inline constexpr double kCapacityRatio = 1.2;

@@ -5,7 +5,7 @@
 
 #include "config/victims.h"
 #include "soak/judge/borne.h"
-#include "soak/search/scales.h"
+#include "soak/search/loads.h"
 
 namespace csnake::soak {
 namespace {
@@ -54,7 +54,7 @@ std::string WhyNoEvent(const config::Soak& soak, const Seen& seen, const config:
     return why.empty() ? "`auto_events` has no such event" : soak.servers.size() > 1 ? why : "";
   }
   if (!is_asked && soak.conditions.empty()) return kSwitchedOff;
-  return kind.needs_links ? WhyNoRelay(seen.notes) : "";
+  return kind.needs_links ? seen.obstacles.no_relay : "";
 }
 
 std::vector<Untried> LeftOutOf(const config::Soak& soak, const Seen& seen) {
@@ -66,7 +66,7 @@ std::vector<Untried> LeftOutOf(const config::Soak& soak, const Seen& seen) {
   if (!May(soak, "cost")) all.push_back({{"slow devices and loops"}, {}, kSwitchedOff});
   if (soak.servers.size() > 1 && !May(soak, disturb::kInAllServers))
     all.push_back({{"stress in all servers"}, {}, kSwitchedOff});
-  if (!May(soak, "clocks")) all.push_back({{"faster clocks"}, {}, kSwitchedOff});
+  if (!May(soak, "clocks")) all.push_back({{"long stalls"}, {}, kSwitchedOff});
   if (!May(soak, "rate") || soak.rate == 0)
     all.push_back({{"other rates"}, {}, May(soak, "rate") ? "the soak has no `rate`" : kSwitchedOff});
   for (const auto& [name, today] : soak.scales)
@@ -85,8 +85,8 @@ std::vector<const Stress*> StressesOf(const config::Soak& soak) {
 
 // Empty: it can be slowed. Only a ramp shows what an unseen server does.
 std::string WhyNever(const config::Soak& soak, const Seen& seen, std::string_view server, const Stress& stress) {
-  if (std::string why = WhyNoStress(stress, server, soak.conditions, seen.notes); !why.empty()) return why;
-  const bool is_unseen = !WhyUnseen(seen.notes, server).empty();
+  if (std::string why = WhyNoStress(stress, server, soak.conditions, seen.obstacles); !why.empty()) return why;
+  const bool is_unseen = !seen.obstacles.WhyUnseen(server).empty();
   // A sweep of an earlier release has counted no gauge.
   const model::SiteId site = model::FaultOf(stress.activity, server).site;
   const bool is_known = !is_unseen && !seen.reached.empty() &&
@@ -111,9 +111,9 @@ std::string WhyNoLimit(const config::Soak& soak, const Seen& seen, const Table& 
   if (std::string why = WhyNever(soak, seen, name, stress); !why.empty()) return why;
   const Trials& ramps = table.Probes({}, {.fault = fault});
   const bool is_over =
-      survival.left_conditional == 0U && disturb::NeedsOnlyCost(fault.site, !WhyUnseen(seen.notes, name).empty());
-  return (ramps.empty() ? is_over : ramps.back()->note == kCostNotPaid) ? std::string(stress.words.idle)
-                                                                        : WhyNoResult(ramps);
+      survival.left_conditional == 0U && disturb::NeedsOnlyCost(fault.site, !seen.obstacles.WhyUnseen(name).empty());
+  return (ramps.empty() ? is_over : ramps.back()->caveat == model::Caveat::kIdleStress) ? std::string(stress.words.idle)
+                                                                                        : WhyNoResult(ramps);
 }
 
 }  // namespace
@@ -133,7 +133,7 @@ std::vector<Untried> NotTried(const config::Soak& soak, const Seen& seen, const 
     if (event.tolerance == model::Tolerance())
       all.push_back({{"event " + event.name}, {}, WhyNoResult(table.Row({}, {.event = event.name}))});
   const auto is_refused = [&](const SoakEvent& event) {
-    return config::KindOf(event).needs_links && !WhyNoRelay(seen.notes).empty();
+    return config::KindOf(event).needs_links && !seen.obstacles.no_relay.empty();
   };
   for (const SoakEvent& event : soak.unasked_events)
     if (!soak.conditions.empty() && table.Row({}, {.event = event.name}).empty() && !is_refused(event))

@@ -9,15 +9,15 @@
 
 #include "config/config.h"
 #include "model/survival.h"
+#include "soak/evidence/table.h"
 #include "soak/obstacles.h"
-#include "soak/search/table.h"
 
 namespace csnake::soak {
 
 // What running instances of the soak have shown.
 struct Seen {
   std::set<model::SiteId> reached = {};  // Empty: it is not known.
-  std::vector<std::string> notes = {};
+  model::Obstacles obstacles = {};
 };
 
 // What the soak leaves out, and the devices whose limit cannot be measured.

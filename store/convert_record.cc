@@ -4,6 +4,7 @@
 
 #include "store/convert.h"
 #include "store/internal/convert_plan.h"
+#include "store/internal/convert_window.h"
 
 namespace csnake::store {
 namespace {
@@ -24,6 +25,7 @@ void Put(const model::TrialLook& look, schema::Look& out) {
   out.set_paid(look.paid);
   out.set_reports(look.reports);
   out.set_server_restarts(look.server_restarts);
+  out.set_complaints(look.complaints);
   out.set_load_restarted(look.load_restarted);
   for (const std::optional<double>& one : look.headroom) out.add_headroom(one.value_or(NAN));
 }
@@ -41,7 +43,8 @@ bool Take(const schema::Look& stored, model::TrialLook& out) {
          .paid = stored.paid(),
          .reports = stored.reports(),
          .load_restarted = stored.load_restarted(),
-         .server_restarts = stored.server_restarts()};
+         .server_restarts = stored.server_restarts(),
+         .complaints = stored.complaints()};
   for (const double one : stored.headroom())
     out.headroom.push_back(std::isnan(one) ? std::nullopt : std::optional(one));
   return out.length_ns >= 0;
@@ -156,6 +159,11 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   out.set_fixed_length(record.fixed_length);
   out.set_spoiled(record.spoiled);
   out.set_control_of(record.plan.control_of);
+  out.set_is_required(record.plan.is_required);
+  if (record.window != model::Window()) Put(record.window, *out.mutable_window());
+  if (record.usual_dips != model::Dips()) Put(record.usual_dips, *out.mutable_usual_dips());
+  out.set_health_deviation(record.health_deviation);
+  out.set_absent_share(record.absent_share);
   out.set_taken_away(record.taken_away);
   out.set_lost_with_age(record.lost_with_age);
   out.set_rate_today(record.rate_today);
@@ -183,7 +191,9 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   schema::TrialRecord stored;
   model::TrialRecord record;
   if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || !Take(stored, record.plan) ||
-      !Take(stored.clock(), record.plan.clock) || !TakeCourse(stored, record))
+      !Take(stored.clock(), record.plan.clock) || !TakeCourse(stored, record) ||
+      !Take(stored.window(), record.window) ||
+      (stored.has_usual_dips() && !Take(stored.usual_dips(), record.usual_dips)))
     return Corrupt(what);
   record.fresh = stored.fresh();
   record.made_ns = stored.made_ns();
@@ -196,6 +206,9 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.fixed_length = stored.fixed_length();
   record.spoiled = stored.spoiled();
   record.plan.control_of = stored.control_of();
+  record.plan.is_required = stored.is_required();
+  record.health_deviation = stored.health_deviation();
+  record.absent_share = stored.absent_share();
   record.taken_away = stored.taken_away();
   record.lost_with_age = stored.lost_with_age();
   record.rate_today = stored.rate_today();

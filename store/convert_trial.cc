@@ -1,6 +1,7 @@
 // Soak trials to and from the schema.
 #include "store/convert.h"
 #include "store/internal/convert_plan.h"
+#include "store/internal/convert_window.h"
 #include "store/internal/earlier_trial.h"
 
 namespace csnake::store {
@@ -126,6 +127,23 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   out.set_hides_work(trial.hides_work);
 }
 
+void PutWindow(const model::Trial& trial, schema::Trial& out) {
+  if (!trial.IsOlder()) Put(trial.window, *out.mutable_window());
+  if (trial.dips) Put(*trial.dips, *out.mutable_dips());
+  out.set_is_slow(trial.is_slow);
+  out.set_caveat(static_cast<uint32_t>(trial.caveat));
+  out.set_stress(trial.stress);
+}
+
+bool TakeWindow(const schema::Trial& stored, model::Trial& out) {
+  if (stored.caveat() > static_cast<uint32_t>(model::Caveat::kFellBack)) return false;
+  out.is_slow = stored.is_slow();
+  out.caveat = static_cast<model::Caveat>(stored.caveat());
+  out.stress = stored.stress();
+  if (!stored.has_window() && out.caveat == model::Caveat::kNone) out.caveat = CaveatIn(out.note);
+  return Take(stored.window(), out.window) && (!stored.has_dips() || Take(stored.dips(), out.dips.emplace()));
+}
+
 bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
   if (stored.role() == 0) {
     MigrateEarlier(out);
@@ -164,7 +182,7 @@ bool Take(const schema::Trial& stored, model::Trial& out) {
   return stored.outcome() < 256 && ToName(out.outcome) != "unknown" && Take(stored.setup(), out.setup) &&
          Take(stored.trigger(), out.trigger) && Take(stored.persists(), out.persists) &&
          Take(stored.rose(), out.rose) && Take(stored.stopped(), out.stopped) && Take(stored.course(), out.course) &&
-         TakeJudgement(stored, out) && TakeHeadroom(stored, out);
+         TakeJudgement(stored, out) && TakeHeadroom(stored, out) && TakeWindow(stored, out);
 }
 
 }  // namespace
@@ -186,6 +204,7 @@ std::string EncodeTrial(const model::Trial& trial) {
   Put(trial.log, *out.mutable_log());
   PutJudgement(trial, out);
   PutHeadroom(trial, out);
+  PutWindow(trial, out);
   return out.SerializeAsString();
 }
 

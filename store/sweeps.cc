@@ -1,6 +1,7 @@
 #include "store/sweeps.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -37,6 +38,28 @@ void Put(const Sweep& sweep, schema::Sweep& out) {
   for (const model::Trigger& one : sweep.again_simulated) store::Put(one, *out.add_again_simulated());
   out.set_start_ns(sweep.start_ns);
   out.set_systems(sweep.systems);
+  out.mutable_obstacles()->set_no_relay(sweep.obstacles.no_relay);
+  for (const auto& [server, why] : sweep.obstacles.unseen) {
+    schema::Setting& unseen = *out.mutable_obstacles()->add_unseen();
+    unseen.set_name(server);
+    unseen.set_value(why);
+  }
+}
+
+// Older releases told the obstacles only in their notes, so these words are part of the format.
+model::Obstacles ObstaclesIn(std::span<const std::string> notes) {
+  constexpr std::string_view kNoRelay = "no stress that needs the relay is tried: ";
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 2> kAroundServer = {
+      {{"the messages of server ", " cannot be slowed, and its disk only through the relay: "},
+       {"the disk and the messages of server ", " cannot be slowed, so they get no cost: "}}};
+  model::Obstacles obstacles;
+  for (const std::string& note : notes) {
+    if (note.starts_with(kNoRelay)) obstacles.no_relay = note.substr(kNoRelay.size());
+    for (const auto& [before, after] : kAroundServer)
+      if (const size_t end = note.find(after); note.starts_with(before) && end != std::string::npos)
+        obstacles.unseen[note.substr(before.size(), end - before.size())] = note.substr(end + after.size());
+  }
+  return obstacles;
 }
 
 bool TakeAll(const google::protobuf::RepeatedPtrField<schema::Trigger>& stored, Triggers& out) {
@@ -55,6 +78,9 @@ std::optional<Sweep> Take(const schema::Sweep& stored) {
   if (stored.whole()) sweep.left = stored.left();
   if (stored.has_left_conditional()) sweep.left_conditional = stored.left_conditional();
   for (const uint64_t site : stored.reached()) sweep.reached.push_back({site});
+  sweep.obstacles.no_relay = stored.obstacles().no_relay();
+  for (const schema::Setting& one : stored.obstacles().unseen()) sweep.obstacles.unseen[one.name()] = one.value();
+  if (!stored.has_obstacles()) sweep.obstacles = ObstaclesIn(sweep.notes);
   sweep.start_ns = stored.start_ns();
   sweep.systems = std::max(1, stored.systems());
   // A release that stored no stalls has made them all if it left nothing.

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "model/obstacles.h"
 #include "model/soak.h"
 #include "store/campaign.h"
 
@@ -34,6 +35,7 @@ struct Sweep {
   int64_t start_ns = 0;                              // What the survey took, with the start of its system.
   int systems = 1;                                   // That could run at once.
   std::vector<model::Trigger> again_simulated = {};  // As `again`, of trials in simulated time.
+  model::Obstacles obstacles = {};
 
   bool operator==(const Sweep&) const = default;
 };

@@ -600,6 +600,8 @@ components:
         health: {$ref: "#/components/schemas/HealthChange"}
         failures: {type: array, items: {$ref: "#/components/schemas/Fault"}}
         settled: {type: boolean, description: "It recovered, but other rates stay changed."}
+        slow: {type: boolean, description: "It took longer than the longest time-out to recover."}
+        suspicion: {type: boolean, description: "Its service level is back, but work keeps failing."}
         void: {type: boolean, description: "The machine or the load tool spoiled it, and it is made again."}
         output: {type: string, description: The end of what the soak printed}
         note: {type: string}

@@ -107,7 +107,7 @@ Value TrialValue(const model::Catalogue& catalogue, const model::Trial& trial, b
                 {"outcome", model::ToName(trial.outcome)},
                 {"watched_ms", Milliseconds(report::OnSystemClocks(trial.setup, trial.watched_ns))}};
   json.update(Value(report::TrialDetailsJson(catalogue, trial)));
-  if (trial.outcome == model::Outcome::kRecovered)
+  if (model::IsBack(trial.outcome))
     json["recovery_ms"] = Milliseconds(report::OnSystemClocks(trial.setup, trial.recovery_ns));
   if (!trial.setup.condition.IsNone()) json["under"] = report::PhraseOf(catalogue, trial.setup.condition);
   if (trial.borne && trial.role == model::TrialRole::kCapacity)

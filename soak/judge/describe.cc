@@ -165,7 +165,7 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
     if (trial.outcome == Outcome::kDown && IsWork(series.fault) && !runs && measures.IsBelow(series, late, kMoved))
       trial.stopped.push_back(series.fault);
     const std::optional<model::Fault>& slowed = trial.setup.condition.slowed;
-    if (trial.outcome != Outcome::kStayed || !runs || !slowed || std::ranges::count(persisting, &series) > 0) continue;
+    if (!model::Persists(trial.outcome) || !runs || !slowed || std::ranges::count(persisting, &series) > 0) continue;
     // A loop with a cost may have no time to do more, while all that it does is done in vain. It also holds back the loops
     // around and inside it, and only the catalogue tells which those are.
     if (series.fault == slowed ||
@@ -229,6 +229,18 @@ std::vector<model::ExtraWork> ExtraIn(const Measures& measures, Outcome outcome)
   return extra;
 }
 
+// As model::Trial::stress. The cost of a delay holds up no other piece of data, so its share may exceed the whole.
+double StressIn(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  const model::Condition& condition = record.plan.setup.condition;
+  const auto slowed = std::ranges::find(record.series, condition.slowed, &Series::fault);
+  double most = 0;
+  for (auto span = measures.Last(kSweepWatchNs, {0, record.looks.size()}); span && slowed != record.series.end();
+       span = measures.Last(kSweepWatchNs, {0, span->begin}))
+    most = std::max(most, measures.Rate(*slowed, *span) * static_cast<double>(condition.cost_ns) / kSecond);
+  return std::min(1.0, most / condition.clock_factor);
+}
+
 }  // namespace
 
 model::Trial Describe(const Measures& measures, Outcome outcome) {
@@ -244,7 +256,12 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
                      .knocked_out = record.plan.knocked_out,
                      .made_ns = record.made_ns,
                      .output = record.output,
-                     .clock = record.plan.clock};
+                     .clock = record.plan.clock,
+                     .struck = record.struck,
+                     .effect = record.effect,
+                     .unasked = record.unasked,
+                     .fixed_length = record.fixed_length,
+                     .stress = StressIn(measures)};
   const int64_t length_ns = measures.Length({record.trigger_begin, record.looks.size()});
   trial.simulated_ns = trial.clock == model::Clock::kSimulated ? length_ns : 0;
   trial.real_ns = trial.clock == model::Clock::kSimulated ? record.real_ns : length_ns;

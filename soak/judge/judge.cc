@@ -6,331 +6,329 @@
 
 #include "model/activity.h"
 #include "soak/judge/borne.h"
-#include "soak/judge/convergence.h"
 #include "soak/judge/describe.h"
-#include "soak/judge/effort.h"
 #include "soak/judge/margins.h"
-#include "soak/judge/measures.h"
+#include "soak/judge/service_level.h"
 #include "soak/judge/signs.h"
+#include "soak/judge/suspicion.h"
+#include "soak/judge/window.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
 namespace {
 
+using model::Caveat;
 using model::Outcome;
 using model::Series;
 using model::TrialLook;
 using model::TrialRecord;
 using model::TrialRole;
 
-template <typename Test>
-bool AnySeries(const Measures& measures, const Test& test) {
-  return std::ranges::any_of(measures.record().series, test);
-}
-
-bool LacksProcess(const Measures& measures, Span span) {
-  return std::ranges::all_of(measures.Looks(span), [](const TrialLook& look) { return look.missing > 0; });
-}
-
-// The second half is asked by itself, because a system that catches up can hide that it collapses next.
-bool IsHealthyToTheEnd(const Measures& measures, std::optional<Span> span) {
-  return span && measures.IsHealthBack(*span) && measures.IsHealthBack(span->Part(1, 2));
-}
-
-bool AllRun(const Measures& measures, Span span) {
-  return !measures.IsFrozen(span) && std::ranges::none_of(measures.Looks(span), [](const TrialLook& look) {
-    return look.missing > 0 || look.unready;
-  });
-}
-
-bool IsAsItWas(const Measures& measures, Span span) {
-  return IsHealthyToTheEnd(measures, span) && !measures.Fails(span) && AllRun(measures, span);
-}
-
-// Among a thousand rates some are always out of range for a moment, so a rate must be so in both halves. A server's
-// activities follow its role, so without a cost they say nothing by themselves.
-bool RatesMoved(const Measures& measures, Span span) {
-  return AnySeries(measures, [&](const Series& series) {
-    if (!measures.Tells(series) || (model::IsActivity(series.fault) && !measures.record().plan.setup.condition.slowed))
-      return false;
-    const Span first = span.Part(0, 2), second = span.Part(1, 2);
-    return (measures.IsAbove(series, first, kMoved) && measures.IsAbove(series, second, kMoved)) ||
-           (measures.IsBelow(series, first, kMoved) && measures.IsBelow(series, second, kMoved));
-  });
-}
-
-bool ReportsHealth(const Measures& measures, Span span) {
-  return measures.health_gap_ns() == 0 ||
-         std::ranges::any_of(measures.Looks(span), [](const TrialLook& look) { return look.health.has_value(); });
-}
-
-// The first report of each source tells partly of the time before the trigger, and a source that has fallen silent
-// shows only in the round after that.
-bool HasAllReports(const Measures& measures) {
-  const auto counted = [](const TrialLook& look) { return look.reports > 0; };
-  if (std::ranges::none_of(measures.Looks(measures.before()), counted)) return true;
-  const Span watch = measures.watch();
-  size_t reports = 0;
-  for (const TrialLook& look : measures.Looks(watch)) reports += look.reports;
-  return reports >= 2 * measures.sources().round &&
-         (!measures.sources().lacks_reports ||
-          measures.Health({watch.end - 1, watch.end}) >= kHealthBack * measures.usual_health());
-}
-
 // A restart has no length in its plan, and leaves a backlog all the same.
 int64_t TriggerNs(const Measures& measures) {
   const TrialRecord& record = measures.record();
   const int64_t planned_ns = record.plan.trigger.length_ns;
-  return PaceNs(record.plan, planned_ns > 0 ? planned_ns : measures.Length({record.trigger_begin, record.trigger_end}));
+  return std::max(record.plan.setup.condition.recovery_ns,
+                  planned_ns > 0 ? planned_ns : measures.Length({record.trigger_begin, record.trigger_end}));
 }
 
-// The end of `watch` that must be as before. Some outages pause between their rounds, so it grows with the
-// disturbance, and a time-out that the trigger has tripped gets the time to fire again.
-std::optional<Span> QuietSpan(const Measures& measures, Span watch) {
-  const model::TrialPlan& plan = measures.record().plan;
-  const Span disturbed{measures.record().trigger_begin, watch.end};
-  const int64_t triggers = !measures.Fails(disturbed) ? 0 : plan.role == TrialRole::kSweep ? 1 : 2;
-  return measures.Last(std::max({kQuietNs, 2 * measures.health_gap_ns(), measures.Length(disturbed) / 3,
-                                 triggers * std::max(TriggerNs(measures), plan.setup.condition.recovery_ns)}),
-                       watch);
-}
-
-// Each third of it has two values of health at least. A knock-out has been watched in full before its release.
-int64_t WatchNs(const Measures& measures) {
-  const model::TrialPlan& plan = measures.record().plan;
-  const int64_t length_ns = TriggerNs(measures);
-  int64_t watch_ns = FullWatchNs(length_ns);
-  if (plan.role == TrialRole::kSweep || plan.role == TrialRole::kKnockOut)
-    watch_ns = std::max(kSweepWatchNs, kSweepWatchTriggers * length_ns);
-  // A slow recovery, too, may take several of its lengths: it has several steps that each pay the cost.
-  const model::Condition& condition = plan.setup.condition;
-  if ((condition.slowed || condition.rate > 0 || !condition.scales.empty()) &&
-      (plan.role == TrialRole::kSweep || plan.role == TrialRole::kBisect))
-    watch_ns = std::max(kFullWatchNs, kStrainedWatchTriggers * length_ns);
-  if (plan.role == TrialRole::kLongWatch)
-    watch_ns = std::max(LongWatchNs(length_ns, plan.clock), 2 * LongestBackOffNs(measures));
-  if (plan.role == TrialRole::kConfirm && plan.clock == model::Clock::kReal && condition.IsNone())
-    watch_ns = RoundsNs(length_ns);
-  // In real time a first suspicion may come sooner, since its repeats get the whole watch side by side.
-  if (plan.clock == model::Clock::kSimulated || (plan.role == TrialRole::kLongWatch && !plan.trigger.fault))
-    watch_ns = std::max(watch_ns, measures.record().least_watch_ns);
-  return std::max(6 * measures.health_gap_ns(), watch_ns);
-}
-
-// Null without a cost, and for a loop that runs only in a recovery.
-const Series* SlowedAtRest(const TrialRecord& record) {
-  const model::Condition& condition = record.plan.setup.condition;
-  const auto loop = std::ranges::find(record.series, condition.slowed, &Series::fault);
-  return loop == record.series.end() || condition.recovery_ns > 0 ? nullptr : &*loop;
-}
-
-// Whether that loop has more to do than at rest; absent without one.
-std::optional<bool> IsStrained(const Measures& measures, Span span) {
-  const Series* loop = SlowedAtRest(measures.record());
-  if (loop == nullptr) return std::nullopt;
-  return kCatchesUp * measures.AtRest(*loop) < measures.Rate(*loop, span);
-}
-
-// A backlog is gone within the full watch, so a health that is higher for longer has settled there.
-bool HasConverged(const Measures& measures) {
-  const Span watch = measures.watch();
-  const int64_t least_ns = measures.record().least_watch_ns, watched_ns = measures.Length(watch);
-  if (least_ns == 0) return true;
-  if (watched_ns < least_ns || watched_ns + DriftsOutInNs(measures).value_or(kLongestStallNs) < kLongestStallNs)
-    return false;
-  // A server that has ended by itself gets the time to do so again.
-  if (std::ranges::any_of(measures.Looks({watch.Part(1, 3).begin, watch.end}), &TrialLook::server_restarts) &&
-      watched_ns < kLongestStallNs)
-    return false;
-  const Span end = measures.Last(std::max(kQuietNs, watched_ns / 3), watch).value_or(watch);
-  // A transfer that still runs may be about to time out, and begin again.
-  if (watched_ns < kRounds * least_ns && measures.HasMoreWork(end, kMoved) &&
-      AnySeries(measures, [&](const Series& one) { return BeginsWork(one.fault) && measures.IsFailure(one, watch); }))
-    return false;
-  const bool sinks = measures.record().taken_away.empty() && !IsHealthyToTheEnd(measures, end);
-  return !(sinks || CatchesUp(measures, end)) || watched_ns >= least_ns + FullWatchNs(TriggerNs(measures));
-}
-
-// Rates that moved may be the pause of an outage or a backlog, so they are given time to lead to a failure or to end.
-std::optional<Verdict> Recovered(const Measures& measures) {
-  const Span watch = measures.watch();
-  const auto quiet = QuietSpan(measures, watch);
-  if (!quiet || !IsAsItWas(measures, *quiet) || !ReportsHealth(measures, *quiet) || !HasAllReports(measures))
-    return std::nullopt;
-  if (!RatesMoved(measures, *quiet)) return Verdict{.outcome = Outcome::kRecovered};
-  // Under a cost, pollers and batches seldom return to their rates. The slowed loop tells whether a backlog is left.
-  const bool is_over = IsStrained(measures, *quiet) == false;
-  const int watches = (is_over ? 0 : 1) + (measures.Fails(watch) ? 1 : 0);
-  if (measures.Length(watch) < watches * WatchNs(measures)) return std::nullopt;
-  return Verdict{.outcome = Outcome::kRecovered, .note = "it settled in another state", .settled = true};
-}
-
-// The first third is the trigger's wake. What halves from the second to the last is on its way out.
-bool LacksHealth(const Measures& measures) {
-  const Span middle = measures.watch().Part(1, 3), last = measures.watch().Part(2, 3);
-  const auto deficit = [&](Span span) { return measures.usual_health() - measures.Health(span); };
-  return !measures.IsHealthBack(middle) && !measures.IsHealthBack(last) && 2 * deficit(last) >= deficit(middle);
-}
-
-// Health that swings in an outage is back for a moment now and then, but not in both halves of kFullWatchNs.
-bool HasJustHealed(const Measures& measures) {
-  const Span late = measures.watch().Part(1, 2);
-  const auto now = measures.Last(kFullWatchNs, late);
-  return now && !measures.IsHealthBack(late) && measures.IsHealthBack(now->Part(0, 2)) &&
-         measures.IsHealthBack(now->Part(1, 2));
-}
-
-// Each start of a server is work that is begun again, whatever the others serve meanwhile.
-bool IsInCrashLoop(const Measures& measures) {
-  const auto restarts = [&](size_t third) {
-    return std::ranges::any_of(measures.Looks(measures.watch().Part(third, 3)), &TrialLook::server_restarts);
-  };
-  return restarts(1) && restarts(2);
-}
-
-std::optional<Verdict> Down(const Measures& measures) {
-  if (IsInCrashLoop(measures)) return Verdict{Outcome::kStayed, "a server ends and is restarted again and again"};
-  const Span middle = measures.watch().Part(1, 3), last = measures.watch().Part(2, 3);
-  if (LacksProcess(measures, last))
-    return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
-  if (measures.IsFrozen(last)) return Verdict{Outcome::kDown, "the system stands still: it reaches no fault point"};
-  // The end of a slow recovery may fall into both thirds, so a long watch goes on until the outage has just shown again.
-  const bool is_long = measures.record().plan.role == TrialRole::kLongWatch;
-  const Span end = is_long ? last.Part(1, 2) : last;
-  if (!measures.IsHealthBack(last) && measures.IsHealthBack(end)) return std::nullopt;
-  if (is_long && HasJustHealed(measures)) return std::nullopt;
-  // The noise of a full health must not pass for a recovery that is under way.
-  if (measures.Serves(last) && !measures.KeepsBounds(middle) && !measures.KeepsBounds(last))
-    return Verdict{Outcome::kStayed, "a signal stays out of its bounds"};
-  if (LacksHealth(measures))
-    return Verdict{Outcome::kStayed,
-                   measures.sources().lacks_reports
-                       ? "health is not back: it is reported less often, as when one of several sources is silent"
-                       : "health is not back"};
-  if (std::ranges::all_of(measures.Looks(last), &TrialLook::unready))
-    return Verdict{Outcome::kStayed, "a server that was started again runs, and does not get ready"};
-  if (AnySeries(measures, [&](const Series& series) {
-        return measures.IsFailure(series, last) && measures.IsFailure(series, middle) &&
-               Measures::Count(series, end) > 0 && 2 * Measures::Count(series, last) >= Measures::Count(series, middle);
-      }))
-    return Verdict{Outcome::kStayed, "failures keep occurring"};
-  return std::nullopt;
-}
-
-// Its result is what it measures. The verdict tells only whether the system can serve another trial, which is not
-// worth a long watch.
-std::optional<Verdict> AfterProbe(const Measures& measures) {
-  const Span watch = measures.watch();
-  const auto quiet = measures.Last(StepNs(measures), watch);
-  if (!quiet) return std::nullopt;
-  if (LacksProcess(measures, *quiet))
-    return Verdict{Outcome::kDown, measures.record().missing + " ended and was not started again"};
-  if (measures.record().plan.trigger.IsNothing() || (IsAsItWas(measures, *quiet) && !RatesMoved(measures, *quiet)))
-    return Verdict{.outcome = Outcome::kRecovered};
-  if (measures.Length(watch) < kSweepWatchNs) return std::nullopt;
-  return Verdict{Outcome::kUndecided, "it was not observed to the end of its recovery"};
-}
-
-// Under a cost a system has little room, and its health is back long before its backlog is gone. One that collapses again
-// without the knock-out has shown its effect.
-bool Relapsed(const Measures& measures) {
-  const TrialRecord& record = measures.record();
-  if (!record.released || !record.plan.setup.condition.slowed || measures.IsHealthBack(measures.watch().Part(2, 3)))
-    return false;
-  // Health that swings in an outage is near the usual one now and then.
-  const auto held = QuietSpan(measures, {record.trigger_end, *record.released});
-  return held && IsHealthyToTheEnd(measures, held) && kCatchesUp * measures.Health(*held) >= measures.usual_health();
-}
-
-// At full health an outage is work that keeps being begun again. A cost also makes background tasks fail, and a server
-// connects or logs in some checkpoint. A control keeps such failures, because they tell what is ordinary.
-bool WastesNothing(const Measures& measures) {
-  const TrialRecord& record = measures.record();
-  const model::Condition& condition = record.plan.setup.condition;
-  const Span late = measures.watch().Part(1, 2);
-  if (record.plan.role == TrialRole::kControl || measures.health_gap_ns() == 0 || !IsHealthyToTheEnd(measures, late) ||
-      !AllRun(measures, late))
-    return false;
-  if (!condition.slowed)
-    return measures.Length(measures.watch()) >= kRounds * record.least_watch_ns && !Down(measures) &&
-           !AnySeries(
-               measures,
-               [&](const Series& one) { return !model::IsActivity(one.fault) && measures.IsFailure(one, late); }) &&
-           AnySeries(measures,
-                     [](const Series& one) { return model::ActivityOf(one.fault.site) == model::Activity::kConnect; });
-  const Series* loop = SlowedAtRest(record);
-  return loop != nullptr && !model::IsActivity(loop->fault) && !measures.HasMoreWork(late, kMoved) &&
-         IsStrained(measures, late) == false &&
-         measures.Rate(*loop, late) * static_cast<double>(condition.cost_ns) < kKeepsUp * kSecond;
-}
-
-// After its whole watch the system is not as it was, and yet has no outage.
-std::optional<Verdict> Settled(const Measures& measures) {
-  const auto settled = [](std::string note) { return Verdict{Outcome::kRecovered, std::move(note), true}; };
-  if (Relapsed(measures)) return settled(std::string(kFellBack));
-  if (AbsenceExplains(measures, measures.watch().Part(2, 3)))
-    return settled("the absence of " + measures.record().taken_away + " explains what it has lost");
-  if (WastesNothing(measures)) return settled("failures go on, and bring no extra work");
-  return std::nullopt;
-}
-
-// A cost that overloads the system needs no long control. Work that comes in bursts passes within kFullWatchNs.
-bool IsOverloaded(const Measures& measures) {
-  const auto late = measures.Last(2 * kFullWatchNs, {measures.record().trigger_begin, measures.record().looks.size()});
-  return measures.record().plan.setup.condition.slowed && late && !measures.IsHealthBack(late->Part(0, 2)) &&
-         !measures.IsHealthBack(late->Part(1, 2)) && !measures.IsHealthBack(measures.watch().Part(2, 3));
-}
-
-std::optional<Verdict> Watched(const Measures& measures) {
-  const TrialRecord& record = measures.record();
-  if (!record.ending.empty()) return Verdict{Outcome::kDown, record.ending};
-  if (model::IsProbe(record.plan.role)) return AfterProbe(measures);
-  if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
+// The record of an older release has no window, and is judged on what was observed. A back-off whose timer is seen to run
+// is an improvement, so a full window waits for twice its length.
+model::Window WindowIn(const Measures& measures) {
+  model::Window window = measures.record().window;
   const int64_t watched_ns = measures.Length(measures.watch());
-  const bool early = watched_ns < WatchNs(measures);
-  if (early && record.plan.role == TrialRole::kControl)
-    return IsOverloaded(measures) ? std::optional(Verdict{Outcome::kStayed, "health is not back"}) : std::nullopt;
-  if (auto verdict = Recovered(measures).or_else([&] { return early ? std::nullopt : Settled(measures); })) {
-    if (record.unfinished.empty()) return HasConverged(measures) ? verdict : std::nullopt;
-    // The command may still act, or fail.
-    return early ? std::nullopt : std::optional(Verdict{Outcome::kNotMade, record.unfinished});
-  }
-  if (early) return std::nullopt;
-  if (auto verdict = Down(measures)) return verdict;
-  // What has begun late gets the time to last.
-  const bool is_late = record.least_watch_ns > 0 && IsAsItWas(measures, measures.watch().Part(1, 3)) &&
-                       !measures.IsHealthBack(measures.watch().Part(2, 3).Part(1, 2));
-  if (is_late || watched_ns < kPatience * std::max(WatchNs(measures), record.least_watch_ns)) return std::nullopt;
-  if (std::ranges::any_of(measures.Looks(measures.watch().Part(2, 3)), &TrialLook::missing))
-    return Verdict{Outcome::kDown, "a process ends again and again"};
-  return Verdict{Outcome::kUndecided, "the service is neither as before nor down for good"};
+  if (window.horizon_ns == 0)
+    return {std::max(kQuietNs, watched_ns / 3), 0, 0, measures.record().plan.role != TrialRole::kLongWatch};
+  if (!window.is_brief && watched_ns >= window.patience_ns && window.patience_ns < window.horizon_ns)
+    window.patience_ns = std::clamp(2 * LongestBackOffNs(measures), window.patience_ns, window.horizon_ns);
+  return window;
 }
+
+// One record under its window.
+class Observation {
+ public:
+  explicit Observation(const Measures& measures)
+      : measures_(measures),
+        record_(measures.record()),
+        watch_(measures.watch()),
+        window_(WindowIn(measures)),
+        level_(measures, watch_, window_.calm_ns) {}
+
+  std::optional<Verdict> Decide() const {
+    if (model::IsProbe(record_.plan.role)) return OfProbe();
+    if (record_.plan.role == TrialRole::kControl) return OfControl();
+    if (level_.IsCalm()) return OfActivity();
+    // A good spell that has begun by the horizon may finish, so the horizon is held against the last lack.
+    const Span down = level_.down();
+    if (measures_.Length(down) < window_.horizon_ns) {
+      const auto late = measures_.Last(window_.patience_ns, down);
+      if (!late || level_.Improves(*late)) return std::nullopt;
+      return Outage();
+    }
+    if (const auto trend_ns = window_.is_brief ? std::nullopt : level_.TrendNs())
+      return Verdict{.outcome = Outcome::kRecovered,
+                     .note = "it was still improving when the observation ended, so its recovery time is extrapolated",
+                     .trend_ns = *trend_ns};
+    return Outage();
+  }
+
+  bool MayRelease() const {
+    const int64_t watched_ns = measures_.Length(watch_), trigger_ns = TriggerNs(measures_);
+    if (!level_.IsCalm())
+      return record_.plan.setup.condition.slowed &&
+             watched_ns >= kLeastDrainNs + (kStrainedWatchTriggers * trigger_ns) &&
+             !measures_.IsHealthBack(watch_.Part(1, 3)) && !measures_.IsHealthBack(watch_.Part(2, 3)) &&
+             !level_.Improves(watch_);
+    // Under a cost health may stay for some time-outs before it falls, and a collapse after an early release would pass
+    // for the ablation's effect. Soft time-outs fire at rest too then, so only the backlog tells.
+    const auto quiet = Quiet(watch_);
+    const auto strained = quiet ? IsStrained(measures_, *quiet) : std::nullopt;
+    if (!quiet || quiet->begin < level_.back().begin ||
+        (strained && watched_ns < kLeastDrainNs + (kSweepWatchTriggers * trigger_ns)))
+      return false;
+    if (strained && measures_.health_gap_ns() > 0) return !*strained && measures_.Length(*quiet) >= trigger_ns;
+    if (std::ranges::any_of(measures_.Looks(*quiet), &TrialLook::held) || measures_.Fails(*quiet)) return false;
+    // Rates also move with a system's age, and then they never come back.
+    return !RatesMoved(measures_, *quiet) || 2 * watched_ns >= DrainNs(trigger_ns);
+  }
+
+  // Under a cost a system has little room, and its health is back long before its backlog is gone. A collapse after the
+  // release then shows the effect of the ablation.
+  bool FellBack() const {
+    if (!record_.released || !record_.plan.setup.condition.slowed || measures_.IsHealthBack(watch_.Part(2, 3)))
+      return false;
+    const auto held = Quiet({record_.trigger_end, *record_.released});
+    return held && measures_.IsHealthBack(held->Part(1, 2)) && measures_.KeepsBounds(*held) &&
+           kCatchesUp * measures_.Health(*held) >= measures_.usual_health();
+  }
+
+  void AddTimes(const Verdict& verdict, model::Trial& trial) const {
+    // Dips that controls have too are no part of the recovery.
+    size_t end = watch_.end;
+    if (level_.IsCalm())
+      for (end = level_.back().begin; end < watch_.end && measures_.Length({level_.back().begin, end}) < kSweepWatchNs;)
+        ++end;
+    trial.unavailable_ns = UnavailableNs(measures_, end);
+    trial.back_ns = BackNs(measures_, end);
+    if (!model::IsBack(verdict.outcome)) return;
+    trial.recovery_ns = verdict.trend_ns > 0 ? measures_.Length(watch_) + verdict.trend_ns : RecoveryNs(verdict);
+    trial.is_slow = record_.plan.setup.condition.IsNone() && record_.plan.knocked_out.empty() &&
+                    window_.calm_ns > kQuietNs && trial.recovery_ns > window_.calm_ns;
+  }
+
+  // Later controls can excuse only health and signals.
+  std::optional<model::Dips> Dips(Outcome outcome) const {
+    if (record_.plan.role == TrialRole::kControl) return level_.DipsIn({record_.trigger_begin, watch_.end});
+    const Span late = watch_.Part(1, 2);
+    if (outcome != Outcome::kStayed || level_.IsCalm() || level_.lack() > Lack::kSignal || !AllRun(late))
+      return std::nullopt;
+    return level_.DipsIn(late);
+  }
+
+  bool IsCalm() const { return level_.IsCalm(); }
+  const model::Window& window() const { return window_; }
+
+  // Each start of a server is work that is begun again, whatever the others serve meanwhile.
+  bool IsInCrashLoop() const {
+    return std::ranges::any_of(measures_.Looks(watch_.Part(1, 3)), &TrialLook::server_restarts) &&
+           std::ranges::any_of(measures_.Looks(watch_.Part(2, 3)), &TrialLook::server_restarts);
+  }
+
+ private:
+  bool AllRun(Span span) const {
+    return !measures_.IsFrozen(span) && std::ranges::none_of(measures_.Looks(span), [](const TrialLook& look) {
+      return look.missing > 0 || look.unready || look.server_restarts > 0;
+    });
+  }
+
+  // The end of `span` that must be free of failures. Some outages pause between their rounds, so after a failure it grows
+  // with the observation. A brief window also gives a time-out that the trigger has tripped the time to fire again.
+  std::optional<Span> Quiet(Span span) const {
+    if (!measures_.Fails({record_.trigger_begin, span.end})) return measures_.Last(window_.calm_ns, span);
+    const int64_t round_ns =
+        std::max(record_.plan.setup.condition.recovery_ns, std::min(kUsualTimeoutNs, TriggerNs(measures_)));
+    const int64_t rounds = !window_.is_brief ? 0 : record_.plan.role == TrialRole::kKnockOut ? 2 : 1;
+    return measures_.Last(std::max({window_.calm_ns, measures_.Length(span) / 3, rounds * round_ns}), span);
+  }
+
+  // Whether a recovery that began with a failure still runs. It may be about to time out, and begin again.
+  bool IsUnderWay(Span quiet) const {
+    if (record_.plan.setup.condition.slowed && IsStrained(measures_, quiet) != false && RatesMoved(measures_, quiet))
+      return true;
+    const Span since{record_.trigger_begin, watch_.end};
+    return measures_.HasMoreWork(quiet.Part(2, 3), kMoved) &&
+           std::ranges::any_of(record_.series, [&](const Series& one) {
+             return (BeginsWork(one.fault) || !model::IsActivity(one.fault)) &&
+                    measures_.IsFailure(one, model::IsActivity(one.fault) ? since : watch_);
+           });
+  }
+
+  // The service level is back. A first trial ends with its suspicion soon, because a control mostly explains it.
+  std::optional<Verdict> OfActivity() const {
+    const int64_t watched_ns = measures_.Length(watch_);
+    const bool is_first = record_.plan.role == TrialRole::kSweep && !window_.is_brief;
+    const int64_t doubt_ns =
+        is_first ? std::min(window_.patience_ns, std::max(window_.calm_ns, kSweepWatchTriggers * TriggerNs(measures_)))
+                 : window_.patience_ns;
+    const int64_t end_ns = window_.is_brief ? window_.horizon_ns : window_.patience_ns;
+    const auto quiet = Quiet(watch_);
+    if (quiet && !measures_.Fails(*quiet)) {
+      const int64_t work_ns =
+          window_.is_brief ? std::max(window_.patience_ns, kRounds * window_.calm_ns) : kRounds * window_.calm_ns;
+      if ((watched_ns < std::min(work_ns, end_ns) && IsUnderWay(*quiet)) ||
+          (watched_ns < window_.horizon_ns && window_.calm_ns > kLeastDrainNs && level_.CatchesUp()))
+        return std::nullopt;
+      if (!RatesMoved(measures_, *quiet)) return Verdict{Outcome::kRecovered};
+      // Rates that have moved may be the beginning of a storm, which health shows only some values later.
+      return watched_ns < std::min(kSweepWatchNs, end_ns) ? std::nullopt
+                                                          : std::optional(Settled("it settled in another state"));
+    }
+    if (watched_ns < doubt_ns) return std::nullopt;
+    // Without health, failures are all that a soak can show.
+    if (KeepsFailing(measures_, watch_) && measures_.health_gap_ns() == 0)
+      return Verdict{Outcome::kStayed, "failures keep occurring"};
+    if (KeepsFailing(measures_, watch_))
+      return StartsOver(measures_, watch_.Part(1, 2)) ? Verdict{Outcome::kSuspected, "failures keep occurring"}
+                                                      : Settled("failures go on, and bring no extra work");
+    if (watched_ns < end_ns) return std::nullopt;
+    return quiet ? Settled("a few failures occur, and do not repeat") : Verdict{Outcome::kRecovered};
+  }
+
+  // A control's dips are the yardstick, so it fails only if it is not back at any time in its last calm time. It finishes
+  // a bad spell that has begun by its end. The failures that it keeps having tell what is ordinary.
+  std::optional<Verdict> OfControl() const {
+    const int64_t step_ns = std::max(kQuietNs, 2 * measures_.health_gap_ns());
+    Span bad{watch_.end, watch_.end};
+    for (auto step = measures_.Last(step_ns, watch_); step && !(measures_.IsHealthBack(*step) && AllRun(*step));
+         step = measures_.Last(step_ns, {record_.trigger_begin, step->begin}))
+      bad.begin = step->begin;
+    const bool is_over = measures_.Length(watch_) >= window_.horizon_ns;
+    if (measures_.Length(bad) >= (is_over ? window_.calm_ns : window_.patience_ns) || (is_over && IsInCrashLoop()))
+      return Outage();
+    if (!is_over || (bad.begin < bad.end && record_.window.horizon_ns > 0)) return std::nullopt;
+    if (!KeepsFailing(measures_, watch_)) return Verdict{Outcome::kRecovered};
+    return Verdict{measures_.health_gap_ns() == 0 ? Outcome::kStayed : Outcome::kSuspected, "failures keep occurring"};
+  }
+
+  // Its result is what it measures. The verdict tells only whether the system can serve another trial.
+  std::optional<Verdict> OfProbe() const {
+    const auto step = measures_.Last(StepNs(measures_), watch_);
+    if (!step) return std::nullopt;
+    if (std::ranges::all_of(measures_.Looks(*step), &TrialLook::missing)) return Outage();
+    if (record_.plan.trigger.IsNothing() ||
+        (measures_.IsHealthBack(*step) && measures_.IsHealthBack(step->Part(1, 2)) && AllRun(*step) &&
+         !measures_.Fails(*step) && !RatesMoved(measures_, *step)))
+      return Verdict{Outcome::kRecovered};
+    if (measures_.Length(watch_) < kSweepWatchNs) return std::nullopt;
+    return Verdict{Outcome::kUndecided, "it was not observed to the end of its recovery"};
+  }
+
+  static Verdict Settled(std::string note) { return {Outcome::kRecovered, std::move(note), true}; }
+
+  Verdict Outage() const {
+    const Span last = watch_.Part(2, 3);
+    if (IsInCrashLoop()) return {Outcome::kStayed, "a server ends and is restarted again and again"};
+    if (level_.lack() == Lack::kFrozen && !record_.looks.back().missing)
+      return {Outcome::kDown, "the system stands still: it reaches no fault point"};
+    if (!record_.missing.empty()) return {Outcome::kDown, record_.missing + " ended and was not started again"};
+    if (level_.lack() == Lack::kProcess) return {Outcome::kDown, "a process ends again and again"};
+    if (level_.lack() == Lack::kDrift) return {Outcome::kStayed, "a signal keeps drifting out of its bounds"};
+    if (level_.lack() == Lack::kSignal && measures_.Serves(last))
+      return {Outcome::kStayed, "a signal stays out of its bounds"};
+    if (level_.lack() >= Lack::kUnready && measures_.Serves(last))
+      return {Outcome::kStayed, "a server that was started again runs, and does not get ready"};
+    if (measures_.sources().lacks_reports)
+      return {Outcome::kStayed,
+              "health is not back: it is reported less often, as when one of several sources is silent"};
+    return {Outcome::kStayed, "health is not back"};
+  }
+
+  // Under a cost the recovery includes its backlog, and without health it includes the failures.
+  int64_t RecoveryNs(const Verdict& verdict) const {
+    const bool has_cost = record_.plan.setup.condition.slowed.has_value();
+    size_t since = level_.back().begin;
+    if (verdict.outcome == Outcome::kRecovered && (has_cost || measures_.health_gap_ns() == 0))
+      for (auto second = measures_.Last(kSecond, {since, std::max(since, Quiet(watch_).value_or(watch_).begin)});
+           second && second->begin >= since; second = measures_.Last(kSecond, {since, std::max(since, second->begin)}))
+        if (measures_.Fails(*second) || (has_cost && !verdict.settled && RatesMoved(measures_, *second)))
+          since = second->end;
+    return measures_.Length({watch_.begin, since});
+  }
+
+  const Measures& measures_;
+  const TrialRecord& record_;
+  Span watch_;
+  model::Window window_;
+  ServiceLevel level_;
+};
 
 Verdict Void(std::string why) { return {.outcome = Outcome::kNotMade, .note = std::move(why), .is_void = true}; }
 
-bool WasHeld(std::span<const TrialLook> looks) {
-  return std::ranges::any_of(looks, [](const TrialLook& look) { return look.held > 0; });
-}
-
-// Whether neither health nor the usual work of the slowed loop came back while the knock-out lasted.
-bool ShedsLoad(const Measures& measures, Outcome outcome) {
+// Whether neither health nor the usual work of the slowed loop came back while the ablation lasted.
+bool ShedsLoad(const Measures& measures) {
   const TrialRecord& record = measures.record();
   const Series* loop = SlowedAtRest(record);
   if (loop == nullptr || !record.released) return false;
   const Span late = Span{record.trigger_end, *record.released}.Part(2, 3);
-  // Without health an undecided trial can count as a cure too, so the loop alone has to tell.
-  const bool may_lack_health = outcome == Outcome::kRecovered
-                                   ? !measures.IsHealthBack(late)
-                                   : outcome == Outcome::kUndecided && measures.health_gap_ns() == 0;
-  return may_lack_health && measures.IsBelow(*loop, late, kMoved);
+  return (measures.health_gap_ns() == 0 ? measures.Fails(measures.watch()) : !measures.IsHealthBack(late)) &&
+         measures.IsBelow(*loop, late, kMoved);
 }
 
-// Without a trigger, or with a knock-out, no recovery need come in which the loop runs.
+// Without a trigger, or with an ablation, no recovery need come in which the loop runs.
 bool LacksCost(const TrialRecord& record) {
   const model::TrialPlan& plan = record.plan;
   const bool needs =
       IsRamp(plan) || (plan.setup.condition.slowed && !plan.trigger.IsNothing() && plan.knocked_out.empty());
-  return needs && std::ranges::none_of(record.looks, [](const TrialLook& look) { return look.paid > 0; });
+  return needs && std::ranges::none_of(record.looks, &TrialLook::paid);
+}
+
+// The verdict on a trial that could not show anything; absent: the observation decides.
+std::optional<Verdict> Spoiled(const Measures& measures) {
+  const TrialRecord& record = measures.record();
+  const Span all{record.trigger_begin, record.looks.size()};
+  if (!record.spoiled.empty()) return Void(record.spoiled);
+  if (!record.shared.empty()) return Void(record.shared);
+  if (record.plan.clock == model::Clock::kSimulated && !record.needs_real_time.empty())
+    return Void(record.needs_real_time);
+  if (record.ended_well) return Void(record.ending);
+  if (record.not_made.empty()) return std::nullopt;
+  if (measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2)))
+    return Void("the soak stood still without a trigger: it ran, but reached no fault point any more");
+  const bool is_idle = IsRamp(record.plan) && model::IsActivity(*record.plan.trigger.fault) && LacksCost(record);
+  return Verdict{
+      .outcome = Outcome::kNotMade, .note = record.not_made, .caveat = is_idle ? Caveat::kIdleStress : Caveat::kNone};
+}
+
+// What the trial's own actions make of the verdict of its observation.
+std::optional<Verdict> Qualified(const Measures& measures, const Observation& observation, Verdict verdict) {
+  const TrialRecord& record = measures.record();
+  const auto not_made = [](std::string_view note, Caveat caveat = Caveat::kNone) {
+    return Verdict{.outcome = Outcome::kNotMade, .note = std::string(note), .caveat = caveat};
+  };
+  if (!model::IsBack(verdict.outcome) && record.ending.empty() && observation.FellBack())
+    verdict = {Outcome::kRecovered, "it fell back when the ablation ended", true, false, Caveat::kFellBack};
+  // The event's command may still act, or fail.
+  if (verdict.outcome == Outcome::kRecovered && !record.unfinished.empty()) {
+    if (measures.Length(measures.watch()) < observation.window().calm_ns + kSweepWatchNs) return std::nullopt;
+    verdict = not_made(record.unfinished);
+  }
+  if (measures.IsStarved({record.trigger_begin, record.looks.size()}))
+    return Void("other processes took the processors that the system asked for");
+  if (!record.plan.knocked_out.empty() && std::ranges::none_of(record.looks, &TrialLook::held))
+    return not_made("the ablation changed nothing: its conditions did not arise, or an older csnake-cc built them",
+                    Caveat::kIdleAblation);
+  if (verdict.outcome == Outcome::kRecovered && ShedsLoad(measures))
+    return not_made("the ablation stopped the service, which ends any overload");
+  return LacksCost(record) ? not_made(kCostNotPaid, Caveat::kIdleStress) : verdict;
+}
+
+std::optional<Verdict> VerdictOn(const Measures& measures, const Observation& observation) {
+  const TrialRecord& record = measures.record();
+  if (auto spoiled = Spoiled(measures)) return spoiled;
+  if (!record.ending.empty()) return Qualified(measures, observation, {Outcome::kDown, record.ending});
+  if (!record.plan.knocked_out.empty() && !record.released) return std::nullopt;
+  return observation.Decide().and_then(
+      [&](Verdict verdict) { return Qualified(measures, observation, std::move(verdict)); });
 }
 
 void AddRemarks(const Measures& measures, model::Trial& trial) {
@@ -338,7 +336,8 @@ void AddRemarks(const Measures& measures, model::Trial& trial) {
   trial.remarks = measures.record().remarks;
   if (const std::string& why = measures.record().needs_real_time; !why.empty())
     trial.remarks.push_back("it was made in real time: " + why);
-  if (trial.outcome == Outcome::kRecovered && measures.record().least_watch_ns > 0 && DriftsOutInNs(measures))
+  if (model::IsBack(trial.outcome) && !IsBrief(trial) && !trial.trigger.IsNothing() &&
+      DriftsOutInNs(measures, measures.watch()))
     trial.remarks.emplace_back(kDrifts);
   if (measures.sources().ambiguous)
     trial.remarks.emplace_back(
@@ -347,138 +346,44 @@ void AddRemarks(const Measures& measures, model::Trial& trial) {
   for (const std::string& remark : trial.remarks) trial.note += (trial.note.empty() ? "" : "; ") + remark;
 }
 
-// Goes back second by second for as long as the service was as before. A long watch has some second with little health
-// by chance, so the values before that must lack it too. Under a cost the recovery includes its backlog.
-int64_t RecoveryNs(const Measures& measures, bool settled) {
-  const Span watch = measures.watch();
-  const bool has_cost = measures.record().plan.setup.condition.slowed.has_value();
-  const size_t quiet = QuietSpan(measures, watch).value_or(watch).begin;
-  const auto up_to = [&](size_t end, int64_t length_ns) {
-    return measures.Last(length_ns, {watch.begin, end}).value_or(Span{watch.begin, end});
-  };
-  size_t since = has_cost ? quiet : watch.end;
-  for (; since > watch.begin; since = up_to(since, kSecond).begin) {
-    const Span second = up_to(since, kSecond),
-               longer = up_to(since, std::max(kSecond, kTellingValues * measures.health_gap_ns()));
-    const auto fails = [&](const Series& one) {
-      return !model::IsActivity(one.fault) && measures.IsFailure(one, second);
-    };
-    if (has_cost
-            ? !IsAsItWas(measures, second) || (!settled && RatesMoved(measures, second))
-            : !AllRun(measures, second) || !measures.KeepsBounds(second) ||
-                  (since <= quiet && AnySeries(measures, fails)) ||
-                  (measures.Health(second) < (1 - kLeastLoss) * measures.usual_health() && !measures.Serves(longer)))
-      break;
-  }
-  return measures.Length({watch.begin, since});
-}
-
 }  // namespace
-
-int64_t LeastWatchNs(const model::TrialPlan& plan, int64_t timeout_ns) {
-  // These only explore or explain, and they are many.
-  const bool explores = plan.trigger.fault && !plan.setup.condition.IsNone() && plan.role != TrialRole::kConfirm;
-  if (explores || plan.trigger.IsNothing() || model::IsProbe(plan.role) || !plan.knocked_out.empty()) return 0;
-  if (plan.clock == model::Clock::kSimulated) return std::max(kUsualTimeoutNs, timeout_ns);
-  // Hooks show the timers that a stall has set off.
-  if (plan.trigger.fault && plan.role != TrialRole::kLongWatch) return kQuietNs;
-  if (timeout_ns == 0) timeout_ns = kUsualTimeoutNs;
-  // A long watch may overrule simulated time, and not all that comes late waits for a time-out.
-  return (plan.role == TrialRole::kLongWatch ? std::max(kFullWatchNs, timeout_ns) : timeout_ns / kRounds) /
-         plan.setup.condition.clock_factor;
-}
-
-// Watches allow for the backlog of a system near its capacity. A device that slows a recovery is half free, and its
-// trigger was survived without it. So the full watch has eight lengths of that recovery, or kRounds of a long absence.
-// A guard keeps all twelve, since no trial with less stress backs its verdict.
-int64_t PaceNs(const model::TrialPlan& plan, int64_t trigger_ns) {
-  const model::Condition& condition = plan.setup.condition;
-  const int64_t longer_ns = std::max(condition.recovery_ns, trigger_ns);
-  if (!SlowsRecovery(condition) || longer_ns <= kPatientNs || plan.role == TrialRole::kConfirm) return longer_ns;
-  return std::max({kPatientNs, 2 * condition.recovery_ns / 3,
-                   plan.trigger.IsNothing() ? trigger_ns : kRounds * trigger_ns / kFullWatchTriggers});
-}
-
-bool SlowsRecovery(const model::Condition& condition) {
-  return condition.recovery_ns > 0 && condition.slowed && model::IsActivity(*condition.slowed);
-}
-
-int64_t RoundsNs(int64_t trigger_ns) { return std::max(kFullWatchNs, kRounds * trigger_ns); }
-
-int64_t FullWatchNs(int64_t trigger_ns) { return std::max(kFullWatchNs, kFullWatchTriggers * trigger_ns); }
-
-int64_t LongWatchNs(int64_t trigger_ns, model::Clock clock) {
-  return std::max(FullWatchNs(trigger_ns), clock == model::Clock::kSimulated ? kLongWatchNs : 0);
-}
 
 std::optional<Verdict> Decide(const TrialRecord& record) {
   const Measures measures(record);
-  const Span all{record.trigger_begin, record.looks.size()};
-  if (!record.spoiled.empty()) return Void(record.spoiled);
-  if (!record.shared.empty()) return Void(record.shared);
-  if (record.plan.clock == model::Clock::kSimulated && !record.needs_real_time.empty())
-    return Void(record.needs_real_time);
-  if (record.ended_well) return Void(record.ending);
-  if (!record.not_made.empty())
-    return measures.Length(all) >= kQuietNs && measures.IsFrozen(all.Part(1, 2))
-               ? Void("the soak stood still without a trigger: it ran, but reached no fault point any more")
-               : Verdict{Outcome::kNotMade, record.not_made};
-  auto verdict = Watched(measures);
-  if (!verdict) return verdict;
-  if (measures.IsStarved(all)) return Void("other processes took the processors that the system asked for");
-  if (!record.plan.knocked_out.empty() && !WasHeld(record.looks))
-    return Verdict{Outcome::kNotMade, std::string(kNotHeld)};
-  if (ShedsLoad(measures, verdict->outcome))
-    return Verdict{Outcome::kNotMade, "the ablation stopped the service, which ends any overload"};
-  if (LacksCost(record)) return Verdict{Outcome::kNotMade, std::string(kCostNotPaid)};
-  return verdict;
+  return VerdictOn(measures, Observation(measures));
 }
 
 model::Trial Judge(const TrialRecord& record) {
-  const Verdict verdict =
-      Decide(record).value_or(Verdict{.note = "its record ends before there is a verdict", .is_void = true});
   const Measures measures(record);
+  const Observation observation(measures);
+  const Verdict verdict = VerdictOn(measures, observation)
+                              .value_or(Verdict{.note = "its record ends before there is a verdict", .is_void = true});
   model::Trial trial = Describe(measures, verdict.outcome);
   trial.note = verdict.note;
-  trial.struck = record.struck;
-  trial.effect = record.effect;
-  trial.unasked = record.unasked;
-  trial.fixed_length = record.fixed_length;
   trial.settled = verdict.settled;
   trial.is_void = verdict.is_void;
+  trial.caveat = verdict.caveat;
+  trial.window = record.window;
+  const bool is_control = record.plan.role == TrialRole::kControl;
+  // A first trial does not follow its suspicion to the horizon.
+  if (!trial.IsOlder() && record.plan.role == TrialRole::kSweep && model::Persists(trial.outcome) &&
+      observation.IsCalm())
+    trial.window.is_brief = true;
+  if (trial.health && !model::IsProbe(trial.role) && verdict.outcome != Outcome::kNotMade)
+    trial.health->back = model::IsBack(verdict.outcome);
   AddRemarks(measures, trial);
-  if (verdict.outcome == Outcome::kNotMade || model::IsProbe(record.plan.role) || record.plan.trigger.IsNothing())
-    return trial;
-  trial.unavailable_ns = UnavailableNs(measures);
-  trial.back_ns = BackNs(measures);
-  trial.hides_work = verdict.outcome == Outcome::kStayed &&
-                     (IsInCrashLoop(measures) || HidesWork(measures, measures.watch().Part(1, 2)));
-  if (verdict.outcome == Outcome::kRecovered) trial.recovery_ns = RecoveryNs(measures, verdict.settled);
+  if (verdict.outcome == Outcome::kNotMade || model::IsProbe(record.plan.role)) return trial;
+  trial.dips = observation.Dips(verdict.outcome);
+  if (is_control || record.plan.trigger.IsNothing()) return trial;
+  observation.AddTimes(verdict, trial);
+  trial.hides_work = model::Persists(verdict.outcome) &&
+                     (observation.IsInCrashLoop() || HidesWork(measures, measures.watch().Part(1, 2)));
   return trial;
 }
 
-bool IsAtRest(const TrialRecord& record) {
+bool MayRelease(const TrialRecord& record) {
   const Measures measures(record);
-  // Under a cost health may stay for some time-outs before it falls. A collapse after so early a release would pass for
-  // the knock-out's effect.
-  if (SlowedAtRest(record) != nullptr &&
-      measures.Length(measures.watch()) < kFullWatchNs + kSweepWatchTriggers * TriggerNs(measures))
-    return false;
-  const auto quiet = QuietSpan(measures, measures.watch());
-  // Under a cost soft time-outs fire at rest too, so only the backlog tells.
-  if (quiet && measures.health_gap_ns() > 0)
-    if (const auto strained = IsStrained(measures, *quiet))
-      return !*strained && IsHealthyToTheEnd(measures, quiet) && measures.Length(*quiet) >= TriggerNs(measures);
-  if (!quiet || WasHeld(measures.Looks(*quiet)) || !IsAsItWas(measures, *quiet)) return false;
-  // Rates also move with a system's age, and then they never come back.
-  return !RatesMoved(measures, *quiet) || 2 * measures.Length(measures.watch()) >= FullWatchNs(TriggerNs(measures));
-}
-
-bool OutlastsKnockOut(const TrialRecord& record) {
-  const Measures measures(record);
-  const Span watch = measures.watch();
-  return record.plan.setup.condition.slowed &&
-         measures.Length(watch) >= kFullWatchNs + kStrainedWatchTriggers * TriggerNs(measures) && LacksHealth(measures);
+  return Observation(measures).MayRelease();
 }
 
 bool StartsHealthy(const TrialRecord& record) {
@@ -486,7 +391,7 @@ bool StartsHealthy(const TrialRecord& record) {
   const Measures measures(record);
   const Span before = measures.before();
   return measures.Health(before) >= kHealthLost * measures.usual_health() &&
-         !AnySeries(measures, [&](const Series& series) {
+         std::ranges::none_of(record.series, [&](const Series& series) {
            return measures.IsFailure(series, before.Part(0, 2)) && measures.IsFailure(series, before.Part(1, 2));
          });
 }

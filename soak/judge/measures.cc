@@ -51,12 +51,13 @@ void Measures::ReadHealth() {
     if (health) values += 1, sum += *health, squares += *health * *health;
   if (values == 0) return;
   const double own = sum / values, others = record_.healthy_health.value_or(own);
-  // A system may be a little better or worse than those before it. One that is much worse was not healthy. A control
-  // has to show what its cost takes from health, and the seconds before its watch have that cost already.
-  const bool tests_cost = record_.plan.role == model::TrialRole::kControl && record_.plan.setup.condition.slowed;
-  usual_health_ = tests_cost || own < kHealthLost * others ? others : std::min(own, others);
   health_deviation_ = values > 1 ? std::sqrt(std::max(0.0, squares - sum * own) / (values - 1)) : 0;
-  health_deviation_ *= std::sqrt(sources_.looks_each_round);
+  health_deviation_ = std::max(health_deviation_, record_.health_deviation) * std::sqrt(sources_.looks_each_round);
+  // A system may be a little worse than those before it, beyond the noise of its few values. One that is much worse was
+  // not healthy. A control has to show what its cost takes from health, and its rest has that cost already.
+  const bool tests_cost = record_.plan.role == model::TrialRole::kControl && record_.plan.setup.condition.slowed;
+  const double at_best = own + (2 * record_.health_deviation / std::sqrt(values));
+  usual_health_ = tests_cost || own < kHealthLost * others ? others : std::min(at_best, others);
   health_gap_ns_ = static_cast<int64_t>(static_cast<double>(Length(before())) / values);
   const double silence_ns = kSilentGaps * static_cast<double>(health_gap_ns_);
   double newest = own, age_ns = 0;
@@ -124,15 +125,17 @@ bool Measures::HasMoreWork(Span span, double factor) const {
   });
 }
 
-// Any server logs, connects and forks now and then. At full health that is a sign only of work that is begun again.
+// Any server logs, connects and forks now and then. At full health that is a sign only of work that is begun again. Log
+// lines also have to tell of trouble, because steady work is logged too.
 bool Measures::IsSign(const Series& activity, Span span) const {
   const auto kind = model::ActivityOf(activity.fault.site);
   const model::TrialPlan& plan = record_.plan;
-  if (kind == Activity::kSignal) return record_.taken_away.empty() || !KeepsBounds(span);
+  if (kind == Activity::kSignal) return !KeepsBounds(span);
   if (plan.role == model::TrialRole::kControl && plan.setup.condition.IsNone()) return false;
   if (!IsHealthBack(span)) return true;
   // The survivors keep calling a server that is gone, and complain about it.
   if (!record_.taken_away.empty()) return BeginsWork(activity.fault) && HasMoreWork(span, kMoved);
+  if (kind == Activity::kLogLine && std::ranges::none_of(Looks(span), &model::TrialLook::complaints)) return false;
   if (plan.setup.condition.slowed) return true;  // A cost holds back the work that would show.
   if (BeginsWork(activity.fault) && Count(activity, span) >= std::max(kLacks, kMoved * Seconds(span))) return true;
   return HasMoreWork(span, kind == Activity::kLogLine ? kMoved : kMoreWork);
@@ -201,30 +204,33 @@ double Measures::HealthNoise(Span span) const {
   return kDeviations * health_deviation_ / std::sqrt(values);
 }
 
-// Health wanders on a shared machine, so a difference must also exceed the deviation of a single value.
-int Measures::HealthAgainst(double usual, Span span) const {
-  if (health_.empty() || Length(span) < kTellingValues * health_gap_ns_) return 0;
-  // Steps from one value to the next tell the noise, and a trend adds little to them.
+// Older releases stored no share, and excused half.
+double Measures::ExpectedHealth() const {
+  const double absent = record_.absent_share > 0 ? record_.absent_share : kHealthLost;
+  return std::max(0.0, usual_health_) * (1 - record_.lost_with_age) * (record_.taken_away.empty() ? 1 : 1 - absent);
+}
+
+double Measures::NoiseShare(int64_t length_ns) const {
+  if (ExpectedHealth() <= 0) return 0;
+  const auto inverse = [&](int64_t some_ns) {
+    return std::min(1.0, static_cast<double>(health_gap_ns_) / static_cast<double>(some_ns));
+  };
+  // The usual health is estimated once, and spans are tested all the time, so its error counts for half as much.
+  const double variance = inverse(length_ns) + (inverse(std::max(record_.healthy_ns, Length(before()))) / 2);
+  return kDeviations * health_deviation_ * std::sqrt(variance) / usual_health_;
+}
+
+double Measures::StepNoiseShare(Span span) const {
+  if (ExpectedHealth() <= 0 || Length(span) == 0) return 0;
   double squares = 0;
   for (size_t look = span.begin + 1; look < span.end; ++look) squares += std::pow(health_[look] - health_[look - 1], 2);
-  const auto values = [&](int64_t length_ns) {
-    return static_cast<double>(length_ns) / static_cast<double>(health_gap_ns_);
-  };
-  const double deviation = std::sqrt(squares * sources_.looks_each_round / 2 / values(Length(span)));
-  const double error = std::sqrt(1 / values(Length(span)) + 1 / values(std::max(record_.healthy_ns, Length(before()))));
-  const double noise = deviation * std::max(1.0, kDeviations * error), difference = Health(span) - usual;
-  return std::abs(difference) <= std::max(kLeastLoss * usual, noise) ? 0 : difference > 0 ? 1 : -1;
+  const double gap_s = ToSeconds(health_gap_ns_);
+  return std::sqrt(squares * sources_.looks_each_round / 2 / Seconds(span)) * gap_s / ExpectedHealth();
 }
 
 bool Measures::Serves(Span span) const {
-  if (health_.empty()) return true;
-  // Near its capacity a system loses a little by itself, so only the soak as configured is held to all of its health.
-  const model::TrialPlan& plan = record_.plan;
-  if (plan.setup.condition.IsNone() && !plan.trigger.IsNothing() && !model::IsProbe(plan.role) &&
-      HealthAgainst(usual_health_ * (1 - record_.lost_with_age), span) < 0)
-    return false;
-  const double noisy = usual_health_ - HealthNoise(span);
-  return Health(span) >= std::max(kHealthLost * usual_health_, std::min(kHealthBack * usual_health_, noisy));
+  const double expected = ExpectedHealth();
+  return Health(span) >= std::clamp(expected - HealthNoise(span), kHealthLost * expected, kHealthBack * expected);
 }
 
 bool Measures::KeepsBounds(Span span) const {

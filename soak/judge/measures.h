@@ -72,12 +72,16 @@ class Measures {
   int64_t health_gap_ns() const { return health_gap_ns_; }  // The usual time between two values.
   double usual_health() const { return usual_health_; }
   double Health(Span span) const;
+  double ExpectedHealth() const;        // The usual one, without a killed member's share.
   double HealthNoise(Span span) const;  // By so much its mean in the span may differ by chance.
-  bool Serves(Span span) const;         // With its usual health. True when the soak reports none.
-  bool KeepsBounds(Span span) const;    // Each signal does so for most of the span.
+  // The same of a span of this length, with the error of the usual health, as a share of the expected one.
+  double NoiseShare(int64_t length_ns) const;
+  // The deviation of a mean over one second, as such a share. It is taken from the steps between values, so a trend adds little.
+  double StepNoiseShare(Span span) const;
+  // These are rough, for ramps and for signs. service_level.h decides on a recovery.
+  bool Serves(Span span) const;       // With about its expected health. True when the soak reports none.
+  bool KeepsBounds(Span span) const;  // Each signal does so for most of the span.
   bool IsHealthBack(Span span) const { return Serves(span) && KeepsBounds(span); }
-  // Whether health is above (1) or below (-1) `usual`, beyond its noise and kLeastLoss; otherwise 0.
-  int HealthAgainst(double usual, Span span) const;
 
   // Whether other processes kept the system from getting the processor time that it asked for.
   bool IsStarved(Span span) const;

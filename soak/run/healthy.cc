@@ -11,12 +11,15 @@
 namespace csnake::soak {
 namespace {
 
-// Failures count from any control with no more stress. Work and health count only where `is_alike`: at the same rate and
-// on the same clock. A stored control with another health is of another machine.
-void AddBackground(const Background& background, bool is_alike, model::TrialRecord& record) {
+// Failures count from any control with no more stress. Dips count at the same rate and on the same clock, and work only
+// without a cost as well. A stored control with another health is of another machine.
+void AddBackground(const Background& background, bool has_its_rate, bool lacks_cost, model::TrialRecord& record) {
   const auto [low, high] = std::minmax({record.healthy_health.value_or(0), background.health});
-  is_alike = is_alike && low >= kKeepsUp * high;
-  if (is_alike) record.lost_with_age = background.lost_with_age;
+  const bool is_near = has_its_rate && low + (2 * record.health_deviation) >= kKeepsUp * high,
+             is_alike = is_near && lacks_cost;
+  for (size_t scale = 0; scale < model::kDipScales && is_near; ++scale)
+    for (const auto part : {&model::Dips::health, &model::Dips::signals})
+      (record.usual_dips.*part)[scale] = std::max((record.usual_dips.*part)[scale], (background.dips.*part)[scale]);
   const double seconds = static_cast<double>(record.healthy_ns) / kSecond;
   for (model::Series& series : record.series) {
     const auto rate = background.rates.find(series.fault);
@@ -41,7 +44,10 @@ void Healthy::Add(const model::TrialRecord& record, Span span) {
   Totals more;
   for (const model::TrialLook& look : std::span(record.looks).subspan(span.begin, span.end - span.begin)) {
     more.length_ns += look.length_ns;
-    if (look.health) more.health += *look.health, more.health_values += 1;
+    if (!look.health) continue;
+    more.health += *look.health;
+    more.health_squares += *look.health * *look.health;
+    more.health_values += 1;
   }
   for (const model::Series& series : record.series)
     more.counts[series.fault] += static_cast<uint64_t>(Measures::Count(series, span));
@@ -58,6 +64,7 @@ void Healthy::Add(const Rest& rest) {
     totals = {};
   totals.length_ns += more.length_ns;
   totals.health += more.health;
+  totals.health_squares += more.health_squares;
   totals.health_values += more.health_values;
   for (const auto& [fault, count] : more.counts) totals.counts[fault] += count;
 }
@@ -107,6 +114,10 @@ void Healthy::Fill(model::TrialRecord& record) const {
   const Totals& known = totals->second;
   record.healthy_ns = known.length_ns;
   if (known.health_values > 0) record.healthy_health = known.health / known.health_values;
+  if (known.health_values > 1)
+    record.health_deviation =
+        std::sqrt(std::max(0.0, known.health_squares - (known.health * known.health / known.health_values)) /
+                  (known.health_values - 1));
   const auto ordinary = known_.ordinary.find(plan.setup);
   const Span rest{0, record.trigger_begin};
   double rest_ns = 0;
@@ -126,7 +137,8 @@ void Healthy::Fill(model::TrialRecord& record) const {
   }
   for (const auto& [key, background] : known_.backgrounds)
     if (key.first == AsConfigured(ground) || key.first == ground || key.first == plan.setup)
-      AddBackground(background, key == totals->first, record);
+      AddBackground(background, std::pair(WithoutCost(key.first), key.second) == totals->first, key == totals->first,
+                    record);
   for (model::Series& series : record.series)
     if (rest_ns > 0 && model::IsActivity(series.fault) && OnlyRelayCounts(record, series.fault)) raise_to_rest(series);
 }

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "model/trial_record.h"
-#include "soak/judge/background.h"
+#include "soak/evidence/background.h"
 #include "soak/judge/measures.h"
 
 namespace csnake::soak {
@@ -34,6 +34,7 @@ class Healthy {
     double health = 0;
     double health_values = 0;
     std::map<model::Fault, uint64_t> counts = {};
+    double health_squares = 0;
   };
   struct Known {
     std::map<std::pair<model::SoakSetup, model::Clock>, Totals> totals = {};

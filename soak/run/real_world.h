@@ -13,9 +13,9 @@
 
 #include "runner/process/run_directories.h"
 #include "runner/project.h"
+#include "soak/evidence/confirm.h"
 #include "soak/run/executor.h"
 #include "soak/run/system.h"
-#include "soak/search/confirm.h"
 
 namespace csnake::soak {
 

@@ -20,6 +20,7 @@
 #include "runner/system/links.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/judge.h"
+#include "soak/judge/window.h"
 #include "soak/run/relaying.h"
 #include "soak/tuning.h"
 
@@ -47,6 +48,18 @@ runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t proce
   return armed;
 }
 
+// A system that is still on its way back cannot be expected to pass.
+bool IsVerifiable(const Verdict& verdict) { return model::IsBack(verdict.outcome) && verdict.trend_ns == 0; }
+
+// The killed members' share of the health. Where they have no equals it is unknown, and they get half.
+double AbsentShare(const config::Soak& soak, const std::vector<std::string>& killed) {
+  double share = 0;
+  for (const config::Server& server : soak.servers)
+    if (!server.group.empty() && std::ranges::count(killed, server.name) > 0)
+      share += 1 / static_cast<double>(std::ranges::count(soak.servers, server.group, &config::Server::group));
+  return share > 0 && share < 1 - kRounding ? share : kHealthLost;
+}
+
 // One trial while it is made.
 class Recording {
  public:
@@ -59,14 +72,15 @@ class Recording {
     // How long an event without a length takes is not known beforehand.
     const int64_t length_ns = plan.trigger.length_ns, recovery_ns = plan.setup.condition.recovery_ns;
     const int64_t trigger_ns = std::max(recovery_ns, length_ns > 0 ? length_ns : kStallNs[1]);
-    // A cost leaves little room to catch up, and a recovery may go back far beyond the trigger. One whose length the cost
-    // sets gets as long as in the sweep.
-    const int64_t hold_ns = recovery_ns > 0 ? std::max(kStrainedWatchTriggers * trigger_ns, LongWatchNs(0, plan.clock))
-                            : plan.setup.condition.slowed ? LongWatchNs(trigger_ns, plan.clock)
-                                                          : FullWatchNs(trigger_ns);
+    // A cost leaves little room to catch up, and a recovery may go back far beyond the trigger. A recovery whose length
+    // the cost sets gets as long as in the sweep.
+    const int64_t least_ns =
+        plan.setup.condition.slowed && plan.clock == model::Clock::kSimulated ? 2 * kUsualTimeoutNs : 0;
+    const int64_t hold_ns = std::max(least_ns, DrainNs(recovery_ns > 0 ? trigger_ns / 2 : trigger_ns));
     const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + recovery_ns + hold_ns;
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {
       record_.not_made = kNotBorne;
+      SetWindow();
       KeepOutput();
       return std::move(record_);
     }
@@ -78,6 +92,7 @@ class Recording {
     if (good) good = Trigger();
     system_.soak().MarkKeptLogs("the observation window begins");
     record_.trigger_end = record_.looks.size();
+    SetWindow();
     system_.soak().TakeLogs();
     const int64_t logs_ns = now_ns();
     // The time-out that repeats a recovery may also be the one that begins it, so the first round goes by untouched.
@@ -105,6 +120,14 @@ class Recording {
   bool Goes() const {
     return record_.ending.empty() && record_.needs_real_time.empty() && record_.not_made.empty() &&
            record_.shared.empty() && record_.spoiled.empty();
+  }
+
+  void SetWindow() {
+    const model::Trigger& trigger = record_.plan.trigger;
+    const Measures measures(record_);
+    const int64_t trigger_ns =
+        trigger.length_ns > 0 ? trigger.length_ns : measures.Length({record_.trigger_begin, record_.trigger_end});
+    record_.window = WindowOf(record_.plan, trigger_ns, AllowanceOf(*started_.soak, trigger), measures.health_gap_ns());
   }
 
   void Remark(const std::string& remark) {
@@ -170,10 +193,19 @@ class Recording {
   // A verdict reads the whole record, and the spans that it compares grow with the watch.
   Result<void> Watch() {
     const size_t looks = (record_.looks.size() - record_.released.value_or(record_.trigger_end)) / kCountsEachAge;
-    if (looks >= kLooksEachVerdict) return Look(looks);
-    Result<void> good;
-    for (size_t look = 0; good && look < kLooksEachVerdict; ++look) good = Look();
+    Result<void> good = Look(looks >= kLooksEachVerdict ? looks : 1);
+    if (good && looks < kLooksEachVerdict) good = Look();
+    if (now_ns() >= logs_due_ns_) ReadLogs();
     return good;
+  }
+
+  void ReadLogs() {
+    logs_due_ns_ = now_ns() + kQuietNs;
+    const size_t known = lines_.size();
+    for (const auto& [text, count] : system_.soak().TakeLogs()) {
+      lines_.try_emplace(text, runner::LogCount{.order = known + count.order}).first->second.times += count.times;
+      if (model::TellsOfTrouble(text)) record_.looks.back().complaints += static_cast<uint32_t>(count.times);
+    }
   }
 
   Result<void> LookUntil(int64_t until_ns) {
@@ -266,8 +298,10 @@ class Recording {
     if (auto good = soak.Begin(event); !good) return good;
     runner::Effect effect = soak.EffectSoFar();
     record_.not_made = effect.not_made;
-    if (kind.fate == disturb::Fate::kStaysAway)
+    if (kind.fate == disturb::Fate::kStaysAway) {
       system_.ExpectAbsent(fmt::to_string(fmt::join(effect.struck, " and ")), started_.soak->servers.size());
+      record_.absent_share = AbsentShare(*started_.soak, effect.struck);
+    }
     // The time that it took to ask for a role is no part of the trigger.
     if (!config::RolesIn(*started_.soak, event).empty()) {
       if (auto good = Look(); !good) return good;
@@ -289,7 +323,7 @@ class Recording {
   // nobody has written.
   Result<void> Verify() {
     if (started_.soak->verify.empty() || model::IsProbe(record_.plan.role) || !record_.plan.knocked_out.empty() ||
-        Decide(record_).value_or(Verdict()).outcome != model::Outcome::kRecovered)
+        !IsVerifiable(Decide(record_).value_or(Verdict())))
       return {};
     const auto failure = system_.soak().Verify();
     if (!failure) return std::unexpected(failure.error());
@@ -316,7 +350,7 @@ class Recording {
 
   Result<void> HoldUntil(int64_t end_ns) {
     Result<void> good;
-    while (good && Goes() && now_ns() < end_ns && !IsAtRest(record_) && !OutlastsKnockOut(record_)) good = Watch();
+    while (good && Goes() && now_ns() < end_ns && !MayRelease(record_)) good = Watch();
     system_.soak().Release();
     record_.released = record_.looks.size();
     return good;
@@ -358,11 +392,13 @@ class Recording {
   }
 
   void AddLog(double seconds) {
-    const runner::LogCounts counts = system_.soak().TakeLogs();
-    for (const auto& [text, count] : counts)
+    const uint32_t complaints = record_.looks.back().complaints;
+    ReadLogs();
+    record_.looks.back().complaints = complaints;  // The verdict has been given without the last lines.
+    for (const auto& [text, count] : lines_)
       if (count.times >= kRepeatedLine && seconds > 0)
         record_.log.push_back({.text = text, .per_second = count.times / seconds});
-    std::ranges::stable_sort(record_.log, {}, [&](const model::LogLine& line) { return counts.at(line.text).order; });
+    std::ranges::stable_sort(record_.log, {}, [&](const model::LogLine& line) { return lines_.at(line.text).order; });
     record_.log = model::MostTelling(std::move(record_.log), kLogLines);
   }
 
@@ -372,8 +408,10 @@ class Recording {
   TrialRecord record_;
   config::Holders holders_;
   std::vector<Sample> samples_;  // Of the looks that this trial added.
-  int64_t rising_ns_ = 0;        // The present step of a rising cost.
-  bool has_stopped_ = false;     // An event has left out some of its turns.
+  runner::LogCounts lines_;      // Since the end of the trigger.
+  int64_t logs_due_ns_ = 0;
+  int64_t rising_ns_ = 0;     // The present step of a rising cost.
+  bool has_stopped_ = false;  // An event has left out some of its turns.
 };
 
 // Its outcome says nothing about an outage, so what an earlier one has left in its system blames no trigger.
@@ -534,7 +572,6 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   begun.processors = world_.processors;
   begun.unasked = unasked;
   const bool is_reused = std::exchange(started->used, true) && !SharesSystem(plan);
-  begun.least_watch_ns = LeastWatchNs(begun.plan, started->soak->longest_timeout_ns);
   Recording recording(*started, std::move(begun), healthy_);
   auto record = recording.Run();
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);

@@ -119,6 +119,19 @@ Result<void> Rest(Started& started, int64_t times) {
   }
 }
 
+// The usual health has to be known to within the loss that counts.
+Result<void> RestWhileNoisy(Started& started, const Healthy& healthy) {
+  for (;;) {
+    const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
+    const Measures measures(record);
+    if (measures.Length(measures.before()) >= kNoisyBaselineNs ||
+        measures.NoiseShare(kUsualTimeoutNs) <= kMoved * kLeastLoss)
+      return {};
+    for (int64_t look = 0; look < kSecond / kLookNs; ++look)
+      if (auto good = LookAtRest(started); !good) return good;
+  }
+}
+
 // Forcing what a healthy system answers often would change nothing.
 void AddErrors(const Started& started, const Measures& measures, const std::vector<Fault>& guards,
                std::span<const store::LiveProcess> processes, Survey& survey) {
@@ -158,14 +171,16 @@ void AddRelayed(const config::Soak& soak, Survey& survey) {
   bool needs_relay = false;
   for (const disturb::Stress* stress : disturb::AllStresses())
     for (const std::string_view server : servers) {
-      const bool is_unseen = !WhyUnseen(survey.notes, server).empty();
-      if (!stress->NeedsRelay(is_unseen) || !WhyNoStress(*stress, server, soak.conditions, survey.notes).empty())
+      const bool is_unseen = !survey.obstacles.WhyUnseen(server).empty();
+      if (!stress->NeedsRelay(is_unseen) || !WhyNoStress(*stress, server, soak.conditions, survey.obstacles).empty())
         continue;
       needs_relay = true;
       if (is_unseen)
         survey.reached.push_back({.trigger = {.fault = model::FaultOf(stress->activity, server)}, .count = 1});
     }
-  if (needs_relay && !runner::WhyNoRelay().empty()) survey.notes.push_back(NoRelayNote(runner::WhyNoRelay()));
+  if (!needs_relay || runner::WhyNoRelay().empty()) return;
+  survey.obstacles.no_relay = runner::WhyNoRelay();
+  survey.notes.push_back(NoRelayNote(runner::WhyNoRelay()));
 }
 
 void AddActivities(const Started& started, const Measures& measures, Survey& survey) {
@@ -179,8 +194,10 @@ void AddActivities(const Started& started, const Measures& measures, Survey& sur
   for (const config::Server& server : started.soak->servers) {
     if (is_counted(model::Activity::kConnect, server))
       survey.reached.push_back({.trigger = {.fault = model::FaultOf(model::Activity::kConnect, server.name)}});
-    if (const std::string why = WhyUnseen(started, server.name); !why.empty())
+    if (const std::string why = WhyUnseen(started, server.name); !why.empty()) {
+      survey.obstacles.unseen[server.name] = why;
       survey.notes.push_back(UnseenNote(server.name, why));
+    }
   }
 }
 
@@ -232,6 +249,7 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
   const runner::SoakState warm = started.system->state();
   if (auto good = survey != nullptr ? TakeSurvey(started, healthy, *survey) : Rest(started, is_light ? 2 : 1); !good)
     return good;
+  if (auto good = survey != nullptr ? RestWhileNoisy(started, healthy) : Result<void>(); !good) return good;
   started.speed = SpeedBetween(warm, started.system->state());
   started.system->FixSeats();
   const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);

@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "model/obstacles.h"
 #include "model/soak.h"
 #include "store/live_counts.h"
 
@@ -36,6 +37,7 @@ struct Survey {
   model::Clock clock = model::Clock::kReal;
   double speed = 1;                  // Seconds on that clock in a real one, at rest.
   std::string needs_real_time = {};  // Why it is not simulated time, which was asked for.
+  model::Obstacles obstacles = {};
 };
 
 using FaultOfMonitor = std::function<std::optional<model::Fault>(const store::Monitor&)>;

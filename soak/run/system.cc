@@ -32,7 +32,7 @@ uint64_t Gain(uint64_t total, uint64_t& last) { return total > last ? total - st
 // Thousands of these grow together, so each begins with room for the looks of a short trial.
 template <typename T>
 void Lengthen(std::vector<T>& values, size_t looks, T none) {
-  if (values.empty()) values.reserve(looks + kFullWatchNs / kLookNs);
+  if (values.empty()) values.reserve(looks + kLeastDrainNs / kLookNs);
   while (values.size() < looks) values.push_back(none);
 }
 

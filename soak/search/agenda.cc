@@ -41,7 +41,9 @@ bool FollowsLong(const model::TrialPlan& plan) {
   return IsLongInRealTime(plan) && plan.role != model::TrialRole::kSweep;
 }
 
-int64_t NeededNs(const Wanted& one, int64_t start_ns) { return one.trials * (start_ns + ExpectedNs(one.plan)); }
+int64_t NeededNs(const Wanted& one, int64_t start_ns, const Subject& subject) {
+  return one.trials * (start_ns + ExpectedNs(one.plan, subject.allowance()));
+}
 
 }  // namespace
 
@@ -118,7 +120,8 @@ const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns, int64_t grace_
     const bool is_optional = one.urgency == Urgency::kByScore && one.promise < kAtOnce &&
                              (one.is_conditional || (!options_.only && Probes(one.plan)));
     if (one.is_required || !(is_optional || FollowsLong(one.plan)) ||
-        NeededNs(one, entry.start_ns) - grace_ns <= OnItsClock(entry.search.subject().survey, one.plan, left_ns))
+        NeededNs(one, entry.start_ns, entry.search.subject()) - grace_ns <=
+            OnItsClock(entry.search.subject().survey, one.plan, left_ns))
       next = &one;
   }
   return next;
@@ -203,7 +206,7 @@ int64_t Agenda::BudgetToConfirmNs() const {
   for (const auto& [setup, entry] : entries_)
     for (const Wanted& one : entry.search.wanted())
       if (entry.progress == Progress::kSurveyed && one.urgency == Urgency::kConfirm && FollowsLong(one.plan))
-        most_ns = std::max(most_ns, NeededNs(one, entry.start_ns));
+        most_ns = std::max(most_ns, NeededNs(one, entry.start_ns, entry.search.subject()));
   return most_ns;
 }
 

@@ -11,11 +11,11 @@
 #include "model/activity.h"
 #include "model/process_name.h"
 #include "model/work.h"
+#include "soak/follow/follow.h"
 #include "soak/judge/device_knee.h"
 #include "soak/judge/levels.h"
 #include "soak/obstacles.h"
 #include "soak/search/feedback.h"
-#include "soak/search/follow.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -50,9 +50,10 @@ double LeftBy(const Trial& trial) {
 }
 
 // A background task may fall behind without any harm to health.
-bool IsCollapse(const Trial& trial, const Trials& row) {
-  return trial.role == TrialRole::kSweep && trial.outcome == Outcome::kStayed &&
-         (HasLostHealth(trial) || kCatchesUp * ShareOfItsWork(trial).value_or(1) < 1) && !IsHealed(trial, row);
+bool IsBeyondEdge(const Trial& trial, const Trials& row, const Background& background) {
+  return trial.role == TrialRole::kSweep && model::Persists(trial.outcome) &&
+         (HasLostHealth(trial) || kCatchesUp * ShareOfItsWork(trial).value_or(1) < 1) &&
+         !HasHealed(trial, row, background);
 }
 
 // The next trial of one loop.
@@ -116,7 +117,7 @@ class Ladders {
  private:
   // Its control has taken a long watch to show the same work in good health, and one at a higher cost would too.
   bool IsInVain(const Trial& trial) const {
-    return trial.outcome == Outcome::kStayed && !HasLostHealth(trial) && IsInControls(table_, trial);
+    return model::Persists(trial.outcome) && !HasLostHealth(trial) && IsInControls(table_, trial);
   }
 
   double Left(const Condition& like) const {
@@ -167,7 +168,7 @@ class Ladders {
         continue;
       }
       for (const Trial* one : row) {
-        if (!IsCollapse(*one, row)) continue;
+        if (!IsBeyondEdge(*one, row, table_.Ordinary(key.first))) continue;
         if (const auto share = ShareOfItsWork(*one))
           borne_ns = std::min(borne_ns, cost_ns * std::max(*share, 1 / kLeap));
         else if (one == made && HasExtraWork(*one))
@@ -176,7 +177,8 @@ class Ladders {
         if (!is_own || one->trigger.length_ns <= trigger.length_ns) fails_ns = cost_ns;
       }
       if (made == nullptr || cost_ns >= fails_ns) continue;
-      if (made->outcome != Outcome::kRecovered && made->outcome != Outcome::kStayed && !IsHealed(*made, row))
+      if (made->outcome != Outcome::kRecovered && !model::Persists(made->outcome) &&
+          !HasHealed(*made, row, table_.Ordinary(key.first)))
         return std::nullopt;
       holds_ns = cost_ns;
       ++rungs;
@@ -285,10 +287,10 @@ class Chooser {
     const disturb::Stress& stress = *disturb::StressOf(activity.site);
     Ladders ladders(subject_, table_, activity);
     const std::string_view server = model::OwnerOf(catalogue_, activity.site).name;
-    if (!WhyNoStress(stress, server, subject_.conditions, subject_.survey.notes).empty()) return std::nullopt;
+    if (!WhyNoStress(stress, server, subject_.conditions, subject_.survey.obstacles).empty()) return std::nullopt;
     const bool of_all = server == model::kAllServers, is_blind = subject_.LacksHooks(server);
     // The relay and the stops take time, and what all servers have mostly shows in one. So these come later.
-    const bool is_late = !disturb::NeedsOnlyCost(activity.site, !WhyUnseen(subject_.survey.notes, server).empty());
+    const bool is_late = !disturb::NeedsOnlyCost(activity.site, !subject_.survey.obstacles.WhyUnseen(server).empty());
     const double weight = (is_blind ? 1 : kUnlikely) * (is_late ? kLetDown : 1) * (of_all ? kLetDown : 1);
     std::vector<int64_t> lengths =
         is_blind ? std::vector(kBlindNs.begin(), kBlindNs.end()) : std::vector{recoveries_ns_.front()};

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "soak/follow/amplifiers.h"
 #include "soak/judge/signs.h"
-#include "soak/search/amplifiers.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

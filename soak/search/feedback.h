@@ -11,7 +11,7 @@
 #include <span>
 #include <vector>
 
-#include "soak/search/table.h"
+#include "soak/evidence/table.h"
 #include "soak/search/wanted.h"
 
 namespace csnake::soak {

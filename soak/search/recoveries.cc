@@ -105,7 +105,7 @@ std::vector<Recovery> RecoveriesOf(const model::Catalogue& catalogue, const Subj
           one.Lasting(longest_ns).recovery_ns < kStallNs.front() || !IsChosen({.fault = work.fault}, options))
         continue;
       const std::string_view server = model::OwnerOf(catalogue, work.fault.site).name;
-      if (!WhyNoStress(*one.stress, server, subject.conditions, subject.survey.notes).empty()) continue;
+      if (!WhyNoStress(*one.stress, server, subject.conditions, subject.survey.obstacles).empty()) continue;
       Weigh(catalogue, subject, longest_ns, one);
       if (std::ranges::none_of(all, [&](const Recovery& other) { return one.IsLike(other); })) all.push_back(one);
     }

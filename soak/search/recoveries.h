@@ -8,7 +8,7 @@
 
 #include <vector>
 
-#include "soak/search/table.h"
+#include "soak/evidence/table.h"
 #include "soak/search/wanted.h"
 
 namespace csnake::soak {

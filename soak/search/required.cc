@@ -5,7 +5,6 @@
 #include <set>
 
 #include "model/process_name.h"
-#include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
 #include "soak/search/stalls.h"
 #include "soak/tuning.h"
@@ -25,14 +24,21 @@ bool Answers(const Trial* trial, const TrialPlan& scenario) {
          trial->outcome != Outcome::kRecovered;
 }
 
+// A recovery counts only with the whole calm time: `longest_timeout` may have grown, or the trial only explored.
+bool IsTooShort(const Trial& trial, const Allowance& allowance) {
+  const int64_t timeout_ns = allowance.timeout_ns > 0 ? allowance.timeout_ns : kUsualTimeoutNs;
+  return trial.outcome == Outcome::kRecovered && trial.role == model::TrialRole::kSweep && !trial.IsOlder() &&
+         trial.setup.condition.IsNone() && trial.trigger.IsFromOutside() && trial.window.calm_ns < timeout_ns;
+}
+
 // A scenario asks whether an outage is there, so any length after which the system stayed down answers it.
 Required Look(const TrialPlan& plan, bool is_scenario, const Table& table) {
   Required one{.plan = plan, .is_scenario = is_scenario};
   for (const Trial* trial : table.InAnyProcess(plan.setup.condition, plan.trigger)) {
     if (trial->role == model::TrialRole::kKnockOut || !IsSameButLength(trial->trigger, plan.trigger)) continue;
     const bool same = trial->role == plan.role && trial->trigger.length_ns == plan.trigger.length_ns;
-    if (!same && !(is_scenario && model::Repeats(trial->role) && trial->outcome == Outcome::kStayed)) continue;
-    if (is_scenario && !Answers(trial, plan)) {
+    if (!same && !(is_scenario && model::Repeats(trial->role) && model::Persists(trial->outcome))) continue;
+    if (is_scenario ? !Answers(trial, plan) : IsTooShort(*trial, table.allowance)) {
       one.plan.repeat = std::max(one.plan.repeat, trial->repeat + 1);
       continue;
     }
@@ -44,12 +50,6 @@ Required Look(const TrialPlan& plan, bool is_scenario, const Table& table) {
     if (is_scenario && !trial->is_void && plan.trigger.fault) one.state = Status::kImpossible;
   }
   return one;
-}
-
-// A later control may have shown that what stayed is ordinary.
-bool IsSurvived(const Trial& trial, const Table& table) {
-  return trial.outcome == Outcome::kRecovered ||
-         (trial.outcome == Outcome::kStayed && !Stays(trial, table.Ordinary({})));
 }
 
 int64_t LengthNs(const TrialPlan& plan) {
@@ -89,7 +89,7 @@ std::vector<Required> RequiredOf(const Demands& demands, const Table& table) {
       one.state = Status::kImpossible;
   }
   for (const Required& one : std::vector(required))
-    if (one.state == Status::kDone && IsSurvived(*one.trial, table) && one.plan.trigger.length_ns > 0 &&
+    if (one.state == Status::kDone && table.Shows({}, *one.trial) == Match::kGone && one.plan.trigger.length_ns > 0 &&
         !one.trial->fixed_length)
       if (const int64_t length_ns = OutlastingAll(NotFired(*one.trial), one.trial->clock); length_ns > 0)
         add({setup, WithLength(one.plan.trigger, length_ns)}, false);
@@ -126,25 +126,27 @@ size_t BeyondReach(std::span<const Required> required) {
   return beyond.size();
 }
 
-int64_t ExpectedNs(const TrialPlan& plan) {
-  if (plan.role == model::TrialRole::kConfirm && plan.setup.condition.IsNone() && plan.clock == model::Clock::kReal)
-    return LengthNs(plan) + RoundsNs(LengthNs(plan));
-  const int64_t pace_ns = PaceNs(plan, plan.trigger.length_ns > 0 ? plan.trigger.length_ns : kStallNs.front());
-  if (plan.role == model::TrialRole::kControl || model::Repeats(plan.role))
-    return LengthNs(plan) + (kFullWatchTriggers * pace_ns);
-  const int64_t triggers = plan.setup.condition.IsNone() || plan.setup.condition.recovery_ns > 0
-                               ? kSweepWatchTriggers
-                               : kStrainedWatchTriggers;
-  // A settled state takes two watches.
-  return LengthNs(plan) + std::max(LeastWatchNs(plan, 0), 2 * std::max(kSweepWatchNs, triggers * pace_ns));
+// A first trial mostly recovers, after a few lengths of its trigger. A repeat mostly stays down.
+int64_t ExpectedNs(const TrialPlan& plan, const Allowance& allowance) {
+  const model::Window window =
+      WindowOf(plan, plan.trigger.length_ns > 0 ? plan.trigger.length_ns : kStallNs.front(), allowance);
+  if (plan.role == model::TrialRole::kControl) return plan.trigger.length_ns + window.horizon_ns;
+  if (model::Repeats(plan.role)) return LengthNs(plan) + window.patience_ns;
+  const int64_t busy_ns = std::min(2 * window.patience_ns, std::max(2 * kSweepWatchNs, kRounds * LengthNs(plan)));
+  return LengthNs(plan) + (window.is_brief ? std::max(window.calm_ns, busy_ns)
+                                           : std::max(window.calm_ns, LengthNs(plan)) + kSweepWatchNs);
 }
 
 bool IsLongInRealTime(const TrialPlan& plan) {
   return plan.clock == model::Clock::kReal && LengthNs(plan) > kPatientNs;
 }
 
-int64_t EnoughNs(std::span<const Required> required, std::span<const Trial> unconfirmed, int64_t start_ns,
-                 int systems) {
+int64_t EnoughNs(std::span<const Required> required, std::span<const Trial> unconfirmed, int64_t start_ns, int systems,
+                 const Allowance& allowance) {
+  const auto expected = [&](TrialPlan plan) {
+    plan.is_required = true;
+    return ExpectedNs(plan, allowance);
+  };
   int64_t sum_ns = 0, longest_ns = 0;
   const auto add = [&](int64_t each_ns, int trials, int in_a_row) {
     sum_ns += trials * (start_ns + each_ns);
@@ -154,28 +156,30 @@ int64_t EnoughNs(std::span<const Required> required, std::span<const Trial> unco
   double took_ns = 0, expected_ns = 0;
   for (const Required& one : required)
     if (one.state == Status::kDone)
-      took_ns += static_cast<double>(TookNs(*one.trial)), expected_ns += static_cast<double>(ExpectedNs(one.plan));
+      took_ns += static_cast<double>(TookNs(*one.trial)), expected_ns += static_cast<double>(expected(one.plan));
   const auto at_pace = [&](int64_t length_ns) {
     return took_ns > 0 && took_ns < expected_ns ? std::llround(static_cast<double>(length_ns) * took_ns / expected_ns)
                                                 : length_ns;
   };
   for (const Required& one : required)
     add(one.state == Status::kDone ? TookNs(*one.trial)
-        : one.is_scenario          ? ExpectedNs(one.plan)
-                                   : at_pace(ExpectedNs(one.plan)),
+        : one.is_scenario          ? expected(one.plan)
+                                   : at_pace(expected(one.plan)),
         1, 1);
   // Nobody knows yet whether an open stall calls for a longer one. The set gets room for one of them on each system.
   if (std::ranges::count(required, Status::kOpen, &Required::state) > 0)
-    add(at_pace(ExpectedNs({{}, {.length_ns = kPatientNs}})), systems, 1);
+    add(at_pace(expected({{}, {.length_ns = kPatientNs}})), systems, 1);
   // A short trigger is doubled.
   for (const Trial& trial : unconfirmed) {
     const int64_t length_ns = std::max(LengthNs(model::PlanOf(trial)), 2 * kStallNs[1]);
-    const int64_t long_ns = length_ns + LongWatchNs(length_ns, trial.clock);
+    const TrialPlan repeat{trial.setup, WithLength(trial.trigger, length_ns), model::TrialRole::kLongWatch, {}, 0,
+                           trial.clock};
+    const int64_t long_ns = std::max(expected(repeat), LastedNs(trial));
     add(trial.simulated_ns > 0 ? std::llround(static_cast<double>(long_ns) * static_cast<double>(trial.real_ns) /
                                               static_cast<double>(trial.simulated_ns))
                                : long_ns,
         2 * kFresh, 1);
-    if (trial.simulated_ns > 0) add(length_ns + RoundsNs(length_ns), kFresh, 1);
+    if (trial.simulated_ns > 0) add(expected({trial.setup, repeat.trigger, model::TrialRole::kConfirm}), kFresh, 1);
   }
   return start_ns + sum_ns / systems + (systems > 1 ? longest_ns : 0);
 }

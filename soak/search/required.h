@@ -13,7 +13,7 @@
 
 #include "config/config.h"
 #include "model/shard.h"
-#include "soak/search/table.h"
+#include "soak/evidence/table.h"
 #include "store/sweeps.h"
 
 namespace csnake::soak {
@@ -50,13 +50,13 @@ bool IsSameButLength(const model::Trigger& a, const model::Trigger& b);
 size_t BeyondReach(std::span<const Required> required);
 
 // The time that a trial takes once its system has started, if its outcome is plain.
-int64_t ExpectedNs(const model::TrialPlan& plan);
+int64_t ExpectedNs(const model::TrialPlan& plan, const Allowance& allowance);
 bool IsLongInRealTime(const model::TrialPlan& plan);  // It takes minutes.
 
 // The time in which the whole set would surely be made anew, with the confirmation of the `unconfirmed` outages.
 // `start_ns`: of a system. `systems` run at once.
 int64_t EnoughNs(std::span<const Required> required, std::span<const model::Trial> unconfirmed, int64_t start_ns,
-                 int systems);
+                 int systems, const Allowance& allowance = {});
 
 // The scenarios for the triggers that a sweep has to try again.
 std::vector<model::TrialPlan> PlansToTryAgain(const store::Sweep& sweep);

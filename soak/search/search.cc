@@ -7,10 +7,9 @@
 #include "disturb/stress.h"
 #include "model/activity.h"
 #include "model/configured.h"
-#include "soak/search/capacity.h"
+#include "soak/follow/shrink.h"
+#include "soak/search/loads.h"
 #include "soak/search/recoveries.h"
-#include "soak/search/scales.h"
-#include "soak/search/shrink.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -58,7 +57,7 @@ SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
       table_(subject_.setup),
       outages_(options.first),
       demands_{.events = subject_.events, .shard = options.shard, .longest_timeout_ns = subject_.longest_timeout_ns} {
-  table_.longest_timeout_ns = subject_.longest_timeout_ns;
+  table_.allowance = subject_.allowance();
 }
 
 void SoakSearch::Add(const Trial* trial) {
@@ -141,7 +140,7 @@ void SoakSearch::WantRequired(std::vector<Required> required) {
   });
   // An outage that the project knows fails no gate, so the required set must not wait for its confirmation.
   const bool known = std::ranges::any_of(required, [](const Required& one) {
-    return one.is_scenario && one.trial != nullptr && one.trial->outcome == Outcome::kStayed;
+    return one.is_scenario && one.trial != nullptr && model::Persists(one.trial->outcome);
   });
   for (Wanted& one : wanted_)
     if (known && options_.required_first && one.urgency == Urgency::kConfirm) one.urgency = Urgency::kExplain;
@@ -149,6 +148,7 @@ void SoakSearch::WantRequired(std::vector<Required> required) {
     if (one.state != Required::State::kOpen || one.trial != nullptr || !IsChosen(SubjectOf(one.plan), options_) ||
         (options_.as_configured && !one.plan.setup.condition.IsNone()))
       continue;
+    one.plan.is_required = true;
     if (!one.is_scenario) one.plan.clock = subject_.survey.clock;
     const Urgency urgency = options_.required_first ? Urgency::kRequired : Urgency::kByScore;
     wanted_.push_back({.plan = one.plan,
@@ -160,27 +160,23 @@ void SoakSearch::WantRequired(std::vector<Required> required) {
 
 void SoakSearch::WantShrunk(const Outage& outage) {
   const bool as_configured = outage.condition.IsNone();
-  const auto want = [&](const model::Condition& condition, const Trigger& trigger, double promise) {
-    wanted_.push_back({.plan = table_.Next({table_.With(condition), trigger, TrialRole::kBisect, {}, 0, outage.clock}),
-                       .promise = promise,
-                       .is_conditional = !condition.IsNone()});
+  const auto want = [&](const Scenario& next, double promise) {
+    wanted_.push_back(
+        {.plan = table_.Next({table_.With(next.condition), next.trigger, TrialRole::kBisect, {}, 0, outage.clock}),
+         .promise = promise,
+         .is_conditional = !next.condition.IsNone()});
   };
-  const Bisection lengths = LengthsOf(table_, outage.condition, outage.trigger);
-  if (const auto length_ns = lengths.Next())
-    want(outage.condition, WithLength(outage.trigger, *length_ns), as_configured ? kLikely : kUnlikely * kUnlikely);
+  if (const auto next = ShrinkLength(table_, outage.scenario()).next)
+    want(*next, as_configured ? kLikely : kUnlikely * kUnlikely);
   for (const TrialPlan& plan : outage.explaining)
     wanted_.push_back({.plan = plan, .promise = as_configured ? kLikely : 1, .is_conditional = !as_configured});
   if (!Searches()) return;
-  if (auto probe = !outage.condition.slowed && outage.condition.scales.empty() && VariesRate()
-                       ? CapacityOf(table_).missing
-                       : std::nullopt) {
+  const bool may_probe = outage.condition.slowed || VariesRate();
+  if (auto probe = may_probe ? StressAxis(table_, outage.scenario())->Probe() : std::nullopt) {
     probe->clock = subject_.survey.clock;
     wanted_.push_back({.plan = *probe, .promise = 1, .is_conditional = true});
-  } else if (const auto levels = LevelsOf(table_, outage.condition, outage.trigger); levels && levels->next) {
-    want(*levels->next, outage.trigger,
-         !levels->vulnerability.rough ? kUnlikely
-         : ResistsKnockOuts(outage)   ? kLetDown
-                                      : kLikely * kLikely);
+  } else if (const Edge edge = ShrinkStress(table_, outage.scenario()); edge.next && edge.vulnerability) {
+    want(*edge.next, !edge.vulnerability->rough ? kUnlikely : ResistsKnockOuts(outage) ? kLetDown : kLikely * kLikely);
   }
 }
 
@@ -323,6 +319,7 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
     } else {
       once[at->second].promise = std::max(once[at->second].promise, one.promise);
       once[at->second].is_required |= one.is_required;
+      once[at->second].plan.is_required |= one.plan.is_required;
     }
   wanted_ = std::move(once);
   left_out_ = std::erase_if(wanted_, [&](const Wanted& one) {

@@ -7,8 +7,8 @@
 
 #include <vector>
 
+#include "soak/findings/outages.h"
 #include "soak/search/costs.h"
-#include "soak/search/outages.h"
 #include "soak/search/required.h"
 
 namespace csnake::soak {

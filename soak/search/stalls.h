@@ -8,8 +8,8 @@
 
 #include <vector>
 
+#include "soak/evidence/table.h"
 #include "soak/search/events.h"
-#include "soak/search/table.h"
 #include "soak/search/wanted.h"
 
 namespace csnake::soak {

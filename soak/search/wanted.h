@@ -15,6 +15,7 @@
 #include "model/basis.h"
 #include "model/shard.h"
 #include "model/site.h"
+#include "soak/judge/window.h"
 #include "soak/run/survey.h"
 
 namespace csnake::soak {
@@ -57,7 +58,9 @@ struct Subject {
   int64_t longest_timeout_ns = 0;                // As config::Soak.
   std::span<const config::SoakEvent> unasked_events = {};
   std::map<std::string, int64_t> scales = {};  // As config::Soak.
+  int64_t horizon_ns = 0;                      // The same.
 
+  Allowance allowance() const { return {longest_timeout_ns, horizon_ns}; }
   bool May(std::string_view condition) const;
   bool LacksHooks(std::string_view server) const;
   // As a share of the usual one. Some conditions keep a system so busy that simulated time gains nothing, and the next

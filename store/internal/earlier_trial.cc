@@ -26,6 +26,14 @@ std::optional<model::HealthChange> HealthOf(const model::Course& course) {
 
 }  // namespace
 
+// These words are part of the format.
+model::Caveat CaveatIn(std::string_view note) {
+  if (note.starts_with("the ablation changed nothing") || note.starts_with("the knock-out changed nothing"))
+    return model::Caveat::kIdleAblation;
+  if (note.starts_with("the cost changed nothing")) return model::Caveat::kIdleStress;
+  return note.starts_with("it fell back when the") ? model::Caveat::kFellBack : model::Caveat::kNone;
+}
+
 void MigrateEarlier(model::Trial& trial) {
   using model::TrialRole;
   trial.earlier = true;

@@ -25,12 +25,12 @@
 #include "config/victims.h"
 #include "runner/project.h"
 #include "score/truth.h"
+#include "soak/evidence/confirm.h"
+#include "soak/evidence/trials.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
-#include "soak/judge/trials.h"
 #include "soak/run/real_world.h"
 #include "soak/run/recorder.h"
-#include "soak/search/confirm.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -158,7 +158,8 @@ class Mapper {
 
  private:
   bool Lasts(const Trial& seen) {
-    const Rule rule{.stays = 1, .controls = 1, .luck = 1, .explores = true, .clock = seen.clock, .watches_long = true};
+    const Rule rule{
+        .stays = 1, .controls = 1, .is_backed = true, .explores = true, .clock = seen.clock, .needs_horizon = true};
     const Asked asked =
         Must(Ask(seen.setup, seen.trigger, rule, [&](const TrialPlan& plan) { return build_.Make(plan); }));
     return asked.answer == Answer::kConfirmed && Shows(asked.last);

@@ -108,6 +108,13 @@ class Servers(Recorded):
         self.project = servers_project(self.project, "clocks")
         self.test_the_finding_the_table_and_the_trials_are_the_same()
 
+    def test_a_campaign_with_links_and_logs_is_the_same(self):
+        self.project = servers_project(self.project, "links")
+        recorded = self.project / "csnake-findings.json"  # That release named a search which did not exist.
+        recorded.write_text(recorded.read_text().replace("faster clocks", "long stalls"))
+        self.test_the_finding_the_table_and_the_trials_are_the_same()
+        self.assert_baseline_knows("c-82a2e09e9511")
+
     def test_a_campaign_after_a_rebuild_is_the_same(self):
         self.project = servers_project(self.project, "rebuilt")
         self.test_the_finding_the_table_and_the_trials_are_the_same()

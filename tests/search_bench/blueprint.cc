@@ -2,6 +2,7 @@
 
 #include <cmath>
 #include <fstream>
+#include <sstream>
 #include <stdexcept>
 
 #include "model/peers.h"
@@ -48,10 +49,17 @@ Blueprint Repaired(Blueprint blueprint) {
   return blueprint;
 }
 
-config::Config ConfigOf(const Blueprint& blueprint) {
+config::Config LoadConfig(const std::string& text) {
   const support::Scratch folder;
   const std::string path = folder.Path("csnake.yml");
-  std::ofstream file(path);
+  std::ofstream(path) << text;
+  auto config = config::Load({.file = path, .flags = {}, .environment = {}});
+  if (!config) throw std::runtime_error(config.error().message);
+  return *std::move(config);
+}
+
+config::Config ConfigOf(const Blueprint& blueprint) {
+  std::ostringstream file;
   file << "version: 1\nsoaks:\n- name: generated\n  run: [load, '{rate}']\n  health: 'served: {number}'\n"
        << "  rate: " << blueprint.rate << "\n  servers:\n";
   if (blueprint.parts[kElection].exists) {
@@ -61,10 +69,7 @@ config::Config ConfigOf(const Blueprint& blueprint) {
       file << "  - {name: m" << member << ", run: [server, '{dir}']" << (member > 1 ? ", after: m1}\n" : "}\n");
   }
   if (blueprint.members > 1) file << "  signals: [{name: lag, line: 'lag: {number}', at_most: 10}]\n";
-  file.close();
-  auto config = config::Load({.file = path, .flags = {}, .environment = {}});
-  if (!config) throw std::runtime_error(config.error().message);
-  return *std::move(config);
+  return LoadConfig(file.str());
 }
 
 model::SiteId SiteOf(size_t part, size_t point) { return {point == kHelper ? 1 : 100 * (part + 1) + point}; }

@@ -80,6 +80,7 @@ struct Blueprint {
 Blueprint Draw(uint64_t seed);
 Blueprint Repaired(Blueprint blueprint);
 
+config::Config LoadConfig(const std::string& text);  // Of a csnake.yml.
 config::Config ConfigOf(const Blueprint& blueprint);
 model::Catalogue CatalogueOf(const Blueprint& blueprint, const config::Soak& soak);
 model::SiteId SiteOf(size_t part, size_t point);

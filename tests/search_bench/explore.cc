@@ -4,8 +4,8 @@
 #include <list>
 #include <stdexcept>
 
+#include "blueprint.h"
 #include "disturb/stress.h"
-#include "instance.h"
 #include "runner/deadline.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
@@ -32,20 +32,21 @@ T Must(model::Result<T> result) {
 // A trial is recorded when it begins, and the agenda learns of it at the modelled time of its end.
 class Session {
  public:
-  Session(const Blueprint& blueprint, const config::Config& config, Explorer explorer, int64_t budget_ns)
-      : config_(config),
-        soak_(config.soaks.front()),
+  Session(const Target& target, const Call& call)
+      : config_(target.config),
+        soak_(config_.soaks.front()),
         setup_{soak_.name, {}},
-        catalogue_(std::make_shared<const model::Catalogue>(CatalogueOf(blueprint, soak_))),
-        explorer_(explorer),
-        budget_ns_(budget_ns),
-        dice_(blueprint.seed),
-        agenda_({{setup_, soak_.events, {}, soak_.conditions, soak_.rate, 0, soak_.unasked_events}}, {},
-                {.clock = Clock::kSimulated}) {
+        catalogue_(std::make_shared<const model::Catalogue>(target.catalogue)),
+        explorer_(call.explorer),
+        budget_ns_(call.budget_ns),
+        dice_(target.seed),
+        agenda_({{setup_, soak_.events, {}, soak_.conditions, soak_.rate, 0, soak_.unasked_events, soak_.scales}},
+                call.stored, call.options) {
+    for (const model::Trial& trial : call.stored) began_ns_ = std::max(began_ns_, trial.made_ns);
+    healthy_.Learn(setup_, search().table().Controls({}));
     world_.start = [&](const config::Soak& soak, const model::SoakSetup& setup, Clock clock,
                        const runner::Relaying& relaying) -> model::Result<std::unique_ptr<runner::Soak>> {
-      return std::make_unique<Instance>(blueprint, soak, Launch{setup.condition, clock, relaying, dice_.Below(1 << 20)},
-                                        spent_ns_);
+      return target.start(soak, {setup.condition, clock, relaying, dice_.Below(1 << 20)}, spent_ns_);
     };
     world_.sites = [this](const auto&) { return catalogue_; };
     world_.processors = kCores;
@@ -96,6 +97,7 @@ class Session {
     jobs_.Add({.setup = setup_, .clock = survey.clock}, recorder.TakeUsage());
     now_ns_ = spent_ns_;
     agenda_.Surveyed(setup_, std::move(survey), *catalogue_, now_ns_);
+    NoteConfirmed();
   }
 
   model::TrialPlan DrawPlan() {
@@ -113,7 +115,7 @@ class Session {
       if (const disturb::Stress* stress = disturb::StressOf(id);
           stress == nullptr
               ? site.kind == model::Kind::kDelay
-              : soak::WhyNoStress(*stress, OwnerOf(*catalogue_, id).name, soak_.conditions, survey.notes).empty())
+              : soak::WhyNoStress(*stress, OwnerOf(*catalogue_, id).name, soak_.conditions, survey.obstacles).empty())
         slowed.push_back({id, site.kind});
     if (!dice_.OneIn(5))
       plan.setup.condition = {.slowed = any(slowed), .cost_ns = soak::RoundLevel(dice_.Between(1e5, 4e7))};
@@ -146,7 +148,7 @@ class Session {
     }
     const int64_t before_ns = spent_ns_;
     worker.trial = soak::Judge(Must(worker.recorder->Record(worker.task->plan)));
-    worker.trial.made_ns = ++now_ns_;
+    worker.trial.made_ns = began_ns_ + ++now_ns_;
     worker.share = ShareOf(*worker.task);
     worker.end_ns = now_ns_ + std::max(soak::kLookNs, spent_ns_ - before_ns);
     return true;
@@ -161,10 +163,16 @@ class Session {
     agenda_.Made(std::move(worker.trial), *catalogue_);
     healthy_.Learn(plan.setup, search().table().Controls(plan.setup.condition));
     worker = {std::move(worker.recorder)};
+    NoteConfirmed();
+  }
+
+  void NoteConfirmed() {
     std::vector<std::pair<const model::Trial*, size_t>> confirmed;
     for (const soak::Distinct& one : search().outages())
       if (one.outage->state == soak::State::kConfirmed && !one.outage->is_note)
         confirmed.emplace_back(one.outage->seen.front(), one.lines.size());
+    explored_.confirmed.clear();
+    for (const auto& [first, lines] : confirmed) explored_.confirmed.push_back(model::PlanOf(*first));
     if (confirmed != std::exchange(confirmed_, confirmed)) explored_.milestones.push_back(explored_.trials.size());
   }
 
@@ -179,6 +187,7 @@ class Session {
   soak::World world_;
   soak::Healthy healthy_;
   soak::Jobs jobs_{kCores};
+  int64_t began_ns_ = 0;  // After all stored trials.
   int64_t now_ns_ = 0;
   int64_t spent_ns_ = 0;  // By all instances together.
   std::list<Worker> workers_;
@@ -188,8 +197,6 @@ class Session {
 
 }  // namespace
 
-Explored Explore(const Blueprint& blueprint, const config::Config& config, Explorer explorer, int64_t budget_ns) {
-  return Session(blueprint, config, explorer, budget_ns).Run();
-}
+Explored Explore(const Target& target, const Call& call) { return Session(target, call).Run(); }
 
 }  // namespace csnake::search_bench

@@ -205,4 +205,14 @@ runner::LogCounts Instance::TakeLogs() {
   return lines;
 }
 
+Target TargetOf(const Blueprint& blueprint) {
+  Target target{
+      .config = ConfigOf(blueprint),
+      .start = [&](const config::Soak& soak, const Launch& launch,
+                   int64_t& spent_ns) { return std::make_unique<Instance>(blueprint, soak, launch, spent_ns); },
+      .seed = blueprint.seed};
+  target.catalogue = CatalogueOf(blueprint, target.config.soaks.front());
+  return target;
+}
+
 }  // namespace csnake::search_bench

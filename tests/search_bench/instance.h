@@ -4,19 +4,13 @@
 #include <string>
 #include <vector>
 
+#include "explore.h"
 #include "runner/system/soak.h"
 #include "service.h"
 
 namespace csnake::search_bench {
 
 inline constexpr const char* kProgram = "/bin/server";
-
-struct Launch {
-  model::Condition condition = {};  // The caller sets its cost.
-  model::Clock clock = model::Clock::kReal;
-  runner::Relaying relaying = {};
-  uint64_t number = 0;
-};
 
 class Instance final : public runner::Soak {
  public:
@@ -73,5 +67,8 @@ class Instance final : public runner::Soak {
   runner::Made made_;
   std::vector<std::string> struck_;
 };
+
+// `blueprint` must outlive it.
+Target TargetOf(const Blueprint& blueprint);
 
 }  // namespace csnake::search_bench

@@ -1,4 +1,5 @@
 // soak_search_bench FIRST COUNT [twins] [random] [trials] — prints the marks of the search on generated systems.
+// soak_search_bench FIRST COUNT curves [trials] — prints how often the gate is wrong about drawn recoveries.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,6 +8,7 @@
 #include <map>
 #include <thread>
 
+#include "curves.h"
 #include "marks.h"
 #include "runner/system/links.h"
 
@@ -52,6 +54,27 @@ void Print(const std::vector<Run>& runs) {
   }
 }
 
+// `tells`: the trials of each gate that is not right.
+void PrintCurves(uint64_t first, uint64_t count, bool tells) {
+  fmt::print("family                 clock      right  wrong  no answer  confirmed in five calls\n");
+  for (const Family& family : Families())
+    for (const model::Clock clock : {model::Clock::kSimulated, model::Clock::kReal}) {
+      size_t right = 0, unanswered = 0, confirmed = 0;
+      for (uint64_t seed = first; seed - first < count; ++seed) {
+        std::string story;
+        const Shape shape = DrawShape(family, seed);
+        const Answer answer = GateOn(shape, seed, clock, &story);
+        const bool is_right = family.right == Answer::kNone ? answer != Answer::kFail : answer == family.right;
+        right += is_right ? 1 : 0;
+        unanswered += !is_right && answer == Answer::kNone ? 1 : 0;
+        confirmed += family.right == Answer::kNone && IsEverConfirmed(shape, seed, clock, 5) ? 1 : 0;
+        if (tells && !is_right) fmt::print("seed {}:\n{}", seed, story);
+      }
+      fmt::print("{:22} {:9} {:6} {:6} {:10}  {}\n", family.name, ToName(clock), right, count - right - unanswered,
+                 unanswered, family.right == Answer::kNone ? std::to_string(confirmed) : "");
+    }
+}
+
 bool Read(std::string_view text, uint32_t& number) {
   return std::from_chars(text.begin(), text.end(), number) == std::from_chars_result{text.end(), {}};
 }
@@ -59,10 +82,14 @@ bool Read(std::string_view text, uint32_t& number) {
 int Main(const std::vector<std::string_view>& words) {
   const auto has = [&](std::string_view word) { return std::ranges::count(words, word); };
   uint32_t first = 0, count = 0;
-  if (std::ssize(words) != 2 + has("twins") + has("random") + has("trials") || !Read(words[0], first) ||
+  if (std::ssize(words) != 2 + has("twins") + has("random") + has("trials") + has("curves") || !Read(words[0], first) ||
       !Read(words[1], count)) {
-    fmt::print(stderr, "usage: soak_search_bench FIRST_SEED COUNT [twins] [random] [trials]\n");
+    fmt::print(stderr, "usage: soak_search_bench FIRST_SEED COUNT [twins] [random] [curves] [trials]\n");
     return 2;
+  }
+  if (has("curves") > 0) {
+    PrintCurves(first, count, has("trials") > 0);
+    return 0;
   }
   if (const std::string& why = runner::WhyNoRelay(); !why.empty()) {
     fmt::print(stderr, "soak_search_bench: the recorder would leave out all links: {}\n", why);

@@ -6,7 +6,8 @@
 #include <map>
 #include <ranges>
 
-#include "soak/search/conclusions.h"
+#include "instance.h"
+#include "soak/findings/conclusions.h"
 #include "soak/tuning.h"
 #include "truth.h"
 
@@ -30,7 +31,7 @@ class Marker {
       : blueprint_(blueprint),
         config_(ConfigOf(blueprint)),
         catalogue_(CatalogueOf(blueprint, config_.soaks.front())),
-        explored_(Explore(blueprint, config_, explorer, kBudgetNs)) {}
+        explored_(Explore(TargetOf(blueprint), {explorer, kBudgetNs})) {}
 
   Marks Run() {
     Marks marks = After(explored_.trials.size());
@@ -55,7 +56,7 @@ class Marker {
       text +=
           fmt::format("{:4.0f} s {} {}", explored_.ended_s[i++], ToName(trial.role), Words(trial.setup, trial.trigger));
       for (const model::Fault& line : trial.knocked_out) text += " -" + Words(line);
-      text += fmt::format(": {} {}\n", ToName(trial.outcome), trial.note);
+      text += fmt::format(", for {} s: {} {}\n", trial.watched_ns / kSecond, ToName(trial.outcome), trial.note);
     }
     const soak::Conclusions all = soak::Conclude(catalogue_, explored_.trials);
     for (const Confirmation& one : all.confirmed)
@@ -63,6 +64,8 @@ class Marker {
                           one.prevented_by.empty() ? "none" : Words(one.prevented_by.front().fault), Truth(one).any());
     for (const model::Damage& one : all.damage)
       text += fmt::format("damage: {}: {}\n", Words(one.setup, one.trigger), one.why);
+    for (const model::Trial& one : all.unconfirmed)
+      text += fmt::format("open: {}: {}\n", Words(one.setup, one.trigger), one.note);
     return text;
   }
 
@@ -87,10 +90,16 @@ class Marker {
     return at->second;
   }
 
+  // The last member alone fills the cache, and nobody takes that over.
+  bool IsPermanent(const model::Damage& damage) const {
+    return blueprint_.parts[kCache].exists && damage.trigger.event == fmt::format("kill m{}", blueprint_.members);
+  }
+
   // A finding counts for one loop: that of its line, or else one that has no finding yet.
   Marks After(size_t trials) {
     const soak::Conclusions all = soak::Conclude(catalogue_, std::span(explored_.trials).first(trials));
-    Marks marks{.planted = blueprint_.loops.count(), .false_confirmed = all.damage.size(), .trials = trials};
+    Marks marks{.planted = blueprint_.loops.count(), .trials = trials};
+    for (const model::Damage& one : all.damage) marks.false_confirmed += IsPermanent(one) ? 0 : 1;
     Loops found, lines, work;
     for (const Confirmation& one : all.confirmed) {
       if (one.IsNote()) continue;

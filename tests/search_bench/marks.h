@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "blueprint.h"
 #include "explore.h"
 
 namespace csnake::search_bench {
@@ -11,7 +12,7 @@ namespace csnake::search_bench {
 struct Marks {
   size_t planted = 0;
   std::vector<double> found_s = {};  // For each loop that has a finding in the end: when it got its first.
-  size_t false_confirmed = 0;        // With damage, which no generated system has.
+  size_t false_confirmed = 0;        // With damage that the system does not have.
   size_t false_conditional = 0;
   size_t duplicates = 0;
   size_t with_hooks = 0;   // Of the loops that were found.

@@ -1,7 +1,10 @@
-// The seeded part of the bench. Its bounds leave room for another order of trials.
+// The seeded part of the bench.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "instance.h"
 #include "marks.h"
+#include "soak/findings/outages.h"
 #include "soak/tuning.h"
 #include "truth.h"
 
@@ -9,6 +12,8 @@ namespace csnake::search_bench {
 namespace {
 
 constexpr uint64_t kSeeds = 12;
+// The loops that the search finds for each seed. Raise a number when a change finds more.
+constexpr std::array<size_t, kSeeds> kFound = {2, 1, 1, 1, 1, 0, 2, 1, 0, 1, 0, 1};
 
 TEST(SearchBench, ALoopSustainsItselfOnlyWhenItLacksRoom) {
   for (uint64_t seed = 0; seed < kSeeds; ++seed) {
@@ -24,11 +29,14 @@ TEST(SearchBench, ALoopSustainsItselfOnlyWhenItLacksRoom) {
 
 TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
   Marks sum;
+  std::vector<size_t> found;
   for (uint64_t seed = 0; seed < kSeeds; ++seed) {
-    sum += Mark(Draw(seed), Explorer::kSearch);
+    const Marks marks = Mark(Draw(seed), Explorer::kSearch);
+    found.push_back(marks.found_s.size());
+    sum += marks;
     if (seed < kSightNames.size()) sum += Mark(Repaired(Draw(seed)), Explorer::kSearch);
   }
-  EXPECT_GE(sum.found_s.size(), 6U);
+  EXPECT_THAT(found, testing::Pointwise(testing::Ge(), kFound));
   EXPECT_GE(sum.right_lines, 2U);
   EXPECT_EQ(sum.false_confirmed, 0U);
   EXPECT_LE(sum.false_conditional, 2U);
@@ -37,8 +45,7 @@ TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
 TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
   int kept = 0;
   for (uint64_t seed = 0; seed < kSightNames.size() * 2; ++seed)
-    for (const model::Trial& trial :
-         Explore(Draw(seed), ConfigOf(Draw(seed)), Explorer::kSearch, 900 * soak::kSecond).trials) {
+    for (const model::Trial& trial : Explore(TargetOf(Draw(seed)), {.budget_ns = 900 * soak::kSecond}).trials) {
       if (trial.fresh || model::IsProbe(trial.role)) continue;
       ++kept;
       EXPECT_TRUE(trial.unasked && trial.outcome == model::Outcome::kRecovered) << seed;
@@ -50,6 +57,22 @@ TEST(SearchBench, RetriesAtTwoLayersAreNoDamage) {
   const Marks marks = Mark(Draw(1008), Explorer::kSearch);
   EXPECT_EQ(marks.false_confirmed, 0U);
   EXPECT_EQ(marks.right_lines, 1U);
+}
+
+TEST(SearchBench, ARunningSearchAgreesWithItsReportAndWithAResumedSearch) {
+  for (uint64_t seed = 0; seed < kSightNames.size() * 2; ++seed) {
+    const Blueprint blueprint = Draw(seed);
+    const Target target = TargetOf(blueprint);
+    const Explored running = Explore(target, {.budget_ns = 900 * soak::kSecond});
+    const soak::Table table(model::AsConfigured(running.trials.at(0).setup), running.trials);
+    soak::Outages outages(table);
+    std::vector<model::TrialPlan> reported;
+    for (const soak::Distinct& one : outages.All(target.catalogue, table, model::Clock::kReal))
+      if (one.outage->state == soak::State::kConfirmed && !one.outage->is_note)
+        reported.push_back(model::PlanOf(*one.outage->seen.front()));
+    EXPECT_TRUE(running.confirmed == reported) << seed;
+    EXPECT_TRUE(Explore(target, {.budget_ns = 1, .stored = running.trials}).confirmed == reported) << seed;
+  }
 }
 
 }  // namespace

@@ -144,7 +144,7 @@ class StoredBasis : public testing::Test {
     soak::Agenda agenda({{Writers(), events}}, {}, {});
     ASSERT_TRUE(agenda.Take(nullptr));
     agenda.Surveyed(Writers(), {}, {});
-    ASSERT_TRUE(log.Started(Writers(), {"not steady"}, 0, agenda, campaign));
+    ASSERT_TRUE(log.Started(Writers(), {.notes = {"not steady"}}, 0, agenda, campaign));
     for (int i = 0; i < made; ++i) {
       const Trial trial = TrialOf(Outcome::kRecovered, agenda.Take(nullptr).value_or(soak::Task{}).plan.trigger.event);
       agenda.Made(trial, {});
@@ -256,6 +256,18 @@ TEST_F(StoredBasis, RetriesCountOnlyForTheCampaignThatTheGateJudged) {
   EXPECT_EQ(store::ReadRetries(*campaign).value(), retries);
   ASSERT_TRUE(campaign->WriteTrial(TrialOf(Outcome::kStayed)));
   EXPECT_TRUE(store::ReadRetries(*campaign).value().empty());
+}
+
+TEST_F(StoredBasis, AGateKeepsAFailedControlWithTheHealthyOnes) {
+  const auto campaign = Open("one");
+  for (const Outcome outcome : {Outcome::kStayed, Outcome::kRecovered, Outcome::kRecovered}) {
+    Trial control = TrialOf(outcome, "");
+    control.role = model::TrialRole::kControl;
+    control.repeat = static_cast<int>(campaign->ReadTrials().value().size());
+    ASSERT_TRUE(campaign->WriteTrial(control));
+  }
+  ASSERT_TRUE(BeginAnew(Config(), {}, *campaign));
+  EXPECT_EQ(campaign->ReadTrials().value().size(), 3U);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "runner/profile.h"
-#include "soak/search/conclusions.h"
+#include "soak/findings/conclusions.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::campaign {

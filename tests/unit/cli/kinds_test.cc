@@ -19,10 +19,10 @@
 #include "report/json_parts.h"
 #include "report/trials.h"
 #include "runner/project.h"
+#include "soak/evidence/confirm.h"
+#include "soak/findings/conclusions.h"
 #include "soak/obstacles.h"
 #include "soak/search/agenda.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/confirm.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::cli {
@@ -101,7 +101,7 @@ class Cluster : public testing::Test {
     config_.root = scratch_.NewFolder(std::to_string(++campaigns_));
     campaign_ = store::Campaign::Open(config_.root, store::OpenMode::kWrite).value();
     EXPECT_TRUE(campaign_->WriteCatalogue(Code()));
-    const store::Sweep sweep{.setup = {"raft", {}}, .notes = notes_, .stalls = std::vector<model::Trigger>()};
+    const store::Sweep sweep{.setup = {"raft", {}}, .stalls = std::vector<model::Trigger>(), .obstacles = obstacles_};
     EXPECT_TRUE(store::WriteSweeps({&sweep, 1}, *campaign_));
     for (const config::SoakEvent& event : soak().events) EXPECT_TRUE(campaign_->WriteTrial(Made(event.name)));
     for (const Trial& trial : trials) EXPECT_TRUE(campaign_->WriteTrial(trial));
@@ -130,7 +130,7 @@ class Cluster : public testing::Test {
   int campaigns_ = 0;
   config::Config config_;
   std::unique_ptr<store::Campaign> campaign_;
-  std::vector<std::string> notes_;
+  model::Obstacles obstacles_;
   Now now_;
   gate::Baseline baseline_;
   gate::Judgement judgement_;
@@ -198,7 +198,7 @@ TEST_F(Unasked, AGuardMayNameItAndItsControlsKnowIt) {
   gate::Committed committed = ReadCommitted(config_, {}).value();
   committed.guards = {{.id = "c-1", .setup = {"raft", {}}, .trigger = {.event = "reset m2"}}};
   const model::TrialPlan wanted = gate::ScenariosOf(committed, {}).possible.at(0).plan;
-  const auto asked = soak::Ask(wanted.setup, wanted.trigger, soak::kGuardRule, [](const model::TrialPlan& plan) {
+  const auto asked = soak::Ask(wanted.setup, wanted.trigger, soak::GuardRule(), [](const model::TrialPlan& plan) {
     EXPECT_EQ(plan.trigger.IsNothing() ? plan.control_of : plan.trigger.event, "reset m2");
     Trial trial = plan.trigger.IsNothing() ? Made("") : Stayed("reset m2");
     trial.role = plan.role;
@@ -221,7 +221,7 @@ TEST_F(Cluster, OnlyAnAutomaticEventMayLackAnEffect) {
 }
 
 TEST_F(Cluster, ANamedStressThatTheKernelRefusesIsAGap) {
-  const model::Basis refused{.soaks = {{.setup = {"raft", {}}, .notes = {soak::NoRelayNote("no seccomp")}}}};
+  const model::Basis refused{.soaks = {{.setup = {"raft", {}}, .obstacles = {.no_relay = "no seccomp"}}}};
   soak().conditions = {"cost", "delay"};
   EXPECT_TRUE(StressGaps(config_, refused).empty());
   soak().names_conditions = true;
@@ -231,7 +231,7 @@ TEST_F(Cluster, ANamedStressThatTheKernelRefusesIsAGap) {
 }
 
 TEST_F(Unasked, AStressCountsAsSoonAsTheFileNamesIt) {
-  notes_ = {soak::UnseenNote("m1", "it is static")};
+  obstacles_.unseen["m1"] = "it is static";
   soak().conditions = {"bandwidth", "relayed_disk"};
   for (const Activity activity : {Activity::kBandwidth, Activity::kWrite})
     for (const bool named : {false, true}) {
@@ -310,7 +310,7 @@ TEST_F(Cluster, AServerDoesNotGetTheProgramOfAnotherSoak) {
 
 TEST(Guard, EndsWhenSystemsStayDownAfterOneSlowRecovery) {
   int made = 0;
-  const auto asked = soak::Ask({"raft", {}}, {.event = "e"}, soak::kGuardRule, [&](const model::TrialPlan& plan) {
+  const auto asked = soak::Ask({"raft", {}}, {.event = "e"}, soak::GuardRule(), [&](const model::TrialPlan& plan) {
     Trial trial = plan.trigger.IsNothing() || made++ == 0 ? Made(plan.trigger.event) : Stayed("e");
     trial.role = plan.role;
     trial.recovery_ns = trial.watched_ns = 1'000'000'000;

@@ -41,5 +41,17 @@ TEST_F(RecoveryTest, ABoundThatCannotBeMeasuredIsRefused) {
   }
 }
 
+TEST_F(RecoveryTest, TheHorizonIsADurationThatOutlastsTheLongestTimeOut) {
+  EXPECT_EQ(With("longest_timeout: 10s, horizon: 2m").value().soaks[0].horizon_ns, 120'000'000'000);
+  for (const auto& [keys, words] : {std::pair("horizon: 45", "expected a duration"),
+                                    {"horizon: 0s", "above 0"},
+                                    {"horizon: 2h", "up to 1h"},
+                                    {"longest_timeout: 2m, horizon: 1m", "shorter than longest_timeout"}}) {
+    const auto config = With(keys);
+    ASSERT_FALSE(config) << keys;
+    EXPECT_TRUE(config.error().message.contains(words)) << config.error().message;
+  }
+}
+
 }  // namespace
 }  // namespace csnake::config

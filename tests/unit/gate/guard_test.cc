@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "gate/scenarios.h"
+
 namespace csnake::gate {
 namespace {
 
@@ -47,13 +49,14 @@ TEST(Guard, SaysWhetherATrialHadTheLoadOfTheOutage) {
   model::Confirmation outage = Outage(code);
   outage.course = with_health({480, 0, 500, 490, 3, 0}, 4);  // One look that saw nothing, and what came of the trigger.
   const Guard guard = GuardOf(code, outage, "c-aa", "s");
+  const auto had_its_load = [](const Guard& one, const model::Trial& trial) { return WhyTooMild(one, trial).empty(); };
   EXPECT_EQ(guard.health, 490);
   EXPECT_EQ(GuardFromText(ToText(guard), "g.yml")->health, 490);
-  EXPECT_TRUE(HadItsLoad(guard, {.setup = {}, .trigger = {}, .course = with_health({430, 420, 0}, 2)}));
-  EXPECT_FALSE(HadItsLoad(guard, {.setup = {}, .trigger = {}, .course = with_health({300, 310, 900}, 2)}));
-  EXPECT_FALSE(HadItsLoad(guard, {.setup = {}, .trigger = {}, .course = {}}));
-  EXPECT_TRUE(HadItsLoad(GuardOf(code, Outage(code), "c-aa", "s"),
-                         {.setup = {}, .trigger = {}, .course = {}}));  // The soak has no sign of health.
+  EXPECT_TRUE(had_its_load(guard, {.setup = {}, .trigger = {}, .course = with_health({430, 420, 0}, 2)}));
+  EXPECT_FALSE(had_its_load(guard, {.setup = {}, .trigger = {}, .course = with_health({300, 310, 900}, 2)}));
+  EXPECT_FALSE(had_its_load(guard, {.setup = {}, .trigger = {}, .course = {}}));
+  EXPECT_TRUE(had_its_load(GuardOf(code, Outage(code), "c-aa", "s"),
+                           {.setup = {}, .trigger = {}, .course = {}}));  // The soak has no sign of health.
   outage.course.rates.front().usual_high = 400;
   EXPECT_EQ(GuardOf(code, outage, "c-aa", "s").health, 400) << "more than that was a backlog, not its load";
 }
@@ -121,6 +124,27 @@ TEST(Guard, SaysWhatIsWrongAndWhere) {
     const auto guard = GuardFromText(text, "g.yml");
     ASSERT_FALSE(guard) << text;
     EXPECT_TRUE(guard.error().message.starts_with("g.yml:")) << guard.error().message;
+  }
+}
+
+TEST(Guard, ARecoveryWithHardlyAnyOfItsStressProvesNothing) {
+  const Guard guard{.slowed = Place(), .stress = 0.8};
+  const auto why = [&](double stress) {
+    model::Trial trial{.setup = {}, .trigger = {}, .window = {.horizon_ns = 1}};
+    trial.stress = stress;
+    return WhyTooMild(guard, trial);
+  };
+  EXPECT_EQ(why(0.3), "");
+  EXPECT_TRUE(why(0.01).contains("hardly applied")) << why(0.01);
+}
+
+TEST(Guard, WhoseEventWasRenamedIsAGap) {
+  const Guard guard{.id = "c-aa", .setup = {"writers", {}}, .trigger = {.event = "restart"}};
+  for (const std::string event : {"restart", "reboot"}) {
+    Judgement judgement;
+    const auto due = DueGuards({.guards = {guard}, .soaks = {{guard.setup, {event}}}}, {}, {}, {}, {}, judgement);
+    EXPECT_EQ(due.size(), event == "restart" ? 1U : 0U);
+    EXPECT_EQ(judgement.gaps.size(), 1 - due.size());
   }
 }
 

@@ -143,5 +143,17 @@ TEST(Verdict, JsonSaysTheSame) {
   EXPECT_EQ(json["findings"][1]["status"], "new");
 }
 
+TEST(Verdict, AFalsePositiveCoversNoTotalCollapse) {
+  Story before = kStorm;
+  before.only_signs = true;
+  before.health = 0.2;
+  const Known known{{{before}}, {{.id = before.id, .state = State::kFalsePositive, .reason = "it warms up"}}};
+  for (const double health : {0.2, 0.0}) {
+    Story now = before;
+    now.health = health;
+    EXPECT_EQ(JudgeAll(known, {now}).findings.at(0).fatal, health == 0);
+  }
+}
+
 }  // namespace
 }  // namespace csnake::gate

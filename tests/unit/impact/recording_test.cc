@@ -328,5 +328,11 @@ TEST_F(RecordingTest, ShardsWithOtherScriptsAreNotMerged) {
   EXPECT_EQ(MergeInputs(*campaign_, *all).value(), "first.sh");
 }
 
+TEST_F(RecordingTest, TrialsDoNotOutlastAnotherHorizon) {
+  Read(User::kSoaks, {});
+  config_.soaks[0].horizon_ns = 1;
+  EXPECT_TRUE(Refusal().contains("soak load")) << Refusal();
+}
+
 }  // namespace
 }  // namespace csnake::impact

@@ -6,9 +6,9 @@
 #include <map>
 
 #include "simulated_system.h"
+#include "soak/evidence/confirm.h"
+#include "soak/findings/conclusions.h"
 #include "soak/judge/judge.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/confirm.h"
 
 namespace csnake::soak {
 namespace {
@@ -45,12 +45,15 @@ TEST(Control, ACommandThatDoesNothingIsNotConfirmed) {
 }
 
 TEST(Control, IsWatchedAsLongAsTheTrialsOfAFindingAGateOrAGuard) {
-  for (const Rule& rule : {Rule{}, Rule{.stays = 1, .controls = 1, .luck = 1}}) {
+  for (const Rule& rule : {Rule{}, Rule{.stays = 1, .controls = 1, .is_backed = true}}) {
     Simulation simulation(kTipsByItself);
     std::map<TrialRole, int64_t> watched_ns;
     const auto asked = Ask(Simulation::Setup(), Command(), rule, [&](const model::TrialPlan& plan) {
       const model::Trial trial = Judge(simulation.recorder().Record(plan).value());
-      watched_ns[plan.role] = trial.watched_ns;
+      // A control that has failed ends before its horizon.
+      watched_ns[plan.role] = std::max(watched_ns[plan.role], plan.role == TrialRole::kControl
+                                                                  ? trial.window.horizon_ns + plan.trigger.length_ns
+                                                                  : trial.watched_ns);
       return trial;
     });
     EXPECT_EQ(asked.value().answer, Answer::kUnclear);

@@ -34,30 +34,36 @@ TEST(Agenda, ATimeOutOfAMinuteIsOutlastedLateInRealTime) {
   EXPECT_THAT(lengths, ElementsAre(kStallNs[0], kStallNs[2], kStallNs[1], 96 * kSecond));
 }
 
-// The first trial has stayed down after this stall, and the others have recovered from the usual ones.
-std::vector<Trial> StayedAfter(double seconds) {
+// The first trial has stayed down after this stall, and the others have recovered from the usual ones. Errors in good
+// health have had their first control.
+std::vector<Trial> StayedAfter(double seconds, bool is_healthy = false) {
   const model::Trigger stall = Simulation::Stall(seconds);
   std::vector<Trial> stored = {
       {.setup = {}, .trigger = stall, .outcome = model::Outcome::kStayed, .persists = {kServe}}};
+  stored.front().health = {100, is_healthy ? 100.0 : 0, is_healthy};
+  if (is_healthy)
+    stored.push_back({.setup = {},
+                      .trigger = {.length_ns = 10 * kSecond},
+                      .outcome = model::Outcome::kRecovered,
+                      .role = TrialRole::kControl});
   for (const int64_t length_ns : kStallNs)
     stored.push_back({.setup = {}, .trigger = WithLength(stall, length_ns), .outcome = model::Outcome::kRecovered});
   return stored;
 }
 
-TEST(Agenda, AConfirmationOfTwentyMinutesWaitsForABudgetThatItFits) {
+TEST(Agenda, AConfirmationOfSeveralMinutesWaitsForABudgetThatItFits) {
   Agenda agenda({{.setup = {}}}, StayedAfter(96), {});
   ASSERT_TRUE(agenda.Take(nullptr));
   agenda.Surveyed({}, {}, {});
-  EXPECT_FALSE(agenda.Take(nullptr, 600 * kSecond));
-  EXPECT_EQ(agenda.LeftInAll().as_configured, 5U) << "two repeats beside three controls";
+  EXPECT_FALSE(agenda.Take(nullptr, 200 * kSecond));
+  EXPECT_EQ(agenda.LeftInAll().as_configured, 6U) << "three repeats beside three controls";
   EXPECT_EQ(agenda.Take(nullptr, 1500 * kSecond).value_or(Task()).plan.trigger, Simulation::Stall(96));
 }
 
-TEST(Agenda, ErrorsInGoodHealthGetHoursOfRealTimeOnlyIfTheBudgetReachesAVerdict) {
+TEST(Agenda, ErrorsInGoodHealthGetRealTimeOnlyIfTheBudgetReachesAVerdict) {
   const std::vector<std::string> conditions = {"cost"};
   const auto begins = [&](int64_t minutes, bool is_healthy, const SweepOptions& options) {
-    std::vector<Trial> stored = StayedAfter(96);
-    stored.front().health = {100, is_healthy ? 100.0 : 0, is_healthy};
+    std::vector<Trial> stored = StayedAfter(96, is_healthy);
     Agenda agenda({{.setup = {}, .conditions = conditions}}, stored, options);
     EXPECT_TRUE(agenda.Take(nullptr));
     agenda.Surveyed({}, {}, {});
@@ -66,17 +72,16 @@ TEST(Agenda, ErrorsInGoodHealthGetHoursOfRealTimeOnlyIfTheBudgetReachesAVerdict)
     EXPECT_EQ(has_begun, budget_ns >= agenda.BudgetToConfirmNs());
     return has_begun;
   };
-  EXPECT_FALSE(begins(100, true, {}));
-  EXPECT_TRUE(begins(130, true, {}));
-  EXPECT_TRUE(begins(25, false, {}));
-  EXPECT_TRUE(begins(25, true, {.required_first = true}));
+  EXPECT_FALSE(begins(25, true, {}));
+  EXPECT_TRUE(begins(30, true, {}));
+  EXPECT_TRUE(begins(5, false, {}));
+  EXPECT_TRUE(begins(5, true, {.required_first = true}));
 }
 
 TEST(Agenda, ErrorsInGoodHealthWaitTheirTurnExceptInAGate) {
   const std::vector<std::string> conditions = {"rate"};
   const auto roles = [&](bool is_healthy, const SweepOptions& options) {
-    std::vector<Trial> stored = StayedAfter(24);
-    stored.front().health = {100, is_healthy ? 100.0 : 0, is_healthy};
+    std::vector<Trial> stored = StayedAfter(24, is_healthy);
     Agenda agenda({{.setup = {}, .conditions = conditions, .rate = 100}}, stored, options);
     EXPECT_TRUE(agenda.Take(nullptr));
     agenda.Surveyed({}, {.clock = model::Clock::kSimulated}, {});

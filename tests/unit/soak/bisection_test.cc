@@ -1,4 +1,4 @@
-#include "soak/search/bisection.h"
+#include "soak/axes/bisection.h"
 
 #include <gtest/gtest.h>
 

@@ -7,9 +7,10 @@
 
 #include "model/activity.h"
 #include "model/log_lines.h"
+#include "soak/axes/axis.h"
+#include "soak/findings/outages.h"
+#include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
-#include "soak/search/outages.h"
-#include "soak/search/shrink.h"
 
 namespace csnake::soak {
 namespace {
@@ -20,6 +21,7 @@ using model::Trial;
 using model::TrialRole;
 
 constexpr int64_t kCostNs = 8 * kMillisecond;
+constexpr int64_t kWatchedNs = 120 * kSecond;
 
 using RecoverySeconds = std::function<double(double cost_ms)>;
 
@@ -33,11 +35,11 @@ State Followed(const model::Condition& condition, const model::Trigger& trigger,
   const auto make = [&](const model::TrialPlan& plan) {
     Trial& trial = trials.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .repeat = plan.repeat});
     const double length_s = plan.trigger.IsNothing() ? 0 : recovery_s(1e-6 * double(plan.setup.condition.cost_ns));
-    const bool stays = length_s * kSecond > kLongWatchNs;
+    const bool stays = length_s * kSecond > kWatchedNs;
     trial.role = plan.role;
     trial.clock = plan.clock;
     trial.made_ns = std::ssize(trials);
-    trial.watched_ns = kLongWatchNs;
+    trial.watched_ns = kWatchedNs;
     trial.outcome = stays ? Outcome::kStayed : Outcome::kRecovered;
     trial.recovery_ns = stays ? 0 : static_cast<int64_t>(length_s * kSecond);
     trial.health = {100, stays ? 0.0 : 100.0, !stays};
@@ -78,7 +80,7 @@ State AfterStall(model::Bound bound, const RecoverySeconds& recovery_s) {
 
 TEST(CatchingUp, ALoopThatBearsAnyCostMayHaveAnyBacklogAfterAStall) {
   const auto in_proportion = [](double cost_ms) { return 20 * cost_ms; };
-  EXPECT_EQ(AfterStall(model::Bound::kNone, in_proportion), State::kRefuted);
+  EXPECT_EQ(AfterStall(model::Bound::kNone, in_proportion), State::kUnclear);
   EXPECT_EQ(AfterStall(model::Bound::kSystem, in_proportion), State::kConfirmed);
   EXPECT_EQ(AfterStall(model::Bound::kNone, [](double cost_ms) { return cost_ms < 5 ? 1 : 1e9; }), State::kConfirmed);
 }
@@ -95,20 +97,20 @@ TEST(CatchingUp, ARecoveryThatIsQuickBelowSomeCostAndEndlessAboveIsAnOutage) {
 
 TEST(CatchingUp, FarBeyondItsEdgeAnOutageIsToldByALowerCost) {
   EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return cost_ms < 1.5 ? 20 * cost_ms : 1e9; }), State::kConfirmed);
-  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 100 * cost_ms; }), State::kRefuted);
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 100 * cost_ms; }), State::kUnclear);
 }
 
 TEST(CatchingUp, WorkThatTakesAsLongAsTheWatchAnywayIsNone) {
-  EXPECT_EQ(AfterRestart(16'000, [](double cost_ms) { return cost_ms < 5 ? 0 : 16 * cost_ms; }), State::kRefuted);
+  EXPECT_EQ(AfterRestart(16'000, [](double cost_ms) { return cost_ms < 5 ? 0 : 16 * cost_ms; }), State::kUnclear);
 }
 
 // A stop that the cost makes too slow ends in a crash recovery, which has far more to do.
 TEST(CatchingUp, ARecoveryThatGrowsInProportionToTheCostIsNone) {
-  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }), State::kRefuted);
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }), State::kUnclear);
 }
 
 TEST(CatchingUp, ARecoveryCountsWithItsLengthThoughHarmlessFailuresFollowIt) {
-  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }, true), State::kRefuted);
+  EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return 20 * cost_ms; }, true), State::kUnclear);
   EXPECT_EQ(AfterRestart(100, [](double cost_ms) { return cost_ms < 5 ? cost_ms : 1e9; }, true), State::kConfirmed);
 }
 
@@ -119,30 +121,36 @@ TEST(CatchingUp, SuchARecoveryAlsoTellsHowLongOneWithMoreDataTakes) {
     less.health = {100, is_back ? 100.0 : 0.0, is_back};
     less.back_ns = 50 * kSecond;
     less.failures = less.persists = {model::FaultOf(Activity::kConnect, "db")};
+    Trial more{.setup = {}, .trigger = less.trigger, .outcome = Outcome::kStayed};
+    more.setup.condition.scales = {{"rows", 400}};
+    more.role = TrialRole::kLongWatch;
+    more.health = {100, 0, false};
     Table table;
     table.Add(&less);
-    return CatchUpNs(table, {.scales = {{"rows", 400}}}, less.trigger);
+    table.Add(&more);
+    return StressAxis(table, {{.scales = {{"rows", 400}}}, less.trigger})->BacklogNs().value_or(0);
   };
   EXPECT_EQ(with_four_times_the_data(true), 200 * kSecond);
   EXPECT_EQ(with_four_times_the_data(false), 0);
 }
 
-TEST(CatchingUp, ALongWatchGoesOnWhenTheLastFailuresEndedARecovery) {
-  constexpr size_t kBefore = 20, kWatched = kLongWatchNs / kLookNs;
+TEST(CatchingUp, OneBurstOfFailuresAtTheEndOfARecoveryIsNoOutage) {
+  constexpr size_t kBefore = 20, kWatched = kWatchedNs / kLookNs;
   model::TrialRecord record{.plan = {.setup = {},
                                      .trigger = {.event = "join"},
                                      .role = TrialRole::kLongWatch,
                                      .clock = model::Clock::kSimulated},
                             .looks = std::vector<model::TrialLook>(kBefore + kWatched, {.length_ns = kLookNs}),
                             .trigger_begin = kBefore,
-                            .trigger_end = kBefore};
+                            .trigger_end = kBefore,
+                            .window = {kWatchedNs / 3, kWatchedNs, kWatchedNs}};
   auto& copied = record.series.emplace_back(model::FaultOf(Activity::kWrite, "db")).counts;
   copied.resize(kBefore);
   copied.resize(record.looks.size(), 100);
   auto& counts = record.series.emplace_back(model::FaultOf(Activity::kConnect, "db")).counts;
   counts.resize(record.looks.size());
   counts[kBefore + (kWatched * 2 / 3) - 5] = counts[kBefore + (kWatched * 2 / 3) + 5] = 1;
-  EXPECT_FALSE(Decide(record));
+  EXPECT_EQ(Decide(record).value_or(Verdict()).outcome, Outcome::kRecovered);
   counts.back() = 1;
   EXPECT_EQ(Decide(record).value_or(Verdict()).outcome, Outcome::kStayed);
 }

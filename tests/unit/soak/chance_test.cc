@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "model/activity.h"
+#include "soak/findings/conclusions.h"
 #include "soak/judge/judge.h"
 #include "soak/search/agenda.h"
-#include "soak/search/conclusions.h"
 
 namespace csnake::soak {
 namespace {
@@ -22,19 +22,23 @@ using Collapses = std::function<bool(const TrialPlan&)>;
 
 model::SoakSetup Desk() { return {"desk", {}}; }
 
-Trial Made(const TrialPlan& plan, bool collapses) {
+Trial Made(const TrialPlan& plan, bool collapses, int64_t timeout_ns = 0) {
   const int64_t length_ns = plan.trigger.length_ns;
-  const bool is_brief = plan.role == TrialRole::kConfirm && plan.clock == Clock::kReal;
+  const model::Window window = WindowOf(plan, length_ns, {timeout_ns});
+  const bool is_control = plan.role == TrialRole::kControl;
   return {.setup = plan.setup,
           .trigger = plan.trigger,
           .repeat = plan.repeat,
           .outcome = collapses ? model::Outcome::kStayed : model::Outcome::kRecovered,
-          .watched_ns = is_brief ? RoundsNs(length_ns) : FullWatchNs(length_ns),
+          .watched_ns = is_control  ? window.horizon_ns
+                        : collapses ? window.patience_ns
+                                    : window.calm_ns,
           .role = plan.role,
           .health = model::HealthChange{20, collapses ? 0.0 : 20.0, !collapses},
           .clock = plan.clock,
           .unavailable_ns = length_ns,
-          .hides_work = collapses};
+          .hides_work = collapses,
+          .window = window};
 }
 
 // The trials of a pull request's gate on one server without hooks.
@@ -50,7 +54,7 @@ std::vector<Trial> Gate(Clock clock, const Collapses& collapses, int64_t timeout
           Desk(), {.reached = {{{.fault = model::FaultOf(model::Activity::kConnect, "desk")}}}, .clock = clock}, {});
       continue;
     }
-    trials.push_back(Made(task->plan, collapses(task->plan)));
+    trials.push_back(Made(task->plan, collapses(task->plan), timeout_ns));
     trials.back().made_ns = std::ssize(trials);
     agenda.Made(trials.back(), {});
   }
@@ -75,18 +79,51 @@ TEST(Chance, RealTimeNeedsOnlyAFewRoundsOfTheShortestTrigger) {
   const auto trials = Gate(Clock::kSimulated, [](const TrialPlan& plan) { return Outlasts(plan, 30); });
   const model::Confirmation outage = Conclude({}, trials).confirmed.at(0);
   EXPECT_EQ(std::tuple(outage.trigger.length_ns, outage.with, outage.with_of, outage.without_of),
-            std::tuple(48 * kSecond, 5, 5, 4));
+            std::tuple(48 * kSecond, 6, 6, 4));
   EXPECT_EQ(outage.explanation, model::Explanation::kUnexplained);
   int64_t real_ns = 0;
   for (const Trial& trial : trials) real_ns += trial.clock == Clock::kReal ? LastedNs(trial) : 0;
   EXPECT_LT(real_ns, 600 * kSecond);
 }
 
-TEST(Chance, AnOutageThatBeginsAfterTheFewRoundsGetsTheLongWatchInRealTime) {
-  const auto trials = Gate(Clock::kSimulated, [](const TrialPlan& plan) {
-    return Outlasts(plan, 30) && (plan.clock == Clock::kSimulated || plan.role == TrialRole::kLongWatch);
-  });
-  EXPECT_EQ(Conclude({}, trials).confirmed.size(), 1U);
+TEST(Chance, AnOutageThatBeginsJustWithinTheLongestTimeOutIsConfirmedOnBothClocks) {
+  for (const Clock clock : {Clock::kReal, Clock::kSimulated}) {
+    const auto trials = Gate(clock, [](const TrialPlan& plan) {
+      return Outlasts(plan, 30) && WindowOf(plan, plan.trigger.length_ns, {}).calm_ns >= kUsualTimeoutNs;
+    });
+    EXPECT_EQ(Conclude({}, trials).confirmed.size(), 1U);
+  }
+}
+
+TEST(Chance, LookingAfterEveryTrialStaysWithinTheErrorRate) {
+  constexpr int kCampaigns = 1000, kTrials = 120;
+  std::seed_seq seed{1};
+  std::mt19937_64 random(seed);
+  for (const double share : {0.05, 0.25, 0.5, 0.8}) {
+    int confirmed = 0;
+    for (int campaign = 0; campaign < kCampaigns; ++campaign) {
+      Tally with, without;
+      while (with.of + without.of < kTrials && SequentialChance(with, without) > kErrorRate) {
+        Tally& next = with.of <= without.of ? with : without;
+        next = {next.down + (std::bernoulli_distribution(share)(random) ? 1 : 0), next.of + 1};
+      }
+      confirmed += SequentialChance(with, without) <= kErrorRate ? 1 : 0;
+    }
+    EXPECT_LE(confirmed, kErrorRate * kCampaigns) << share;
+  }
+  EXPECT_LE(SequentialChance({3, 3}, {0, 3}), kErrorRate);
+  EXPECT_GT(SequentialChance({2, 2}, {0, 3}), kErrorRate);
+}
+
+TEST(Chance, ARecoveryThatWasObservedForLessThanTheLongestTimeOutIsTriedAgain) {
+  const std::vector<config::SoakEvent> events = {{.name = "restart", .kind = "restart", .victims = {"desk"}}};
+  const Trial stored =
+      Made({.setup = Desk(), .trigger = {.event = "restart"}, .is_required = true}, false, 10 * kSecond);
+  for (const int64_t timeout_ns : {10 * kSecond, 30 * kSecond}) {
+    Table table(Desk(), {&stored, 1});
+    table.allowance.timeout_ns = timeout_ns;
+    EXPECT_EQ(RequiredOf({.events = events}, table).at(0).state == Required::State::kDone, timeout_ns == 10 * kSecond);
+  }
 }
 
 TEST(Chance, NoGateThatSawAnOutageOfEverySecondInstancePasses) {
@@ -116,7 +153,7 @@ TEST(Chance, OneCollapseNeedsTenRecoveriesAndIsNamed) {
 
 TEST(Chance, AGuardRecoversOnceInRealTimeAndThenInSimulatedTime) {
   std::vector<Clock> clocks;
-  const auto asked = Ask(Desk(), {.event = "restart"}, kGuardRule, [&](const TrialPlan& plan) {
+  const auto asked = Ask(Desk(), {.event = "restart"}, GuardRule(), [&](const TrialPlan& plan) {
     clocks.push_back(plan.clock);
     return Made(plan, false);
   });
@@ -127,7 +164,7 @@ TEST(Chance, AGuardRecoversOnceInRealTimeAndThenInSimulatedTime) {
 TEST(Chance, AGuardCountsEveryInstance) {
   const auto ask = [](int period) {
     int made = 0;
-    const Asked asked = Ask(Desk(), {.event = "restart"}, kGuardRule, [&](TrialPlan plan) {
+    const Asked asked = Ask(Desk(), {.event = "restart"}, GuardRule(), [&](TrialPlan plan) {
                           plan.clock = Clock::kReal;
                           return Made(plan, !plan.trigger.IsNothing() && period > 0 && made++ % period == 0);
                         }).value();

@@ -5,12 +5,12 @@
 #include <set>
 #include <vector>
 
+#include "soak/evidence/confirm.h"
 #include "soak/run/jobs.h"
 #include "soak/run/real_world.h"
 #include "soak/run/speed.h"
 #include "soak/run/system.h"
 #include "soak/search/agenda.h"
-#include "soak/search/confirm.h"
 #include "tests/unit/soak/simulated_system.h"
 
 namespace csnake::soak {
@@ -61,8 +61,9 @@ TEST(ClockChoice, AnOutageAsConfiguredIsRepeatedInRealTimeAtOnce) {
 
 TEST(ClockChoice, TrialsThatAreComparedHaveOneClock) {
   for (const Clock clock : {Clock::kReal, Clock::kSimulated}) {
-    const auto trials = Simulation({.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4})
-                            .Search({.conditions = {"cost"}, .options = {.clock = clock}, .budget_s = 2000});
+    const auto trials =
+        Simulation({.requests = 100, .served = 5000, .timeout_s = 0.5, .attempts = 4})
+            .Search({.conditions = {"cost"}, .options = {.clock = clock}, .budget_s = 2000, .longest_timeout_s = 10});
     EXPECT_GT(std::ranges::count(trials, TrialRole::kKnockOut, &Trial::role), 0);
     EXPECT_EQ(std::ranges::count(trials, clock, &Trial::clock), std::ssize(trials));
   }

@@ -9,9 +9,11 @@
 #include <string>
 
 #include "model/activity.h"
-#include "soak/judge/background.h"
-#include "soak/judge/convergence.h"
+#include "soak/evidence/background.h"
+#include "soak/evidence/compare.h"
 #include "soak/judge/judge.h"
+#include "soak/judge/service_level.h"
+#include "soak/judge/window.h"
 #include "soak/run/healthy.h"
 #include "soak/tuning.h"
 #include "store/convert.h"
@@ -42,7 +44,10 @@ class Cluster : public testing::Test {
   // Records until there is a verdict, as the recorder does.
   Trial Watch(const Life& life) {
     constexpr int kRestS = 6;
-    model::TrialRecord record{.plan = plan, .least_watch_ns = LeastWatchNs(plan, 0), .taken_away = taken_away};
+    model::TrialRecord record{.plan = plan,
+                              .taken_away = taken_away,
+                              .window = WindowOf(plan, plan.trigger.length_ns, {}, kSecond),
+                              .absent_share = taken_away.empty() ? 0 : 0.5};
     for (int since = -kRestS; since <= plan.trigger.length_ns / kSecond || !Decide(record); ++since) {
       if (since == 0) healthy.Add(record, {0, record.trigger_begin = record.looks.size()});
       if (since == plan.trigger.length_ns / kSecond) record.trigger_end = record.looks.size();
@@ -78,6 +83,7 @@ class Cluster : public testing::Test {
                          .unready = second.unready,
                          .headroom = {second.lag.transform([](double lag) { return 100 - lag; })}});
     record.looks.back().health = second.health;
+    record.looks.back().complaints = static_cast<uint32_t>(second.a[Activity::kLogLine] + second.b[Activity::kLogLine]);
     size_t next = 0;
     const auto count = [&](const model::Fault& fault, uint64_t times) {
       if (next == record.series.size()) record.series.push_back({fault});
@@ -93,7 +99,8 @@ class Cluster : public testing::Test {
           second.lag.value_or(101) > 100 ? kSecond / model::kSignalTickNs : 0);
   }
 
-  model::TrialPlan plan{.setup = {"cluster", {}}, .trigger = {.event = "event"}, .clock = Clock::kSimulated};
+  model::TrialPlan plan{
+      .setup = {"cluster", {}}, .trigger = {.event = "event"}, .clock = Clock::kSimulated, .is_required = true};
   std::string taken_away;
   Healthy healthy;
 };
@@ -195,7 +202,7 @@ TEST_F(Cluster, AKillJudgesTheSurvivors) {
   };
   EXPECT_EQ(outcome(120, 240), Outcome::kRecovered);
   EXPECT_EQ(outcome(60, 120), Outcome::kRecovered) << "its share is gone";
-  EXPECT_EQ(outcome(0, 0), Outcome::kRecovered) << "nobody else serves";
+  EXPECT_EQ(outcome(0, 0), Outcome::kStayed) << "nobody has taken over";
   EXPECT_EQ(outcome(0, 260), Outcome::kStayed);
 }
 

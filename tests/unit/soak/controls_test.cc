@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "simulated_system.h"
+#include "soak/follow/follow.h"
 #include "soak/judge/judge.h"
-#include "soak/search/follow.h"
 
 namespace csnake::soak {
 namespace {

@@ -6,10 +6,10 @@
 
 #include "model/cause.h"
 #include "simulated_system.h"
+#include "soak/findings/conclusions.h"
+#include "soak/findings/outages.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/outages.h"
 
 namespace csnake::soak {
 namespace {
@@ -182,7 +182,7 @@ TEST_F(Explained, ALineIsRepeatedMoreOftenWhereSystemsRecoverByChance) {
   ASSERT_THAT(Missing(), IsEmpty());
   for (const model::SiteId idle : {kTrimLimit, kLeaseEnded}) {
     KnockOut(idle, TrialRole::kKnockOut).outcome = Outcome::kNotMade;
-    trials_.back().note = kNotHeld;
+    trials_.back().caveat = model::Caveat::kIdleAblation;
   }
   EXPECT_EQ(Missing().at(0).knocked_out.at(0).site, kTimeout);
   EXPECT_EQ(Found().prevented_by.size(), 1U) << "it counts meanwhile";
@@ -217,8 +217,8 @@ class TwoTimeOuts : public Explained {
     const Table table(Simulation::Setup(), trials_);
     Outages outages(table);
     const Outage& outage = *outages.All(catalogue_, table, model::Clock::kReal).at(0).outage;
-    return KnockOuts(catalogue_, outage.series, table.WithControls(outage.condition, outage.trigger),
-                     {.amplifiers = std::move(amplifiers)}, model::Clock::kReal);
+    return Ablate(catalogue_, outage.series, table.WithControls(outage.condition, outage.trigger),
+                  {.amplifiers = std::move(amplifiers)}, model::Clock::kReal);
   }
 };
 
@@ -333,7 +333,7 @@ TEST_F(Explained, ACollapseInWhichItsLineNeverFiresIsAnother) {
   check.repeat = 0;
   check.outcome = Outcome::kNotMade;
   EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
-  check.note = kNotHeld;
+  check.caveat = model::Caveat::kIdleAblation;
   EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
 }
 
@@ -408,7 +408,7 @@ TEST_F(Explained, AKnockOutAfterAShortTriggerIsHeldUntilACollapseWouldShow) {
   model::TrialPlan plan = model::PlanOf(First(TrialRole::kKnockOut));
   plan.trigger.length_ns = kStallNs.back();
   const auto record = Simulation(kIdle).recorder().Record(plan).value();
-  EXPECT_GE(record.released.value_or(0), record.trigger_end + kFullWatchNs / kLookNs);
+  EXPECT_GE(record.released.value_or(0), record.trigger_end + kLeastDrainNs / kLookNs);
 }
 
 TEST_F(Explained, ABurstOfHealthIsNoCureWhileTheExtraWorkGoesOn) {

@@ -6,7 +6,7 @@
 #include <iterator>
 
 #include "simulated_system.h"
-#include "soak/search/conclusions.h"
+#include "soak/findings/conclusions.h"
 
 namespace csnake::soak {
 namespace {

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "simulated_system.h"
+#include "soak/evidence/confirm.h"
 #include "soak/tuning.h"
 #include "store/convert.h"
 
@@ -74,7 +75,7 @@ TEST(Judge, FailuresAloneShowAnOutageWhereNoHealthIsReported) {
 
 TEST(Judge, HealthThatCountsWastedWorkHidesNoStorm) {
   const Trial trial = After(0.6, {.attempts = 5, .counts_waste = true});
-  EXPECT_EQ(trial.outcome, Outcome::kStayed);
+  EXPECT_EQ(trial.outcome, Outcome::kSuspected) << trial.note;
   EXPECT_GT(trial.health.value_or(model::HealthChange{}).after, 800);
 }
 
@@ -114,17 +115,19 @@ TEST(Judge, RatesThatMovedAreAnotherStateAndNoOutage) {
   EXPECT_EQ(simulation.recorder().running(), nullptr) << "the next trial needs a system in the usual state";
 }
 
-TEST(Judge, AnOutageWithPausesAndFullHealthIsNoRecovery) {
+TEST(Judge, AStormWithPausesAndFullHealthIsASuspicion) {
   const Trial trial = After(2.2, {.storm_period_s = 4}, TrialRole::kConfirm);
-  EXPECT_EQ(trial.outcome, Outcome::kStayed);
+  EXPECT_EQ(trial.outcome, Outcome::kSuspected);
   EXPECT_THAT(trial.failures, ElementsAre(model::Fault{kSyncTimeout, Kind::kDetector, 1}));
   EXPECT_TRUE(trial.health.value_or(model::HealthChange{.back = false}).back);
 }
 
 TEST(Judge, AControlIsWatchedAsLongAsASystemThatStaysDown) {
-  const Trial control = Judge(Simulation({}).Record({.length_ns = 2 * kSecond}, TrialRole::kControl));
+  const Trial stayed = After(2, {.attempts = 5}, TrialRole::kLongWatch);
+  const Trial control = Judge(Simulation({}).Record({.length_ns = ControlNs(0, {&stayed})}, TrialRole::kControl));
   EXPECT_EQ(control.outcome, Outcome::kRecovered);
-  EXPECT_EQ(control.watched_ns, After(2, {.attempts = 5}, TrialRole::kLongWatch).watched_ns);
+  EXPECT_GE(LastedNs(control), LastedNs(stayed));
+  EXPECT_LT(LastedNs(control), LastedNs(stayed) * 11 / 10);
 }
 
 TEST(Judge, WhatWasNotMadeIsNoRecovery) {
@@ -170,7 +173,8 @@ TEST(Judge, AStoredRecordGivesTheSameTrialAndAnyBeginningOfItCanBeJudged) {
       series.counts.resize(record.looks.size());
       if (!series.time_us.empty()) series.time_us.resize(record.looks.size());
     }
-    EXPECT_EQ(Judge(record).outcome, Outcome::kUndecided);
+    const Trial trial = Judge(record);
+    EXPECT_EQ(trial.outcome, trial.watched_ns < record.window.patience_ns ? Outcome::kUndecided : Outcome::kStayed);
   }
 }
 

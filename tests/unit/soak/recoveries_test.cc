@@ -7,11 +7,12 @@
 
 #include "model/activity.h"
 #include "model/peers.h"
+#include "soak/axes/axis.h"
+#include "soak/findings/outages.h"
+#include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
 #include "soak/run/jobs.h"
 #include "soak/search/costs.h"
-#include "soak/search/outages.h"
-#include "soak/search/shrink.h"
 #include "soak/stored.h"
 
 namespace csnake::soak {
@@ -111,9 +112,11 @@ TEST_F(Recoveries, OneThatCrashesAServerIsToldAndTriedNextWithLessStress) {
 TEST_F(Recoveries, OnlyAGuardWatchesForTwelveLengths) {
   model::TrialPlan plan = Sorted().front().plan;
   plan.role = TrialRole::kLongWatch;
-  EXPECT_EQ(FullWatchNs(PaceNs(plan, 0)), 8 * First().recovery_ns);
+  plan.clock = model::Clock::kReal;
+  const Allowance allowance{.timeout_ns = kSecond};
+  EXPECT_EQ(WindowOf(plan, 0, allowance).patience_ns, 8 * First().recovery_ns);
   plan.role = TrialRole::kConfirm;
-  EXPECT_EQ(FullWatchNs(PaceNs(plan, 0)), 12 * First().recovery_ns);
+  EXPECT_EQ(WindowOf(plan, 0, allowance).patience_ns, 12 * First().recovery_ns);
 }
 
 TEST_F(Recoveries, SeveralDevicesAreSlowedAtOnceAndThenAlone) {
@@ -141,7 +144,9 @@ TEST_F(Recoveries, SeveralDevicesAreSlowedAtOnceAndThenAlone) {
 TEST_F(Recoveries, TheirSizeIsMeasuredWhateverTimeAGuardAllows) {
   model::Condition guarded = First();
   guarded.recovery_ns *= 10;
-  EXPECT_EQ(LevelsOf(table_, guarded, {.event = "restart b"}).value().vulnerability.iterations, 9600);
+  EXPECT_EQ(
+      StressAxis(table_, {guarded, {.event = "restart b"}})->Measured().value_or(model::Vulnerability()).iterations,
+      9600);
 }
 
 TEST_F(Recoveries, TheSeedDecidesTheScore) {
@@ -164,8 +169,8 @@ TrialRole RoleAfter(int64_t settled_s) {
   return ConfirmOnBothClocks(longer.setup, pause, {&shorter, &longer}, {}, model::Clock::kReal).missing.front().role;
 }
 
-TEST(RealTime, OnlyASystemThatCatchesUpSoonIsSparedTheLongWatch) {
-  EXPECT_EQ(RoleAfter(35), TrialRole::kConfirm);
+TEST(RealTime, ARepeatHasAFullWindowHoweverSoonAShorterPauseHasSettled) {
+  EXPECT_EQ(RoleAfter(35), TrialRole::kLongWatch);
   EXPECT_EQ(RoleAfter(100), TrialRole::kLongWatch);
 }
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "simulated_system.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/outages.h"
+#include "soak/findings/conclusions.h"
+#include "soak/findings/outages.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

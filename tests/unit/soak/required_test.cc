@@ -28,6 +28,7 @@ Trigger Stall(const Fault& loop, int64_t length_ns = kFirstNs) { return {.fault 
 Trial TrialOf(const Trigger& trigger, Outcome outcome = Outcome::kRecovered) {
   Trial trial{.setup = Writers(), .trigger = trigger, .outcome = outcome};
   if (outcome != Outcome::kStayed) return trial;
+  trial.health = {100, 0, false};
   trial.failures = {kTimeout};
   trial.persists = {kTimeout, kServe};
   return trial;
@@ -135,9 +136,9 @@ TEST(Required, ANewOutageIsConfirmedFirstAndAKnownOneLast) {
 TEST(Required, EnoughTimeCoversEachOpenTrialAndEachConfirmation) {
   const std::vector<Required> required = RequiredOf({.stalls = {Stall(kServe), Stall(kFlush)}}, Table(Writers()));
   const int64_t alone_ns = EnoughNs(required, {}, kSecond, 1);
-  EXPECT_GT(alone_ns, 2 * ExpectedNs({Writers(), Stall(kServe)}));
+  EXPECT_GT(alone_ns, 2 * ExpectedNs({Writers(), Stall(kServe)}, {}));
   EXPECT_GT(EnoughNs(required, std::vector{TrialOf(Stall(kServe), Outcome::kStayed)}, kSecond, 1),
-            alone_ns + kFullWatchTriggers * kFirstNs * 2 * kFresh);
+            alone_ns + kDrainTriggers * kFirstNs * 2 * kFresh);
 }
 
 }  // namespace

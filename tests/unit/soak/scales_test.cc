@@ -1,6 +1,4 @@
 // More data and more clients, in a simulated system that is safe as it is configured.
-#include "soak/search/scales.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -13,7 +11,8 @@
 #include "report/survival.h"
 #include "report/trials.h"
 #include "simulated_system.h"
-#include "soak/search/conclusions.h"
+#include "soak/findings/conclusions.h"
+#include "soak/search/loads.h"
 #include "soak/survival.h"
 #include "soak/tuning.h"
 
@@ -34,7 +33,8 @@ std::string TableText(const std::vector<Trial>& trials, const std::string& scale
                       const std::string& condition = "scales") {
   const std::vector<config::Soak> soaks = {
       {.name = "shop", .run = {}, .conditions = {condition}, .scales = {{scale, today}}}};
-  return report::SurvivalText(SimulatedCatalogue(), SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {}));
+  return report::SurvivalText(SimulatedCatalogue(), SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {},
+                                                               Conclude(SimulatedCatalogue(), trials).suspicions));
 }
 
 TEST(Scales, ACopyThatOutlastsItsTimeOutIsFoundWithTheSizeFromWhichItDoes) {

@@ -8,10 +8,10 @@
 #include <random>
 
 #include "simulated_system.h"
+#include "soak/findings/conclusions.h"
+#include "soak/findings/outages.h"
 #include "soak/judge/judge.h"
 #include "soak/search/agenda.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/outages.h"
 
 namespace csnake::soak {
 namespace {
@@ -153,6 +153,7 @@ Trial TrialOf(const TrialPlan& plan, Outcome outcome, const std::vector<Fault>& 
   Trial trial{.setup = plan.setup, .trigger = plan.trigger, .repeat = plan.repeat, .outcome = outcome};
   trial.role = plan.role;
   trial.knocked_out = plan.knocked_out;
+  trial.window = WindowOf(plan, plan.trigger.length_ns, {});
   trial.health = {100, outcome == Outcome::kStayed ? 0.0 : 100.0, outcome != Outcome::kStayed};
   if (outcome != Outcome::kStayed) return trial;
   trial.rose = trial.persists = trial.failures = failures;
@@ -179,20 +180,20 @@ Asked Answered(const Rule& rule, const std::string& with, const std::string& wit
 }
 
 TEST(Confirm, AsksForWhatItsRuleNeedsAndNoMore) {
-  const Rule gate{.stays = 1, .controls = 1, .luck = 1, .has_collapsed = true};
+  const Rule gate{.stays = 1, .controls = 1, .is_backed = true, .has_collapsed = true};
   for (const auto& [rule, with, without, answer] : {std::tuple(Rule{}, "sss", "rrr", Answer::kConfirmed),
-                                                    {{}, "ssrs", "rrrr", Answer::kConfirmed},
+                                                    {{}, "ssrs", "rrrrrrrr", Answer::kConfirmed},
                                                     {{}, "suss", "rrr", Answer::kConfirmed},
                                                     {{}, "uu", "", Answer::kUnclear},
-                                                    {{}, "sss", "rsrrr", Answer::kConfirmed},
+                                                    {{}, "ssss", "rsrrrrrrr", Answer::kConfirmed},
                                                     {{}, "sss", "drd", Answer::kUnclear},
                                                     {{}, "d", "", Answer::kLost},
-                                                    {gate, "rrss", "r", Answer::kConfirmed},
+                                                    {gate, "rrss", "rr", Answer::kConfirmed},
                                                     {gate, "rrrrrrrrrr", "", Answer::kRefuted},
                                                     {gate, "ss", "s", Answer::kUnclear},
-                                                    {kGuardRule, "rr", "", Answer::kRefuted},
-                                                    {kGuardRule, "srs", "r", Answer::kConfirmed},
-                                                    {kGuardRule, "dd", "r", Answer::kConfirmed}}) {
+                                                    {GuardRule(), "rr", "", Answer::kRefuted},
+                                                    {GuardRule(), "srs", "r", Answer::kConfirmed},
+                                                    {GuardRule(), "dd", "r", Answer::kConfirmed}}) {
     int made = 0;
     EXPECT_EQ(Answered(rule, with, without, made).answer, answer) << with << " " << without;
     EXPECT_EQ(made, std::ssize(std::string(with) + without)) << with << " " << without;
@@ -237,12 +238,13 @@ TEST(LongWatch, ABackOffThatEndsIsASlowRecoveryHoweverLongItLasts) {
     }
 }
 
-TEST(LongWatch, TenSecondsOfHealthAtItsEndProlongItAndAMomentDoesNot) {
+TEST(LongWatch, AGoodSpellThatHasBegunByItsEndMayFinish) {
   auto record = Simulation({.attempts = 5}).Record(Simulation::Stall(12), TrialRole::kLongWatch);
+  EXPECT_TRUE(Decide(record));
   for (const size_t seconds : {4U, 12U}) {
     for (model::TrialLook& look : std::span(record.looks).last(seconds * kSecond / kLookNs))
       if (look.health) look.health = SimulatedOptions().requests;
-    EXPECT_EQ(Decide(record).has_value(), seconds == 4) << seconds;
+    EXPECT_FALSE(Decide(record)) << seconds;
   }
 }
 
@@ -270,12 +272,12 @@ TEST(LongWatch, FailuresThatLaterControlsShowToBeUsualGetNoRepeatInRealTime) {
   EXPECT_EQ(unconfirmed(5), 0U);
 }
 
-TEST(LongWatch, ItLastsTwoMinutesInSimulatedTimeAndSoDoesItsControl) {
+TEST(LongWatch, ItLastsToTheHorizonInSimulatedTimeAndSoDoesItsControl) {
   const auto trials = Simulation({.attempts = 5}).Search({.options = {.clock = model::Clock::kSimulated}});
   ASSERT_EQ(Found(trials).confirmed.size(), 1U);
   for (const TrialRole role : {TrialRole::kLongWatch, TrialRole::kControl})
     EXPECT_TRUE(std::ranges::any_of(
-        trials, [&](const Trial& trial) { return trial.role == role && trial.simulated_ns >= kLongWatchNs; }));
+        trials, [&](const Trial& trial) { return trial.role == role && trial.simulated_ns >= kHorizonNs; }));
 }
 
 TEST(LongWatch, OfTwoTrialsThatRanAtOnceTheFirstToEndKeepsIt) {
@@ -320,9 +322,10 @@ TEST_F(OneOddTrial, ARecoveryAsksForMoreEvidenceAndRefutesNothing) {
   Copy(recovered);
   EXPECT_THAT(Found(trials()).confirmed, IsEmpty());
   EXPECT_EQ(Missing().size(), 1U);
-  Copy(stayed);
+  for (int more = 0; more < 2 * kFresh && Found(trials()).confirmed.empty(); ++more)
+    Missing().at(0).role == TrialRole::kControl ? Copy(First(TrialRole::kControl)) : Copy(stayed);
   const model::Confirmation outage = Found(trials()).confirmed.at(0);
-  EXPECT_EQ(std::pair(outage.with, outage.with_of), std::pair(4, 5));
+  EXPECT_EQ(outage.with + 1, outage.with_of);
   Copy(recovered);
   EXPECT_EQ(Found(trials()).unconfirmed.size(), 1U);
 }
@@ -414,7 +417,7 @@ TEST(KnockOuts, EachTimeOutOfALoopIsNamedAndTheFirstLeadsWhicheverWasTriedFirst)
     std::deque<Trial> made;
     Trials trials;
     const auto search = [&] {
-      return KnockOuts(catalogue, {.stayed = {&stayed}}, trials, {.stitched = {hint}}, model::Clock::kReal);
+      return Ablate(catalogue, {.stayed = {&stayed}}, trials, {.stitched = {hint}}, model::Clock::kReal);
     };
     for (Search now = search(); !now.missing.empty() || !now.others.empty(); now = search()) {
       const TrialPlan& plan = (now.missing.empty() ? now.others : now.missing).front();

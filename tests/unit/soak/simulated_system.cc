@@ -317,6 +317,7 @@ std::vector<model::Trial> Simulation::Search(Asking asking) {
   std::vector<model::Trial> trials = std::move(asking.stored);
   Subject subject{Setup(), config_.soaks.front().events, {}, asking.conditions, options_.requests};
   subject.scales = asking.scales;
+  subject.longest_timeout_ns = config_.soaks.front().longest_timeout_ns = asking.longest_timeout_s * kSecond;
   Agenda agenda({subject}, trials, asking.options);
   while (const auto task = now_ns_ < end_ns ? agenda.Take(recorder_.running(), end_ns - now_ns_) : std::nullopt) {
     const model::SoakSetup& setup = task->plan.setup;

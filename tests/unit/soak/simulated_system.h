@@ -72,6 +72,7 @@ struct Asking {
   std::vector<model::Trial> stored = {};
   int64_t budget_s = 100'000;                  // Of virtual time.
   std::map<std::string, int64_t> scales = {};  // "rows" are its `copy_keys`, and "clients" its `requests`.
+  int64_t longest_timeout_s = 0;
 };
 inline constexpr int64_t kRowsMax = 1'000'000;  // With more it does not start.
 

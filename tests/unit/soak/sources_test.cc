@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "soak/judge/judge.h"
+#include "soak/judge/window.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -23,6 +24,7 @@ model::Trial TrialWith(const std::vector<size_t>& phases, double then, size_t fr
   model::TrialRecord record{.plan = {.setup = {}, .trigger = {.event = "restart"}},
                             .trigger_begin = kLooksAtRest,
                             .trigger_end = kLooksAtRest + 1};
+  record.window = WindowOf(record.plan, 0, {.timeout_ns = kQuietNs});
   for (size_t number = 0; number <= kLooksAtRest + 1 || !Decide(record); ++number) {
     model::TrialLook& look = record.looks.emplace_back(model::TrialLook{.length_ns = kLookNs});
     double sum = 0;

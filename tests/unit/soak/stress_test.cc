@@ -19,14 +19,16 @@ using model::FaultOf;
 using Names = std::vector<std::string>;
 
 // A restart moves 2 MiB over a link that otherwise has `usual` KiB a second, and as much from an idle disk.
-std::map<model::Fault, Wanted> WantedWith(const Names& conditions, const Names& notes = {}, double usual = 4) {
+std::map<model::Fault, Wanted> WantedWith(const Names& conditions, const model::Obstacles& obstacles = {},
+                                          double usual = 4) {
   model::Catalogue catalogue;
   model::AddServer("a", "db", catalogue);
   model::AddServer(model::kAllServers, "", catalogue);
   Subject subject{.setup = {"s", {}}};
   subject.conditions = conditions;
-  subject.survey = {
-      .reached = {{{.fault = FaultOf(Activity::kConnect, "a")}}}, .notes = notes, .clock = model::Clock::kSimulated};
+  subject.survey = {.reached = {{{.fault = FaultOf(Activity::kConnect, "a")}}},
+                    .clock = model::Clock::kSimulated,
+                    .obstacles = obstacles};
   model::Trial restart{
       .setup = subject.setup, .trigger = {.event = "restart a"}, .outcome = model::Outcome::kRecovered};
   restart.extra = {{FaultOf(Activity::kBandwidth, "a"), 2048, usual},
@@ -47,14 +49,14 @@ TEST(Stress, ALinkIsNarrowedForARecoveryAsFarAsItCarriesTheLoad) {
   EXPECT_EQ(wanted.at(link).plan.setup.condition.cost_ns, 47 * kMillisecond);
   EXPECT_EQ(WantedWith({"bandwidth"}, {}, 40).at(link).plan.setup.condition.recovery_ns, 26 * kSecond);
   EXPECT_TRUE(WantedWith({"bandwidth"}, {}, 400).empty());
-  EXPECT_TRUE(WantedWith({"bandwidth"}, {NoRelayNote("no")}).empty());
+  EXPECT_TRUE(WantedWith({"bandwidth"}, {.no_relay = "no"}).empty());
 }
 
 TEST(Stress, CostAloneAllowsNeitherAllServersNorARelayedDisk) {
   EXPECT_EQ(WantedWith({"cost"}).size(), 1U);
   EXPECT_EQ(WantedWith({"cost", "all_servers"}).size(), 2U);
-  EXPECT_EQ(WantedWith({"cost"}, {UnseenNote("a", "Go")}).size(), 0U);
-  EXPECT_EQ(WantedWith({"relayed_disk"}, {UnseenNote("a", "Go")}).size(), 1U);
+  EXPECT_EQ(WantedWith({"cost"}, {.unseen = {{"a", "Go"}}}).size(), 0U);
+  EXPECT_EQ(WantedWith({"relayed_disk"}, {.unseen = {{"a", "Go"}}}).size(), 1U);
 }
 
 TEST(Stress, ANewKindIsAskedForOnlyByItsName) {

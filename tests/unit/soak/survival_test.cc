@@ -34,7 +34,7 @@ model::Survival Of(const std::vector<Trial>& trials, const std::vector<store::Sw
                  {.name = "again", .kind = "restart", .victims = {"db"}, .of_server = true},
                  {.name = "lose", .kind = "kill", .victims = {"db"}, .of_server = true},
                  {.name = "backup", .run = {"backup"}}};
-  return SurvivalOf({&soak, 1}, {}, trials, {}, sweeps).at(0);
+  return SurvivalOf({&soak, 1}, {}, trials, {}, sweeps, {}).at(0);
 }
 
 std::string Text(const model::Survival& survival) { return report::SurvivalText({}, {&survival, 1}); }
@@ -71,7 +71,7 @@ TEST(Survival, ABisectionThatEndsInGoodHealthCountsAsItDoesForItsFinding) {
   shorter.failures = shorter.persists = {model::FaultOf(model::Activity::kConnect, "db")};
   shorter.back_ns = 26 * kSecond;
   EXPECT_THAT(Text(Of({collapse, shorter})), ContainsRegex("6.0 s, but NOT 16 s.*recovery from it +20 s"));
-  EXPECT_THAT(Text(Of({shorter})), HasSubstr("none, but NOT 6.0 s"));
+  EXPECT_THAT(Text(Of({shorter})), HasSubstr("6.0 s or more")) << "a suspicion is no outage until it is upheld";
   shorter.health = collapse.health;
   EXPECT_THAT(Text(Of({collapse, shorter})), HasSubstr("none, but NOT 6.0 s"));
 }
@@ -142,7 +142,7 @@ TEST(Survival, WhatWasNotTriedHasItsReason) {
   for (const char* part : {"slow syncs of db: no such call", "slow messages of db: the search has not",
                            "event backup: the search has not"})
     EXPECT_THAT(Text(Of(trials, {sweep})), HasSubstr(part));
-  sweep.notes = {UnseenNote("db", "it is linked statically")};
+  sweep.obstacles.unseen["db"] = "it is linked statically";
   EXPECT_THAT(Text(Of(trials, {sweep})), HasSubstr("slow messages of db: it is linked statically"));
   EXPECT_THAT(Text(Of(trials, {sweep})), HasSubstr("slow processors of db: the soak's `conditions`"));
 }

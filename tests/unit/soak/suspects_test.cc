@@ -1,5 +1,5 @@
 // Which answer of a timer is the suspect, where a healthy system never asks it.
-#include "soak/search/suspects.h"
+#include "soak/follow/suspects.h"
 
 #include <gtest/gtest.h>
 

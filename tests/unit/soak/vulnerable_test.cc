@@ -7,11 +7,12 @@
 #include <tuple>
 
 #include "simulated_system.h"
+#include "soak/axes/capacity.h"
+#include "soak/findings/conclusions.h"
+#include "soak/findings/outages.h"
 #include "soak/judge/judge.h"
 #include "soak/search/agenda.h"
-#include "soak/search/capacity.h"
-#include "soak/search/conclusions.h"
-#include "soak/search/outages.h"
+#include "soak/search/loads.h"
 #include "soak/stored.h"
 
 namespace csnake::soak {
@@ -79,7 +80,7 @@ TEST(VulnerableState, AControlThatIsOverloadedBeforeItsWatchBeginsIsUnhealthy) {
   const model::TrialPlan plan{
       {"shop", {}, {.slowed = kServe, .cost_ns = 6 * kMillisecond}}, {.length_ns = 60 * kSecond}, TrialRole::kControl};
   const Trial overloaded = Judge(Simulation(tips).recorder().Record(plan).value());
-  EXPECT_EQ(overloaded.watched_ns, 0);
+  EXPECT_LE(overloaded.watched_ns, kQuietNs);
   EXPECT_TRUE(IsUnhealthy(overloaded));
 }
 
@@ -137,7 +138,7 @@ TEST(VulnerableState, AKnockOutThatLeavesHealthLostEndsWhenABacklogWouldBeGone) 
   const Trial trial = Judge(Simulation(kIdle).recorder().Record(plan).value());
   EXPECT_EQ(trial.outcome, model::Outcome::kStayed);
   EXPECT_GT(trial.watched_ns, kStrainedWatchTriggers * plan.trigger.length_ns);
-  EXPECT_LT(trial.watched_ns, FullWatchNs(plan.trigger.length_ns));
+  EXPECT_LT(trial.watched_ns, DrainNs(plan.trigger.length_ns));
 }
 
 TEST(VulnerableState, RetriesAtTwoLayersAreKnockedOutTogether) {
@@ -187,8 +188,9 @@ TEST(VulnerableState, AChoreThatComesWithAgeIsNoFailureAndHidesNoLineToRepair) {
 TEST(VulnerableState, AnOutageInGoodHealthIsNoFindingUntilALineKeepsItGoing) {
   auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
   ASSERT_EQ(Found(trials).size(), 1U);
+  const Trial outage = *std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role);
   for (Trial& trial : trials)
-    if (trial.role == TrialRole::kKnockOut) trial.outcome = model::Outcome::kStayed;
+    if (trial.role == TrialRole::kKnockOut) trial.outcome = outage.outcome, trial.failures = outage.failures;
   EXPECT_THAT(Found(trials), IsEmpty());
   std::erase_if(trials, [](const Trial& trial) { return trial.role == TrialRole::kKnockOut; });
   EXPECT_THAT(Found(trials), IsEmpty());
@@ -199,7 +201,7 @@ TEST(VulnerableState, HealthUnderAKnockOutIsNoCureOfAnOutageInGoodHealth) {
   auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
   ASSERT_EQ(Found(trials).size(), 1U);
   for (Trial& trial : trials)
-    if (trial.role == TrialRole::kKnockOut) trial.note = kFellBack;
+    if (trial.role == TrialRole::kKnockOut) trial.caveat = model::Caveat::kFellBack;
   EXPECT_THAT(Found(trials), IsEmpty());
 }
 
@@ -209,11 +211,12 @@ TEST(VulnerableState, AStrayFailureThatTheOutageLacksHidesNoCure) {
   const auto found_if_left = [&](const std::vector<Fault>& left) {
     std::vector<Trial> trials = made;
     for (Trial& trial : trials)
-      if (trial.outcome == model::Outcome::kStayed) {
+      if (model::Persists(trial.outcome)) {
         trial.failures.insert(trial.failures.end(), {error(1), error(2), error(3)});
       } else if (trial.role == TrialRole::kKnockOut) {
-        trial.outcome = model::Outcome::kStayed;
+        trial.outcome = model::Outcome::kSuspected;
         trial.failures = left;
+        trial.persists = {{kSyncLoop, Kind::kDelay}};
       }
     return Found(trials);
   };
@@ -500,14 +503,14 @@ TEST(VulnerableState, ACollapseThatHasNearlyEndedInItsLongWatchIsNoFinding) {
 TEST(VulnerableState, AFailureThatCostsNeitherHealthNorWorkIsNoOutageUnderACost) {
   const model::TrialPlan plan{{"shop", {}, {.slowed = kServe, .cost_ns = 2 * kMillisecond}}, Simulation::Stall(6)};
   auto record = Simulation({.requests = 100, .served = 5000, .storm_period_s = 4}).recorder().Record(plan).value();
-  EXPECT_EQ(Judge(record).outcome, model::Outcome::kStayed) << "another loop does its work again";
+  EXPECT_EQ(Judge(record).outcome, model::Outcome::kSuspected) << "another loop does its work again";
   std::erase_if(record.series, [](const model::Series& one) { return one.fault.site == kSyncLoop; });
   EXPECT_EQ(Judge(record).outcome, model::Outcome::kRecovered);
   record.unfinished = "the command of its event has not ended";
   EXPECT_NE(Judge(record).outcome, model::Outcome::kRecovered);
   record.unfinished.clear();
   record.plan.setup.condition.cost_ns = 10 * kMillisecond;
-  EXPECT_EQ(Judge(record).outcome, model::Outcome::kStayed) << "the slowed loop has no time left";
+  EXPECT_EQ(Judge(record).outcome, model::Outcome::kSuspected) << "the slowed loop has no time left";
 }
 
 TEST(VulnerableState, ALoopWithoutExtraWorkIsAFindingOnlyWithALineToRepair) {
@@ -573,7 +576,8 @@ TEST(VulnerableState, AnInterruptedSearchGoesOnWithoutRepeatingATrial) {
 
 TEST(VulnerableState, TheAgendaFindsAPlantedCycleWithinItsBudget) {
   for (uint64_t seed = 1; seed <= 5; ++seed) {
-    const auto found = Found(Simulation(kIdle, seed).Search({.conditions = {"cost", "rate"}, .budget_s = 1200}));
+    const auto found = Found(
+        Simulation(kIdle, seed).Search({.conditions = {"cost", "rate"}, .budget_s = 1200, .longest_timeout_s = 10}));
     ASSERT_EQ(found.size(), 1U) << seed;
     EXPECT_EQ(found.front().setup.condition.slowed, kServe);
     EXPECT_EQ(found.front().prevented_by.at(0).fault.site, kTimeout);

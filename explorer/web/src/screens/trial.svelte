@@ -48,6 +48,8 @@
         <dd>{#each trial.knocked_out as fault, i (i)}<p><a href={href(`sites/${fault.site}`)}><Phrase phrase={capital(phraseOf(fault))} /></a> <span class="muted">{placeOf(fault)}</span> <code>{fault.text}</code></p>{/each}</dd>
       {/if}
       {#if trial.health && !isProbe(trial)}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it did not recover'}</dd>{/if}
+      {#if trial.slow}<dt>Slow recovery</dt><dd>It took longer than the longest time-out. Only a bound on the recovery fails it.</dd>{/if}
+      {#if trial.suspicion}<dt>Suspicion</dt><dd>The service is back, but work keeps failing. Controls and longer trials decide whether that is a finding.</dd>{/if}
       {#if trial.settled}<dt>Settled</dt><dd>Health has recovered, but other rates stay changed. That is no outage.</dd>{/if}
       {#if trial.void}<dt>Invalid</dt><dd>It says nothing about the system, so CSnake repeats it.</dd>{/if}
       {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}

@@ -25,7 +25,7 @@ export const verdicts: Record<Standing, string> = {
   confirmed: 'Confirmed', conditional: 'Conditional', plausible: 'Plausible', doubtful: 'Doubtful', damped: 'Dies out', recovers: 'Recovers', expected: 'Expected',
 };
 export const verdictMeanings: Record<Standing, string> = {
-  confirmed: 'a metastable failure: soak trials reproduced it, and the system did not recover',
+  confirmed: 'an outage: soak trials reproduced it, and the system did not recover',
   conditional: 'soak trials reproduced it with a higher rate, injected latency or a slower machine',
   plausible: 'tests showed each edge of its cycle; no soak trial has reproduced it yet',
   doubtful: 'an edge rests on a single run, or two edges were never seen one after the other',

@@ -1,0 +1,270 @@
+#include "soak/findings/conclusions.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <set>
+#include <tuple>
+
+#include "soak/evidence/peers.h"
+#include "soak/findings/outages.h"
+#include "soak/findings/work.h"
+#include "soak/follow/shrink.h"
+#include "soak/judge/signs.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Fault;
+using model::Trial;
+
+// Lines that each system with the trigger repeats, and those without it hardly write.
+std::vector<model::LogLine> LogOf(const Series& series) {
+  const auto mean = [](const Trials& trials, const std::string& text, bool in_all) {
+    double sum = 0;
+    for (const Trial* trial : trials) {
+      const auto line = std::ranges::find(trial->log, text, &model::LogLine::text);
+      if (line == trial->log.end() && in_all) return 0.0;
+      if (line != trial->log.end()) sum += line->per_second;
+    }
+    return sum / static_cast<double>(trials.size());
+  };
+  std::vector<model::LogLine> lines;
+  for (const model::LogLine& line : series.stayed.front()->log) {
+    const model::LogLine told{line.text, mean(series.stayed, line.text, true), mean(series.controls, line.text, false)};
+    if (told.per_second > kMoved * told.usual) lines.push_back(told);
+  }
+  return lines;
+}
+
+// What most controls show as well comes with time, not with the trigger.
+std::vector<Fault> PersistsOf(const model::Catalogue& catalogue, const Series& series) {
+  std::vector<Fault> persists = InMostOfAnyPeer(catalogue, series.stayed, &Trial::persists);
+  const bool earlier = series.stayed.front()->earlier;
+  for (const Trial* control : series.controls)
+    for (const Fault& fault : control->persists)
+      if (earlier || (!IsWork(fault) && HighestRate(series.stayed, fault) <= kLacks * HighestRate({control}, fault)))
+        std::erase(persists, fault);
+  return persists;
+}
+
+// The timeline is that of the trigger which the finding names, from the longest watch.
+void AddTipping(const Table& table, const Outage& found, model::Confirmation& outage) {
+  const Bisection lengths = ShrinkLength(table, found.scenario()).levels;
+  outage.rough = lengths.Next().has_value();
+  if (lengths.fails() > 0)
+    std::tie(outage.recovered_ns, outage.trigger.length_ns) = std::pair(lengths.holds(), lengths.fails());
+  const Trial* shown = nullptr;
+  for (const Trial* trial : found.seen)
+    if (trial->trigger == outage.trigger && (shown == nullptr || trial->watched_ns > shown->watched_ns)) shown = trial;
+  if (shown == nullptr) shown = found.series.stayed.front();
+  outage.course = shown->course;
+  // A used system may still have been making up for the trial before, so a fresh one tells what is usual.
+  const std::vector<model::RateLine>& fresh = found.series.stayed.front()->course.rates;
+  for (model::RateLine& rate : outage.course.rates)
+    if (const auto usual = std::ranges::find(fresh, rate.fault, &model::RateLine::fault); usual != fresh.end())
+      std::tie(rate.usual_low, rate.usual_high) = std::pair(usual->usual_low, usual->usual_high);
+  outage.health = found.series.stayed.front()->health;
+}
+
+// Releases that tried several triggers in one system counted only the repeats, and a stored finding keeps its numbers.
+// Their trials have no times, and their controls no work.
+bool IsOfUsedSystems(const Series& series) {
+  return !series.stayed.front()->unavailable_ns &&
+         std::ranges::none_of(series.controls.front()->extra, IsWork, &model::ExtraWork::fault);
+}
+
+int64_t WatchedNs(const Outage& found) {
+  int64_t longest_ns = 0;
+  for (const Trial* trial : found.seen) longest_ns = std::max(longest_ns, trial->watched_ns);
+  return longest_ns;
+}
+
+model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Table& table, const Distinct& one) {
+  const Outage& found = *one.outage;
+  const Series& series = found.series;
+  const Search& search = found.search;
+  const bool cascade = !search.prevented_by.empty() && search.prevented_by.front().keeps_firing;
+  model::Confirmation outage{.setup = series.stayed.front()->setup,
+                             .trigger = found.trigger,
+                             .with = series.triggered.down,
+                             .with_of = series.triggered.of,
+                             .without = series.untriggered.down,
+                             .without_of = series.untriggered.of,
+                             .persists = PersistsOf(catalogue, series),
+                             .others = {},
+                             .course = {},
+                             .log = LogOf(series),
+                             .explanation = cascade                  ? model::Explanation::kCascade
+                                            : search.missing.empty() ? model::Explanation::kUnexplained
+                                                                     : model::Explanation::kOpen,
+                             .knock_outs = search.trials,
+                             .earlier = series.stayed.front()->earlier && search.trials == 0,
+                             .clock = series.stayed.front()->clock,
+                             .unasked = found.seen.front()->unasked,
+                             .watched_ns = WatchedNs(found),
+                             .stress = series.stayed.front()->stress};
+  // The gate compares its triggers, and its work makes its id.
+  const auto has_no_say = [&](const Trial* trial) { return trial->unasked && !outage.unasked; };
+  if (IsOfUsedSystems(series)) {
+    outage.with = static_cast<int>(series.stayed.size());
+    outage.with_of = static_cast<int>(series.with.size());
+    outage.without_of = static_cast<int>(series.controls.size());
+  }
+  if (cascade) outage.prevented_by = one.lines;
+  // One that is a line too has both proofs.
+  if (!found.amplifiers.found.empty())
+    outage.amplifier = std::ranges::min(found.amplifiers.found, {}, [&](const model::Amplifier& amplifier) {
+      return std::ranges::find(outage.prevented_by, amplifier.fault, &model::Prevention::fault);
+    });
+  for (const Trial* other : one.others) {
+    const model::Condition& condition = other->setup.condition;
+    if (condition == found.condition && !has_no_say(other))
+      outage.others.push_back(other->trigger);
+    else if (!found.condition.IsNone() && condition.slowed && condition.slowed != found.condition.slowed &&
+             std::ranges::count(outage.other_conditions, condition.slowed, &model::Condition::slowed) == 0)
+      outage.other_conditions.push_back(condition);
+  }
+  // The nearest comes first. A loop that takes nanoseconds today will hardly ever take as long as its cost.
+  std::ranges::stable_sort(outage.other_conditions, std::greater(), [&](const model::Condition& condition) {
+    return StressAxis(table, {condition, found.trigger})->Measured().value_or(model::Vulnerability()).today /
+           static_cast<double>(std::max<int64_t>(1, condition.cost_ns));
+  });
+  outage.vulnerability = ShrinkStress(table, found.scenario()).vulnerability;
+  Trials cured = one.cured;
+  std::erase_if(cured, has_no_say);
+  AddRates(catalogue, series, cured, outage);
+  AddTipping(table, found, outage);
+  // Work that may only be hidden does not count here. Work at full health is known to start over (judge/suspicion.h).
+  outage.is_metastable = cascade || outage.earlier || !outage.work.empty() || !HasLostHealth(*series.stayed.front()) ||
+                         std::ranges::any_of(outage.failures, BeginsWork, &model::Rate::fault);
+  return outage;
+}
+
+void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Damage>& all) {
+  const Trial& first = *found.seen.front();
+  model::Damage damage{.setup = first.setup,
+                       .trigger = found.trigger,
+                       .why = found.why,
+                       .persists = first.persists,
+                       .prevented_by = found.search.prevented_by,
+                       .unasked = first.unasked,
+                       .watched_ns = WatchedNs(found)};
+  for (const Trial* trial : trials) {
+    if (trial->trigger != found.trigger || trial->role == model::TrialRole::kKnockOut) continue;
+    damage.with += static_cast<int>(std::ranges::count(found.seen, trial));
+    damage.with_of += trial->outcome == model::Outcome::kNotMade ? 0 : 1;
+  }
+  all.push_back(std::move(damage));
+}
+
+// A higher rate, or a cost in shared code, sets off several sustaining loops, which no knock-out separates. That is one more
+// way into a finding whose line or amplifier keeps firing in it.
+bool IsVariant(const model::Catalogue& catalogue, const Outage& outage, const Distinct& finding) {
+  const Outage& known = *finding.outage;
+  if (outage.state != State::kConfirmed || known.state != State::kConfirmed || outage.condition.IsNone() ||
+      !known.condition.slowed || known.is_note || !outage.search.prevented_by.empty())
+    return false;
+  if (!outage.amplifiers.found.empty()) return !AmplifiesOtherLoop(catalogue, outage, finding);
+  const Trial &mine = *outage.series.stayed.front(), &its = *known.series.stayed.front();
+  if (HasLostHealth(mine) != HasLostHealth(its) || !ShareFailures(mine.failures, its.failures)) return false;
+  const auto goes_on = [&](const auto& causes) {
+    return !causes.empty() && std::ranges::count(mine.persists, causes.front().fault) > 0;
+  };
+  return goes_on(known.search.prevented_by) || goes_on(known.amplifiers.found) ||
+         (known.search.prevented_by.empty() && outage.condition.slowed == known.condition.slowed);
+}
+
+std::vector<Distinct> WithoutVariants(const model::Catalogue& catalogue, std::vector<Distinct> all) {
+  std::vector<Distinct> kept;
+  for (Distinct& one : all) {
+    const auto known =
+        std::ranges::find_if(kept, [&](const Distinct& other) { return IsVariant(catalogue, *one.outage, other); });
+    if (known == kept.end()) {
+      kept.push_back(std::move(one));
+      continue;
+    }
+    known->others.push_back(one.outage->seen.front());
+    known->others.insert(known->others.end(), one.others.begin(), one.others.end());
+  }
+  return kept;
+}
+
+void AddChance(const Table& table, const Outage& refuted, std::vector<std::string>& notes) {
+  Tally tally;
+  for (const Trial* trial : table.Row({}, refuted.trigger)) {
+    if (!trial->knocked_out.empty() || trial->outcome == model::Outcome::kNotMade ||
+        trial->trigger.length_ns < refuted.seen.front()->trigger.length_ns)
+      continue;
+    ++tally.of;
+    tally.down += Stays(*trial, table.Ordinary({})) && (!trial->health || !trial->health->back) ? 1 : 0;
+  }
+  if (tally.down == 0) return;
+  notes.push_back(fmt::format(
+      "it collapsed after {} in {} of {} instances, which may be chance; `csnake runs` shows them",
+      refuted.trigger.fault ? "a stall or an error" : "the event " + refuted.trigger.event, tally.down, tally.of));
+}
+
+// The suspicions of all trials with the trigger and the slowed work of an outage stand or fall with it.
+void AddSuspicions(const Table& table, const Distinct& one, Conclusions& conclusions) {
+  const Outage& outage = *one.outage;
+  if (outage.state == State::kRefuted) return;
+  const bool is_open = outage.state == State::kUnconfirmed || outage.state == State::kUnclear;
+  const Signature signature = table.OutageOf(outage.scenario());
+  Trials rows = one.others;
+  rows.push_back(outage.seen.front());
+  for (const auto& [key, row] : table.rows()) {
+    const auto is_its = [&](const Trial* its) {
+      return SameTrigger(its->trigger, key.second) && its->setup.condition.slowed == key.first.slowed;
+    };
+    for (const Trial* trial : std::ranges::any_of(rows, is_its) ? row : Trials())
+      if (!HasLostHealth(*trial) && table.Shows(signature, *trial) == Match::kSame)
+        (is_open ? conclusions.suspicions.open : conclusions.suspicions.upheld).insert(model::PlanOf(*trial));
+  }
+}
+
+void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {
+  if (FailsByItself(table.Controls({}))) return;
+  for (const auto& [key, row] : table.rows())
+    if (const Trial* slowest =
+            std::ranges::max(row, {}, [](const Trial* one) { return one->is_slow ? one->recovery_ns : 0; });
+        key.first.IsNone() && slowest->is_slow)
+      conclusions.slow.push_back(*slowest);
+  Outages outages(table);
+  for (const Distinct& one : WithoutVariants(catalogue, outages.All(catalogue, table, model::Clock::kReal))) {
+    const Outage& outage = *one.outage;
+    AddSuspicions(table, one, conclusions);
+    if (outage.slow != nullptr && outage.slow->IsOlder() && outage.condition.IsNone())
+      conclusions.slow.push_back(*outage.slow);
+    if (outage.state == State::kRefuted && outage.condition.IsNone() &&
+        (outage.slow == nullptr || outage.series.triggered.down > 0))
+      AddChance(table, outage, conclusions.by_chance[table.With({})]);
+    if (outage.state == State::kConfirmed)
+      conclusions.confirmed.push_back(ConfirmationOf(catalogue, table, one));
+    else if (outage.state == State::kDamage)
+      AddDamage(outage, table.Row({}, outage.trigger), conclusions.damage);
+    else if (outage.state == State::kRefuted)
+      ++conclusions.refuted;
+    else if (Trial& open = conclusions.unconfirmed.emplace_back(*outage.seen.front()); !outage.why.empty())
+      open.note = outage.why;
+  }
+}
+
+}  // namespace
+
+Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> trials) {
+  std::set<model::SoakSetup> setups;
+  for (const Trial& trial : trials) setups.insert(AsConfigured(trial.setup));
+  Conclusions conclusions;
+  for (const model::SoakSetup& setup : setups) AddSoak(catalogue, Table(setup, trials), conclusions);
+  // The lower the share of its capacity from which a system is vulnerable, the more the finding matters.
+  std::ranges::stable_sort(conclusions.confirmed, {}, [](const model::Confirmation& outage) {
+    const double share = outage.vulnerability ? outage.vulnerability->Share() : 0;
+    return std::pair(outage.unasked, outage.IsConditional() ? share : -1);
+  });
+  return conclusions;
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,59 @@
+// soak/follow/calls.h — who calls whom in an outage, as far as the recorded callers of what persists show it. Pure.
+#pragma once
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <span>
+#include <vector>
+
+#include "model/cause.h"
+#include "model/site.h"
+#include "model/soak.h"
+
+namespace csnake::soak {
+
+// Whether the function of the outer loop calls that of the inner one.
+inline bool IsInside(const model::Catalogue& catalogue, const model::Rate& inner, const model::Fault& outer) {
+  const model::Site* loop = catalogue.Find(outer.site);
+  return loop != nullptr && std::ranges::count(inner.callers, loop->function) > 0;
+}
+
+// Both then do the same work.
+inline bool AreNested(const model::Catalogue& catalogue, const model::Rate& one, const model::Rate& other) {
+  return IsInside(catalogue, one, other.fault) || IsInside(catalogue, other, one.fault);
+}
+
+// A rate has only its nearest callers. Those of all rates together give longer chains.
+class Calls {
+ public:
+  Calls(const model::Catalogue& catalogue, std::span<const model::Rate> rates) {
+    for (const model::Rate& rate : rates) {
+      const std::vector<model::FunctionId> stack = model::StackOf(catalogue, rate);
+      for (size_t place = 1; place < stack.size(); ++place)
+        if (stack[place - 1]) callees_.emplace(stack[place], stack[place - 1]);
+    }
+  }
+
+  // For each function that `from` leads to, itself included: a shortest chain of calls that begins with `from`.
+  std::map<model::FunctionId, std::vector<model::FunctionId>> PathsFrom(model::FunctionId from) const {
+    std::map<model::FunctionId, std::vector<model::FunctionId>> paths{{from, {from}}};
+    for (std::deque open{from}; !open.empty(); open.pop_front())
+      for (auto [call, end] = callees_.equal_range(open.front()); call != end; ++call)
+        if (const auto [at, is_new] = paths.try_emplace(call->second, paths.at(open.front())); is_new) {
+          at->second.push_back(call->second);
+          open.push_back(call->second);
+        }
+    return paths;
+  }
+
+  // Whether `callee` is another function, and runs in calls from `caller`.
+  bool Leads(model::FunctionId caller, model::FunctionId callee) const {
+    return caller != callee && PathsFrom(caller).contains(callee);
+  }
+
+ private:
+  std::multimap<model::FunctionId, model::FunctionId> callees_;
+};
+
+}  // namespace csnake::soak

@@ -1,0 +1,442 @@
+#include "soak/follow/follow.h"
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+#include <tuple>
+
+#include "disturb/stress.h"
+#include "model/activity.h"
+#include "soak/evidence/peers.h"
+#include "soak/follow/shrink.h"
+#include "soak/follow/suspects.h"
+#include "soak/invariant.h"
+#include "soak/judge/levels.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Clock;
+using model::Outcome;
+using model::Trial;
+using model::TrialPlan;
+using model::TrialRole;
+using model::Trigger;
+
+// Why a follow-up goes no further: it has its result, or it lacks trials.
+struct Stop {
+  State state = State::kUnconfirmed;
+  std::string why = {};
+  std::vector<TrialPlan> missing = {};
+};
+using Step = std::optional<Stop>;  // Absent: the next step follows.
+
+Step Needs(std::vector<TrialPlan> plans) { return plans.empty() ? Step() : Stop{.missing = std::move(plans)}; }
+
+// A lost process is followed up by itself.
+Step StopOf(const Series& series) {
+  if (series.answer == Answer::kConfirmed) return std::nullopt;
+  if (series.answer == Answer::kOpen) return Needs(series.missing);
+  return Stop{series.answer == Answer::kUnclear ? State::kUnclear : State::kRefuted, series.why};
+}
+
+std::string FirstLine(const Trial& trial) { return trial.note.substr(0, trial.note.find('\n')); }
+std::string WithoutWork(const Trial& trial) { return FirstLine(trial) + ", and no loop has more to do than before"; }
+bool Works(const Trial* trial) { return MayWork(*trial); }
+
+class FollowUp {
+ public:
+  FollowUp(const model::Catalogue& catalogue, const Table& table, Trials seen, Leads leads, Clock fastest)
+      : catalogue_(catalogue),
+        table_(table),
+        first_(*seen.front()),
+        row_(table.Row(first_.setup.condition, first_.trigger)),
+        trials_(table.WithControls(first_.setup.condition, first_.trigger)),
+        leads_(std::move(leads)),
+        fastest_(fastest),
+        outage_{.condition = first_.setup.condition, .seen = std::move(seen), .trigger = first_.trigger} {}
+
+  Outage Run() {
+    Step stop;
+    for (const auto step :
+         {&FollowUp::SetAsideWhatStressExplains, &FollowUp::TryCheaperTrials, &FollowUp::ConfirmDamage,
+          &FollowUp::Confirm, &FollowUp::RequireWork, &FollowUp::Ablate, &FollowUp::RequireLine,
+          &FollowUp::RuleOutBacklog, &FollowUp::AblateAtTippingPoint, &FollowUp::RuleOutLatchedError})
+      if ((stop = (this->*step)())) break;
+    Stop end = stop.value_or(Stop{.state = State::kConfirmed, .missing = outage_.search.missing});
+    if (outage_.series.answer != Answer::kConfirmed && !IsAsConfigured() && table_.IsOverloaded(outage_.condition))
+      end = {State::kRefuted};
+    outage_.state = end.state;
+    outage_.why = std::move(end.why);
+    outage_.missing = std::move(end.missing);
+    // Amplifiers take about as long as one ablation, and tell which to try first.
+    if (IsLive(outage_) && !outage_.amplifiers.missing.empty()) outage_.missing = outage_.amplifiers.missing;
+    outage_.is_note = outage_.state == State::kConfirmed && HasSteadyCost() && Threshold().IsNearCapacity();
+    Invariant(outage_.state != State::kUnconfirmed || !outage_.missing.empty(), "an open outage asks for a trial");
+    return std::move(outage_);
+  }
+
+ private:
+  // ---- The steps, in their order. ----
+
+  // A stress that CSnake added, or an error that it forced, may itself be the cause of a permanent failure.
+  Step SetAsideWhatStressExplains() {
+    if (first_.outcome != Outcome::kDown && !first_.trigger.IsFromOutside())
+      return Stop{State::kDamage,
+                  "it stays down, but only after a forced internal error, which may be an impossible state"};
+    if (!IsAsConfigured() && LooksLikeDamage()) return Stop{State::kDamage};
+    if (HasSteadyCost() && !IsBegun(first_, row_) && IsInControls(table_, first_)) return Stop{State::kRefuted};
+    return std::nullopt;
+  }
+
+  // A confirmation takes several full windows, so whatever may spare or shorten it comes first.
+  Step TryCheaperTrials() {
+    if (first_.outcome == Outcome::kDown || IsBegun(first_, row_)) return std::nullopt;
+    if (IsAsConfigured()) return AskControl().or_else([&] { return AskShorter(); });
+    return HasSteadyCost() ? AskLowerCost().or_else([&] { return AskControl(); }) : AskEachPart();
+  }
+
+  // Damage has its evidence, so one more instance has to do. It shows whether the first was only slow.
+  Step ConfirmDamage() {
+    if (!LooksLikeDamage()) return std::nullopt;
+    const bool has_crashed = first_.outcome == Outcome::kDown;
+    Rule rule = GuardRule(1);
+    rule.explores = has_crashed;
+    rule.clock = Clock::kReal;
+    rule.allowance = table_.allowance;
+    const Series& series = outage_.series =
+        has_crashed ? soak::Confirm(first_.setup, outage_.trigger, trials_, rule)
+                    : ConfirmOnBothClocks(first_.setup, outage_.trigger, trials_, rule, fastest_);
+    FindSlowRecovery();
+    // A lost process is never excused by an instance that keeps it. Anything else may have come with the system's age, and
+    // needs its control. Older releases did not wait for that.
+    const bool is_repeated = !series.stayed.empty() && series.stayed.front()->IsOlder() &&
+                             series.stayed.front()->clock == Clock::kReal && series.answer != Answer::kRefuted;
+    if (series.answer != Answer::kConfirmed && (series.untriggered.down > 0 || !(has_crashed || is_repeated)))
+      return StopOf(series);
+    return Stop{State::kDamage, has_crashed ? FirstLine(first_) : WithoutWork(first_), series.missing};
+  }
+
+  // Near the tipping point chance decides, so a short trigger is doubled at first, and any after a refutation that may
+  // be chance. A confirmed series comes first, then an open one, then the longest.
+  Step Confirm() {
+    const int64_t shortest_ns = first_.trigger.length_ns, longest_ns = outage_.seen.back()->trigger.length_ns;
+    std::set<int64_t> lengths;
+    for (const Trial* trial : row_)
+      if (IsBegun(first_, {trial})) lengths.insert(trial->trigger.length_ns);
+    const size_t tried = lengths.size();
+    const bool doubles = !first_.fixed_length && !outage_.condition.slowed && shortest_ns < kStallNs[1] &&
+                         !lengths.contains(2 * shortest_ns);
+    std::erase_if(lengths, [&](int64_t one_ns) { return one_ns > shortest_ns && ConfirmAt(one_ns) == Answer::kLost; });
+    if (lengths.empty()) lengths.insert(doubles ? 2 * shortest_ns : shortest_ns);
+    const int64_t length_ns = std::ranges::max(lengths, {}, [&](int64_t one_ns) {
+      const Answer answer = ConfirmAt(one_ns);
+      return std::tuple(answer == Answer::kConfirmed, answer == Answer::kOpen, one_ns);
+    });
+    if (ConfirmAt(length_ns) == Answer::kRefuted) {
+      if (longest_ns > length_ns)
+        ConfirmAt(longest_ns);
+      else if (length_ns > 0 && !first_.fixed_length && tried < kFresh &&
+               (length_ns < kStallNs[0] || !outage_.series.stayed.empty()) && !lengths.contains(2 * length_ns))
+        ConfirmAt(2 * length_ns);
+    }
+    return StopOf(outage_.series);
+  }
+
+  // Nothing sustains an outage in which most instances have no more to do than before.
+  Step RequireWork() {
+    if (2 * std::ranges::count_if(stayed(), Works) > std::ssize(stayed())) return std::nullopt;
+    return Stop{State::kDamage, WithoutWork(*stayed().front())};
+  }
+
+  // An ablation is compared with trials on its own clock, so that the clock cannot pass for its effect.
+  Step Ablate() {
+    const bool shows_simulated = Has([&](const Trial& one) {
+      return one.clock == Clock::kSimulated && model::Persists(one.outcome) && one.knocked_out.empty();
+    });
+    outage_.clock = !IsAsConfigured() ? stayed().front()->clock : shows_simulated ? Clock::kSimulated : Clock::kReal;
+    if (HasSteadyCost()) outage_.amplifiers = AmplifiersOf(catalogue_, table_, stayed());
+    for (const model::Amplifier& one : outage_.amplifiers.found) leads_.amplifiers.push_back(one.fault);
+    const Search& search = outage_.search = soak::Ablate(catalogue_, outage_.series, trials_, leads_, outage_.clock);
+    if (outage_.clock == Clock::kSimulated) outage_.explaining = search.others;
+    outage_.further.insert(outage_.further.end(), search.again.begin(), search.again.end());
+    // Checks that prevent it only together have each been cleared alone.
+    if (!search.nothing_sustains || search.prevented_by.empty() ||
+        std::ranges::any_of(search.prevented_by, &model::Prevention::keeps_firing))
+      return std::nullopt;
+    return Stop{State::kDamage,
+                "nothing sustains it: all that is necessary to it happens only during the trigger or soon after",
+                search.missing};
+  }
+
+  // With hooks, a suspicion is a finding only if an ablation ends it, because catching up brings harmless errors too.
+  Step RequireLine() {
+    const Search& search = outage_.search;
+    if (!NeedsLine() || (!search.prevented_by.empty() && ThrowsWorkAway(search.prevented_by.front())))
+      return std::nullopt;
+    return Needs(search.missing).value_or(Stop{State::kRefuted});
+  }
+
+  // Without a line nothing shows that work is done again, and the backlog may be of any size. So less stress has to
+  // recover, and much sooner than this outage was observed. A slowed recovery does not wait for its ablations with that.
+  Step RuleOutBacklog() {
+    const Search& search = outage_.search;
+    if (!search.prevented_by.empty() || (!search.missing.empty() && !SlowsRecovery(outage_.condition)))
+      return std::nullopt;
+    const std::optional<int64_t> backlog_ns = StressAxis(table_, outage_.scenario())->BacklogNs();
+    if (!backlog_ns) return std::nullopt;
+    if (2 * *backlog_ns > std::ranges::max(stayed(), {}, &Trial::watched_ns)->watched_ns && !OutlastsBacklogWithLess())
+      return Stop{State::kUnclear,
+                  "its backlog alone may take as long as it was observed; a longer `horizon` would tell"};
+    if (Step less = AskLessStress(outage_.clock)) return less;
+    const Trial* plain = SweepIn(table_.Row({}, outage_.trigger), outage_.trigger.length_ns);
+    if (Threshold().heals_below > 0 || (plain != nullptr && plain->outcome == Outcome::kRecovered)) return std::nullopt;
+    return Stop{State::kUnclear, "no trial with less stress has recovered, so it may only have a long backlog"};
+  }
+
+  // A longer trigger also fires time-outs that no ablation reaches, and each may sustain the outage alone. Near the edge
+  // instances recover by chance, so as many have to stay down there as in a confirmation.
+  Step AblateAtTippingPoint() {
+    if (!IsUnexplained()) return std::nullopt;
+    const Edge edge = ShrinkLength(table_, outage_.scenario());
+    const Trigger shortest = WithLength(outage_.trigger, edge.levels.fails());
+    if (edge.next || shortest.length_ns == 0 || shortest == outage_.trigger) return std::nullopt;
+    Series series{.controls = outage_.series.controls};
+    for (const Trial* one : row_) {
+      if (one->trigger != shortest || !one->knocked_out.empty()) continue;
+      if (one->clock != outage_.clock || one->earlier || table_.Shows({}, *one) != Match::kSame) return std::nullopt;
+      series.stayed.push_back(one);
+    }
+    if (series.stayed.size() < kFresh) {
+      outage_.explaining = {Bisecting({outage_.condition, shortest}, outage_.clock)};
+      return std::nullopt;
+    }
+    Search search = soak::Ablate(catalogue_, series, trials_, leads_, outage_.clock);
+    if (search.is_hopeful) outage_.explaining = search.missing;
+    search.trials += outage_.search.trials;
+    if (search.missing.empty() && !search.prevented_by.empty() && search.prevented_by.front().keeps_firing)
+      outage_.search = std::move(search);
+    return std::nullopt;
+  }
+
+  // A sustaining loop has a line, or at least a trigger that is too short for it. A store that turns read-only after one
+  // failed write has neither. A bisection may never get to the shortest trigger, because a longer error can bring a
+  // failover that replaces the damaged node.
+  Step RuleOutLatchedError() {
+    const std::optional<model::Fault>& fault = outage_.trigger.fault;
+    if (!IsAsConfigured() || !fault || !model::IsError(fault->kind) || outage_.search.trials == 0 || !IsUnexplained() ||
+        !outage_.explaining.empty())
+      return std::nullopt;
+    const Votes::Result stays = ShrinkLength(table_, outage_.scenario()).levels.FailsAt(kShortestNs);
+    if (stays == Votes::Result::kOpen)
+      outage_.explaining = {Bisecting({{}, WithLength(outage_.trigger, kShortestNs)}, outage_.clock)};
+    if (stays != Votes::Result::kYes) return std::nullopt;
+    return Stop{State::kDamage,
+                "the system keeps this error: the shortest trigger is enough, and no ablation prevents the outage"};
+  }
+
+  // ---- The trials that these steps ask for. ----
+
+  // One control mostly explains a suspicion or a dip, and shows whether a system fails by itself under a cost. In real
+  // time the controls of an outage run beside its repeats instead.
+  Step AskControl() const {
+    const bool may_be_dip = first_.dips && fastest_ == Clock::kSimulated && first_.health &&
+                            first_.health->after >= kHealthLost * first_.health->before;
+    if (IsAsConfigured() && HasLostHealth(first_) && !may_be_dip) return std::nullopt;
+    const Trigger wait{.length_ns = ControlNs(0, {&first_})};
+    const auto will_do = [&](const Trial* one) {
+      return !IsAsConfigured() || one->trigger.length_ns >= wait.length_ns;
+    };
+    if (std::ranges::any_of(table_.Controls(outage_.condition), will_do)) return std::nullopt;
+    return Needs({{.setup = first_.setup, .trigger = wait, .role = TrialRole::kControl, .clock = fastest_}});
+  }
+
+  // A finding should name a short trigger, so the shorter lengths that fire its time-outs come first. In real time they
+  // run side by side, and a long event would take more time than it saves.
+  Step AskShorter() const {
+    if (first_.fixed_length) return std::nullopt;
+    std::vector<TrialPlan> plans;
+    for (const int64_t length_ns : ShorterLengths(*outage_.seen.back(), true) | std::views::reverse) {
+      if (length_ns >= first_.trigger.length_ns) break;
+      if (fastest_ == Clock::kReal && !first_.trigger.fault && length_ns > kPatientNs && HasLostHealth(first_)) break;
+      if (SweepIn(row_, length_ns) == nullptr)
+        plans.push_back({.setup = first_.setup, .trigger = WithLength(first_.trigger, length_ns), .clock = fastest_});
+      else if (!first_.trigger.fault)
+        plans.clear();  // It has survived this pause.
+    }
+    if (!plans.empty() && (fastest_ == Clock::kSimulated || first_.trigger.fault)) plans.resize(1);
+    return Needs(std::move(plans));
+  }
+
+  // The cost goes down by two steps at most, and the last at which the system stays down is followed up instead. Near its
+  // capacity a backlog passes for an outage, a system tips over by itself, and each of several time-outs keeps it down
+  // alone. At the very edge any small help ends it.
+  Step AskLowerCost() const {
+    constexpr double kStep = 1.457;  // Below kTippingRatio, so that a recovery there ends the bisection too.
+    const model::Condition& own = outage_.condition;
+    const Trigger& trigger = outage_.seen.back()->trigger;
+    model::Condition lower = own;
+    lower.cost_ns = RoundLevel(static_cast<double>(own.cost_ns) / kStep);
+    int higher = 0;
+    for (const auto& [key, row] : table_.Slowing(own)) {
+      if (!SameTrigger(key.second, first_.trigger) || SweepIn(row, trigger.length_ns) == nullptr) continue;
+      if (key.first.cost_ns >= lower.cost_ns && key.first.cost_ns < own.cost_ns) return std::nullopt;
+      higher += key.first.cost_ns > own.cost_ns && FeedsSlowedLoop(*SweepIn(row, trigger.length_ns)) ? 1 : 0;
+    }
+    if (higher >= kFewFresh || lower == own) return std::nullopt;
+    return Needs({table_.Next({.setup = table_.With(lower), .trigger = trigger, .clock = fastest_})});
+  }
+
+  // Each device of a joint stress is tried alone, because one slow device tells an operator more than several.
+  Step AskEachPart() const {
+    const model::SiteId joint = disturb::SlowedSite(outage_.condition, {});
+    std::vector<TrialPlan> plans;
+    for (const disturb::Stress* part : disturb::PartsOf(joint)) {
+      model::Condition alone = outage_.condition;
+      alone.slowed = model::SiblingOf(joint, part->activity);
+      if (table_.Row(alone, first_.trigger).empty())
+        plans.push_back({.setup = table_.With(alone), .trigger = first_.trigger, .clock = fastest_});
+    }
+    return Needs(std::move(plans));
+  }
+
+  // It asks for nothing once such a trial has recovered, or no lower level is left.
+  Step AskLessStress(Clock clock) const {
+    const Edge edge = ShrinkStress(table_, outage_.scenario());
+    if (!edge.next || !edge.vulnerability || edge.vulnerability->heals_below > 0) return std::nullopt;
+    return Needs({Bisecting(*edge.next, clock)});
+  }
+
+  Answer ConfirmAt(int64_t length_ns) {
+    outage_.trigger.length_ns = length_ns;
+    outage_.further.clear();
+    FindSlowRecovery();
+    if (!IsAsConfigured()) return ConfirmUnderStress();
+    // A collapse whose own length was never repeated counts against the longer one.
+    const bool stands_in =
+        length_ns > first_.trigger.length_ns && outage_.slow == nullptr &&
+        !Has([&](const Trial& one) { return model::Repeats(one.role) && one.trigger.length_ns < length_ns; });
+    const Rule rule{.has_collapsed = stands_in && HasLostHealth(first_), .allowance = table_.allowance};
+    outage_.series = ConfirmOnBothClocks(first_.setup, outage_.trigger, trials_, rule, fastest_);
+    return outage_.series.answer;
+  }
+
+  // Two instances and a control confirm it, and the others follow when there is time: a search meets many outages under
+  // stress, and none fails a gate by itself. A series begins anew when its soak has turned out to need real time.
+  Answer ConfirmUnderStress() {
+    const bool is_real = outage_.condition.clock_factor > 1 ||
+                         Has([](const Trial& one) { return model::Repeats(one.role) && one.clock == Clock::kReal; }) ||
+                         !Has([](const Trial& one) { return one.clock == Clock::kSimulated; });
+    Rule rule{.is_backed = true,
+              .explores = true,
+              .clock = is_real ? Clock::kReal : Clock::kSimulated,
+              .needs_horizon = true,
+              .allowance = table_.allowance};
+    if (outage_.condition.slowed) rule.outage = SignatureOf({&first_}, table_.Ordinary(outage_.condition));
+    Series& series = outage_.series = soak::Confirm(first_.setup, outage_.trigger, trials_, rule);
+    if (series.answer != Answer::kOpen) return series.answer;
+    outage_.further = std::move(series.missing);
+    // The instance that first stayed down may have had a shorter trigger.
+    rule.stays = HasFullWindow() && first_.trigger != outage_.trigger ? 1 : kFewFresh;
+    rule.controls = 1;
+    series = soak::Confirm(first_.setup, outage_.trigger, trials_, rule);
+    // A system under strain often fails by itself, so its control goes first.
+    std::ranges::stable_partition(series.missing, &Trigger::IsNothing, &TrialPlan::trigger);
+    // RuleOutBacklog() will ask for less stress, and real time has room for that beside the full window.
+    if (is_real && series.answer == Answer::kOpen && SlowsRecovery(outage_.condition))
+      if (const Step less = AskLessStress(Clock::kReal)) series.missing.push_back(less->missing.front());
+    return series.answer;
+  }
+
+  // ---- What the trials show. ----
+
+  const Trials& stayed() const { return outage_.series.stayed; }
+  bool Has(const auto& test) const {
+    return std::ranges::any_of(row_, [&](const Trial* one) { return test(*one); });
+  }
+  bool IsAsConfigured() const { return outage_.condition.IsNone(); }
+  bool HasSteadyCost() const { return outage_.condition.slowed && outage_.condition.recovery_ns == 0; }
+  bool HasFullWindow() const { return std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0; }
+  bool LooksLikeDamage() const { return first_.outcome == Outcome::kDown || std::ranges::none_of(outage_.seen, Works); }
+  bool IsUnexplained() const { return outage_.search.prevented_by.empty() && outage_.search.missing.empty(); }
+  model::Vulnerability Threshold() const {
+    return ShrinkStress(table_, outage_.scenario()).vulnerability.value_or(model::Vulnerability());
+  }
+  TrialPlan Bisecting(const Scenario& scenario, Clock clock) const {
+    return table_.Next({table_.With(scenario.condition), scenario.trigger, TrialRole::kBisect, {}, 0, clock});
+  }
+
+  // The system may have healed only after the brief window in which it seemed to stay down.
+  void FindSlowRecovery() {
+    const auto slow = std::ranges::find_if(row_, [&](const Trial* one) {
+      return one->role == TrialRole::kLongWatch && one->trigger == outage_.trigger &&
+             one->outcome == Outcome::kRecovered && 2 * one->recovery_ns >= first_.watched_ns;
+    });
+    outage_.slow = slow == row_.end() ? nullptr : *slow;
+  }
+
+  // The hardest case may lie far beyond the edge, where even a backlog would fill the window. A lower cost tells more.
+  bool OutlastsBacklogWithLess() const {
+    if (!SlowsRecovery(outage_.condition)) return false;
+    const Signature outage = table_.OutageOf(outage_.scenario());
+    for (const auto& [key, row] : table_.Slowing(outage_.condition) | std::views::reverse)
+      for (const Trial* one : row) {
+        if (key.first.cost_ns >= outage_.condition.cost_ns || one->trigger != outage_.trigger ||
+            !one->knocked_out.empty())
+          continue;
+        if (table_.Shows(outage, *one) != Match::kSame) return false;
+        if (2 * StressAxis(table_, {key.first, outage_.trigger})->BacklogNs().value_or(0) <= one->watched_ns)
+          return true;
+      }
+    return false;
+  }
+
+  // The line has to be a failure that keeps firing. A limit that only cuts work into batches prevents any backlog when it
+  // is ablated, and throws nothing away. Without a cost no backlog lasts, so a predicate whose answer is reversed will do:
+  // a virtual call may hide a limit behind it.
+  bool ThrowsWorkAway(const model::Prevention& line) const {
+    const bool refuses =
+        IsAsConfigured() && line.fault.kind == model::Kind::kNegation && IsReversed(*stayed().front(), line.fault);
+    return line.keeps_firing &&
+           (!HasFullWindow() || refuses || std::ranges::count(InMost(stayed(), &Trial::failures), line.fault) > 0);
+  }
+
+  // It needs a line if its service level is back, or if its slowed loop has no time for more than its usual work and so
+  // may just keep its backlog. Without hooks its signs have to do. Releases without full windows asked only under stress.
+  bool NeedsLine() const {
+    if (std::ranges::any_of(InMostOfAnyPeer(catalogue_, stayed(), &Trial::failures), model::IsActivity)) return false;
+    if (IsAsConfigured() && stayed().front()->hides_work) return false;
+    if (HasFullWindow() && ShareOfItsWork(*stayed().front())) return true;
+    return (!IsAsConfigured() || HasFullWindow()) &&
+           std::ranges::all_of(stayed(), [](const Trial* one) { return one->health && one->health->back; });
+  }
+
+  const model::Catalogue& catalogue_;
+  const Table& table_;
+  const Trial& first_;
+  const Trials& row_;
+  Trials trials_;  // The row, and its controls.
+  Leads leads_;
+  Clock fastest_;
+  Outage outage_;
+};
+
+}  // namespace
+
+bool IsBegun(const Trial& seen, const Trials& row) {
+  const int64_t least_ns = seen.setup.condition.slowed ? seen.trigger.length_ns : 0;
+  return std::ranges::any_of(
+      row, [&](const Trial* one) { return model::Repeats(one->role) && one->trigger.length_ns >= least_ns; });
+}
+
+bool IsInControls(const Table& table, const Trial& seen) {
+  const Trials& controls = table.Controls(seen.setup.condition);
+  return !controls.empty() && std::ranges::all_of(controls, [&](const Trial* one) { return ShowsToo(*one, seen); });
+}
+
+Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads, Clock fastest) {
+  Invariant(!seen.empty(), "an outage has a trial");
+  return FollowUp(catalogue, table, std::move(seen), leads, fastest).Run();
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,71 @@
+// soak/follow/follow.h — follows up one trigger after which a system did not come back, under one condition.
+//
+//   a control, a shorter trigger or less stress => confirm (evidence/confirm.h) => ablate (ablations.h) => rule out a backlog
+//     => a cascade, an unexplained outage, damage, a slow recovery, or nothing
+//
+// All follows from the trials alone, so it is the same after a restart, after a merge and in every command. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "model/site.h"
+#include "soak/evidence/confirm.h"
+#include "soak/evidence/table.h"
+#include "soak/follow/ablations.h"
+#include "soak/follow/amplifiers.h"
+
+namespace csnake::soak {
+
+enum class State : uint8_t {
+  kUnconfirmed,  // Fresh systems have not decided yet.
+  kUnclear,      // They could not decide.
+  kRefuted,
+  kDamage,
+  kConfirmed,
+};
+
+// Its pointers lead into the trials that it was made from.
+struct Outage {
+  model::Condition condition = {};
+  Trials seen = {};  // With its trigger, the shortest first: those that did not come back.
+  State state = State::kUnconfirmed;
+  model::Trigger trigger = {};                 // With the length of `series`.
+  Series series = {};                          // The last that was begun, or the one that confirms it.
+  Search search = {};                          // Of kConfirmed, and of damage that knock-outs showed.
+  const model::Trial* slow = nullptr;          // Of kRefuted: the full window in which it healed.
+  std::string why = {};                        // Of kDamage and kUnclear.
+  model::Clock clock = model::Clock::kReal;    // Of its knock-outs, and of the trials that shrink it.
+  std::vector<model::TrialPlan> missing = {};  // For its confirmation, or else for its explanation.
+  std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
+  // They look for further lines, or for a first one at the tipping point. No verdict waits for them either.
+  std::vector<model::TrialPlan> explaining = {};
+  Amplifiers amplifiers = {};
+  bool is_note = false;  // It needs a cost near the capacity. A longer stall or another loop may need less.
+
+  Scenario scenario() const { return {condition, trigger}; }
+};
+
+// It is confirmed, or may still be.
+inline bool IsLive(const Outage& outage) {
+  return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
+}
+
+// It is confirmed under a cost, and no time-out or limit explains it. Another scenario may show one of its loops alone.
+inline bool ResistsKnockOuts(const Outage& outage) {
+  return outage.state == State::kConfirmed && outage.condition.slowed && outage.search.prevented_by.empty() &&
+         (outage.search.trials > 0 || !outage.search.missing.empty()) &&
+         (outage.search.missing.empty() || !outage.search.is_hopeful);
+}
+
+// Whether fresh systems of its row have repeated the trigger of `seen`. Under a cost a shorter one does not count.
+bool IsBegun(const model::Trial& seen, const Trials& row);
+
+// Whether each control under the stress of `seen` shows its outage too. No repeat could confirm it then.
+bool IsInControls(const Table& table, const model::Trial& seen);
+
+// `seen` is not empty. `fastest`: the clock that the soak has for its sweep; it changes only which trials are asked for.
+Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads,
+              model::Clock fastest);
+
+}  // namespace csnake::soak
