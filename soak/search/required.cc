@@ -25,20 +25,20 @@ bool Answers(const Trial* trial, const TrialPlan& scenario) {
 }
 
 // A recovery counts only with the whole calm time: `longest_timeout` may have grown, or the trial only explored.
-bool IsTooShort(const Trial& trial, const Allowance& allowance) {
-  const int64_t timeout_ns = allowance.timeout_ns > 0 ? allowance.timeout_ns : kUsualTimeoutNs;
+bool IsTooShort(const Trial& trial, const Demands& demands) {
+  const int64_t timeout_ns = demands.longest_timeout_ns > 0 ? demands.longest_timeout_ns : kUsualTimeoutNs;
   return trial.outcome == Outcome::kRecovered && trial.role == model::TrialRole::kSweep && !trial.IsOlder() &&
          trial.setup.condition.IsNone() && trial.trigger.IsFromOutside() && trial.window.calm_ns < timeout_ns;
 }
 
 // A scenario asks whether an outage is there, so any length after which the system stayed down answers it.
-Required Look(const TrialPlan& plan, bool is_scenario, const Table& table) {
+Required Look(const TrialPlan& plan, bool is_scenario, const Demands& demands, const Table& table) {
   Required one{.plan = plan, .is_scenario = is_scenario};
   for (const Trial* trial : table.InAnyProcess(plan.setup.condition, plan.trigger)) {
     if (trial->role == model::TrialRole::kKnockOut || !IsSameButLength(trial->trigger, plan.trigger)) continue;
     const bool same = trial->role == plan.role && trial->trigger.length_ns == plan.trigger.length_ns;
     if (!same && !(is_scenario && model::Repeats(trial->role) && model::Persists(trial->outcome))) continue;
-    if (is_scenario ? !Answers(trial, plan) : IsTooShort(*trial, table.allowance)) {
+    if (is_scenario ? !Answers(trial, plan) : IsTooShort(*trial, demands)) {
       one.plan.repeat = std::max(one.plan.repeat, trial->repeat + 1);
       continue;
     }
@@ -77,7 +77,7 @@ std::vector<Required> RequiredOf(const Demands& demands, const Table& table) {
   const auto add = [&](const TrialPlan& plan, bool is_scenario) {
     const auto same = std::ranges::find(required, plan, &Required::plan);
     if (same == required.end() || (is_scenario && !Answers(same->trial, plan)))
-      required.push_back(Look(plan, is_scenario, table));
+      required.push_back(Look(plan, is_scenario, demands, table));
   };
   for (const Trigger& trigger : first) add({setup, trigger}, false);
   for (Required& one : required) {

@@ -93,7 +93,7 @@ project: {include: ["src/**"]}
 tests:
   - {adapter: gtest, binary: store_test}
 soaks:
-  - {name: patient, run: [./load], warmup: 1s, health: "answered: {number}", conditions: []}
+  - {name: patient, run: [./load], warmup: 1s, health: "answered: {number}", conditions: [], longest_timeout: 2s}
 CODE
 csnake-c++ -std=c++20 -O1 src/store.cc test.cc -o store_test -lgtest -lgtest_main -pthread
 csnake-c++ -std=c++20 -O1 src/store.cc load.cc -o load -pthread

@@ -77,8 +77,8 @@ cat >csnake.yml <<'CODE'
 version: 1
 project: {include: ["src/**"]}
 soaks:
-  - {name: patient, run: [./shop, "1"], warmup: 1s, health: "ops/s: {number}"}
-  - {name: hasty, run: [./shop, "6"], warmup: 1s, health: "ops/s: {number}"}
+  - {name: patient, run: [./shop, "1"], warmup: 1s, health: "ops/s: {number}", longest_timeout: 2s}
+  - {name: hasty, run: [./shop, "6"], warmup: 1s, health: "ops/s: {number}", longest_timeout: 2s}
   - {name: hangs, run: [sh, -c, "./shop 1 & sleep 1; kill -STOP $!; sleep 600"], warmup: 2s}
   - {name: dies, run: [sh, -c, "echo out of shelves; exit 3"], warmup: 1s}
 CODE

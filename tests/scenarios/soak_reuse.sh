@@ -34,7 +34,7 @@ cp -a "$work/base" "$work/now" && cd "$work/now"
 mkdir csnake-guards
 guard() { printf '%s\n' 'version: 1' 'finding: c-000000000001' 'story: a storm' 'soak: customers' 'fault: delay' "at: '$1'" 'length_ms: 700' >csnake-guards/one.yml; }
 guard 'Deleted (src/deleted.cc): for (;;)' && git add -A
-expect 0 "1 not checked" csnake gate
+expect 3 "guard c-000000000001 could not run" csnake gate
 guard 'Serve (src/shop.cc): while (true) {'
 expect 3 "lacks 1 of 4 required trials" csnake gate
 echo 'ATTEMPTS=6' >local.conf && git add -A

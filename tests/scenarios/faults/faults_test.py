@@ -103,7 +103,8 @@ class Verdicts(unittest.TestCase):
         self.assertIn("`verify` ended with exit 1", first["note"])
 
     def test_a_crash_loop_stays_down(self):
-        project = Project(CLOCK, {"crash": "a", "length": "1s"}, server={"restart": "always"}, env={"FRAGILE": "1"})
+        project = Project(CLOCK, {"crash": "a", "length": "1s"}, server={"restart": "always"}, env={"FRAGILE": "1"},
+                          longest_timeout="8s")  # It outlasts the 5 s for which the server lives.
         project.csnake("soak", "--budget", "25s", code=None)
         first = next(one for one in project.trials() if one["role"] == "sweep")
         self.assertEqual(first["outcome"], "stayed")

@@ -120,9 +120,8 @@ TEST(Chance, ARecoveryThatWasObservedForLessThanTheLongestTimeOutIsTriedAgain) {
   const Trial stored =
       Made({.setup = Desk(), .trigger = {.event = "restart"}, .is_required = true}, false, 10 * kSecond);
   for (const int64_t timeout_ns : {10 * kSecond, 30 * kSecond}) {
-    Table table(Desk(), {&stored, 1});
-    table.allowance.timeout_ns = timeout_ns;
-    EXPECT_EQ(RequiredOf({.events = events}, table).at(0).state == Required::State::kDone, timeout_ns == 10 * kSecond);
+    const auto required = RequiredOf({.events = events, .longest_timeout_ns = timeout_ns}, Table(Desk(), {&stored, 1}));
+    EXPECT_EQ(required.at(0).state == Required::State::kDone, timeout_ns == 10 * kSecond);
   }
 }
 
