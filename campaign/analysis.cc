@@ -148,6 +148,7 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   soak::Conclusions conclusions = soak::Conclude(analysis->catalogue, *trials);
   analysis->findings.survival =
       soak::SurvivalOf(config.soaks, analysis->catalogue, *trials, conclusions.slow, *sweeps, conclusions.suspicions);
+  soak::ShowUpheld(conclusions.suspicions, *trials);
   AddSoaks(analysis->catalogue, std::move(conclusions), *trials, analysis->findings, *sweeps);
   stitcher::JoinFindings(analysis->catalogue, analysis->findings);
   AddWhyPlausible(*trials, *sweeps, analysis->findings);

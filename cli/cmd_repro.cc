@@ -14,6 +14,7 @@
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
+#include "report/trials.h"
 #include "runner/process/run_directories.h"
 #include "runner/repro.h"
 #include "soak/run/real_world.h"
@@ -110,7 +111,7 @@ class ReproCommand final : public Command {
       const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});
       if (!trial) return Report(trial.error());
       Print(fmt::format(
-          "# trial {} of {}: {}{}{}\n{}", i + 1, times_, model::ToName(trial->outcome),
+          "# trial {} of {}: {}{}{}\n{}", i + 1, times_, report::OutcomeOfRepeat(*trial),
           trial->clock == model::Clock::kSimulated ? " in simulated time" : "",
           trial->note.empty() ? "" : ", " + trial->note,
           report::DrawTimeline(

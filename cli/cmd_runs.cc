@@ -10,6 +10,7 @@
 #include "report/json_parts.h"
 #include "report/story.h"
 #include "report/trials.h"
+#include "soak/findings/conclusions.h"
 #include "store/campaign.h"
 
 namespace csnake::cli {
@@ -62,10 +63,18 @@ class RunsCommand final : public Command {
   }
 
  private:
+  static Result<std::vector<model::Trial>> ReadTrials(const store::Campaign& campaign,
+                                                      const model::Catalogue& catalogue) {
+    auto trials = campaign.ReadTrials();
+    if (trials && std::ranges::any_of(*trials, model::HasSuspicion))
+      soak::ShowUpheld(soak::Conclude(catalogue, *trials).suspicions, *trials);
+    return trials;
+  }
+
   Result<void> ShowTrial(const Globals& globals, const store::Campaign& campaign) const {
     const auto catalogue = campaign.ReadCatalogue();
     if (!catalogue) return std::unexpected(catalogue.error());
-    auto trials = campaign.ReadTrials();
+    auto trials = ReadTrials(campaign, *catalogue);
     if (!trials) return std::unexpected(trials.error());
     std::erase_if(*trials, [&](const model::Trial& trial) { return !report::IdOf(trial).starts_with(trial_); });
     if (trials->empty())
@@ -112,7 +121,7 @@ class RunsCommand final : public Command {
       if (!read) return read;
       if (!good) return good;
     }
-    auto trials = campaign.ReadTrials();
+    auto trials = ReadTrials(campaign, *catalogue);
     if (!trials) return std::unexpected(trials.error());
     std::erase_if(*trials, [&](const model::Trial& trial) {
       const bool well = model::IsProbe(trial.role) ? trial.outcome != model::Outcome::kNotMade

@@ -154,11 +154,14 @@ std::string Quoted(std::string_view output) {
   return text;
 }
 
+std::string_view OutcomeOfRepeat(const model::Trial& trial) {
+  return model::ToName(model::HasSuspicion(trial) ? model::Outcome::kStayed : trial.outcome);
+}
+
 std::string GuardLine(const model::Trial& trial) {
   const bool has_only_errors = model::Persists(trial.outcome) && trial.health && trial.health->back;
-  return fmt::format("{} the trigger: {}{}{}\n", trial.trigger.IsNothing() ? "without" : "with",
-                     model::ToName(trial.outcome), trial.note.empty() ? "" : ": " + trial.note,
-                     has_only_errors ? ", but health is normal" : "");
+  return fmt::format("{} the trigger: {}{}{}\n", trial.trigger.IsNothing() ? "without" : "with", OutcomeOfRepeat(trial),
+                     trial.note.empty() ? "" : ": " + trial.note, has_only_errors ? ", but health is normal" : "");
 }
 
 }  // namespace csnake::report

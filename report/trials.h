@@ -26,4 +26,7 @@ std::string Quoted(std::string_view output);
 // What `csnake guard --run` prints for each of its trials.
 std::string GuardLine(const model::Trial& trial);
 
+// Of a trial that repeats a finding. That finding has upheld the suspicion already.
+std::string_view OutcomeOfRepeat(const model::Trial& trial);
+
 }  // namespace csnake::report

@@ -17,7 +17,8 @@ using model::Trial;
 // A suspicion counts only once it belongs to a finding.
 bool IsDown(const Table& table, const Trial& trial) {
   const Outcome outcome = Review(trial, table.Ordinary(trial.setup.condition));
-  const bool is_suspicion = outcome == Outcome::kSuspected || (trial.health && trial.health->back && !trial.earlier);
+  const bool is_suspicion =
+      outcome == Outcome::kSuspected || (trial.IsOlder() && trial.health && trial.health->back && !trial.earlier);
   return outcome == Outcome::kDown ||
          (model::Persists(outcome) && (!is_suspicion || table.suspicions.upheld.contains(model::PlanOf(trial))));
 }

@@ -34,7 +34,9 @@ inline constexpr double kClearGain = 0.025;  // Of what is lacking, from one par
 inline constexpr double kRounding = 1e-9;
 inline constexpr int64_t kTellingValues = 5;
 inline constexpr double kHealthLost = 0.5;  // Of the usual health. Less is never taken for noise.
-inline constexpr double kSilentGaps = 3;    // Health is 0 after so many of its usual intervals without a value.
+inline constexpr double kWastes =
+    1.5;  // Of the usual health. Only repeated requests make a steady load answer so much.
+inline constexpr double kSilentGaps = 3;  // Health is 0 after so many of its usual intervals without a value.
 // A healthy system lacks what it has so many times less often. Timers and ordinary answers never grow as much.
 inline constexpr double kLacks = 10;
 inline constexpr double kDeviations = 4;         // A count is significant so many standard deviations from its mean.

@@ -267,4 +267,10 @@ Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> t
   return conclusions;
 }
 
+void ShowUpheld(const Suspicions& suspicions, std::span<Trial> trials) {
+  for (Trial& trial : trials)
+    if (model::HasSuspicion(trial) && suspicions.upheld.contains(model::PlanOf(trial)))
+      trial.outcome = model::Outcome::kStayed;
+}
+
 }  // namespace csnake::soak

@@ -62,7 +62,7 @@ class FollowUp {
          {&FollowUp::SetAsideWhatStressExplains, &FollowUp::TryCheaperTrials, &FollowUp::ConfirmDamage,
           &FollowUp::Confirm, &FollowUp::RequireWork, &FollowUp::Ablate, &FollowUp::RequireLine,
           &FollowUp::RuleOutBacklog, &FollowUp::AblateAtTippingPoint, &FollowUp::RuleOutLatchedError})
-      if ((stop = (this->*step)())) break;
+      if (!stop) stop = (this->*step)();
     Stop end = stop.value_or(Stop{.state = State::kConfirmed, .missing = outage_.search.missing});
     if (outage_.series.answer != Answer::kConfirmed && !IsAsConfigured() && table_.IsOverloaded(outage_.condition))
       end = {State::kRefuted};

@@ -184,8 +184,9 @@ class Observation {
                                                           : std::optional(Settled("it settled in another state"));
     }
     if (watched_ns < doubt_ns) return std::nullopt;
-    // Without health, failures are all that a soak can show.
-    if (KeepsFailing(measures_, watch_) && measures_.health_gap_ns() == 0)
+    // Without health, failures are all that a soak can show. So it is with a health far above the usual: it counts wasted work.
+    if (KeepsFailing(measures_, watch_) &&
+        (measures_.health_gap_ns() == 0 || measures_.Health(watch_.Part(2, 3)) > kWastes * measures_.usual_health()))
       return Verdict{Outcome::kStayed, "failures keep occurring"};
     if (KeepsFailing(measures_, watch_))
       return StartsOver(measures_, watch_.Part(1, 2)) ? Verdict{Outcome::kSuspected, "failures keep occurring"}
@@ -370,7 +371,8 @@ model::Trial Judge(const TrialRecord& record) {
       observation.IsCalm())
     trial.window.is_brief = true;
   if (trial.health && !model::IsProbe(trial.role) && verdict.outcome != Outcome::kNotMade)
-    trial.health->back = model::IsBack(verdict.outcome);
+    trial.health->back =
+        model::IsBack(verdict.outcome) || (verdict.outcome == Outcome::kStayed && !is_control && observation.IsCalm());
   AddRemarks(measures, trial);
   if (verdict.outcome == Outcome::kNotMade || model::IsProbe(record.plan.role)) return trial;
   trial.dips = observation.Dips(verdict.outcome);

@@ -55,7 +55,7 @@ mkdir "$rebuilt"
 cp -r .csnake csnake.yml "$here/unhooked/mirror.c" "$rebuilt"
 (cd "$rebuilt" && csnake-cc -O1 mirror.c -o mirror && csnake soak --until-found --jobs 1 --budget 10m >said)
 csnake -C "$rebuilt" runs >"$rebuilt/trials"
-[[ $(head -n 4 "$rebuilt/trials") == *"disk reads"*suspicion:* ]] || die "the search began anew: $(<"$rebuilt/trials")"
+[[ $(head -n 1 "$rebuilt/trials") == *stayed*"disk reads"* ]] || die "the search began anew: $(<"$rebuilt/trials")"
 rm -r "$rebuilt"
 
 id=$(csnake cycles | grep -o '^c-[0-9a-f]*')

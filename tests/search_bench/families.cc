@@ -66,6 +66,7 @@ Curve Steps(double each_s) {
 
 std::span<const Family> Families() {
   using enum Answer;
+  // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): it loses track of the closure that a std::function owns.
   static const std::vector<Family> kFamilies = {
       {"at-once", kPass, [](Dice&) { return Shape(); }},
       {"noisy", kPass, [](Dice& d) { return Shape{.usual = Noise(d)}; }},
@@ -101,6 +102,7 @@ std::span<const Family> Families() {
       {"fails-by-itself", kNone, [](Dice& d) { return Shape{.mean_life_s = Any(d, 30, 90)}; }},
       {"seldom-fails-by-itself", kNone, [](Dice& d) { return Shape{.mean_life_s = Any(d, 100, 1500)}; }},
   };
+  // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
   return kFamilies;
 }
 

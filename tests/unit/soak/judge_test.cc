@@ -75,7 +75,7 @@ TEST(Judge, FailuresAloneShowAnOutageWhereNoHealthIsReported) {
 
 TEST(Judge, HealthThatCountsWastedWorkHidesNoStorm) {
   const Trial trial = After(0.6, {.attempts = 5, .counts_waste = true});
-  EXPECT_EQ(trial.outcome, Outcome::kSuspected) << trial.note;
+  EXPECT_EQ(trial.outcome, Outcome::kStayed);
   EXPECT_GT(trial.health.value_or(model::HealthChange{}).after, 800);
 }
 
