@@ -207,21 +207,21 @@ void AddChance(const Table& table, const Outage& refuted, std::vector<std::strin
       refuted.trigger.fault ? "a stall or an error" : "the event " + refuted.trigger.event, tally.down, tally.of));
 }
 
-// The suspicions of all trials with the trigger and the slowed work of an outage stand or fall with it.
-void AddSuspicions(const Table& table, const Distinct& one, Conclusions& conclusions) {
+// The suspicions of all trials with the trigger and the slowed work of an outage stand or fall with it. Those of the rows
+// that it only stands for stay open, because no repeat or control has tested them.
+void AddSuspicions(const Table& table, const Distinct& one, Suspicions& suspicions) {
   const Outage& outage = *one.outage;
   if (outage.state == State::kRefuted) return;
-  const bool is_open = outage.state == State::kUnconfirmed || outage.state == State::kUnclear;
+  const bool is_decided = outage.state == State::kConfirmed || outage.state == State::kDamage;
   const Signature signature = table.OutageOf(outage.scenario());
-  Trials rows = one.others;
-  rows.push_back(outage.seen.front());
   for (const auto& [key, row] : table.rows()) {
-    const auto is_its = [&](const Trial* its) {
-      return SameTrigger(its->trigger, key.second) && its->setup.condition.slowed == key.first.slowed;
+    const auto is_in_row = [&](const Trial* trial) {
+      return SameTrigger(trial->trigger, key.second) && trial->setup.condition.slowed == key.first.slowed;
     };
-    for (const Trial* trial : std::ranges::any_of(rows, is_its) ? row : Trials())
+    const bool is_own = is_in_row(outage.seen.front());
+    for (const Trial* trial : is_own || std::ranges::any_of(one.others, is_in_row) ? row : Trials())
       if (!HasLostHealth(*trial) && table.Shows(signature, *trial) == Match::kSame)
-        (is_open ? conclusions.suspicions.open : conclusions.suspicions.upheld).insert(model::PlanOf(*trial));
+        (is_own && is_decided ? suspicions.upheld : suspicions.open).insert(model::PlanOf(*trial));
   }
 }
 
@@ -235,7 +235,7 @@ void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions&
   Outages outages(table);
   for (const Distinct& one : WithoutVariants(catalogue, outages.All(catalogue, table, model::Clock::kReal))) {
     const Outage& outage = *one.outage;
-    AddSuspicions(table, one, conclusions);
+    AddSuspicions(table, one, conclusions.suspicions);
     if (outage.slow != nullptr && outage.slow->IsOlder() && outage.condition.IsNone())
       conclusions.slow.push_back(*outage.slow);
     if (outage.state == State::kRefuted && outage.condition.IsNone() &&

@@ -374,6 +374,21 @@ TEST_F(OneOddTrial, HarmlessErrorsAfterTheKnownLinesKnockOutAreNoSecondCollapse)
   EXPECT_EQ(Found(trials()).unconfirmed.size(), 1U) << "work is wasted";
 }
 
+TEST(Suspicions, AFindingUpholdsThoseOfItsOwnTriggerAndLeavesOthersOpen) {
+  auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
+  const Trial own = *std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role);
+  Trial other = own;
+  other.role = TrialRole::kSweep;
+  other.trigger = {.event = "restart"};
+  other.made_ns = std::ssize(trials) + 1;
+  trials.push_back(other);
+  ShowUpheld(Found(trials).suspicions, trials);
+  EXPECT_EQ(own.outcome, Outcome::kSuspected);
+  EXPECT_EQ(std::ranges::find(trials, TrialRole::kLongWatch, &Trial::role)->outcome, Outcome::kStayed);
+  EXPECT_EQ(trials.back().outcome, Outcome::kSuspected);
+  EXPECT_TRUE(Found(trials).suspicions.open.contains(model::PlanOf(other)));
+}
+
 TEST_F(OneOddTrial, TwoBadControlsAmongAHundredRemoveNoFinding) {
   for (int i = 0; i < 100; ++i) {
     Trial& control = Copy(First(TrialRole::kControl));
