@@ -142,12 +142,14 @@ class Observation {
   }
 
   // The end of `span` that must be free of failures. Some outages pause between their rounds, so after a failure it grows
-  // with the observation. A brief window also gives a time-out that the trigger has tripped the time to fire again.
+  // with the observation. It also outlasts a round, except where `longest_timeout` says how long one can be: a stress
+  // stretches a recovery beyond that. Trials that refute an outage wait for two rounds.
   std::optional<Span> Quiet(Span span) const {
     if (!measures_.Fails({record_.trigger_begin, span.end})) return measures_.Last(window_.calm_ns, span);
+    const int64_t recovery_ns = record_.plan.setup.condition.recovery_ns;
     const int64_t round_ns =
-        std::max(record_.plan.setup.condition.recovery_ns, std::min(kUsualTimeoutNs, TriggerNs(measures_)));
-    const int64_t rounds = !window_.is_brief ? 0 : record_.plan.role == TrialRole::kKnockOut ? 2 : 1;
+        std::max(recovery_ns, window_.is_brief ? std::min(kUsualTimeoutNs, TriggerNs(measures_)) : 0);
+    const int64_t rounds = !window_.is_brief || record_.plan.role == TrialRole::kKnockOut ? 2 : 1;
     return measures_.Last(std::max({window_.calm_ns, measures_.Length(span) / 3, rounds * round_ns}), span);
   }
 

@@ -83,6 +83,7 @@ class Cluster : public testing::Test {
                          .unready = second.unready,
                          .headroom = {second.lag.transform([](double lag) { return 100 - lag; })}});
     record.looks.back().health = second.health;
+    record.looks.back().paid = record.plan.setup.condition.slowed ? 1 : 0;
     record.looks.back().complaints = static_cast<uint32_t>(second.a[Activity::kLogLine] + second.b[Activity::kLogLine]);
     size_t next = 0;
     const auto count = [&](const model::Fault& fault, uint64_t times) {
@@ -124,6 +125,17 @@ TEST_F(Cluster, WorkThatIsBegunAgainIsAnOutageAtFullHealth) {
   });
   const Trial reconnects = After([](int, Second& now) { now.a[Activity::kAccept] = 20; });
   for (const Trial& trial : {copies, reconnects}) EXPECT_TRUE(Stays(trial, {}) && MayWork(trial)) << trial.note;
+}
+
+TEST_F(Cluster, AFullWindowOutlastsTheRoundOfASlowedRecovery) {
+  After([](int, Second&) {});  // A system without the stress tells what is usual.
+  plan.role = TrialRole::kLongWatch;
+  plan.setup.condition = {.slowed = model::FaultOf(Activity::kWrite, "b"), .cost_ns = 1, .recovery_ns = 96 * kSecond};
+  for (const int rounds : {2, 100}) {
+    const Trial trial = After(
+        [&](int since, Second& now) { now.a[Activity::kAccept] = since % 96 == 0 && since / 96 < rounds ? 1 : 0; });
+    EXPECT_EQ(trial.outcome, rounds == 2 ? Outcome::kRecovered : Outcome::kSuspected) << trial.note;
+  }
 }
 
 TEST_F(Cluster, WhatAControlHasTooIsNoSignWhicheverComesFirst) {
