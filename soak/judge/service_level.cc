@@ -195,8 +195,10 @@ std::optional<int64_t> ServiceLevel::TrendOf(const Deficit& deficit) const {
   if (std::max(worst[3] - worst[2], worst[4] - worst[3]) > noise ||
       worst[4] - worst[5] <= std::max(kClearGain * worst[4], noise / 2))
     return std::nullopt;
-  // Rounds of two periods can beat, and so pass for a trend. Their deepest dips stay as they are.
-  if (WorstIn(deficit, down().Part(1, 3), ScaleNs(1)) - WorstIn(deficit, down().Part(2, 3), ScaleNs(1)) < gain / 2)
+  // The phase of a round can pass for a trend. Its deepest dips then stay as they are, apart from their noise.
+  const double dip_noise = kDeviations * deficit.deviation / std::sqrt(static_cast<double>(ScaleNs(1)) / kSecond);
+  if (WorstIn(deficit, down().Part(1, 3), ScaleNs(1)) - WorstIn(deficit, down().Part(2, 3), ScaleNs(1)) <
+      std::max(gain / 2, dip_noise))
     return std::nullopt;
   const double ratio = earlier_gain > gain + noise ? (gain + noise) / earlier_gain : 1;
   const double unreached = 1 - (left * (1 - ratio) / (gain * ratio));
