@@ -44,6 +44,9 @@ std::string FirstLine(const Trial& trial) { return trial.note.substr(0, trial.no
 std::string WithoutWork(const Trial& trial) { return FirstLine(trial) + ", and no loop has more to do than before"; }
 bool Works(const Trial* trial) { return MayWork(*trial); }
 
+// The last third of a window decides its verdict, so a backlog has to be gone before that begins.
+bool Outlasts(const Trial& trial, int64_t backlog_ns) { return 3 * backlog_ns <= 2 * trial.watched_ns; }
+
 class FollowUp {
  public:
   FollowUp(const model::Catalogue& catalogue, const Table& table, Trials seen, Leads leads, Clock fastest)
@@ -178,14 +181,14 @@ class FollowUp {
   }
 
   // Without a line nothing shows that work is done again, and the backlog may be of any size. So less stress has to
-  // recover, and much sooner than this outage was observed. A slowed recovery does not wait for its ablations with that.
+  // recover, and clearly sooner than this outage was observed. A slowed recovery does not wait for its ablations with that.
   Step RuleOutBacklog() {
     const Search& search = outage_.search;
     if (!search.prevented_by.empty() || (!search.missing.empty() && !SlowsRecovery(outage_.condition)))
       return std::nullopt;
     const std::optional<int64_t> backlog_ns = StressAxis(table_, outage_.scenario())->BacklogNs();
     if (!backlog_ns) return std::nullopt;
-    if (2 * *backlog_ns > std::ranges::max(stayed(), {}, &Trial::watched_ns)->watched_ns && !OutlastsBacklogWithLess())
+    if (!Outlasts(*std::ranges::max(stayed(), {}, &Trial::watched_ns), *backlog_ns) && !OutlastsBacklogWithLess())
       return Stop{State::kUnclear,
                   "its backlog alone may take as long as it was observed; a longer `horizon` would tell"};
     if (Step less = AskLessStress(outage_.clock)) return less;
@@ -385,8 +388,7 @@ class FollowUp {
             !one->knocked_out.empty())
           continue;
         if (table_.Shows(outage, *one) != Match::kSame) return false;
-        if (2 * StressAxis(table_, {key.first, outage_.trigger})->BacklogNs().value_or(0) <= one->watched_ns)
-          return true;
+        if (Outlasts(*one, StressAxis(table_, {key.first, outage_.trigger})->BacklogNs().value_or(0))) return true;
       }
     return false;
   }

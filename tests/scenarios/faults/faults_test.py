@@ -104,7 +104,7 @@ class Verdicts(unittest.TestCase):
 
     def test_a_crash_loop_stays_down(self):
         project = Project(CLOCK, {"crash": "a", "length": "1s"}, server={"restart": "always"}, env={"FRAGILE": "1"},
-                          longest_timeout="8s")  # It outlasts the 5 s for which the server lives.
+                          longest_timeout="8s", horizon="30s")  # The server lives for 5 s.
         project.csnake("soak", "--budget", "25s", code=None)
         first = next(one for one in project.trials() if one["role"] == "sweep")
         self.assertEqual(first["outcome"], "stayed")
