@@ -21,8 +21,8 @@ std::optional<int64_t> RecoveryBelowNs(const Axis& axis, const model::Trial& tri
                                                                             : std::nullopt;
 }
 
-int64_t HealedNs(const Trial& trial) {
-  if (trial.outcome == Outcome::kRecovered) return trial.recovery_ns;
+int64_t HealedNs(const model::Trial& trial) {
+  if (trial.outcome == model::Outcome::kRecovered) return trial.recovery_ns;
   return std::max(trial.back_ns.value_or(0), trial.unavailable_ns.value_or(0)) - trial.trigger.length_ns;
 }
 

@@ -18,7 +18,9 @@ namespace {
 // Runs `tee` on a new pipe, and returns the end to write to.
 int StartTee(const std::string& log, pid_t& tee) {
   std::array<int, 2> ends{};
-  if (pipe(ends.data()) != 0 || (tee = fork()) < 0) return -1;
+  if (pipe(ends.data()) != 0) return -1;
+  tee = fork();
+  if (tee < 0) return -1;
   if (tee == 0) {
     dup2(ends[0], STDIN_FILENO);
     close(ends[1]);
@@ -34,7 +36,7 @@ TEST(OwnOutput, HasTheFileBehindAPipe) {
   const std::string log = std::filesystem::canonical(scratch.NewFolder("project")) / "soak.log";
   pid_t tee = 0;
   const int input = StartTee(log, tee), before = dup(STDERR_FILENO);
-  ASSERT_GE(input, 0);
+  if (input < 0 || before < 0) FAIL() << "tee did not start";
   while (!std::filesystem::exists(log)) std::this_thread::sleep_for(std::chrono::milliseconds(1));
   EXPECT_FALSE(OwnOutputFiles().contains(log));
   dup2(input, STDERR_FILENO);
