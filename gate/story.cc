@@ -13,6 +13,7 @@
 #include "model/activity.h"
 #include "model/cause.h"
 #include "model/peers.h"
+#include "report/condition.h"
 #include "report/outage.h"
 #include "report/production.h"
 #include "report/story.h"
@@ -139,7 +140,7 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     story.production = report::ProductionPhrase(catalogue, outage);
     story.unasked = outage.unasked;
     story.is_metastable = outage.is_metastable;
-    story.watched_ms = outage.watched_ns * outage.setup.condition.clock_factor / kMillisecond;
+    story.watched_ms = report::OnSystemClocks(outage.setup, outage.watched_ns) / kMillisecond;
     story.is_note = outage.IsNote();
     story.keeps = KeepsOf(catalogue, outage.persists);
     story.margin = MarginOf(catalogue, outage.setup, outage.trigger);

@@ -13,7 +13,7 @@
 
 namespace csnake::soak {
 
-// A control counts as the event that it is compared with. `notes` are those of the soak's survey (obstacles.h).
+// A control counts as the event that it is compared with. `obstacles` are those of the soak's survey.
 bool IsUnasked(const config::Config& config, const model::TrialPlan& plan, const model::Obstacles& obstacles);
 
 // All stored trials, with Trial::unasked brought up to date. Errors: those of the store.

@@ -108,11 +108,12 @@ Result<void> JudgeWithControls(const Trial& trial, const Healthy& healthy, const
   std::optional<model::TrialRecord>& record = *stored;
   if (!record) return {};
   healthy.Fill(*record);
+  const model::Outcome reviewed = Review(trial, background);
   Trial again = Judge(*record);
   // The record may end in a dip that only just counts, and it cannot be observed any longer.
-  if (again.outcome != Review(trial, background)) {
+  if (again.outcome != reviewed) {
     again = trial;
-    again.outcome = Review(trial, background);
+    again.outcome = reviewed;
     again.note = "controls have the same";
     if (again.health) again.health->back = true;
     if (again.outcome == model::Outcome::kRecovered)

@@ -186,13 +186,13 @@ class Observation {
                                                           : std::optional(Settled("it settled in another state"));
     }
     if (watched_ns < doubt_ns) return std::nullopt;
-    // Without health, failures are all that a soak can show. So it is with a health far above the usual: it counts wasted work.
-    if (KeepsFailing(measures_, watch_) &&
-        (measures_.health_gap_ns() == 0 || measures_.Health(watch_.Part(2, 3)) > kWastes * measures_.usual_health()))
-      return Verdict{Outcome::kStayed, "failures keep occurring"};
-    if (KeepsFailing(measures_, watch_))
+    if (KeepsFailing(measures_, watch_)) {
+      // Without health, failures are all that a soak can show. So it is with a health far above the usual: it counts wasted work.
+      if (measures_.health_gap_ns() == 0 || measures_.Health(watch_.Part(2, 3)) > kWastes * measures_.usual_health())
+        return Verdict{Outcome::kStayed, "failures keep occurring"};
       return StartsOver(measures_, watch_.Part(1, 2)) ? Verdict{Outcome::kSuspected, "failures keep occurring"}
                                                       : Settled("failures go on, and bring no extra work");
+    }
     if (watched_ns < end_ns) return std::nullopt;
     return quiet ? Settled("a few failures occur, and do not repeat") : Verdict{Outcome::kRecovered};
   }

@@ -28,8 +28,10 @@ double UnitOf(double level) { return std::pow(10, std::max(0.0, std::floor(std::
 
 int64_t Outlasting(int64_t fires_after_ns) { return OnLadder(kOutlasts * static_cast<double>(fires_after_ns)); }
 
+int64_t LongestTimeoutNs(int64_t configured_ns) { return configured_ns > 0 ? configured_ns : kUsualTimeoutNs; }
+
 int64_t LongPauseNs(int64_t timeout_ns) {
-  if (timeout_ns == 0) timeout_ns = kUsualTimeoutNs;
+  timeout_ns = LongestTimeoutNs(timeout_ns);
   return Outlasting(timeout_ns) <= kLongestStallNs ? Outlasting(timeout_ns)
                                                    : RoundLevel(kOutlasts * static_cast<double>(timeout_ns));
 }

@@ -17,6 +17,9 @@ int64_t PatientNs(model::Clock clock);
 // A stall of this length surely fires what fires after `fires_after_ns`.
 int64_t Outlasting(int64_t fires_after_ns);
 
+// The soak's `longest_timeout`, or with 0 the usual one.
+int64_t LongestTimeoutNs(int64_t configured_ns);
+
 // A pause of this length outlasts the soak's `longest_timeout`, or with 0 the usual time-outs.
 int64_t LongPauseNs(int64_t timeout_ns);
 

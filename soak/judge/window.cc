@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/activity.h"
+#include "soak/judge/levels.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -91,7 +92,7 @@ Allowance AllowanceOf(const config::Soak& soak, const model::Trigger& trigger) {
 
 Window WindowOf(const TrialPlan& plan, int64_t trigger_ns, const Allowance& allowance, int64_t gap_ns) {
   const int factor = plan.setup.condition.clock_factor;
-  const int64_t timeout_ns = (allowance.timeout_ns > 0 ? allowance.timeout_ns : kUsualTimeoutNs) / factor;
+  const int64_t timeout_ns = LongestTimeoutNs(allowance.timeout_ns) / factor;
   const int64_t horizon_ns =
       std::max(timeout_ns, (allowance.horizon_ns > 0 ? allowance.horizon_ns : kHorizonNs) / factor);
   const int64_t pace_ns = PaceNs(plan, trigger_ns);

@@ -195,17 +195,20 @@ class Recording {
     const size_t looks = (record_.looks.size() - record_.released.value_or(record_.trigger_end)) / kCountsEachAge;
     Result<void> good = Look(looks >= kLooksEachVerdict ? looks : 1);
     if (good && looks < kLooksEachVerdict) good = Look();
-    if (now_ns() >= logs_due_ns_) ReadLogs();
+    if (now_ns() >= logs_due_ns_) record_.looks.back().complaints += ReadLogs();
     return good;
   }
 
-  void ReadLogs() {
+  // Returns how many of the new lines tell of trouble.
+  uint32_t ReadLogs() {
+    uint32_t complaints = 0;
     logs_due_ns_ = now_ns() + kQuietNs;
     const size_t known = lines_.size();
     for (const auto& [text, count] : system_.soak().TakeLogs()) {
       lines_.try_emplace(text, runner::LogCount{.order = known + count.order}).first->second.times += count.times;
-      if (model::TellsOfTrouble(text)) record_.looks.back().complaints += static_cast<uint32_t>(count.times);
+      if (model::TellsOfTrouble(text)) complaints += static_cast<uint32_t>(count.times);
     }
+    return complaints;
   }
 
   Result<void> LookUntil(int64_t until_ns) {
@@ -392,9 +395,7 @@ class Recording {
   }
 
   void AddLog(double seconds) {
-    const uint32_t complaints = record_.looks.back().complaints;
-    ReadLogs();
-    record_.looks.back().complaints = complaints;  // The verdict has been given without the last lines.
+    ReadLogs();  // The verdict has been given without the last lines, so their complaints do not count.
     for (const auto& [text, count] : lines_)
       if (count.times >= kRepeatedLine && seconds > 0)
         record_.log.push_back({.text = text, .per_second = count.times / seconds});

@@ -26,9 +26,9 @@ bool Answers(const Trial* trial, const TrialPlan& scenario) {
 
 // A recovery counts only with the whole calm time: `longest_timeout` may have grown, or the trial only explored.
 bool IsTooShort(const Trial& trial, const Demands& demands) {
-  const int64_t timeout_ns = demands.longest_timeout_ns > 0 ? demands.longest_timeout_ns : kUsualTimeoutNs;
   return trial.outcome == Outcome::kRecovered && trial.role == model::TrialRole::kSweep && !trial.IsOlder() &&
-         trial.setup.condition.IsNone() && trial.trigger.IsFromOutside() && trial.window.calm_ns < timeout_ns;
+         trial.setup.condition.IsNone() && trial.trigger.IsFromOutside() &&
+         trial.window.calm_ns < LongestTimeoutNs(demands.longest_timeout_ns);
 }
 
 // A scenario asks whether an outage is there, so any length after which the system stayed down answers it.

@@ -114,6 +114,7 @@ class Servers(Recorded):
         recorded.write_text(recorded.read_text().replace("faster clocks", "long stalls"))
         self.test_the_finding_the_table_and_the_trials_are_the_same()
         self.assert_baseline_knows("c-82a2e09e9511")
+        self.assertIn("soak halved: the guard c-82a2e09e9511", output(self.project, "report", "--md=-"))
 
     def test_a_campaign_after_a_rebuild_is_the_same(self):
         self.project = servers_project(self.project, "rebuilt")
