@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <list>
-#include <stdexcept>
 
 #include "blueprint.h"
 #include "disturb/stress.h"
@@ -22,12 +21,6 @@ using model::Clock;
 using soak::Task;
 
 constexpr double kCores = 2;
-
-template <typename T>
-T Must(model::Result<T> result) {
-  if (!result) throw std::runtime_error(result.error().message);
-  return *std::move(result);
-}
 
 // A trial is recorded when it begins, and the agenda learns of it at the modelled time of its end.
 class Session {

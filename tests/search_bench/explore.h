@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <stdexcept>
 #include <vector>
 
 #include "config/config.h"
@@ -11,6 +12,12 @@
 #include "soak/search/wanted.h"
 
 namespace csnake::search_bench {
+
+template <typename T>
+T Must(model::Result<T> result) {
+  if (!result) throw std::runtime_error(result.error().message);
+  return *std::move(result);
+}
 
 struct Launch {
   model::Condition condition = {};  // The caller sets its cost.

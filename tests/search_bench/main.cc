@@ -1,4 +1,4 @@
-// soak_search_bench FIRST COUNT [twins] [random] [trials] — prints the marks of the search on generated systems.
+// soak_search_bench FIRST COUNT [twins] [random] [trials] [FOLDER/] — prints the marks of the search on generated systems.
 // soak_search_bench FIRST COUNT curves [trials] — prints how often the gate is wrong about drawn recoveries.
 #include <fmt/format.h>
 
@@ -22,20 +22,21 @@ struct Run {
   std::string story = {};
 };
 
-void MarkAll(std::vector<Run>& runs, bool tells) {
+void MarkAll(std::vector<Run>& runs, bool tells, const std::string& frozen) {
   std::atomic<size_t> next = 0;
   std::vector<std::jthread> threads(std::max(1U, std::thread::hardware_concurrency()));
   for (std::jthread& thread : threads)
     thread = std::jthread([&] {
       for (size_t i = next++; i < runs.size(); i = next++)
-        runs[i].marks = Mark(runs[i].blueprint, runs[i].explorer, tells ? &runs[i].story : nullptr);
+        runs[i].marks = Mark(runs[i].blueprint, runs[i].explorer, tells ? &runs[i].story : nullptr, frozen);
     });
 }
 
 void Print(const std::vector<Run>& runs) {
   std::map<std::tuple<int, std::string_view, Explorer>, Marks> rows;
   for (const auto& [system, explorer, marks, story] : runs) {
-    fmt::print("{}", story);
+    if (!story.empty())
+      fmt::print("{}seed {} found {} of {}\n", story, system.seed, marks.found_s.size(), marks.planted);
     rows[{2, system.loops.any() ? "all" : "repaired", explorer}] += marks;
     if (system.loops.none()) continue;
     rows[{0, system.loops.count() > 1 ? "two loops" : kLoopNames[system.seed % kLoops.size()], explorer}] += marks;
@@ -79,12 +80,14 @@ bool Read(std::string_view text, uint32_t& number) {
   return std::from_chars(text.begin(), text.end(), number) == std::from_chars_result{text.end(), {}};
 }
 
-int Main(const std::vector<std::string_view>& words) {
+int Main(std::vector<std::string_view> words) {
+  const std::string frozen(!words.empty() && words.back().ends_with('/') ? words.back() : "");
+  if (!frozen.empty()) words.pop_back();
   const auto has = [&](std::string_view word) { return std::ranges::count(words, word); };
   uint32_t first = 0, count = 0;
   if (std::ssize(words) != 2 + has("twins") + has("random") + has("trials") + has("curves") || !Read(words[0], first) ||
       !Read(words[1], count)) {
-    fmt::print(stderr, "usage: soak_search_bench FIRST_SEED COUNT [twins] [random] [curves] [trials]\n");
+    fmt::print(stderr, "usage: soak_search_bench FIRST_SEED COUNT [twins] [random] [curves] [trials] [FOLDER/]\n");
     return 2;
   }
   if (has("curves") > 0) {
@@ -102,7 +105,7 @@ int Main(const std::vector<std::string_view>& words) {
       runs.push_back({Draw(seed), explorer});
       if (has("twins") > 0) runs.push_back({Repaired(Draw(seed)), explorer});
     }
-  MarkAll(runs, has("trials") > 0);
+  MarkAll(runs, has("trials") > 0, frozen);
   Print(runs);
   return 0;
 }

@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <ranges>
 
 #include "instance.h"
 #include "soak/findings/conclusions.h"
 #include "soak/tuning.h"
+#include "store/campaign.h"
 #include "truth.h"
 
 namespace csnake::search_bench {
@@ -25,13 +27,30 @@ bool NamesLine(const Confirmation& finding, Part part) {
                              [&](Point one) { return finding.prevented_by.front().fault.site == SiteOf(part, one); });
 }
 
+// A stored campaign has no times.
+Explored ExploreOnce(const Blueprint& blueprint, Explorer explorer, const std::string& frozen) {
+  if (frozen.empty()) return Explore(TargetOf(blueprint), {explorer, kBudgetNs});
+  const std::string folder =
+      fmt::format("{}/{}-{}-{}", frozen, blueprint.seed, blueprint.loops.count(), std::to_underlying(explorer));
+  std::filesystem::create_directories(folder);
+  const auto campaign = Must(store::Campaign::Open(folder, store::OpenMode::kWrite));
+  Explored explored;
+  explored.trials = Must(campaign->ReadTrials());
+  std::ranges::sort(explored.trials, {}, &model::Trial::made_ns);
+  explored.ended_s.resize(explored.trials.size());
+  if (!explored.trials.empty()) return explored;
+  explored = Explore(TargetOf(blueprint), {explorer, kBudgetNs});
+  for (const model::Trial& trial : explored.trials) Must(campaign->WriteTrial(trial));
+  return explored;
+}
+
 class Marker {
  public:
-  Marker(const Blueprint& blueprint, Explorer explorer)
+  Marker(const Blueprint& blueprint, Explorer explorer, const std::string& frozen)
       : blueprint_(blueprint),
         config_(ConfigOf(blueprint)),
         catalogue_(CatalogueOf(blueprint, config_.soaks.front())),
-        explored_(Explore(TargetOf(blueprint), {explorer, kBudgetNs})) {}
+        explored_(ExploreOnce(blueprint, explorer, frozen)) {}
 
   Marks Run() {
     Marks marks = After(explored_.trials.size());
@@ -144,8 +163,8 @@ Marks& Marks::operator+=(const Marks& more) {
   return *this;
 }
 
-Marks Mark(const Blueprint& blueprint, Explorer explorer, std::string* story) {
-  Marker marker(blueprint, explorer);
+Marks Mark(const Blueprint& blueprint, Explorer explorer, std::string* story, const std::string& frozen) {
+  Marker marker(blueprint, explorer, frozen);
   if (story != nullptr) *story = marker.Story();
   return marker.Run();
 }

@@ -25,6 +25,7 @@ struct Marks {
 };
 
 // Searches for a modelled quarter of an hour. `story` gets a line for each trial and finding.
-Marks Mark(const Blueprint& blueprint, Explorer explorer, std::string* story = nullptr);
+// The campaign is stored in the folder `frozen`, if that is given. A campaign that is there already replaces the search.
+Marks Mark(const Blueprint& blueprint, Explorer explorer, std::string* story = nullptr, const std::string& frozen = "");
 
 }  // namespace csnake::search_bench
