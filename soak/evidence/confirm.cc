@@ -186,10 +186,9 @@ class Test {
     return Answer::kUnclear;
   }
 
-  // One full window backs the brief ones. In real time the repeats run side by side, so each may as well be full.
+  // One full window backs the brief ones. Repeats that begin before it has ended are full too.
   TrialRole NextRole() const {
-    const bool is_backed = (plan_.clock == Clock::kSimulated || rule_.is_backed) &&
-                           !SlowsRecovery(plan_.setup.condition) &&
+    const bool is_backed = !SlowsRecovery(plan_.setup.condition) &&
                            !std::ranges::all_of(series_.stayed, [](const Trial* one) { return IsBrief(*one); });
     return may_be_slow_ || (rule_.needs_horizon && !is_backed) ? TrialRole::kLongWatch : TrialRole::kConfirm;
   }
