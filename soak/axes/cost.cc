@@ -54,11 +54,14 @@ class SteadyCost final : public Cost {
     return cost;
   }
 
-  // The capacity bounds the backlog of a stall. But a loop without a capacity, a restart or a join may have work of any size.
+  // The capacity bounds the backlog of a stall. But a loop without a capacity, a restart or a join may have work of any size,
+  // and so may a pause that sets off a recovery.
   std::optional<int64_t> BacklogNs() const override {
     const Vulnerability cost = Measured().value_or(Vulnerability());
     const bool bears_any_cost = cost.capacity > 0 && cost.bound == model::Bound::kNone;
-    return top().trigger.length_ns == 0 || bears_any_cost ? std::optional(CatchUpNs()) : std::nullopt;
+    const int64_t length_ns = top().trigger.length_ns, catch_up_ns = CatchUpNs();
+    const bool brings_recovery = !top().trigger.fault && 3 * catch_up_ns > 2 * DrainNs(length_ns);
+    return length_ns == 0 || bears_any_cost || brings_recovery ? std::optional(catch_up_ns) : std::nullopt;
   }
 };
 
