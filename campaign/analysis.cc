@@ -261,6 +261,8 @@ Result<size_t> FindFinding(const Analysis& analysis, const std::string& prefix) 
     const model::Confirmation& one = findings.confirmations[*outage];
     const auto fits = [&](const std::string& id) { return id.starts_with(prefix) || ("c-" + id).starts_with(prefix); };
     if (fits(model::FingerprintIfUnasked(findings.cycles[findings.clusters[i].cycles.front()].fingerprint))) return i;
+    for (const model::Confirmation& variant : one.variants)
+      if (fits(model::FingerprintOfVariant(analysis.catalogue, variant))) return i;
     if (one.prevented_by.empty()) continue;
     if (fits(model::FingerprintOfLine(one))) return i;
     for (size_t work = 1; work < one.work.size(); ++work)

@@ -61,7 +61,7 @@ std::optional<Place> EarlierCycleOf(const model::Catalogue& catalogue, const mod
     const model::Cluster& cluster = findings.clusters[c];
     // Two outages with other errors must not share an id: the gate would take the second for known.
     if (cluster.confirmation &&
-        !soak::ShareFailures(ErrorsOf(findings.confirmations[*cluster.confirmation]), ErrorsOf(outage)))
+        !soak::ShareHalf(ErrorsOf(findings.confirmations[*cluster.confirmation]), ErrorsOf(outage)))
       continue;
     for (size_t i = 0; i < cluster.cycles.size(); ++i) {
       const model::Cycle& cycle = findings.cycles[cluster.cycles[i]];

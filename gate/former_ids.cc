@@ -49,6 +49,12 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
   const auto persists = [&](size_t cycle) { return Persists(findings, findings.cycles[cycle], outage); };
   for (const model::Cluster& cluster : findings.clusters)
     if (!cluster.confirmation && std::ranges::any_of(cluster.cycles, persists)) ids.push_back(cluster.id);
+  // A decision about a variant that needs stress, or that nobody asked for, excuses no outage that counts more.
+  for (const model::Confirmation& variant : outage.variants)
+    if (const std::string id = "c-" + model::FingerprintOfVariant(catalogue, variant).substr(0, 12);
+        !variant.unasked && variant.IsConditional() == outage.IsConditional() &&
+        std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0)
+      ids.push_back(id);
   // An id goes to the first finding of a soak that may have had it, so that a decision on it hides no second one.
   const auto is_first = [&](const auto& had_it) {
     const auto first = std::ranges::find_if(findings.confirmations, [&](const model::Confirmation& other) {

@@ -7,6 +7,7 @@
 
 #include "model/activity.h"
 #include "model/ids.h"
+#include "model/peers.h"
 
 namespace csnake::model {
 namespace {
@@ -98,6 +99,12 @@ std::string FingerprintOfSigns(const Confirmation& outage) {
   uint64_t hash = kHashSeed;
   for (const SiteId site : sites) hash = HashMix(hash, site.value);
   return ToHex(hash);
+}
+
+std::string FingerprintOfVariant(const Catalogue& catalogue, const Confirmation& variant) {
+  const Confirmation outage = InFirstPeer(catalogue, variant);
+  const std::string own = CauseOf(outage) ? FingerprintOfCause(catalogue, outage) : FingerprintOfSigns(outage);
+  return outage.unasked && !own.empty() ? FingerprintIfUnasked(own) : own;
 }
 
 std::string FingerprintIfUnasked(const std::string& fingerprint) {

@@ -41,6 +41,9 @@ bool ShowsNoWork(const Confirmation& outage);
 // named by its soak. Empty: it is of a release that kept no rates.
 std::string FingerprintOfSigns(const Confirmation& outage);
 
+// What one of Confirmation::variants has as a finding of its own. It is empty where FingerprintOfSigns() is.
+std::string FingerprintOfVariant(const Catalogue& catalogue, const Confirmation& variant);
+
 // An unasked outage has an id of its own, so that a decision about it excuses none that counts.
 std::string FingerprintIfUnasked(const std::string& fingerprint);
 

@@ -351,6 +351,8 @@ struct Confirmation {
   int64_t watched_ns = 0;                   // The longest that one of its instances was observed after the trigger.
   double stress = 0;                        // As its first trial.
   bool is_metastable = true;                // Repeated work was measured. Otherwise it is only called an outage.
+  // The same outage, confirmed in other scenarios. Each may have been a finding of its own, whose id still resolves.
+  std::vector<Confirmation> variants = {};
 
   // Whether it needs a cost, faster clocks, another scale, or more than the configured rate.
   bool IsConditional() const {

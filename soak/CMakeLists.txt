@@ -10,10 +10,10 @@ set(judge judge/borne.cc judge/describe.cc judge/device_knee.cc judge/judge.cc j
 target_sources(csnake_soak PRIVATE ${judge} judge/levels.cc judge/load_check.cc judge/window.cc)
 target_sources(csnake_soak PRIVATE evidence/background.cc evidence/chance.cc evidence/compare.cc evidence/confirm.cc
                                    evidence/table.cc evidence/trials.cc)
-target_sources(csnake_soak PRIVATE axes/axis.cc axes/bisection.cc axes/capacity.cc axes/cost.cc axes/length.cc axes/rate.cc
-                                   axes/recovery.cc axes/scale.cc)
+target_sources(csnake_soak PRIVATE axes/axis.cc axes/bisection.cc axes/capacity.cc axes/climb.cc axes/cost.cc axes/length.cc
+                                   axes/rate.cc axes/recovery.cc axes/scale.cc)
 target_sources(csnake_soak PRIVATE follow/ablations.cc follow/amplifiers.cc follow/follow.cc follow/shrink.cc follow/suspects.cc)
-target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/outages.cc findings/work.cc)
-target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/feedback.cc search/loads.cc
+target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/grouping.cc findings/outages.cc findings/work.cc)
+target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/loads.cc search/order.cc
                                    search/recoveries.cc search/required.cc search/search.cc search/stalls.cc search/wanted.cc)
 csnake_batch(csnake_soak 6 ${judge})

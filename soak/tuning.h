@@ -5,7 +5,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-
 namespace csnake::soak {
 
 inline constexpr int64_t kMillisecond = 1'000'000;
@@ -105,11 +104,8 @@ inline constexpr int kKnockOutsMax = 30;         // Trials for one explanation.
 inline constexpr double kByChance =
     0.02;  // A suspect without effect may pass for a line so often. About eight are tried.
 
-// --- the promise of a trial (search/wanted.h) ---
-inline constexpr double kAtOnce = 1000;   // All else builds on it.
-inline constexpr double kLikely = 10;     // A gate needs it, or the tests have pointed at it.
-inline constexpr double kLetDown = 0.3;   // Nothing speaks for it, or a trial like it has recovered at once.
-inline constexpr double kUnlikely = 0.1;  // Another trial mostly stands for it.
+// Exploration is likely to find something (search/wanted.h) in so many rounds, or for so many steps from its first case.
+inline constexpr int kLikelyRounds = 3;
 
 // --- margins (margins.h) ---
 inline constexpr double kFarOff = 1000;  // A distance of so many times the usual one stands for "never".
@@ -139,7 +135,6 @@ inline constexpr int64_t kMostRate = 5000;  // and a rate up to so many times th
 // --- costs (search/costs.h, judge/borne.h) ---
 inline constexpr double kStrain = 0.8;  // A trigger comes at this share of the capacity. Rungs are as far apart.
 inline constexpr int kRungs = 5;
-inline constexpr size_t kFeeders = 3;                       // Triggers for each loop.
 inline constexpr std::array<double, 2> kLighter = {6, 30};  // Light loads are so many times below the configured rate,
 inline constexpr double kLeastRate = 3;                     // and at least this high: fewer requests tell no health.
 inline constexpr double kKeepsUp = 0.9;                     // Of the health or the rate that is expected.

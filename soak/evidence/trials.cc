@@ -31,7 +31,7 @@ model::Trigger WithLength(model::Trigger trigger, int64_t length_ns) {
   return trigger;
 }
 
-bool ShareFailures(const std::vector<Fault>& a, const std::vector<Fault>& b) {
+bool ShareHalf(const std::vector<Fault>& a, const std::vector<Fault>& b) {
   if (a.empty() || b.empty()) return a.empty() && b.empty();
   const auto common = std::ranges::count_if(a, [&](const Fault& fault) { return std::ranges::count(b, fault) > 0; });
   return 2 * common >= std::min(std::ssize(a), std::ssize(b));
@@ -63,8 +63,8 @@ bool FeedsSlowedLoop(const Trial& trial) {
   return !slowed || std::ranges::count(trial.persists, *slowed) > 0;
 }
 
-const model::Rate* RateOfSlowed(const Trial& trial) {
-  const auto rate = std::ranges::find(trial.rates, trial.setup.condition.slowed, &model::Rate::fault);
+const model::Rate* FindRate(const Trial& trial, const std::optional<Fault>& fault) {
+  const auto rate = std::ranges::find(trial.rates, fault, &model::Rate::fault);
   return rate == trial.rates.end() ? nullptr : &*rate;
 }
 
@@ -83,7 +83,7 @@ double ExtraOfSlowed(const Trial& trial) {
 double HighestRate(const Trials& trials, const Fault& fault) {
   double most = 0;
   for (const Trial* trial : trials)
-    if (const auto rate = std::ranges::find(trial->rates, fault, &model::Rate::fault); rate != trial->rates.end())
+    if (const model::Rate* rate = FindRate(*trial, fault))
       most = std::max(most, rate->per_second);
   return most;
 }

@@ -26,8 +26,8 @@ Trials TrialsOf(std::span<const model::Trial> trials, const model::SoakSetup& se
 bool SameTrigger(const model::Trigger& a, const model::Trigger& b);  // The same but for the length.
 model::Trigger WithLength(model::Trigger trigger, int64_t length_ns);
 
-// Whether two lists of failures share half of the shorter one, or both are empty.
-bool ShareFailures(const std::vector<model::Fault>& a, const std::vector<model::Fault>& b);
+// Whether two lists of faults share half of the shorter one, or both are empty.
+bool ShareHalf(const std::vector<model::Fault>& a, const std::vector<model::Fault>& b);
 
 // Whether a control has lost a process or its health. Without health, failures with extra work count as that.
 bool IsUnhealthy(const model::Trial& control);
@@ -42,7 +42,8 @@ inline bool MayWork(const model::Trial& trial) {
 }
 // Whether the slowed loop is among them, if there is one. Otherwise its cost overloads it, or only delays other work.
 bool FeedsSlowedLoop(const model::Trial& trial);
-const model::Rate* RateOfSlowed(const model::Trial& trial);  // Null: it is not among the rates.
+const model::Rate* FindRate(const model::Trial& trial, const std::optional<model::Fault>& fault);  // It may be null.
+inline const model::Rate* RateOfSlowed(const model::Trial& trial) { return FindRate(trial, trial.setup.condition.slowed); }
 double ExtraOfSlowed(const model::Trial& trial);             // Iterations a second beyond the usual ones.
 // Of a slowed loop that has no more to do in an outage: its rate, as a share of the usual one. Otherwise it is absent.
 std::optional<double> ShareOfItsWork(const model::Trial& trial);

@@ -119,10 +119,12 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
     outage.amplifier = std::ranges::min(found.amplifiers.found, {}, [&](const model::Amplifier& amplifier) {
       return std::ranges::find(outage.prevented_by, amplifier.fault, &model::Prevention::fault);
     });
-  for (const Trial* other : one.others) {
-    const model::Condition& condition = other->setup.condition;
-    if (condition == found.condition && !has_no_say(other))
-      outage.others.push_back(other->trigger);
+  for (const Outage* other : one.others) {
+    const model::Condition& condition = other->condition;
+    if (other->state == State::kConfirmed)
+      outage.variants.push_back(ConfirmationOf(catalogue, table, {other, other->search.prevented_by}));
+    if (condition == found.condition && !has_no_say(&other->first()))
+      outage.others.push_back(other->first().trigger);
     else if (!found.condition.IsNone() && condition.slowed && condition.slowed != found.condition.slowed &&
              std::ranges::count(outage.other_conditions, condition.slowed, &model::Condition::slowed) == 0)
       outage.other_conditions.push_back(condition);
@@ -160,38 +162,6 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
   all.push_back(std::move(damage));
 }
 
-// A higher rate, or a cost in shared code, sets off several sustaining loops, which no knock-out separates. That is one more
-// way into a finding whose line or amplifier keeps firing in it.
-bool IsVariant(const model::Catalogue& catalogue, const Outage& outage, const Distinct& finding) {
-  const Outage& known = *finding.outage;
-  if (outage.state != State::kConfirmed || known.state != State::kConfirmed || outage.condition.IsNone() ||
-      !known.condition.slowed || known.is_note || !outage.search.prevented_by.empty())
-    return false;
-  if (!outage.amplifiers.found.empty()) return !AmplifiesOtherLoop(catalogue, outage, finding);
-  const Trial &mine = *outage.series.stayed.front(), &its = *known.series.stayed.front();
-  if (HasLostHealth(mine) != HasLostHealth(its) || !ShareFailures(mine.failures, its.failures)) return false;
-  const auto goes_on = [&](const auto& causes) {
-    return !causes.empty() && std::ranges::count(mine.persists, causes.front().fault) > 0;
-  };
-  return goes_on(known.search.prevented_by) || goes_on(known.amplifiers.found) ||
-         (known.search.prevented_by.empty() && outage.condition.slowed == known.condition.slowed);
-}
-
-std::vector<Distinct> WithoutVariants(const model::Catalogue& catalogue, std::vector<Distinct> all) {
-  std::vector<Distinct> kept;
-  for (Distinct& one : all) {
-    const auto known =
-        std::ranges::find_if(kept, [&](const Distinct& other) { return IsVariant(catalogue, *one.outage, other); });
-    if (known == kept.end()) {
-      kept.push_back(std::move(one));
-      continue;
-    }
-    known->others.push_back(one.outage->seen.front());
-    known->others.insert(known->others.end(), one.others.begin(), one.others.end());
-  }
-  return kept;
-}
-
 void AddChance(const Table& table, const Outage& refuted, std::vector<std::string>& notes) {
   Tally tally;
   for (const Trial* trial : table.Row({}, refuted.trigger)) {
@@ -215,10 +185,10 @@ void AddSuspicions(const Table& table, const Distinct& one, Suspicions& suspicio
   const bool is_decided = outage.state == State::kConfirmed || outage.state == State::kDamage;
   const Signature signature = table.OutageOf(outage.scenario());
   for (const auto& [key, row] : table.rows()) {
-    const auto is_in_row = [&](const Trial* trial) {
-      return SameTrigger(trial->trigger, key.second) && trial->setup.condition.slowed == key.first.slowed;
+    const auto is_in_row = [&](const Outage* member) {
+      return SameTrigger(member->trigger, key.second) && member->condition.slowed == key.first.slowed;
     };
-    const bool is_own = is_in_row(outage.seen.front());
+    const bool is_own = is_in_row(&outage);
     for (const Trial* trial : is_own || std::ranges::any_of(one.others, is_in_row) ? row : Trials())
       if (!HasLostHealth(*trial) && table.Shows(signature, *trial) == Match::kSame)
         (is_own && is_decided ? suspicions.upheld : suspicions.open).insert(model::PlanOf(*trial));
@@ -232,8 +202,8 @@ void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions&
             std::ranges::max(row, {}, [](const Trial* one) { return one->is_slow ? one->recovery_ns : 0; });
         key.first.IsNone() && slowest->is_slow)
       conclusions.slow.push_back(*slowest);
-  Outages outages(table);
-  for (const Distinct& one : WithoutVariants(catalogue, outages.All(catalogue, table, model::Clock::kReal))) {
+  Outages outages;
+  for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
     const Outage& outage = *one.outage;
     AddSuspicions(table, one, conclusions.suspicions);
     if (outage.slow != nullptr && outage.slow->IsOlder() && outage.condition.IsNone())

@@ -13,17 +13,6 @@
 
 namespace csnake::soak {
 
-// Whether the function of the outer loop calls that of the inner one.
-inline bool IsInside(const model::Catalogue& catalogue, const model::Rate& inner, const model::Fault& outer) {
-  const model::Site* loop = catalogue.Find(outer.site);
-  return loop != nullptr && std::ranges::count(inner.callers, loop->function) > 0;
-}
-
-// Both then do the same work.
-inline bool AreNested(const model::Catalogue& catalogue, const model::Rate& one, const model::Rate& other) {
-  return IsInside(catalogue, one, other.fault) || IsInside(catalogue, other, one.fault);
-}
-
 // A rate has only its nearest callers. Those of all rates together give longer chains.
 class Calls {
  public:

@@ -60,6 +60,7 @@ class FollowUp {
         outage_{.condition = first_.setup.condition, .seen = std::move(seen), .trigger = first_.trigger} {}
 
   Outage Run() {
+    outage_.is_begun = Has([&](const Trial& trial) { return IsRepeat(trial); });
     Step stop;
     for (const auto step :
          {&FollowUp::SetAsideWhatStressExplains, &FollowUp::TryCheaperTrials, &FollowUp::ConfirmDamage,
@@ -88,13 +89,17 @@ class FollowUp {
       return Stop{State::kDamage,
                   "it stays down, but only after a forced internal error, which may be an impossible state"};
     if (!IsAsConfigured() && LooksLikeDamage()) return Stop{State::kDamage};
-    if (HasSteadyCost() && !IsBegun(first_, row_) && IsInControls(table_, first_)) return Stop{State::kRefuted};
+    // No repeat could confirm an outage that each control shows too.
+    const Trials& controls = table_.Controls(outage_.condition);
+    const auto shows_too = [&](const Trial* control) { return ShowsToo(*control, first_); };
+    if (HasSteadyCost() && !outage_.is_begun && !controls.empty() && std::ranges::all_of(controls, shows_too))
+      return Stop{State::kRefuted};
     return std::nullopt;
   }
 
   // A confirmation takes several full windows, so whatever may spare or shorten it comes first.
   Step TryCheaperTrials() {
-    if (first_.outcome == Outcome::kDown || IsBegun(first_, row_)) return std::nullopt;
+    if (first_.outcome == Outcome::kDown || outage_.is_begun) return std::nullopt;
     if (IsAsConfigured()) return AskControl().or_else([&] { return AskShorter(); });
     return HasSteadyCost() ? AskLowerCost().or_else([&] { return AskControl(); }) : AskEachPart();
   }
@@ -126,7 +131,7 @@ class FollowUp {
     const int64_t shortest_ns = first_.trigger.length_ns, longest_ns = outage_.seen.back()->trigger.length_ns;
     std::set<int64_t> lengths;
     for (const Trial* trial : row_)
-      if (IsBegun(first_, {trial})) lengths.insert(trial->trigger.length_ns);
+      if (IsRepeat(*trial)) lengths.insert(trial->trigger.length_ns);
     const size_t tried = lengths.size();
     const bool doubles = !first_.fixed_length && !outage_.condition.slowed && shortest_ns < kStallNs[1] &&
                          !lengths.contains(2 * shortest_ns);
@@ -357,6 +362,11 @@ class FollowUp {
   bool Has(const auto& test) const {
     return std::ranges::any_of(row_, [&](const Trial* one) { return test(*one); });
   }
+  // Under a cost, the repeat of a shorter trigger does not count.
+  bool IsRepeat(const Trial& trial) const {
+    return model::Repeats(trial.role) &&
+           (!outage_.condition.slowed || trial.trigger.length_ns >= first_.trigger.length_ns);
+  }
   bool IsAsConfigured() const { return outage_.condition.IsNone(); }
   bool HasSteadyCost() const { return outage_.condition.slowed && outage_.condition.recovery_ns == 0; }
   bool HasFullWindow() const { return std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0; }
@@ -380,7 +390,6 @@ class FollowUp {
 
   // The hardest case may lie far beyond the edge, where even a backlog would fill the window. A lower cost tells more.
   bool OutlastsBacklogWithLess() const {
-    if (!SlowsRecovery(outage_.condition)) return false;
     const Signature outage = table_.OutageOf(outage_.scenario());
     for (const auto& [key, row] : table_.Slowing(outage_.condition) | std::views::reverse)
       for (const Trial* one : row) {
@@ -424,17 +433,6 @@ class FollowUp {
 };
 
 }  // namespace
-
-bool IsBegun(const Trial& seen, const Trials& row) {
-  const int64_t least_ns = seen.setup.condition.slowed ? seen.trigger.length_ns : 0;
-  return std::ranges::any_of(
-      row, [&](const Trial* one) { return model::Repeats(one->role) && one->trigger.length_ns >= least_ns; });
-}
-
-bool IsInControls(const Table& table, const Trial& seen) {
-  const Trials& controls = table.Controls(seen.setup.condition);
-  return !controls.empty() && std::ranges::all_of(controls, [&](const Trial* one) { return ShowsToo(*one, seen); });
-}
 
 Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads, Clock fastest) {
   Invariant(!seen.empty(), "an outage has a trial");

@@ -41,8 +41,10 @@ struct Outage {
   // They look for further lines, or for a first one at the tipping point. No verdict waits for them either.
   std::vector<model::TrialPlan> explaining = {};
   Amplifiers amplifiers = {};
-  bool is_note = false;  // It needs a cost near the capacity. A longer stall or another loop may need less.
+  bool is_note = false;   // It needs a cost near the capacity. A longer stall or another loop may need less.
+  bool is_begun = false;  // Its trigger has been repeated.
 
+  const model::Trial& first() const { return *seen.front(); }
   Scenario scenario() const { return {condition, trigger}; }
 };
 
@@ -58,11 +60,10 @@ inline bool ResistsKnockOuts(const Outage& outage) {
          (outage.search.missing.empty() || !outage.search.is_hopeful);
 }
 
-// Whether fresh systems of its row have repeated the trigger of `seen`. Under a cost a shorter one does not count.
-bool IsBegun(const model::Trial& seen, const Trials& row);
-
-// Whether each control under the stress of `seen` shows its outage too. No repeat could confirm it then.
-bool IsInControls(const Table& table, const model::Trial& seen);
+// Errors are tried after the stalls, so no stall has led to such an outage, and it says nothing about stalls under stress.
+inline bool NeedsInjectedError(const Outage& outage) {
+  return outage.condition.IsNone() && outage.trigger.fault && model::IsError(outage.trigger.fault->kind);
+}
 
 // `seen` is not empty. `fastest`: the clock that the soak has for its sweep; it changes only which trials are asked for.
 Outage Follow(const model::Catalogue& catalogue, const Table& table, Trials seen, const Leads& leads,

@@ -32,9 +32,7 @@ int64_t OnItsClock(const Survey& survey, const model::TrialPlan& plan, int64_t l
 
 // A soak that keeps real time may need the machine for minutes. What the others cannot do without takes them a fraction
 // of that, and goes first.
-bool IsDue(const Wanted& one) {
-  return !one.is_conditional && (one.urgency != Urgency::kByScore || one.promise >= kAtOnce);
-}
+bool IsDue(const Wanted& one) { return !one.is_conditional && one.priority <= Priority::kFirst; }
 
 // However urgent it is, such a trial could take the rest of the budget and leave no result.
 bool FollowsLong(const model::TrialPlan& plan) {
@@ -64,22 +62,19 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
   if (alone_ && taken_.contains(*alone_)) return std::nullopt;
   Entry* best = nullptr;
   Task task;
-  std::tuple<bool, bool, Urgency, double, bool, size_t> least;
+  std::tuple<bool, bool, Priority, size_t, bool, size_t> least;
   for (auto& [setup, entry] : entries_) {
     const Subject& subject = entry.search.subject();
     const bool is_survey = entry.progress == Progress::kNew;
     const Wanted survey{.plan = {.setup = setup, .clock = options_.clock},
-                        .promise = kAtOnce,
-                        .urgency = options_.required_first ? Urgency::kRequired : Urgency::kByScore};
+                        .priority = options_.required_first ? Priority::kRequired : Priority::kFirst};
     const Wanted* next = is_survey ? &survey : NextOf(entry, left_ns, grace_ns);
     if (next == nullptr) continue;
     // An outage is brought to its end before the next one. Sweeps take turns.
     const size_t turns =
-        next->urgency == Urgency::kConfirm || next->urgency == Urgency::kExplain ? 0 : entry.sweeps / kTurn;
-    const double score = next->urgency == Urgency::kByScore ? ScoreOf(*next) : 1;
+        next->priority == Priority::kConfirm || next->priority == Priority::kExplain ? 0 : entry.sweeps / kTurn;
     const bool is_quick = (is_survey ? options_.clock : subject.survey.clock) == model::Clock::kSimulated;
-    const std::tuple place(IsLast(*next), !(is_quick && IsDue(*next)), next->urgency,
-                           -score / static_cast<double>(1 + turns),
+    const std::tuple place(IsLast(*next), !(is_quick && IsDue(*next)), next->priority, turns,
                            running == nullptr || AsConfigured(*running) != setup, entry.place);
     if (best != nullptr && place >= least) continue;
     best = &entry;
@@ -110,16 +105,13 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
 
 const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns, int64_t grace_ns) const {
   if (entry.progress != Progress::kSurveyed) return nullptr;
-  const auto place = [&](const Wanted& one) {
-    return std::tuple(IsLast(one), one.urgency, one.urgency == Urgency::kByScore ? -ScoreOf(one) : 0);
-  };
   const Wanted* next = nullptr;
   for (const Wanted& one : entry.search.wanted()) {
-    if ((next != nullptr && place(one) >= place(*next)) || taken_.contains(one.plan)) continue;
+    if ((next != nullptr && (!IsLast(*next) || IsLast(one))) || taken_.contains(one.plan)) continue;
     if (options_.required_only && IsLast(one)) continue;
-    const bool is_optional = one.urgency == Urgency::kByScore && one.promise < kAtOnce &&
-                             (one.is_conditional || (!options_.only && Probes(one.plan)));
-    if (one.is_required || !(is_optional || FollowsLong(one.plan)) ||
+    const bool is_optional =
+        one.priority > Priority::kFirst && (one.is_conditional || (!options_.only && Probes(one.plan)));
+    if (one.plan.is_required || !(is_optional || FollowsLong(one.plan)) ||
         NeededNs(one, entry.start_ns, entry.search.subject()) - grace_ns <=
             OnItsClock(entry.search.subject().survey, one.plan, left_ns))
       next = &one;
@@ -205,7 +197,7 @@ int64_t Agenda::BudgetToConfirmNs() const {
   int64_t most_ns = 0;
   for (const auto& [setup, entry] : entries_)
     for (const Wanted& one : entry.search.wanted())
-      if (entry.progress == Progress::kSurveyed && one.urgency == Urgency::kConfirm && FollowsLong(one.plan))
+      if (entry.progress == Progress::kSurveyed && one.priority == Priority::kConfirm && FollowsLong(one.plan))
         most_ns = std::max(most_ns, NeededNs(one, entry.start_ns, entry.search.subject()));
   return most_ns;
 }

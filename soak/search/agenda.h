@@ -82,7 +82,7 @@ class Agenda {
     int64_t start_ns = 0;
   };
 
-  bool IsLast(const Wanted& one) const { return is_last_ && !one.is_required && is_last_(one.plan); }
+  bool IsLast(const Wanted& one) const { return is_last_ && !one.plan.is_required && is_last_(one.plan); }
   const Wanted* NextOf(const Entry& entry, int64_t left_ns, int64_t grace_ns) const;
   void Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const;
 

@@ -30,26 +30,26 @@ bool MayTryUnasked(const Subject& subject, const SweepOptions& options, const Tr
   return options.events.contains(trigger.event) || (!subject.conditions.empty() && !options.as_configured);
 }
 
-// A new kind tells more than the same kind in a further member.
-void WantUnaskedEvents(const Subject& subject, const Table& table, const SweepOptions& options,
-                       std::vector<Wanted>& wanted) {
-  std::map<std::string, int> of_kind;
-  for (const config::SoakEvent& event : subject.unasked_events) {
+// Each kind is tried on one member before any kind on a second member, and its second length comes two rounds later.
+// With hooks, stalls and costs tell more.
+void WantUnaskedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
+  std::map<std::string, int> members;  // By kind.
+  std::multimap<int, Trigger> by_round;
+  for (const config::SoakEvent& event : soak.subject.unasked_events) {
     const Trigger first = FirstTrigger(event);
-    if (!IsChosen(first, options) || !MayTryUnasked(subject, options, first)) continue;
-    // With hooks, stalls and costs tell more.
-    double score = (subject.LacksHooks(model::kAllServers) ? 1 : kUnlikely) / (1 + ++of_kind[event.kind]);
-    // Simulated time takes hardly longer for the long one. In real time the short one ends minutes sooner.
-    std::array triggers = {LongTrigger(event, subject.longest_timeout_ns), first};
-    const bool is_real = subject.survey.clock == model::Clock::kReal;
-    if (is_real) std::ranges::reverse(triggers);
-    for (const Trigger& trigger : triggers) {
-      const model::TrialPlan plan{.setup = subject.setup, .trigger = trigger, .clock = subject.survey.clock};
-      if (SweepIn(table.Row({}, trigger), trigger.length_ns) == nullptr)
-        wanted.push_back({.plan = plan, .promise = PromiseFor(score, plan, options.seed), .is_conditional = true});
-      score *= is_real ? kStrain : kLetDown;
-    }
+    if (!IsChosen(first, soak.options) || !MayTryUnasked(soak.subject, soak.options, first)) continue;
+    // Simulated time takes hardly longer for the long event. In real time the short event ends minutes sooner.
+    std::array lengths = {LongTrigger(event, soak.subject.longest_timeout_ns), first};
+    if (soak.clock() == model::Clock::kReal) std::ranges::reverse(lengths);
+    const int round = members[event.kind]++;
+    by_round.emplace(round, lengths.front());
+    by_round.emplace(round + 2, lengths.back());
   }
+  const int likely_rounds = soak.subject.LacksHooks(model::kAllServers) ? kLikelyRounds : 0;
+  for (const auto& [round, trigger] : by_round)
+    if (SweepIn(soak.table.Row({}, trigger), trigger.length_ns) == nullptr)
+      wanted.push_back(
+          soak.Explore({soak.subject.setup, trigger}, round < likely_rounds ? Priority::kLikely : Priority::kRest));
 }
 
 }  // namespace csnake::soak

@@ -14,7 +14,6 @@ model::Trigger LongTrigger(const config::SoakEvent& event, int64_t timeout_ns);
 
 // Such an event belongs to the search for a vulnerable state, unless `options` name it.
 bool MayTryUnasked(const Subject& subject, const SweepOptions& options, const model::Trigger& trigger);
-void WantUnaskedEvents(const Subject& subject, const Table& table, const SweepOptions& options,
-                       std::vector<Wanted>& wanted);
+void WantUnaskedEvents(const Searched& soak, std::vector<Wanted>& wanted);
 
 }  // namespace csnake::soak

@@ -4,7 +4,7 @@
 #include <functional>
 #include <map>
 
-#include "model/activity.h"
+#include "soak/axes/climb.h"
 #include "soak/judge/levels.h"
 #include "soak/tolerance.h"
 #include "soak/tuning.h"
@@ -12,9 +12,6 @@
 namespace csnake::soak {
 namespace {
 
-using model::Condition;
-using model::Outcome;
-using model::Trial;
 using model::Trigger;
 
 // Near the capacity a backlog passes for an outage, so the last rung keeps its distance.
@@ -31,63 +28,36 @@ std::vector<int64_t> RungsBelow(const Capacity& capacity) {
 
 }  // namespace
 
-void WantRates(const Subject& subject, const Table& table, std::span<const model::Trigger> triggers,
-               std::vector<Wanted>& wanted) {
-  // Without hooks there are few other trials, and the capacity is much of what can be told.
-  const bool is_blind = std::ranges::all_of(subject.survey.reached, [](const Reached& one) {
-    return one.trigger.fault && model::IsActivity(*one.trigger.fault);
-  });
-  const auto want = [&](model::TrialPlan plan, double speed = 1) {
-    const double promise = speed * (is_blind && plan.role == model::TrialRole::kCapacity ? kLetDown : kUnlikely);
-    plan.clock = subject.survey.clock;
-    wanted.push_back({.plan = std::move(plan), .promise = promise, .is_conditional = true});
-  };
+void WantRates(const Searched& soak, std::span<const model::Trigger> triggers, std::vector<Wanted>& wanted) {
+  const Table& table = soak.table;
   const Capacity capacity = CapacityOf(table);
-  if (capacity.missing) return want(*capacity.missing);
-  Condition near{.rate = capacity.rate};
-  for (int rung = 0; rung < kRungs && (rung == 0 || table.IsOverloaded(near)); ++rung)
-    near.rate = RoundDown(kStrain * static_cast<double>(near.rate));
-  if (near.rate <= capacity.today || table.IsOverloaded(near)) return;
-  double speed = 1;
-  for (const model::Trigger& trigger : triggers)
-    for (const Trial* made : table.InAnyProcess(near, trigger)) speed = std::min(speed, subject.SpeedOf(*made));
-  for (const model::Trigger& trigger : triggers)
-    if (table.InAnyProcess(near, trigger).empty()) want({table.With(near), trigger}, speed);
+  if (capacity.missing) return wanted.push_back(soak.Explore(*capacity.missing, Priority::kRest));
+  const auto near = [](double rate) { return std::vector{RoundDown(kStrain * rate)}; };
+  for (const Trigger& trigger : triggers)
+    if (const auto rung = Climb(*RateAxis(table, {{}, trigger}, capacity.today), capacity.rate, near);
+        rung && capacity.rate > 0)
+      wanted.push_back(soak.Explore(rung->plan, Priority::kRest));
 }
 
-void WantScales(const Subject& subject, const Table& table, std::span<const Trigger> triggers,
-                std::vector<Wanted>& wanted) {
-  const auto want = [&](model::TrialPlan plan, double promise) {
-    plan.clock = subject.survey.clock;
-    wanted.push_back({.plan = std::move(plan), .promise = promise, .is_conditional = true});
-  };
+// The user has named the scale, which speaks for it as extra work does for a cost.
+void WantScales(const Searched& soak, std::span<const Trigger> triggers, std::vector<Wanted>& wanted) {
+  const Table& table = soak.table;
+  const auto want = [&](const model::TrialPlan& plan) { wanted.push_back(soak.Explore(plan, Priority::kLikely)); };
   std::map<Trigger, Trigger> longest;
   for (const Trigger& trigger : triggers)
     if (Trigger& known = longest[WithLength(trigger, 0)]; trigger.length_ns >= known.length_ns) known = trigger;
   if (longest.empty()) return;
-  for (const auto& [scale, today] : subject.scales) {
+  for (const auto& [scale, today] : soak.subject.scales) {
     if (table.Probes(AtScale(scale, today)).empty()) {
-      want({table.With(AtScale(scale, today)), {}, model::TrialRole::kCapacity}, 1);
+      want({table.With(AtScale(scale, today)), {}, model::TrialRole::kCapacity});
       continue;
     }
     const Capacity capacity = CapacityOf(table, scale);
-    if (capacity.missing) want(*capacity.missing, 1);
-    for (const auto& [kind, trigger] : longest) {
-      double speed = 1;
-      for (const int64_t rung : RungsBelow(capacity)) {
-        if (table.IsOverloaded(AtScale(scale, rung))) break;
-        const Trials& row = table.Row(AtScale(scale, rung), trigger);
-        // The user has named the scale, which speaks for it as extra work does for a cost.
-        if (SweepIn(row, trigger.length_ns) == nullptr)
-          want({table.With(AtScale(scale, rung)), trigger}, kMoved * speed);
-        const auto survived = std::ranges::find_if(row, [&](const Trial* one) {
-          return one->outcome == Outcome::kRecovered && one->knocked_out.empty() &&
-                 one->trigger.length_ns >= trigger.length_ns;
-        });
-        if (survived == row.end()) break;
-        speed = subject.SpeedOf(**survived);
-      }
-    }
+    for (const auto& [kind, trigger] : longest)
+      if (const auto rung = Climb(*ScaleAxis(table, {AtScale(scale, today), trigger}, today), capacity.rate,
+                                  [&](double) { return RungsBelow(capacity); }))
+        want(rung->plan);
+    if (capacity.missing) want(*capacity.missing);
   }
 }
 

@@ -17,12 +17,10 @@
 namespace csnake::soak {
 
 // Adds the next probe of the rate, or those of `triggers` near the capacity that are not made yet.
-void WantRates(const Subject& subject, const Table& table, std::span<const model::Trigger> triggers,
-               std::vector<Wanted>& wanted);
+void WantRates(const Searched& soak, std::span<const model::Trigger> triggers, std::vector<Wanted>& wanted);
 
 // Adds the next trials of each scale. The soak as configured has survived `triggers`; the longest of each is taken.
-void WantScales(const Subject& subject, const Table& table, std::span<const model::Trigger> triggers,
-                std::vector<Wanted>& wanted);
+void WantScales(const Searched& soak, std::span<const model::Trigger> triggers, std::vector<Wanted>& wanted);
 
 model::ScaleSurvival SurvivalAt(const Table& table, const std::string& scale, int64_t today);
 // Why no trigger has a result at a higher value; empty: the search has not got that far.

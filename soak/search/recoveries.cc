@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 #include <map>
 
 #include "config/victims.h"
 #include "disturb/stress.h"
 #include "model/peers.h"
 #include "soak/judge/levels.h"
-#include "soak/obstacles.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -29,7 +27,7 @@ struct Recovery {
   const disturb::Stress* stress = nullptr;
   std::vector<model::Fault> victims = {};  // Their devices of this kind, in the first of equal members.
   bool restarts = false;                   // They read their own data again.
-  double weight = 1;
+  int doubts = 0;                          // How many reasons speak against it.
 
   // The cost with which it takes `length_ns`, or the highest that the device and the steady load allow.
   model::Condition Lasting(int64_t length_ns) const {
@@ -64,84 +62,90 @@ bool IsOfOnePart(const Recovery& one) {
   });
 }
 
-void Weigh(const model::Catalogue& catalogue, const Subject& subject, int64_t longest_ns, Recovery& one) {
-  const model::Fault& device = one.work.fault;
-  const bool is_blind = subject.LacksHooks(model::OwnerOf(catalogue, device.site).name);
-  bool is_victim = false, has_peers = false;
-  if (const config::SoakEvent* event = EventOf(subject, one.trial->trigger)) {
-    one.restarts = config::KindOf(*event).fate == disturb::Fate::kRestarts;
+void AddVictimsAndDoubts(const Searched& soak, bool has_peers, int64_t longest_ns, Recovery& recovery) {
+  const model::ExtraWork& work = recovery.work;
+  bool is_victim = false;
+  if (const config::SoakEvent* event = EventOf(soak.subject, recovery.trial->trigger)) {
+    recovery.restarts = config::KindOf(*event).fate == disturb::Fate::kRestarts;
     for (const std::string& victim : event->victims) {
-      is_victim = is_victim || device == model::FaultOf(one.stress->activity, victim);
-      one.victims.push_back(InFirstPeer(catalogue, model::FaultOf(one.stress->activity, victim)));
+      is_victim = is_victim || work.fault == model::FaultOf(recovery.stress->activity, victim);
+      recovery.victims.push_back(InFirstPeer(soak.catalogue, model::FaultOf(recovery.stress->activity, victim)));
     }
   }
-  for (const Reached& reached : subject.survey.reached)
-    has_peers = has_peers || InFirstPeer(catalogue, reached.trigger.fault) != reached.trigger.fault;
-  // Chance decides which of equal members serves a recovery, so all are slowed at once. Otherwise one server tells more.
-  if (disturb::IsOfAllServers(device.site) ? !has_peers : has_peers && !is_victim) one.weight *= kLetDown;
-  // Somebody waits for what a server does for another, but nobody for what it does by itself while it starts.
-  if (is_victim && one.stress->way != disturb::Stress::Way::kRelay) one.weight *= one.restarts ? kLetDown : 1 / kMoved;
-  // A mere backlog comes after nearly every trigger, and seldom has a time-out.
-  if (one.work.iterations * kSecond < kMoved * one.work.usual * static_cast<double>(one.trial->trigger.length_ns))
-    one.weight *= is_blind ? 1 / kMoved : kUnlikely * kUnlikely;
-  if (!is_blind) one.weight *= kUnlikely;  // A cost in a loop names the work.
-  one.weight *= std::sqrt(std::min(1.0, one.work.iterations / kBulk)) *
-                static_cast<double>(one.Lasting(longest_ns).recovery_ns) / static_cast<double>(longest_ns);
+  const std::array doubts = {
+      // Chance decides which of equal members serves a recovery, so all are slowed at once. Otherwise one server tells more.
+      disturb::IsOfAllServers(work.fault.site) ? !has_peers : has_peers && !is_victim,
+      // Somebody waits for what a server does for another, but nobody for what it does by itself while it starts.
+      is_victim && recovery.stress->way != disturb::Stress::Way::kRelay,
+      // A mere backlog comes after nearly every trigger, and seldom has a time-out.
+      work.iterations * kSecond < kMoved * work.usual * static_cast<double>(recovery.trial->trigger.length_ns),
+      work.iterations < kBulk, 2 * recovery.Lasting(longest_ns).recovery_ns < longest_ns};
+  recovery.doubts = static_cast<int>(std::ranges::count(doubts, true));
 }
 
-// Each once, the most promising first. The first trigger that has shown it stands for the others, so that a further trial
-// changes no plan. But a gate counts only what csnake.yml asks for.
-std::vector<Recovery> RecoveriesOf(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
-                                   const SweepOptions& options, int64_t longest_ns) {
-  Trials trials;
-  for (const auto& [key, row] : table.rows())
-    if (key.first.IsNone() && key.second.IsFromOutside()) trials.insert(trials.end(), row.begin(), row.end());
+// Each once, with the fewest doubts first. The first trigger that has shown a recovery stands for the others, so that a
+// further trial changes no plan. But a gate counts only what csnake.yml asks for.
+std::vector<Recovery> RecoveriesOf(const Searched& soak, int64_t longest_ns) {
+  Trials trials = RecoveriesAsConfigured(soak.table);
   std::ranges::sort(trials, {}, [](const Trial* one) { return std::pair(one->unasked, one->made_ns + one->real_ns); });
+  const bool has_peers = std::ranges::any_of(soak.subject.survey.reached, [&](const Reached& reached) {
+    return InFirstPeer(soak.catalogue, reached.trigger.fault) != reached.trigger.fault;
+  });
   std::vector<Recovery> all;
   for (const Trial* trial : trials)
     for (const model::ExtraWork& work : trial->extra) {
       Recovery one{trial, work, disturb::StressOf(work.fault.site)};
-      if (one.stress == nullptr || !one.stress->adds_up || work.iterations < kLacks || IsOfOnePart(one) ||
-          one.Lasting(longest_ns).recovery_ns < kStallNs.front() || !IsChosen({.fault = work.fault}, options))
+      if (!soak.MaySlow(work.fault) || !one.stress->adds_up || work.iterations < kLacks || IsOfOnePart(one) ||
+          one.Lasting(longest_ns).recovery_ns < kStallNs.front())
         continue;
-      const std::string_view server = model::OwnerOf(catalogue, work.fault.site).name;
-      if (!WhyNoStress(*one.stress, server, subject.conditions, subject.survey.obstacles).empty()) continue;
-      Weigh(catalogue, subject, longest_ns, one);
+      AddVictimsAndDoubts(soak, has_peers, longest_ns, one);
       if (std::ranges::none_of(all, [&](const Recovery& other) { return one.IsLike(other); })) all.push_back(one);
     }
-  std::ranges::stable_sort(all, std::greater(), &Recovery::weight);
+  std::ranges::stable_sort(all, {}, [&](const Recovery& one) {
+    return std::pair(one.doubts, model::HashMix(soak.options.seed, one.work.fault.site.value));
+  });
   return all;
+}
+
+// Most real outages are a slow recovery, so the first two rounds go before all other exploration.
+// With hooks a cost in a loop tells more, because it names the work.
+Priority PriorityIn(int round, bool lacks_hooks) {
+  if (!lacks_hooks) return round == 0 ? Priority::kLikely : Priority::kRest;
+  return round <= 1 ? Priority::kNext : round <= kLikelyRounds ? Priority::kLikely : Priority::kRest;
 }
 
 }  // namespace
 
-void WantSlowRecoveries(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
-                        const SweepOptions& options, std::vector<Wanted>& wanted) {
+// A recovery comes one round later for each doubt, and for each recovery before it with the same device and victims. Each
+// further length comes two rounds later.
+void WantSlowRecoveries(const Searched& soak, std::vector<Wanted>& wanted) {
   // The hardest case may end in a clean failure, or the step that has the time-out may be a small part of the work.
-  const int64_t usual_ns = LongPauseNs(subject.longest_timeout_ns), brief_ns = std::min(usual_ns, kBriefRecoveryNs);
-  const auto lengths = subject.survey.clock == model::Clock::kReal
-                           ? std::vector{brief_ns, usual_ns}
-                           : std::vector{usual_ns, kRounds * usual_ns, brief_ns};
-  std::map<model::Fault, int> of_device;
-  for (const Recovery& one : RecoveriesOf(catalogue, subject, table, options, lengths.front())) {
-    double score = kMoved * one.weight / ++of_device[InFirstPeer(catalogue, one.work.fault)];
+  const int64_t usual_ns = LongPauseNs(soak.subject.longest_timeout_ns),
+                brief_ns = std::min(usual_ns, kBriefRecoveryNs);
+  const auto lengths = soak.clock() == model::Clock::kReal ? std::vector{brief_ns, usual_ns}
+                                                           : std::vector{usual_ns, kRounds * usual_ns, brief_ns};
+  std::map<std::pair<model::Fault, std::vector<model::Fault>>, int> alike;
+  std::multimap<int, Wanted> by_round;
+  for (const Recovery& one : RecoveriesOf(soak, lengths.front())) {
+    int round = one.doubts + alike[{InFirstPeer(soak.catalogue, one.work.fault), one.victims}]++;
+    const bool is_blind = soak.subject.LacksHooks(model::OwnerOf(soak.catalogue, one.work.fault.site).name);
     int64_t crashes_ns = INT64_MAX;
     for (const int64_t length_ns : lengths) {
       if (length_ns > crashes_ns) continue;
-      const model::TrialPlan plan{
-          .setup = table.With(one.Lasting(length_ns)), .trigger = one.trial->trigger, .clock = subject.survey.clock};
-      const Trial* made = SweepIn(table.Row(plan.setup.condition, plan.trigger), plan.trigger.length_ns);
+      const model::TrialPlan plan{soak.table.With(one.Lasting(length_ns)), one.trial->trigger};
+      const Trial* made = SweepIn(soak.table.Row(plan.setup.condition, plan.trigger), plan.trigger.length_ns);
       if (made == nullptr) {
-        wanted.push_back({.plan = plan, .promise = PromiseFor(score, plan, options.seed), .is_conditional = true});
+        by_round.emplace(round, soak.Explore(plan, PriorityIn(round, is_blind)));
         break;
       }
-      // A storm may crash a server, which is no finding under stress. A milder one is as promising as this was.
+      // A storm may crash a server, which is no finding under stress. So a milder one follows in the same round.
       if (made->outcome == model::Outcome::kDown)
         crashes_ns = length_ns;
       else
-        score *= kUnlikely;
+        round += 2;
     }
   }
+  for (auto& [round, next] : by_round) wanted.push_back(std::move(next));
 }
 
 }  // namespace csnake::soak

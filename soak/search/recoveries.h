@@ -14,7 +14,6 @@
 namespace csnake::soak {
 
 // Adds the trials that are not made yet.
-void WantSlowRecoveries(const model::Catalogue& catalogue, const Subject& subject, const Table& table,
-                        const SweepOptions& options, std::vector<Wanted>& wanted);
+void WantSlowRecoveries(const Searched& soak, std::vector<Wanted>& wanted);
 
 }  // namespace csnake::soak

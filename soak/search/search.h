@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "soak/findings/outages.h"
-#include "soak/search/costs.h"
 #include "soak/search/required.h"
+#include "soak/search/stalls.h"
 
 namespace csnake::soak {
 
@@ -22,7 +22,7 @@ class SoakSearch {
 
   // Derives all that follows below anew.
   void Plan(const model::Catalogue& catalogue);
-  const std::vector<Wanted>& wanted() const { return wanted_; }
+  const std::vector<Wanted>& wanted() const { return wanted_; }  // In their order.
   const std::vector<Distinct>& outages() const { return distinct_; }
   const std::vector<model::Trigger>& stalls() const { return demands_.stalls; }  // Of the required set.
   size_t left_out() const { return left_out_; }                                  // By `required_only`.
@@ -41,14 +41,13 @@ class SoakSearch {
   void WantRequired(std::vector<Required> required);
   void WantFollowUps(const Distinct& one);
   void WantShrunk(const Outage& outage);
-  void WantConditions(const model::Catalogue& catalogue, std::span<const Required> required);
+  void WantConditions(const Searched& soak, std::span<const Required> required);
   bool VariesRate() const;
 
   Subject subject_;
   SweepOptions options_;
   Table table_;
   Outages outages_;
-  Costs costs_;
   Demands demands_;
   std::vector<const Reached*> first_;
   std::vector<Distinct> distinct_;

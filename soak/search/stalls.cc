@@ -41,9 +41,7 @@ std::vector<const Reached*> LoopsOf(const Subject& subject, const Table& table, 
 // The time-out that a pause fires is in another server, or in the load. Real time is too dear for the latter alone.
 std::vector<Trigger> BlindPauses(const Subject& subject, const SweepOptions& options) {
   const std::vector<Reached>& reached = subject.survey.reached;
-  const bool lacks_hooks = std::ranges::any_of(reached, [](const Reached& one) {
-    return one.trigger.fault && model::ActivityOf(one.trigger.fault->site) == model::Activity::kConnect;
-  });
+  const bool lacks_hooks = subject.LacksHooks(model::kAllServers);
   const bool load_lacks_them =
       subject.survey.clock == model::Clock::kSimulated && std::ranges::none_of(reached, &Reached::of_load);
   std::vector<Trigger> pauses;
@@ -95,12 +93,12 @@ int64_t BeyondTimeOutsNs(const Reached& loop, const MarginsOfThreads& margins, m
 
 void WantStalls(const Subject& subject, const Table& table, const SweepOptions& options,
                 std::span<const Reached* const> first, std::vector<Wanted>& wanted) {
-  const auto want = [&](double promise, const Trigger& trigger, int64_t length_ns) {
+  const auto want = [&](Priority priority, const Trigger& trigger, int64_t length_ns) {
     const Trials& row = table.Row({}, trigger);
     if (!IsUnreached(row) && SweepIn(row, length_ns) == nullptr)
       wanted.push_back(
           {{.setup = subject.setup, .trigger = WithLength(trigger, length_ns), .clock = subject.survey.clock},
-           promise});
+           priority});
   };
 
   std::vector<Trigger> triggers;
@@ -108,26 +106,24 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
     if (IsChosen({.event = event.name}, options)) triggers.push_back(FirstTrigger(event));
   for (const Reached* loop : first) triggers.push_back(WithLength(loop->trigger, kStallNs.front()));
   for (const Trigger& trigger : triggers) {
-    want(kAtOnce, trigger, trigger.length_ns);
+    want(Priority::kFirst, trigger, trigger.length_ns);
     const Trial* made = SweepIn(table.Row({}, trigger), trigger.length_ns);
     if (made == nullptr || trigger.length_ns == 0 || made->fixed_length) continue;
     // A longer stall is not always worse: it may end in a clean restart where a short one tips the system over.
-    for (const int64_t length_ns : ShorterLengths(*made, false))
-      want(made->rose.empty() ? kLetDown : 1, trigger, length_ns);
+    for (const int64_t length_ns : ShorterLengths(*made, false) | std::views::reverse)
+      want(Priority::kRest, trigger, length_ns);
     for (const int64_t length_ns : LengthsFor(NotFired(*made)))
       if (length_ns <= PatientNs(made->clock))
-        want(PromiseOfStall(length_ns, !subject.conditions.empty() && !options.as_configured), trigger, length_ns);
+        want(Priority::kLikely, trigger, length_ns);
       else if (subject.May("clocks") && !options.as_configured)
-        want(kUnlikely, trigger, length_ns);
+        want(Priority::kLast, trigger, length_ns);
   }
 
   // In real time the shorter one runs beside the longer, whose confirmation would have to wait for it.
-  const double shorter = subject.survey.clock == model::Clock::kReal ? kStrain : kLetDown;
-  for (const Trigger& pause : BlindPauses(subject, options))
-    for (const int64_t length_ns : kBlindNs)
-      want(PromiseFor(length_ns == pause.length_ns ? 1 : shorter, {subject.setup, WithLength(pause, length_ns)},
-                      options.seed),
-           pause, length_ns);
+  for (const Trigger& pause : BlindPauses(subject, options)) {
+    want(Priority::kNext, pause, kBlindNs.back());
+    want(subject.survey.clock == model::Clock::kReal ? Priority::kNext : Priority::kRest, pause, kBlindNs.front());
+  }
   const MarginsOfThreads margins = MarginsOfFirst(first, table);
   const auto is_long = [](const Trial* trial) { return trial->trigger.length_ns >= kStallNs.front(); };
   for (const Reached& one : subject.survey.reached) {
@@ -135,11 +131,11 @@ void WantStalls(const Subject& subject, const Table& table, const SweepOptions& 
         std::ranges::any_of(table.Row({}, one.trigger), is_long))
       continue;
     // An error that the code decides on without its reason confirms nothing, but it puts a stitched cycle to the test.
-    const double promise = one.trigger.IsFromOutside() ? kUnlikely : kUnlikely * kUnlikely;
+    const Priority priority = one.trigger.IsFromOutside() ? Priority::kRest : Priority::kLast;
     if (one.roles.empty())
-      want(options.IsFirst(one.trigger.fault) ? kMoved : promise, one.trigger, kStallNs.back());
+      want(options.IsFirst(one.trigger.fault) ? Priority::kLikely : priority, one.trigger, kStallNs.back());
     else if (std::ranges::count(first, &one) == 0)
-      want(kUnlikely, one.trigger, BeyondTimeOutsNs(one, margins, subject.survey.clock));
+      want(Priority::kRest, one.trigger, BeyondTimeOutsNs(one, margins, subject.survey.clock));
   }
 }
 

@@ -1,10 +1,9 @@
 #include "soak/search/wanted.h"
 
 #include <algorithm>
-#include <random>
 
 #include "model/activity.h"
-#include "soak/tuning.h"
+#include "soak/obstacles.h"
 
 namespace csnake::soak {
 
@@ -30,23 +29,24 @@ bool Subject::LacksHooks(std::string_view server) const {
 
 bool Subject::May(std::string_view condition) const { return std::ranges::count(conditions, condition) > 0; }
 
-double Subject::SpeedOf(const model::Trial& trial) const {
-  const double usual_ns = kSpeedInTrials * survey.speed * static_cast<double>(trial.real_ns);
-  return trial.simulated_ns > 0 ? std::min(1.0, static_cast<double>(trial.simulated_ns) / usual_ns) : 1;
+bool Searched::MaySlow(const model::Fault& device) const {
+  const disturb::Stress* stress = disturb::StressOf(device.site);
+  return stress != nullptr && IsChosen({.fault = device}, options) &&
+         WhyNoStress(*stress, model::OwnerOf(catalogue, device.site).name, subject.conditions, subject.survey.obstacles)
+             .empty();
 }
 
-double PromiseOfStall(int64_t length_ns, bool searches) { return searches && length_ns > 2 * kPatientNs ? 1 : kLikely; }
-
-double ScoreOf(const Wanted& wanted) {
-  if (wanted.promise >= kAtOnce) return kAtOnce;
-  const int64_t length_ns = std::max(wanted.plan.trigger.length_ns, wanted.plan.setup.condition.recovery_ns);
-  return wanted.promise * kSecond / static_cast<double>(kStallNs.front() + length_ns);
+Wanted Searched::Explore(model::TrialPlan plan, Priority priority) const {
+  plan.clock = clock();
+  return {.plan = std::move(plan), .priority = priority, .is_conditional = true};
 }
 
-double PromiseFor(double score, const model::TrialPlan& plan, uint64_t seed) {
-  const uint64_t site = plan.setup.condition.slowed.value_or(model::Fault()).site.value;
-  std::mt19937_64 random(seed ^ site ^ model::Hash(plan.trigger.event));
-  return std::min(kAtOnce - 1, score * std::uniform_real_distribution(1.0, 1 / kStrain)(random) / ScoreOf({plan, 1}));
+Trials RecoveriesAsConfigured(const Table& table) {
+  Trials trials;
+  for (const auto& [key, row] : table.rows())
+    if (key.first.IsNone() && key.second.IsFromOutside()) trials.insert(trials.end(), row.begin(), row.end());
+  std::erase_if(trials, [](const model::Trial* trial) { return trial->outcome != model::Outcome::kRecovered; });
+  return trials;
 }
 
 }  // namespace csnake::soak

@@ -15,7 +15,7 @@
 #include "model/basis.h"
 #include "model/shard.h"
 #include "model/site.h"
-#include "soak/judge/window.h"
+#include "soak/evidence/table.h"
 #include "soak/run/survey.h"
 
 namespace csnake::soak {
@@ -37,7 +37,7 @@ struct SweepOptions {
   bool required_only = false;   // As configured, nothing else is tried, but its outages are confirmed and explained.
   std::vector<model::Trigger> order = {};    // Of the required set, without lengths. The others follow.
   model::Clock clock = model::Clock::kReal;  // That each soak tries first.
-  uint64_t seed = 1;                         // It orders trials of about the same score.
+  uint64_t seed = 1;                         // It orders trials that are about as likely.
   // They led to outages without a line in an earlier build. They and their ablations go before the search.
   std::vector<model::TrialPlan> unexplained = {};
 
@@ -63,29 +63,39 @@ struct Subject {
   Allowance allowance() const { return {longest_timeout_ns, horizon_ns}; }
   bool May(std::string_view condition) const;
   bool LacksHooks(std::string_view server) const;
-  // As a share of the usual one. Some conditions keep a system so busy that simulated time gains nothing, and the next
-  // such trial would take as long.
-  double SpeedOf(const model::Trial& trial) const;
 };
 
-// An outage of the soak as configured decides a gate, so it does not compete with the rest of the search.
-enum class Urgency : uint8_t { kConfirm, kRequired, kExplain, kByScore };
+enum class Priority : uint8_t {
+  kConfirm,   // An outage of the soak as configured, which decides a gate.
+  kRequired,  // What a running gate needs.
+  kExplain,   // The line to repair of an outage as configured.
+  kFirst,     // The first trial of each event and kind of thread, and a clear outage under stress.
+  kNext,      // What later trials build on, and the edge of a finding.
+  kLikely,    // Exploration that a measurement speaks for.
+  kRest,      // All other exploration.
+  kLast,      // It would only repeat or refine what is known.
+};
 
 struct Wanted {
   model::TrialPlan plan;  // Its clock is real where nothing else will do, and otherwise the fastest that the soak has.
-  double promise = 0;     // 1 is the promise of a cost in a loop whose work a failure has doubled.
-  Urgency urgency = Urgency::kByScore;
+  Priority priority = Priority::kRest;
   bool is_conditional = false;  // It belongs to the search for a vulnerable state.
-  bool is_required = false;
-  int trials = 1;  // It is worth its time only if the budget has room for so many like it.
+  int trials = 1;               // It is worth its time only if the budget has room for so many like it.
 };
 
-// Of a stall that outlasts a time-out. One of minutes takes as long as several ladders of costs, where those are searched.
-double PromiseOfStall(int64_t length_ns, bool searches);
+// One soak, as each kind of exploration sees it.
+struct Searched {
+  const model::Catalogue& catalogue;
+  const Subject& subject;
+  const Table& table;
+  const SweepOptions& options;
 
-// The promise for each second that the trial takes. The trial with the highest score is made next.
-double ScoreOf(const Wanted& wanted);
-// The promise that gives `plan` this score, or by the seed up to a quarter more.
-double PromiseFor(double score, const model::TrialPlan& plan, uint64_t seed);
+  model::Clock clock() const { return subject.survey.clock; }
+  bool MaySlow(const model::Fault& device) const;                  // False for code.
+  Wanted Explore(model::TrialPlan plan, Priority priority) const;  // As a part of the search for a vulnerable state.
+};
+
+// The trials of the soak as configured that recovered from a trigger from outside.
+Trials RecoveriesAsConfigured(const Table& table);
 
 }  // namespace csnake::soak

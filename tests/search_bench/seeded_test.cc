@@ -65,7 +65,7 @@ TEST(SearchBench, ARunningSearchAgreesWithItsReportAndWithAResumedSearch) {
     const Target target = TargetOf(blueprint);
     const Explored running = Explore(target, {.budget_ns = 900 * soak::kSecond});
     const soak::Table table(model::AsConfigured(running.trials.at(0).setup), running.trials);
-    soak::Outages outages(table);
+    soak::Outages outages;
     std::vector<model::TrialPlan> reported;
     for (const soak::Distinct& one : outages.All(target.catalogue, table, model::Clock::kReal))
       if (one.outage->state == soak::State::kConfirmed && !one.outage->is_note)

@@ -327,6 +327,17 @@ TEST(SoakStory, AnIdResolvesWhenAnotherOfItsLoopsLeads) {
   EXPECT_FALSE(FindFinding(analysis, former));
 }
 
+TEST(SoakStory, TheIdOfAnOutageResolvesWhenItHasJoinedAnotherFinding) {
+  const model::Confirmation variant = Explained(kOther, {kOther, kApply});
+  Analysis alone, joined;
+  AddSoaks({}, {variant}, {}, alone.findings);
+  AddSoaks({}, {Explained(kTimeout, {kTimeout, kApply})}, {}, joined.findings);
+  const std::string former = alone.findings.clusters.at(0).id;
+  EXPECT_FALSE(FindFinding(joined, former));
+  joined.findings.confirmations.at(0).variants = {variant};
+  EXPECT_TRUE(FindFinding(joined, former));
+}
+
 TEST(SoakStory, OneStoryInOneSoakIsListedOnce) {
   model::Findings findings = TwoFindings();
   AddSoaks({}, {Outage(kApply, {kTimeout, kApply}), Outage(kOther, {kTimeout, kApply})}, {}, findings);

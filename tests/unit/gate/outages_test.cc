@@ -162,6 +162,16 @@ TEST(Outages, AnEntryOfAnEarlierReleaseCoversTheOneThatFitsItBest) {
   EXPECT_EQ(std::ranges::count_if(judged.findings, &Finding::fatal), 1);
 }
 
+TEST(Outages, ADecisionAboutAVariantHoldsUnlessOnlyThatNeedsStress) {
+  model::Confirmation now = Behind(kRefused, kCopy);
+  now.variants = {Behind(kFailed, kAppend)};
+  const std::string id = "c-" + model::FingerprintOfCause(Code(), now.variants[0]).substr(0, 12);
+  const Known known{.decisions = {{.id = id, .reason = "until 2.4"}}};
+  EXPECT_FALSE(Judge(known, Campaign("b", {now}), CodeOf(Code()), {}).findings.at(0).fatal);
+  now.variants[0].setup.condition.slowed = kAppend;
+  EXPECT_TRUE(Judge(known, Campaign("b", {now}), CodeOf(Code()), {}).findings.at(0).fatal);
+}
+
 TEST(Outages, ADecisionHoldsWhenAnotherOfItsLoopsLeads) {
   const std::string id = "c-" + model::FingerprintOfCause(Code(), Behind(kRefused, kAppend)).substr(0, 12);
   const Known known{.decisions = {{.id = id, .reason = "until 2.4"}}};

@@ -9,6 +9,7 @@
 
 #include "simulated_system.h"
 #include "soak/judge/levels.h"
+#include "soak/search/order.h"
 
 namespace csnake::soak {
 namespace {
@@ -117,7 +118,7 @@ TEST(Agenda, ErrorsInGoodHealthAtAHigherRateAreWatchedLast) {
 
 TEST(Agenda, AnOutageAfterAnInjectedErrorDoesNotPutOffTheSearchUnderStress) {
   const std::vector<std::string> conditions = {"rate"};
-  const auto promise_after = [&](Kind kind, model::Outcome outcome) {
+  const auto priority_after = [&](Kind kind, model::Outcome outcome) {
     const Trial trial{.setup = {},
                       .trigger = {.fault = model::Fault{kRefused, kind}, .length_ns = 2 * kSecond},
                       .outcome = outcome,
@@ -127,12 +128,13 @@ TEST(Agenda, AnOutageAfterAnInjectedErrorDoesNotPutOffTheSearchUnderStress) {
     SoakSearch search({.setup = {}, .conditions = conditions, .rate = 100}, options);
     search.Add(&trial);
     search.Plan({});
-    const auto probe = std::ranges::find_if(search.wanted(), &Wanted::is_conditional);
-    return probe == search.wanted().end() ? 0 : probe->promise;
+    const auto probe =
+        std::ranges::find(search.wanted(), TrialRole::kCapacity, [](const Wanted& one) { return one.plan.role; });
+    return probe == search.wanted().end() ? Priority::kConfirm : probe->priority;
   };
-  const double usual = promise_after(Kind::kDelay, model::Outcome::kRecovered);
-  EXPECT_LT(promise_after(Kind::kDelay, model::Outcome::kStayed), usual);
-  EXPECT_EQ(promise_after(Kind::kLibraryError, model::Outcome::kStayed), usual);
+  const Priority usual = priority_after(Kind::kDelay, model::Outcome::kRecovered);
+  EXPECT_GT(priority_after(Kind::kDelay, model::Outcome::kStayed), usual);
+  EXPECT_EQ(priority_after(Kind::kLibraryError, model::Outcome::kStayed), usual);
 }
 
 TEST(Agenda, ASoakThatKeepsRealTimeWaitsForTheFirstStallsOfTheOthersButNotForTheirWholeSweep) {
@@ -167,6 +169,26 @@ TEST(Agenda, TheErrorOfAStitchedCycleIsInjectedBeforeTheRestOfTheSweep) {
   };
   EXPECT_EQ(second({}), tick);
   EXPECT_EQ(second({.first = {error}}), error);
+}
+
+TEST(Order, WithinAPriorityTheKindOfExplorationThatHasTakenLessTimeGoesFirst) {
+  const model::TrialPlan stall{{}, Simulation::Stall(6)}, at_rate{{"", {}, {.rate = 800}}, stall.trigger};
+  const auto first = [&](int64_t at_rate_s, Priority of_rate) {
+    const std::vector<Trial> made = {
+        {.setup = stall.setup, .trigger = Simulation::Stall(2), .real_ns = 10 * kSecond},
+        {.setup = at_rate.setup, .trigger = Simulation::Stall(2), .real_ns = at_rate_s * kSecond}};
+    return InOrder(Table({}, made), {{stall, Priority::kRest}, {at_rate, of_rate}}).at(0).plan;
+  };
+  EXPECT_EQ(first(1, Priority::kRest), at_rate);
+  EXPECT_EQ(first(100, Priority::kRest), stall);
+  EXPECT_EQ(first(100, Priority::kLikely), at_rate);
+}
+
+TEST(Order, ATrialThatIsWantedTwiceKeepsItsBestPriorityAndStaysRequired) {
+  const auto once = InOrder(Table(), {{{.setup = {}, .is_required = true}, Priority::kNext}, {{}, Priority::kFirst}});
+  ASSERT_EQ(once.size(), 1U);
+  EXPECT_EQ(once[0].priority, Priority::kFirst);
+  EXPECT_TRUE(once[0].plan.is_required);
 }
 
 TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {

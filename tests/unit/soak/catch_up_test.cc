@@ -85,6 +85,15 @@ TEST(CatchingUp, ALoopThatBearsAnyCostMayHaveAnyBacklogAfterAStall) {
   EXPECT_EQ(AfterStall(model::Bound::kNone, [](double cost_ms) { return cost_ms < 5 ? 1 : 1e9; }), State::kConfirmed);
 }
 
+TEST(CatchingUp, APauseUnderASteadyCostMaySetOffARecoveryOfAnySize) {
+  const model::Fault write = model::FaultOf(Activity::kWrite, "db");
+  Trial plain{.setup = {}, .trigger = {.event = "pause db", .length_ns = kSecond}, .outcome = Outcome::kRecovered};
+  for (const auto& [work, state] : {std::pair(100.0, State::kConfirmed), {20'000.0, State::kUnclear}}) {
+    plain.extra = {{write, work}};
+    EXPECT_EQ(Followed({.slowed = write, .cost_ns = kCostNs}, plain.trigger, plain, [](double) { return 160; }), state);
+  }
+}
+
 TEST(CatchingUp, ItIsNotRuledOutUntilSomeSystemHasRecoveredFromThatTrigger) {
   const auto never = [](double) { return 1e9; };
   EXPECT_EQ(AfterStall(model::Bound::kNone, never), State::kUnclear);
@@ -181,7 +190,7 @@ TEST(WithoutHooks, TheSameSignsAndLogLinesAreOneOutageUnderAnyStress) {
                         .log = {{"tick", 1}, {"tock", 1}},
                         .role = TrialRole::kControl});
     const Table table({}, trials);
-    return Outages(table).All({}, table, model::Clock::kSimulated).size();
+    return Outages().All({}, table, model::Clock::kSimulated).size();
   };
   EXPECT_EQ(distinct("lag", "full copy"), 1U);
   EXPECT_EQ(distinct("lag", "election"), 2U);

@@ -46,7 +46,7 @@ class Explained : public testing::Test {
 
   std::vector<model::TrialPlan> Missing() const {
     const Table table(Simulation::Setup(), trials_);
-    return Outages(table).All(catalogue_, table, model::Clock::kReal).at(0).outage->missing;
+    return Outages().All(catalogue_, table, model::Clock::kReal).at(0).outage->missing;
   }
 
   model::Catalogue catalogue_ = SimulatedCatalogue();
@@ -158,7 +158,7 @@ TEST_F(Explained, AnOutageWithoutALineIsAnotherFindingIfItsAmplifierOrItsCallers
     trials_.push_back(std::move(trial));
   }
   const Table table(Simulation::Setup(), trials_);
-  Outages outages(table);
+  Outages outages;
   EXPECT_THAT(outages.All(catalogue_, table, model::Clock::kReal).at(0).checks,
               testing::Contains(testing::Field(&model::TrialPlan::role, TrialRole::kForce)));
   forced.trigger.fault = late;
@@ -215,7 +215,7 @@ class TwoTimeOuts : public Explained {
 
   Search SearchWith(std::vector<model::Fault> amplifiers) const {
     const Table table(Simulation::Setup(), trials_);
-    Outages outages(table);
+    Outages outages;
     const Outage& outage = *outages.All(catalogue_, table, model::Clock::kReal).at(0).outage;
     return Ablate(catalogue_, outage.series, table.WithControls(outage.condition, outage.trigger),
                   {.amplifiers = std::move(amplifiers)}, model::Clock::kReal);
@@ -259,7 +259,7 @@ TEST_F(Explained, AtAnotherRateAKnockOutAtTheLowestCostTellsWhetherTheOutageIsKn
   trials_.push_back(lighter);
   const Table table(Simulation::Setup(), trials_);
   const model::TrialPlan check{lighter.setup, lighter.trigger, TrialRole::kKnockOut, {found.prevented_by.at(0).fault}};
-  EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(0).checks, testing::Contains(check));
+  EXPECT_THAT(Outages().All(catalogue_, table, model::Clock::kReal).at(0).checks, testing::Contains(check));
 
   KnockOut(kTimeout, TrialRole::kLongWatch).setup = lighter.setup;
   EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
@@ -270,7 +270,7 @@ TEST_F(Explained, AtAnotherRateAKnockOutAtTheLowestCostTellsWhetherTheOutageIsKn
   EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
 }
 
-TEST_F(Explained, AnOutageThatOutlivesTheLineOfALowerRungIsComparedWithTheOtherFindings) {
+TEST_F(Explained, AnOutageBelongsToTheFindingWhoseLineEndsItsLowestRung) {
   const model::Fault job{kJobLoop, model::Kind::kDelay}, late{kSyncTimeout, model::Kind::kDetector, 1};
   const model::Confirmation found = Found();
   const model::Fault line = found.prevented_by.at(0).fault;
@@ -301,26 +301,10 @@ TEST_F(Explained, AnOutageThatOutlivesTheLineOfALowerRungIsComparedWithTheOtherF
     check.outcome = outcome;
   }
   const Table table(Simulation::Setup(), trials_);
-  const model::TrialPlan check{rung.setup, rung.trigger, TrialRole::kKnockOut, {late}};
-  EXPECT_THAT(Outages(table).All(catalogue_, table, model::Clock::kReal).at(1).checks, testing::Contains(check));
-}
-
-TEST_F(Explained, ItsLineDoesNotStandForAnOutageWhoseLoopGetsItsWorkFromAnotherCheck) {
-  const model::Fault job{kJobLoop, model::Kind::kDelay}, late{kSyncTimeout, model::Kind::kDetector, 1};
-  Trial other = First(TrialRole::kLongWatch), forced = First(TrialRole::kForce);
-  other.role = TrialRole::kSweep;
-  other.setup.condition.slowed = job;
-  other.failures.push_back(late);
-  other.persists.insert(other.persists.end(), {late, job});
-  trials_.push_back(other);
-  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty());
-  forced.trigger.fault = late;
-  forced.extra = {{job, 500, 5}};
-  trials_.push_back(forced);
-  EXPECT_EQ(Conclude(catalogue_, trials_).unconfirmed.size(), 1U);
-  for (Trial& trial : trials_)
-    if (trial.role == TrialRole::kForce) trial.extra.push_back({job, 500, 5});
-  EXPECT_THAT(Conclude(catalogue_, trials_).unconfirmed, IsEmpty()) << "the known line brings that work too";
+  Outages outages;
+  const std::vector<Distinct> groups = outages.All(catalogue_, table, model::Clock::kReal);
+  EXPECT_EQ(std::ranges::count(groups.at(0).others, rung.setup.condition, &Outage::condition), 1);
+  EXPECT_THAT(groups.at(1).others, IsEmpty());
 }
 
 TEST_F(Explained, ACollapseInWhichItsLineNeverFiresIsAnother) {

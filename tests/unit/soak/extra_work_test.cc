@@ -104,7 +104,7 @@ TEST_F(SecondCost, LoopsThatNeverMeetAreOneFindingIfTheFailureRepeatsTheSameOthe
   EXPECT_EQ(findings_with({}, {}), 2U) << "each slowed loop is all the work of its outage";
 }
 
-TEST_F(SecondCost, ATimeOutAndTheErrorThatPassesItOnLeadOneFinding) {
+TEST_F(SecondCost, OutagesThatShareALineAreOneFindingWhicheverLineLeads) {
   constexpr model::FunctionId kCaller{9};
   const Fault inner = Found(trials_).at(0).prevented_by.at(0).fault, outer{kLeaseEnded, Kind::kDetector, 1};
   Repeat(true);
@@ -125,10 +125,13 @@ TEST_F(SecondCost, ATimeOutAndTheErrorThatPassesItOnLeadOneFinding) {
   for (const auto& [check, iterations] : {std::pair(inner, 100.0), {outer, 1'000.0}})
     trials_.emplace_back(Trial{.setup = Simulation::Setup(), .trigger = {.fault = check}, .role = TrialRole::kForce})
         .extra = {{kJob, iterations, 5}};
-  model::Catalogue catalogue = SimulatedCatalogue();
-  EXPECT_EQ(Conclude(catalogue, trials_).confirmed.size(), 2U);
-  catalogue.sites.at(outer.site).function = kCaller;
-  EXPECT_EQ(Conclude(catalogue, trials_).confirmed.size(), 1U);
+  const auto found = Found(trials_);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().variants.at(0).prevented_by.at(0).fault, outer);
+  std::erase_if(trials_, [&](const Trial& one) {
+    return one.knocked_out == std::vector{inner} && one.setup.condition.slowed == kJob;
+  });
+  EXPECT_EQ(Found(trials_).size(), 2U);
 }
 
 TEST_F(SecondCost, AnOutageThatNeedsAnInjectedErrorTakesNoLoopFromAFinding) {

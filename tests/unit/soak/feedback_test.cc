@@ -1,6 +1,4 @@
 // Which checks are forced before any cost is tried, and what the search makes of their extra work.
-#include "soak/search/feedback.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -74,10 +72,12 @@ class Forced : public testing::Test {
     return checks;
   }
 
-  double OfRamp(const Fault& loop) const {
-    const model::TrialPlan plan{{}, {.fault = loop}, TrialRole::kCapacity};
-    const auto one = std::ranges::find(search_.wanted(), plan, &Wanted::plan);
-    return one == search_.wanted().end() ? 0 : one->promise;
+  // The loops, in the order of their ramps.
+  std::vector<std::optional<Fault>> Ramps() const {
+    std::vector<std::optional<Fault>> loops;
+    for (const Wanted& one : search_.wanted())
+      if (one.plan.role == TrialRole::kCapacity) loops.push_back(one.plan.trigger.fault);
+    return loops;
   }
 
   model::Catalogue catalogue_ = SimulatedCatalogue();
@@ -99,28 +99,16 @@ TEST_F(Forced, EachTimeOutAndLimitThatAStallCanFireIsForcedOnce) {
 }
 
 TEST_F(Forced, ALoopComesFirstIfTheCheckThatGivesItWorkWaitsForItsThread) {
-  const double usual = OfRamp(kJob), of_client = OfRamp(kAsk);
+  EXPECT_THAT(Ramps(), ElementsAre(kServe, kJob, kSync, kAsk));
   Force(kLate, {kJob, kAsk});
-  EXPECT_GT(OfRamp(kJob), 4 * usual);
-  EXPECT_EQ(OfRamp(kSync), usual);
-  EXPECT_EQ(OfRamp(kAsk), of_client);
+  EXPECT_THAT(Ramps(), ElementsAre(kJob, kServe, kSync, kAsk));
 }
 
-TEST_F(Forced, TheSecondLoopOfOneCheckWaitsForTheFirstOfAnother) {
-  Force(kLate, {kServe, kJob});
-  Force(kFull, {kAsk});
-  ASSERT_EQ(OfRamp(kJob), OfRamp(kAsk));
-  Add({.setup = {}, .trigger = {.fault = kServe}, .outcome = Outcome::kRecovered, .role = TrialRole::kCapacity});
-  EXPECT_LT(OfRamp(kJob), OfRamp(kAsk));
-  EXPECT_GT(OfRamp(kJob), OfRamp(kSync));
-}
-
-TEST_F(Forced, TheSecondLoopOfOneCheckDoesNotWaitIfItGetsAHundredTimesItsWork) {
+TEST_F(Forced, TheLoopWithMostExtraWorkComesFirst) {
   Force(kLate, {kServe, kJob});
   trials_.back().extra.back().iterations *= 100;
   Force(kFull, {kAsk});
-  Add({.setup = {}, .trigger = {.fault = kServe}, .outcome = Outcome::kRecovered, .role = TrialRole::kCapacity});
-  EXPECT_GT(OfRamp(kJob), OfRamp(kAsk));
+  EXPECT_THAT(Ramps(), ElementsAre(kJob, kServe, kAsk, kSync));
 }
 
 TEST_F(Forced, AnOutageInGoodHealthIsFollowedUpBeforeTheMostPromisingLoop) {
@@ -130,19 +118,16 @@ TEST_F(Forced, AnOutageInGoodHealthIsFollowedUpBeforeTheMostPromisingLoop) {
   Trial outage = Collapse();
   outage.health = {100, 100, true};
   Add(outage);
-  double of_outage = 0, of_ramps = 0;
-  for (const Wanted& one : search_.wanted()) {
-    if (one.plan.setup.condition.slowed == kJob) of_outage = std::max(of_outage, ScoreOf(one));
-    if (one.plan.role == TrialRole::kCapacity) of_ramps = std::max(of_ramps, ScoreOf(one));
-  }
-  EXPECT_GT(of_outage, of_ramps);
+  const std::vector<Wanted>& wanted = search_.wanted();
+  EXPECT_LT(std::ranges::find(wanted, kJob, [](const Wanted& one) { return one.plan.setup.condition.slowed; }),
+            std::ranges::find(wanted, TrialRole::kCapacity, [](const Wanted& one) { return one.plan.role; }));
 }
 
-TEST_F(Forced, ExtraWorkFromAStallOfItsOwnThreadCountsMoreThanThatFromAnother) {
+TEST_F(Forced, ExtraWorkFromAStallCountsToo) {
   Trial stall{.setup = {}, .trigger = Simulation::Stall(2), .outcome = Outcome::kRecovered};
   stall.extra = {{kJob, 200, 100}, {kAsk, 200, 100}};
   Add(stall);
-  EXPECT_GT(OfRamp(kJob), OfRamp(kAsk));
+  EXPECT_THAT(Ramps(), ElementsAre(kJob, kAsk, kServe, kSync));
 }
 
 TEST_F(Forced, AnAmplifierThatIsKnownNeedsNoFurtherTrial) {

@@ -27,21 +27,11 @@ class Ladder : public testing::Test {
 
   Wanted Want() const {
     std::vector<Wanted> wanted;
-    Costs().Want({}, subject_, table_, {}, {}, wanted);
+    WantCosts({{}, subject_, table_, {}}, {}, wanted);
     return wanted.at(0);
   }
 
   void TakesToday(int64_t each_ns) { trials_.front().borne = {.cost_ns = 10 * kMillisecond, .today_ns = each_ns}; }
-
-  // A control at the last cost, in which the slowed loop has this share of its usual work in good health.
-  void Control(double share) {
-    Trial& control = trials_.emplace_back(trials_.back());
-    control.trigger = {};
-    control.role = TrialRole::kControl;
-    control.persists = {kServe};
-    Collapse(share, {100, 100, true});
-    table_.Add(&control);
-  }
 
   // Makes the next trial with a cost, and returns that cost in microseconds; 0: there is none.
   int64_t Next(model::Outcome outcome, bool overloaded = false) {
@@ -69,13 +59,7 @@ class Ladder : public testing::Test {
   Table table_;
 };
 
-TEST_F(Ladder, ItClimbsAfterARecovery) {
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
-  EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
-}
-
-TEST_F(Ladder, ABusyLoopGetsALongerStallBeforeARungAtItsCapacity) {
-  subject_.survey.reached.front().count = 600;
+TEST_F(Ladder, AfterARecoveryALongerStallComesFirstAndThenAHigherRung) {
   EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
   EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000);
   EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
@@ -90,17 +74,6 @@ TEST(Rungs, TheFirstIsNeverRoundedUpToOverFourFifthsOfTheCapacity) {
 TEST_F(Ladder, TheFirstRungLeavesRoomForTheOwnTimeOfTheLoop) {
   TakesToday(5 * kMillisecond);
   EXPECT_EQ(Next(model::Outcome::kRecovered), 7'000) << "12 ms of 15";
-}
-
-TEST_F(Ladder, ALoopComesLaterWhenItsControlHasTheWorkOfItsOutage) {
-  subject_.survey.reached.front().count = 600;
-  Next(model::Outcome::kStayed);
-  Collapse(3, {100, 100, true});
-  const double before = Want().promise;
-  Control(3);
-  EXPECT_LT(Want().promise, before / 2);
-  Collapse(1.3, {100, 100, true});
-  EXPECT_EQ(Want().promise, before);
 }
 
 TEST_F(Ladder, ItStepsDownFromAnOverloadAndNotFromAFailedStart) {
@@ -124,6 +97,7 @@ TEST_F(Ladder, ABackgroundTaskThatFallsBehindInGoodHealthShowsItsCapacityToo) {
 TEST_F(Ladder, ItClimbsAfterAFailureInGoodHealthWhileTheLoopKeepsUp) {
   EXPECT_EQ(Next(model::Outcome::kStayed), 8'000);
   Collapse(1, {100, 100, true});
+  EXPECT_EQ(Next(model::Outcome::kRecovered), 8'000) << "a longer stall";
   EXPECT_EQ(Next(model::Outcome::kRecovered), 10'000);
 }
 
@@ -142,12 +116,9 @@ Wanted OfRareLoop(const Trial& trial) {
   const Subject subject{.setup = {},
                         .survey = {.reached = {{.trigger = {.fault = kServe}, .count = 5, .roles = {0}}}},
                         .conditions = kConditions};
-  Costs costs;
   std::vector<Wanted> wanted;
-  costs.Want({}, subject, Table(), {}, {}, wanted);
-  costs.Add(trial);
-  costs.Want({}, subject, Table(), {}, {}, wanted);
-  return wanted.at(1);
+  WantCosts({{}, subject, Table({}, {&trial, 1}), {}}, {}, wanted);
+  return wanted.at(0);
 }
 
 TEST(RareLoop, ItGetsALadderThoughItAlsoRunsInARecovery) {

@@ -45,8 +45,7 @@ class Recoveries : public testing::Test {
 
   std::vector<Wanted> Sorted(uint64_t seed = 1) const {
     std::vector<Wanted> wanted;
-    WantSlowRecoveries(catalogue_, subject_, table_, {.seed = seed}, wanted);
-    std::ranges::sort(wanted, std::greater(), ScoreOf);
+    WantSlowRecoveries({catalogue_, subject_, table_, {.seed = seed}}, wanted);
     return wanted;
   }
 
@@ -70,14 +69,13 @@ TEST_F(Recoveries, WhatAServerDoesForAnotherComesFirstAndOutlastsTheTimeOuts) {
 }
 
 TEST_F(Recoveries, CodeIsSlowedAfterAnUnaskedEventUntilAnAskedOneRunsItToo) {
-  Costs costs;
   const auto event_after = [&](const std::string& event, bool unasked, double iterations) {
     Trial trial{.setup = subject_.setup, .trigger = {.event = event}, .outcome = Outcome::kRecovered};
     trial.extra = {{{{7}, model::Kind::kDelay}, iterations}};
     trial.unasked = unasked;
-    costs.Add(trials_.emplace_back(trial));
+    table_.Add(&trials_.emplace_back(trial));
     std::vector<Wanted> wanted;
-    costs.Want(catalogue_, subject_, table_, {}, {}, wanted);
+    WantCosts({catalogue_, subject_, table_, {}}, {}, wanted);
     return wanted.at(0).plan.trigger.event;
   };
   EXPECT_EQ(event_after("isolate b", true, 2000), "isolate b");
@@ -130,13 +128,13 @@ TEST_F(Recoveries, SeveralDevicesAreSlowedAtOnceAndThenAlone) {
                                                  .outcome = Outcome::kStayed,
                                                  .persists = {FaultOf(Activity::kTransfer, "a")}});
   table_.Add(&seen);
-  Outages outages(table_);
+  Outages outages;
   const auto missing = [&] { return outages.All(catalogue_, table_, plan.clock).at(0).outage->missing; };
   for (const Activity part : {Activity::kRead, Activity::kWrite, Activity::kBandwidth}) {
     const model::SoakSetup alone = missing().at(0).setup;
     EXPECT_EQ(alone.condition.slowed, FaultOf(part, "a"));
     table_.Add(&trials_.emplace_back(Trial{.setup = alone, .trigger = plan.trigger, .outcome = Outcome::kRecovered}));
-    outages.Add(table_, trials_.back());
+    outages.Add(trials_.back());
   }
   EXPECT_EQ(missing().at(0).setup, plan.setup);
 }
@@ -149,9 +147,14 @@ TEST_F(Recoveries, TheirSizeIsMeasuredWhateverTimeAGuardAllows) {
       9600);
 }
 
-TEST_F(Recoveries, TheSeedDecidesTheScore) {
-  EXPECT_EQ(Sorted(2).front().promise, Sorted(2).front().promise);
-  EXPECT_NE(Sorted(2).front().promise, Sorted(3).front().promise);
+TEST_F(Recoveries, TheSeedOrdersThoseWithEquallyManyDoubts) {
+  std::set<std::optional<model::Fault>> firsts, seconds;
+  for (uint64_t seed = 0; seed < 20; ++seed) {
+    firsts.insert(Sorted(seed).at(0).plan.setup.condition.slowed);
+    seconds.insert(Sorted(seed).at(1).plan.setup.condition.slowed);
+  }
+  EXPECT_EQ(firsts.size(), 1U);
+  EXPECT_EQ(seconds.size(), 2U);
 }
 
 // Of the next repeat in real time, where a pause of 16 s took so long to settle, and one of 96 s stayed down.

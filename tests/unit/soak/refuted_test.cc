@@ -42,9 +42,8 @@ size_t OpenAfter(double repeated_s, int64_t recovery_s) {
   return Conclude(SimulatedCatalogue(), trials).unconfirmed.size();
 }
 
-TEST(Refuted, TwoSlowRecoveriesStandForAThirdTriggerWithTheSameFailures) { EXPECT_EQ(OpenAfter(8, 20), 0U); }
-
-TEST(Refuted, QuickRecoveriesAndThoseFromMuchLongerStallsDoNot) {
+TEST(Refuted, NoRecoveryStandsForAnotherTrigger) {
+  EXPECT_EQ(OpenAfter(8, 20), 1U);
   EXPECT_EQ(OpenAfter(8, 7), 1U);
   EXPECT_EQ(OpenAfter(24, 20), 1U);
 }
@@ -91,7 +90,7 @@ TEST(LatchedError, ARecoveryFromALongerErrorDoesNotHideIt) {
 
   std::erase_if(trials, [](const Trial& one) { return one.trigger.length_ns == kShortestNs; });
   const Table table(Simulation::Setup(), trials);
-  Outages outages(table);
+  Outages outages;
   const Outage& open = *outages.All(SimulatedCatalogue(), table, model::Clock::kSimulated).at(0).outage;
   EXPECT_EQ(open.state, State::kConfirmed);
   EXPECT_EQ(open.explaining.at(0).trigger.length_ns, kShortestNs);

@@ -218,7 +218,7 @@ TEST(Confirm, ControlsOfAnOlderSeriesDoNotCount) {
 // What the outages of these trials ask for.
 std::vector<TrialPlan> MissingOf(const model::Catalogue& catalogue, const std::vector<Trial>& trials) {
   const Table table(AsConfigured(trials.front().setup), trials);
-  Outages outages(table);
+  Outages outages;
   std::vector<TrialPlan> missing;
   for (const Distinct& one : outages.All(catalogue, table, model::Clock::kReal)) {
     const std::vector<TrialPlan>& plans = one.outage->missing;

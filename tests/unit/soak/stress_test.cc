@@ -36,7 +36,7 @@ std::map<model::Fault, Wanted> WantedWith(const Names& conditions, const model::
                    {FaultOf(Activity::kRead, "a"), 2048},
                    {FaultOf(Activity::kRead, model::kAllServers), 2048}};
   std::vector<Wanted> all;
-  WantSlowRecoveries(catalogue, subject, Table(subject.setup, {&restart, 1}), {}, all);
+  WantSlowRecoveries({catalogue, subject, Table(subject.setup, {&restart, 1}), {}}, all);
   std::map<model::Fault, Wanted> wanted;
   for (const Wanted& one : all) wanted.emplace(SubjectOf(one.plan).fault.value(), one);
   return wanted;

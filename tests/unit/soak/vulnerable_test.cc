@@ -391,20 +391,6 @@ TEST(VulnerableState, AFullCoreInSimulatedTimeIsNotBlamedOnTheLoadTool) {
   EXPECT_EQ(CapacityOf(Table(Simulation::Setup(), trials)).bound, model::Bound::kMachine);
 }
 
-TEST(VulnerableState, TriggersNearTheCapacityComeLaterOnceSimulatedTimeGainedNothingThere) {
-  auto trials = Simulation({.requests = 100, .served = 1000}).Search({.conditions = {"rate"}});
-  Trial& made = *std::ranges::find_if(
-      trials, [](const Trial& one) { return one.role == TrialRole::kSweep && one.setup.condition.rate > 0; });
-  const std::vector<model::Trigger> triggers = {made.trigger, {.event = "restart"}};
-  const auto promise = [&](int64_t speed) {
-    made.simulated_ns = speed * made.real_ns;
-    std::vector<Wanted> wanted;
-    WantRates({.setup = {}, .survey = {.speed = 20}}, Table(Simulation::Setup(), trials), triggers, wanted);
-    return wanted.at(0).promise;
-  };
-  EXPECT_DOUBLE_EQ(promise(1), promise(20) / 10);
-}
-
 TEST(VulnerableState, ARecoveryThatOutlastsItsTimeOutNeverEndsAndASlowOneDoes) {
   const auto found =
       Found(Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}}));
@@ -438,7 +424,7 @@ TEST(VulnerableState, OneKnockOutTellsWhetherAnOutageUnderAnotherCostIsKnown) {
   trials.push_back(other);
   const auto outages_and_checks = [&] {
     const Table table(Simulation::Setup(), trials);
-    Outages outages(table);
+    Outages outages;
     const std::vector<Distinct> all = outages.All(SimulatedCatalogue(), table, model::Clock::kReal);
     return std::pair(std::ranges::count_if(all, [](const Distinct& one) { return IsLive(*one.outage); }),
                      std::ssize(all.front().checks));
