@@ -56,6 +56,12 @@ int Address::FitFor(const Address& destination) const {
 
 void SetOption(int file, int level, int name, int value) { setsockopt(file, level, name, &value, sizeof value); }
 
+int OptionOf(int file, int level, int name) {
+  int value = 0;
+  socklen_t bytes = sizeof value;
+  return getsockopt(file, level, name, &value, &bytes) == 0 ? value : -1;
+}
+
 int TcpStateOf(int file) {
   uint8_t state = 0;  // It is the first byte of tcp_info.
   socklen_t bytes = sizeof state;

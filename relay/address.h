@@ -30,6 +30,7 @@ union Address {
 };
 
 void SetOption(int file, int level, int name, int value);
+int OptionOf(int file, int level, int name);  // -1: this socket has no such option.
 int TcpStateOf(int file);
 
 }  // namespace csnake::relay

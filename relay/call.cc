@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 
 #include <cerrno>
 #include <cstdlib>
@@ -89,8 +90,8 @@ std::optional<Call> Call::Take(Caller& caller) {
   return std::nullopt;
 }
 
-void Call::Answer(int64_t answer) const {
-  if (answer == kNoAnswer) return;
+bool Call::Answer(int64_t answer) const {
+  if (answer == kNoAnswer) return true;
   seccomp_notif_resp response{.id = notice_.id, .val = 0, .error = 0, .flags = 0};
   if (answer == kGoOn)
     response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
@@ -98,7 +99,7 @@ void Call::Answer(int64_t answer) const {
     response.error = static_cast<int>(answer);
   else
     response.val = answer;
-  TEMP_FAILURE_RETRY(ioctl(*caller_->calls, SECCOMP_IOCTL_NOTIF_SEND, &response));
+  return TEMP_FAILURE_RETRY(ioctl(*caller_->calls, SECCOMP_IOCTL_NOTIF_SEND, &response)) == 0;
 }
 
 int64_t Call::AnswerWith(int file, bool closes_on_exec) const {
@@ -114,16 +115,31 @@ void Call::NoteHidden() const {
   if (Waits()) member().Miss("the kernel hides one of its processes, as after a change of its user or PR_SET_DUMPABLE");
 }
 
+bool Call::Repeats(const Call& earlier) const {
+  return thread() == earlier.thread() && number() == earlier.number() && (*this)[0] == earlier[0];
+}
+
+pid_t Call::Process() const {
+  if (process_ == 0) process_ = static_cast<pid_t>(FieldOf(TextOf(thread(), "status"), "\nTgid:"));
+  return process_;
+}
+
+Descriptor Call::CopyOf(int argument) const {
+  const Descriptor process(static_cast<int>(syscall(SYS_pidfd_open, Process(), 0)));
+  auto copy = process && Send(*caller_->line, static_cast<int>((*this)[argument]), *process) ? Receive(*caller_->line)
+                                                                                             : std::nullopt;
+  return copy ? std::move(copy->file) : Descriptor();
+}
+
 // An open memory is empty once its process has ended or become another program.
 bool Call::Move(uint64_t at, void* data, size_t bytes, bool writes) const {
   auto& memories = caller_->memories;
-  if (process_ == 0) process_ = static_cast<pid_t>(FieldOf(TextOf(thread(), "status"), "\nTgid:"));
   const auto move = [&](int file) {
     const auto offset = static_cast<off_t>(at);
     return (writes ? pwrite(file, data, bytes, offset) : pread(file, data, bytes, offset)) ==
            static_cast<ssize_t>(bytes);
   };
-  if (const auto known = memories.find(process_); known != memories.end() && move(*known->second)) return true;
+  if (const auto known = memories.find(Process()); known != memories.end() && move(*known->second)) return true;
   if (memories.size() >= kMemoriesMax) memories.clear();
   auto opened = Send(*caller_->line, thread()) ? Receive(*caller_->line) : std::nullopt;
   if (opened && !opened->file) NoteHidden();

@@ -35,12 +35,14 @@ struct FilePlace {
 // Where the kernel hides the caller, these functions fail and tell Member::Miss().
 class Call {
  public:
-  static std::optional<Call> Take(Caller& caller);  // Absent: a signal has interrupted it.
-  void Answer(int64_t answer) const;
+  static std::optional<Call> Take(Caller& caller);          // Absent: a signal has interrupted it.
+  bool Answer(int64_t answer) const;                        // False: a signal has interrupted the call.
   int64_t AnswerWith(int file, bool closes_on_exec) const;  // Returns what is still to be answered.
 
   Caller& caller() const { return *caller_; }
   Member& member() const { return *caller_->member; }
+  pid_t thread() const { return static_cast<pid_t>(notice_.pid); }
+  bool Repeats(const Call& earlier) const;  // The same thread makes the same call.
   int number() const { return notice_.data.nr; }
   uint32_t architecture() const { return notice_.data.arch; }
   uint64_t operator[](int argument) const { return notice_.data.args[argument]; }
@@ -48,12 +50,13 @@ class Call {
   bool Read(uint64_t at, void* data, size_t bytes) const { return Move(at, data, bytes, false); }
   bool Write(uint64_t at, void* data, size_t bytes) const { return Move(at, data, bytes, true); }
   struct stat FileOf(int argument) const;  // Zeros for a bad descriptor.
+  Descriptor CopyOf(int argument) const;   // None where the kernel forbids pidfd_getfd, as in Docker.
   FilePlace PlaceOf(int argument) const;
   bool IsCode(int argument) const;  // Of a regular file: it is a program or a library.
   bool SharesNetwork() const;
 
  private:
-  pid_t thread() const { return static_cast<pid_t>(notice_.pid); }
+  pid_t Process() const;
   bool Move(uint64_t at, void* data, size_t bytes, bool writes) const;
   struct stat Look(const char* path) const;
   bool Waits() const;

@@ -1,7 +1,8 @@
 // relay/copies.h — the relay's copies of the members' sockets.
 //
 // The relay makes each socket for its caller. So it can connect that very socket later, with all its options, and needs
-// no pidfd_getfd, which Docker forbids. It keeps one of TCP until that listens or is connected, and one of UDP for good.
+// no pidfd_getfd, which Docker forbids. It keeps one of TCP until that listens or connects, and one of UDP for good.
+// A copy keeps a closed socket in its epoll sets, so a socket that has a refusal to report there keeps only its entry.
 #pragma once
 
 #include <map>
@@ -17,6 +18,8 @@ struct Copy {
   Descriptor file;
   const Caller* caller = nullptr;
   bool is_udp = false;
+  bool has_refusal = false;     // Its next connect() only reports that, and begins no connection.
+  bool is_cut_by_port = false;  // It has a TTL of its own, so the filters of a cut know it by its port.
   Address bound = {};
   int late_datagrams = 0;                     // That are still to leave from it.
   std::optional<uint32_t> drops_at_cut = {};  // The kernel's count, while a link to it is cut.

@@ -4,6 +4,7 @@
 #include <linux/sock_diag.h>
 #include <netinet/ip.h>
 #include <netinet/ip6.h>
+#include <netinet/udp.h>
 
 namespace csnake::relay {
 namespace {
@@ -13,6 +14,8 @@ static_assert(kFirstTtl + kMembersMax <= MAXTTL);
 // Beyond these two, datagrams are lost, as in the full queue of a router.
 constexpr size_t kBytesMax = 16 << 20;
 constexpr int64_t kQueueNs = kSecond;
+
+constexpr std::pair<int, int> kTtlOptions[] = {{IPPROTO_IP, IP_TTL}, {IPPROTO_IPV6, IPV6_UNICAST_HOPS}};
 
 uint32_t TtlOf(const Member& member) { return kFirstTtl + static_cast<uint32_t>(member.number); }
 
@@ -29,14 +32,37 @@ uint32_t DropsOf(int file) {
 
 }  // namespace
 
+void Datagrams::Mark(Copy& copy) const {
+  for (const auto& [level, name] : kTtlOptions)
+    SetOption(*copy.file, level, name, static_cast<int>(TtlOf(*copy.caller->member)));
+  Guard(copy);
+}
+
+// A port names its member only if no other member has it, and if the socket had it when the cut began.
+void Datagrams::NoteOwnTtl(Copy& copy) const {
+  const Member& own = *copy.caller->member;
+  const uint16_t port = copy.Own().port();
+  const bool has_own_ttl = port != 0 && std::ranges::any_of(kTtlOptions, [&](const auto& option) {
+                             const int ttl = OptionOf(*copy.file, option.first, option.second);
+                             return ttl >= 0 && ttl != static_cast<int>(TtlOf(own));
+                           });
+  const bool was_known = std::exchange(copy.is_cut_by_port, has_own_ttl);
+  if (!has_own_ttl || std::ranges::count(own.before.cut_to, true) == 0) return;
+  const bool is_shared = std::ranges::any_of(copies_, [&](auto& other) {
+    return other.second.is_udp && other.second.caller->member != &own && other.second.Own().port() == port;
+  });
+  if (!was_known || is_shared)
+    own.Miss("it sets the TTL of its datagrams, and sends them from no fixed port of its own");
+}
+
 void Datagrams::Guard(Copy& copy) const {
   constexpr uint32_t kVersionSix = 0x60;
   const Member& own = *copy.caller->member;
-  SetOption(*copy.file, IPPROTO_IP, IP_TTL, static_cast<int>(TtlOf(own)));
-  SetOption(*copy.file, IPPROTO_IPV6, IPV6_UNICAST_HOPS, static_cast<int>(TtlOf(own)));
   const uint32_t drops = DropsOf(*copy.file);
   const auto before = std::exchange(copy.drops_at_cut, std::nullopt);
-  if (before) own.counts().held += drops - *before;
+  // The kernel does not tell whose datagrams it has dropped, so they count for each sender that was cut off.
+  for (const Member& member : members_)
+    if (before && (&member == &own || member.before.cut_to[own.number])) member.counts().held += drops - *before;
   std::vector<sock_filter> code = {LoadOfHeader(0), BPF_JUMP(BPF_JMP | BPF_JGE, kVersionSix, 2, 0),
                                    LoadOfHeader(offsetof(iphdr, ttl)), BPF_STMT(BPF_JMP | BPF_JA, 1),
                                    LoadOfHeader(offsetof(ip6_hdr, ip6_hlim))};
@@ -46,6 +72,10 @@ void Datagrams::Guard(Copy& copy) const {
     copy.drops_at_cut = drops;
   }
   if (!before && !copy.drops_at_cut) return;
+  code.push_back(BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(udphdr, source)));
+  for (auto& [inode, sender] : copies_)
+    if (sender.is_cut_by_port && sender.caller->member->settings.cut_to[own.number])
+      code.insert(code.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, ntohs(sender.Own().port()), 0, 1), BPF_STMT(BPF_RET, 0)});
   code.push_back(BPF_STMT(BPF_RET, UINT32_MAX));
   const sock_fprog filter{static_cast<uint16_t>(code.size()), code.data()};
   Must(setsockopt(*copy.file, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter), "filter datagrams");
@@ -58,6 +88,8 @@ Member* Datagrams::OwnerOf(const Address& to) {
     if (const int fit = copy.is_udp ? copy.Own().FitFor(to) : 0; fit > best) {
       best = fit;
       owner = copy.caller->member;
+    } else if (fit == best && owner != copy.caller->member) {
+      owner = nullptr;  // The kernel chooses among members that share a port, and their filters make a cut.
     }
   return owner != nullptr && to.IsOfThisMachine() ? owner : nullptr;
 }
@@ -79,10 +111,11 @@ int64_t Datagrams::SendTo(const Call& call, ino_t inode, const Address& to) {
   if (!has_cost) return kGoOn;
   std::vector<char> data(call[2]);
   if (!call.Read(call[1], data.data(), data.size())) return kGoOn;
+  if (!call.Answer(size)) return kNoAnswer;  // An interrupted call comes again, and must not be sent twice.
   bytes_ += sizeof(Late) + data.size();
   ++copy.late_datagrams;
   late_.emplace(passed_ns + link.DelayNs(), Late{inode, link, to, passed_ns, std::move(data)});
-  return size;
+  return kNoAnswer;
 }
 
 // A late datagram leaves from the sender's own socket, so its source is true.
@@ -99,6 +132,8 @@ int64_t Datagrams::Advance() {
 }
 
 void Datagrams::Obey() {
+  for (auto& [inode, copy] : copies_)
+    if (copy.is_udp) NoteOwnTtl(copy);
   for (auto& [inode, copy] : copies_)
     if (copy.is_udp) Guard(copy);
   for (auto& [due_ns, one] : std::exchange(late_, {})) {

@@ -1,7 +1,7 @@
 // relay/datagrams.h — UDP between members.
 //
-// A datagram's time to live names its sender, and a filter on the receiver's socket drops what crosses a cut. Only
-// sendto() with an address is seen, and so has a bandwidth and a delay.
+// A datagram's time to live names its sender, and a filter on the receiver's socket drops what crosses a cut. A socket
+// with a TTL of its own is known by its port instead. Only sendto() with an address is seen, and so has a bandwidth and a delay.
 #pragma once
 
 #include <map>
@@ -17,7 +17,7 @@ class Datagrams {
   Datagrams(const Loop& loop, const std::vector<Member>& members, Copies& copies)
       : loop_(loop), members_(members), copies_(copies) {}
 
-  void Guard(Copy& copy) const;  // A new socket.
+  void Mark(Copy& copy) const;  // A new socket.
   int64_t SendTo(const Call& call, ino_t inode, const Address& to);
   int64_t Advance();  // Returns when to call it again.
   void Obey();        // After a change of the settings.
@@ -31,6 +31,8 @@ class Datagrams {
     std::vector<char> data;
   };
 
+  void Guard(Copy& copy) const;
+  void NoteOwnTtl(Copy& copy) const;
   Member* OwnerOf(const Address& to);
 
   const Loop& loop_;

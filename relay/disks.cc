@@ -102,6 +102,12 @@ int64_t Disks::Charge(Member& member, const Work& work) const {
 int64_t Disks::Answer(const Call& call) {
   const Work work = WorkOf(call);
   if (work == Work{}) return kGoOn;
+  // A call that a signal has interrupted keeps its place, so that frequent signals cannot starve it.
+  for (auto& [done_ns, waiting] : waiting_)
+    if (call.Repeats(waiting.call)) {
+      waiting.call = call;
+      return kNoAnswer;
+    }
   waiting_.emplace(Charge(call.member(), work), Waiting{call, work});
   return kNoAnswer;
 }

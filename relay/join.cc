@@ -53,12 +53,13 @@ int OpenMemory(pid_t thread) {
   return open(path, O_RDWR | O_CLOEXEC);
 }
 
-// Under Yama only an ancestor may open the memory of a process, and the relay is none.
+// Under Yama only an ancestor may open the memory or the files of a process, and the relay is none.
 void* Serve(void*) {
   Vouch();
   while (const auto asked = Receive(own.line)) {
-    const Descriptor memory(OpenMemory(asked->number));
-    Send(own.line, memory ? 0 : errno, *memory);
+    const Descriptor file(asked->file ? static_cast<int>(syscall(SYS_pidfd_getfd, *asked->file, asked->number, 0))
+                                      : OpenMemory(asked->number));
+    Send(own.line, file ? 0 : errno, *file);
   }
   return nullptr;
 }
@@ -87,13 +88,15 @@ int PrepareToJoin() {
   return pthread_create(&thread, nullptr, Serve, nullptr);
 }
 
-// No signal but SIGKILL interrupts a call that the relay has taken.
+// Since Linux 5.19, no signal but SIGKILL interrupts a call that the relay has taken. Older kernels refuse that flag, and
+// the relay then sees an interrupted call again.
 int Join() {
   if (own.line < 0) return 0;
   sem_post(&own.has_forked);
   TEMP_FAILURE_RETRY(sem_wait(&own.has_vouched));
-  const Descriptor calls(
+  Descriptor calls(
       Install({own.length, own.code}, SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV));
+  if (!calls && errno == EINVAL) calls = Descriptor(Install({own.length, own.code}, SECCOMP_FILTER_FLAG_NEW_LISTENER));
   return calls && Send(own.line, own.member, *calls) ? 0 : errno;
 }
 

@@ -2,6 +2,7 @@
 //
 //   supervisor => relay   once: the member's number, with the descriptor at which its calls arrive
 //   relay => supervisor   a thread's id; the answer is an errno, or 0 with a descriptor of its memory
+//                         or the number of a file, with a pidfd of its process; the answer has a copy of that file
 #pragma once
 
 #include <sys/types.h>

@@ -63,6 +63,8 @@ class Relay {
     const uint64_t asked = page_.asked;
     for (Member& member : members_) member.ReadSettings();
     sockets_.LookForUnseen();
+    if (sockets_.sharing() != nullptr && std::ranges::any_of(members_, &Member::HasLinkFault))
+      sockets_.sharing()->Miss("it shares a port with another server by SO_REUSEPORT; give each its own port");
     datagrams_.Obey();
     streams_.Obey();
     disks_.Obey();
@@ -103,9 +105,14 @@ class Relay {
   std::map<uint64_t, Caller> callers_;
   uint64_t newest_ = 0;
   Copies copies_;
-  Streams streams_{loop_};
+  OpenSockets open_sockets_ = [this] {
+    std::set<ino_t> inodes;
+    for (const auto& [key, caller] : callers_) caller.ListSockets(inodes);
+    return inodes;
+  };
+  Streams streams_{loop_, open_sockets_};
   Datagrams datagrams_{loop_, members_, copies_};
-  Sockets sockets_{copies_, streams_, datagrams_};
+  Sockets sockets_{copies_, streams_, datagrams_, open_sockets_};
   Disks disks_{loop_};
 };
 

@@ -1,6 +1,7 @@
 // relay/member.h — a server or the load, and the link from one to another.
 #pragma once
 
+#include <algorithm>
 #include <cstdio>
 
 #include "relay/page.h"
@@ -25,6 +26,10 @@ struct Member {
     page->has_missed = true;
   }
 
+  bool HasLinkFault() const {
+    return settings.link_ns > 0 || settings.delay_ns > 0 ||
+           std::ranges::count(settings.cut_to, true) + std::ranges::count(settings.resets, true) > 0;
+  }
   bool HasNewBandwidth() const { return settings.link_ns != before.link_ns; }
   bool HasNewDisk() const { return settings.is_stalled != before.is_stalled || settings.disk_ns != before.disk_ns; }
 

@@ -49,7 +49,7 @@ void Sockets::Forget(const Caller& caller) {
 
 void Sockets::LookForUnseen() const {
   for (const auto& [inode, copy] : copies_)
-    if (!copy.is_udp && TcpStateOf(*copy.file) != TCP_CLOSE)
+    if (!copy.is_udp && copy.file && TcpStateOf(*copy.file) != TCP_CLOSE)
       copy.caller->member->Miss("it connects or listens without a system call, as with io_uring");
 }
 
@@ -68,7 +68,7 @@ int64_t Sockets::Make(const Call& call) {
   if (!copy.file && errno != EMFILE) return -errno;
   struct stat status{};
   fstat(Must(*copy.file, "make a socket"), &status);
-  if (is_udp) datagrams_.Guard(copy);
+  if (is_udp) datagrams_.Mark(copy);
   const int64_t answer = call.AnswerWith(*copy.file, (flags & SOCK_CLOEXEC) != 0);
   if (answer == kNoAnswer) copies_.insert_or_assign(status.st_ino, std::move(copy));
   return answer;
@@ -81,9 +81,12 @@ int64_t Sockets::Listen(const Call& call, Copies::iterator place) {
     const Listener& old = at->second;
     const bool is_replaced =
         old.member == &call.member() ? old.address.host() == own.host() : own.FitFor(old.address) > 0;
+    if (is_replaced && old.member != &call.member() && OptionOf(*place->second.file, SOL_SOCKET, SO_REUSEPORT) > 0 &&
+        open_sockets_().contains(old.inode))
+      sharing_ = &call.member();
     at = is_replaced ? listeners_.erase(at) : std::next(at);
   }
-  listeners_.emplace(own.port(), Listener{own, &call.member()});
+  listeners_.emplace(own.port(), Listener{own, &call.member(), place->first});
   copies_.erase(place);
   return 0;
 }
@@ -105,7 +108,10 @@ int64_t Sockets::Connect(const Call& call, Copies::iterator place, const Address
   const Link link{&call.member(), OwnerOf(to)};
   const bool crosses = link.to != nullptr && link.to != link.from;
   const int64_t answer = crosses ? streams_.Connect(file, place->first, link, to) : BeginConnect(file, to);
-  if (TcpStateOf(file) != TCP_CLOSE) copies_.erase(place);  // After a refusal the caller may try again.
+  if (TcpStateOf(file) != TCP_CLOSE)
+    copies_.erase(place);
+  else if (answer == -EINPROGRESS)
+    place->second = {.file = {}, .caller = place->second.caller, .has_refusal = true};
   return answer;
 }
 
@@ -119,6 +125,17 @@ int64_t Sockets::Answer(const Call& call) {
   }
   const auto place = copies_.find(file.st_ino);
   if (place == copies_.end()) return kGoOn;
+  // After a refusal the caller may try again with the same socket.
+  if (Copy& copy = place->second; !copy.file) {
+    if (call.number() == SYS_connect ? std::exchange(copy.has_refusal, false) : call.number() != SYS_listen)
+      return kGoOn;
+    copy.file = call.CopyOf(0);
+    if (!copy.file) {
+      call.member().Miss(
+          "it uses a socket again after a refusal, and this machine forbids pidfd_getfd; allow SYS_PTRACE");
+      return kGoOn;
+    }
+  }
   if (call.number() == SYS_listen) return Listen(call, place);
   const auto address = AddressIn(call, call.number() == SYS_sendto ? 4 : 1);
   if (!address || address->port() == 0) return kGoOn;

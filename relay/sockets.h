@@ -11,17 +11,20 @@ namespace csnake::relay {
 
 class Sockets {
  public:
-  Sockets(Copies& copies, Streams& streams, Datagrams& datagrams)
-      : copies_(copies), streams_(streams), datagrams_(datagrams) {}
+  Sockets(Copies& copies, Streams& streams, Datagrams& datagrams, OpenSockets open_sockets)
+      : copies_(copies), streams_(streams), datagrams_(datagrams), open_sockets_(std::move(open_sockets)) {}
 
   int64_t Answer(const Call& call);
   void Forget(const Caller& caller);
   void LookForUnseen() const;  // Sockets that were connected without a call.
+  // A member that listens on the port of another member; null is the rule. The kernel chooses between the two.
+  const Member* sharing() const { return sharing_; }
 
  private:
   struct Listener {
     Address address;
     Member* member;
+    ino_t inode;
   };
 
   int64_t Make(const Call& call);
@@ -33,6 +36,8 @@ class Sockets {
   Copies& copies_;
   Streams& streams_;
   Datagrams& datagrams_;
+  OpenSockets open_sockets_;
+  const Member* sharing_ = nullptr;
   // By port. They outlast their sockets, since a cut also hides that a server is down.
   std::multimap<uint16_t, Listener> listeners_;
   size_t sweep_at_ = 0;  // A number of copies.

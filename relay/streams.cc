@@ -113,6 +113,22 @@ void Streams::Close(Place place, bool resets) {
   connections_.erase(place);
 }
 
+// The listener never hears of a caller that has given up, so a long cut collects nothing. A caller that has only shut
+// its sending side looks the same from here, but still has its socket.
+void Streams::DropAbandoned() {
+  drop_ns_ = kNever;
+  std::optional<std::set<ino_t>> open;
+  for (auto next = connections_.begin(); next != connections_.end();) {
+    const auto place = next++;
+    if (place->second.is_established || !place->second.near.has_hung_up) continue;
+    if (!open) open = open_sockets_();
+    if (open->contains(place->first))
+      drop_ns_ = loop_.now_ns() + kSecond;
+    else
+      Close(place, true);
+  }
+}
+
 void Streams::Advance(Place place) {
   auto& [inode, one] = *place;
   if (one.out.link().Resets()) {
@@ -120,10 +136,9 @@ void Streams::Advance(Place place) {
     return Close(place, true);
   }
   if (!one.is_established) {
-    if (!one.far.file && !one.IsCut() && !one.near.has_hung_up && Dial(place) != 0) return Close(place, true);
+    if (!one.far.file && !one.IsCut() && Dial(place) != 0) return Close(place, true);
     one.is_established = one.far.file && TcpStateOf(*one.far.file) != TCP_SYN_SENT;
-    // The listener never hears of a caller that has given up, so a long cut collects nothing.
-    if (!one.is_established && one.near.has_hung_up) return Close(place, true);
+    if (!one.is_established && one.near.has_hung_up) drop_ns_ = Smaller(drop_ns_, loop_.now_ns() + kSecond);
     if (!one.is_established) return;
   }
   const int64_t now_ns = loop_.now_ns();
@@ -147,13 +162,15 @@ void Streams::OnEvent(const Loop::Event& event) {
 
 // Each gets one turn, so that a busy connection does not keep the others waiting.
 int64_t Streams::Advance() {
+  if (drop_ns_ <= loop_.now_ns()) DropAbandoned();
   std::vector<ino_t> due;
   for (auto at = wakes_.begin(); at != wakes_.end() && at->first <= loop_.now_ns(); ++at) due.push_back(at->second);
   for (const ino_t inode : due) Advance(connections_.find(inode));
-  return wakes_.empty() ? kNever : wakes_.begin()->first;
+  return Smaller(drop_ns_, wakes_.empty() ? kNever : wakes_.begin()->first);
 }
 
 void Streams::Obey() {
+  DropAbandoned();
   for (auto place = connections_.begin(); place != connections_.end();) {
     place->second.out.Obey(loop_.now_ns());
     place->second.back.Obey(loop_.now_ns());

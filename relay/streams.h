@@ -3,6 +3,7 @@
 //   caller's socket ── door ─▶ near end   ⇄ two flows ⇄   far end ── dial ─▶ the true listener
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <tuple>
@@ -15,9 +16,11 @@ namespace csnake::relay {
 // Begins to connect a member's socket, and returns the answer to its call. The relay never waits for a listener.
 int64_t BeginConnect(int file, const Address& to);
 
+using OpenSockets = std::function<std::set<ino_t>()>;  // Of all members. The relay does not see a close.
+
 class Streams {
  public:
-  explicit Streams(Loop& loop) : loop_(loop) {}
+  Streams(Loop& loop, OpenSockets open_sockets) : loop_(loop), open_sockets_(std::move(open_sockets)) {}
 
   // As BeginConnect(), through the relay. Across a cut it succeeds, and the listener hears of it after the healing.
   int64_t Connect(int file, ino_t inode, Link link, const Address& to);
@@ -45,8 +48,11 @@ class Streams {
   int Dial(Place place);  // Returns 0 or an errno.
   void Advance(Place place);
   void Close(Place place, bool resets);
+  void DropAbandoned();
 
   Loop& loop_;
+  OpenSockets open_sockets_;
+  int64_t drop_ns_ = kNever;                 // When DropAbandoned() is due.
   std::map<ino_t, Connection> connections_;  // By the caller's socket.
   std::set<std::pair<int64_t, ino_t>> wakes_;
   std::map<std::tuple<int, Host, uint16_t>, runner::Descriptor> doors_;

@@ -191,7 +191,7 @@ const std::string& WhyNoRelay() {
     const std::string why = TryRelay((*directories)->path());
     if (why.empty()) return "";
     return "this machine cannot relay links and disks (" + why +
-           "); use Linux 5.19 or later, outside any sandbox that forbids seccomp's user notification or uses it itself";
+           "); use Linux 5.15 or later, outside any sandbox that forbids seccomp's user notification or uses it itself";
   }();
   return kWhy;
 }

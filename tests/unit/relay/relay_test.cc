@@ -37,6 +37,20 @@ pid_t RelayOf(const Relayed& system) {
   throw std::runtime_error("the system has no relay");
 }
 
+// With AS_LINUX_5_15, the kernel refuses the flag that came with 5.19.
+class OlderKernel : public testing::Environment {
+  void SetUp() override {
+    if (getenv("AS_LINUX_5_15") == nullptr) return;
+    constexpr uint64_t kFlag = SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV;
+    const scmp_arg_cmp has_flag{1, SCMP_CMP_MASKED_EQ, kFlag, kFlag};
+    scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
+    ASSERT_EQ(seccomp_rule_add_array(filter, SCMP_ACT_ERRNO(EINVAL), SCMP_SYS(seccomp), 1, &has_flag), 0);
+    ASSERT_EQ(seccomp_load(filter), 0);
+    seccomp_release(filter);
+  }
+};
+[[maybe_unused]] const auto* const kOlderKernel = testing::AddGlobalTestEnvironment(new OlderKernel);
+
 // Server a has a connection to server b.
 class Pair : public testing::Test {
  protected:
@@ -191,6 +205,54 @@ TEST_P(Faults, DatagramsAreLostOrLate) {
     });
     links_.SetDelay("b", 0);
   }
+}
+
+TEST_P(Faults, ACutHoldsACallerThatHasShutItsSendingSide) {
+  CutBoth(true);
+  a_("c = create_connection(" + to_ + "); c.send(b'1'); c.shutdown(SHUT_WR)");
+  EXPECT_EQ(a_("sleep(1.2); ready(c)"), "False");
+  CutBoth(false);
+  EXPECT_EQ(b_("c = l.accept()[0]; c.send(b'2'); c.recv(9), c.recv(9)"), "(b'1', b'')");
+  EXPECT_EQ(a_("c.recv(9)"), "b'2'");
+}
+
+TEST_P(Faults, ASocketKeepsItsOwnTtlAndIsCutAllTheSame) {
+  const std::string make =
+      "u = socket(AF_INET, SOCK_DGRAM); u.bind(('127.0.0.1', 0)); u.setsockopt(IPPROTO_IP, IP_TTL, 255); "
+      "u.getsockname()";
+  a_(make);
+  a_("u.connect(" + b_(make) + ")");
+  links_.Cut("a", "b", true);
+  a_("u.send(b'1')");
+  links_.Cut("a", "b", false);
+  EXPECT_EQ(links_.CountsOf("a").held, 1U);
+  EXPECT_EQ(a_("u.send(b'2'); u.getsockopt(IPPROTO_IP, IP_TTL)"), "255");
+  EXPECT_EQ(b_("u.recv(9)"), "b'2'");
+}
+
+TEST_P(Faults, ASyncThatSignalsInterruptIsChargedOnce) {
+  a_("import signal; signal.signal(signal.SIGALRM, lambda *_: 0); f = os.memfd_create('data'); 0");
+  links_.SetDiskCost("a", Activity::kSync, 300 * kMs);
+  a_("signal.setitimer(signal.ITIMER_REAL, .07, .07); os.fsync(f); signal.alarm(0)");
+  EXPECT_EQ(links_.CountsOf("a").syncs, 1U);
+}
+
+TEST_F(Pair, ASocketThatTriesAgainAfterARefusalIsCutOrNamed) {
+  const std::string to = b_("l = socket(); l.bind(('127.0.0.1', 0)); l.getsockname()");
+  EXPECT_EQ(a_("c = socket(); c.settimeout(9); c.connect(" + to + ")"), "ConnectionRefusedError");
+  b_("l.listen()");
+  CutBoth(true);
+  EXPECT_EQ(a_("c.connect_ex(" + to + "); c.connect(" + to + ")"), "None");
+  EXPECT_EQ(b_("ready(l)") == "True", links_.Failure().contains("forbids pidfd_getfd"));
+}
+
+TEST_F(Pair, APortThatTwoServersShareIsAFailureOnceALinkHasAFault) {
+  a_("l = create_server(" + b_("l = create_server(('127.0.0.1', 0), reuse_port=True); l.getsockname()") +
+     ", reuse_port=True); 0");
+  links_.SetDiskCost("a", Activity::kSync, 1);
+  EXPECT_EQ(links_.Failure(), "");
+  CutBoth(true);
+  EXPECT_TRUE(links_.Failure().contains("SO_REUSEPORT"));
 }
 
 TEST_P(Faults, AResetEndsOldAndNewConnections) {
@@ -403,7 +465,7 @@ TEST(Relays, SayWhyTheKernelRefuses) {
     _exit(0);
   };
   EXPECT_EXIT(ask_under(SCMP_ACT_ERRNO(EPERM), SCMP_SYS(seccomp)), testing::ExitedWithCode(0),
-              "refuses its seccomp filter: Operation not permitted.; use Linux 5.19");
+              "refuses its seccomp filter: Operation not permitted.; use Linux 5.15");
   EXPECT_EXIT(ask_under(SCMP_ACT_NOTIFY, SCMP_SYS(acct)), testing::ExitedWithCode(0), "resource busy");
 }
 
