@@ -40,6 +40,8 @@ inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_CLOCKS", "csnake", "CSnake sets it, with `LD_PRELOAD`, for processes whose clocks are to run faster."},
     {"CSNAKE_SIMULATED", "csnake", "CSnake sets it, with `LD_PRELOAD`, for processes that run in simulated time."},
     {"CSNAKE_PART", "csnake", "CSnake sets it for `setup` commands, so that it can name the one that keeps real time."},
+    {"CSNAKE_KILLED", "csnake",
+     "CSnake sets it for a load. A `kill` event makes this file, with a line for each victim."},
     {"CSNAKE_LOAD_COPY", "csnake", "CSnake sets it to 1, 2 and so on for the copies of a load that a spike adds."},
     {"CSNAKE_RELAY", "csnake", "CSnake sets it for the servers and loads whose links or disks it relays."},
     {"CSNAKE_ACTIVITY", "csnake", "CSnake sets it, with `LD_PRELOAD`, for servers whose files and sockets it watches."},

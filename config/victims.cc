@@ -76,13 +76,20 @@ std::vector<disturb::Target> TargetsOf(const Soak& soak, const SoakEvent& event,
   return targets;
 }
 
+bool TakesTurns(const Soak& soak, const SoakEvent& event) {
+  return event.of_server && Means(soak, event.victims.front(), kEach);
+}
+
 std::vector<SoakEvent> TurnsOf(const Soak& soak, const SoakEvent& event) {
-  if (!event.of_server || !Means(soak, event.victims.front(), kEach)) return {event};
+  if (!TakesTurns(soak, event)) return {event};
   Holders later;  // A role is asked for when its turn has come.
   for (const std::string& role : RolesIn(soak, event)) later[role] = {role};
   std::vector<SoakEvent> turns;
   for (const std::string& victim : MembersOf(soak, event.victims, later))
-    turns.emplace_back(event).victims = {victim == model::kLoadMember ? std::string(kLoad) : victim};
+    if (soak.roles.contains(victim) && KindOf(event).fate != disturb::Fate::kStaysAway)
+      turns.emplace_back(event).victims = {std::string(kEach), victim};
+    else
+      turns.emplace_back(event).victims = {victim == model::kLoadMember ? std::string(kLoad) : victim};
   return turns;
 }
 

@@ -29,7 +29,9 @@ using Holders = std::map<std::string, std::vector<std::string>>;  // By role.
 std::vector<std::string> MembersOf(const Soak& soak, std::span<const std::string> words, const Holders& holders = {});
 std::vector<disturb::Target> TargetsOf(const Soak& soak, const SoakEvent& event, const Holders& holders = {});
 
-// One event for each victim of `each`; otherwise the event itself.
+bool TakesTurns(const Soak& soak, const SoakEvent& event);  // Its victims begin with `each`.
+// One event for each victim of `each`; otherwise the event itself. The turn of a role keeps `each`: it strikes the first
+// holder, and the other holders need turns of their own.
 std::vector<SoakEvent> TurnsOf(const Soak& soak, const SoakEvent& event);
 
 // The one server, role or program that it strikes, with all its links. Empty when there is no such one.

@@ -25,6 +25,7 @@ void AddedLoads::Look() {
     if (prints && copy.health.Look(state.at_ns))
       if (const auto& newest = copy.health.newest()) state.health = newest->value;
     const bool fails = !copy.load.Look(state);
+    if (!state.health && !copy.load.failure().empty()) failure_ = "a copy of the load " + copy.load.failure();
     if (fails)
       working_.erase(copy.number);
     else if (state.health || !prints)

@@ -21,6 +21,8 @@ class AddedLoads {
   void Look();
   // Those that have reported their health; of a load that prints none, those that have not been dropped.
   uint64_t working() const { return working_.size(); }
+  // How a copy failed that had reported no health. Such a copy may have sent nothing. Empty: none did.
+  const std::string& failure() const { return failure_; }
 
  private:
   struct Copy {
@@ -35,6 +37,7 @@ class AddedLoads {
   ProcessTree& system_;
   std::list<Copy> copies_;
   std::set<int> working_;
+  std::string failure_;
 };
 
 }  // namespace csnake::runner

@@ -87,6 +87,7 @@ struct Effect {
   std::string not_made =
       {};  // Why it could not begin, although nothing is wrong with csnake.yml: a role has no holder.
   config::Holders holders = {};
+  std::string incomplete = {};  // What has escaped it. An outage still counts then, but a recovery does not.
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,

@@ -143,6 +143,7 @@ Command SoakCommands::OfSystem(const Words& words, const config::Server* server,
 Command SoakCommands::OfLoad(const std::string& output) const {
   Command command =
       load_clock_factor() > 1 ? OfSystem(soak_.run, nullptr, output) : AtUsualSpeed(soak_.run, nullptr, output);
+  SetVariable(command.environment, "CSNAKE_KILLED=" + KilledFile());
   if (relay_) relay_->GiveTo(std::string(model::kLoadMember), command);
   return command;
 }

@@ -68,6 +68,7 @@ class SoakCommands {
   const config::Soak& soak() const { return soak_; }
   const Settings& settings() const { return settings_; }
   const std::string& directory() const { return directory_; }
+  std::string KilledFile() const { return directory_ + "/killed"; }  // It tells the load who is gone for good.
   const FastClocks& clocks() const { return clocks_; }
   SimulatedClock* simulated() const { return simulated_.get(); }  // Null in real time.
   Links* links() const;                                           // Null without a relay.

@@ -41,6 +41,9 @@ Result<void> SoakLoad::NoteEnd(const Result<Exit>& exit, const SoakState& state)
   const bool lasted = exit && exit->wall_ns >= kAtOnceNs;
   const bool prints_health = soak.ReportsHealth() && soak.health_run.empty();
   has_worked_ |= prints_health ? state.health.has_value() || (passed && lasted) : passed || lasted;
+  if (!passed)
+    failure_ =
+        commands_.Explain("ended with " + (exit ? EndingOf(*exit, soak.timeouts) : exit.error().message), command_);
   next_start_ns_ = commands_.NowNs() + (passed || lasted ? 0 : kPauseNs);
   if (has_worked_ || restarts_ + 1 < kAttempts) return {};
   const std::string what = fmt::format("the load has ended {} times{}, the last time with {}", restarts_ + 1,

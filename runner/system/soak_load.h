@@ -28,6 +28,7 @@ class SoakLoad {
   // Starts it again when that is due, and writes what `state` says about it. `state` has its health and servers.
   // Errors: kUnavailable  it has ended several times and has never worked; the message has its output.
   model::Result<void> Look(SoakState& state);
+  const std::string& failure() const { return failure_; }  // How it last ended badly, with its output.
   bool Owns(pid_t pid) const { return own_.Hold(pid).has_value(); }
   void EndIfFrozen() {
     if (process_) process_->EndIfFrozen();
@@ -44,6 +45,7 @@ class SoakLoad {
   int64_t next_start_ns_ = 0;
   int64_t found_ns_ = 0;  // When `own_` was searched last.
   int searches_ = 0;      // Since its last start.
+  std::string failure_;
   int restarts_ = 0;
   bool has_worked_ = false;
 };

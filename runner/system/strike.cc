@@ -1,6 +1,7 @@
 #include "runner/system/strike.h"
 
 #include <csignal>
+#include <fstream>
 
 #include "config/victims.h"
 #include "runner/system/links.h"
@@ -23,10 +24,18 @@ Result<void> Strike::Begin(const std::atomic<int>& stop) {
     }
     holders_[role] = *std::move(names);
   }
-  targets_ = config::TargetsOf(commands_.soak(), event_, holders_);
+  config::Holders struck = holders_;
+  if (config::TakesTurns(commands_.soak(), event_) && struck.contains(event_.victims.back()))
+    struck.at(event_.victims.back()).resize(1);
+  targets_ = config::TargetsOf(commands_.soak(), event_, struck);
   // A role may have many holders, and no file has said that the cluster can spare them all.
   const disturb::Fate fate = config::KindOf(event_).fate;
   if (event_.automatic && (fate == disturb::Fate::kStaysAway || fate == disturb::Fate::kLosesData)) targets_.resize(1);
+  for (const disturb::Target& target : targets_)
+    if (fate == disturb::Fate::kStaysAway &&
+        !(std::ofstream(commands_.KilledFile(), std::ios::app) << target.victim << '\n'
+                                                               << std::flush))
+      return model::Fail(Code::kUnavailable, "cannot write " + commands_.KilledFile());
   count_before_ = Count();
   return Apply(true);
 }
@@ -49,7 +58,9 @@ uint64_t Strike::Count() const {
 
 Effect Strike::EffectSoFar() const {
   if (!not_made_.empty()) return {.not_made = not_made_};
-  Effect effect{.count = Count() - count_before_, .holders = holders_};
+  Effect effect{.count = Count() - count_before_,
+                .holders = holders_,
+                .incomplete = bypassed_.empty() ? loads_.failure() : bypassed_};
   for (const disturb::Target& target : targets_)
     if (!target.victim.empty()) effect.struck.push_back(target.victim);
   return effect;
@@ -94,6 +105,19 @@ Result<void> Strike::Start(const Member& member, disturb::Folder folder) {
   // The configuration of a server says best how to start it.
   const auto found = programs_.Find(member, event_.match);
   return Reach(member, found && servers_.RestartOwnersOf(*found) ? Result<void>() : programs_.Restart(event_));
+}
+
+// The kernel does asynchronous I/O without any call that could be held. Its rings show among the mappings of a process.
+void Strike::StallDisk(const Member& server, bool is_stalled) {
+  activity_.StallDisk(server, is_stalled);
+  for (const pid_t process : system_.Find()) {
+    if (servers_.OwnerOf(process) != servers_.Find(server)) continue;
+    std::ifstream maps("/proc/" + std::to_string(process) + "/maps");
+    for (std::string line; std::getline(maps, line);)
+      if (line.contains("/[aio]") || line.contains("[io_uring]"))
+        bypassed_ = "the stall misses the asynchronous I/O of " + server +
+                    " (io_submit or io_uring); switch that off in its settings";
+  }
 }
 
 void Strike::Cut(const Member& from, const Member& to, bool is_cut) { commands_.links()->Cut(from, to, is_cut); }

@@ -28,6 +28,7 @@ class Strike final : private disturb::Cluster {
         servers_(servers),
         programs_(programs),
         activity_(activity),
+        system_(system),
         loads_(commands, system) {}
 
   // As those of Soak.
@@ -48,7 +49,7 @@ class Strike final : private disturb::Cluster {
   uint64_t Held(const Member& member) const override;
   void Reset(const Member& one, const Member& other, bool is_on) override;
   uint64_t Resets(const Member& member) const override;
-  void StallDisk(const Member& server, bool is_stalled) override { activity_.StallDisk(server, is_stalled); }
+  void StallDisk(const Member& server, bool is_stalled) override;
   uint64_t Stalled(const Member& server) const override { return activity_.Stalled(server); }
   model::Result<void> SetAddedLoads(int copies) override { return loads_.Set(copies); }
   uint64_t WorkingLoads() const override { return loads_.working(); }
@@ -62,12 +63,14 @@ class Strike final : private disturb::Cluster {
   SoakServers& servers_;
   SoakEvents& programs_;
   SoakActivity& activity_;
+  ProcessTree& system_;
   AddedLoads loads_;
   config::Holders holders_;
   std::vector<disturb::Target> targets_;
   std::set<Member> reached_;
   uint64_t count_before_ = 0;
   std::string not_made_;
+  std::string bypassed_;
 };
 
 }  // namespace csnake::runner

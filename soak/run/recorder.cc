@@ -140,7 +140,7 @@ class Recording {
     if (!state.event_failure.empty()) return Fail(Code::kUnavailable, state.event_failure);
     for (const std::string& remark : state.remarks) Remark(remark);
     record_.spoiled = state.spoiled;
-    if (!state.event_runs && !has_stopped_) record_.unfinished.clear();
+    if (!state.event_runs && !is_incomplete_) record_.unfinished.clear();
     if (!state.shared_file.empty())
       record_.shared = "systems that run at once share the file " + state.shared_file + "; put it into {dir}";
     return {};
@@ -274,23 +274,31 @@ class Recording {
     const config::SoakEvent* event = config::FindEvent(*started_.soak, trigger.event);
     if (event == nullptr) return Fail(Code::kNotFound, NameOf(started_.setup) + " has no event named " + trigger.event);
     record_.fixed_length = event->length_ns > 0;
-    const std::vector<config::SoakEvent> turns = config::TurnsOf(*started_.soak, *event);
+    std::vector<config::SoakEvent> turns = config::TurnsOf(*started_.soak, *event);
     const runner::SoakState& state = system_.state();
     const auto is_over = [&] { return !state.event_runs && state.starting_servers.empty(); };
-    for (const config::SoakEvent& turn : turns) {
+    while (!turns.empty()) {
+      const config::SoakEvent turn = std::move(turns.front());
+      turns.erase(turns.begin());
       auto good = Strike(turn, trigger.length_ns);
-      const bool is_last = &turn == &turns.back();
+      if (config::TakesTurns(*started_.soak, turn))
+        for (auto holders = system_.soak().EffectSoFar().holders[turn.victims.back()]; holders.size() > 1;
+             holders.pop_back())
+          turns.insert(turns.begin(), turn)->victims = {holders.back()};
+      const bool is_last = turns.empty();
       const int64_t end_ns = now_ns() + std::max(timeouts().event_ns, is_last ? 0 : timeouts().ready_ns);
       while (good && Goes() && now_ns() < end_ns && !is_over()) good = Look();
       if (!good || !Goes()) return good;
       if (is_last || (is_over() && state.ended_servers.empty())) continue;
       // No operator would take the next member away now.
-      record_.unfinished = "the event stopped after " + turn.victims.front() +
-                           ", since a server was not ready within " + LimitText(timeouts(), &Timeouts::ready_ns);
-      has_stopped_ = true;
+      record_.unfinished = "the event stopped after " + turn.victims.back() + ", since a server was not ready within " +
+                           LimitText(timeouts(), &Timeouts::ready_ns);
+      is_incomplete_ = true;
       break;
     }
-    if (record_.effect == 0U) record_.not_made = "it had no effect: " + std::string(config::KindOf(*event).no_effect);
+    if (record_.effect == 0U)
+      record_.not_made = "it had no effect: " + std::string(config::KindOf(*event).no_effect) +
+                         (record_.unfinished.empty() ? "" : "; " + record_.unfinished);
     NoteLateEvent(event->name);
     return {};
   }
@@ -319,6 +327,10 @@ class Recording {
     const auto finished = soak.Finish(event);
     effect = soak.EffectSoFar();
     if (effect.count) record_.effect = record_.effect.value_or(0) + *effect.count;
+    if (!effect.incomplete.empty()) {
+      record_.unfinished = "the event was incomplete: " + effect.incomplete;
+      is_incomplete_ = true;
+    }
     return looked ? finished : looked;
   }
 
@@ -411,8 +423,8 @@ class Recording {
   std::vector<Sample> samples_;  // Of the looks that this trial added.
   runner::LogCounts lines_;      // Since the end of the trigger.
   int64_t logs_due_ns_ = 0;
-  int64_t rising_ns_ = 0;     // The present step of a rising cost.
-  bool has_stopped_ = false;  // An event has left out some of its turns.
+  int64_t rising_ns_ = 0;       // The present step of a rising cost.
+  bool is_incomplete_ = false;  // An event has left out some of its turns, or something has escaped it.
 };
 
 // Its outcome says nothing about an outage, so what an earlier one has left in its system blames no trigger.

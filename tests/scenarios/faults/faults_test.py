@@ -2,7 +2,7 @@
 import sys
 import unittest
 
-from project import Project
+from project import Project, peer
 
 CLOCK = sys.argv.pop(1)
 LENGTH = 20 if CLOCK == "simulated" else 3
@@ -37,6 +37,12 @@ class Kinds(unittest.TestCase):
         self.assertEqual(self.returns(), [("a", "clean"), ("b", "clean"), ("c", "clean")])
         journal = (self.project.folder / "journal").read_text()
         self.assertLess(journal.index("a starts clean"), journal.index("b ends"))
+
+    def test_restart_of_each_holder_of_a_role_in_turn(self):
+        self.make({"restart": ["each", "follower", "a"]}, roles={"follower": ["echo", "c", "b"]})
+        self.assertEqual(self.returns(), [("c", "clean"), ("b", "clean"), ("a", "clean")])
+        journal = (self.project.folder / "journal").read_text()
+        self.assertLess(journal.index("c starts clean"), journal.index("b ends"))
 
     def test_join_runs_replace(self):
         self.make({"join": "b"}, server={"replace": ["sh", "-c", "echo 0 it replaces $(ls {dir}) >>journal"]})
@@ -91,6 +97,11 @@ class Verdicts(unittest.TestCase):
 
     def test_a_trial_without_effect_is_no_recovery(self):
         self.assertIn("it had no effect", self.gate(3, {"cut": "a", "to": "load", **LASTS}))
+
+    def test_a_spike_whose_copies_fail_is_no_recovery(self):
+        load = ["sh", "-c", '[ -z "$CSNAKE_LOAD_COPY" ] && exec "$@"; sleep 1.5; echo locked; exit 1', "", *peer("load")]
+        said = self.gate(3, {"spike": 2, **LASTS}, run=load, health={"run": ["echo", "1"]})
+        self.assertIn("a copy of the load ended with exit 1", said)
 
     def test_a_role_without_a_holder_passes_no_gate(self):
         self.assertIn('printed "z"', self.gate(3, {"crash": "leader", **LASTS}, roles={"leader": ["echo", "z"]}))
