@@ -11,7 +11,7 @@ soaks:
               --listen-peer-urls, &peer "http://127.0.0.1:{port:peer{index}}", --initial-advertise-peer-urls, *peer,
               --listen-client-urls, &client "http://127.0.0.1:{port}", --advertise-client-urls, *client]
         ready: {log: "ready to serve client requests"}
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", --spread, "10", "{each:m:{port}}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", --spread, "10", "{each:m:{port}}"]
     rate: 30
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

@@ -17,7 +17,7 @@ soaks:
         first: {run: [sh, -c, "exec mariadbd --defaults-file={dir}/my.cnf $(test -e {dir}/data/grastate.dat || echo --wsrep-new-cluster)"]}
         ready: {log: "Synchronized with group"}
     setup: [/usr/bin/python3, load.py, --prepare, "{each:m:{port}}"]
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", --spread, "10", "{each:m:{port}}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", --spread, "10", "{each:m:{port}}"]
     rate: 30
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

@@ -10,7 +10,7 @@ load = Load()
 
 def connect(port: int) -> Any:
     return pymysql.connect(host="127.0.0.1", port=port, user="root", database="test", autocommit=True,
-                           connect_timeout=load.timeout, read_timeout=load.timeout)
+                           connect_timeout=load.timeout, read_timeout=load.timeout, write_timeout=load.timeout)
 
 
 def status(port: int, name: str) -> str:

@@ -1,9 +1,15 @@
 """Gets one page from all servers."""
+import time
+from contextlib import closing
 from http.client import HTTPConnection
 
 from csnake_load import Load
 
 load = Load()
+
+
+def connect(port: int) -> HTTPConnection:
+    return HTTPConnection("127.0.0.1", port, timeout=load.timeout)
 
 
 def get(server: HTTPConnection, number: int) -> None:
@@ -14,4 +20,11 @@ def get(server: HTTPConnection, number: int) -> None:
         raise OSError(f"{answer.status} {answer.reason}")
 
 
-load.main(connect=lambda port: HTTPConnection("127.0.0.1", port, timeout=load.timeout), request=get)
+def answered_at(port: int) -> float:
+    """Asks one server directly, because the clients avoid a server that fails."""
+    with closing(connect(port)) as server:
+        get(server, 0)
+    return time.monotonic()
+
+
+load.main(connect=connect, request=get, position=answered_at)

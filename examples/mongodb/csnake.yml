@@ -10,7 +10,7 @@ soaks:
         run: [mongod, --replSet, rs, --bind_ip, 127.0.0.1, --nounixsocket, --port, "{port}", --dbpath, "{dir}"]
         ready: {port: "{port}"}
     setup: [/usr/bin/python3, load.py, --prepare, "{each:m:{port}}"]
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{each:m:{port}}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{each:m:{port}}"]
     rate: 20
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

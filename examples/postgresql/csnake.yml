@@ -17,7 +17,7 @@ soaks:
         run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, "", -p, "{port:standby}"]
         ready: {log: "started streaming"}
     setup: [/usr/bin/python3, load.py, --prepare, "{port:primary}", "{port:standby}"]
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{port:primary}", "{port:standby}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{port:primary}", "{port:standby}"]
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

@@ -10,7 +10,7 @@ soaks:
         run: [redis-server, --bind, 127.0.0.1, --port, "{port}", --dir, "{dir}", --cluster-enabled, "yes", --cluster-port, "{port:bus{index}}"]
         ready: {port: "{port}"}
     setup: [redis-cli, --cluster, create, "{each:m:127.0.0.1:{port}}", --cluster-replicas, "1", --cluster-yes]
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{each:m:{port}}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{each:m:{port}}"]
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

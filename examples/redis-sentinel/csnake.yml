@@ -19,7 +19,7 @@ soaks:
         files: {sentinel.conf: "bind 127.0.0.1\nsentinel monitor main 127.0.0.1 {port:m1} 2\n"}
         run: [redis-server, "{dir}/sentinel.conf", --sentinel, --port, "{port}"]
         ready: {run: [sh, -c, "redis-cli -e -p {port} sentinel ckquorum main || ! sleep 0.5"]}
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{each:m:{port}}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{each:m:{port}}"]
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

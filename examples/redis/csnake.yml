@@ -11,8 +11,9 @@ soaks:
       - name: replica
         run: [redis-server, --bind, 127.0.0.1, --port, "{port:replica}", --dir, "{dir}", --replicaof, 127.0.0.1, "{port:primary}"]
         after: primary
-        ready: {log: "Finished with success"}
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{port:primary}", "{port:replica}"]
+        # A partial synchronisation prints other lines than a full one, so the log cannot tell.
+        ready: {run: [sh, -c, "redis-cli -p {port:replica} role | grep -q ^connected || ! sleep 0.5"]}
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{port:primary}", "{port:replica}"]
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

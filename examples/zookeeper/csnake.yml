@@ -11,7 +11,7 @@ soaks:
         files: {myid: "{index}", zoo.cfg: {template: zoo.cfg}}
         ready: {port: "{port}"}
     setup: [/usr/bin/python3, load.py, --prepare, "{each:m:{port}}"]
-    run: [/usr/bin/python3, load.py, --rate, "{rate}", --clients, "8", --timeout, "2", --retries, "2", "{each:m:{port}}"]
+    run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{each:m:{port}}"]
     rate: 30
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]

@@ -22,6 +22,7 @@ namespace {
 constexpr int64_t kReadMax = 256 << 10;       // Of output that came since the last look; health is in its end.
 constexpr int64_t kAskEvery = 2'000'000'000;  // A health command is a process, and takes time from the system.
 constexpr size_t kAnswerMax = 1 << 20;        // A page of metrics has its rows anywhere.
+constexpr std::string_view kExpiredUnsent = " requests expired unsent";  // From examples/csnake_load.py.
 constexpr std::string_view kLineEnds = "\r\n\b";
 
 const std::string& PatternIn(const config::Soak& soak) {
@@ -126,6 +127,10 @@ model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
     reader_->Weigh(static_cast<double>(read_to_ - (begin > before ? before : 0)) / static_cast<double>(text.size()));
     text.erase(0, text.find_first_of(kLineEnds));
   }
+  if (text.contains(kExpiredUnsent))
+    remark_ =
+        "requests expired before the load could send them, which may hide a retry storm: raise or remove its "
+        "--clients, and give its driver a time-out";
   return Take(text, output_, now_ns);
 }
 

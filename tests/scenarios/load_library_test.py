@@ -1,14 +1,20 @@
 """What examples/csnake_load.py counts, with requests that need no server."""
+import os
 import re
+import signal
 import socket
 import subprocess
 import sys
+import tempfile
+import time
 from pathlib import Path
 
 EXAMPLES = Path(__file__).resolve().parents[2] / "examples"
 LOAD = """
-import time, csnake_load
+import asyncio, threading, time, csnake_load
 seen = set()
+async def later(seconds):
+    await asyncio.sleep(seconds)
 def request(port, n):
     {}
 csnake_load.Load().main(lambda port: port, request, is_leader=lambda port: 2 // (port - 1) == 1, position=int)
@@ -27,7 +33,7 @@ def totals(request, until, *flags):
     try:
         while sums[until] < 20:
             line = load.stdout.readline()
-            assert line.startswith("last error") or ("offered/s: 30 " in line and "stalled: " in line), line
+            assert line.startswith(("last error", "warning")) or ("offered/s: 30 " in line and "stalled: " in line), line
             for name, count in re.findall(r"(\w+ed)/s: (\d+)", line):
                 sums[name] += int(count)
     finally:
@@ -35,7 +41,7 @@ def totals(request, until, *flags):
     return sums
 
 
-def keeps_stalling(listens, ends=False, position="port / 0"):
+def keeps_stalling(listens, ends=False, position="port / 0", **variables):
     """Whether `stalled` only rises for a member whose position does not move."""
     with socket.socket() as member:
         member.bind(("127.0.0.1", 0))
@@ -43,7 +49,7 @@ def keeps_stalling(listens, ends=False, position="port / 0"):
             member.listen()
         code = f"import csnake_load; once = [1]; csnake_load.Load().main(int, max, position=lambda port: {position})"
         with subprocess.Popen([sys.executable, "-B", "-c", code, str(member.getsockname()[1])],
-                              cwd=EXAMPLES, stdout=subprocess.PIPE, text=True) as load:
+                              cwd=EXAMPLES, stdout=subprocess.PIPE, text=True, env=os.environ | variables) as load:
             reports = (float(line.split()[-1]) for line in load.stdout if "stalled: " in line)
             next(reports)
             if ends:
@@ -53,6 +59,34 @@ def keeps_stalling(listens, ends=False, position="port / 0"):
     return fourth >= 4
 
 
+def prints(load, *patterns):
+    """Whether the load prints these patterns, one after the other, each within 40 lines."""
+    try:
+        return all(any(re.search(pattern, load.stdout.readline()) for _ in range(40)) for pattern in patterns)
+    finally:
+        load.kill()
+
+
+def stopped_for(seconds):
+    load = start("pass", "--timeout=1000")
+    load.stdout.readline()
+    load.send_signal(signal.SIGSTOP)
+    time.sleep(seconds)
+    load.send_signal(signal.SIGCONT)
+    return load
+
+
+COUNT_THREADS = "n % 10 or csnake_load.say(f'threads: {threading.active_count()}.'); time.sleep(n < 50)"
+assert prints(start(COUNT_THREADS, "--rate=50"), r"threads: [3-9]\d\.", r"threads: 12\."), "clients come and go"
+assert prints(start("time.sleep(0.2)", "--clients=1", "--timeout=0.3"), "requests expired unsent, with 1 clients")
+assert prints(start("time.sleep(n % 20 == 0)", "--timeout=0.5"), r"p99: \d{4}"), "time-outs have a latency"
+assert prints(stopped_for(1.5), r"p99: \d{4}"), "the load's own stall counts"
+assert totals("return later(0)", "answered", "--timeout=1000")["failed"] == 0
+assert totals("return later(1000)", "failed", "--timeout=0.1")["answered"] == 0
+with tempfile.NamedTemporaryFile("w") as killed:
+    assert keeps_stalling(listens=True, ends=True, CSNAKE_KILLED=killed.name), "only a kill excuses a closed port"
+    print("m1", file=killed, flush=True)
+    assert not keeps_stalling(listens=True, ends=True, CSNAKE_KILLED=killed.name)
 assert keeps_stalling(listens=True) and not keeps_stalling(listens=True, ends=True)
 assert keeps_stalling(listens=False), "a member on another address never counts as killed"
 assert not keeps_stalling(listens=False, position="once.pop()"), "it opened late, and then was killed"
