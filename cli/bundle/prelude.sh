@@ -1,6 +1,6 @@
 #!/bin/bash
 # Starts the system under its load, applies the trigger, and shows what the load prints. It runs in real time, and needs
-# bash, util-linux and the system's own programs.
+# bash, awk, util-linux and the system's own programs.
 #
 #   ./repro.sh              with the trigger
 #   ./repro.sh --control    without it
@@ -18,16 +18,30 @@ declare -A groups
 say() { echo "=== $SECONDS s: $*"; }
 fail() { say "$*" >&2; exit 2; }
 
-# background NAME COMMAND...: the command gets a process group of its own.
+# background NAME COMMAND...: the command gets a process group of its own, and a mark that its children inherit.
 background() {
   set -m
-  "${@:2}" </dev/null &
+  REPRO_PART=$work/$1 "${@:2}" </dev/null &
   groups[$1]=$!
   disown
   set +m
 }
 
-signal() { [[ -n ${groups[$2]:-} ]] && kill "-$1" -- "-${groups[$2]}" 2>/dev/null; }
+# processes NAME: its process group, the daemons that have its mark, and the descendants of both.
+processes() {
+  local marked
+  [[ -n ${groups[$1]:-} ]] || return 0
+  marked=$(grep -lszxF "REPRO_PART=$work/$1" /proc/[0-9]*/environ | cut -d/ -f3 | tr '\n' ' ')
+  cat /proc/[0-9]*/stat 2>/dev/null | awk -v group="${groups[$1]}" -v marked=" $marked" '
+    { id = $1; sub(/.*\) /, ""); if ($1 != "Z") parent[id] = $2; own[id] = $3 == group || index(marked, " " id " ") }
+    END { for (id in parent) for (up = id; up in parent; up = parent[up]) if (own[up]) { print id; break } }'
+}
+
+signal() {
+  local ids
+  mapfile -t ids < <(processes "$2")
+  kill "-$1" "${ids[@]}" 2>/dev/null
+}
 
 # end SIGNAL NAME SECONDS: SIGKILL follows after that time.
 end() {
@@ -53,7 +67,12 @@ as_user() {
 give_folder() { [[ -z $2 || $EUID != 0 ]] || chown -R "$2:" "$work/servers/$1"; }
 empty_folder() { rm -rf "$work/servers/$1" && mkdir -m 700 "$work/servers/$1" && give_folder "$@"; }
 write_file() { mkdir -p "${1%/*}" && printf %s "$3" >"$1" && chmod "$2" "$1"; }
-listens() { (: <"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
+# listens PORT: on any address, for TCP (state 0A) or UDP (state 07).
+listens() {
+  local row
+  printf -v row '^ *[0-9]+: [0-9A-F]+:%04X [0-9A-F:]+' "$1"
+  grep -qsE "$row 0A " /proc/net/tcp{,6} || grep -qsE "$row 07 " /proc/net/udp{,6}
+}
 has_logged() { grep -qF -- "$2" "$work/$1.log"; }
 again() { while :; do "$@"; sleep 1; done; }
 labelled() { echo "$1: $("${@:2}" 2>&1)"; }
