@@ -132,17 +132,22 @@ void CountMessages(size_t calls, size_t bytes) {
 }
 
 /* The server's output is no file. The files of /proc and /sys have no blocks. */
-ssize_t Moved(int file, int activity, ssize_t bytes) {
-  if (!page || bytes <= 0) return bytes;
+int CountMoved(int file, int activity, ssize_t bytes) {
+  if (!page || bytes <= 0) return 0;
   const int error = errno;
   struct stat status = {0};
   KERNEL(SYS_fstat, {file}, {(long)&status});
   errno = error;
   if (S_ISSOCK(status.st_mode)) CountMessages(1, (size_t)bytes);
-  if (!S_ISREG(status.st_mode) || (status.st_blocks == 0 && activity == CSNAKE_READ)) return bytes;
+  if (!S_ISREG(status.st_mode) || (status.st_blocks == 0 && activity == CSNAKE_READ)) return S_ISSOCK(status.st_mode);
   const long flags = activity == CSNAKE_WRITE ? KERNEL(SYS_fcntl, {file}, {F_GETFL}) : 0;
   errno = error;
   Count(activity == CSNAKE_READ ? CSNAKE_READ : CSNAKE_WRITE, (size_t)bytes);
   if (activity == CSNAKE_SYNC || (flags > 0 && flags & O_DSYNC)) Count(CSNAKE_SYNC, 1);
+  return 0;
+}
+
+ssize_t Moved(int file, int activity, ssize_t bytes) {
+  CountMoved(file, activity, bytes);
   return bytes;
 }

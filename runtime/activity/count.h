@@ -24,6 +24,9 @@ int IsStalled(void);
  * a write and a sync, as is each write to a file with O_SYNC or O_DSYNC. Returns `bytes`. */
 ssize_t Moved(int file, int activity, ssize_t bytes);
 
+/* As Moved(), but it returns whether the descriptor is a socket. */
+int CountMoved(int file, int activity, ssize_t bytes);
+
 /* The folder of the page, with a slash at its end; empty without a page. */
 const char* Folder(void);
 

@@ -10,7 +10,8 @@
 #undef fread_unlocked
 #undef fwrite_unlocked
 
-/* A program may move a byte at a time, so the kernel is asked about a stream only once for so many. */
+/* A program may move a byte at a time, so the kernel is asked about a stream only once for so many. On a socket
+ * each call is a message, however small. */
 enum { kBatchBytes = 4096 };
 
 typedef struct Pending {
@@ -28,7 +29,7 @@ static void Streamed(FILE* stream, int activity, size_t bytes) {
   const int error = errno;
   const ssize_t all = (ssize_t)own->bytes;
   *own = (Pending){stream, 0};
-  Moved(fileno_unlocked(stream), activity, all);
+  if (CountMoved(fileno_unlocked(stream), activity, all)) own->stream = NULL;
   errno = error;
 }
 

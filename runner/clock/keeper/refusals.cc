@@ -49,6 +49,24 @@ std::string NameOf(pid_t process) {
   return name;
 }
 
+// The library leaves the kernel's timers disarmed, apart from a moment with a deadline that is years away.
+bool HasRealTimer(pid_t process) {
+  constexpr int64_t kYearSeconds = 31'536'000;
+  std::error_code gone, closed;
+  for (std::filesystem::directory_iterator file(fmt::format("/proc/{}/fd", process), gone), end; file != end;
+       file.increment(gone)) {
+    if (std::filesystem::read_symlink(*file, closed) != "anon_inode:[timerfd]") continue;
+    std::ifstream info(fmt::format("/proc/{}/fdinfo/{}", process, file->path().filename().string()));
+    char mark = 0;
+    int64_t seconds = 0, rest_ns = 0;
+    for (std::string word; info >> word;)
+      if (word == "it_value:" && info >> mark >> seconds >> mark >> rest_ns && seconds + rest_ns > 0 &&
+          seconds < kYearSeconds)
+        return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::string RefusalIn(const csnake_simulated& page, const std::string& root) {
@@ -76,6 +94,7 @@ std::string RefusalOf(pid_t process, bool has_slot, const std::string& file, con
     reason = map.contains(CSNAKE_SIMULATED_LIBRARY)
                  ? "it cannot open " + file + ", or " CSNAKE_ENV_SIMULATED " was taken out of its environment"
                  : WhyNotLoaded(process, program, CSNAKE_SIMULATED_LIBRARY, CSNAKE_ENV_SIMULATED);
+  if (reason.empty() && HasRealTimer(process)) reason = "it sets a timer by a system call of its own";
   return reason.empty() ? "" : KeepsRealTime(program, root, reason, PartOf(process));
 }
 
