@@ -83,8 +83,7 @@ double ExtraOfSlowed(const Trial& trial) {
 double HighestRate(const Trials& trials, const Fault& fault) {
   double most = 0;
   for (const Trial* trial : trials)
-    if (const model::Rate* rate = FindRate(*trial, fault))
-      most = std::max(most, rate->per_second);
+    if (const model::Rate* rate = FindRate(*trial, fault)) most = std::max(most, rate->per_second);
   return most;
 }
 

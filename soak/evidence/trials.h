@@ -43,8 +43,10 @@ inline bool MayWork(const model::Trial& trial) {
 // Whether the slowed loop is among them, if there is one. Otherwise its cost overloads it, or only delays other work.
 bool FeedsSlowedLoop(const model::Trial& trial);
 const model::Rate* FindRate(const model::Trial& trial, const std::optional<model::Fault>& fault);  // It may be null.
-inline const model::Rate* RateOfSlowed(const model::Trial& trial) { return FindRate(trial, trial.setup.condition.slowed); }
-double ExtraOfSlowed(const model::Trial& trial);             // Iterations a second beyond the usual ones.
+inline const model::Rate* RateOfSlowed(const model::Trial& trial) {
+  return FindRate(trial, trial.setup.condition.slowed);
+}
+double ExtraOfSlowed(const model::Trial& trial);  // Iterations a second beyond the usual ones.
 // Of a slowed loop that has no more to do in an outage: its rate, as a share of the usual one. Otherwise it is absent.
 std::optional<double> ShareOfItsWork(const model::Trial& trial);
 

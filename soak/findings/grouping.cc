@@ -4,6 +4,7 @@
 #include <functional>
 #include <set>
 
+#include "disturb/stress.h"
 #include "soak/evidence/peers.h"
 #include "soak/judge/signs.h"
 
@@ -130,6 +131,11 @@ class Comparison {
     if (!std::ranges::all_of(first().persists, model::IsActivity))
       return outage_.condition.slowed &&
              (HasWorkOf(known_, outage_) || ShareHalf(WorkOf(first()), WorkOf(known_.first())));
+    // The work of all servers includes that of one server.
+    for (const auto& [part, whole] : {std::pair(&known_, &outage_), {&outage_, &known_}})
+      if (outage_.condition.slowed && disturb::IsOfAllServers(disturb::SlowedSite(whole->condition, {})) &&
+          HasWorkOf(*part, *whole))
+        return true;
     const Trials& controls = table_.Controls(known_.condition);
     const auto own = RepeatedLog(outage_, controls), known = RepeatedLog(known_, controls);
     const auto common = std::ranges::count_if(own, [&](std::string_view line) { return known.contains(line); });

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "config/victims.h"
+#include "disturb/stress.h"
 #include "model/process_name.h"
 #include "soak/axes/climb.h"
 #include "soak/follow/amplifiers.h"
@@ -179,10 +180,14 @@ class CostExplorer {
                                        .cost_ns = RoundLevel(static_cast<double>(length_ns) / feeder.work.iterations),
                                        .recovery_ns = length_ns};
       // Another call counts other iterations, so the cost does not tell whether this was tried.
-      if (std::ranges::none_of(table_.Slowing(condition), [&](const auto& row) {
-            return row.first.first.recovery_ns == length_ns && SameTrigger(row.first.second, trigger);
-          }))
-        return Offer(loop, {table_.With(condition), trigger}, steps,
+      // Chance decides which of equal members recovers, so a trial in which the loop did not run is repeated.
+      int tries = 0;
+      for (const auto& [key, row] : table_.Slowing(condition))
+        for (const Trial* trial : row)
+          if (key.first.recovery_ns == length_ns && SameTrigger(key.second, trigger))
+            tries += trial->caveat == model::Caveat::kIdleStress ? 1 : kFresh;
+      if (tries < kFresh)
+        return Offer(loop, table_.Next({table_.With(condition), trigger}), steps,
                      trigger.fault ? std::min(1.0, FeedbackOf(loop, {}).value_or(0)) : feeder.Gain(),
                      !trigger.fault || FeedbackOf(loop, {}) > 0 ? Priority::kLikely : Priority::kRest);
       ++steps;

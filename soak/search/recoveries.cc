@@ -62,6 +62,14 @@ bool IsOfOnePart(const Recovery& one) {
   });
 }
 
+// Whether it would slow all servers, although only one of them has this work.
+bool IsOfOneServer(const Recovery& recovery) {
+  return disturb::IsOfAllServers(recovery.work.fault.site) &&
+         std::ranges::count_if(recovery.trial->extra, [&](const model::ExtraWork& work) {
+           return work.fault != recovery.work.fault && disturb::StressOf(work.fault.site) == recovery.stress;
+         }) == 1;
+}
+
 void AddVictimsAndDoubts(const Searched& soak, bool has_peers, int64_t longest_ns, Recovery& recovery) {
   const model::ExtraWork& work = recovery.work;
   bool is_victim = false;
@@ -96,7 +104,7 @@ std::vector<Recovery> RecoveriesOf(const Searched& soak, int64_t longest_ns) {
     for (const model::ExtraWork& work : trial->extra) {
       Recovery one{trial, work, disturb::StressOf(work.fault.site)};
       if (!soak.MaySlow(work.fault) || !one.stress->adds_up || work.iterations < kLacks || IsOfOnePart(one) ||
-          one.Lasting(longest_ns).recovery_ns < kStallNs.front())
+          (!has_peers && IsOfOneServer(one)) || one.Lasting(longest_ns).recovery_ns < kStallNs.front())
         continue;
       AddVictimsAndDoubts(soak, has_peers, longest_ns, one);
       if (std::ranges::none_of(all, [&](const Recovery& other) { return one.IsLike(other); })) all.push_back(one);

@@ -13,7 +13,7 @@ namespace {
 
 constexpr uint64_t kSeeds = 12;
 // The loops that the search finds for each seed. Raise a number when a change finds more.
-constexpr std::array<size_t, kSeeds> kFound = {2, 1, 1, 1, 1, 0, 2, 1, 0, 1, 0, 1};
+constexpr std::array<size_t, kSeeds> kFound = {2, 1, 1, 1, 1, 1, 2, 1, 0, 1, 0, 1};
 
 TEST(SearchBench, ALoopSustainsItselfOnlyWhenItLacksRoom) {
   for (uint64_t seed = 0; seed < kSeeds; ++seed) {

@@ -88,6 +88,12 @@ TEST_F(Recoveries, EqualMembersAreSlowedAtOnce) {
   EXPECT_EQ(First().slowed, FaultOf(Activity::kRead, model::kAllServers));
 }
 
+TEST_F(Recoveries, AllServersAreNotSlowedForTheWorkOfOne) {
+  trials_.front().extra.pop_back();
+  ASSERT_EQ(Sorted().size(), 1U);
+  EXPECT_EQ(First().slowed, FaultOf(Activity::kRead, "b"));
+}
+
 TEST_F(Recoveries, EachIsTriedOnceAtEachLength) {
   Reads("crash b");
   int made = 0;
