@@ -33,7 +33,8 @@ def totals(request, until, *flags):
     try:
         while sums[until] < 20:
             line = load.stdout.readline()
-            assert line.startswith(("last error", "warning")) or ("offered/s: 30 " in line and "stalled: " in line), line
+            if not line.startswith(("last error", "warning")):
+                assert "offered/s: 30 " in line and "stalled: " in line, line
             for name, count in re.findall(r"(\w+ed)/s: (\d+)", line):
                 sums[name] += int(count)
     finally:

@@ -99,7 +99,8 @@ class Verdicts(unittest.TestCase):
         self.assertIn("it had no effect", self.gate(3, {"cut": "a", "to": "load", **LASTS}))
 
     def test_a_spike_whose_copies_fail_is_no_recovery(self):
-        load = ["sh", "-c", '[ -z "$CSNAKE_LOAD_COPY" ] && exec "$@"; sleep 1.5; echo locked; exit 1', "", *peer("load")]
+        script = '[ -z "$CSNAKE_LOAD_COPY" ] && exec "$@"; sleep 1.5; echo locked; exit 1'
+        load = ["sh", "-c", script, "", *peer("load")]
         said = self.gate(3, {"spike": 2, **LASTS}, run=load, health={"run": ["echo", "1"]})
         self.assertIn("a copy of the load ended with exit 1", said)
 
