@@ -389,16 +389,19 @@ class FollowUp {
   }
 
   // The hardest case may lie far beyond the edge, where even a backlog would fill the window. A lower cost tells more.
+  // Every trial with that cost has to show the outage, because a longer watch may have seen its backlog end.
   bool OutlastsBacklogWithLess() const {
     const Signature outage = table_.OutageOf(outage_.scenario());
-    for (const auto& [key, row] : table_.Slowing(outage_.condition) | std::views::reverse)
+    for (const auto& [key, row] : table_.Slowing(outage_.condition) | std::views::reverse) {
+      if (key.first.cost_ns >= outage_.condition.cost_ns) continue;
+      bool outlasts = false;
       for (const Trial* one : row) {
-        if (key.first.cost_ns >= outage_.condition.cost_ns || one->trigger != outage_.trigger ||
-            !one->knocked_out.empty())
-          continue;
+        if (one->trigger != outage_.trigger || !one->knocked_out.empty()) continue;
         if (table_.Shows(outage, *one) != Match::kSame) return false;
-        if (Outlasts(*one, StressAxis(table_, {key.first, outage_.trigger})->BacklogNs().value_or(0))) return true;
+        outlasts |= Outlasts(*one, StressAxis(table_, {key.first, outage_.trigger})->BacklogNs().value_or(0));
       }
+      if (outlasts) return true;
+    }
     return false;
   }
 

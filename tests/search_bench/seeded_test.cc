@@ -59,6 +59,12 @@ TEST(SearchBench, RetriesAtTwoLayersAreNoDamage) {
   EXPECT_EQ(marks.right_lines, 1U);
 }
 
+TEST(SearchBench, ALongCopyThatEndsLateWithLessStressIsNoOutage) {
+  const Marks marks = Mark(Draw(12103), Explorer::kSearch);
+  EXPECT_EQ(marks.false_conditional, 0U);
+  EXPECT_EQ(marks.found_s.size(), 1U);
+}
+
 TEST(SearchBench, ARunningSearchAgreesWithItsReportAndWithAResumedSearch) {
   for (uint64_t seed = 0; seed < kSightNames.size() * 2; ++seed) {
     const Blueprint blueprint = Draw(seed);
