@@ -20,7 +20,7 @@ using Names = std::vector<std::string>;
 
 // A restart moves 2 MiB over a link that otherwise has `usual` KiB a second, and as much from an idle disk.
 std::map<model::Fault, Wanted> WantedWith(const Names& conditions, const model::Obstacles& obstacles = {},
-                                          double usual = 4) {
+                                          double usual = 4, bool second_reader = false) {
   model::Catalogue catalogue;
   model::AddServer("a", "db", catalogue);
   model::AddServer(model::kAllServers, "", catalogue);
@@ -35,6 +35,10 @@ std::map<model::Fault, Wanted> WantedWith(const Names& conditions, const model::
                    {FaultOf(Activity::kDelay, "a"), 2048},
                    {FaultOf(Activity::kRead, "a"), 2048},
                    {FaultOf(Activity::kRead, model::kAllServers), 2048}};
+  if (second_reader) {
+    model::AddServer("b", "proxy", catalogue);
+    restart.extra.push_back({FaultOf(Activity::kRead, "b"), 2048});
+  }
   std::vector<Wanted> all;
   WantSlowRecoveries({catalogue, subject, Table(subject.setup, {&restart, 1}), {}}, all);
   std::map<model::Fault, Wanted> wanted;
@@ -54,7 +58,9 @@ TEST(Stress, ALinkIsNarrowedForARecoveryAsFarAsItCarriesTheLoad) {
 
 TEST(Stress, CostAloneAllowsNeitherAllServersNorARelayedDisk) {
   EXPECT_EQ(WantedWith({"cost"}).size(), 1U);
-  EXPECT_EQ(WantedWith({"cost", "all_servers"}).size(), 2U);
+  EXPECT_EQ(WantedWith({"cost"}, {}, 4, true).size(), 2U);
+  EXPECT_EQ(WantedWith({"cost", "all_servers"}, {}, 4, true).size(), 3U);
+  EXPECT_EQ(WantedWith({"cost", "all_servers"}).size(), 1U) << "it would repeat the trial of the only reader";
   EXPECT_EQ(WantedWith({"cost"}, {.unseen = {{"a", "Go"}}}).size(), 0U);
   EXPECT_EQ(WantedWith({"relayed_disk"}, {.unseen = {{"a", "Go"}}}).size(), 1U);
 }
