@@ -316,9 +316,12 @@ class Session {
         if (trial->IsOlder() || Review(*trial, table.Ordinary(key.first)) == trial->outcome ||
             !excused_.insert(trial).second)
           continue;
-        const auto good = JudgeWithControls(*trial, healthy_, table.Ordinary(key.first), campaign_);
-        if (!good) Fails(good.error());
-        if (!good) return good;
+        auto again = JudgeWithControls(*trial, healthy_, table.Ordinary(key.first), campaign_);
+        if (!again) {
+          Fails(again.error());
+          return std::unexpected(again.error());
+        }
+        agenda_.Replace(*trial, *std::move(again), *sites_.Now());
       }
     return {};
   }

@@ -10,6 +10,7 @@
 #include "soak/asked.h"
 #include "soak/evidence/confirm.h"
 #include "soak/judge/borne.h"
+#include "soak/judge/describe.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/load_check.h"
 #include "soak/margin_summary.h"
@@ -101,12 +102,12 @@ Result<Report> ReportOf(const config::Config& config, const model::Catalogue& ca
   return report;
 }
 
-Result<void> JudgeWithControls(const Trial& trial, const Healthy& healthy, const Background& background,
-                               store::Campaign& campaign) {
+Result<Trial> JudgeWithControls(const Trial& trial, const Healthy& healthy, const Background& background,
+                                store::Campaign& campaign) {
   auto stored = campaign.ReadTrialRecord(trial);
   if (!stored) return std::unexpected(stored.error());
   std::optional<model::TrialRecord>& record = *stored;
-  if (!record) return {};
+  if (!record) return trial;
   healthy.Fill(*record);
   const model::Outcome reviewed = Review(trial, background);
   Trial again = Judge(*record);
@@ -115,11 +116,13 @@ Result<void> JudgeWithControls(const Trial& trial, const Healthy& healthy, const
     again = trial;
     again.outcome = reviewed;
     again.note = "controls have the same";
+    again.extra = Describe(Measures(*record), reviewed).extra;
     if (again.health) again.health->back = true;
     if (again.outcome == model::Outcome::kRecovered)
       again.persists.clear(), again.failures.clear(), again.rates.clear();
   }
-  return campaign.WriteTrial(again, &*record);
+  if (const auto good = campaign.WriteTrial(again, &*record); !good) return std::unexpected(good.error());
+  return again;
 }
 
 Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign) {

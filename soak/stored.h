@@ -40,8 +40,8 @@ model::Result<Report> ReportOf(const config::Config& config, const model::Catalo
 
 // Stores `trial` anew, since `background` explains it. `healthy` has learnt that background.
 // Errors: those of the store.
-model::Result<void> JudgeWithControls(const model::Trial& trial, const Healthy& healthy, const Background& background,
-                                      store::Campaign& campaign);
+model::Result<model::Trial> JudgeWithControls(const model::Trial& trial, const Healthy& healthy,
+                                              const Background& background, store::Campaign& campaign);
 
 struct JudgedAgain {
   size_t trials = 0;   // That have a record.

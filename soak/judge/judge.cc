@@ -165,6 +165,16 @@ class Observation {
            });
   }
 
+  // The steady load takes at most half of a device that slows a recovery. So while the device is busy the recovery has
+  // not ended, however long its rounds are.
+  bool KeepsDeviceBusy(Span span) const {
+    const model::Condition& condition = record_.plan.setup.condition;
+    const auto device = std::ranges::find(record_.series, condition.slowed, &Series::fault);
+    return SlowsRecovery(condition) && device != record_.series.end() &&
+           measures_.Rate(*device, span) * static_cast<double>(condition.cost_ns) >= kStrain * kSecond &&
+           measures_.IsAbove(*device, span, kMoreWork);
+  }
+
   // The service level is back. A first trial ends with its suspicion soon, because a control mostly explains it.
   std::optional<Verdict> OfActivity() const {
     const int64_t watched_ns = measures_.Length(watch_);
@@ -178,7 +188,8 @@ class Observation {
       const int64_t work_ns =
           window_.is_brief ? std::max(window_.patience_ns, kRounds * window_.calm_ns) : kRounds * window_.calm_ns;
       if ((watched_ns < std::min(work_ns, end_ns) && IsUnderWay(*quiet)) ||
-          (watched_ns < window_.horizon_ns && window_.calm_ns > kLeastDrainNs && level_.CatchesUp()))
+          (watched_ns < window_.horizon_ns &&
+           (KeepsDeviceBusy(quiet->Part(2, 3)) || (window_.calm_ns > kLeastDrainNs && level_.CatchesUp()))))
         return std::nullopt;
       if (!RatesMoved(measures_, *quiet)) return Verdict{Outcome::kRecovered};
       // Rates that have moved may be the beginning of a storm, which health shows only some values later.

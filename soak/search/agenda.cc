@@ -166,6 +166,13 @@ void Agenda::Made(model::Trial trial, const model::Catalogue& catalogue) {
   search.Plan(catalogue);
 }
 
+void Agenda::Replace(const model::Trial& made, model::Trial again, const model::Catalogue& catalogue) {
+  *std::ranges::find(trials_, &made, [](const model::Trial& trial) { return &trial; }) = std::move(again);
+  SoakSearch& search = entries_.at(AsConfigured(made.setup)).search;
+  search.Changed(made);
+  search.Plan(catalogue);
+}
+
 void Agenda::Dropped(const Task& task) {
   if (task.is_survey)
     --surveys_;

@@ -53,6 +53,8 @@ class Agenda {
   // Unless they are required, such trials come after all others and never count as left.
   void PutLast(std::function<bool(const model::TrialPlan&)> is_last) { is_last_ = std::move(is_last); }
   void Made(model::Trial trial, const model::Catalogue& catalogue);
+  // Gives a trial with a trigger a new verdict, so that the search goes on as a resumed search would.
+  void Replace(const model::Trial& made, model::Trial again, const model::Catalogue& catalogue);
   void Dropped(const Task& task);  // It has no result, and counts as left.
   void KeepRealTime(const model::SoakSetup& setup, const model::Catalogue& catalogue);  // From now on.
   void LeaveOut(const model::SoakSetup& setup);

@@ -17,6 +17,7 @@ class SoakSearch {
  public:
   SoakSearch(Subject subject, const SweepOptions& options);
   void Add(const model::Trial* trial);  // It must outlive the search.
+  void Changed(const model::Trial& trial) { outages_.Add(trial); }
   void Require(model::TrialPlan scenario) { demands_.scenarios.push_back(std::move(scenario)); }
   void Surveyed(Survey survey);
 

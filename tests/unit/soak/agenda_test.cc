@@ -52,6 +52,16 @@ std::vector<Trial> StayedAfter(double seconds, bool is_healthy = false) {
   return stored;
 }
 
+TEST(Agenda, ATrialThatIsJudgedAgainChangesThePlan) {
+  Agenda agenda({{.setup = {}}}, StayedAfter(2.5), {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed({}, {}, {});
+  EXPECT_GT(agenda.LeftInAll().as_configured, 0U);
+  const Trial& stayed = *agenda.SearchIn({}).table().Row({}, Simulation::Stall(2.5)).front();
+  agenda.Replace(stayed, {.setup = {}, .trigger = stayed.trigger, .outcome = model::Outcome::kRecovered}, {});
+  EXPECT_EQ(agenda.LeftInAll().as_configured, 0U);
+}
+
 TEST(Agenda, AConfirmationOfSeveralMinutesWaitsForABudgetThatItFits) {
   Agenda agenda({{.setup = {}}}, StayedAfter(96), {});
   ASSERT_TRUE(agenda.Take(nullptr));

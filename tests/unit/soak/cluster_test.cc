@@ -138,6 +138,22 @@ TEST_F(Cluster, AFullWindowOutlastsTheRoundOfASlowedRecovery) {
   }
 }
 
+TEST_F(Cluster, ARecoveryThatKeepsItsSlowedDeviceBusyHasNotEnded) {
+  After([](int, Second&) {});
+  plan.is_required = false;
+  plan.setup.condition = {
+      .slowed = model::FaultOf(Activity::kWrite, "b"), .cost_ns = 5 * kMillisecond, .recovery_ns = 96 * kSecond};
+  for (const int round_s : {103, 120, 150})
+    for (const int rounds : {1, 100}) {
+      const Trial trial = After([&](int since, Second& now) {
+        if (since / round_s >= rounds) return;
+        now.a[Activity::kAccept] = since % round_s == 0 ? 1 : 0;
+        now.b[Activity::kWrite] = 200;
+      });
+      EXPECT_EQ(trial.outcome, rounds == 1 ? Outcome::kRecovered : Outcome::kSuspected) << round_s;
+    }
+}
+
 TEST_F(Cluster, WhatAControlHasTooIsNoSignWhicheverComesFirst) {
   const Life checkpoints = [](int since, Second& now) {
     if (since % 15 == 14) now.b = {{Activity::kLogLine, 2}, {Activity::kWrite, 5000}};
