@@ -81,7 +81,8 @@ model::Result<std::vector<ElfSection>> ElfSections(std::string_view bytes, const
   const auto names = names_header ? Slice(bytes, names_header->sh_offset, names_header->sh_size) : std::nullopt;
   if (!names) return corrupt;
   for (uint64_t i = 0; i < count; ++i) {
-    const auto section = at(i);
+    // The first header describes no section, and patchelf overwrites it in Go programs.
+    const auto section = i == 0 ? Elf64_Shdr() : at(i);
     if (!section) return corrupt;
     const bool stored = section->sh_type != SHT_NOBITS && section->sh_type != SHT_NULL;
     const auto contents = stored ? Slice(bytes, section->sh_offset, section->sh_size) : std::string_view();

@@ -86,6 +86,12 @@ TEST_F(BinaryCatalogueTest, MergesTheTextsOfAllUnits) {
   EXPECT_EQ(catalogue->sites.size(), 2U);
 }
 
+TEST_F(BinaryCatalogueTest, IgnoresTheReservedFirstHeader) {
+  std::string bytes = MakeElf({{"csnake_info", SHT_PROGBITS, Encode(OneSite(1)) + '\0'}});
+  bytes.replace(bytes.size() - (3 * sizeof(Elf64_Shdr)), sizeof(Elf64_Shdr), sizeof(Elf64_Shdr), 'x');
+  EXPECT_TRUE(ReadBinaryCatalogue(Write(bytes)));
+}
+
 TEST_F(BinaryCatalogueTest, SaysWhatToDoWithoutInstrumentation) {
   for (const std::string& bytes :
        {MakeElf({{".text", SHT_PROGBITS, "x"}}), std::string("#!/bin/sh\n"), std::string()}) {
