@@ -8,6 +8,7 @@
 #include "cli/committed.h"
 #include "cli/kinds.h"
 #include "config/recovery.h"
+#include "config/schedule.h"
 #include "config/victims.h"
 #include "gate/bounds.h"
 #include "gate/gaps.h"
@@ -52,7 +53,7 @@ void CheckBounds(const config::Config& config, const gate::Rules& rules, Assessm
       check(gate::Bound::Kind::kUnavailable, event.recovery.unavailable_ns, soak.recovery.unavailable_ns);
       if (config::MeasuresBack(soak, event))
         check(gate::Bound::Kind::kBack, event.recovery.back_ns, soak.recovery.back_ns);
-      else if (soak.recovery.back_ns > 0 && config::KindOf(event).fate != disturb::Fate::kStaysAway)
+      else if (soak.recovery.back_ns > 0 && !config::Kills(event))
         unmeasured += (unmeasured.empty() ? "" : ", ") + event.name;
     }
     if (!unmeasured.empty())

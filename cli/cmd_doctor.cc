@@ -16,6 +16,7 @@
 #include "cli/unhooked_code.h"
 #include "cli/unknown_clocks.h"
 #include "config/processors.h"
+#include "config/schedule.h"
 #include "runner/adapters.h"
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"
@@ -109,7 +110,7 @@ std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
       return "role " + role + ": " + problem;
   if (!soak.verify.empty())
     if (const std::string problem = missing(soak.verify[0], directory); !problem.empty()) return "verify: " + problem;
-  for (const config::SoakEvent& event : soak.events) {
+  for (const config::SoakEvent& event : config::FaultsIn(soak)) {
     if (event.of_server || (event.victims.empty() && event.run.empty())) continue;
     const std::string program = event.victims.empty() ? "" : event.victims[0];
     const std::string problem =

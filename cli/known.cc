@@ -9,6 +9,7 @@
 #include "cli/kinds.h"
 #include "cli/log.h"
 #include "cli/output.h"
+#include "config/schedule.h"
 #include "config/victims.h"
 #include "gate/damage.h"
 #include "input/limits.h"
@@ -52,7 +53,7 @@ gate::Kills KillsOf(const config::Config& config) {
   gate::Kills kills;
   for (const config::Soak& soak : config.soaks)
     for (const config::SoakEvent& event : soak.events)
-      if (config::KindOf(event).fate == disturb::Fate::kStaysAway)
+      if (config::Kills(event))
         for (const model::SoakSetup& setup : runner::SetupsOf(soak))
           kills.emplace(report::NameOf(setup), gate::NameOf({}, {.event = event.name}));
   return kills;

@@ -14,7 +14,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples/ DESTINATION share/csnake/recip
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/csnake RENAME copyright)
 
 # Where a tarball has its libraries. Those libraries look there for their own, too, so it must not be a RUNPATH.
-foreach(program csnake csnake-cc csnake-relay)
+foreach(program csnake csnake-cc csnake-relay csnake-scrape)
   if(TARGET ${program})
     set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/csnake")
     target_link_options(${program} PRIVATE -Wl,--disable-new-dtags)

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "config/library.h"
+#include "config/metrics.h"
 #include "config/units.h"
 #include "model/status.h"
 
@@ -65,6 +66,17 @@ struct SoakEvent {
   int64_t length_ns = 0;              // 0: the search chooses it, or the kind has none.
   RecoveryBounds recovery = {};       // Each that is set goes before the soak's.
   bool automatic = false;
+  std::string stress = {};  // Of `slow`: its name in disturb/, and the cost of an iteration.
+  int64_t cost_ns = 0;
+
+  // With `then` or `repeat`: the faults of one round (schedule.h). `length_ns` then spans all rounds, and the other fields
+  // above are those of the first fault.
+  std::vector<SoakEvent> faults = {};
+  int repeat = 1;
+  int64_t every_ns = 0;
+  // Of such a fault: its time in the round, and whether it waits until the victims of the fault before it run again.
+  int64_t begin_ns = 0;
+  bool strikes_recovery = false;
 
   bool operator==(const SoakEvent&) const = default;
 };
@@ -100,6 +112,19 @@ struct Server {
   bool operator==(const Server&) const = default;
 };
 
+// The Prometheus metric from which the health or a signal comes.
+struct Scrape {
+  std::vector<std::string> urls = {};  // One for each member; empty: the number has another source.
+  std::string selector = {};           // `metric` as the file has it.
+  Metric metric = {};
+  bool sums = false;           // Otherwise the worst member counts.
+  std::string type = {};       // counter or gauge; empty: the page tells.
+  bool may_be_absent = false;  // Without any series the value is 0.
+  std::string place = {};      // File and line, for a URL that cannot be read.
+
+  bool operator==(const Scrape&) const = default;
+};
+
 // One entry of a soak's `signals`: a further number that belongs to its health. At least one bound is set.
 struct Signal {
   std::string name;
@@ -107,6 +132,7 @@ struct Signal {
   std::string line = {};              // "lag: {number}"; empty: any number that the command prints.
   std::optional<double> at_least = {};
   std::optional<double> at_most = {};
+  Scrape scrape = {};  // In place of `run` and `line`.
 
   bool operator==(const Signal&) const = default;
 };
@@ -159,9 +185,11 @@ struct Soak {
   std::map<std::string, int64_t> scales = {};  // Placeholders that the search raises, at today's values.
   std::vector<std::string> verify = {};        // A command that fails when a recovery has left damage.
   int64_t horizon_ns = 0;                      // A recovery may take this long; 0: the file does not say.
+  Scrape health_scrape = {};                   // In place of the other sources of health.
 
+  bool AsksForHealth() const { return !health_run.empty() || !health_scrape.urls.empty(); }  // The load prints none.
   bool ReportsHealth() const {
-    return !health.empty() || !health_run.empty() || !health_tool.empty() || !health_counter.empty();
+    return !health.empty() || AsksForHealth() || !health_tool.empty() || !health_counter.empty();
   }
   bool operator==(const Soak&) const = default;
 };

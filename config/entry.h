@@ -78,6 +78,7 @@ model::Result<Test> ReadTest(const Config& config, const input::Node& node);
 model::Result<Soak> ReadSoak(const Config& config, const input::Node& node);
 // `health` of a soak whose `run` and `vary` are read (health.cc).
 void ReadHealth(const Config& config, Entry& entry, Soak& soak);
+Scrape ReadScrape(const Config& config, Entry& entry, bool sums);  // `sums` is the default (prometheus.cc).
 bool HasOneNumber(std::string_view pattern);
 void ReadSignals(const Config& config, Entry& entry, Soak& soak);    // After its `health` (signals.cc).
 void ReadFiles(const Config& config, Entry& entry, Server& server);  // In server_files.cc.

@@ -7,6 +7,7 @@
 #include "config/placeholders.h"
 #include "config/recovery.h"
 #include "config/victims.h"
+#include "disturb/stress.h"
 #include "input/limits.h"
 
 namespace csnake::config {
@@ -26,55 +27,51 @@ std::string KindsThat(const auto& test) {
   return last == std::string::npos ? text : text.replace(last, 1, " and");
 }
 
-void ReadLevel(Entry& entry, const Trigger& kind, int& level) {
-  std::string text;
-  entry.Text(kind.name, text);
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), level);
-  if (error != std::errc() || end != text.data() + text.size() || level < kind.levels.least || level > kind.levels.most)
-    entry.Complain(kind.name, "expected a whole number from " + std::to_string(kind.levels.least) + " to " +
-                                  std::to_string(kind.levels.most) + ", not " + Quoted(text));
-}
-
-void ReadLength(Entry& entry, SoakEvent& event) {
-  constexpr int64_t kShortestNs = 100'000'000, kHourNs = 3'600'000'000'000, kMillisecond = 1'000'000;
-  if (!entry.Has("length")) return;
-  std::string text;
-  entry.Text("length", text);
-  event.length_ns = ParseDuration(text).value_or(0) / kMillisecond * kMillisecond;  // As guards and baselines have it.
-  if (!KindOf(event).HasLength())
-    entry.Complain("length", "only " + KindsThat([](const Trigger& kind) { return kind.HasLength(); }) + " have one");
-  if (event.length_ns < kShortestNs || event.length_ns > kHourNs)
-    entry.Complain("length", "expected a duration from 100ms to 1h, such as 20s or 2m, not " + Quoted(text));
-}
-
-model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
-  std::vector<std::string_view> keys = {"name", "match", "to", "length", "recovery"};
+// The keys of any fault, after `keys`.
+std::vector<std::string_view> WithFaultKeys(std::vector<std::string_view> keys) {
+  keys.insert(keys.end(), {"match", "to", "length", "then"});
   for (const Trigger* kind : disturb::Triggers()) keys.emplace_back(kind->name);
-  Entry entry(config, node, "events", keys);
-  SoakEvent event;
-  entry.Text("name", event.name);
-  if (event.name.empty()) entry.Complain("needs a name, such as name: restart");
+  for (const disturb::Stress* stress : disturb::AllStresses()) keys.push_back(model::ToName(stress->activity));
+  return keys;
+}
+
+Entry EventEntry(const Config& config, const input::Node& node) {
+  return {config, node, "events", WithFaultKeys({"name", "recovery", "repeat", "every"})};
+}
+
+void ReadFault(Entry& entry, SoakEvent& event) {
   event.kind = KindsThat([&](const Trigger& kind) { return entry.Has(kind.name); });
   const std::string one = "one of " + KindsThat([](const Trigger&) { return true; });
   if (event.kind.empty()) entry.Complain(Quoted(event.name) + " needs " + one + ", such as restart: build/server");
   if (disturb::TriggerNamed(event.kind) == nullptr)
     entry.Complain(Quoted(event.name) + " takes " + one + ", not " + event.kind);
-  if (!entry.End()) return std::unexpected(entry.End().error());
+  if (!entry.End()) return;
   const Trigger& kind = KindOf(event);
   if (kind.takes == Takes::kLevel)
-    ReadLevel(entry, kind, event.level);
+    event.level = ReadWholeNumber(entry, kind.name, kind.levels.least, kind.levels.most);
   else
     entry.Texts(kind.name, kind.HasVictims() ? event.victims : event.run);
   entry.Pattern("match", event.match);
   entry.Texts("to", event.to);
-  ReadLength(entry, event);
-  event.recovery = ReadRecovery(config, entry);
+  if (entry.Has("length") && !kind.HasLength())
+    entry.Complain("length", "only " + KindsThat([](const Trigger& any) { return any.HasLength(); }) + " have one");
+  event.length_ns = ReadEventTime(entry, "length", kShortestFaultNs);
+  ReadStress(entry, event);
   const auto that_take = [](Takes takes) { return KindsThat([&](const Trigger& any) { return any.takes == takes; }); };
   if (!event.match.empty() && kind.takes != Takes::kServersOrProgram)
     entry.Complain("match", "chooses among the processes of " + that_take(Takes::kServersOrProgram) + "; " +
                                 event.kind + " has none");
   if (!event.to.empty() && kind.takes != Takes::kMembers)
     entry.Complain("to", "only " + that_take(Takes::kMembers) + " have other ends");
+}
+
+model::Result<SoakEvent> ReadEvent(const Config& config, const input::Node& node) {
+  Entry entry = EventEntry(config, node);
+  SoakEvent event;
+  entry.Text("name", event.name);
+  if (event.name.empty()) entry.Complain("needs a name, such as name: restart");
+  ReadFault(entry, event);
+  event.recovery = ReadRecovery(config, entry);
   if (!entry.End()) return std::unexpected(entry.End().error());
   return event;
 }
@@ -122,7 +119,49 @@ void CheckVictims(Entry& entry, const input::Node& node, const Soak& soak, SoakE
     complain(kind.name, "nobody is left for the other end of a link");
 }
 
+void ReadFurtherFaults(const Config& config, Entry& of_soak, const input::Node& node, const Soak& soak,
+                       SoakEvent& event) {
+  constexpr size_t kFaultsMax = 8;
+  for (input::Node next = node["then"]; next && of_soak.End(); next = next["then"]) {
+    Entry then(config, next, "events: then", WithFaultKeys({"when", "after"}));
+    if (event.faults.size() == kFaultsMax) then.Complain("too many faults; the limit is " + std::to_string(kFaultsMax));
+    SoakEvent fault{.name = event.name};
+    ReadFault(then, fault);
+    if (then.End()) CheckVictims(of_soak, next, soak, fault);
+    if (then.End() && of_soak.End()) AddFault(then, soak, std::move(fault), event);
+    of_soak.Take(then.End());
+  }
+  if (!of_soak.End()) return;
+  Entry entry = EventEntry(config, node);
+  ReadRounds(entry, soak, event);
+  of_soak.Take(entry);
+}
+
 }  // namespace
+
+int ReadWholeNumber(Entry& entry, const char* key, int least, int most) {
+  std::string text;
+  entry.Text(key, text);
+  int number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc() || end != text.data() + text.size() || number < least || number > most)
+    entry.Complain(key, "expected a whole number from " + std::to_string(least) + " to " + std::to_string(most) +
+                            ", not " + Quoted(text));
+  return number;
+}
+
+int64_t ReadEventTime(Entry& entry, const char* key, int64_t least_ns) {
+  constexpr int64_t kMillisecond = 1'000'000;
+  if (!entry.Has(key)) return 0;
+  std::string text;
+  entry.Text(key, text);
+  const int64_t time_ns = ParseDuration(text).value_or(-1);
+  if (time_ns >= least_ns && time_ns <= kLongestEventNs)
+    return time_ns / kMillisecond * kMillisecond;  // As guards and baselines have it.
+  entry.Complain(
+      key, "expected a duration from " + FormatDuration(least_ns) + " to 1h, such as 20s or 2m, not " + Quoted(text));
+  return 0;
+}
 
 void ReadRoles(Entry& entry, Soak& soak) {
   for (const auto& [name, node] : entry.Members("roles", "{leader: [./leader.sh]}")) {
@@ -142,8 +181,10 @@ void ReadEvents(const Config& config, Entry& entry, Soak& soak) {
   if (!entry.Has("events")) return;
   const input::Node list = entry.At("events");
   entry.Take(ReadEntries(config, list, "events", ReadEvent, soak.events));
-  for (size_t i = 0; i < soak.events.size() && entry.End(); ++i)
+  for (size_t i = 0; i < soak.events.size() && entry.End(); ++i) {
     CheckVictims(entry, list.Items()[i], soak, soak.events[i]);
+    ReadFurtherFaults(config, entry, list.Items()[i], soak, soak.events[i]);
+  }
 }
 
 }  // namespace csnake::config

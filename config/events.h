@@ -15,6 +15,14 @@ namespace csnake::config {
 void ReadRoles(Entry& entry, Soak& soak);
 void ReadEvents(const Config& config, Entry& entry, Soak& soak);
 
+inline constexpr int64_t kShortestFaultNs = 100'000'000, kLongestEventNs = 3'600'000'000'000;
+int ReadWholeNumber(Entry& entry, const char* key, int least, int most);
+int64_t ReadEventTime(Entry& entry, const char* key, int64_t least_ns);  // 0 without that key.
+void ReadStress(Entry& entry, SoakEvent& fault);                         // In slow_events.cc.
+// In combined_events.cc: for each `then`, and at the end of the event.
+void AddFault(Entry& then, const Soak& soak, SoakEvent fault, SoakEvent& event);
+void ReadRounds(Entry& entry, const Soak& soak, SoakEvent& event);
+
 // The kinds that an `auto_events` names. Absent: the entry has no such key.
 using Kinds = std::optional<std::vector<std::string>>;
 Kinds ReadAutomatic(Entry& entry);

@@ -11,7 +11,8 @@
 namespace csnake::config {
 namespace {
 
-constexpr std::array<std::string_view, 3> kKeys = {"run", "tool", "counter"};
+constexpr std::array<std::string_view, 8> kKeys = {"run",    "tool",    "counter", "prometheus",
+                                                   "metric", "combine", "type",    "absent"};
 
 void ReadTool(Entry& health, Soak& soak) {
   std::string name;
@@ -45,7 +46,8 @@ void ReadSource(Entry& health, Soak& soak) {
                         soak.health_counter + "\"");
   if (!soak.ReportsHealth())
     health.Complain(
-        "needs tool: the name of a load tool, counter: a line with a running total, or run: a command that prints a "
+        "needs tool: the name of a load tool, counter: a line with a running total, prometheus: a URL, or run: a "
+        "command that prints a "
         "number");
 }
 
@@ -60,6 +62,7 @@ void ReadHealth(const Config& config, Entry& entry, Soak& soak) {
   if (!entry.Has("health")) return;
   if (entry.At("health").IsMap()) {
     Entry health(config, entry.At("health"), "health", kKeys);
+    soak.health_scrape = ReadScrape(config, health, true);
     ReadSource(health, soak);
     return entry.Take(health);
   }

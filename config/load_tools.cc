@@ -82,6 +82,7 @@ std::span<const LoadTool> LoadTools() {
        "",
        "add -s -p status.interval=1",
        "5 sec: 5000 operations; 998.5 current ops/sec;"},
+      {"k6", {"k6"}, {"-o", "--out", "-c", "--config"}, "", "add --out csv=-", "http_req_failed,1799000998,0.000000"},
   };
   return kTools;
 }

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "config/entry.h"
+#include "config/schedule.h"
 #include "config/victims.h"
 #include "input/limits.h"
 
@@ -52,7 +53,7 @@ void CheckRecovery(Entry& entry, const Soak& soak) {
 }
 
 bool MeasuresBack(const Soak& soak, const SoakEvent& event) {
-  return KindOf(event).fate != disturb::Fate::kStaysAway && (KindOf(event).Restarts() || !soak.signals.empty());
+  return !Kills(event) && (Restarts(event) || !soak.signals.empty());
 }
 
 }  // namespace csnake::config

@@ -10,7 +10,8 @@
 namespace csnake::config {
 namespace {
 
-constexpr std::array<std::string_view, 5> kKeys = {"name", "run", "line", "at_least", "at_most"};
+constexpr std::array<std::string_view, 10> kKeys = {"name",       "run",    "line",    "at_least", "at_most",
+                                                    "prometheus", "metric", "combine", "type",     "absent"};
 
 std::optional<double> ReadBound(Entry& entry, const char* key) {
   std::string text;
@@ -30,11 +31,12 @@ model::Result<Signal> ReadSignal(const Config& config, const input::Node& node) 
   entry.Text("name", signal.name);
   entry.Texts("run", signal.run);
   entry.Text("line", signal.line);
+  signal.scrape = ReadScrape(config, entry, false);
   signal.at_least = ReadBound(entry, "at_least");
   signal.at_most = ReadBound(entry, "at_most");
   if (!IsName(signal.name)) entry.Complain("needs a name of letters, digits, _ and -, such as name: replica-lag");
-  if (signal.run.empty() && signal.line.empty())
-    entry.Complain("needs run: a command that prints its number, or line: where the load prints it");
+  if (signal.run.empty() && signal.line.empty() && signal.scrape.urls.empty())
+    entry.Complain("needs run: a command that prints its number, prometheus: a URL, or line: where the load prints it");
   if (!signal.line.empty() && !HasOneNumber(signal.line))
     entry.Complain("line", "expected a line with {number} once, such as \"lag: {number}\"");
   if (!signal.at_least && !signal.at_most) entry.Complain("needs at_most or at_least: what a healthy system keeps to");

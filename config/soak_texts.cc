@@ -6,12 +6,14 @@
 #include <cstdint>
 
 #include "config/placeholders.h"
+#include "config/schedule.h"
 
 namespace csnake::config {
 
 std::vector<SoakCommand> CommandsOf(const Soak& soak) {
   std::vector<SoakCommand> all = {{"run", nullptr, &soak.run}, {"health", nullptr, &soak.health_run}};
-  for (const SoakEvent& event : soak.events) all.push_back({"events", nullptr, &event.run});
+  for (const SoakEvent& event : soak.events)
+    for (const SoakEvent& fault : FaultsOf(event)) all.push_back({"events", nullptr, &fault.run});
   for (const auto& [role, words] : soak.roles) all.push_back({"roles", nullptr, &words});
   all.push_back({"verify", nullptr, &soak.verify});
   for (const Signal& signal : soak.signals) all.push_back({"signals", nullptr, &signal.run});
@@ -31,6 +33,9 @@ std::vector<SoakText> TextsOf(const Soak& soak) {
   std::vector<SoakText> all;
   for (const SoakCommand& command : CommandsOf(soak))
     for (const std::string& word : *command.words) all.push_back({command.key, command.server, &word});
+  for (const std::string& url : soak.health_scrape.urls) all.push_back({"health", nullptr, &url});
+  for (const Signal& signal : soak.signals)
+    for (const std::string& url : signal.scrape.urls) all.push_back({"signals", nullptr, &url});
   for (const auto& [name, value] : soak.env) all.push_back({"env", nullptr, &value});
   for (const Server& server : soak.servers) {
     for (const auto& [name, value] : server.env) all.push_back({"servers", &server, &value});

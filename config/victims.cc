@@ -94,7 +94,7 @@ std::vector<SoakEvent> TurnsOf(const Soak& soak, const SoakEvent& event) {
 }
 
 std::string SoleVictimOf(const Soak& soak, const SoakEvent& event) {
-  if (event.victims.size() != 1 || !event.to.empty()) return "";
+  if (event.victims.size() != 1 || !event.to.empty() || !event.faults.empty() || !event.stress.empty()) return "";
   const std::string& name = event.victims.front();
   return !event.of_server || FindServer(soak, name) != nullptr || soak.roles.contains(name) ? name : "";
 }

@@ -34,7 +34,8 @@ bool TakesTurns(const Soak& soak, const SoakEvent& event);  // Its victims begin
 // holder, and the other holders need turns of their own.
 std::vector<SoakEvent> TurnsOf(const Soak& soak, const SoakEvent& event);
 
-// The one server, role or program that it strikes, with all its links. Empty when there is no such one.
+// The one server, role or program that it strikes, with all its links. Empty when there is no such one, or when kind
+// and length do not describe the whole event.
 std::string SoleVictimOf(const Soak& soak, const SoakEvent& event);
 
 // Why this server has no automatic event of the kind, unless its own `auto_events` name it. Empty: nothing speaks against one.

@@ -11,6 +11,7 @@
 #include "disturb/triggers/reset.h"
 #include "disturb/triggers/restart.h"
 #include "disturb/triggers/run.h"
+#include "disturb/triggers/slow.h"
 #include "disturb/triggers/spike.h"
 #include "disturb/triggers/stall_disk.h"
 #include "disturb/triggers/stop.h"
@@ -19,8 +20,8 @@ namespace csnake::disturb {
 
 // Automatic events have this order, and the hash of a soak has them. So a new kind goes to the end.
 std::span<const Trigger* const> Triggers() {
-  static constexpr std::array kAll = {&kRun,  &kPause,   &kRestart, &kJoin,  &kKill,  &kCrash,
-                                      &kStop, &kIsolate, &kCut,     &kReset, &kSpike, &kStallDisk};
+  static constexpr std::array kAll = {&kRun,     &kPause, &kRestart, &kJoin,  &kKill,      &kCrash, &kStop,
+                                      &kIsolate, &kCut,   &kReset,   &kSpike, &kStallDisk, &kSlow};
   return kAll;
 }
 

@@ -61,6 +61,7 @@ struct Trigger {
   Levels levels = {};
   bool needs_links = false;
   bool touches_disk = false;
+  bool takes_stress = false;  // A further key names the stress, which decides about links and disk.
   // It is called at the beginning, and for a kind with a length again at the end.
   model::Result<void> (*apply)(Cluster& cluster, const Target& target, bool begins) = nullptr;
   // What proves its effect on a target; null: Cluster::Reached(). `no_effect` says what a count of 0 means.

@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "config/schedule.h"
 #include "config/timeouts.h"
 #include "config/units.h"
 #include "config/victims.h"
@@ -300,6 +301,7 @@ class Try {
 
   std::string WhyNoStall() const {
     if (!soak_.ReportsHealth()) return "the soak has no `health`";
+    if (!soak_.health_scrape.urls.empty()) return "a stalled server tells no metrics";
     if (!soak_.health_run.empty()) return "the number that a health command prints need not be a rate";
     if (checkup_.health.size() < 3) return "the health is reported too seldom; once a second is best";
     return "";
@@ -390,10 +392,10 @@ class Try {
 
   // Joining and restarting run most code, and nothing can follow a kill.
   Result<void> MakeEvents() {
-    const auto failure = watch_.system().Verify();
+    const auto failure = watch_.system().Verify(0);
     if (!failure) return std::unexpected(failure.error());
     if (!failure->empty()) return Fail(Code::kUnavailable, "before any event, " + *failure);
-    std::vector<config::SoakEvent> events = soak_.events;
+    std::vector<config::SoakEvent> events = config::FaultsIn(soak_);
     const auto keeps_data = [](const config::SoakEvent& event) {
       return config::KindOf(event).fate != Fate::kLosesData;
     };
@@ -422,13 +424,13 @@ class Try {
     const int64_t length_ns =
         checkup_.stalls.empty() ? kTryStallMinNs : std::min(kSecond, checkup_.stalls[0].length_ns);
     const disturb::Trigger& kind = config::KindOf(event);
-    if (kind.needs_links) reach.problem = runner::WhyNoRelay();
+    if (config::NeedsLinks(event)) reach.problem = runner::WhyNoRelay();
     if (!reach.problem.empty()) return {};
     if (const auto begun = watch_.system().Begin(event); !begun) {
       reach.problem = begun.error().message;
       return {};
     }
-    reach.problem = watch_.system().EffectSoFar().not_made;
+    reach.problem = watch_.system().EffectOf(event).not_made;
     const auto finish = [&] {
       if (const auto finished = watch_.system().Finish(event); !finished) reach.problem = finished.error().message;
     };
@@ -464,8 +466,7 @@ class Try {
 };
 
 runner::Relaying RelayingOf(const config::Soak& soak) {
-  const auto needs_links = [](const config::SoakEvent& event) { return config::KindOf(event).needs_links; };
-  return {.links = std::ranges::any_of(soak.events, needs_links) && runner::WhyNoRelay().empty()};
+  return {.links = std::ranges::any_of(soak.events, config::NeedsLinks) && runner::WhyNoRelay().empty()};
 }
 
 Result<Tried> TryOn(model::Clock clock, const config::Config& config, const config::Soak& soak,

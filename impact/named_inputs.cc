@@ -60,7 +60,11 @@ uint64_t HashOf(const std::vector<config::SoakEvent>& events, uint64_t hash) {
   };
   for (const config::SoakEvent& event : events) {
     const Words words{event.name, of(event, "pause"), of(event, "kill"), of(event, "restart"), event.match};
-    hash = HashOf(event.run, HashOf(words, hash));
+    hash = HashOf(event.faults, HashOf(event.run, HashOf(words, hash)));
+    if (event.cost_ns > 0) hash = HashOf(Words{event.stress, std::to_string(event.cost_ns)}, hash);
+    if (event.every_ns > 0) hash = HashOf(Words{std::to_string(event.repeat), std::to_string(event.every_ns)}, hash);
+    if (event.begin_ns > 0 || event.strikes_recovery)
+      hash = HashOf(Words{std::to_string(event.begin_ns), event.strikes_recovery ? "recovering" : "during"}, hash);
     if (event.kind == "run" || !(words[1] + words[2] + words[3] + of(event, "join")).empty()) continue;
     hash = HashOf(Words{event.kind, std::to_string(event.level), std::to_string(event.length_ns)}, hash);
     hash = HashOf(event.to, HashOf(event.victims, hash));
@@ -68,6 +72,11 @@ uint64_t HashOf(const std::vector<config::SoakEvent>& events, uint64_t hash) {
   for (const config::SoakEvent& event : events)
     if (!of(event, "join").empty()) hash = HashOf(Words{event.name, of(event, "join")}, hash);
   return hash;
+}
+
+uint64_t HashOf(const config::Scrape& scrape, uint64_t hash) {
+  const Words how{scrape.selector, scrape.type, scrape.sums ? "sum" : "worst", scrape.may_be_absent ? "zero" : "error"};
+  return scrape.urls.empty() ? hash : HashOf(how, HashOf(scrape.urls, hash));
 }
 
 // Stored campaigns hold this value, so a key that a soak does not use must leave it as it is. `longest_timeout` and
@@ -92,6 +101,8 @@ uint64_t HashOf(const config::Soak& soak) {
   for (const config::Signal& signal : soak.signals)  // Above, -1 also stands for no bound.
     if (signal.at_least == -1 || signal.at_most == -1)
       hash = HashOf(Words{signal.name, signal.at_least ? "at_least" : "", signal.at_most ? "at_most" : ""}, hash);
+  hash = HashOf(soak.health_scrape, hash);
+  for (const config::Signal& signal : soak.signals) hash = HashOf(signal.scrape, hash);
   if (soak.rate > 0) hash = HashOf(Words{"rate", config::FormatRate(soak.rate)}, hash);
   if (soak.horizon_ns > 0) hash = HashOf(Words{"horizon", std::to_string(soak.horizon_ns)}, hash);
   for (const auto& [name, today] : soak.scales) hash = HashOf(Words{"scale", name, std::to_string(today)}, hash);

@@ -85,6 +85,15 @@ struct ServerLog {
   bool operator==(const ServerLog&) const = default;
 };
 
+// One fault of an event, and the looks for which it lasted.
+struct FaultSpan {
+  std::string kind;
+  std::vector<std::string> victims = {};
+  size_t begin = 0, end = 0;
+
+  bool operator==(const FaultSpan&) const = default;
+};
+
 struct TrialRecord {
   TrialPlan plan;
   bool fresh = false;   // The system was started for this trial.
@@ -125,9 +134,10 @@ struct TrialRecord {
   bool fixed_length = false;
   std::string spoiled = {};  // Says which part of CSnake failed during the trial, so that it is void.
   Window window = {};
-  Dips usual_dips = {};         // Those that controls have too.
-  double health_deviation = 0;  // Of one value of health, in `healthy_ns`.
-  double absent_share = 0;      // Of the health: what `taken_away` may have served.
+  Dips usual_dips = {};                // Those that controls have too.
+  double health_deviation = 0;         // Of one value of health, in `healthy_ns`.
+  double absent_share = 0;             // Of the health: what `taken_away` may have served.
+  std::vector<FaultSpan> faults = {};  // Older releases kept none.
 
   bool operator==(const TrialRecord&) const = default;
 };

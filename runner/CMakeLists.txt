@@ -16,7 +16,7 @@ target_sources(csnake_runner PRIVATE clock/keeper/core.cc clock/keeper/packets.c
 
 target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc system/strike.cc)
 target_sources(csnake_runner PRIVATE system/server_folder.cc system/shared_memory.cc system/soak_activity.cc health/soak_signals.cc)
-target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc)
+target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc clock/system_time.cc
                                  ../relay/join.cc ../relay/line.cc)
@@ -29,5 +29,12 @@ elseif(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")  # It would turn vfork into 
   target_link_options(csnake-supervisor PRIVATE -fno-sanitize=thread)
 endif()
 install(TARGETS csnake-supervisor RUNTIME)
-add_dependencies(csnake_runner csnake-relay csnake-supervisor csnake_activity csnake_clocks csnake_simulated)
+
+find_package(Boost REQUIRED)  # Headers alone.
+add_executable(csnake-scrape health/scrape_main.cc)
+target_link_libraries(csnake-scrape PRIVATE csnake_options Boost::headers Threads::Threads)
+target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
+install(TARGETS csnake-scrape RUNTIME)
+
+add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_clocks csnake_simulated)
 csnake_batch(csnake_runner 8 clock/simulated_clock.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc)

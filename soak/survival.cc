@@ -66,7 +66,7 @@ void AddDevice(const Table& table, const model::Fault& activity, model::ServerSu
 model::ServerSurvival OfServer(const config::Soak& soak, const Table& table, const std::string& name) {
   model::ServerSurvival server{name};
   for (const disturb::Trigger* kind : disturb::Triggers())
-    if (kind->HasVictims())
+    if (kind->HasVictims() && !kind->takes_stress)
       server.by_kind[kind->name] = ToleranceOf(table, {}, [&](const model::Trigger& trigger) {
         const config::SoakEvent* event = config::FindEvent(soak, trigger.event);
         return event != nullptr && event->kind == kind->name && config::SoleVictimOf(soak, *event) == name;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "config/schedule.h"
 #include "config/victims.h"
 #include "soak/judge/borne.h"
 #include "soak/search/loads.h"
@@ -133,7 +134,7 @@ std::vector<Untried> NotTried(const config::Soak& soak, const Seen& seen, const 
     if (event.tolerance == model::Tolerance())
       all.push_back({{"event " + event.name}, {}, WhyNoResult(table.Row({}, {.event = event.name}))});
   const auto is_refused = [&](const SoakEvent& event) {
-    return config::KindOf(event).needs_links && !seen.obstacles.no_relay.empty();
+    return config::NeedsLinks(event) && !seen.obstacles.no_relay.empty();
   };
   for (const SoakEvent& event : soak.unasked_events)
     if (!soak.conditions.empty() && table.Row({}, {.event = event.name}).empty() && !is_refused(event))

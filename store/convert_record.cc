@@ -107,6 +107,13 @@ void Put(const model::ServerLog& log, schema::TrialRecord::ServerLog& out) {
   out.mutable_roles()->Assign(log.roles.begin(), log.roles.end());
 }
 
+void Put(const model::FaultSpan& span, schema::TrialRecord::FaultSpan& out) {
+  out.set_kind(span.kind);
+  out.mutable_victims()->Assign(span.victims.begin(), span.victims.end());
+  out.set_begin(span.begin);
+  out.set_end(span.end);
+}
+
 void Put(const model::TrialPlan& plan, schema::TrialRecord& out) {
   Put(plan.setup, *out.mutable_setup());
   Put(plan.trigger, *out.mutable_trigger());
@@ -177,6 +184,7 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   Put(record.log, *out.mutable_log());
   out.set_output(record.output);
   for (const model::ServerLog& log : record.logs) Put(log, *out.add_logs());
+  for (const model::FaultSpan& span : record.faults) Put(span, *out.add_faults());
   out.set_health_is_whole(record.health_is_whole);
   for (const std::string& remark : record.remarks) out.add_remarks(remark);
   out.set_unfinished(record.unfinished);
@@ -222,6 +230,8 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.output = stored.output();
   for (const auto& log : stored.logs())
     record.logs.push_back({log.name(), log.text(), {log.roles().begin(), log.roles().end()}});
+  for (const auto& span : stored.faults())
+    record.faults.push_back({span.kind(), {span.victims().begin(), span.victims().end()}, span.begin(), span.end()});
   record.health_is_whole = stored.health_is_whole();
   record.remarks.assign(stored.remarks().begin(), stored.remarks().end());
   record.unfinished = stored.unfinished();

@@ -12,6 +12,7 @@
 
 #include "cli/bundle/script.h"
 #include "cli/files.h"
+#include "config/asked.h"
 #include "impact/named_inputs.h"
 #include "report/brief.h"
 #include "report/condition.h"
@@ -22,6 +23,7 @@
 #include "runner/process/process.h"
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"
+#include "runner/shell.h"
 #include "store/inputs.h"
 
 namespace csnake::cli {
@@ -150,7 +152,11 @@ std::string AddScript(const config::Config& config, const model::Catalogue& cata
   const auto soak = std::ranges::find(config.soaks, trial.setup.name, &config::Soak::name);
   const std::string why =
       soak == config.soaks.end() ? "csnake.yml no longer has its soak" : WhyNoScript(*soak, trial.trigger);
-  if (!why.empty()) return "There is no script, because " + why + ".\n";
+  if (!why.empty())
+    return "There is no script, because " + why + ".\n" +
+           (soak == config.soaks.end() || config::FindEvent(*soak, trial.trigger.event) == nullptr
+                ? ""
+                : "With CSnake: csnake -C files soak --event " + runner::ShellWord(trial.trigger.event) + "\n");
   const model::Condition& condition = trial.setup.condition;
   const std::string warning =
       !condition.slowed && condition.clock_factor == 1

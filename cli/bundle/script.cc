@@ -6,9 +6,11 @@
 #include <map>
 #include <ranges>
 #include <set>
+#include <utility>
 
 #include "config/asked.h"
 #include "config/placeholders.h"
+#include "config/schedule.h"
 #include "config/soak_texts.h"
 #include "config/victims.h"
 #include "runner/programs.h"
@@ -42,6 +44,7 @@ const std::map<std::string_view, Steps>& StepsByKind() {
 }
 
 int64_t Seconds(int64_t ns) { return (ns + 999'999'999) / 1'000'000'000; }
+std::string Sleep(int64_t ns) { return fmt::format("sleep {}", static_cast<double>(ns) / 1e9); }
 std::string Expanded(const std::string& text) { return kMark + text + kMark; }
 std::string FolderOf(const Server* server) {
   return Expanded("$work") + (server ? "/servers/" + server->name : "/load");
@@ -67,17 +70,20 @@ class Writer {
     text += fmt::format("\nload() {{ {}; }}\n\ntrigger() {{\n{}}}\n\n", Command(soak_.run), Trigger());
     if (!warning.empty()) text += "say " + ShellWord(warning) + "\n";
     if (!soak_.dir.empty()) text += fmt::format("mkdir -p {0} && cd {0} || exit 2\n", ShellWord(soak_.dir));
+    if (!soak_.verify.empty()) text += "export CSNAKE_JOURNAL=$work/load/.journal\n";
     text += Starts();
     for (const Words& words : soak_.setup) text += Command(words) + " || fail 'the setup failed'\n";
     text += "say 'the load begins'\nbackground 'the load' again load\n";
     if (!soak_.health_run.empty()) text += Asked("health", soak_.health_run);
     for (const config::Signal& signal : soak_.signals)
       if (!signal.run.empty()) text += Asked(signal.name, signal.run);
-    return text + fmt::format(
-                      "sleep {}\nif [[ $# == 0 ]]; then say {}; trigger; say 'the trigger is over'; fi\nsleep "
-                      "\"${{WATCH:-{}}}\"\n",
-                      Seconds(soak_.warmup_ns) + kSteadySeconds,
-                      ShellWord("the trigger begins: " + trial_.trigger.event), Seconds(trial_.watched_ns));
+    text += fmt::format(
+        "sleep {}\nif [[ $# == 0 ]]; then say {}; trigger; say 'the trigger is over'; fi\nsleep "
+        "\"${{WATCH:-{}}}\"\n",
+        Seconds(soak_.warmup_ns) + kSteadySeconds, ShellWord("the trigger begins: " + trial_.trigger.event),
+        Seconds(trial_.watched_ns));
+    if (soak_.verify.empty()) return text;
+    return text + "if " + Command(soak_.verify) + "; then say 'verify passes'; else say 'verify fails'; fi\n";
   }
 
  private:
@@ -161,19 +167,34 @@ class Writer {
     return "$(holders " + Command(soak_.roles.at(event.victims.front())) + ")";
   }
 
+  std::string Round(const config::SoakEvent& event) const {
+    std::string text;
+    for (int64_t at_ns = 0; const config::Step& step : config::StepsOf(event)) {
+      const config::SoakEvent& fault = config::FaultsOf(event)[step.fault];
+      if (step.at_ns > at_ns) text += "  " + Sleep(step.at_ns - std::exchange(at_ns, step.at_ns)) + "\n";
+      if (!fault.run.empty()) {
+        if (step.begins) text += "  " + Command(fault.run) + " || fail 'the event failed'\n";
+        continue;
+      }
+      const Steps& steps = StepsByKind().at(fault.kind);
+      if (step.begins) text += fmt::format("  victims{}={} || exit\n", step.fault, Victims(fault));
+      text += fmt::format("  for v in $victims{}; do {}; done\n", step.fault, step.begins ? steps.begin : steps.end);
+    }
+    return text;
+  }
+
   std::string Trigger() const {
-    const config::SoakEvent& event = *config::FindEvent(soak_, trial_.trigger.event);
-    if (!event.run.empty()) return "  " + Command(event.run) + " || fail 'the event failed'\n";
-    const Steps& steps = StepsByKind().at(event.kind);
+    config::SoakEvent event = *config::FindEvent(soak_, trial_.trigger.event);
+    event.length_ns = trial_.trigger.length_ns;
+    if (event.repeat > 1)
+      return fmt::format(
+          "  for round in $(seq {0}); do\n  ((round == {0})) || {1} &\n  timer=$!\n{2}  wait $timer\n  done\n",
+          event.repeat, Sleep(event.every_ns), Round(event));
     std::string text;
     for (const config::SoakEvent& turn : config::TurnsOf(soak_, event)) {
-      if (!text.empty() && config::KindOf(event).Restarts())
-        text += "  for v in $victims; do await \"$v\" \"$ready_s\"; done\n";
-      text += fmt::format(
-          "  victims={} || exit\n  for v in $victims; do {}; done\n  "
-          "sleep {}\n"
-          "  for v in $victims; do {}; done\n",
-          Victims(turn), steps.begin, static_cast<double>(trial_.trigger.length_ns) / 1e9, steps.end);
+      if (!text.empty() && config::Restarts(event))
+        text += "  for v in $victims0; do await \"$v\" \"$ready_s\"; done\n";
+      text += Round(turn);
     }
     return text;
   }
@@ -189,12 +210,14 @@ std::string WhyNoScript(const config::Soak& soak, const model::Trigger& trigger)
   if (trigger.fault) return "its trigger is a fault inside the code, which needs CSnake's hooks";
   const config::SoakEvent* event = config::FindEvent(soak, trigger.event);
   if (event == nullptr) return "csnake.yml no longer has its event";
-  if (!event->victims.empty() && !event->of_server)
-    return "its event strikes the processes of a program, which needs CSnake";
-  if (event->victims.size() > 1 && !config::RolesIn(soak, *event).empty())
-    return "its event chooses among a role and other victims, which needs CSnake";
-  if (event->run.empty() && !StepsByKind().contains(event->kind))
-    return "an event of the kind `" + event->kind + "` needs CSnake between a server and its links or disk";
+  for (const config::SoakEvent& fault : config::FaultsOf(*event)) {
+    if (!fault.victims.empty() && !fault.of_server)
+      return "its event strikes the processes of a program, which needs CSnake";
+    if (fault.victims.size() > 1 && !config::RolesIn(soak, fault).empty())
+      return "its event chooses among a role and other victims, which needs CSnake";
+    if (fault.run.empty() && !StepsByKind().contains(fault.kind))
+      return "an event of the kind `" + fault.kind + "` needs CSnake between a server and its links or disk";
+  }
   return "";
 }
 

@@ -96,6 +96,16 @@ Value Lanes(const model::Catalogue& catalogue, const TrialRecord& record, const 
   return lanes;
 }
 
+Value FaultSpans(const TrialRecord& record) {
+  Value spans = Value::array();
+  for (const model::FaultSpan& span : record.faults)
+    spans.push_back({{"kind", span.kind},
+                     {"victims", span.victims},
+                     {"from_s", SecondsOf(record, record.trigger_begin, span.begin)},
+                     {"to_s", SecondsOf(record, record.trigger_begin, span.end)}});
+  return spans;
+}
+
 }  // namespace
 
 std::optional<Value> LanesAnswer(const Snapshot& snapshot, const std::string& trial_id) {
@@ -114,6 +124,7 @@ std::optional<Value> LanesAnswer(const Snapshot& snapshot, const std::string& tr
       {"trigger_s", trial->trigger.IsNothing() ? 0 : SecondsOf(record, record.trigger_begin, record.trigger_end)},
       {"to_s", SecondsOf(record, record.trigger_begin, record.looks.size())},
       {"lanes", Lanes(snapshot.catalogue, record, other->value_or(TrialRecord()))}};
+  if (!record.faults.empty()) json["faults"] = FaultSpans(record);
   if (control != nullptr) json["control"] = report::IdOf(*control);
   return json;
 }

@@ -613,6 +613,17 @@ components:
       properties:
         from_s: {type: number}
         trigger_s: {type: number, description: The trigger lasts from 0 until then.}
+        faults:
+          description: Each fault of its event. Trials of older releases have none.
+          type: array
+          items:
+            type: object
+            required: [kind, victims, from_s, to_s]
+            properties:
+              kind: {type: string}
+              victims: {type: array, items: {type: string}}
+              from_s: {type: number}
+              to_s: {type: number}
         to_s: {type: number}
         control: {type: string, description: The id of the trial that is drawn beside it.}
         lanes:

@@ -3,6 +3,7 @@
 // an error. So does redis-benchmark, except at a cluster's redirections.
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <functional>
 #include <map>
 #include <string_view>
@@ -163,6 +164,56 @@ class DbBenchReader : public HealthReader {
   bool all_seen_ = false;  // A thread has printed twice, so the others have had their turn.
 };
 
+// The progress line of k6 counts failed iterations too, so this reads its samples: `NAME,SECOND,VALUE,...`. It has a
+// sample `vus` each second, also while nothing is answered.
+class K6Reader : public HealthReader {
+ public:
+  model::Result<Rate> Take(std::span<const std::string> lines, int64_t /*at_ns*/) override {
+    for (const std::string& line : lines) Count(line);
+    // Samples are printed once a second and not quite in order, so a second is complete when two more have begun.
+    double sum = 0, complete = 0;
+    for (; seconds_.size() > 2; seconds_.erase(seconds_.begin())) {
+      // The first second has had the load only for a part.
+      if (std::exchange(reported_, seconds_.begin()->first) == 0 || !(has_http_ || has_checks_)) continue;
+      const Second& second = seconds_.begin()->second;
+      sum += !has_http_ ? second.passed : second.answered * (second.checks > 0 ? second.passed / second.checks : 1);
+      complete += 1;
+    }
+    return complete > 0 ? Rate(sum / complete) : std::nullopt;
+  }
+  bool CountsLines() const override { return true; }
+  bool IsWhole() const override { return true; }
+  std::string Doubt() const override {
+    return reported_ == 0 ? "" : "k6 has made no HTTP request and no check(), so nothing tells what has succeeded.";
+  }
+
+ private:
+  struct Second {
+    double answered = 0, checks = 0, passed = 0;
+  };
+
+  void Count(std::string_view line) {
+    constexpr uint64_t kSecondsMax = 100'000'000'000;  // A greater time stamp is in ms, us or ns.
+    const std::string_view name = line.substr(0, line.find(','));
+    const bool is_request = name == "http_req_failed", is_check = name == "checks";
+    if (name == line || !(is_request || is_check || name == "vus")) return;
+    uint64_t time = 0;
+    const std::string_view value(std::from_chars(line.begin() + name.size() + 1, line.end(), time).ptr, line.end());
+    while (time > kSecondsMax) time /= 1000;
+    if (time == 0 || !value.starts_with(',')) return;
+    Second& second = seconds_[std::max(time, reported_ + 1)];
+    has_http_ |= is_request;
+    has_checks_ |= is_check;
+    second.answered += is_request && value.starts_with(",0") ? 1 : 0;
+    second.checks += is_check ? 1 : 0;
+    second.passed += is_check && value.starts_with(",1") ? 1 : 0;
+  }
+
+  std::map<uint64_t, Second> seconds_;
+  uint64_t reported_ = 0;
+  bool has_http_ = false, has_checks_ = false;
+};
+
 }  // namespace
 
 std::unique_ptr<HealthReader> MakeLoadToolReader(const std::string& tool) {
@@ -173,6 +224,7 @@ std::unique_ptr<HealthReader> MakeLoadToolReader(const std::string& tool) {
   if (tool == "memtier") return std::make_unique<LineReader>(Memtier(), ErrorReplies{"handle error response"});
   if (tool == "ycsb") return std::make_unique<LineReader>(Ycsb);
   if (tool == "db_bench") return std::make_unique<DbBenchReader>();
+  if (tool == "k6") return std::make_unique<K6Reader>();
   return nullptr;
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "config/load_tools.h"
+#include "config/timeouts.h"
 #include "runner/health/health_pattern.h"
 #include "runner/health/signal_reader.h"
 #include "runner/health/terminal.h"
@@ -20,9 +21,11 @@ namespace csnake::runner {
 namespace {
 
 constexpr int64_t kReadMax = 256 << 10;       // Of output that came since the last look; health is in its end.
+constexpr int64_t kCountedMax = 64 << 20;     // The same where no line may be skipped.
 constexpr int64_t kAskEvery = 2'000'000'000;  // A health command is a process, and takes time from the system.
 constexpr size_t kAnswerMax = 1 << 20;        // A page of metrics has its rows anywhere.
 constexpr std::string_view kExpiredUnsent = " requests expired unsent";  // From examples/csnake_load.py.
+constexpr std::string_view kUnchecked = "warning: nothing checks the writes";
 constexpr std::string_view kLineEnds = "\r\n\b";
 
 const std::string& PatternIn(const config::Soak& soak) {
@@ -80,11 +83,21 @@ std::string WhyNoMatch(const std::string& pattern, const std::vector<std::string
 
 void UnbufferLoad(const config::Soak& soak, Command& load) {
   load.terminal = (!PatternIn(soak).empty() && soak.health_run.empty()) ||
-                  std::ranges::any_of(soak.signals, [](const config::Signal& signal) { return signal.run.empty(); });
+                  std::ranges::any_of(soak.signals, [](const config::Signal& signal) {
+                    return signal.run.empty() && signal.scrape.urls.empty();
+                  });
   if (!load.terminal) return;
   // Programs should draw and page no more than they do in a file.
   if (!soak.env.contains("TERM")) SetVariable(load.environment, "TERM=dumb");
   if (!soak.env.contains("PAGER")) SetVariable(load.environment, "PAGER=cat");
+}
+
+std::vector<std::string> HealthCommandOf(const config::Soak& soak) {
+  if (soak.health_scrape.urls.empty()) return soak.health_run;
+  std::vector<std::string> words = {std::filesystem::path(SupervisorPath()).replace_filename("csnake-scrape"),
+                                    soak.health_scrape.metric.name};
+  words.insert(words.end(), soak.health_scrape.urls.begin(), soak.health_scrape.urls.end());
+  return words;
 }
 
 SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command command, int clock_factor,
@@ -96,6 +109,7 @@ SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command com
       output_(std::move(output)),
       command_(std::move(command)) {
   command_.printed = command_.output + ".stdout";
+  if (!soak.health_scrape.urls.empty()) metric_.emplace(soak.health_scrape, signal);
   if (!command_.clock || !command_.arguments.empty() || soak.health_counter.empty()) return;
   observer_ = std::make_shared<SimulatedClock::Observer>([this, known = uintmax_t{0}](int64_t now_ns) mutable {
     std::error_code error;
@@ -121,7 +135,7 @@ model::Result<void> SoakHealth::Take(std::string_view text, const std::string& f
 
 model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
   const int64_t before = read_to_;
-  std::string text = NewLinesOf(output_, read_to_, kReadMax, kLineEnds);
+  std::string text = NewLinesOf(output_, read_to_, reader_->CountsLines() ? kCountedMax : kReadMax, kLineEnds);
   // Where output was skipped, the first line may begin within its number.
   if (const int64_t begin = read_to_ - std::ssize(text); begin != before && begin != 0) {
     reader_->Weigh(static_cast<double>(read_to_ - (begin > before ? before : 0)) / static_cast<double>(text.size()));
@@ -131,6 +145,8 @@ model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
     remark_ =
         "requests expired before the load could send them, which may hide a retry storm: raise or remove its "
         "--clients, and give its driver a time-out";
+  if (text.contains(kUnchecked))
+    remark_ = "the load has a `read`, but no write is checked: let `verify` run the load with --verify";
   return Take(text, output_, now_ns);
 }
 
@@ -157,13 +173,27 @@ model::Result<void> SoakHealth::ReadAnswer(const Exit& exit, int64_t now_ns) {
   return of_stdout ? Take(printed, command_.printed, now_ns) : Take(errors, command_.output, now_ns);
 }
 
+// A member may open its port for metrics a little after it is ready.
+model::Result<void> SoakHealth::ReadMetric(MetricReader& metric, const Exit& exit, int64_t now_ns) {
+  constexpr size_t kPagesMax = 64 << 20;
+  constexpr auto kLimit = &config::Timeouts::health_command_ns;
+  if (exit.ending != model::Ending::kPassed)
+    remark_ = "csnake-scrape ended with " + EndingOf(exit, soak_.timeouts, kLimit);
+  else if (const auto value = metric.Take(PlainLines(TailOf(command_.printed, kPagesMax)), killed_))
+    newest_ = Health{*value, now_ns};
+  if (first_scraped_ns_ == 0) first_scraped_ns_ = now_ns;
+  if (metric.obstacle().empty() || now_ns - first_scraped_ns_ < soak_.timeouts.*kLimit) return {};
+  return model::Fail(model::Code::kUnavailable,
+                     WhyNone() + " CSnake tried for " + LimitText(soak_.timeouts, kLimit) + ".");
+}
+
 model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
   if (asked_ && asked_->Running()) return {};
   if (asked_) {
     const auto exit = asked_->End();
     asked_.reset();
     if (!exit) return std::unexpected(exit.error());
-    if (auto read = ReadAnswer(*exit, now_ns); !read) return read;
+    if (auto read = metric_ ? ReadMetric(*metric_, *exit, now_ns) : ReadAnswer(*exit, now_ns); !read) return read;
   }
   if (asked_ns_ != 0 && now_ns - asked_ns_ < kAskEvery) return {};
   asked_ns_ = now_ns;
@@ -187,6 +217,9 @@ void SoakHealth::NoteRestarts(int64_t restarts) {
 
 std::string SoakHealth::WhyNone() const {
   if (newest_ || !soak_.ReportsHealth()) return "";
+  if (metric_)
+    return fmt::format("{}: prometheus: {}.", soak_.health_scrape.place,
+                       metric_->obstacle().empty() ? "the metric has had no finite value yet" : metric_->obstacle());
   if (std::string doubt = reader_->Doubt(); !doubt.empty()) return doubt;
   if (!command_.arguments.empty())
     return fmt::format("The {} command {} {}. It must print {} and end with 0.", of_signal_ ? "signal's" : "health",

@@ -2,6 +2,7 @@
 //
 //   new lines of the output      => health_readers.h => newest()
 //   health command, now and then =>
+//   csnake-scrape, now and then  => metric_reader.h  =>
 #pragma once
 
 #include <cstdint>
@@ -10,11 +11,13 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "config/config.h"
 #include "model/status.h"
 #include "runner/clock/simulated_clock.h"
 #include "runner/health/health_readers.h"
+#include "runner/health/metric_reader.h"
 #include "runner/process/process.h"
 
 namespace csnake::runner {
@@ -22,6 +25,8 @@ namespace csnake::runner {
 // Gives the load a terminal where its health is read from its output by a pattern. The load tools with a preset pass
 // each line on without one.
 void UnbufferLoad(const config::Soak& soak, Command& load);
+
+std::vector<std::string> HealthCommandOf(const config::Soak& soak);  // Empty if the load prints the health.
 
 struct Health {
   double value = 0;
@@ -41,11 +46,12 @@ class SoakHealth {
   SoakHealth& operator=(const SoakHealth&) = delete;
 
   // Never waits for the command.
-  // Errors: kUnavailable      the command cannot be started;
+  // Errors: kUnavailable      the command cannot be started, or a metric has never been read;
   //         kInvalidArgument  what is printed cannot be read as a rate (quotes the line, and says what to change).
   model::Result<void> Look(int64_t now_ns);
   // Tells how often the load was started again so far. Each start begins its total anew, and appends its output.
   void NoteRestarts(int64_t restarts);
+  void NoteKilled(size_t servers) { killed_ += servers; }  // They are gone for good, and so are their metrics.
   const std::optional<Health>& newest() const { return newest_; }
   // Whether each value is known to cover all of the load.
   bool IsWhole() const { return !command_.arguments.empty() || reader_->IsWhole(); }
@@ -59,6 +65,7 @@ class SoakHealth {
   model::Result<void> ReadOutput(int64_t now_ns);
   model::Result<void> AskCommand(int64_t now_ns);
   model::Result<void> ReadAnswer(const Exit& exit, int64_t now_ns);
+  model::Result<void> ReadMetric(MetricReader& metric, const Exit& exit, int64_t now_ns);
 
   config::Soak soak_;
   bool of_signal_;
@@ -78,6 +85,9 @@ class SoakHealth {
   // The time of a file is real. So in simulated time the keeper notes when `output_` grows.
   std::shared_ptr<SimulatedClock::Observer> observer_;
   int64_t grown_ns_ = 0;
+  std::optional<MetricReader> metric_;  // In place of `reader_`.
+  int64_t first_scraped_ns_ = 0;
+  size_t killed_ = 0;
 };
 
 }  // namespace csnake::runner

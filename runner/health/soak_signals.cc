@@ -13,6 +13,7 @@ namespace {
 config::Soak AsHealth(const config::Signal& signal, config::Soak soak) {
   soak.health = signal.line;
   soak.health_run = signal.run;
+  soak.health_scrape = signal.scrape;
   soak.health_tool = soak.health_counter = "";
   return soak;
 }
@@ -28,11 +29,16 @@ std::string OutOfBoundsText(const config::Signal& signal) {
 SoakSignals::Watched::Watched(const config::Signal& of, const SoakCommands& commands, const std::string& output)
     : signal(of),
       health(AsHealth(of, commands.soak()), output,
-             commands.OfHelper(of.run, nullptr, "signal." + of.name, commands.soak().timeouts.health_command_ns), 1,
-             &of) {}
+             commands.OfHelper(HealthCommandOf(AsHealth(of, {})), nullptr, "signal." + of.name,
+                               commands.soak().timeouts.health_command_ns),
+             1, &of) {}
 
 SoakSignals::SoakSignals(const SoakCommands& commands, const std::string& output) : commands_(commands) {
   for (const config::Signal& signal : commands.soak().signals) all_.emplace_back(signal, commands, output);
+}
+
+void SoakSignals::NoteKilled(size_t servers) {
+  for (Watched& one : all_) one.health.NoteKilled(servers);
 }
 
 bool SoakSignals::IsRecent(const Health& value) const {

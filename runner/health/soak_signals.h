@@ -29,6 +29,7 @@ class SoakSignals {
   // A signal that has no recent value is out of its bounds. Returns how the first that is out of them is; empty when
   // none is. Errors: those of SoakHealth::Look().
   model::Result<std::string> Look(int64_t now_ns);
+  void NoteKilled(size_t servers);
   // As model::TrialLook::headroom, at the last look.
   std::vector<std::optional<double>> Headroom() const;
   std::vector<std::optional<double>> Values() const;  // Absent: it has no recent one.

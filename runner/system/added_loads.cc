@@ -19,7 +19,7 @@ model::Result<void> AddedLoads::Set(int copies) {
 }
 
 void AddedLoads::Look() {
-  const bool prints = commands_.soak().ReportsHealth() && commands_.soak().health_run.empty();
+  const bool prints = commands_.soak().ReportsHealth() && !commands_.soak().AsksForHealth();
   copies_.remove_if([&](Copy& copy) {
     SoakState state{.at_ns = commands_.NowNs()};
     if (prints && copy.health.Look(state.at_ns))

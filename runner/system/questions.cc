@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "config/soak_texts.h"
+#include "runner/health/health_pattern.h"
 
 namespace csnake::runner {
 namespace {
@@ -45,6 +46,14 @@ Result<Names> AskOnce(const SoakCommands& commands, const std::string& role, con
   return names;
 }
 
+std::string LastLineOf(const Command& command, std::string_view prefix) {
+  constexpr size_t kTailMax = 4 << 10, kLineMax = 400;
+  std::string last;
+  for (const std::string& line : PlainLines(TailOf(command.output, kTailMax)))
+    if (line.starts_with(prefix)) last = line.substr(prefix.size(), kLineMax);
+  return last;
+}
+
 }  // namespace
 
 Result<Names> AskForHolders(const SoakCommands& commands, const std::string& role, const std::atomic<int>& stop) {
@@ -56,17 +65,20 @@ Result<Names> AskForHolders(const SoakCommands& commands, const std::string& rol
   }
 }
 
-Result<std::string> AskToVerify(const SoakCommands& commands, const std::atomic<int>& stop) {
+Result<Verified> AskToVerify(const SoakCommands& commands, int64_t trigger_ns, const std::atomic<int>& stop) {
   const config::Soak& soak = commands.soak();
-  if (soak.verify.empty()) return "";
-  const Command command = commands.OfHelper(soak.verify, nullptr, "verify", soak.timeouts.setup_ns);
+  if (soak.verify.empty()) return {};
+  Command command = commands.OfHelper(soak.verify, nullptr, "verify", soak.timeouts.setup_ns);
+  SetVariable(command.environment, "CSNAKE_TRIGGER_NS=" + std::to_string(trigger_ns));
   const auto exit = Await(commands, command, stop);
   if (!exit) return std::unexpected(exit.error());
-  if (exit->ending == model::Ending::kPassed) return "";
+  if (exit->ending == model::Ending::kPassed) return Verified{.note = LastLineOf(command, "note: ")};
   std::string how =
       commands.Explain("`verify` ended with " + EndingOf(*exit, soak.timeouts, &Timeouts::setup_ns), command);
   if (exit->ending == model::Ending::kTimedOut) return Fail(Code::kUnavailable, how);
-  return how.erase(how.find(".\n"), 1);  // Its first line goes into other sentences.
+  // Its first line goes into other sentences.
+  const std::string cause = LastLineOf(command, "error: ");
+  return Verified{how.replace(how.find(".\n"), 1, cause.empty() ? "" : ": " + cause)};
 }
 
 }  // namespace csnake::runner

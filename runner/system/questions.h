@@ -17,7 +17,11 @@ namespace csnake::runner {
 model::Result<std::vector<std::string>> AskForHolders(const SoakCommands& commands, const std::string& role,
                                                       const std::atomic<int>& stop);
 
-model::Result<std::string> AskToVerify(const SoakCommands& commands,
-                                       const std::atomic<int>& stop);  // As Soak::Verify().
+struct Verified {
+  std::string failure = {};
+  std::string note = {};  // Its last line that begins with "note: ", without that word.
+};
+// As Soak::Verify().
+model::Result<Verified> AskToVerify(const SoakCommands& commands, int64_t trigger_ns, const std::atomic<int>& stop);
 
 }  // namespace csnake::runner

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "config/schedule.h"
 #include "config/victims.h"
 #include "runner/clock/mapped_code.h"
 #include "runner/clock/preload.h"
@@ -93,7 +94,7 @@ class RunningSoak : public Soak {
     const auto restarts_program = [](const config::SoakEvent& one) {
       return config::KindOf(one).Restarts() && !one.of_server;
     };
-    if (std::ranges::any_of(parts_.commands.soak().events, restarts_program))
+    if (std::ranges::any_of(config::FaultsIn(parts_.commands.soak()), restarts_program))
       if (auto asked = starts_.AskForNotes(); !asked) return asked;
     if (auto started = servers_.Start(stop, folders_); !started) return started;
     return load_.Start();
@@ -140,15 +141,31 @@ class RunningSoak : public Soak {
 
   Result<void> Begin(const config::SoakEvent& event) override {
     unpaused_ns_ = INT64_MAX;
-    return strike_.emplace(event, parts_.commands, servers_, events_, parts_.activity, tree_).Begin(*stop_);
+    strikes_.erase(event.name);
+    auto begun =
+        strikes_.try_emplace(event.name, event, parts_.commands, servers_, events_, parts_.activity, tree_, overlaps_)
+            .first->second.Begin(*stop_);
+    if (config::Kills(event)) {
+      health_.NoteKilled(EffectOf(event).struck.size());
+      signals_.NoteKilled(EffectOf(event).struck.size());
+    }
+    return begun;
   }
   Result<void> Finish(const config::SoakEvent& event) override {
-    unpaused_ns_ = parts_.commands.NowNs() + kFrozenLagNs;
-    const auto ended = strike_ ? strike_->Finish() : Result<void>();
+    const auto ended = strikes_.contains(event.name) ? strikes_.at(event.name).Finish() : Result<void>();
+    if (std::ranges::none_of(strikes_, [](const auto& named) { return named.second.lasts(); }))
+      unpaused_ns_ = parts_.commands.NowNs() + kFrozenLagNs;
     return ended ? events_.Finish(event) : ended;
   }
-  Effect EffectSoFar() override { return strike_ ? strike_->EffectSoFar() : Effect(); }
-  Result<std::string> Verify() override { return AskToVerify(parts_.commands, *stop_); }
+  Effect EffectOf(const config::SoakEvent& event) override {
+    return strikes_.contains(event.name) ? strikes_.at(event.name).EffectSoFar() : Effect();
+  }
+  Result<std::string> Verify(int64_t trigger_ns) override {
+    const auto verified = AskToVerify(parts_.commands, trigger_ns, *stop_);
+    if (!verified) return std::unexpected(verified.error());
+    verify_note_ = verified->note;
+    return verified->failure;
+  }
 
   LogCounts TakeLogs() override {
     LogCounts all;
@@ -220,7 +237,8 @@ class RunningSoak : public Soak {
     if (const SimulatedClock* simulated = parts_.commands.simulated()) state.keeps_real_time = simulated->Refusal();
     servers_.Look(state);
     events_.Look(state);
-    if (strike_) strike_->Look();
+    for (auto& [name, strike] : strikes_) strike.Look();
+    state.verify_note = verify_note_;
     if (Links* links = parts_.commands.links()) state.spoiled = links->Failure();
     if (!state.event_failure.empty() && !state.server_failure.empty())
       state.event_failure += "\nBefore that, " + state.server_failure;
@@ -257,7 +275,9 @@ class RunningSoak : public Soak {
   SoakServers servers_;
   SoakEvents events_;
   SoakLoad load_;
-  std::optional<Strike> strike_;  // The newest.
+  Overlaps overlaps_;
+  std::map<std::string, Strike> strikes_;  // The newest of each name.
+  std::string verify_note_;
   SoakHealth health_;
   SoakSignals signals_;
   ClockWatch clocks_;
@@ -293,7 +313,7 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   if (!commands) return std::unexpected(commands.error());
   Command command = commands->OfLoad("output");
   UnbufferLoad(soak, command);
-  Command asking = commands->OfHelper(soak.health_run, nullptr, "health", soak.timeouts.health_command_ns);
+  Command asking = commands->OfHelper(HealthCommandOf(soak), nullptr, "health", soak.timeouts.health_command_ns);
   auto page = RunPage::Make(path + "/spool", false);
   if (!page) return std::unexpected(page.error());
   auto margins = store::LiveMargins::Make(path + "/spool");

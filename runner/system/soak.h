@@ -78,9 +78,11 @@ struct SoakState {
   std::vector<std::optional<double>> signals = {};   // The values that have this headroom.
   uint32_t server_restarts = 0;                      // How often a server has ended by itself, and was started again.
   std::string spoiled = {};                          // As model::TrialRecord. It stays.
+  std::vector<std::string> down_servers = {};        // Of `starting_servers`: their new process does not run yet.
+  std::string verify_note = {};                      // What the newest `verify` has reported, although it passed.
 };
 
-// What the newest event has done so far.
+// What a fault has done since it last began.
 struct Effect {
   std::vector<std::string> struck = {};
   std::optional<uint64_t> count = {};  // Of what its kind counts.
@@ -117,14 +119,16 @@ class Soak {
   virtual model::ProcessName NameOf(const store::LiveProcess& process) const { return {process.program}; }
   // The paths of the programs and libraries with hooks that its processes have loaded so far.
   virtual std::vector<std::string> Modules() const = 0;
-  // Begins an event of config::Soak; Finish() ends it, before the next. Errors: as SoakEvents (soak_events.h), such as
+  // Begins one fault of an event, and Finish() ends it. Faults with different names may overlap.
+  // Errors: as SoakEvents (soak_events.h), such as
   // kNotFound  no process runs the program that the event names.
   virtual model::Result<void> Begin(const config::SoakEvent& event) = 0;
   virtual model::Result<void> Finish(const config::SoakEvent& event) = 0;
-  virtual Effect EffectSoFar() { return {}; }
-  // Runs the soak's `verify` to its end, and says how it has failed; empty: it has not.
+  virtual Effect EffectOf(const config::SoakEvent& /*event*/) { return {}; }
+  // Runs the soak's `verify` to its end, and says how it has failed; empty: it has not. The trigger began at
+  // `trigger_ns`; 0: there was none.
   // Errors: kUnavailable  it cannot be started, or does not end; kInterrupted.
-  virtual model::Result<std::string> Verify() { return ""; }
+  virtual model::Result<std::string> Verify(int64_t /*trigger_ns*/) { return ""; }
   // What its processes have written into their logs since the last call (soak_logs.h).
   virtual LogCounts TakeLogs() = 0;
   // As KeptLogs::Mark() and KeptLogs::Take() (kept_logs.h).

@@ -64,12 +64,27 @@ void SoakActivity::GiveTo(const std::string& server, Command& command, ProcessTr
 }
 
 void SoakActivity::SetCost(model::SiteId site, int64_t each_ns) {
-  slow_.clear();
-  for (auto& [name, server] : servers_) {
-    for (const disturb::Stress* stress : disturb::Stresses())
-      stress->apply(*server.devices, disturb::Applies(site, *stress) && disturb::Covers(site, name) ? each_ns : 0);
-    if (SlowProcessor& processor = server.devices->processor(); processor.is_slow()) slow_.push_back(&processor);
-  }
+  for (auto& [name, server] : servers_)
+    for (const disturb::Stress* stress : disturb::Stresses()) {
+      server.lasting_ns[stress->activity] =
+          disturb::Applies(site, *stress) && disturb::Covers(site, name) ? each_ns : 0;
+      ApplyCost(server, *stress);
+    }
+}
+
+void SoakActivity::AddCost(const std::string& server, const disturb::Stress& stress, int64_t each_ns) {
+  for (const disturb::Stress* part : disturb::Stresses())
+    if (disturb::Applies(model::FaultOf(stress.activity, server).site, *part)) {
+      servers_.at(server).added_ns[part->activity] += each_ns;
+      ApplyCost(servers_.at(server), *part);
+    }
+}
+
+void SoakActivity::ApplyCost(Server& server, const disturb::Stress& stress) {
+  stress.apply(*server.devices, server.lasting_ns[stress.activity] + server.added_ns[stress.activity]);
+  SlowProcessor& processor = server.devices->processor();
+  std::erase(slow_, &processor);
+  if (processor.is_slow()) slow_.push_back(&processor);
 }
 
 void SoakActivity::RestUntil(SimulatedClock* clock, int64_t end_ns) { SlowProcessor::RestUntil(slow_, clock, end_ns); }

@@ -33,7 +33,10 @@ class SoakActivity {
 
   // Any site may be given: the cost that an activity had is taken away.
   void SetCost(model::SiteId site, int64_t each_ns);
+  // The cost of a fault comes on top of that, until the same call with its negative takes it away.
+  void AddCost(const std::string& server, const disturb::Stress& stress, int64_t each_ns);
   uint64_t Paid() const;
+  uint64_t PaidBy(const std::string& server) const { return servers_.at(server).devices->Paid(); }
   // As RestUntilOn(). A slow processor acts only here.
   void RestUntil(SimulatedClock* clock, int64_t end_ns);
   bool StopsServers() const { return !slow_.empty(); }
@@ -55,8 +58,10 @@ class SoakActivity {
     uint64_t lines = 0;
     std::unique_ptr<ServerDevices> devices = {};
     disturb::Usage used = {};
+    std::map<model::Activity, int64_t> lasting_ns = {}, added_ns = {};  // From SetCost() and from AddCost().
   };
 
+  void ApplyCost(Server& server, const disturb::Stress& stress);
   void AddWork(store::Counts& counts);
 
   std::string library_;

@@ -210,7 +210,9 @@ Result<void> SoakEvents::Run(const std::string& event, const std::vector<std::st
 
 void SoakEvents::Continue(const config::SoakEvent& event) {
   const auto [begin, end] = paused_.equal_range(event.name);
-  for (auto it = begin; it != end; ++it) it->second.Signal(SIGCONT);
+  for (auto it = begin; it != end; ++it)  // An overlapping fault may still hold the process.
+    if (std::ranges::count(paused_, it->second.pid(), [](const auto& entry) { return entry.second.pid(); }) == 1)
+      it->second.Signal(SIGCONT);
   paused_.erase(begin, end);
 }
 

@@ -39,7 +39,7 @@ Result<void> SoakLoad::NoteEnd(const Result<Exit>& exit, const SoakState& state)
   const config::Soak& soak = commands_.soak();
   const bool passed = exit && exit->ending == model::Ending::kPassed;
   const bool lasted = exit && exit->wall_ns >= kAtOnceNs;
-  const bool prints_health = soak.ReportsHealth() && soak.health_run.empty();
+  const bool prints_health = soak.ReportsHealth() && !soak.AsksForHealth();
   has_worked_ |= prints_health ? state.health.has_value() || (passed && lasted) : passed || lasted;
   if (!passed)
     failure_ =

@@ -53,6 +53,8 @@ std::string TextOf(const config::Soak& soak) {
     text += fmt::format(" {}", fmt::join(*command.words, " "));
     for (const auto& [name, value] : VariablesOf(soak, command.server)) text += fmt::format(" {}={}", name, value);
   }
+  text += fmt::format(" {}", fmt::join(soak.health_scrape.urls, " "));
+  for (const config::Signal& signal : soak.signals) text += fmt::format(" {}", fmt::join(signal.scrape.urls, " "));
   for (const config::Server& server : soak.servers)
     for (const auto& [name, file] : server.files) text += " " + file;
   for (const auto& [name, values] : soak.vary)

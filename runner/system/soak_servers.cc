@@ -97,6 +97,7 @@ void SoakServers::Look(SoakState& state) {
     const bool ended = server.phase() == Phase::kEnded;
     if (!ended && state.starting_servers.empty()) state.awaited = server.WhatIsAwaited();
     (ended ? state.ended_servers : state.starting_servers).push_back(server.config().name);
+    if (!ended && server.phase() != Phase::kStarting) state.down_servers.push_back(server.config().name);
     if (ended) state.server_failure += (state.server_failure.empty() ? "" : "\n") + server.failure();
   }
 }

@@ -3,6 +3,7 @@
 #include <csignal>
 #include <fstream>
 
+#include "config/schedule.h"
 #include "config/victims.h"
 #include "runner/system/links.h"
 #include "runner/system/questions.h"
@@ -13,7 +14,7 @@ using model::Code;
 using model::Result;
 
 Result<void> Strike::Begin(const std::atomic<int>& stop) {
-  if (config::KindOf(event_).needs_links && (commands_.links() == nullptr || !commands_.links()->HasLinks()))
+  if (config::NeedsLinks(event_) && (commands_.links() == nullptr || !commands_.links()->HasLinks()))
     return model::Fail(Code::kUnavailable, "the event \"" + event_.name + "\" needs a system with the relay");
   for (const std::string& role : config::RolesIn(commands_.soak(), event_)) {
     auto names = AskForHolders(commands_, role, stop);
@@ -37,14 +38,15 @@ Result<void> Strike::Begin(const std::atomic<int>& stop) {
                                                                << std::flush))
       return model::Fail(Code::kUnavailable, "cannot write " + commands_.KilledFile());
   count_before_ = Count();
-  return Apply(true);
+  for (; applied_ < targets_.size(); ++applied_)
+    if (auto good = config::KindOf(event_).apply(*this, targets_[applied_], true); !good) return good;
+  return {};
 }
 
-Result<void> Strike::Finish() { return config::KindOf(event_).HasLength() ? Apply(false) : Result<void>(); }
-
-Result<void> Strike::Apply(bool begins) {
-  for (const disturb::Target& target : targets_)
-    if (auto good = config::KindOf(event_).apply(*this, target, begins); !good) return good;
+Result<void> Strike::Finish() {
+  const disturb::Trigger& kind = config::KindOf(event_);
+  for (const disturb::Target& target : std::span(targets_).first(std::exchange(applied_, 0)))
+    if (auto good = kind.HasLength() ? kind.apply(*this, target, false) : Result<void>(); !good) return good;
   return {};
 }
 
@@ -81,13 +83,18 @@ Result<void> Strike::RunCommand() {
 }
 
 Result<void> Strike::Send(const Member& member, disturb::Signal signal) {
-  const bool stops = signal == disturb::Signal::kStop;
-  if (signal == disturb::Signal::kContinue) {
-    event_.of_server ? servers_.Continue(member) : programs_.Continue(event_);
-    return {};
+  if (signal == disturb::Signal::kKill)
+    return Reach(member, event_.of_server ? servers_.Send(member, SIGKILL) : programs_.Kill(event_));
+  if (signal == disturb::Signal::kStop) {
+    auto paused = event_.of_server ? servers_.Send(member, SIGSTOP) : programs_.Pause(event_);
+    if (paused && event_.of_server) overlaps_.Count({"pause", member}, true);
+    return Reach(member, std::move(paused));
   }
-  if (event_.of_server) return Reach(member, servers_.Send(member, stops ? SIGSTOP : SIGKILL));
-  return Reach(member, stops ? programs_.Pause(event_) : programs_.Kill(event_));
+  if (!event_.of_server)
+    programs_.Continue(event_);
+  else if (!overlaps_.Count({"pause", member}, false))
+    servers_.Continue(member);
+  return {};
 }
 
 Result<void> Strike::TakeDown(const Member& member, disturb::Ending ending) {
@@ -107,22 +114,36 @@ Result<void> Strike::Start(const Member& member, disturb::Folder folder) {
   return Reach(member, found && servers_.RestartOwnersOf(*found) ? Result<void>() : programs_.Restart(event_));
 }
 
-// The kernel does asynchronous I/O without any call that could be held. Its rings show among the mappings of a process.
 void Strike::StallDisk(const Member& server, bool is_stalled) {
-  activity_.StallDisk(server, is_stalled);
+  activity_.StallDisk(server, overlaps_.Count({"stall", server}, is_stalled));
+  NoteAsynchronousIo(server);
+}
+
+void Strike::Slow(const Member& server, bool is_slow) {
+  activity_.AddCost(server, *disturb::StressNamed(event_.stress), is_slow ? event_.cost_ns : -event_.cost_ns);
+  if (config::TouchesDisk(event_)) NoteAsynchronousIo(server);
+}
+
+// The kernel does asynchronous I/O without any call that could be held. Its rings show among the mappings of a process.
+void Strike::NoteAsynchronousIo(const Member& server) {
   for (const pid_t process : system_.Find()) {
     if (servers_.OwnerOf(process) != servers_.Find(server)) continue;
     std::ifstream maps("/proc/" + std::to_string(process) + "/maps");
     for (std::string line; std::getline(maps, line);)
       if (line.contains("/[aio]") || line.contains("[io_uring]"))
-        bypassed_ = "the stall misses the asynchronous I/O of " + server +
+        bypassed_ = std::string(event_.stress.empty() ? "the stall" : "the slowdown") +
+                    " misses the asynchronous I/O of " + server +
                     " (io_submit or io_uring); switch that off in its settings";
   }
 }
 
-void Strike::Cut(const Member& from, const Member& to, bool is_cut) { commands_.links()->Cut(from, to, is_cut); }
+void Strike::Cut(const Member& from, const Member& to, bool is_cut) {
+  commands_.links()->Cut(from, to, overlaps_.Count({"cut", from, to}, is_cut));
+}
 uint64_t Strike::Held(const Member& member) const { return commands_.links()->CountsOf(member).held; }
-void Strike::Reset(const Member& one, const Member& other, bool is_on) { commands_.links()->Reset(one, other, is_on); }
+void Strike::Reset(const Member& one, const Member& other, bool is_on) {
+  commands_.links()->Reset(one, other, overlaps_.Count({"reset", std::min(one, other), std::max(one, other)}, is_on));
+}
 uint64_t Strike::Resets(const Member& member) const { return commands_.links()->CountsOf(member).resets; }
 
 }  // namespace csnake::runner

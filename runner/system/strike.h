@@ -1,9 +1,10 @@
-// runner/system/strike.h — one event in a real system, from its beginning to its end.
+// runner/system/strike.h — one fault in a real system, from its beginning to its end.
 //
 //   config::SoakEvent => the holders of its roles => its kind (disturb/) => servers, programs, links, loads
 #pragma once
 
 #include <atomic>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -17,24 +18,36 @@
 
 namespace csnake::runner {
 
+// Counts the faults that need the same action, such as the cut of one link, so that only the last of them undoes it.
+class Overlaps {
+ public:
+  // Returns whether any fault still needs the action.
+  bool Count(const std::vector<std::string>& action, bool begins) { return (faults_[action] += begins ? 1 : -1) > 0; }
+
+ private:
+  std::map<std::vector<std::string>, int> faults_;
+};
+
 // Threads: one at a time.
 class Strike final : private disturb::Cluster {
  public:
   // The parts of the system outlive it.
   Strike(config::SoakEvent event, const SoakCommands& commands, SoakServers& servers, SoakEvents& programs,
-         SoakActivity& activity, ProcessTree& system)
+         SoakActivity& activity, ProcessTree& system, Overlaps& overlaps)
       : event_(std::move(event)),
         commands_(commands),
         servers_(servers),
         programs_(programs),
         activity_(activity),
         system_(system),
+        overlaps_(overlaps),
         loads_(commands, system) {}
 
   // As those of Soak.
   model::Result<void> Begin(const std::atomic<int>& stop);
   model::Result<void> Finish();
   Effect EffectSoFar() const;
+  bool lasts() const { return applied_ > 0; }
   void Look() { loads_.Look(); }
 
  private:
@@ -51,10 +64,12 @@ class Strike final : private disturb::Cluster {
   uint64_t Resets(const Member& member) const override;
   void StallDisk(const Member& server, bool is_stalled) override;
   uint64_t Stalled(const Member& server) const override { return activity_.Stalled(server); }
+  void Slow(const Member& server, bool is_slow) override;
+  uint64_t Slowed(const Member& server) const override { return activity_.PaidBy(server); }
   model::Result<void> SetAddedLoads(int copies) override { return loads_.Set(copies); }
   uint64_t WorkingLoads() const override { return loads_.working(); }
 
-  model::Result<void> Apply(bool begins);
+  void NoteAsynchronousIo(const Member& server);
   model::Result<void> Reach(const Member& member, model::Result<void> result);
   uint64_t Count() const;
 
@@ -64,9 +79,11 @@ class Strike final : private disturb::Cluster {
   SoakEvents& programs_;
   SoakActivity& activity_;
   ProcessTree& system_;
+  Overlaps& overlaps_;
   AddedLoads loads_;
   config::Holders holders_;
   std::vector<disturb::Target> targets_;
+  size_t applied_ = 0;  // The fault lasts for so many of the first targets.
   std::set<Member> reached_;
   uint64_t count_before_ = 0;
   std::string not_made_;

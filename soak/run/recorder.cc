@@ -1,7 +1,5 @@
 #include "soak/run/recorder.h"
 
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <array>
 #include <limits>
@@ -21,6 +19,7 @@
 #include "soak/judge/borne.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/window.h"
+#include "soak/run/event_run.h"
 #include "soak/run/relaying.h"
 #include "soak/tuning.h"
 
@@ -51,15 +50,6 @@ runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t proce
 // A system that is still on its way back cannot be expected to pass.
 bool IsVerifiable(const Verdict& verdict) { return model::IsBack(verdict.outcome) && verdict.trend_ns == 0; }
 
-// The killed members' share of the health. Where they have no equals it is unknown, and they get half.
-double AbsentShare(const config::Soak& soak, const std::vector<std::string>& killed) {
-  double share = 0;
-  for (const config::Server& server : soak.servers)
-    if (!server.group.empty() && std::ranges::count(killed, server.name) > 0)
-      share += 1 / static_cast<double>(std::ranges::count(soak.servers, server.group, &config::Server::group));
-  return share > 0 && share < 1 - kRounding ? share : kHealthLost;
-}
-
 // One trial while it is made.
 class Recording {
  public:
@@ -89,6 +79,7 @@ class Recording {
     auto good = plan.knocked_out.empty() || recovery_ns > 0 ? Result<void>() : hold();
     system_.soak().MarkKeptLogs(plan.trigger.IsNothing() ? "the trial begins, without a trigger"
                                                          : "the trigger begins");
+    const int64_t begin_ns = plan.trigger.IsNothing() ? 0 : now_ns();
     if (good) good = Trigger();
     system_.soak().MarkKeptLogs("the observation window begins");
     record_.trigger_end = record_.looks.size();
@@ -102,7 +93,7 @@ class Recording {
     }
     if (good && !plan.knocked_out.empty()) good = HoldUntil(hold_end_ns);
     while (good && !Decide(record_)) good = Watch();
-    if (good) good = Verify();
+    if (good) good = Verify(begin_ns);
     if (!record_.needs_real_time.empty()) return std::move(record_);
     if (!good) return std::unexpected(good.error());
     if (plan.clock == model::Clock::kSimulated) record_.real_ns = system_.state().real_ns - real_ns;
@@ -117,10 +108,7 @@ class Recording {
  private:
   int64_t now_ns() const { return system_.state().at_ns; }
   const Timeouts& timeouts() const { return started_.soak->timeouts; }
-  bool Goes() const {
-    return record_.ending.empty() && record_.needs_real_time.empty() && record_.not_made.empty() &&
-           record_.shared.empty() && record_.spoiled.empty();
-  }
+  bool Goes() const { return GoesOn(record_); }
 
   void SetWindow() {
     const model::Trigger& trigger = record_.plan.trigger;
@@ -140,7 +128,7 @@ class Recording {
     if (!state.event_failure.empty()) return Fail(Code::kUnavailable, state.event_failure);
     for (const std::string& remark : state.remarks) Remark(remark);
     record_.spoiled = state.spoiled;
-    if (!state.event_runs && !is_incomplete_) record_.unfinished.clear();
+    if (!state.event_runs && event_.incomplete.empty()) record_.unfinished.clear();
     if (!state.shared_file.empty())
       record_.shared = "systems that run at once share the file " + state.shared_file + "; put it into {dir}";
     return {};
@@ -273,80 +261,35 @@ class Recording {
   Result<void> MakeEvent(const model::Trigger& trigger) {
     const config::SoakEvent* event = config::FindEvent(*started_.soak, trigger.event);
     if (event == nullptr) return Fail(Code::kNotFound, NameOf(started_.setup) + " has no event named " + trigger.event);
-    record_.fixed_length = event->length_ns > 0;
-    std::vector<config::SoakEvent> turns = config::TurnsOf(*started_.soak, *event);
-    const runner::SoakState& state = system_.state();
-    const auto is_over = [&] { return !state.event_runs && state.starting_servers.empty(); };
-    while (!turns.empty()) {
-      const config::SoakEvent turn = std::move(turns.front());
-      turns.erase(turns.begin());
-      auto good = Strike(turn, trigger.length_ns);
-      if (config::TakesTurns(*started_.soak, turn))
-        for (auto holders = system_.soak().EffectSoFar().holders[turn.victims.back()]; holders.size() > 1;
-             holders.pop_back())
-          turns.insert(turns.begin(), turn)->victims = {holders.back()};
-      const bool is_last = turns.empty();
-      const int64_t end_ns = now_ns() + std::max(timeouts().event_ns, is_last ? 0 : timeouts().ready_ns);
-      while (good && Goes() && now_ns() < end_ns && !is_over()) good = Look();
-      if (!good || !Goes()) return good;
-      if (is_last || (is_over() && state.ended_servers.empty())) continue;
-      // No operator would take the next member away now.
-      record_.unfinished = "the event stopped after " + turn.victims.back() + ", since a server was not ready within " +
-                           LimitText(timeouts(), &Timeouts::ready_ns);
-      is_incomplete_ = true;
-      break;
-    }
-    if (record_.effect == 0U)
-      record_.not_made = "it had no effect: " + std::string(config::KindOf(*event).no_effect) +
-                         (record_.unfinished.empty() ? "" : "; " + record_.unfinished);
-    NoteLateEvent(event->name);
+    auto made = RunEvent(*started_.soak, *event, system_, record_, [&] { return Look(); });
+    if (!made) return std::unexpected(made.error());
+    event_ = *std::move(made);
+    record_.unfinished = event_.incomplete;
+    if (Goes()) NoteLateEvent(event->name);
     return {};
-  }
-
-  Result<void> Strike(const config::SoakEvent& event, int64_t length_ns) {
-    const disturb::Trigger& kind = config::KindOf(event);
-    runner::Soak& soak = system_.soak();
-    if (auto good = soak.Begin(event); !good) return good;
-    runner::Effect effect = soak.EffectSoFar();
-    record_.not_made = effect.not_made;
-    if (kind.fate == disturb::Fate::kStaysAway) {
-      system_.ExpectAbsent(fmt::to_string(fmt::join(effect.struck, " and ")), started_.soak->servers.size());
-      record_.absent_share = AbsentShare(*started_.soak, effect.struck);
-    }
-    // The time that it took to ask for a role is no part of the trigger.
-    if (!config::RolesIn(*started_.soak, event).empty()) {
-      if (auto good = Look(); !good) return good;
-      if (record_.struck.empty()) record_.trigger_begin = record_.looks.size();
-    }
-    holders_.merge(effect.holders);  // The first answer stays when the event is repeated.
-    record_.struck.insert(record_.struck.end(), effect.struck.begin(), effect.struck.end());
-    const size_t first = record_.looks.size();
-    const auto looked = LookUntil(now_ns() + length_ns);
-    // A server may be ready again before the first look.
-    if (kind.Restarts() && first < record_.looks.size()) record_.looks[first].unready = true;
-    const auto finished = soak.Finish(event);
-    effect = soak.EffectSoFar();
-    if (effect.count) record_.effect = record_.effect.value_or(0) + *effect.count;
-    if (!effect.incomplete.empty()) {
-      record_.unfinished = "the event was incomplete: " + effect.incomplete;
-      is_incomplete_ = true;
-    }
-    return looked ? finished : looked;
   }
 
   // Controls are verified too, so that a command which always fails convicts no trigger. An ablation is code that
   // nobody has written.
-  Result<void> Verify() {
+  Result<void> Verify(int64_t trigger_ns) {
     if (started_.soak->verify.empty() || model::IsProbe(record_.plan.role) || !record_.plan.knocked_out.empty() ||
         !IsVerifiable(Decide(record_).value_or(Verdict())))
       return {};
-    const auto failure = system_.soak().Verify();
+    // The observation is over, and under the stress a check of all data could outlast its time limit.
+    if (const auto& slowed = record_.plan.setup.condition.slowed) system_.soak().SetCost(slowed->site, 0, 0);
+    const auto failure = system_.soak().Verify(trigger_ns);
     if (!failure) return std::unexpected(failure.error());
     // A command that cannot follow simulated time may have failed for that reason alone.
     const auto state = system_.soak().NowWithoutCounts();
     if (!state) return std::unexpected(state.error());
     if (record_.plan.clock == model::Clock::kSimulated) record_.needs_real_time = state->keeps_real_time;
     record_.ending = *failure;
+    // Reports list each remark, and the notes of a whole search would bury them.
+    const model::TrialPlan& plan = record_.plan;
+    if (state->verify_note.empty() || plan.role != TrialRole::kSweep || !plan.setup.condition.IsNone()) return {};
+    Remark("after " + (plan.trigger.event.empty() ? "a stall" : plan.trigger.event) +
+           (plan.trigger.length_ns > 0 ? " of " + config::FormatDuration(plan.trigger.length_ns) : "") + ", " +
+           state->verify_note);
     return {};
   }
 
@@ -402,7 +345,7 @@ class Recording {
     record_.output = output.substr(output.size() - std::min(output.size(), kOutputKept));
     record_.logs = system_.soak().TakeKeptLogs();
     for (model::ServerLog& log : record_.logs)
-      for (const auto& [role, names] : holders_)
+      for (const auto& [role, names] : event_.holders)
         if (std::ranges::count(names, log.name) > 0) log.roles.push_back(role);
   }
 
@@ -419,12 +362,11 @@ class Recording {
   System& system_;
   const Healthy& healthy_;
   TrialRecord record_;
-  config::Holders holders_;
+  EventResult event_;
   std::vector<Sample> samples_;  // Of the looks that this trial added.
   runner::LogCounts lines_;      // Since the end of the trigger.
   int64_t logs_due_ns_ = 0;
-  int64_t rising_ns_ = 0;       // The present step of a rising cost.
-  bool is_incomplete_ = false;  // An event has left out some of its turns, or something has escaped it.
+  int64_t rising_ns_ = 0;  // The present step of a rising cost.
 };
 
 // Its outcome says nothing about an outage, so what an earlier one has left in its system blames no trigger.

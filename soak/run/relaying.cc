@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/asked.h"
+#include "config/schedule.h"
 #include "config/victims.h"
 #include "disturb/stress.h"
 #include "runner/system/links.h"
@@ -14,8 +15,8 @@ runner::Relaying RelayingFor(const config::Soak& soak, const model::TrialPlan& p
   runner::Relaying relaying;
   if (const auto* event = config::FindEvent(soak, plan.trigger.IsNothing() ? plan.control_of : plan.trigger.event)) {
     const disturb::Trigger& kind = config::KindOf(*event);
-    relaying.links = kind.needs_links;
-    if (kind.touches_disk) relaying.disks = unseen;  // Any of them may come to hold a role.
+    relaying.links = config::NeedsLinks(*event);
+    if (config::TouchesDisk(*event)) relaying.disks = unseen;  // Any of them may come to hold a role.
     // Only the relay shows what the return of such a server moves. A machine that refuses it still gets the event.
     if (!unseen.empty() && kind.Restarts() && kind.HasLength() && plan.setup.condition.IsNone() &&
         std::ranges::count(soak.conditions, disturb::kRelayedDisk) > 0 && runner::WhyNoRelay().empty()) {

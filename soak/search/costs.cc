@@ -206,7 +206,8 @@ class CostExplorer {
     std::vector<Scenario> cases;
     for (const int64_t length_ns : kBlindNs)
       for (const config::SoakEvent& event : soak_.subject.events)
-        if (config::KindOf(event).fate == disturb::Fate::kStandsStill && length_ns <= PatientNs(soak_.clock()) &&
+        if (event.faults.empty() && config::KindOf(event).fate == disturb::Fate::kStandsStill &&
+            length_ns <= PatientNs(soak_.clock()) &&
             (server == model::kAllServers || std::ranges::count(event.victims, server) > 0))
           cases.push_back({{}, {.event = event.name, .length_ns = event.length_ns > 0 ? event.length_ns : length_ns}});
     if (const auto feeder = feeders_.find(device); feeder != feeders_.end())

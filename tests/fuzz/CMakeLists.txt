@@ -6,7 +6,7 @@ target_sources(fuzz_targets PRIVATE preprocessed.cc ${PROJECT_SOURCE_DIR}/instru
 target_sources(fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/cli/project_text.cc ${PROJECT_SOURCE_DIR}/instrument/inclusions.cc)
 target_link_libraries(fuzz_targets PRIVATE csnake_options PUBLIC csnake::slurm csnake::impact csnake::input csnake::store csnake::config csnake::runner csnake::explorer csnake::gate csnake_test_support)
 add_custom_target(fuzzers)
-foreach(name Preprocessed Spool Program Catalogue Formula Run Seal Config Listing Cgroups Target Request Triage Input GateFiles ProjectText Source BuildRecord Health Letters)
+foreach(name Preprocessed Spool Program Catalogue Formula Run Seal Config Listing Cgroups Target Request Triage Input GateFiles ProjectText Source BuildRecord Health Metrics Letters)
   add_executable(fuzz_${name} main.cc)
   target_compile_definitions(fuzz_${name} PRIVATE FUZZED=${name})
   target_link_libraries(fuzz_${name} PRIVATE csnake_options fuzz_targets -fsanitize=fuzzer)

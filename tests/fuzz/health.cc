@@ -6,6 +6,7 @@
 #include "require.h"
 #include "runner/health/health_pattern.h"
 #include "runner/health/health_readers.h"
+#include "runner/health/metric_reader.h"
 #include "targets.h"
 
 namespace csnake::fuzz {
@@ -37,6 +38,14 @@ void Health(std::string_view bytes) {
     std::string line(tool.line);
     line.replace(line.find("998"), 3, bytes) += '\n';
     ReadAll({.name = "", .run = {}, .health_tool = std::string(tool.name)}, runner::PlainLines(line + line));
+  }
+}
+
+void Metrics(std::string_view bytes) {
+  runner::MetricReader reader({.urls = {"a"}, .metric = {"x_total", {{"a", "!~", "b.*"}}}, .sums = true}, nullptr);
+  for (const char* head : {"! page a 1\nx_total 1\n", "! page a 2\nx_total", "! page a 3\nx_total{a=\"", "! page a "}) {
+    const double value = reader.Take(runner::PlainLines(head + std::string(bytes)), 0).value_or(0);
+    Require(std::isfinite(value) && value >= 0, "a rate is finite and not negative");
   }
 }
 

@@ -32,6 +32,7 @@ void Source(std::string_view bytes);
 void BuildRecord(std::string_view bytes);  // model::DecodeBuildRecord, also behind a checksum that fits.
 // In health.cc. The first line is a pattern, and the rest what a load prints: a rate is finite and not negative.
 void Health(std::string_view bytes);
+void Metrics(std::string_view bytes);  // The same for a page of Prometheus metrics.
 // In letters.cc. What csnake and a Slurm task write to each other.
 void Letters(std::string_view bytes);
 // In preprocessed.cc. What the compiler wrappers read: line markers, GCC's text and messages.

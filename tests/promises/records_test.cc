@@ -43,6 +43,13 @@ TEST(StoredRecords, KeepTheRolesOfMembers) {
   EXPECT_EQ(record.logs.at(2).roles.at(0), "leader");
 }
 
+TEST(StoredRecords, KeepTheirWindowsAndNeedNoTimesOfFaults) {
+  const model::TrialRecord record = OpenWhole(CSNAKE_STORED "/window.record");
+  EXPECT_GT(record.window.horizon_ns, 0);
+  EXPECT_TRUE(record.faults.empty());
+  EXPECT_EQ(soak::Judge(record).outcome, model::Outcome::kRecovered);
+}
+
 TEST(StoredRecords, KeepTheirBytesAndTheirOutcomes) {
   int records = 0;
   for (const auto& file : std::filesystem::directory_iterator(CSNAKE_STORED "/records")) {

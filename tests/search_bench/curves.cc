@@ -62,7 +62,7 @@ class Desk final : public runner::Soak {
     restarted_s_ = AgeS();
     return {};
   }
-  runner::Effect EffectSoFar() override { return {.struck = {"desk"}, .count = 1}; }
+  runner::Effect EffectOf(const config::SoakEvent& /*event*/) override { return {.struck = {"desk"}, .count = 1}; }
   runner::LogCounts TakeLogs() override { return {{"info: wrote #", {.times = std::exchange(logged_, 0)}}}; }
 
   // It has no hooks.

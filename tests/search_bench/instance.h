@@ -32,7 +32,7 @@ class Instance final : public runner::Soak {
   std::vector<std::string> Modules() const override { return {}; }
   model::Result<void> Begin(const config::SoakEvent& event) override;
   model::Result<void> Finish(const config::SoakEvent& event) override;
-  runner::Effect EffectSoFar() override { return {.struck = struck_, .count = 1}; }
+  runner::Effect EffectOf(const config::SoakEvent& /*event*/) override { return {.struck = struck_, .count = 1}; }
   runner::LogCounts TakeLogs() override;
   std::string Output() const override { return ""; }
   std::string WhyUnseen(const std::string&) override {

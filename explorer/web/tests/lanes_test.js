@@ -17,3 +17,14 @@ test('a finding leads to its trial, where a click opens all logs at that moment'
   assert.match(logs[0], /<b>lost<\/b>\s+at 5 s\s+\+9.0 asks again/);
   assert.match(logs[1], /ops\/s: 9\s+at 5 s/);
 }));
+
+test('each fault of an event is shaded in the lanes of its victims', () => withPage(async (page, server) => {
+  server.answers['/api/trials/0000000a'].faults = [
+    { kind: 'isolate', victims: ['m1'], from_s: 0, to_s: 1 },
+    { kind: 'pause', victims: ['m2'], from_s: 1, to_s: 2 },
+    { kind: 'crash', victims: ['m1'], from_s: 2, to_s: 3 },
+  ];
+  await visit(page, 'trials/0000000a');
+  await see(page, 'struck by isolate, crash');
+  assert.equal(await page.locator('.lane:has(.struck) svg').first().locator('rect.hit').count(), 2);
+}));

@@ -15,7 +15,8 @@ SCRATCH = tempfile.TemporaryDirectory()
 HOME = Path(SCRATCH.name)
 HOME.chmod(0o755)
 # That user may not be allowed into the checkout.
-for part, patterns in {"bin": ["csnake", "csnake-supervisor", "csnake-relay"], "lib": ["**/*.so"]}.items():
+PROGRAMS = ["csnake", "csnake-supervisor", "csnake-relay", "csnake-scrape"]
+for part, patterns in {"bin": PROGRAMS, "lib": ["**/*.so"]}.items():
     built = Path(os.environ["CSNAKE_BIN"]).parent
     for file in (one for pattern in patterns for one in (built / part).glob(pattern)):
         (HOME / file.relative_to(built)).parent.mkdir(parents=True, exist_ok=True)
@@ -55,13 +56,16 @@ class Project:
         return [one for one in map(json.loads, self.csnake("runs", "--json").splitlines()) if "event" in one]
 
     def lanes(self, trial):
+        return self.course(trial)["lanes"]
+
+    def course(self, trial):
         with self.start("explore") as server:
             try:
                 address = urllib.parse.urlsplit(server.stdout.readline().strip())
                 token = urllib.parse.parse_qs(address.query)["token"][0]
                 with closing(HTTPConnection(address.netloc)) as explorer:
                     explorer.request("GET", "/api/trials/" + trial["id"], headers={"X-CSnake-Token": token})
-                    return json.load(explorer.getresponse())["lanes"]
+                    return json.load(explorer.getresponse())
             finally:
                 server.terminate()
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "config/asked.h"
+#include "config/schedule.h"
 #include "config/schema.h"
 #include "config/victims.h"
 #include "config_fixture.h"
@@ -79,20 +80,69 @@ TEST_F(EventsTest, VictimsBecomeMembers) {
   EXPECT_EQ(MembersOf(SoakOf("", "{name: all, run: db}, {name: b, run: db}"), Words{"all"}), Words{"all"});
 }
 
+TEST_F(EventsTest, EachFaultIsPlacedByTheFaultBeforeIt) {
+  constexpr int64_t kSecond = 1'000'000'000;
+  const SoakEvent event = SoakOf(
+                              "events: [{name: e, crash: a, length: 10s, repeat: 3, every: 1m, then: {slow: b, delay: "
+                              "1s, when: during, after: 4s, then: {pause: a, when: recovering}}}]")
+                              .events.at(0);
+  EXPECT_EQ(StepsOf(event), (std::vector<Step>{{0, 0, true},
+                                               {4 * kSecond, 1, true},
+                                               {10 * kSecond, 0, false},
+                                               {10 * kSecond, 1, false},
+                                               {10 * kSecond, 2, true},
+                                               {16 * kSecond, 2, false}}));
+  EXPECT_EQ(event.length_ns, 136 * kSecond);
+  EXPECT_TRUE(NeedsLinks(event) && !TouchesDisk(event));
+}
+
+TEST_F(EventsTest, AMistakeInAMetricIsToldWithItsLine) {
+  for (const auto& [keys, told] : {std::pair("prometheus: 'http://localhost/'", "needs a metric"),
+                                   {"metric: x", "needs prometheus"},
+                                   {"prometheus: 'https://localhost/', metric: x", "TLS"},
+                                   {"prometheus: 'http://localhost/', metric: 'rate(x[1m])'", "rates and sums itself"},
+                                   {"prometheus: 'http://localhost/', metric: 'x{a=~\"(\"}'", "regular expression"},
+                                   {"prometheus: 'http://localhost/', metric: x, combine: max", "sum or worst"},
+                                   {"prometheus: 'http://localhost/', metric: x, run: y", "does not go with"},
+                                   {"prometheus: 'http://localhost:{port:z}/', metric: x", "port:z"}}) {
+    const std::string error = ErrorOf(File(std::string("health: {") + keys + "}"));
+    EXPECT_TRUE(error.contains(":6:") && error.contains(told)) << error;
+  }
+}
+
 TEST_F(EventsTest, AMistakeIsToldWithItsLine) {
-  for (const auto& [event, told] :
-       std::vector<std::pair<std::string, std::string>>{{"crash: leadr", "did you mean \"leader\""},
-                                                        {"pause: leadr", "did you mean \"leader\""},
-                                                        {"crash: load", "none of the soak's servers"},
-                                                        {"cut: a, to: z", "to: \"z\" is none"},
-                                                        {"cut: a, to: a", "nobody is left"},
-                                                        {"crash: a, to: b", "have other ends"},
-                                                        {"crash: []", "at least one value"},
-                                                        {"kill: each", "these do not"},
-                                                        {"spike: 1", "from 2 to 32"},
-                                                        {"spike: 2.5", "a whole number"},
-                                                        {"crash: a, length: 5", "expected a duration"},
-                                                        {"restart: a, length: 5s", "have one"}}) {
+  for (const auto& [event, told] : std::vector<std::pair<std::string, std::string>>{
+           {"crash: leadr", "did you mean \"leader\""},
+           {"pause: leadr", "did you mean \"leader\""},
+           {"crash: load", "none of the soak's servers"},
+           {"cut: a, to: z", "to: \"z\" is none"},
+           {"cut: a, to: a", "nobody is left"},
+           {"crash: a, to: b", "have other ends"},
+           {"crash: []", "at least one value"},
+           {"kill: each", "these do not"},
+           {"spike: 1", "from 2 to 32"},
+           {"spike: 2.5", "a whole number"},
+           {"slow: a", "needs one of read, write"},
+           {"slow: a, delay: 1s, sync: 1s", "takes one stress"},
+           {"crash: a, delay: 1s", "only `slow`"},
+           {"slow: a, bandwidth: 5MB", "such as 2MB/s"},
+           {"slow: a, processor: nan", "up to 50"},
+           {"slow: a, delay: 2m", "up to 1m"},
+           {"crash: a, repeat: 2", "needs both"},
+           {"crash: a, repeat: 2, every: 6s", "must exceed the 6s"},
+           {"crash: a, repeat: 1000, every: 1h", "the limit is 1h"},
+           {"kill: a, repeat: 2, every: 9s", "do not return"},
+           {"restart: each, repeat: 2, every: 9s", "cannot be combined"},
+           {"crash: a, then: {crash: b}", "needs when"},
+           {"crash: a, then: [{crash: b}]", "then"},
+           {"crash: a, then: {crash: b, wen: during}", "did you mean \"when\""},
+           {"crash: a, then: {crash: z, when: during}", "none of the soak's servers"},
+           {"crash: a, then: {pause: all, when: during}", "still down"},
+           {"kill: a, then: {crash: a, when: recovering}", "away for good"},
+           {"spike: 2, then: {spike: 2, when: during}", "cannot overlap"},
+           {"crash: a, then: {crash: b, when: during, after: 6s}", "lasts only 6s"},
+           {"crash: a, length: 5", "expected a duration"},
+           {"restart: a, length: 5s", "have one"}}) {
     const auto config = LoadText(File("roles: {leader: who}\n  events:\n  - {name: e, " + event + "}"));
     ASSERT_FALSE(config) << event;
     EXPECT_TRUE(config.error().message.contains(":8:") && config.error().message.contains(told))

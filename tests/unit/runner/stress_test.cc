@@ -81,7 +81,7 @@ class Stressed : public testing::TestWithParam<Clock> {
   void ExpectHeldBy(const char* name) {
     const config::SoakEvent& event = *config::FindEvent(config_.soaks.at(0), name);
     ASSERT_TRUE(system_->Begin(event));
-    Await([&] { return system_->EffectSoFar().count > 0U; });
+    Await([&] { return system_->EffectOf(event).count > 0U; });
     AwaitRounds("a", 2);
     const uint64_t before = Rounds("b");
     AwaitRounds("a", 20);

@@ -104,7 +104,7 @@ class SimulatedSoak final : public runner::Soak {
     paused_ = false;
     return {};
   }
-  runner::Effect EffectSoFar() override { return {.struck = {"server"}, .count = 1}; }
+  runner::Effect EffectOf(const config::SoakEvent& /*event*/) override { return {.struck = {"server"}, .count = 1}; }
   runner::LogCounts TakeLogs() override { return std::exchange(log_, {}); }
   std::string Output() const override { return "simulated"; }
 

@@ -11,8 +11,11 @@
   const from = $derived(Math.floor(answer.value?.from_s ?? 0));
   const to = $derived(Math.max(from + 1, Math.ceil(answer.value?.to_s ?? 0)));
   const logs = $derived((answer.value?.lanes ?? []).filter((lane) => lane.log !== undefined));
+  const faults = $derived((answer.value?.faults?.length ?? 0) > 1 ? (answer.value?.faults ?? []) : []);
   let moment = $state<number>();
 
+  const faultsOf = (member: string) => faults.filter((fault) => fault.victims.includes(member));
+  const kindsOf = (member: string) => [...new Set(faultsOf(member).map((fault) => fault.kind))].join(', ');
   const x = (seconds: number) => (1000 * (seconds - from)) / (to - from);
   const highest = (points: number[][]) => Math.max(0, ...points.filter(([at = 0]) => at >= from && at <= to).map(([, value = 0]) => value));
   const drawn = (points: number[][], top: number) => points.map(([at = 0, value = 0]) => `${x(at)},${24 - (22 * value) / (top || 1)}`).join(' ');
@@ -23,6 +26,10 @@
   }
 </script>
 
+{#snippet shade(begin: number, end: number, hit: boolean)}
+  <rect class:hit x={x(begin)} width={Math.max(2, x(end) - x(begin))} height="26" />
+{/snippet}
+
 {#if answer.problem}<p class="muted">{answer.problem}</p>
 {:else if answer.value?.lanes.length}
   <h2>Member by member</h2>
@@ -30,12 +37,17 @@
     {#if answer.value.control}The dashed lines are <a href={href(`trials/${answer.value.control}`)}>its control</a>.{/if}</p>
   {#each answer.value.lanes.filter((lane) => lane.lines.length > 0 || lane.struck) as lane, i (i)}
     <div class="lane">
-      <p style:grid-row="1 / span {lane.lines.length || 1}"><strong>{lane.name}</strong> {lane.roles?.join(', ') ?? ''}{#if lane.struck}<br /><span class="struck">struck by {event}</span>{/if}</p>
+      <p style:grid-row="1 / span {lane.lines.length || 1}"><strong>{lane.name}</strong> {lane.roles?.join(', ') ?? ''}{#if lane.struck}<br /><span class="struck">struck by {kindsOf(lane.name) || event}</span>{/if}</p>
       {#each lane.lines as line (line.unit)}
         {@const top = highest([...line.trial, ...line.control])}
         <!-- The slider below does the same for the keyboard. -->
         <svg viewBox="0 0 1000 26" preserveAspectRatio="none" aria-hidden="true" onclick={choose}>
-          <rect class:hit={lane.struck} x={x(0)} width={Math.max(2, x(answer.value.trigger_s) - x(0))} height="26" />
+          {#each faults as fault, k (k)}
+            {@render shade(fault.from_s, fault.to_s, false)}
+          {:else}
+            {@render shade(0, answer.value.trigger_s, lane.struck)}
+          {/each}
+          {#each faultsOf(lane.name) as fault, k (k)}{@render shade(fault.from_s, fault.to_s, true)}{/each}
           <polyline class="control" points={drawn(line.control, top)} />
           <polyline points={drawn(line.trial, top)} />
           {#if moment !== undefined}<line x1={x(moment)} x2={x(moment)} y2="26" />{/if}
