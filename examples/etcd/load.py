@@ -1,7 +1,6 @@
 """Puts values of 1 kB through the HTTP interface of all members."""
 import base64
 import json
-import os
 from contextlib import closing
 from http.client import HTTPConnection
 from typing import Any
@@ -15,13 +14,18 @@ def connect(port: int) -> HTTPConnection:
     return HTTPConnection("127.0.0.1", port, timeout=load.timeout)
 
 
-def call(member: HTTPConnection, path: str, **fields: bytes) -> Any:
-    body = {name: base64.b64encode(value).decode() for name, value in fields.items()}
+def call(member: HTTPConnection, path: str, **fields: str) -> Any:
+    body = {name: base64.b64encode(value.encode()).decode() for name, value in fields.items()}
     member.request("POST", "/v3/" + path, json.dumps(body))
     answer = member.getresponse()
     if answer.status != 200:
         raise OSError(answer.read())
     return json.load(answer)
+
+
+def read(member: HTTPConnection, key: str) -> bytes | None:
+    found = call(member, "kv/range", key=key).get("kvs")
+    return base64.b64decode(found[0].get("value", "")) if found else None
 
 
 def status(port: int) -> Any:
@@ -30,6 +34,7 @@ def status(port: int) -> Any:
 
 
 load.main(connect=connect,
-          request=lambda member, n: call(member, "kv/put", key=b"%d" % (n % 1000), value=os.urandom(1000)),
+          request=lambda member, n: call(member, "kv/put", key=load.key(n), value=load.value(n)),
+          read=read,
           is_leader=lambda port: bool((said := status(port)).get("leader") == said["header"]["member_id"]),
           position=lambda port: status(port)["header"]["revision"])

@@ -16,11 +16,18 @@ soaks:
         # Only the first start may form a new cluster.
         first: {run: [sh, -c, "exec mariadbd --defaults-file={dir}/my.cnf $(test -e {dir}/data/grastate.dat || echo --wsrep-new-cluster)"]}
         ready: {log: "Synchronized with group"}
-    setup: [/usr/bin/python3, load.py, --prepare, "{each:m:{port}}"]
+    scales: {keys: 250}
+    setup: [/usr/bin/python3, load.py, --prepare, --fill, "{keys}", --size, "20000", "{each:m:{port}}"]
     run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", --spread, "10", "{each:m:{port}}"]
+    verify: [/usr/bin/python3, load.py, --verify, "{each:m:{port}}"]
     rate: 30
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
-    roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
+    roles:
+      leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]
+      follower: [/usr/bin/python3, load.py, --follower, "{each:m:{name}={port}}"]
     timeouts: {stop: 30s}
-    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}]  # The gate requires these too.
+    # A silent node is evicted after evs.inactive_timeout (15 s) at most, and a new view takes evs.install_timeout (7.5 s).
+    recovery: {unavailable: 30s, back: 60s}
+    # The gate requires these beside pauses and restarts.
+    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}, {name: crash follower, crash: follower}, {name: isolate follower, isolate: follower}]

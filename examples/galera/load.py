@@ -1,5 +1,4 @@
-"""Updates rows of 1 kB through all nodes. Galera has no leader, so the first node of the group stands for one."""
-import os
+"""Writes rows of 1 kB through all nodes. Galera has no leader, so the first node of the group stands for one."""
 from typing import Any
 
 import pymysql  # type: ignore
@@ -19,9 +18,14 @@ def status(port: int, name: str) -> str:
         return str(sql.fetchone()[1])
 
 
+def read(node: Any, key: str) -> object:
+    with node.cursor() as sql:
+        return sql.fetchone()[0] if sql.execute("select v from kv where k = %s", key) else None
+
+
 load.main(connect=connect,
-          request=lambda node, n: node.query(f"update kv set v = '{os.urandom(500).hex()}' where k = {n % 5000}"),
-          prepare=lambda: connect(load.ports[0]).query(
-              "create table kv (k int primary key, v text) select seq k, repeat('x', 1000) v from seq_0_to_5000"),
+          request=lambda node, n: node.query(f"replace into kv values ('{load.key(n)}', '{load.value(n)}')"),
+          read=read,
+          prepare=lambda: connect(load.ports[0]).query("create table kv (k varchar(40) primary key, v text)"),
           is_leader=lambda port: status(port, "wsrep_local_index") == "0",
           position=lambda port: status(port, "wsrep_last_committed"))

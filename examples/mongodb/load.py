@@ -1,6 +1,5 @@
-"""Updates documents of 1 kB, and waits for a majority each time."""
+"""Writes documents of 1 kB, and waits for a majority each time."""
 import functools
-import os
 from typing import Any
 
 import pymongo
@@ -24,12 +23,11 @@ def values() -> Any:
 def prepare() -> None:
     members = [{"_id": number, "host": host} for number, host in enumerate(hosts)]
     admin(load.ports[0]).command("replSetInitiate", {"_id": "rs", "members": members})
-    patient: Any = pymongo.MongoClient(hosts, replicaSet="rs", w="majority")
-    patient.test.kv.insert_many([{"_id": key, "value": os.urandom(1000)} for key in range(5000)])
 
 
 load.main(connect=lambda _: values(),
-          request=lambda table, n: table.update_one({"_id": n % 5000}, {"$set": {"value": os.urandom(1000)}}),
+          request=lambda table, n: table.replace_one({"_id": load.key(n)}, {"value": load.value(n)}, upsert=True),
+          read=lambda table, key: (table.find_one(key) or {}).get("value"),
           prepare=prepare,
           is_leader=lambda port: bool(admin(port).command("hello")["isWritablePrimary"]),
           position=lambda port: admin(port).command("hello")["lastWrite"]["opTime"])

@@ -16,9 +16,14 @@ soaks:
         setup: [pg_basebackup, -h, 127.0.0.1, -p, "{port:primary}", -U, bench, --checkpoint=fast, --write-recovery-conf, -D, "{dir}"]
         run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, "", -p, "{port:standby}"]
         ready: {log: "started streaming"}
-    setup: [/usr/bin/python3, load.py, --prepare, "{port:primary}", "{port:standby}"]
+    scales: {keys: 250}
+    setup: [/usr/bin/python3, load.py, --prepare, --fill, "{keys}", --size, "20000", "{port:primary}", "{port:standby}"]
     run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{port:primary}", "{port:standby}"]
+    verify: [/usr/bin/python3, load.py, --verify, "{port:primary}", "{port:standby}"]
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
-    events: [{name: crash primary, crash: primary}, {name: isolate primary, isolate: primary}]  # The gate requires these too.
+    # Nobody takes over from the primary. A standby gives a silent link up after wal_receiver_timeout (60 s).
+    recovery: {back: 70s}
+    # The gate requires these beside pauses and restarts.
+    events: [{name: crash primary, crash: primary}, {name: isolate primary, isolate: primary}, {name: crash standby, crash: standby, recovery: {unavailable: 2s}}, {name: isolate standby, isolate: standby, recovery: {unavailable: 2s}}]

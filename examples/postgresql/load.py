@@ -1,5 +1,4 @@
-"""Updates rows of 1 kB in the primary."""
-import os
+"""Writes rows of 1 kB to the primary."""
 import select
 from typing import Any
 
@@ -25,6 +24,11 @@ def connect(port: int) -> Any:
     return database.cursor()
 
 
+def read(sql: Any, key: str) -> object:
+    sql.execute("select v from kv where k = %s", (key,))
+    return sql.fetchone()[0] if sql.rowcount else None
+
+
 def position(port: int) -> object:
     sql = connect(port)
     sql.execute("select case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end")
@@ -33,8 +37,8 @@ def position(port: int) -> object:
 
 psycopg2.extensions.set_wait_callback(wait)
 load.main(connect=lambda _: connect(load.ports[0]),
-          request=lambda sql, n: sql.execute("update kv set v = %s where k = %s", (os.urandom(500).hex(), n % 5000)),
-          prepare=lambda: connect(load.ports[0]).execute(
-              "create table kv (k int primary key, v text); "
-              "insert into kv select generate_series(0, 5000), repeat('x', 1000)"),
+          request=lambda sql, n: sql.execute(
+              "insert into kv values (%s, %s) on conflict (k) do update set v = excluded.v", (load.key(n), load.value(n))),
+          read=read,
+          prepare=lambda: connect(load.ports[0]).execute("create table kv (k text primary key, v text)"),
           position=position)

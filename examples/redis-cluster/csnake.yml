@@ -9,11 +9,19 @@ soaks:
         count: 6
         run: [redis-server, --bind, 127.0.0.1, --port, "{port}", --dir, "{dir}", --cluster-enabled, "yes", --cluster-port, "{port:bus{index}}"]
         ready: {port: "{port}"}
-    setup: [redis-cli, --cluster, create, "{each:m:127.0.0.1:{port}}", --cluster-replicas, "1", --cluster-yes]
+    scales: {keys: 250}
+    setup: [[redis-cli, --cluster, create, "{each:m:127.0.0.1:{port}}", --cluster-replicas, "1", --cluster-yes], [/usr/bin/python3, load.py, --prepare, --fill, "{keys}", --size, "20000", "{each:m:{port}}"], [sh, save.sh, "{each:m:{port}}"]]
     run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{each:m:{port}}"]
+    # Redis replicates asynchronously, and may take a snapshot only every 300 s. So a loss of newer writes is only counted.
+    verify: [/usr/bin/python3, load.py, --verify, --may-lose, "300", "{each:m:{port}}"]
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
-    roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
+    roles:
+      leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]
+      follower: [/usr/bin/python3, load.py, --follower, "{each:m:{name}={port}}"]
     warmup: 10s
-    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}]  # The gate requires these too.
+    # A failover begins within twice cluster-node-timeout (15 s), and a synchronisation has repl-timeout (60 s).
+    recovery: {unavailable: 35s, back: 70s}
+    # The gate requires these beside pauses and restarts.
+    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}, {name: crash follower, crash: follower}, {name: isolate follower, isolate: follower}]

@@ -1,6 +1,5 @@
-"""Writes values of 1 kB to all shards. The leader is the primary of the first slot."""
+"""Writes values of 1 kB to all shards. The leader and the follower are those of the first slot."""
 import functools
-import os
 from typing import Any
 
 import redis  # type: ignore
@@ -19,11 +18,13 @@ def primaries(port: int) -> list[tuple[int, int]]:
     return sorted((shard[1], shard[2][1]) for shard in server(port).execute_command("CLUSTER", "SLOTS"))
 
 
-def write(shards: list[tuple[int, int]], n: int) -> None:
-    key = b"%d" % (n % 5000)
-    server(next(port for last, port in shards if redis.crc.key_slot(key) <= last)).set(key, os.urandom(1000))
+def owner(shards: list[tuple[int, int]], key: str) -> Any:
+    return server(next(port for last, port in shards if redis.crc.key_slot(key.encode()) <= last))
 
 
-load.main(connect=primaries, request=write,
+load.main(connect=primaries,
+          request=lambda shards, n: owner(shards, load.key(n)).set(load.key(n), load.value(n)),
+          read=lambda shards, key: owner(shards, key).get(key),
+          is_follower=lambda port: server(port).info("replication").get("master_port") == primaries(port)[0][1],
           is_leader=lambda port: primaries(port)[0][1] == port,
           position=lambda port: server(port).info("replication")["master_repl_offset"])

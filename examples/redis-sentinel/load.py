@@ -1,14 +1,15 @@
 """Writes values of 1 kB to the primary that the sentinels name."""
 import functools
 import os
+import time
 from typing import Any
 
 import redis  # type: ignore
 from csnake_load import Load
 
 load = Load()
-sentinels = redis.Sentinel([("127.0.0.1", int(port)) for port in os.environ["SENTINELS"].split(",")],
-                           socket_timeout=load.timeout)
+sentinel_ports = [int(port) for port in os.environ["SENTINELS"].split(",")]
+sentinels = redis.Sentinel([("127.0.0.1", port) for port in sentinel_ports], socket_timeout=load.timeout)
 
 
 @functools.cache
@@ -16,7 +17,17 @@ def server(port: int) -> Any:
     return redis.Redis("127.0.0.1", port, socket_timeout=load.timeout)
 
 
+def position(port: int) -> object:
+    """A sentinel has no data, and makes progress while it could authorise a failover."""
+    if port not in sentinel_ports:
+        return server(port).info("replication")["master_repl_offset"]
+    server(port).execute_command("SENTINEL", "CKQUORUM", "main")
+    return time.monotonic()
+
+
 load.main(connect=lambda _: server(sentinels.discover_master("main")[1]),
-          request=lambda primary, n: primary.set(n % 5000, os.urandom(1000)),
+          request=lambda primary, n: primary.set(load.key(n), load.value(n)),
+          read=lambda primary, key: primary.get(key),
           is_leader=lambda port: bool(sentinels.discover_master("main")[1] == port),
-          position=lambda port: server(port).info("replication")["master_repl_offset"])
+          is_follower=lambda port: server(port).info("replication")["role"] == "slave",
+          position=position)

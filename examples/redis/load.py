@@ -1,4 +1,4 @@
-"""Writes 250 values of 80 kB to the primary again and again."""
+"""Writes 250 values of 80 kB to the primary again and again, each with a small key that stays and is checked."""
 import functools
 import os
 from typing import Any
@@ -15,5 +15,6 @@ def server(port: int) -> Any:
 
 
 load.main(connect=lambda _: server(load.ports[0]),
-          request=lambda primary, n: primary.set(n % 250, value),
+          request=lambda primary, n: primary.mset({n % 250: value, load.key(n): load.value(n)}),
+          read=lambda primary, key: primary.get(key),
           position=lambda port: server(port).info("replication")["master_repl_offset"])

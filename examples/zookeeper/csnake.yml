@@ -10,11 +10,18 @@ soaks:
         run: [java, org.apache.zookeeper.server.quorum.QuorumPeerMain, "{dir}/zoo.cfg"]
         files: {myid: "{index}", zoo.cfg: {template: zoo.cfg}}
         ready: {port: "{port}"}
-    setup: [/usr/bin/python3, load.py, --prepare, "{each:m:{port}}"]
+    scales: {keys: 250}
+    setup: [/usr/bin/python3, load.py, --prepare, --fill, "{keys}", --size, "20000", "{each:m:{port}}"]
     run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{each:m:{port}}"]
+    verify: [/usr/bin/python3, load.py, --verify, "{each:m:{port}}"]
     rate: 30
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
-    roles: {leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]}
+    roles:
+      leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]
+      follower: [/usr/bin/python3, load.py, --follower, "{each:m:{name}={port}}"]
     warmup: 10s
-    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}]  # The gate requires these too.
+    # Followers give their leader up after syncLimit (10 s), and have initLimit (20 s) to join the next leader.
+    recovery: {unavailable: 40s, back: 60s}
+    # The gate requires these beside pauses and restarts.
+    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}, {name: crash follower, crash: follower}, {name: isolate follower, isolate: follower}]

@@ -1,12 +1,12 @@
-"""Writes 1 kB to each of 1,000 znodes in turn."""
+"""Writes znodes of 1 kB."""
 import functools
-import os
 import socket
 import threading
 from typing import Any
 
 from csnake_load import Load
 from kazoo.client import KazooClient
+from kazoo.exceptions import NodeExistsError, NoNodeError
 
 load, starting = Load(), threading.Lock()
 
@@ -19,10 +19,24 @@ def session() -> Any:
     return client
 
 
-def connect(port: int) -> Any:
+def connect(port: int) -> None:
     """All clients share one session, also those that the load adds while the session starts."""
     with starting:
-        return session().set_async
+        session()
+
+
+def write(_: None, n: int) -> None:
+    try:
+        session().create_async(load.key(n), load.value(n).encode()).get(timeout=load.timeout)
+    except NodeExistsError:
+        session().set_async(load.key(n), load.value(n).encode()).get(timeout=load.timeout)
+
+
+def read(_: None, key: str) -> object:
+    try:
+        return session().get_async(key).get(timeout=load.timeout)[0]
+    except NoNodeError:
+        return None
 
 
 def status(port: int) -> dict[str, str]:
@@ -31,8 +45,6 @@ def status(port: int) -> dict[str, str]:
         return dict(line.strip().partition(": ")[::2] for line in member.makefile())
 
 
-load.main(connect=connect,
-          request=lambda write, n: write(f"/k{n % 1000}", os.urandom(1000)).get(timeout=load.timeout),
-          prepare=lambda: [made.get() for made in [session().create_async(f"/k{key}") for key in range(1000)]],
+load.main(connect=connect, request=write, read=read,
           is_leader=lambda port: status(port)["Mode"] == "leader",
           position=lambda port: status(port)["Zxid"])

@@ -1,0 +1,88 @@
+"""The check of acknowledged writes in examples/csnake_load.py, with a folder of files as the database."""
+import os
+import random
+import runpy
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+EXAMPLES = Path(__file__).resolve().parents[2] / "examples"
+LIBRARY = runpy.run_path(str(EXAMPLES / "csnake_load.py"))
+LOAD = """
+import csnake_load, pathlib
+load = csnake_load.Load()
+def request(port, n):
+    assert n != 7, "this write is never acknowledged"
+    pathlib.Path(load.key(n)).write_text(load.value(n))
+async def read(port, key):
+    assert port != 2, "this member is gone"
+    return pathlib.Path(key).read_bytes() if pathlib.Path(key).exists() else None
+load.main(int, request, read=read, is_leader=lambda port: port == 3)
+"""
+
+
+class Writes(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def start(self, *flags, **variables):
+        return subprocess.Popen([sys.executable, "-B", "-c", LOAD, *flags, "a=1", "b=2", "c=3"], cwd=self.folder,
+                                env={**os.environ, "PYTHONPATH": EXAMPLES, "CSNAKE_JOURNAL": "journal", **variables},
+                                text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+    def write(self):
+        with self.start("--rate=30", "--timeout=1000") as load:
+            next(line for line in load.stdout if line.startswith("answered/s") and int(line.split()[1]) > 20)
+            load.kill()
+
+    def verify(self, code, *flags, fault_in_s=None):
+        fault_ns = 0 if fault_in_s is None else time.monotonic_ns() + fault_in_s * 10**9
+        check = self.start("--verify", "--timeout=0.3", *flags, CSNAKE_TRIGGER_NS=str(fault_ns))
+        said = check.communicate()[0]
+        self.assertEqual(check.returncode, code, said)
+        return said
+
+    def test_a_loss_is_named_although_the_load_has_restarted(self):
+        self.assertIn("no acknowledged write", self.verify(1))
+        self.write()
+        self.verify(0)
+        (self.folder / "load1-3").unlink()
+        self.write()
+        self.assertRegex(self.verify(1, fault_in_s=0), r"error: 1 of \d+ .* load1-3 \([\d.]+ s before the fault\)")
+
+    def test_only_recent_writes_may_be_lost_and_only_after_a_fault(self):
+        self.start("--prepare", "--fill=5").communicate()
+        self.write()
+        (self.folder / "load1-3").unlink()
+        self.verify(1, "--may-lose=1000")
+        self.verify(1, "--may-lose=1000", fault_in_s=2000)
+        self.assertIn("note: 1 of ", self.verify(0, "--may-lose=1000", fault_in_s=0))
+        self.assertNotIn("note", self.verify(0, "--may-lose=1000", fault_in_s=2000))
+        (self.folder / "fill1-4").write_text("damaged")
+        self.assertIn("fill1-4", self.verify(1, "--may-lose=1000", fault_in_s=0))
+
+    def test_the_follower_is_one_member(self):
+        self.assertEqual(self.start("--follower").communicate()[0], "b\n")
+
+    def test_a_correct_register_never_fails_and_a_stale_register_does(self):
+        for seed in range(2000):
+            dice = random.Random(seed)
+            history, effects = [], []
+            for number in range(dice.randint(1, 6)):
+                failures = dice.choice([0, 0, 1])
+                effects += [(number + dice.uniform(0, 20), number)] * failures * dice.randint(0, 1)
+                if number == 0 or dice.random() < 0.8:
+                    end = number + dice.uniform(0, 3)
+                    effects.append((dice.uniform(number, end), number))
+                    history.append(LIBRARY["Write"]("k", number, number, end, failures))
+            self.assertTrue(LIBRARY["is_kept"](history, f"k {max(effects)[1]} x"), seed)
+            for wrong in None, "", "k", f"other {history[-1].number} x":
+                self.assertFalse(LIBRARY["is_kept"](history, wrong), seed)
+            if history[0].retries == 0 and history[-1].number > 3:
+                self.assertFalse(LIBRARY["is_kept"](history, "k 0 x"), seed)
+
+
+unittest.main()
