@@ -134,7 +134,8 @@ TEST_F(EntriesTest, HealthIsANumberInTheOutputOrACommand) {
   EXPECT_EQ(SoakError("name: a, run: x, health: {rum: [y]}"),
             "csnake.yml:3:32: health: unknown key \"rum\"; did you mean \"run\"?");
   EXPECT_EQ(SoakError("name: a, run: x, health: {}"),
-            "csnake.yml:3:31: health: needs tool: the name of a load tool, counter: a line with a running total, or "
+            "csnake.yml:3:31: health: needs tool: the name of a load tool, counter: a line with a running total, "
+            "prometheus: a URL, or "
             "run: a command that prints a number");
 }
 

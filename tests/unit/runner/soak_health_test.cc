@@ -78,9 +78,14 @@ TEST(HealthReader, ATotalThatStartsAgainIsNoNegativeRate) {
 }
 
 TEST(HealthReader, EachToolsExampleIsRead) {
-  for (const config::LoadTool& tool : config::LoadTools())
-    EXPECT_NEAR(Load(Tool(tool.name)).Prints(std::string(tool.line) + "\n" + std::string(tool.line)), 998, 1)
-        << tool.name;
+  for (const config::LoadTool& tool : config::LoadTools()) {
+    std::string output = std::string(tool.line) + "\n" + std::string(tool.line);
+    if (tool.name == "k6") {  // Its line is one request, and a second counts when it is whole.
+      output = "vus,1799000997,1\nvus,1799000999,1\nvus,1799001000,1";
+      for (int request = 0; request < 998; ++request) output.append("\n").append(tool.line);
+    }
+    EXPECT_NEAR(Load(Tool(tool.name)).Prints(output), 998, 1) << tool.name;
+  }
 }
 
 TEST(HealthReader, Pgbench) {
