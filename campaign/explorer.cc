@@ -21,6 +21,7 @@ Explorer::Explorer(const ExperimentPlan& plan, uint64_t seed, Order order)
       suspects_(plan.suspects),
       alarms_(plan.alarms),
       timeouts_(plan.timeouts),
+      growing_(plan.growing),
       length_ns_(plan.length_ns),
       seed_(seed),
       order_(order) {
@@ -98,6 +99,22 @@ void Explorer::TakeLeads(const Known& known, size_t most, std::vector<Wanted>& n
       Take(lead, "it may close a cycle of a time-out or error and the work that this brings", next);
 }
 
+// Each loop gets its greatest dose that is left, so its other doses follow in later rounds.
+void Explorer::TakeGrowing(size_t most, std::vector<Wanted>& next) {
+  DropTaken();
+  for (const GrowingLoop& growing : growing_) {
+    if (next.size() >= most) return;
+    const Experiment* best = nullptr;
+    for (const Experiment& e : left_)
+      if (e.fault.site == growing.loop && e.workload == growing.test && (best == nullptr || e.dose > best->dose))
+        best = &e;
+    if (best != nullptr)
+      Take(*best,
+           fmt::format("its work grows: it runs {:.0f} times longer in this test than in another", growing.factor),
+           next);
+  }
+}
+
 void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>& next) {
   std::map<Fault, std::vector<const Experiment*>> untried;
   for (const Experiment& experiment : left_)
@@ -135,7 +152,8 @@ void Explorer::TakePromising(const Known& known, size_t most, std::vector<Wanted
   for (const Fault& fault : fresh_) record_[fault].at_first = known.outcomes.EffectsOf(fault).size();
   fresh_.clear();
   TakeSuspects(most, next);
-  TakeLeads(known, most / 2, next);
+  TakeGrowing(most / 2, next);
+  TakeLeads(known, (most + next.size()) / 2, next);
   TakeUntried(known, most, next);
   if (next.size() == most) return;
 

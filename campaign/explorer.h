@@ -5,7 +5,7 @@
 //
 // What keeps occurring in an outage that no cycle explains comes first, in the shortest tests, and is repeated
 // at once (Wanted::always).
-// Up to half of each round goes to leads.h.
+// Up to half of each round goes to loops that grow with data or load (growing_work.h), and half of the rest to leads.h.
 // In the rest, every fault comes once before any comes again: first time-outs and errors, then delays, above all in work that
 // those have brought, in tests that have had a small part of their own experiments. After that, what promises most new
 // effects: an effect that many faults have in a test is likely for one more, but less so for a fault that has had few
@@ -45,6 +45,7 @@ class Explorer {
 
   void TakeSuspects(size_t most, std::vector<runner::Wanted>& next);
   void TakeLeads(const Known& known, size_t most, std::vector<runner::Wanted>& next);
+  void TakeGrowing(size_t most, std::vector<runner::Wanted>& next);
   void TakeUntried(const Known& known, size_t most, std::vector<runner::Wanted>& next);
   void TakePromising(const Known& known, size_t most, std::vector<runner::Wanted>& next);
   void TakeAtRandom(size_t most, std::vector<runner::Wanted>& next);
@@ -55,6 +56,7 @@ class Explorer {
   std::vector<model::Experiment> left_;
   std::set<model::SiteId> suspects_;
   std::set<model::Fault> alarms_, timeouts_;
+  std::vector<GrowingLoop> growing_;
   std::map<std::string, int64_t> length_ns_;       // Of each test.
   std::set<model::Experiment> taken_;              // Still in left_.
   std::map<std::string, size_t> possible_, made_;  // Experiments of each test.

@@ -131,6 +131,7 @@ ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const Workl
                     [&](const model::Fault& fault) { return std::tuple(HashOf(options.seed, fault), fault); });
   ExperimentPlan plan;
   plan.faults = order.size();
+  plan.growing = GrowingLoops(catalogue, profiles);
   for (const model::Fault& fault : order) {
     if (stitcher::AlarmOf(catalogue, fault) == stitcher::Alarm::kNone) continue;
     plan.alarms.insert(fault);

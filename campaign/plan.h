@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "campaign/growing_work.h"
 #include "config/config.h"
 #include "model/run.h"
 #include "model/shard.h"
@@ -60,6 +61,7 @@ struct ExperimentPlan {
   std::set<model::SiteId> suspects = {};  // Of outages without a story (soak_story.h): they come before all others.
   std::set<model::Fault> timeouts = {};   // Of the alarms.
   std::set<model::Fault> alarms = {};     // Time-outs and errors by which the system gives something up.
+  std::vector<GrowingLoop> growing = {};
 };
 
 // Round 1 has every fault once, in the reaching workload that covers most sites; round 2 every fault in its narrowest,

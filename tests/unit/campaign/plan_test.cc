@@ -7,6 +7,7 @@
 #include <set>
 
 #include "campaign/doses.h"
+#include "campaign/explorer.h"
 
 namespace csnake::campaign {
 namespace {
@@ -40,6 +41,22 @@ WorkloadProfile Reaches(const std::string& workload, std::vector<uint64_t> sites
   WorkloadProfile profile{.workload = workload, .runs = 5, .body_ns = 400 * kMs};
   for (const uint64_t site : sites) profile.sites[SiteId{site}] = {{5, 0}, 5, 1};
   return profile;
+}
+
+TEST(Plan, WorkThatGrowsIsSlowedFirstWhereItRunsMost) {
+  const Catalogue catalogue =
+      Catalogue().With(1, Kind::kThrow).With(2, Kind::kDelay).With(3, Kind::kDelay).With(4, Kind::kDelay);
+  std::vector profiles = {Reaches("few", {1, 2, 3, 4}), Reaches("many", {1, 2, 3, 4})};
+  profiles[1].sites[SiteId{2}] = {{}, 5000, 1000};  // It is only entered more often.
+  profiles[1].sites[SiteId{3}] = {{}, 500, 1};
+  profiles[0].sites[SiteId{4}] = {{}, 1, 1000};  // It is mostly empty.
+  const ExperimentPlan plan = MakePlan(catalogue, profiles, {});
+  ASSERT_EQ(plan.growing.size(), 1U);
+  Explorer explorer(plan, 1);
+  const model::Experiment first = explorer.Next({}, 2).at(0).experiment;
+  EXPECT_EQ(first.fault.site, SiteId{3});
+  EXPECT_EQ(first.workload, "many");
+  EXPECT_EQ(explorer.left(), plan.experiments.size() - 2);
 }
 
 TEST(Plan, FaultsAreWhatTheProfileReaches) {
