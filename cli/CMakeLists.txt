@@ -19,8 +19,13 @@ add_custom_command(OUTPUT ${prelude} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CUR
     -DFUNCTION=csnake::cli::ScriptPrelude -DOUT=${prelude} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake
   DEPENDS bundle/prelude.sh ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
 
+set(blocks ${CMAKE_CURRENT_BINARY_DIR}/tcl_blocks.cc)
+add_custom_command(OUTPUT ${blocks} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/csnake_blocks.tcl -DHEADER=cli/suite_scan.h
+    -DFUNCTION=csnake::cli::TclBlocks -DOUT=${blocks} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake
+  DEPENDS csnake_blocks.tcl ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
+
 # These files do not use CLI11. Its header would add about three seconds to each, for the validators that it defines.
-csnake_library(cli SOURCES ${topics} ${prelude} bundle/script.cc catalogue.cc recipes.cc
+csnake_library(cli SOURCES ${topics} ${prelude} ${blocks} bundle/script.cc catalogue.cc recipes.cc suite_scan.cc
   assess.cc bazel_build.cc bazel_scan.cc build_verdict.cc committed.cc common.cc completion.cc compose.cc
   exit_codes.cc files.cc foreground.cc guards.cc interrupt.cc known.cc log.cc open_campaign.cc output.cc own_compilers.cc
   program_scan.cc progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc

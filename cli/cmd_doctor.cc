@@ -17,6 +17,7 @@
 #include "cli/unknown_clocks.h"
 #include "config/processors.h"
 #include "config/schedule.h"
+#include "doctor/test_try.h"
 #include "runner/adapters.h"
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"
@@ -156,6 +157,22 @@ Check CheckSoak(const config::Config& config, const config::Soak& soak, bool tri
       fmt::format("{}, {} of settings", soak.run[0], choices == 1 ? "one choice" : fmt::format("{} choices", choices))};
 }
 
+Check CheckOneTest(const config::Config& config, std::span<const runner::Target> tests, int64_t wait_ns,
+                   runner::RunDirectories& directories) {
+  using enum doctor::TestTry::Answer;
+  CatchInterrupts();
+  const auto tried = doctor::TryTests(config.root, tests, wait_ns, directories, Interrupted());
+  if (Interrupted() > 0) return {"one test", false, "interrupted", InterruptedExit()};
+  if (!tried) return {"one test", false, tried.error().message, kInconclusive};
+  return {.name = "one test",
+          .good = tried->answer != kFails,
+          .detail = tried->text,
+          .exit = kInconclusive,
+          .fields = {{"skipped", tried->answer == kUnknown}},
+          .skipped = tried->answer == kUnknown,
+          .warns = tried->answer == kLacksHooks};
+}
+
 // One task runs, with the flags that a campaign would have.
 Check CheckCluster(const Globals& globals, const config::Config& config, const ExecutorFlags& executor) {
   constexpr int64_t kWaitNs = 120'000'000'000;
@@ -174,7 +191,7 @@ class DoctorCommand final : public Command {
  public:
   const char* name() const override { return "doctor"; }
   const char* help() const override {
-    return "Check toolchain, configuration, instrumented programs and tests, and try each soak";
+    return "Check toolchain, configuration, instrumented programs and tests, and try one test and each soak";
   }
   const char* example() const override { return "csnake doctor   or, for one soak,   csnake doctor --soak writers"; }
   void AddFlags(CLI::App& app) override {
@@ -254,6 +271,8 @@ class DoctorCommand final : public Command {
                       targets                                               ? kPass
                       : targets.error().code == model::Code::kNothingToTest ? kNothing
                                                                             : kInconclusive});
+    if (targets && tries_.MayTry() && std::ranges::all_of(checks, &Check::good))
+      checks.push_back(CheckOneTest(config, *targets, tries_.wait_ns(), **directories));
   }
 
   static int Answer(const std::vector<Check>& checks, const nlohmann::ordered_json& soaks, const char* next,
@@ -269,7 +288,7 @@ class DoctorCommand final : public Command {
       text += fmt::format("{:<4} {}: {}\n{}", check.good ? good : "BAD", check.name, check.detail, check.lines);
     }
     const char* const well = std::ranges::any_of(checks, &Check::skipped)
-                                 ? "nothing is wrong, but the soaks marked SKIP were not checked"
+                                 ? "nothing is wrong, but what is marked SKIP was not checked"
                              : std::ranges::any_of(checks, &Check::warns) ? "ready, but see the lines marked WARN"
                                                                           : "all is well";
     Print(json

@@ -67,6 +67,12 @@ class InitCommand final : public Command {
     const auto scan = ScanProject(root, ctest_.empty() ? "" : (std::filesystem::path(root) / ctest_).string());
     if (!scan) return Report(scan.error());
     if (print_) return PrintData(Compose(*scan)), kPass;
+    std::string written = path;
+    for (const auto& [file, text] : scan->files) {
+      if (std::filesystem::exists(root + "/" + file, error)) continue;  // The user may have adapted it.
+      if (auto good = WriteFile(root + "/" + file, text); !good) return Report(good.error());
+      written += " " + file;
+    }
     if (auto good = WriteNew(path, Compose(*scan)); !good) return Report(good.error());
     if (auto good = store::MakeFolder(root); !good) return Report(good.error());
     std::string next;
@@ -78,7 +84,7 @@ class InitCommand final : public Command {
             ? "no tests found: name them in csnake.yml"
             : fmt::format("{} of tests",
                           scan->tests.size() == 1 ? "one entry" : fmt::format("{} entries", scan->tests.size())),
-        SoakLine(scan->soak), CompilerLine(*scan), next, path));
+        SoakLine(scan->soak), CompilerLine(*scan), next, written));
     return kPass;
   }
 

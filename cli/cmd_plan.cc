@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "campaign/possible.h"
 #include "cli/interrupt.h"
@@ -93,14 +94,32 @@ class PlanCommand final : public Command {
     const auto preview = campaign::PreviewTests(opened->config, opened->options, *opened->campaign);
     if (!preview) return Report(preview.error());
     size_t planned = 0;
+    auto listed = nlohmann::ordered_json::array();
     for (const auto& [wanted, runs] : preview->experiments) {
       planned += wanted.why.empty() ? 0 : 1;
       if (wanted.why.empty() && explain_.empty()) continue;
+      if (globals.json()) {
+        listed.push_back({{"site", model::ToHex(wanted.experiment.fault.site.value)},
+                          {"fault", report::Describe(*catalogue, wanted.experiment.fault)},
+                          {"test", wanted.experiment.workload},
+                          {"runs", runs},
+                          {"planned", !wanted.why.empty()},
+                          {"why", wanted.why}});
+        continue;
+      }
       const std::string state = runs > 0 ? fmt::format("{} run{}", runs, runs == 1 ? "" : "s") : "not made";
       const char* other = runs > 0 ? "made" : "not within the budget";
       Print(fmt::format("{:<8}  {}  {}  {}  {}\n", state, model::ToHex(wanted.experiment.fault.site.value),
                         report::Describe(*catalogue, wanted.experiment.fault), wanted.experiment.workload,
                         wanted.why.empty() ? other : wanted.why));
+    }
+    if (globals.json()) {
+      const nlohmann::ordered_json all = {{"schema", 1},
+                                          {"possible", preview->outlook.possible},
+                                          {"made", preview->outlook.made},
+                                          {"experiments", listed}};
+      Print(all.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+      return kPass;
     }
     Print(fmt::format("{} experiments would come next; later ones depend on what these show. {}\n", planned,
                       Describe(preview->outlook)));

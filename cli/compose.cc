@@ -44,6 +44,7 @@ std::string Entry(const config::Test& test) {
   for (const auto& [name, value] : test.env) variables += (variables.empty() ? "" : ", ") + name + ": " + Word(value);
   add("env", "{" + variables + "}", !variables.empty());
   add("match", Word(test.match), !test.match.empty());
+  add("private", List(test.private_paths), !test.private_paths.empty());
   return "  - {" + text + "}\n";
 }
 

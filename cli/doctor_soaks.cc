@@ -266,14 +266,14 @@ model::Result<int64_t> TimeOf(const std::string& flag, const std::string& text) 
 }  // namespace
 
 void SoakTries::AddFlags(CLI::App& app) {
-  auto* skip = app.add_flag("--no-try", skip_, "Do not start the soaks; only check that their programs are there");
+  auto* skip = app.add_flag("--no-try", skip_, "Start no test and no soak; only check that their programs are there");
   app.add_option(
          "--soak", only_,
          "Try the soaks that match this regular expression, as NAME or as \"NAME SETTING=VALUE\" (default: each "
          "soak with its first choice of vary)")
       ->type_name("RE")
       ->excludes(skip);
-  app.add_option("--wait", wait_, "Time that a soak may take to start and to report its health (default: 30s)");
+  app.add_option("--wait", wait_, "Time that a test may take, or a soak until it reports its health (default: 30s)");
   app.add_option("--budget", budget_, "Time after which no further soak is tried (default: 3m)");
 }
 

@@ -28,6 +28,7 @@ class SoakTries {
   // Errors: kInvalidArgument  a flag cannot be read.
   model::Result<void> ReadFlags();
   bool MayTry() const { return !skip_; }
+  int64_t wait_ns() const { return wait_ns_; }
 
   // Tries those of `soaks` that the flags choose, one after the other. Interrupts are caught from here on.
   // Errors: kInterrupted; kNothingToTest  --soak matches no soak of `config`; those of doctor::TrySoak().

@@ -14,6 +14,7 @@
 #include "cli/bazel_scan.h"
 #include "cli/program_scan.h"
 #include "cli/project_text.h"
+#include "cli/suite_scan.h"
 #include "config/paths.h"
 #include "runner/adapters.h"
 #include "runner/process/run_directories.h"
@@ -159,7 +160,7 @@ void AddCtest(const fs::path& root, const fs::path& folder, const fs::path& buil
   if (programs.empty()) rest.match.clear();
   if (rest.match.size() > kMatchMax) {
     rest.match.clear();
-    scan.tests.clear();  // Else tests would be there twice.
+    scan.tests.resize(scan.tests.size() - programs.size());  // Else tests would be there twice.
   }
   scan.tests.push_back(std::move(rest));
 }
@@ -212,8 +213,10 @@ void FindPrograms(const fs::path& root, Scan& scan) {
 }
 
 void FindMakeTests(const fs::path& root, const std::vector<const char*>& makefiles, Scan& scan) {
+  const size_t suites = scan.tests.size();
   FindPrograms(root, scan);
-  if (!scan.tests.empty()) return scan.notes.push_back("These test programs are there now.");
+  if (scan.tests.size() > suites) scan.notes.push_back("These test programs are there now.");
+  if (!scan.tests.empty()) return;
   for (const char* file : makefiles) {
     std::smatch found;
     const std::string text = ReadText(root / file);
@@ -255,10 +258,11 @@ config::Test AutomakeTests(const fs::path& folder) {
 }
 
 void FindAutotoolsTests(const fs::path& root, const std::vector<fs::path>& files, Scan& scan) {
+  const size_t suites = scan.tests.size();
   for (const fs::path& file : files)
     if (file.filename() == "Makefile.am" && SetsVariable(ReadText(root / file), "TESTS"))
       scan.tests.push_back(AutomakeTests(file.parent_path()));
-  if (!scan.tests.empty()) {
+  if (scan.tests.size() > suites) {
     scan.build.push_back("csnake build -- make check TESTS=");
     scan.notes.push_back("These are Automake's TESTS. Name the programs that they run under `programs`.");
   }
@@ -270,8 +274,9 @@ void FindAutotoolsTests(const fs::path& root, const std::vector<fs::path>& files
                           .name = suite,
                           .run = {"make", "-s", "check", "TESTSUITEFLAGS={test}"},
                           .match = "^ *([0-9]+): ",
-                          .list = {"./" + suite, "--list"}});
-    scan.notes.push_back("Autotest's groups share a folder: set `run: {jobs: 1}`. Add -k KEYWORD to `list` for fewer.");
+                          .list = {"./" + suite, "--list"},
+                          .private_paths = {suite + ".dir", suite + ".log"}});
+    scan.notes.push_back("Each group of Autotest is a test. Add -k KEYWORD to `list` for fewer.");
   }
 }
 
@@ -348,6 +353,7 @@ model::Result<Scan> ScanProject(const std::string& folder, const std::string& ct
   Scan scan{.name = root.filename().string()};
   FindCode(root, scan);
   const std::vector<fs::path> files = FilesBelow(root);
+  ScanSuites(root, files, scan);
   if (Exists(root / "CMakeLists.txt") || !ctest_folder.empty()) {
     if (auto good = ScanCmake(root, ctest_folder, scan); !good) return std::unexpected(good.error());
   } else if (Exists(root / "meson.build")) {

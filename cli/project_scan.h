@@ -6,6 +6,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,7 @@ struct Scan {
   std::filesystem::path build_folder = {};  // Where `build` builds, as csnake.yml names it; empty: beside the sources.
   std::filesystem::path built_folder = {};  // A build folder that exists, with any compiler; absolute or empty.
   SoakDraft soak = {};
+  std::map<std::string, std::string> files = {};  // That `tests` need beside csnake.yml, with their texts.
 };
 
 // `ctest_folder`: the build folder whose tests are taken; empty: looked for.

@@ -38,6 +38,7 @@ std::string Print(const Test& test) {
   if (!test.run.empty()) text += " " + Join(test.run);
   text += Join(test.env);
   if (!test.match.empty()) text += " match=" + test.match;
+  if (!test.private_paths.empty()) text += " private=" + Join(test.private_paths);
   return test.cpus == 1 ? text : text + " cpus=" + std::to_string(test.cpus);
 }
 

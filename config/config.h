@@ -40,6 +40,7 @@ struct Test {
   std::string match = {};                       // Regular expression: only tests in whose name it is found.
   // Of list: the command that prints a name in each line; `match` picks it out.
   std::vector<std::string> list = {};
+  std::vector<std::string> private_paths = {};  // Each run gets its own copy of these; relative to root.
 
   bool operator==(const Test&) const = default;
 };

@@ -1,6 +1,7 @@
 // One entry of `tests`.
 #include <algorithm>
 #include <array>
+#include <filesystem>
 
 #include "config/entry.h"
 #include "config/nearest.h"
@@ -11,8 +12,8 @@ namespace {
 
 constexpr std::array<std::string_view, 7> kAdapters = {"gtest", "catch2",  "doctest", "boost",
                                                        "ctest", "command", "list"};
-constexpr std::array<std::string_view, 10> kKeys = {"adapter", "name", "binary", "dir",   "run",
-                                                    "list",    "env",  "cpus",   "match", "config"};
+constexpr std::array<std::string_view, 11> kKeys = {"adapter", "name", "binary", "dir",    "run",    "list",
+                                                    "env",     "cpus", "match",  "config", "private"};
 
 bool NamesTest(const std::vector<std::string>& run) {
   return std::ranges::any_of(run, [](const std::string& argument) {
@@ -31,6 +32,8 @@ void Check(Entry& entry, const Test& test) {
   if (!lists && entry.Has("list")) return entry.Complain("list", adapter + " has none, only adapter list");
   if (!lists && !command && entry.Has("run"))
     return entry.Complain("run", adapter + " has none, only adapters command and list");
+  if (!lists && !command && entry.Has("private"))
+    return entry.Complain("private", adapter + " has none, only adapters command and list");
   if (!ctest && entry.Has("config")) return entry.Complain("config", adapter + " has none, only adapter ctest");
   if (command && (test.name.empty() || test.run.empty()))
     return entry.Complain(adapter + " needs name and run, such as run: [\"scripts/failover.sh\"]");
@@ -46,6 +49,17 @@ void Check(Entry& entry, const Test& test) {
     return entry.Complain(adapter + " needs dir: the build folder in which ctest lists the tests, such as build");
   if (!lists && !command && !ctest && test.binary.empty())
     return entry.Complain(adapter + " needs binary: the test program's path");
+}
+
+void ReadPrivatePaths(Entry& entry, Test& test) {
+  entry.Texts("private", test.private_paths);
+  for (std::string& text : test.private_paths) {
+    const std::filesystem::path path = (std::filesystem::path(text) / "").lexically_normal().parent_path();
+    if (path.empty() || path.is_absolute() || *path.begin() == "..")
+      entry.Complain("private",
+                     "expected paths below project.root, such as [tests/tmp], not \"" + input::Excerpt(text) + "\"");
+    text = path;
+  }
 }
 
 }  // namespace
@@ -64,6 +78,7 @@ model::Result<Test> ReadTest(const Config& config, const input::Node& node) {
   if (entry.Has("config")) entry.Text("config", test.env["CMAKE_CONFIG_TYPE"]);
   entry.Pattern("match", test.match);
   entry.Cpus(test.cpus);
+  ReadPrivatePaths(entry, test);
   Check(entry, test);
   if (!entry.End()) return std::unexpected(entry.End().error());
   return test;

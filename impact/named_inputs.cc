@@ -36,7 +36,8 @@ uint64_t HashOf(const Environment& environment, uint64_t hash) {
 uint64_t HashOf(const std::vector<config::Test>& tests) {
   uint64_t sum = 1;  // The order of the entries does not matter.
   for (const config::Test& test : tests) {
-    const uint64_t hash = HashOf(Words{test.adapter, test.name, test.binary, test.dir, test.match}, model::kHashSeed);
+    uint64_t hash = HashOf(Words{test.adapter, test.name, test.binary, test.dir, test.match}, model::kHashSeed);
+    if (!test.private_paths.empty()) hash = HashOf(test.private_paths, hash);
     sum += HashOf(test.env, HashOf(test.list, HashOf(test.run, hash)));
   }
   return sum;

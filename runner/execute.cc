@@ -5,6 +5,7 @@
 #include <system_error>
 
 #include "runner/clock/simulated_clock.h"
+#include "runner/private_tree.h"
 #include "runner/process/namespaces.h"
 #include "runner/process/process.h"
 #include "runner/recording.h"
@@ -137,6 +138,11 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
   const auto directory = directories.Add();
   if (!directory) return std::unexpected(directory.error());
   Command command = CommandFor(request, root, *directory);
+  if (const auto good = UsePrivateTree(root, RulesOf(request.target->workload).private_paths, *directory, command);
+      !good) {
+    RunDirectories::Remove(*directory);
+    return std::unexpected(good.error());
+  }
   const auto temporary = SetTemporary(request.target->workload, *directory, command);
   const auto page = MakePage(request, *directory + "/spool");
   if (!temporary || !page) {

@@ -58,6 +58,10 @@ std::string_view SkippedBy(const store::Workload& workload, int status, const st
     const std::string text = output();
     if (HasLine(text, "--- SKIP: ") && !HasLine(text, "--- PASS: ")) return "go test says so";
   }
+  if (HasWord(workload, "prove") && LastLine(output()) == "Result: NOTESTS") return "prove says so";
+  if ((HasWord(workload, "testsuite") || HasWord(workload, "TESTSUITEFLAGS=")) &&
+      HasLine(output(), "0 tests were successful.\n1 test was skipped."))
+    return "Autotest says so";
   return "";
 }
 
@@ -101,6 +105,7 @@ void AddRules(const TestRules& rules, std::vector<std::string>& environment) {
   for (const std::string& expression : rules.skip) add("skip", expression);
   if (!rules.refusal.empty()) add("refusal", rules.refusal);
   if (rules.has_steps) add("has_steps", 1);
+  for (const std::string& path : rules.private_paths) add("private", path);
 }
 
 bool IsRule(std::string_view entry) { return entry.starts_with(kPrefix); }
@@ -122,6 +127,7 @@ TestRules RulesOf(const store::Workload& workload) {
     if (name == "skip") rules.skip.push_back(value);
     if (name == "refusal") rules.refusal = value;
     if (name == "has_steps") rules.has_steps = true;
+    if (name == "private") rules.private_paths.push_back(value);
   }
   return rules;
 }

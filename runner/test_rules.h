@@ -28,6 +28,7 @@ struct TestRules {
   std::string refusal = {};  // Why the runner would not start it; empty is the rule.
   // The command is a script that runs other entries too, and marks the test's own output with the lines below.
   bool has_steps = false;
+  std::vector<std::string> private_paths = {};  // As in private_tree.h.
 
   bool operator==(const TestRules&) const = default;
 };
@@ -52,7 +53,7 @@ struct Judgement {
 };
 
 // `ending` and `status` are those of the process. `output` is called only when the verdict depends on it. Skipping is
-// recognised by the rules, and by what GoogleTest, Catch2, pytest, `go test` and Automake say of it.
+// recognised by the rules, and by what GoogleTest, Catch2, pytest, `go test`, prove, Autotest and Automake say of it.
 Judgement Judge(const store::Workload& workload, model::Ending ending, int status,
                 const std::function<std::string()>& output);
 

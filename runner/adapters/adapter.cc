@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "runner/adapters/listings.h"
+#include "runner/private_tree.h"
 #include "runner/programs.h"
 #include "runner/shell.h"
+#include "runner/test_rules.h"
 
 namespace csnake::runner {
 namespace {
@@ -33,6 +35,8 @@ Result<Listing> RunListing(const Entry& entry, const std::vector<std::string>& a
                   std::min(kListTimeoutNs, LeftNs(entry.limits.end_by))};
   command.printed = *directory + "/printed";
   for (const auto& [name, value] : entry.test.env) SetVariable(command.environment, name + "=" + value);
+  if (const auto good = UsePrivateTree(entry.config.root, entry.test.private_paths, *directory, command); !good)
+    return std::unexpected(good.error());
   static const std::atomic<int> kNever = 0;
   const auto exit = Execute(command, entry.limits.stop != nullptr ? *entry.limits.stop : kNever, kStopStarting);
   std::string output = TailOf(command.printed, kListingMax);
@@ -72,6 +76,7 @@ Target TargetFor(const Entry& entry, std::string name, std::string binary, std::
   store::Workload workload{std::move(name), test.adapter, std::move(binary), ""};
   workload.arguments = arguments;
   for (const auto& [variable, value] : test.env) workload.environment.push_back(variable + "=" + value);
+  AddRules({.private_paths = test.private_paths}, workload.environment);
   if (!test.dir.empty()) workload.directory = AbsolutePath(entry.config, entry.test.dir);
   workload.cpus = test.cpus;
   return {std::move(workload), std::move(arguments), test.cpus};
