@@ -8,7 +8,9 @@
 #include <sys/syscall.h>
 
 #include <cerrno>
+#include <climits>
 #include <cstdlib>
+#include <cstring>
 #include <string>
 
 #include "relay/loop.h"
@@ -65,21 +67,48 @@ void AddFamily(pid_t process, std::set<pid_t>& processes) {
   });
 }
 
-}  // namespace
-
-void Caller::ListSockets(std::set<ino_t>& inodes) const {
+// Calls `visit` with the process, the descriptor and the inode of each open socket.
+void ForEachSocket(const Caller& caller, const auto& visit) {
   ucred supervisor{};
   socklen_t bytes = sizeof supervisor;
-  getsockopt(*line, SOL_SOCKET, SO_PEERCRED, &supervisor, &bytes);
+  getsockopt(*caller.line, SOL_SOCKET, SO_PEERCRED, &supervisor, &bytes);
   std::set<pid_t> processes;
   AddFamily(supervisor.pid, processes);
-  for (const auto& [process, memory] : memories) AddFamily(process, processes);  // Not every kernel lists children.
+  for (const auto& [process, memory] : caller.memories)
+    AddFamily(process, processes);  // Not every kernel lists children.
   for (const pid_t process : processes)
     ForEachIn(process, "fd", [&](const std::string& name) {
       struct stat file{};
       WithRightsOver(process, [&] { return stat(PathOf(process, name).c_str(), &file); });
-      if (S_ISSOCK(file.st_mode)) inodes.insert(file.st_ino);
+      if (S_ISSOCK(file.st_mode)) visit(process, static_cast<int>(FieldOf(name, "/")), file.st_ino);
     });
+}
+
+// The caller's supervisor makes the copy, because under Yama only an ancestor may.
+Descriptor CopyFrom(const Caller& caller, pid_t process, int number) {
+  const Descriptor held(static_cast<int>(syscall(SYS_pidfd_open, process, 0)));
+  auto copy = held && Send(*caller.line, number, *held) ? Receive(*caller.line) : std::nullopt;
+  return copy ? std::move(copy->file) : Descriptor();
+}
+
+}  // namespace
+
+void Caller::ListSockets(std::set<ino_t>& inodes) const {
+  ForEachSocket(*this, [&](pid_t, int, ino_t inode) { inodes.insert(inode); });
+}
+
+// The process runs on, so a descriptor may have been closed or used again since it was listed.
+std::map<ino_t, Descriptor> Caller::CopySockets(const std::set<ino_t>& wanted) const {
+  std::map<ino_t, Descriptor> copies;
+  ForEachSocket(*this, [&](pid_t process, int number, ino_t inode) {
+    if (!wanted.contains(inode) || (copies.contains(inode) && copies.at(inode))) return;
+    Descriptor copy = CopyFrom(*this, process, number);
+    const std::string path = PathOf(process, "fd/" + std::to_string(number));
+    struct stat file{};
+    WithRightsOver(process, [&] { return copy ? fstat(*copy, &file) : stat(path.c_str(), &file); });
+    if (file.st_ino == inode) copies[inode] = std::move(copy);
+  });
+  return copies;
 }
 
 std::optional<Call> Call::Take(Caller& caller) {
@@ -125,10 +154,7 @@ pid_t Call::Process() const {
 }
 
 Descriptor Call::CopyOf(int argument) const {
-  const Descriptor process(static_cast<int>(syscall(SYS_pidfd_open, Process(), 0)));
-  auto copy = process && Send(*caller_->line, static_cast<int>((*this)[argument]), *process) ? Receive(*caller_->line)
-                                                                                             : std::nullopt;
-  return copy ? std::move(copy->file) : Descriptor();
+  return CopyFrom(*caller_, Process(), static_cast<int>((*this)[argument]));
 }
 
 // An open memory is empty once its process has ended or become another program.
@@ -165,6 +191,22 @@ bool Call::IsCode(int argument) const {
   const Descriptor file(Open(thread(), "fd/" + std::to_string(static_cast<int>((*this)[argument]))));
   std::string magic(SELFMAG, ' ');
   return file && pread(*file, magic.data(), magic.size(), 0) > 0 && magic == ELFMAG;
+}
+
+// The file does not exist before bind(), so only its folder is resolved.
+std::string Call::UnixNameIn(int argument) const {
+  constexpr size_t kHead = offsetof(sockaddr_un, sun_path);
+  sockaddr_un address{};
+  const auto bytes = static_cast<size_t>(Smaller(static_cast<socklen_t>((*this)[argument + 1]), sizeof address));
+  if (bytes <= kHead || !Read((*this)[argument], &address, bytes) || address.sun_family != AF_UNIX) return "";
+  std::string name(address.sun_path, bytes - kHead);
+  if (name.starts_with('\0')) return name;  // An abstract name has no file.
+  name.resize(strnlen(name.data(), name.size()));
+  if (!name.starts_with('/')) name = PathOf(thread(), "cwd/" + name);
+  const size_t slash = name.rfind('/');
+  char folder[PATH_MAX];
+  const auto resolve = [&] { return realpath(name.substr(0, slash + 1).c_str(), folder) != nullptr ? 0 : -1; };
+  return WithRightsOver(thread(), resolve) == 0 ? folder + name.substr(slash) : name;
 }
 
 bool Call::SharesNetwork() const {

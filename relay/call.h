@@ -6,6 +6,7 @@
 
 #include <map>
 #include <set>
+#include <string>
 
 #include "relay/line.h"
 #include "relay/member.h"
@@ -20,6 +21,8 @@ inline constexpr int64_t kNoAnswer = kGoOn + 1;  // It was given already, or com
 struct Caller {
   // Adds the inodes of its open sockets. Cost: some 3 us for each of its descriptors.
   void ListSockets(std::set<ino_t>& inodes) const;
+  // Copies of the wanted sockets that it has open. A copy is empty where the kernel forbids it.
+  std::map<ino_t, Descriptor> CopySockets(const std::set<ino_t>& wanted) const;
 
   Descriptor line;
   Descriptor calls = {};
@@ -54,6 +57,8 @@ class Call {
   FilePlace PlaceOf(int argument) const;
   bool IsCode(int argument) const;  // Of a regular file: it is a program or a library.
   bool SharesNetwork() const;
+  // The name of a Unix socket, the same for all callers. Its length is the next argument. Empty for any other address.
+  std::string UnixNameIn(int argument) const;
 
  private:
   pid_t Process() const;

@@ -1,10 +1,13 @@
 #include "relay/datagrams.h"
 
+#include <linux/capability.h>
 #include <linux/filter.h>
 #include <linux/sock_diag.h>
 #include <netinet/ip.h>
 #include <netinet/ip6.h>
 #include <netinet/udp.h>
+#include <sys/prctl.h>
+#include <unistd.h>
 
 namespace csnake::relay {
 namespace {
@@ -36,6 +39,26 @@ void Datagrams::Mark(Copy& copy) const {
   for (const auto& [level, name] : kTtlOptions)
     SetOption(*copy.file, level, name, static_cast<int>(TtlOf(*copy.caller->member)));
   Guard(copy);
+}
+
+// Without CAP_SYS_PTRACE, root loses the sockets of a server that changes its user after it has bound them.
+void Datagrams::Release(const Call& call, Copy& copy) const {
+  static const bool kKeepsRights = geteuid() != 0 || prctl(PR_CAPBSET_READ, CAP_SYS_PTRACE) == 1;
+  copy.can_be_taken_again = copy.Own().port() != 0 && kKeepsRights && call.CopyOf(0);
+  copy.ReleaseIfIdle();
+}
+
+// Afterwards each UDP socket that is still open has a copy.
+void Datagrams::TakeAgain() {
+  std::map<const Caller*, std::set<ino_t>> released;
+  for (const auto& [inode, copy] : copies_)
+    if (copy.is_udp && !copy.file) released[copy.caller].insert(inode);
+  for (const auto& [caller, inodes] : released)
+    for (auto& [inode, file] : caller->CopySockets(inodes)) {
+      if (!file) caller->member->Miss("the kernel hides one of its UDP sockets, as after PR_SET_DUMPABLE");
+      copies_.at(inode).file = std::move(file);
+    }
+  std::erase_if(copies_, [](const auto& one) { return one.second.is_udp && !one.second.file; });
 }
 
 // A port names its member only if no other member has it, and if the socket had it when the cut began.
@@ -95,11 +118,15 @@ Member* Datagrams::OwnerOf(const Address& to) {
 }
 
 int64_t Datagrams::SendTo(const Call& call, ino_t inode, const Address& to) {
-  const Link link{&call.member(), OwnerOf(to)};
-  if (link.to == nullptr || link.to == link.from || call[2] > IP_MAXPACKET) return kGoOn;
   Copy& copy = copies_.at(inode);
   // The kernel would give it a port now, and the caller may ask for that.
-  if (const Address own = copy.Own(); own.port() == 0 && bind(*copy.file, &own.any, own.size()) != 0) return kGoOn;
+  if (const Address own = copy.Own(); own.port() == 0) {
+    if (bind(*copy.file, &own.any, own.size()) != 0) return kGoOn;
+    Release(call, copy);
+  }
+  const Link link{&call.member(), OwnerOf(to)};
+  if (link.to == nullptr || link.to == link.from || call[2] > IP_MAXPACKET) return kGoOn;
+  link.from->counts().has_called[link.to->number] = true;
   const auto size = static_cast<int64_t>(call[2]);
   if (link.IsCut()) {
     link.Count(&Counts::held);
@@ -111,7 +138,12 @@ int64_t Datagrams::SendTo(const Call& call, ino_t inode, const Address& to) {
   if (!has_cost) return kGoOn;
   std::vector<char> data(call[2]);
   if (!call.Read(call[1], data.data(), data.size())) return kGoOn;
-  if (!call.Answer(size)) return kNoAnswer;  // An interrupted call comes again, and must not be sent twice.
+  if (!copy.file) copy.file = call.CopyOf(0);
+  // An interrupted call comes again, and must not be sent twice.
+  if (!copy.file || !call.Answer(size)) {
+    copy.ReleaseIfIdle();
+    return kGoOn;
+  }
   bytes_ += sizeof(Late) + data.size();
   ++copy.late_datagrams;
   late_.emplace(passed_ns + link.DelayNs(), Late{inode, link, to, passed_ns, std::move(data)});
@@ -127,15 +159,18 @@ int64_t Datagrams::Advance() {
     if (copy == copies_.end()) continue;
     --copy->second.late_datagrams;
     sendto(*copy->second.file, one.data.data(), one.data.size(), MSG_DONTWAIT, &one.to.any, one.to.size());
+    copy->second.ReleaseIfIdle();
   }
   return late_.empty() ? kNever : late_.begin()->first;
 }
 
 void Datagrams::Obey() {
+  TakeAgain();
   for (auto& [inode, copy] : copies_)
     if (copy.is_udp) NoteOwnTtl(copy);
   for (auto& [inode, copy] : copies_)
     if (copy.is_udp) Guard(copy);
+  for (auto& [inode, copy] : copies_) copy.ReleaseIfIdle();
   for (auto& [due_ns, one] : std::exchange(late_, {})) {
     if (one.link.HasNewBandwidth()) one.passed_ns = Smaller(one.passed_ns, loop_.now_ns());
     const int64_t new_ns = one.passed_ns + one.link.DelayNs();

@@ -17,7 +17,8 @@ class Datagrams {
   Datagrams(const Loop& loop, const std::vector<Member>& members, Copies& copies)
       : loop_(loop), members_(members), copies_(copies) {}
 
-  void Mark(Copy& copy) const;  // A new socket.
+  void Mark(Copy& copy) const;                       // A new socket.
+  void Release(const Call& call, Copy& copy) const;  // The socket of this call has got its port.
   int64_t SendTo(const Call& call, ino_t inode, const Address& to);
   int64_t Advance();  // Returns when to call it again.
   void Obey();        // After a change of the settings.
@@ -31,6 +32,7 @@ class Datagrams {
     std::vector<char> data;
   };
 
+  void TakeAgain();
   void Guard(Copy& copy) const;
   void NoteOwnTtl(Copy& copy) const;
   Member* OwnerOf(const Address& to);

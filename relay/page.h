@@ -33,6 +33,8 @@ struct Settings {
 
 struct Counts {
   std::atomic<uint64_t> bytes, pieces, held, resets, disk[kDiskWorks], stalled, paid;
+  // By member: this member has called it over TCP or UDP, which faults reach, or over a Unix socket, which they miss.
+  std::atomic<bool> has_called[kMembersMax], has_called_locally[kMembersMax];
 };
 
 struct Page {

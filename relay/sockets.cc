@@ -107,12 +107,32 @@ int64_t Sockets::Connect(const Call& call, Copies::iterator place, const Address
   const int file = *place->second.file;
   const Link link{&call.member(), OwnerOf(to)};
   const bool crosses = link.to != nullptr && link.to != link.from;
+  if (crosses) link.from->counts().has_called[link.to->number] = true;
   const int64_t answer = crosses ? streams_.Connect(file, place->first, link, to) : BeginConnect(file, to);
   if (TcpStateOf(file) != TCP_CLOSE)
     copies_.erase(place);
   else if (answer == -EINPROGRESS)
     place->second = {.file = {}, .caller = place->second.caller, .has_refusal = true};
   return answer;
+}
+
+// The relay makes this bind() or connect() of a UDP socket itself, so that it knows the port before it drops its copy.
+// Only the caller's own rights may decide about a privileged port, so such a socket keeps its copy.
+int64_t Sockets::GivePort(const Call& call, Copy& copy, const Address& address) {
+  const bool binds = call.number() == SYS_bind;
+  if (copy.Own().port() != 0 || (binds && address.port() != 0 && ntohs(address.port()) < IPPORT_RESERVED)) return kGoOn;
+  if ((binds ? bind : connect)(*copy.file, &address.any, address.size()) != 0) return -errno;
+  datagrams_.Release(call, copy);
+  return 0;
+}
+
+void Sockets::NoteUnixSocket(const Call& call) {
+  const std::string name = call.UnixNameIn(call.number() == SYS_sendto ? 4 : 1);
+  if (name.empty()) return;
+  if (call.number() == SYS_bind)
+    unix_owners_[name] = &call.member();
+  else if (const auto owner = unix_owners_.find(name); owner != unix_owners_.end())
+    call.member().counts().has_called_locally[owner->second->number] = true;
 }
 
 int64_t Sockets::Answer(const Call& call) {
@@ -124,9 +144,12 @@ int64_t Sockets::Answer(const Call& call) {
     return peer != nullptr ? TellPeer(call, *peer) : kGoOn;
   }
   const auto place = copies_.find(file.st_ino);
-  if (place == copies_.end()) return kGoOn;
+  if (place == copies_.end()) {
+    if (call.number() != SYS_listen) NoteUnixSocket(call);
+    return kGoOn;
+  }
   // After a refusal the caller may try again with the same socket.
-  if (Copy& copy = place->second; !copy.file) {
+  if (Copy& copy = place->second; !copy.file && !copy.is_udp) {
     if (call.number() == SYS_connect ? std::exchange(copy.has_refusal, false) : call.number() != SYS_listen)
       return kGoOn;
     copy.file = call.CopyOf(0);
@@ -136,16 +159,19 @@ int64_t Sockets::Answer(const Call& call) {
       return kGoOn;
     }
   }
-  if (call.number() == SYS_listen) return Listen(call, place);
+  const bool is_udp = place->second.is_udp;
+  if (call.number() == SYS_listen) return is_udp ? kGoOn : Listen(call, place);
   const auto address = AddressIn(call, call.number() == SYS_sendto ? 4 : 1);
-  if (!address || address->port() == 0) return kGoOn;
+  if (!address) return kGoOn;
   if (call.number() == SYS_bind) {
-    Sweep(address->port());
-    return kGoOn;
+    if (address->port() != 0) Sweep(address->port());
+    const auto own = copies_.find(file.st_ino);  // Another thread may have closed the socket.
+    return is_udp && own != copies_.end() ? GivePort(call, own->second, *address) : kGoOn;
   }
+  if (address->port() == 0) return kGoOn;
   const Address to = address->AsDestination();
-  if (call.number() == SYS_connect) return place->second.is_udp ? kGoOn : Connect(call, place, to);
-  if (place->second.is_udp) return datagrams_.SendTo(call, file.st_ino, to);
+  if (call.number() == SYS_connect) return is_udp ? GivePort(call, place->second, *address) : Connect(call, place, to);
+  if (is_udp) return datagrams_.SendTo(call, file.st_ino, to);
   return (call[3] & MSG_FASTOPEN) != 0 ? -EOPNOTSUPP : kGoOn;  // As where that is turned off.
 }
 

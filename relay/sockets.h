@@ -30,6 +30,8 @@ class Sockets {
   int64_t Make(const Call& call);
   int64_t Listen(const Call& call, Copies::iterator place);
   int64_t Connect(const Call& call, Copies::iterator place, const Address& to);
+  int64_t GivePort(const Call& call, Copy& copy, const Address& address);
+  void NoteUnixSocket(const Call& call);
   Member* OwnerOf(const Address& to) const;
   void Sweep(uint16_t port);
 
@@ -40,7 +42,8 @@ class Sockets {
   const Member* sharing_ = nullptr;
   // By port. They outlast their sockets, since a cut also hides that a server is down.
   std::multimap<uint16_t, Listener> listeners_;
-  size_t sweep_at_ = 0;  // A number of copies.
+  std::map<std::string, const Member*> unix_owners_;  // By the name of a Unix socket.
+  size_t sweep_at_ = 0;                               // A number of copies.
 };
 
 }  // namespace csnake::relay

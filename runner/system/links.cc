@@ -98,6 +98,13 @@ class RunningRelay final : public Relay {
             .paid = counts.paid};
   }
 
+  bool TalkOnlyLocally(const std::string& one, const std::string& other) const override {
+    const size_t a = NumberOf(one), b = NumberOf(other);
+    if (a == b || std::max(a, b) == members_.size()) return false;
+    const relay::Counts &of_a = page_->counts[a], &of_b = page_->counts[b];
+    return (of_a.has_called_locally[b] || of_b.has_called_locally[a]) && !of_a.has_called[b] && !of_b.has_called[a];
+  }
+
   std::string Failure() override {
     if (!process_.Running()) return "the relay has ended: " + WhyEnded(process_.End(), command_.output);
     if (!page_->has_missed) return failure_;

@@ -45,6 +45,8 @@ class Links {
   virtual bool HasLinks() const = 0;
   virtual bool HasDiskOf(const std::string& member) const = 0;
   virtual LinkCounts CountsOf(const std::string& member) const = 0;
+  // Whether the two talk through a Unix socket, which no fault reaches, and in no other way.
+  virtual bool TalkOnlyLocally(const std::string& one, const std::string& other) const = 0;
   virtual std::string Failure() = 0;  // Why the relay has ended, or has missed a member's calls. Empty is the rule.
 };
 

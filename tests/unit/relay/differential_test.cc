@@ -21,7 +21,8 @@ constexpr int kCallsEach = 150;
 constexpr char kSetUp[] =
     "new = lambda: socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK); s = [new(), new()]; e = select.epoll(); "
     "l = create_server(('127.0.0.1', 0), backlog=999); l.setblocking(False); "
-    "u = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK); u.bind(('127.0.0.1', 0)); "
+    "datagrams = lambda: socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK); u = datagrams(); u.bind(('127.0.0.1', 0)); "
+    "own = u.getsockname(); rebound = lambda: [u.close(), v := datagrams(), v.bind(own)][1]; "
     "unused = socket(); unused.bind(('127.0.0.1', 0)); l.getsockname(), u.getsockname(), unused.getsockname()";
 
 // A call that has received anything from the other member answers with "got". Replacing a socket closes it.
@@ -38,6 +39,8 @@ constexpr std::array kCalls = {"s[i] = new(); e.register(s[i], select.EPOLLIN); 
                                "s[i].shutdown(SHUT_WR)",
                                "len(e.poll(0))",
                                "u.sendto(b'to', udp)",
+                               "u = rebound(); e.register(u, select.EPOLLOUT); 0",
+                               "v = datagrams(); e.register(v, select.EPOLLOUT); v.sendto(b'once', udp); v.close()",
                                "u.sendmsg([b'message'], [], 0, udp)",
                                "u.connect(udp); u.send(b'connected')",
                                "data, sender = u.recvfrom(99); 'got', data, sender == udp"};

@@ -207,6 +207,27 @@ TEST_P(Faults, DatagramsAreLostOrLate) {
   }
 }
 
+TEST_P(Faults, AClosedUdpPortRefuses) {
+  const std::string to = b_("u = socket(AF_INET, SOCK_DGRAM); u.bind(('127.0.0.1', 0)); u.getsockname()");
+  links_.Cut("b", "a", true);  // A fault takes the socket again, and has to let go of it.
+  b_("u.close()");
+  a_("u = socket(AF_INET, SOCK_DGRAM); u.settimeout(5); u.connect(" + to + "); u.send(b'1')");
+  EXPECT_EQ(a_("u.recv(9)"), "ConnectionRefusedError");
+}
+
+TEST_P(Faults, MembersThatShareOnlyAUnixSocketAreKnown) {
+  Relayed system(GetParam(), {.links = true});
+  Actor &a = system.Server("a"), &b = system.Server("b");
+  const Links& links = *system.commands().links();
+  b("os.chdir('" + system.directory() + "'); x = socket(AF_UNIX); x.bind('./x.sock'); x.listen()");
+  EXPECT_FALSE(links.TalkOnlyLocally("a", "b"));
+  a("x = socket(AF_UNIX); x.connect('" + system.directory() + "/x.sock')");
+  EXPECT_TRUE(links.TalkOnlyLocally("a", "b"));
+  EXPECT_TRUE(links.TalkOnlyLocally("b", "a"));
+  Connect(b, a, Listen(a));
+  EXPECT_FALSE(links.TalkOnlyLocally("a", "b"));
+}
+
 TEST_P(Faults, ACutHoldsACallerThatHasShutItsSendingSide) {
   CutBoth(true);
   a_("c = create_connection(" + to_ + "); c.send(b'1'); c.shutdown(SHUT_WR)");
