@@ -50,7 +50,9 @@ void CheckBounds(const config::Config& config, const gate::Rules& rules, Assessm
         gate::CheckBound({setup, event.name, kind, own_ns > 0 ? own_ns : soaks_ns}, assessment.now.analysis.soak_trials,
                          rules, assessment.judgement);
       };
-      check(gate::Bound::Kind::kUnavailable, event.recovery.unavailable_ns, soak.recovery.unavailable_ns);
+      // The soak's bound is that of one fault, and a trial adds up the downtime of all faults of its event.
+      const int64_t faults = event.repeat * std::ssize(config::FaultsOf(event));
+      check(gate::Bound::Kind::kUnavailable, event.recovery.unavailable_ns, faults * soak.recovery.unavailable_ns);
       if (config::MeasuresBack(soak, event))
         check(gate::Bound::Kind::kBack, event.recovery.back_ns, soak.recovery.back_ns);
       else if (soak.recovery.back_ns > 0 && !config::Kills(event))

@@ -39,7 +39,7 @@ class Cluster {
   virtual uint64_t Stalled(const Member& server) const = 0;  // Its calls that met a stalled disk.
 
   virtual void Slow(const Member& server, bool is_slow) = 0;  // By the stress of the event.
-  virtual uint64_t Slowed(const Member& server) const = 0;    // It grows while the server pays a cost.
+  virtual uint64_t Slowed(const Member& server) const = 0;    // It grows while the server uses that device.
 
   virtual model::Result<void> SetAddedLoads(int copies) = 0;
   virtual uint64_t WorkingLoads() const = 0;  // Of the added ones: those that were seen at work.

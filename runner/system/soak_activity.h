@@ -36,7 +36,10 @@ class SoakActivity {
   // The cost of a fault comes on top of that, until the same call with its negative takes it away.
   void AddCost(const std::string& server, const disturb::Stress& stress, int64_t each_ns);
   uint64_t Paid() const;
-  uint64_t PaidBy(const std::string& server) const { return servers_.at(server).devices->Paid(); }
+  // The iterations of this stress that the server has made so far.
+  uint64_t UsedBy(const std::string& server, const disturb::Stress& stress) const {
+    return stress.count(servers_.at(server).devices->Used());
+  }
   // As RestUntilOn(). A slow processor acts only here.
   void RestUntil(SimulatedClock* clock, int64_t end_ns);
   bool StopsServers() const { return !slow_.empty(); }

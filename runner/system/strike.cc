@@ -83,8 +83,11 @@ Result<void> Strike::RunCommand() {
 }
 
 Result<void> Strike::Send(const Member& member, disturb::Signal signal) {
-  if (signal == disturb::Signal::kKill)
-    return Reach(member, event_.of_server ? servers_.Send(member, SIGKILL) : programs_.Kill(event_));
+  if (signal == disturb::Signal::kKill) {
+    auto killed = event_.of_server ? servers_.Send(member, SIGKILL) : programs_.Kill(event_);
+    if (killed && event_.of_server) HoldDown(member);
+    return Reach(member, std::move(killed));
+  }
   if (signal == disturb::Signal::kStop) {
     auto paused = event_.of_server ? servers_.Send(member, SIGSTOP) : programs_.Pause(event_);
     if (paused && event_.of_server) overlaps_.Count({"pause", member}, true);
@@ -100,12 +103,23 @@ Result<void> Strike::Send(const Member& member, disturb::Signal signal) {
 Result<void> Strike::TakeDown(const Member& member, disturb::Ending ending) {
   // The signal 0 only asks whether it runs.
   auto sent = servers_.Send(member, ending == disturb::Ending::kSudden ? SIGKILL : 0);
-  if (sent) servers_.Find(member)->TakeDown();
-  return Reach(member, sent);
+  if (!sent) return sent;
+  servers_.Find(member)->TakeDown();
+  HoldDown(member);
+  return Reach(member, {});
+}
+
+void Strike::HoldDown(const Member& server) {
+  if (held_down_.insert(server).second) overlaps_.Count({"down", server}, true);
 }
 
 Result<void> Strike::Start(const Member& member, disturb::Folder folder) {
   if (event_.of_server) {
+    // Only the fault that has taken a server down may start it, or that fault would end early.
+    if (held_down_.erase(member) > 0)
+      overlaps_.Count({"down", member}, false);
+    else if (overlaps_.IsNeeded({"down", member}))
+      return model::Fail(Code::kNotFound, "server " + member + " is still down from an earlier fault");
     folder == disturb::Folder::kEmpty ? servers_.Find(member)->Join() : servers_.Find(member)->Restart();
     return Reach(member, {});
   }
@@ -124,6 +138,16 @@ void Strike::Slow(const Member& server, bool is_slow) {
   if (config::TouchesDisk(event_)) NoteAsynchronousIo(server);
 }
 
+// Another stress of the same server is paid too, so the use of this fault's own device is its effect.
+uint64_t Strike::Slowed(const Member& server) const {
+  return activity_.UsedBy(server, *disturb::StressNamed(event_.stress));
+}
+
+void Strike::NoteUnixSocket(const Member& one, const Member& other) {
+  if (commands_.links()->TalkOnlyLocally(one, other))
+    bypassed_ = "it misses the Unix socket between " + one + " and " + other + "; let them talk over TCP";
+}
+
 // The kernel does asynchronous I/O without any call that could be held. Its rings show among the mappings of a process.
 void Strike::NoteAsynchronousIo(const Member& server) {
   for (const pid_t process : system_.Find()) {
@@ -139,10 +163,12 @@ void Strike::NoteAsynchronousIo(const Member& server) {
 
 void Strike::Cut(const Member& from, const Member& to, bool is_cut) {
   commands_.links()->Cut(from, to, overlaps_.Count({"cut", from, to}, is_cut));
+  NoteUnixSocket(from, to);
 }
 uint64_t Strike::Held(const Member& member) const { return commands_.links()->CountsOf(member).held; }
 void Strike::Reset(const Member& one, const Member& other, bool is_on) {
   commands_.links()->Reset(one, other, overlaps_.Count({"reset", std::min(one, other), std::max(one, other)}, is_on));
+  NoteUnixSocket(one, other);
 }
 uint64_t Strike::Resets(const Member& member) const { return commands_.links()->CountsOf(member).resets; }
 

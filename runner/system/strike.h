@@ -23,6 +23,7 @@ class Overlaps {
  public:
   // Returns whether any fault still needs the action.
   bool Count(const std::vector<std::string>& action, bool begins) { return (faults_[action] += begins ? 1 : -1) > 0; }
+  bool IsNeeded(const std::vector<std::string>& action) { return faults_[action] > 0; }
 
  private:
   std::map<std::vector<std::string>, int> faults_;
@@ -65,10 +66,12 @@ class Strike final : private disturb::Cluster {
   void StallDisk(const Member& server, bool is_stalled) override;
   uint64_t Stalled(const Member& server) const override { return activity_.Stalled(server); }
   void Slow(const Member& server, bool is_slow) override;
-  uint64_t Slowed(const Member& server) const override { return activity_.PaidBy(server); }
+  uint64_t Slowed(const Member& server) const override;
   model::Result<void> SetAddedLoads(int copies) override { return loads_.Set(copies); }
   uint64_t WorkingLoads() const override { return loads_.working(); }
 
+  void HoldDown(const Member& server);
+  void NoteUnixSocket(const Member& one, const Member& other);
   void NoteAsynchronousIo(const Member& server);
   model::Result<void> Reach(const Member& member, model::Result<void> result);
   uint64_t Count() const;
@@ -85,6 +88,7 @@ class Strike final : private disturb::Cluster {
   std::vector<disturb::Target> targets_;
   size_t applied_ = 0;  // The fault lasts for so many of the first targets.
   std::set<Member> reached_;
+  std::set<Member> held_down_;
   uint64_t count_before_ = 0;
   std::string not_made_;
   std::string bypassed_;

@@ -77,11 +77,13 @@ class EventRun {
     }
   }
 
-  // Rounds begin by the clock, so that the time for asking a role does not add up.
+  // Rounds begin by the clock, so that the time for asking a role does not add up. But a round waits for servers that
+  // have not started again, because it could not strike them.
   void MakeRounds(const SoakEvent& event) {
     const int64_t first_ns = now_ns();
     for (int round = 0; round < event.repeat && Goes(); ++round) {
       LookUntil(first_ns + (round * event.every_ns));
+      if (round > 0 && config::Restarts(event)) AwaitRecovery(event, record_.struck);
       MakeRound(event);
     }
   }
@@ -93,13 +95,18 @@ class EventRun {
     int64_t origin_ns = now_ns();
     for (const config::Step& step : config::StepsOf(event)) {
       const SoakEvent& fault = faults[step.fault];
+      // Its `after` counts from the beginning of the recovery, and a server may take long to stop.
+      if (step.begins && fault.strikes_recovery && spans.contains(step.fault - 1)) {
+        const SoakEvent& before = faults[step.fault - 1];
+        const int64_t asked_ns = now_ns();
+        AwaitRecovery(before, record_.faults[spans.at(step.fault - 1)].victims);
+        if (now_ns() > asked_ns) origin_ns = std::max(origin_ns, now_ns() - before.begin_ns - before.length_ns);
+      }
       LookUntil(origin_ns + step.at_ns);
       if (!step.begins) {
         if (spans.contains(step.fault)) End(fault, record_.faults[spans.at(step.fault)]);
         continue;
       }
-      if (fault.strikes_recovery && spans.contains(step.fault - 1))
-        AwaitRecovery(faults[step.fault - 1], record_.faults[spans.at(step.fault - 1)].victims);
       if (Goes() && Begin(fault)) spans[step.fault] = record_.faults.size() - 1;
       origin_ns = now_ns() - step.at_ns;
     }

@@ -47,9 +47,6 @@ runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t proce
   return armed;
 }
 
-// A system that is still on its way back cannot be expected to pass.
-bool IsVerifiable(const Verdict& verdict) { return model::IsBack(verdict.outcome) && verdict.trend_ns == 0; }
-
 // One trial while it is made.
 class Recording {
  public:
@@ -272,9 +269,15 @@ class Recording {
   // Controls are verified too, so that a command which always fails convicts no trigger. An ablation is code that
   // nobody has written.
   Result<void> Verify(int64_t trigger_ns) {
-    if (started_.soak->verify.empty() || model::IsProbe(record_.plan.role) || !record_.plan.knocked_out.empty() ||
-        !IsVerifiable(Decide(record_).value_or(Verdict())))
+    if (started_.soak->verify.empty() || model::IsProbe(record_.plan.role) || !record_.plan.knocked_out.empty())
       return {};
+    const Verdict verdict = Decide(record_).value_or(Verdict());
+    if (!model::IsBack(verdict.outcome)) return {};
+    // A system that is still on its way back cannot be expected to pass.
+    if (verdict.trend_ns > 0) {
+      Remark("`verify` was not run after a recovery that was still going on at the horizon; raise `horizon`");
+      return {};
+    }
     // The observation is over, and under the stress a check of all data could outlast its time limit.
     if (const auto& slowed = record_.plan.setup.condition.slowed) system_.soak().SetCost(slowed->site, 0, 0);
     const auto failure = system_.soak().Verify(trigger_ns);

@@ -85,7 +85,9 @@ class Forms(unittest.TestCase):
 class Verdicts(unittest.TestCase):
     def test_an_event_that_lacks_a_fault_passes_no_gate(self):
         for then, said in [({"cut": "b", "to": "load"}, "its `cut` had no effect"),
-                           ({"crash": "leader"}, "server a does not run")]:
+                           ({"crash": "leader"}, "server a does not run"),
+                           ({"restart": "leader"}, "server a is still down"),
+                           ({"slow": "b", "sync": "50ms"}, "its `slow` had no effect")]:
             project = Project(CLOCK, {"crash": "a", "length": "3s", "then": {**then, "when": "during", "after": "1s"}},
                               roles={"leader": ["echo", "a"]})
             self.assertIn(said, project.csnake("gate", "--budget", "10m", code=3))
