@@ -13,7 +13,7 @@ cd "$(dirname "$0")/files" || exit 2
 work=$(mktemp -d) || exit 2
 chmod 755 "$work"
 mkdir "$work/load" "$work/servers"
-declare -A groups
+declare -A groups pauses
 
 say() { echo "=== $SECONDS s: $*"; }
 fail() { say "$*" >&2; exit 2; }
@@ -42,6 +42,10 @@ signal() {
   mapfile -t ids < <(processes "$2")
   kill "-$1" "${ids[@]}" 2>/dev/null
 }
+
+# A server continues when the last of its pauses ends.
+pause() { pauses[$1]=$((${pauses[$1]:-0} + 1)); signal STOP "$1"; }
+resume() { pauses[$1]=$((${pauses[$1]} - 1)); ((${pauses[$1]} > 0)) || signal CONT "$1"; }
 
 # end SIGNAL NAME SECONDS: SIGKILL follows after that time.
 end() {
@@ -76,6 +80,14 @@ listens() {
 has_logged() { grep -qF -- "$2" "$work/$1.log"; }
 again() { while :; do "$@"; sleep 1; done; }
 labelled() { echo "$1: $("${@:2}" 2>&1)"; }
+# metric NAME URL...: all series of a Prometheus metric, where a counter shows its total. Only this needs curl.
+metric() { curl -sS --noproxy '*' --max-time 2 "${@:2}" | grep "^$1[ {]"; }
+# The time is that of CLOCK_MONOTONIC. The uptime is equal to it unless the machine has been suspended.
+note_trigger() {
+  CSNAKE_TRIGGER_NS=$(python3 -c 'import time; print(time.monotonic_ns())' 2>/dev/null ||
+    awk '{ printf "%.0f", $1 * 1e9 }' /proc/uptime)
+  export CSNAKE_TRIGGER_NS
+}
 prepare() { "${2:-prepare}_$1" >>"$work/$1.setup.log" 2>&1 || fail "the setup of $1 failed"; }
 
 start() {

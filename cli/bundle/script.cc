@@ -33,7 +33,7 @@ struct Steps {
 
 const std::map<std::string_view, Steps>& StepsByKind() {
   static const std::map<std::string_view, Steps> kSteps = {
-      {"pause", {R"(signal STOP "$v")", R"(signal CONT "$v")"}},
+      {"pause", {R"(pause "$v")", R"(resume "$v")"}},
       {"restart", {R"(end TERM "$v" "$stop_s")", R"(start "$v")"}},
       {"stop", {R"(end TERM "$v" "$stop_s")", R"(start "$v")"}},
       {"join", {R"(end TERM "$v" "$stop_s")", R"(prepare "$v" replace; start "$v")"}},
@@ -70,15 +70,16 @@ class Writer {
     text += fmt::format("\nload() {{ {}; }}\n\ntrigger() {{\n{}}}\n\n", Command(soak_.run), Trigger());
     if (!warning.empty()) text += "say " + ShellWord(warning) + "\n";
     if (!soak_.dir.empty()) text += fmt::format("mkdir -p {0} && cd {0} || exit 2\n", ShellWord(soak_.dir));
-    if (!soak_.verify.empty()) text += "export CSNAKE_JOURNAL=$work/load/.journal\n";
+    if (!soak_.verify.empty()) text += "export CSNAKE_WRITES=$work/load/.journal\n";
     text += Starts();
     for (const Words& words : soak_.setup) text += Command(words) + " || fail 'the setup failed'\n";
     text += "say 'the load begins'\nbackground 'the load' again load\n";
-    if (!soak_.health_run.empty()) text += Asked("health", soak_.health_run);
+    if (!soak_.health_run.empty()) text += Asked("health", Command(soak_.health_run));
+    text += Scraped("health", soak_.health_scrape);
     for (const config::Signal& signal : soak_.signals)
-      if (!signal.run.empty()) text += Asked(signal.name, signal.run);
+      text += signal.run.empty() ? Scraped(signal.name, signal.scrape) : Asked(signal.name, Command(signal.run));
     text += fmt::format(
-        "sleep {}\nif [[ $# == 0 ]]; then say {}; trigger; say 'the trigger is over'; fi\nsleep "
+        "sleep {}\nif [[ $# == 0 ]]; then say {}; note_trigger; trigger; say 'the trigger is over'; fi\nsleep "
         "\"${{WATCH:-{}}}\"\n",
         Seconds(soak_.warmup_ns) + kSteadySeconds, ShellWord("the trigger begins: " + trial_.trigger.event),
         Seconds(trial_.watched_ns));
@@ -110,9 +111,17 @@ class Writer {
     return text;
   }
 
-  std::string Asked(const std::string& label, const Words& words) const {
-    return fmt::format("background {} again labelled {} {}\n", ShellWord("ask " + label), ShellWord(label),
-                       Command(words));
+  static std::string Asked(const std::string& label, const std::string& command) {
+    return fmt::format("background {} again labelled {} {}\n", ShellWord("ask " + label), ShellWord(label), command);
+  }
+
+  std::string Scraped(const std::string& label, const config::Scrape& scrape) const {
+    std::string command = "metric " + ShellWord(scrape.metric.name);
+    for (const std::string& url : scrape.urls) {
+      const bool has_path = url.find('/', url.find("//") + 2) != std::string::npos;
+      command += " " + Word(has_path ? url : url + "/metrics", nullptr);
+    }
+    return scrape.urls.empty() ? "" : Asked(label, command);
   }
 
   std::string Preparation(const Server& server, std::initializer_list<const std::vector<Words>*> steps) const {
@@ -173,7 +182,10 @@ class Writer {
       const config::SoakEvent& fault = config::FaultsOf(event)[step.fault];
       if (step.at_ns > at_ns) text += "  " + Sleep(step.at_ns - std::exchange(at_ns, step.at_ns)) + "\n";
       if (!fault.run.empty()) {
-        if (step.begins) text += "  " + Command(fault.run) + " || fail 'the event failed'\n";
+        // The command runs beside a fault that overlaps it.
+        const auto later = config::FaultsOf(event).subspan(step.fault + 1);
+        const bool overlaps = !later.empty() && !later.front().strikes_recovery;
+        if (step.begins) text += "  " + Command(fault.run) + (overlaps ? " &\n" : " || fail 'the event failed'\n");
         continue;
       }
       const Steps& steps = StepsByKind().at(fault.kind);

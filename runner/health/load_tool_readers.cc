@@ -174,9 +174,10 @@ class K6Reader : public HealthReader {
     double sum = 0, complete = 0;
     for (; seconds_.size() > 2; seconds_.erase(seconds_.begin())) {
       // The first second has had the load only for a part.
-      if (std::exchange(reported_, seconds_.begin()->first) == 0 || !(has_http_ || has_checks_)) continue;
+      if (std::exchange(reported_, seconds_.begin()->first) == 0 || !has_results_) continue;
       const Second& second = seconds_.begin()->second;
-      sum += !has_http_ ? second.passed : second.answered * (second.checks > 0 ? second.passed / second.checks : 1);
+      const double share = second.checks > 0 ? second.passed / second.checks : 1;
+      sum += second.has_http ? second.answered * share : second.passed;
       complete += 1;
     }
     return complete > 0 ? Rate(sum / complete) : std::nullopt;
@@ -190,6 +191,7 @@ class K6Reader : public HealthReader {
  private:
   struct Second {
     double answered = 0, checks = 0, passed = 0;
+    bool has_http = false;  // A script for another protocol may use HTTP only to log in.
   };
 
   void Count(std::string_view line) {
@@ -202,8 +204,8 @@ class K6Reader : public HealthReader {
     while (time > kSecondsMax) time /= 1000;
     if (time == 0 || !value.starts_with(',')) return;
     Second& second = seconds_[std::max(time, reported_ + 1)];
-    has_http_ |= is_request;
-    has_checks_ |= is_check;
+    has_results_ |= is_request || is_check;
+    second.has_http |= is_request;
     second.answered += is_request && value.starts_with(",0") ? 1 : 0;
     second.checks += is_check ? 1 : 0;
     second.passed += is_check && value.starts_with(",1") ? 1 : 0;
@@ -211,7 +213,7 @@ class K6Reader : public HealthReader {
 
   std::map<uint64_t, Second> seconds_;
   uint64_t reported_ = 0;
-  bool has_http_ = false, has_checks_ = false;
+  bool has_results_ = false;
 };
 
 }  // namespace

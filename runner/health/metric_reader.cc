@@ -13,6 +13,8 @@
 
 namespace csnake::runner {
 
+constexpr double kEndless = 1e18;  // It stands for Inf, so that a sum stays a number.
+
 MetricReader::MetricReader(config::Scrape scrape, const config::Signal* signal)
     : scrape_(std::move(scrape)),
       signal_(signal),
@@ -90,11 +92,13 @@ std::string MetricReader::ObstacleIn(std::span<const Page> pages) const {
          "; if the metric appears only later, add absent: zero";
 }
 
-// A counter that is new, or has fallen because its server restarted, has counted from 0.
+// A counter that is new, or has fallen because its server restarted, has counted from 0. A gauge that is NaN, such as
+// the quantile of an idle member, has no value. In the result, NaN means that the value is unknown.
 std::vector<double> MetricReader::ValuesOf(const Page& page) const {
   std::vector<double> values;
   if (!is_counter_) {
-    for (const auto& [labels, value] : page.series) values.push_back(value);
+    for (const auto& [labels, value] : page.series)
+      if (!std::isnan(value)) values.push_back(std::clamp(value, -kEndless, kEndless));
     return values;
   }
   const auto earlier = earlier_.find(page.url);
@@ -120,14 +124,23 @@ std::optional<double> MetricReader::Take(std::span<const std::string> lines, siz
   if (!obstacle_.empty()) obstacle_ = ObstacleIn(pages);
   if (!obstacle_.empty()) return std::nullopt;
   std::vector<double> values;
-  size_t answers = 0;
+  size_t answers = 0, exporters = 0;
   for (const Page& page : pages) {
     if (!page.failure.empty()) continue;
     ++answers;
+    exporters += page.series.empty() ? 0U : 1U;
     std::ranges::copy(ValuesOf(page), std::back_inserter(values));
-    earlier_[page.url] = page;
+    // A series that is missing from one page must not count its whole total again when it returns.
+    Page& earlier = earlier_[page.url];
+    earlier.at_ns = page.at_ns;
+    for (const auto& [labels, value] : page.series) earlier.series[labels] = value;
   }
-  if (answers == 0 || answers + killed < scrape_.urls.size()) values.push_back(signal_ == nullptr ? 0 : NAN);
+  // The exporters are counted and not named, because a metric may pass to another member with its role.
+  if (!exporters_) exporters_ = exporters;
+  const bool lacks_exporter =
+      signal_ != nullptr && !is_counter_ && !scrape_.may_be_absent && exporters + killed < *exporters_;
+  if (answers == 0 || answers + killed < scrape_.urls.size() || lacks_exporter)
+    values.push_back(signal_ == nullptr ? 0 : NAN);
   return Combine(values);
 }
 

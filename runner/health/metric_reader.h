@@ -22,10 +22,11 @@ class MetricReader {
   MetricReader(config::Scrape scrape, const config::Signal* signal);
 
   // `lines`: one answer of csnake-scrape. A member that does not answer has no health, and leaves a signal without a
-  // value. But `killed` members may be missing.
+  // value. So does a member that stops exporting a signal's gauge. But `killed` members may be missing.
   std::optional<double> Take(std::span<const std::string> lines, size_t killed);
   // There is no value until every URL has answered, and some page has had the metric. Says what is still missing.
   const std::string& obstacle() const { return obstacle_; }
+  bool is_counter() const { return is_counter_; }
 
  private:
   struct Page {
@@ -49,7 +50,8 @@ class MetricReader {
   bool is_counter_;
   std::string obstacle_ = "no page has been read yet";
   std::string unselected_;               // A line with the metric's name and other labels.
-  std::map<std::string, Page> earlier_;  // The last answer of each URL.
+  std::map<std::string, Page> earlier_;  // For each URL, the last value of each series that it has ever had.
+  std::optional<size_t> exporters_;      // How many pages had the metric at first.
 };
 
 }  // namespace csnake::runner

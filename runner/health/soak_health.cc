@@ -24,8 +24,6 @@ constexpr int64_t kReadMax = 256 << 10;       // Of output that came since the l
 constexpr int64_t kCountedMax = 64 << 20;     // The same where no line may be skipped.
 constexpr int64_t kAskEvery = 2'000'000'000;  // A health command is a process, and takes time from the system.
 constexpr size_t kAnswerMax = 1 << 20;        // A page of metrics has its rows anywhere.
-constexpr std::string_view kExpiredUnsent = " requests expired unsent";  // From examples/csnake_load.py.
-constexpr std::string_view kUnchecked = "warning: nothing checks the writes";
 constexpr std::string_view kLineEnds = "\r\n\b";
 
 const std::string& PatternIn(const config::Soak& soak) {
@@ -141,12 +139,7 @@ model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
     reader_->Weigh(static_cast<double>(read_to_ - (begin > before ? before : 0)) / static_cast<double>(text.size()));
     text.erase(0, text.find_first_of(kLineEnds));
   }
-  if (text.contains(kExpiredUnsent))
-    remark_ =
-        "requests expired before the load could send them, which may hide a retry storm: raise or remove its "
-        "--clients, and give its driver a time-out";
-  if (text.contains(kUnchecked))
-    remark_ = "the load has a `read`, but no write is checked: let `verify` run the load with --verify";
+  if (!of_signal_) warnings_.Read(text);
   return Take(text, output_, now_ns);
 }
 
@@ -181,6 +174,12 @@ model::Result<void> SoakHealth::ReadMetric(MetricReader& metric, const Exit& exi
     remark_ = "csnake-scrape ended with " + EndingOf(exit, soak_.timeouts, kLimit);
   else if (const auto value = metric.Take(PlainLines(TailOf(command_.printed, kPagesMax)), killed_))
     newest_ = Health{*value, now_ns};
+  if (!of_signal_ && !metric.is_counter() && newest_ && newest_->at_ns == now_ns &&
+      gauge_watch_.IsTotal(newest_->value, now_ns))
+    return model::Fail(model::Code::kInvalidArgument,
+                       fmt::format("{}: prometheus: {} has only ever risen, as a running total does. For a total, add "
+                                   "type: counter. For a load that still grows, raise warmup.",
+                                   soak_.health_scrape.place, soak_.health_scrape.selector));
   if (first_scraped_ns_ == 0) first_scraped_ns_ = now_ns;
   if (metric.obstacle().empty() || now_ns - first_scraped_ns_ < soak_.timeouts.*kLimit) return {};
   return model::Fail(model::Code::kUnavailable,
@@ -204,8 +203,10 @@ model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
 }
 
 model::Result<void> SoakHealth::Look(int64_t now_ns) {
+  const bool reads_output = soak_.ReportsHealth() && command_.arguments.empty();
+  if (!reads_output && !of_signal_) warnings_.Read(NewLinesOf(output_, read_to_, kReadMax, kLineEnds));
   if (!soak_.ReportsHealth()) return {};
-  auto looked = command_.arguments.empty() ? ReadOutput(now_ns) : AskCommand(now_ns);
+  auto looked = reads_output ? ReadOutput(now_ns) : AskCommand(now_ns);
   looked_ns_ = now_ns;
   return looked;
 }

@@ -17,7 +17,9 @@
 #include "model/status.h"
 #include "runner/clock/simulated_clock.h"
 #include "runner/health/health_readers.h"
+#include "runner/health/load_warnings.h"
 #include "runner/health/metric_reader.h"
+#include "runner/health/total_watch.h"
 #include "runner/process/process.h"
 
 namespace csnake::runner {
@@ -57,6 +59,7 @@ class SoakHealth {
   bool IsWhole() const { return !command_.arguments.empty() || reader_->IsWhole(); }
   // What was wrong with an answer of the command since the last call, as model::Trial::remarks.
   std::string TakeRemark() { return std::exchange(remark_, {}); }
+  LoadWarnings& warnings() { return warnings_; }
   // As Soak::WhyNoHealth().
   std::string WhyNone() const;
 
@@ -81,11 +84,13 @@ class SoakHealth {
   std::string answer_;  // How the command last ended and what it printed, for WhyNone().
   bool answers_on_stdout_ = false;
   std::string remark_;
+  LoadWarnings warnings_;
   std::optional<Health> newest_;
   // The time of a file is real. So in simulated time the keeper notes when `output_` grows.
   std::shared_ptr<SimulatedClock::Observer> observer_;
   int64_t grown_ns_ = 0;
   std::optional<MetricReader> metric_;  // In place of `reader_`.
+  TotalWatch gauge_watch_{soak_.warmup_ns};
   int64_t first_scraped_ns_ = 0;
   size_t killed_ = 0;
 };

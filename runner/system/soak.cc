@@ -228,6 +228,7 @@ class RunningSoak : public Soak {
     state.signals = signals_.Values();
     state.health_is_whole = health_.IsWhole();
     if (std::string remark = health_.TakeRemark(); !remark.empty()) state.remarks.push_back(std::move(remark));
+    health_.warnings().MoveTo(state.remarks);
     if (events_.HasCommand()) commanded_ns_ = state.at_ns;
     if (state.at_ns >= std::max(unpaused_ns_, commanded_ns_ + kFrozenLagNs)) {
       if (!parts_.activity.StopsServers()) servers_.EndFrozenOnes();

@@ -1,5 +1,7 @@
 """metrics_test.py CLOCK [TEST...]: health and signals from Prometheus metrics, and from k6."""
+import os
 import shutil
+import subprocess
 import sys
 import unittest
 from pathlib import Path
@@ -40,11 +42,20 @@ class Prometheus(unittest.TestCase):
             self.assertIn("csnake.yml:1: prometheus: ", told)
             self.assertIn(said, told)
 
+    def test_a_total_that_passes_for_a_gauge_is_refused(self):
+        project = project_with({"pause": "m1", "length": "30s"}, health={**HEALTH, "type": "gauge"}, warmup="4s")
+        self.assertIn("add type: counter", project.csnake("gate", "--budget", "10m", code=None))
+
 
 class Gates(unittest.TestCase):
     def test_one_broken_member_fails_the_gate(self):
         for keys in {}, {"health": {**HEALTH, "metric": 'done{result!="ok"}'}, "signals": LAG}:
-            project_with({"restart": "m2"}, env={"BROKEN": "1"}, **keys).csnake("gate", "--budget", "10m", code=1)
+            project = project_with({"restart": "m2"}, env={"BROKEN": "1"}, **keys)
+            project.csnake("gate", "--budget", "10m", code=1)
+        project.csnake("repro", "c-", "--bundle", "out")
+        said = subprocess.check_output(project.folder / "out/repro.sh", text=True,
+                                       env=os.environ | {"WATCH": "5", "TMPDIR": str(project.folder)})
+        self.assertRegex(said, "(?s)lag 1.*the trigger begins.*lag 99")
 
 
 class K6(unittest.TestCase):

@@ -50,8 +50,16 @@ TEST(MetricReader, ASignalNeedsEachMemberThatWasNotKilled) {
   const std::vector<std::pair<std::string, std::string>> rounds = {
       {"x 1", "down"}, {"x 1", "x{a=\"1\"} 7\nx{a=\"2\"} +2"}, {"x 1", "down"}, {"x 1", "x NaN"}, {"", "x 3"},
       {"", ""}};
-  EXPECT_EQ(Scraped("x", true, rounds), "- 7 - - 3 -");
-  EXPECT_EQ(Scraped("x", true, rounds, 1), "- 7 1 - 3 -");
+  EXPECT_EQ(Scraped("x", true, rounds), "- 7 - 1 - -");
+  EXPECT_EQ(Scraped("x", true, rounds, 1), "- 7 1 1 3 -");
+}
+
+TEST(MetricReader, AGaugeMayPassToAnotherMemberAndMayBeEndless) {
+  EXPECT_EQ(Scraped("x", true, {{"x 1", ""}, {"", "x 3"}, {"", "x +Inf"}}), "1 3 1e+18");
+}
+
+TEST(MetricReader, ASeriesThatReturnsCountsOnlyItsGrowth) {
+  EXPECT_EQ(Scraped("x_total", false, {{"x_total 1000", ""}, {"", ""}, {"x_total 1010", ""}}), "- 0 5");
 }
 
 TEST(MetricReader, LabelsSelectAsInPromQl) {
@@ -88,6 +96,8 @@ TEST(K6Reader, CountsTheGoodAnswersOfEachWholeSecond) {
   EXPECT_EQ(take("http_req_failed,4,0.0\nchecks,4,0.0\nchecks,4,1.0"), 2);
   EXPECT_EQ(take("vus,5,2"), 0);
   EXPECT_EQ(take("vus,6,2"), 0.5);
+  EXPECT_EQ(take("checks,7,1.0\nchecks,7,1.0\nvus,8,2"), 0);
+  EXPECT_EQ(take("vus,9,2"), 2);
 }
 
 }  // namespace
