@@ -28,13 +28,13 @@ def read(member: HTTPConnection, key: str) -> bytes | None:
     return base64.b64decode(found[0].get("value", "")) if found else None
 
 
-def status(port: int) -> Any:
+def ask(port: int, path: str, **fields: str) -> Any:
     with closing(connect(port)) as member:
-        return call(member, "maintenance/status")
+        return call(member, path, **fields)
 
 
 load.main(connect=connect,
           request=lambda member, n: call(member, "kv/put", key=load.key(n), value=load.value(n)),
           read=read,
-          is_leader=lambda port: bool((said := status(port)).get("leader") == said["header"]["member_id"]),
-          position=lambda port: status(port)["header"]["revision"])
+          is_leader=lambda port: bool((said := ask(port, "maintenance/status")).get("leader") == said["header"]["member_id"]),
+          position=lambda port: ask(port, "kv/range", key="probe")["header"]["revision"])

@@ -13,7 +13,9 @@ def connect(port: int) -> Any:
 
 
 def status(port: int, name: str) -> str:
+    """A node that refuses queries still tells its status, so it has to answer a query first."""
     with connect(port) as node, node.cursor() as sql:
+        sql.execute("select 1 from kv limit 1")
         sql.execute("show status like %s", name)
         return str(sql.fetchone()[1])
 

@@ -25,9 +25,15 @@ def prepare() -> None:
     admin(load.ports[0]).command("replSetInitiate", {"_id": "rs", "members": members})
 
 
+def position(port: int) -> object:
+    """A member that refuses reads still answers `hello`, so it has to answer a read first."""
+    admin(port).client.test.kv.find_one("probe")
+    return admin(port).command("hello")["lastWrite"]["opTime"]
+
+
 load.main(connect=lambda _: values(),
           request=lambda table, n: table.replace_one({"_id": load.key(n)}, {"value": load.value(n)}, upsert=True),
           read=lambda table, key: (table.find_one(key) or {}).get("value"),
           prepare=prepare,
           is_leader=lambda port: bool(admin(port).command("hello")["isWritablePrimary"]),
-          position=lambda port: admin(port).command("hello")["lastWrite"]["opTime"])
+          position=position)

@@ -31,6 +31,7 @@ def read(sql: Any, key: str) -> object:
 
 def position(port: int) -> object:
     sql = connect(port)
+    read(sql, "probe")
     sql.execute("select case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end")
     return sql.fetchone()
 

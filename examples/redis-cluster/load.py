@@ -22,9 +22,14 @@ def owner(shards: list[tuple[int, int]], key: str) -> Any:
     return server(next(port for last, port in shards if redis.crc.key_slot(key.encode()) <= last))
 
 
+def position(port: int) -> object:
+    """A server that refuses commands on its data still answers INFO, so DBSIZE goes with it."""
+    return server(port).pipeline(transaction=False).dbsize().info("replication").execute()[1]["master_repl_offset"]
+
+
 load.main(connect=primaries,
           request=lambda shards, n: owner(shards, load.key(n)).set(load.key(n), load.value(n)),
           read=lambda shards, key: owner(shards, key).get(key),
           is_follower=lambda port: server(port).info("replication").get("master_port") == primaries(port)[0][1],
           is_leader=lambda port: primaries(port)[0][1] == port,
-          position=lambda port: server(port).info("replication")["master_repl_offset"])
+          position=position)

@@ -20,7 +20,8 @@ def server(port: int) -> Any:
 def position(port: int) -> object:
     """A sentinel has no data, and makes progress while it could authorise a failover."""
     if port not in sentinel_ports:
-        return server(port).info("replication")["master_repl_offset"]
+        # A server that refuses commands on its data still answers INFO, so DBSIZE goes with it.
+        return server(port).pipeline(transaction=False).dbsize().info("replication").execute()[1]["master_repl_offset"]
     server(port).execute_command("SENTINEL", "CKQUORUM", "main")
     return time.monotonic()
 

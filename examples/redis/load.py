@@ -14,7 +14,12 @@ def server(port: int) -> Any:
     return redis.Redis("127.0.0.1", port, socket_timeout=load.timeout)
 
 
+def position(port: int) -> object:
+    """A server that refuses commands on its data still answers INFO, so DBSIZE goes with it."""
+    return server(port).pipeline(transaction=False).dbsize().info("replication").execute()[1]["master_repl_offset"]
+
+
 load.main(connect=lambda _: server(load.ports[0]),
           request=lambda primary, n: primary.mset({n % 250: value, load.key(n): load.value(n)}),
           read=lambda primary, key: primary.get(key),
-          position=lambda port: server(port).info("replication")["master_repl_offset"])
+          position=position)

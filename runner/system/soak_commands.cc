@@ -125,7 +125,7 @@ Command SoakCommands::AtUsualSpeed(const Words& words, const config::Server* ser
   for (const auto& [name, text] : VariablesOf(soak_, server)) set(name, Fill(text, server));
   for (const auto& [name, value] : RuntimeVariables({.body = Body::kProcess}, directory_ + "/spool")) set(name, value);
   for (const char* name : {"TMPDIR", "TEST_TMPDIR"}) set(name, directory_ + "/tmp");
-  if (server == nullptr) set("CSNAKE_JOURNAL", soak_.verify.empty() ? "" : directory_ + "/journal");
+  if (server == nullptr) set("CSNAKE_WRITES", soak_.verify.empty() ? "" : directory_ + "/journal");
   command.grace_ns = server != nullptr ? soak_.timeouts.stop_ns : LastGraceNs();
   command.frozen_ns = soak_.timeouts.frozen_ns;
   command.network = network_.pid;

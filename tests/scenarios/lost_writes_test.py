@@ -16,6 +16,8 @@ import csnake_load, pathlib
 load = csnake_load.Load()
 def request(port, n):
     assert n != 7, "this write is never acknowledged"
+    if n == 9:
+        return "this request only reads"
     pathlib.Path(load.key(n)).write_text(load.value(n))
 async def read(port, key):
     assert port != 2, "this member is gone"
@@ -30,11 +32,11 @@ class Writes(unittest.TestCase):
 
     def start(self, *flags, **variables):
         return subprocess.Popen([sys.executable, "-B", "-c", LOAD, *flags, "a=1", "b=2", "c=3"], cwd=self.folder,
-                                env={**os.environ, "PYTHONPATH": EXAMPLES, "CSNAKE_JOURNAL": "journal", **variables},
+                                env={**os.environ, "PYTHONPATH": EXAMPLES, "CSNAKE_WRITES": "journal", **variables},
                                 text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
-    def write(self):
-        with self.start("--rate=30", "--timeout=1000") as load:
+    def write(self, *flags):
+        with self.start("--rate=30", "--timeout=1000", *flags) as load:
             next(line for line in load.stdout if line.startswith("answered/s") and int(line.split()[1]) > 20)
             load.kill()
 
@@ -63,6 +65,13 @@ class Writes(unittest.TestCase):
         self.assertNotIn("note", self.verify(0, "--may-lose=1000", fault_in_s=2000))
         (self.folder / "fill1-4").write_text("damaged")
         self.assertIn("fill1-4", self.verify(1, "--may-lose=1000", fault_in_s=0))
+
+    def test_writes_that_were_overwritten_are_named_as_unchecked(self):
+        self.write("--keys=5")
+        first_s = min(write.acknowledged for history in LIBRARY["Journal"](self.folder / "journal").histories()
+                      for write in history)
+        said = self.start("--verify", CSNAKE_TRIGGER_NS=str(int(first_s * 1e9) + 10**6)).communicate()[0]
+        self.assertIn("note: the writes just before the fault were not checked", said)
 
     def test_the_follower_is_one_member(self):
         self.assertEqual(self.start("--follower").communicate()[0], "b\n")
