@@ -6,7 +6,7 @@ add_custom_command(OUTPUT ${hooks} COMMAND ${CMAKE_COMMAND} -DHOOKS=${PROJECT_SO
     -DCC=${CMAKE_C_COMPILER} -DOUT=${hooks} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake
   DEPENDS ${PROJECT_SOURCE_DIR}/runtime/hooks.h ${PROJECT_SOURCE_DIR}/runtime/library_hooks.h
           ${PROJECT_SOURCE_DIR}/runtime/loop_hooks.h ${PROJECT_SOURCE_DIR}/runtime/margin_hooks.h ${PROJECT_SOURCE_DIR}/runtime/wait_hooks.h
-          ${PROJECT_SOURCE_DIR}/runtime/timer_hooks.h ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake VERBATIM)
+          ${PROJECT_SOURCE_DIR}/runtime/operand_hooks.h ${PROJECT_SOURCE_DIR}/runtime/timer_hooks.h ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake VERBATIM)
 
 set(tables library/asio.yml library/databases.yml library/posix.yml library/rpc.yml library/std.yml library/tls.yml library/uv.yml)
 list(TRANSFORM tables PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE table_paths)
@@ -19,7 +19,7 @@ csnake_library(instrument
   SOURCES algorithms.cc call_graph.cc choices.cc classify.cc conditions.cc detectors.cc edits.cc error_sites.cc error_values.cc
           finish.cc function_rewriter.cc goto_loops.cc guards.cc handlers.cc last_calls.cc library_calls.cc library_constructors.cc library_table.cc
           local_names.cc loop_kinds.cc loops.cc made_values.cc one_parse.cc open_mp.cc parse.cc predicates.cc repetition.cc scope.cc skips.cc slow_calls.cc socket_timeouts.cc status_types.cc subjects.cc throwing_calls.cc
-          margin_terms.cc margins.cc result_uses.cc successes.cc switch_facts.cc switch_tests.cc texts.cc words.cc
+          margin_terms.cc margins.cc operand_checks.cc result_uses.cc successes.cc switch_facts.cc switch_tests.cc texts.cc upkeep.cc words.cc
           detector_sites.cc grounds.cc knock_outs.cc limits.cc unit.cc value_flow.cc waits.cc written_text.cc
           command_line.cc compile_entry.cc compiler.cc diagnostics.cc harness.cc line_repair.cc options.cc precompiled.cc process.cc
           project_files.cc recorder.cc response_file.cc source_compilation.cc ${hooks} ${library}

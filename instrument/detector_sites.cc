@@ -10,6 +10,7 @@
 #include "instrument/switch_facts.h"
 #include "instrument/switch_tests.h"
 #include "instrument/texts.h"
+#include "instrument/upkeep.h"
 #include "instrument/waits.h"
 #include "model/answers.h"
 
@@ -63,6 +64,7 @@ bool OnlyGuardsSleep(const Stmt* owner) {
 }
 
 // `leaves_with_error`: a branch that leaves with an error gives up, also when that error is no fault point.
+// `only_paces`: it only decides when to sleep, log or tidy up, and so is no timeout.
 void AdjustReactions(Detector& detector, bool leaves_with_error, bool only_paces) {
   for (model::Role* role : {&detector.role, &detector.otherwise_role}) {
     if (leaves_with_error && role->reaction == model::Reaction::kOnlyLeaves) role->reaction = model::Reaction::kGivesUp;
@@ -156,8 +158,11 @@ void FunctionRewriter::AddDetector(const Stmt* owner, bool guards_error) {
   if (detector.verdict && IsLogLevelTest(owner))
     detector = {
         .verdict = kLogLevel, .basis = "", .bound_only = detector.bound_only, .needs_source = detector.needs_source};
+  // Behind a timed wait that has failed, a message may be all that tells of a real timeout.
   if (detector.verdict)
-    AdjustReactions(detector, guards_error && !guarding.in_predicate, OnlyGuardsSleep(owner) || OnlyPaces(function_));
+    AdjustReactions(
+        detector, guards_error && !guarding.in_predicate,
+        OnlyGuardsSleep(owner) || OnlyPaces(function_) || (!guarding.waits && OnlyGuardsUpkeep(unit_.context, owner)));
   const model::SiteId id = AddDetectorSite(condition, detector, IsWritten(owner));
   if (!id) return;
   model::Site& site = unit_.catalogue.sites.at(id);

@@ -81,11 +81,17 @@ void FunctionRewriter::FinishBranches(bool jumps) {
     std::string before =
         "csnake_branch(" + (shown ? point.frame : "&csnake_p" + number_ + ", 0") + ", " + Hex(bit) + ", ";
     std::string after = ")";
+    const std::string state = "csnake_o" + std::to_string(point.wrap);
+    const model::SiteId checked = HookChecks(point, state);
+    const std::string state_and_wanted = "&" + state + (point.needs_all ? ", 1, " : ", 0, ");
     for (const Force& force : point.forces) {
       const std::string site = point.frame + ", &" + SiteName(force.site);
       if (force.claimed) before += "(csnake_claimed(" + site + ") ? " + (force.wanted ? "3" : "2") + " : ";
       const char* hook = force.by_outcome ? "csnake_arm(" : force.around ? "csnake_force_around(" : "csnake_force(";
-      before += hook + site + ", " + (force.wanted ? "1" : "0") + ", ";
+      if (force.site == checked)
+        before += (force.by_outcome ? "csnake_arm_if(" : "csnake_force_if(") + site + ", " + state_and_wanted;
+      else
+        before += hook + site + ", " + (force.wanted ? "1" : "0") + ", ";
       after += force.claimed ? "))" : ")";
     }
     for (const auto& [site, is_in_state] : point.states) {
@@ -93,12 +99,17 @@ void FunctionRewriter::FinishBranches(bool jumps) {
       after += ")";
     }
     if (point.detector) {
-      before += "csnake_detect(" + point.frame + ", &" + SiteName(point.detector) + ", ";
+      const std::string site = point.frame + ", &" + SiteName(point.detector) + ", ";
+      before += checked ? "csnake_detect_if(" + site + state_and_wanted : "csnake_detect(" + site;
       after += ")";
     }
     if (point.watch) {
       before += "csnake_watch(" + point.frame + ", &" + SiteName(point.watch) + ", ";
       after += ")";
+    }
+    if (checked) {
+      before += "csnake_natural(" + state_and_wanted + "(" + state + " = 0, ";
+      after += "))";
     }
     unit_.edits.Before(point.wrap) = before + (cxx ? "static_cast<bool>(" : "!!(");
     unit_.edits.After(point.wrap) = ")" + after;

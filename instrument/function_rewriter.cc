@@ -319,6 +319,7 @@ void FunctionRewriter::AddBranch(const Stmt* owner, const clang::Expr* condition
   } else {
     ++info_.branches_unrecorded;
   }
+  ReserveChecks(condition, point);
   branches_.emplace(owner, std::move(point));
   branch_order_.push_back(owner);
 }

@@ -125,6 +125,10 @@ class FunctionRewriter {
     const clang::Stmt* inside;  // The innermost.
     std::string frame;          // Frame() there.
     std::vector<std::pair<model::SiteId, std::string>> states = {};  // Detectors for one state each, with its test.
+    // Of a condition `a && b` or `a || b`: the operands that check a time or a limit, each with its wrap, and the
+    // outcome that needs all operands.
+    std::vector<size_t> checks = {};
+    bool needs_all = false;
   };
   struct LongWait {
     TimedWait::Time time;
@@ -216,6 +220,8 @@ class FunctionRewriter {
   void AddDetector(const clang::Stmt* owner, bool guards_error);
   // The site's id when it is hooked (detector_sites.cc). `written`: no macro brought it along.
   model::SiteId AddDetectorSite(const clang::Expr* condition, const Detector& detector, bool written);
+  void ReserveChecks(const clang::Expr* condition, BranchPoint& point);
+  model::SiteId HookChecks(const BranchPoint& point, const std::string& state);
   void AddStateTimeouts(const clang::Stmt* owner, const Detector& detector, BranchPoint& point);
   void VisitComparison(const clang::Expr* expr);
   // Whether the calls of this function are negations.

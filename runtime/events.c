@@ -205,6 +205,22 @@ csnake_u64 csnake_negate_outlined(csnake_frame* caller, csnake_site* site, csnak
   return (csnake_u64)(uintptr_t)Count(caller, site, function, seen, taken & seen, natural) | (csnake_u64)natural;
 }
 
+int csnake_is_due_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
+                           int wanted) {
+  enum { kDetector = 5 }; /* model::Kind. Any other site is an error, whose only outcome is 0. */
+  const csnake_frame own = {caller, function, seen, taken, 0, 0};
+  if (site->kind != kDetector) return Reach(&own, site) && csnake_will_fire(csnake_ask(site), 0);
+  const unsigned open = csnake_ask(site);
+  const csnake_page_hold* hold = open & CSNAKE_HELD ? csnake_hold_of(site) : NULL;
+  return (hold && hold->value != (uint64_t)wanted) || csnake_will_fire(open, wanted);
+}
+
+void csnake_count_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
+                           int value) {
+  csnake_ask(site); /* It settles the site where nothing is armed. */
+  Count(caller, site, function, seen, taken & seen, value);
+}
+
 void csnake_watch_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                            int value) {
   if (!csnake_recording()) return;

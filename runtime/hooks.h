@@ -443,6 +443,7 @@ CSNAKE_CALLED long csnake_owed_ms(csnake_path* path, csnake_frame* frame, csnake
 #include "library_hooks.h"
 #include "loop_hooks.h"
 #include "margin_hooks.h"
+#include "operand_hooks.h"
 #include "timer_hooks.h"
 #include "wait_hooks.h"
 

@@ -17,7 +17,7 @@ set(cases cases/attributes.cc cases/bools.cc cases/classes.cc cases/conditions.c
 # Calls of libraries, and loops in every form.
 list(APPEND cases
     cases/algorithms_callables.cc cases/goto_places.cc cases/library_places.cc cases/loop_forms.c cases/repost_inline.cc
-    cases/repost_once.cc
+    cases/repost_once.cc cases/operand_check.c cases/upkeep.c
     cases/algorithms.cc cases/algorithms_ranges.cc cases/goto_cxx.cc cases/goto_excluded.c cases/goto_forward.c
     cases/goto_function_level.c cases/goto_generated.c cases/goto_retry.c cases/goto_two_labels.c cases/library_asio.cc
     cases/library_contexts.c cases/library_cxx98.cc cases/library_files.c cases/library_filesystem.cc
