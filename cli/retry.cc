@@ -92,6 +92,11 @@ Result<void> RetryFatal(const Workplace& place, Assessment& assessment, bool has
       Apply(retries.emplace_back(finding.story.id, Outcome::kHappened), finding);
       continue;
     }
+    // Damage is reproduced in real time, which takes minutes and cannot change the verdict of a gate that already fails.
+    if (finding.damage && std::ranges::any_of(assessment.judgement.findings, &gate::Finding::fails)) {
+      finding.again = gate::Again::kStored;
+      continue;
+    }
     const std::string& id = finding.story.id;
     place.sink.OnMessage(runner::Severity::kNote, id + ": reproducing it before the verdict");
     const auto retry = TryAgain(place, now, finding);
