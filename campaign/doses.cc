@@ -18,10 +18,21 @@ bool MayRecur(const model::Site& site, const runner::WorkloadProfile& profile) {
          seen->second.counts[0] + seen->second.counts[1] > static_cast<uint64_t>(profile.runs);
 }
 
-}  // namespace
+// A dose without a server already strikes the server that reaches the site first, so stored runs still count for it.
+std::vector<model::Dose> InEachServer(const std::vector<model::Dose>& doses, model::SiteId site,
+                                      const runner::WorkloadProfile& profile) {
+  constexpr size_t kKindsMax = 3;
+  std::vector<model::Dose> all;
+  for (const model::ServerTrace& server : profile.servers) {
+    if (!std::ranges::binary_search(server.sites, site) || all.size() == kKindsMax * doses.size()) continue;
+    const bool is_first = std::ranges::binary_search(server.reached_first, site);
+    for (const model::Dose& dose : doses) all.emplace_back(dose).server = is_first ? model::ServerId() : server.id;
+  }
+  return all.empty() ? doses : all;
+}
 
-std::vector<model::Dose> DosesFor(const model::Site& site, const runner::WorkloadProfile& profile,
-                                  int64_t max_total_ns) {
+std::vector<model::Dose> StrengthsFor(const model::Site& site, const runner::WorkloadProfile& profile,
+                                      int64_t max_total_ns) {
   if (site.kind != model::Kind::kDelay) {
     std::vector<model::Dose> doses = {{.first_hit = 1, .hits = 1}};
     if (site.in_loop) doses.push_back({.first_hit = 2, .hits = 1});
@@ -35,6 +46,24 @@ std::vector<model::Dose> DosesFor(const model::Site& site, const runner::Workloa
   if (profile.clock == model::Clock::kSimulated && max_total_ns > total_ns)
     doses.push_back({.delay_ns = max_total_ns, .total_ns = max_total_ns});
   return doses;
+}
+
+}  // namespace
+
+std::vector<model::Dose> DosesFor(const model::Site& site, const runner::WorkloadProfile& profile,
+                                  int64_t max_total_ns) {
+  return InEachServer(StrengthsFor(site, profile, max_total_ns), site.id, profile);
+}
+
+std::vector<model::Dose> GradedDoses(model::SiteId loop, const runner::WorkloadProfile& profile, int64_t max_total_ns) {
+  constexpr int64_t kShortestSleepNs = 1'000'000;  // A shorter sleep lasts much longer than it should.
+  const runner::SiteProfile& seen = profile.sites.at(loop);
+  const auto iterations = static_cast<int64_t>(std::max(1.0, seen.iterations / seen.entries));
+  std::vector<model::Dose> doses;
+  for (const int64_t total_ns : {max_total_ns / 3, max_total_ns / 8})
+    if (total_ns >= kShortestSleepNs)
+      doses.push_back({.delay_ns = std::max(kShortestSleepNs, total_ns / iterations), .total_ns = total_ns});
+  return InEachServer(doses, loop, profile);
 }
 
 }  // namespace csnake::campaign

@@ -21,7 +21,7 @@ Explorer::Explorer(const ExperimentPlan& plan, uint64_t seed, Order order)
       suspects_(plan.suspects),
       alarms_(plan.alarms),
       timeouts_(plan.timeouts),
-      growing_(plan.growing),
+      graded_(plan.graded),
       length_ns_(plan.length_ns),
       seed_(seed),
       order_(order) {
@@ -48,6 +48,8 @@ uint64_t Explorer::Draw(const Experiment& experiment) const {
   hash = model::HashMix(hash, static_cast<uint64_t>(experiment.fault.kind) << 8 | experiment.fault.value);
   hash = model::HashMix(hash, static_cast<uint64_t>(experiment.dose.first_hit));
   hash = model::HashMix(hash, static_cast<uint64_t>(experiment.dose.delay_ns));
+  if (experiment.dose.server.number > 0)
+    hash = model::HashMix(hash, static_cast<uint64_t>(experiment.dose.server.number));
   return model::HashMix(model::Hash(experiment.workload, hash), 0);
 }
 
@@ -99,20 +101,15 @@ void Explorer::TakeLeads(const Known& known, size_t most, std::vector<Wanted>& n
       Take(lead, "it may close a cycle of a time-out or error and the work that this brings", next);
 }
 
-// Each loop gets its greatest dose that is left, so its other doses follow in later rounds.
 void Explorer::TakeGrowing(size_t most, std::vector<Wanted>& next) {
   DropTaken();
-  for (const GrowingLoop& growing : growing_) {
-    if (next.size() >= most) return;
-    const Experiment* best = nullptr;
-    for (const Experiment& e : left_)
-      if (e.fault.site == growing.loop && e.workload == growing.test && (best == nullptr || e.dose > best->dose))
-        best = &e;
-    if (best != nullptr)
-      Take(*best,
-           fmt::format("its work grows: it runs {:.0f} times longer in this test than in another", growing.factor),
-           next);
-  }
+  std::erase_if(graded_, [&](const auto& one) {
+    if (next.size() >= most) return false;
+    if (std::ranges::find(left_, one.first) != left_.end())
+      Take(one.first,
+           fmt::format("its work grows: it runs {:.0f} times longer in this test than in another", one.second), next);
+    return true;
+  });
 }
 
 void Explorer::TakeUntried(const Known& known, size_t most, std::vector<Wanted>& next) {

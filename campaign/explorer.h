@@ -5,7 +5,7 @@
 //
 // What keeps occurring in an outage that no cycle explains comes first, in the shortest tests, and is repeated
 // at once (Wanted::always).
-// Up to half of each round goes to loops that grow with data or load (growing_work.h), and half of the rest to leads.h.
+// Up to half of each round goes to graded doses of growing work (growing_work.h), and half of the rest to leads.h.
 // In the rest, every fault comes once before any comes again: first time-outs and errors, then delays, above all in work that
 // those have brought, in tests that have had a small part of their own experiments. After that, what promises most new
 // effects: an effect that many faults have in a test is likely for one more, but less so for a fault that has had few
@@ -56,7 +56,7 @@ class Explorer {
   std::vector<model::Experiment> left_;
   std::set<model::SiteId> suspects_;
   std::set<model::Fault> alarms_, timeouts_;
-  std::vector<GrowingLoop> growing_;
+  std::vector<std::pair<model::Experiment, double>> graded_;
   std::map<std::string, int64_t> length_ns_;       // Of each test.
   std::set<model::Experiment> taken_;              // Still in left_.
   std::map<std::string, size_t> possible_, made_;  // Experiments of each test.

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <span>
-#include <string>
 #include <vector>
 
 #include "model/site.h"
@@ -14,11 +13,11 @@ namespace csnake::campaign {
 
 struct GrowingLoop {
   model::SiteId loop;
-  std::string test;   // In which it has most iterations for each time that it is entered,
-  double factor = 0;  // and how many times more these are than in the test with the fewest.
+  const runner::WorkloadProfile* test;  // In which it has most iterations for each time that it is entered,
+  double factor = 0;                    // and how many times more these are than in the test with the fewest.
 };
 
-// The loops that differ tenfold between tests, the greatest factor first.
+// The loops that differ tenfold between tests, the greatest factor first. They point into `profiles`.
 std::vector<GrowingLoop> GrowingLoops(const model::Catalogue& catalogue,
                                       std::span<const runner::WorkloadProfile> profiles);
 

@@ -24,7 +24,7 @@ struct Halves {
   std::set<Fault> causes;
   std::set<std::string> reached_in;
   std::set<std::string> caused_in;
-  std::map<std::string, Strength> tried;  // The strongest dose in each test.
+  std::map<std::pair<std::string, model::ServerId>, Strength> tried;  // The strongest dose in each test and server.
 };
 
 std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::Outcomes& outcomes,
@@ -33,7 +33,7 @@ std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::
   for (const Experiment& one : left) all[one.fault].reached_in.insert(one.workload);
   for (const auto& [one, effects] : outcomes.rows()) {
     all[one.fault].reached_in.insert(one.workload);
-    Strength& strongest = all[one.fault].tried[one.workload];
+    Strength& strongest = all[one.fault].tried[{one.workload, one.dose.server}];
     strongest = std::max(strongest, StrengthOf(one.dose));
     for (const auto& [effect, conclusion] : effects) {
       all[effect].causes.insert(one.fault);
@@ -50,7 +50,8 @@ std::map<Fault, Halves> HalvesOf(std::span<const Experiment> left, const model::
 double WorthOf(const Experiment& one, const std::map<Fault, Halves>& all, const std::set<Fault>& timeouts) {
   const Halves& own = all.at(one.fault);
   // A dose that is no stronger can wait. Another test may show more, since each sets its own time-outs.
-  if (const auto made = own.tried.find(one.workload); made != own.tried.end() && made->second >= StrengthOf(one.dose))
+  if (const auto made = own.tried.find({one.workload, one.dose.server});
+      made != own.tried.end() && made->second >= StrengthOf(one.dose))
     return 0;
   double worth = 0;
   for (const auto& [cause, tests] : own.open) {

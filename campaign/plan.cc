@@ -7,6 +7,7 @@
 
 #include "campaign/doses.h"
 #include "campaign/exclusions.h"
+#include "campaign/growing_work.h"
 #include "config/glob.h"
 #include "model/ordinary.h"
 #include "stitcher/clarity.h"
@@ -44,6 +45,13 @@ std::optional<model::Fault> FaultAt(const model::Site& site, const SiteProfile& 
     default:
       return fault;
   }
+}
+
+// A graded dose may happen to be one of the usual doses.
+std::vector<model::Dose> FurtherDoses(const model::Site& loop, const WorkloadProfile& profile, int64_t max_total_ns) {
+  std::vector<model::Dose> doses = GradedDoses(loop.id, profile, max_total_ns);
+  for (const model::Dose& usual : DosesFor(loop, profile, max_total_ns)) std::erase(doses, usual);
+  return doses;
 }
 
 using Candidates = std::map<model::Fault, std::vector<Candidate>>;
@@ -122,6 +130,14 @@ size_t ExperimentCounter::Of(const WorkloadProfile& profile) const {
   return count;
 }
 
+size_t ExperimentCounter::GradedIn(const model::Catalogue& catalogue, std::span<const WorkloadProfile> profiles) const {
+  size_t count = 0;
+  for (const GrowingLoop& growing : GrowingLoops(catalogue, profiles))
+    if (const auto site = injected_.find(growing.loop); site != injected_.end())
+      count += FurtherDoses(*site->second, *growing.test, delay_max_total_ns_).size();
+  return count;
+}
+
 ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const WorkloadProfile> profiles,
                         const PlanOptions& options) {
   const Candidates reaching = Reaching(catalogue, profiles, options);
@@ -131,7 +147,6 @@ ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const Workl
                     [&](const model::Fault& fault) { return std::tuple(HashOf(options.seed, fault), fault); });
   ExperimentPlan plan;
   plan.faults = order.size();
-  plan.growing = GrowingLoops(catalogue, profiles);
   for (const model::Fault& fault : order) {
     if (stitcher::AlarmOf(catalogue, fault) == stitcher::Alarm::kNone) continue;
     plan.alarms.insert(fault);
@@ -150,6 +165,14 @@ ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const Workl
       for (const model::Dose& dose : DosesFor(*catalogue.Find(fault.site), profile, options.delay_max_total_ns))
         plan.experiments.push_back({fault, dose, profile.workload});
     }
+  }
+  for (const GrowingLoop& growing : GrowingLoops(catalogue, profiles)) {
+    const model::Fault fault{growing.loop, model::Kind::kDelay};
+    if (!reaching.contains(fault) || std::ranges::count(reaching.at(fault), growing.test, &Candidate::profile) == 0)
+      continue;
+    for (const model::Dose& dose :
+         FurtherDoses(*catalogue.Find(growing.loop), *growing.test, options.delay_max_total_ns))
+      plan.graded.emplace_back(plan.experiments.emplace_back(fault, dose, growing.test->workload), growing.factor);
   }
   return plan;
 }

@@ -14,7 +14,6 @@
 #include <utility>
 #include <vector>
 
-#include "campaign/growing_work.h"
 #include "config/config.h"
 #include "model/run.h"
 #include "model/shard.h"
@@ -61,7 +60,8 @@ struct ExperimentPlan {
   std::set<model::SiteId> suspects = {};  // Of outages without a story (soak_story.h): they come before all others.
   std::set<model::Fault> timeouts = {};   // Of the alarms.
   std::set<model::Fault> alarms = {};     // Time-outs and errors by which the system gives something up.
-  std::vector<GrowingLoop> growing = {};
+  // The experiments with graded doses of growing work, in their order, each with the factor by which its loop grows.
+  std::vector<std::pair<model::Experiment, double>> graded = {};
 };
 
 // Round 1 has every fault once, in the reaching workload that covers most sites; round 2 every fault in its narrowest,
@@ -82,6 +82,8 @@ class ExperimentCounter {
  public:
   ExperimentCounter(const model::Catalogue& catalogue, const PlanOptions& options);
   size_t Of(const runner::WorkloadProfile& profile) const;
+  // The graded doses, which depend on all tests together.
+  size_t GradedIn(const model::Catalogue& catalogue, std::span<const runner::WorkloadProfile> profiles) const;
 
  private:
   std::unordered_map<model::SiteId, const model::Site*> injected_;

@@ -24,7 +24,7 @@ struct SiteEntry {
 
 void PlainFields(runner::WorkloadProfile& profile, auto& image) {
   image(profile.runs, profile.failed, profile.timed_out, profile.body_ns, profile.duration_ns, profile.body,
-        profile.old_wrappers, profile.clock);
+        profile.old_wrappers, profile.clock, profile.servers);
 }
 
 // Without its extent, which is large and which no plan needs. It reads the runs only when they have changed.
@@ -128,13 +128,15 @@ Result<size_t> CountPossible(const config::Config& config, const store::Campaign
   const ExperimentCounter counter(catalogue,
                                   {.delay_max_total_ns = config.delay_max_total_ns, .exclusions = config.exclusions});
   std::vector<Result<size_t>> counts(workloads->size(), 0);
+  std::vector<runner::WorkloadProfile> profiles(workloads->size());
   fca::OnAllCores(counts.size(), [&](size_t index) {
     const store::Workload& workload = (*workloads)[index];
     if (!workload.excluded.empty()) return;
-    const auto profile = ReadProfile(campaign, catalogue, workload.name);
+    auto profile = ReadProfile(campaign, catalogue, workload.name);
     counts[index] = profile ? Result<size_t>(counter.Of(*profile)) : std::unexpected(profile.error());
+    if (profile) profiles[index] = *std::move(profile);
   });
-  size_t all = 0;
+  size_t all = counter.GradedIn(catalogue, profiles);
   for (const Result<size_t>& count : counts) {
     if (!count) return count;
     all += *count;

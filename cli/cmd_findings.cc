@@ -113,10 +113,11 @@ std::string Legend(const model::Findings& findings) {
 std::string EdgeList(const campaign::Analysis& analysis) {
   std::string text;
   for (const model::Edge& e : analysis.findings.edges)
-    text += fmt::format("{:<5} {} -> {}  [{}; injected {}/{} mean {:.1f}, plain {}/{} mean {:.1f}, q {:.2g}]\n",
+    text += fmt::format("{:<5} {} -> {}  [{}; injected {}/{} mean {:.1f}, plain {}/{} mean {:.1f}, q {:.2g}{}]\n",
                         model::ToName(e.type), report::Describe(analysis.catalogue, e.cause),
                         report::Describe(analysis.catalogue, e.effect), e.workload, e.injected_with, e.injected_runs,
-                        e.injected_mean, e.plain_with, e.plain_runs, e.plain_mean, e.q);
+                        e.injected_mean, e.plain_with, e.plain_runs, e.plain_mean, e.q,
+                        e.tipping.seconds > 0 ? fmt::format("; fires at {:.3g} s", e.tipping.seconds) : "");
   return text;
 }
 

@@ -66,7 +66,11 @@ class InitCommand final : public Command {
     if (recipe_) return FromRecipe(*recipe_, root);
     const auto scan = ScanProject(root, ctest_.empty() ? "" : (std::filesystem::path(root) / ctest_).string());
     if (!scan) return Report(scan.error());
-    if (print_) return PrintData(Compose(*scan)), kPass;
+    if (print_) {
+      std::string text = Compose(*scan);
+      for (const auto& [file, content] : scan->files) text += "# It needs " + file + ", which `csnake init` writes.\n";
+      return PrintData(text), kPass;
+    }
     std::string written = path;
     for (const auto& [file, text] : scan->files) {
       if (std::filesystem::exists(root + "/" + file, error)) continue;  // The user may have adapted it.

@@ -102,6 +102,7 @@ class PlanCommand final : public Command {
         listed.push_back({{"site", model::ToHex(wanted.experiment.fault.site.value)},
                           {"fault", report::Describe(*catalogue, wanted.experiment.fault)},
                           {"test", wanted.experiment.workload},
+                          {"server", wanted.experiment.dose.server.number},
                           {"runs", runs},
                           {"planned", !wanted.why.empty()},
                           {"why", wanted.why}});

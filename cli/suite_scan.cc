@@ -47,7 +47,7 @@ void ScanTapTests(const fs::path& root, std::span<const fs::path> files, Scan& s
                       .run = {"prove", "--lib", "--verbose", "{test}"},
                       .dir = folder,
                       .list = {"prove", "--dry", "t"},
-                      .private_paths = {folder / "t/tmp"}};
+                      .private_paths = {folder / "t/tmp", folder / "tmp_check", folder / "log"}};
     for (const std::string& ending : own) test.list.push_back("--ext=" + ending);
     scan.tests.push_back(std::move(test));
   }

@@ -7,6 +7,7 @@
 
 #include "fca/all_cores.h"
 #include "fca/effects.h"
+#include "fca/headroom_edges.h"
 #include "fca/helpers.h"
 #include "fca/mediators.h"
 #include "fca/read_workload.h"
@@ -156,6 +157,8 @@ model::Result<EdgeReport> FindEdges(const store::Reader& reader, const model::Ca
   JudgeAll(parts, std::max(report.tests, kLeastTests));
   const std::set<model::SiteId> helpers = CommonHelpers(parts);
   StatesPool pool;
+  HeadroomEdges headroom;
+  for (const Part& part : parts) headroom.Add(part.name, part.tests, pool);
   OnAllCores(parts.size(), [&](size_t index) {
     Part& part = parts[index];
     part.effects = EffectsOf(part.name, part.tests, part.findings, catalogue, helpers, fdr, pool);
@@ -163,6 +166,7 @@ model::Result<EdgeReport> FindEdges(const store::Reader& reader, const model::Ca
   });
   CompleteEffects(parts, catalogue);
   Collect(parts, catalogue, report);
+  headroom.MoveTo(report);
   return report;
 }
 

@@ -5,6 +5,7 @@
 //     priors.h          noise and flakiness of the whole campaign
 //     edges.cc          p per (effect, context), and the false discovery rate over all of them
 //     effects.h         contexts of one effect become one edge
+//     headroom.h        delays that use up the headroom of a check, although it does not fire
 //     mediators.h       what had to happen between a cause and its effect
 //     structure.h       edges from loop nesting
 //     refuted.h         what a test says against nesting that another showed

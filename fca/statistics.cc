@@ -100,6 +100,17 @@ double ModeratedTail(double difference, double variance, double degrees, size_t 
   return boost::math::cdf(boost::math::complement(t, difference / scale));
 }
 
+double RisingTail(std::span<const double> x, std::span<const double> y) {
+  const double mean_x = Mean(x), mean_y = Mean(y), degrees = static_cast<double>(x.size()) - 2;
+  double products = 0;
+  for (size_t i = 0; i < x.size(); ++i) products += (x[i] - mean_x) * (y[i] - mean_y);
+  if (degrees < 1 || !(products > 0)) return 1;
+  const double explained = products * products / SquaredDistances(x), rest = SquaredDistances(y) - explained;
+  if (!(rest > 0)) return 0;
+  const boost::math::students_t_distribution<double, InDouble> t(degrees);
+  return boost::math::cdf(boost::math::complement(t, std::sqrt(explained * degrees / rest)));
+}
+
 double Mean(std::span<const double> values) {
   if (values.empty()) return 0;
   return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());

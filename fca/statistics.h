@@ -1,7 +1,8 @@
-// fca/statistics.h — the three tests behind every edge, free of domain words.
+// fca/statistics.h — the tests behind every edge, free of domain words.
 //
 //   counts of runs   => BetaFit     => PredictiveTail   "seen in k of n runs: is that more than chance?"
 //   log2 of amounts  => VarianceFit => ModeratedTail    "is the mean higher than the noise allows?"
+//   doses and amounts               => RisingTail       "does it follow the dose?"
 //   p of all tests   => BenjaminiHochberg               "which of them may be reported?"
 //
 // Campaigns repeat a run three to five times: alone, one unit says nothing about its own noise. Both fits therefore
@@ -66,6 +67,9 @@ class VarianceFit {
 // One-sided p of a mean that is `difference` higher, for groups of n0 and n1, sample variance with `degrees` degrees.
 double ModeratedTail(double difference, double variance, double degrees, size_t n0, size_t n1,
                      const VariancePrior& prior);
+
+// One-sided p that y rises with x, by the t test of a least-squares line. 1 with fewer than three points.
+double RisingTail(std::span<const double> x, std::span<const double> y);
 
 double Mean(std::span<const double> values);    // 0 for none.
 double Median(std::span<const double> values);  // Lower middle; 0 for none.

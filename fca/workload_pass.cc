@@ -67,6 +67,7 @@ model::Result<void> WorkloadPass::AddPlain(const model::Run& run) {
   RunSummary summary;
   auto good = Summarize(run, summary, plain_shape_);
   profile_.Add(std::move(summary));
+  headroom_.AddBaseline(run);
   return good;
 }
 
@@ -86,6 +87,7 @@ model::Result<void> WorkloadPass::AddInjection(const model::Run& run) {
   open.tested.injected += model::IsError(fault.kind) ? static_cast<double>(run.injection.fired)
                                                      : static_cast<double>(run.injection.slept_ns) * 1e-9;
   summarizer_.AddContexts(run.injection, cause_states_);
+  headroom_.AddDelayed(run, open.headroom);
   if (group_runs_ == group_.size()) group_.emplace_back();
   RunSummary& summary = group_[group_runs_++];
   auto good = Summarize(run, summary, shape_);
@@ -164,12 +166,41 @@ bool WorkloadPass::IsSameStatement(const model::Fault& cause, const model::Fault
          one->column == other->column;
 }
 
+// A check that has not fired has no states of its own. It would fire in one of those in which it had the other outcome.
+std::vector<ContextId> WorkloadPass::StatesBefore(const model::Fault& check) {
+  std::vector<ContextId> contexts;
+  if (!model::HasOutcomes(check.kind)) return contexts;
+  const model::Fault other{check.site, check.kind, static_cast<uint8_t>(check.value == 0)};
+  for (auto at = numbers_.units().lower_bound({.effect = other});
+       at != numbers_.units().end() && at->first.effect == other; ++at) {
+    StateSet states = ExtraStates(at->second, {}, profile_.runs());
+    if (!states.states.empty()) contexts.push_back(numbers_.Of(at->first.callers, std::move(states)));
+  }
+  return contexts;
+}
+
+void WorkloadPass::FindLines() {
+  std::map<std::pair<model::Fault, model::ServerId>, DoseSeries> all;
+  for (uint32_t index = 0; index < gathered_.experiments.size(); ++index)
+    if (const GatheredExperiment& one = gathered_.experiments[index]; !one.headroom.dose_seconds.empty()) {
+      DoseSeries& series = all[{one.tested.fault, one.tested.dose.server}];
+      series.experiments.push_back(index);
+      series.runs.push_back(&one.headroom);
+    }
+  for (const auto& [slowed, series] : all)
+    for (HeadroomLine& line : headroom_.LinesOf(series, headroom_tests_)) {
+      line.states = StatesBefore(line.check);
+      lines_.push_back(std::move(line));
+    }
+}
+
 model::Result<void> WorkloadPass::Finish() {
   if (error_) return std::unexpected(*error_);
   if (open_) CloseExperiment(*std::move(open_));
   open_.reset();
   gathered_.nests = nesting_.Nests(numbers_);
   for (const GatheredExperiment& experiment : gathered_.experiments) times_.AddInjected(experiment.times);
+  FindLines();
   return {};
 }
 

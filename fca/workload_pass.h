@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "fca/gain.h"
+#include "fca/headroom.h"
 #include "fca/profile.h"
 #include "fca/structure.h"
 
@@ -46,9 +47,10 @@ struct GatheredExperiment {
   std::vector<Count> counts;     // Of each excess, one per run.
   std::vector<UnitStretch> stretches;
   std::vector<LoopTime> times;
+  HeadroomRuns headroom;
 
   static void Fields(auto& self, auto& image) {
-    image(self.tested, self.excesses, self.counts, self.stretches, self.times);
+    image(self.tested, self.excesses, self.counts, self.stretches, self.times, self.headroom);
   }
 };
 
@@ -77,7 +79,9 @@ class WorkloadPass {
 
   Profile& profile() { return profile_; }
   const Numbers& numbers() const { return numbers_; }
-  const LoopTimes& times() const { return times_; }  // Of all experiments, after Finish().
+  const LoopTimes& times() const { return times_; }                  // Of all experiments, after Finish().
+  const std::vector<HeadroomLine>& lines() const { return lines_; }  // After Finish(), too,
+  size_t headroom_tests() const { return headroom_tests_; }          // among so many hypotheses.
 
  private:
   model::Result<void> AddPlain(const model::Run& run);
@@ -86,6 +90,8 @@ class WorkloadPass {
   void CloseExperiment(GatheredExperiment open);
   void TryUnit(UnitId unit, GatheredExperiment& open);
   Excess EffectAt(UnitId unit);
+  void FindLines();
+  std::vector<ContextId> StatesBefore(const model::Fault& check);
   bool IsSameStatement(const model::Fault& cause, const model::Fault& effect);
   std::span<const RunSummary> group() const { return std::span(group_).first(group_runs_); }
 
@@ -95,6 +101,9 @@ class WorkloadPass {
   Profile profile_;
   Nesting nesting_;
   LoopTimes times_;
+  HeadroomPass headroom_{summarizer_};
+  std::vector<HeadroomLine> lines_;
+  size_t headroom_tests_ = 0;
   BatchShape plain_shape_;
   std::optional<GatheredExperiment> open_;  // The experiment whose runs are coming, and what belongs to it:
   std::vector<RunSummary> group_;           // the first `group_runs_` of these,

@@ -26,6 +26,8 @@ class Tester {
     result_.tables = gathered_.tables;
     result_.nests = gathered_.nests;
     result_.unstable_terms = gathered_.unstable_terms;
+    result_.lines = pass_.lines();
+    result_.headroom_tests = pass_.headroom_tests();
     result_.plain_runs = static_cast<int>(profile_.runs().size());
     for (const GatheredExperiment& experiment : gathered_.experiments) {
       result_.experiments.push_back(experiment.tested);

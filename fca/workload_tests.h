@@ -51,10 +51,12 @@ struct WorkloadTests {
   std::vector<LoopSeconds> seconds;  // Of the candidates, sorted.
   std::vector<Nest> nests;
   std::set<std::string> unstable_terms;
+  std::vector<HeadroomLine> lines;
+  size_t headroom_tests = 0;
 
   static void Fields(auto& self, auto& image) {
     image(self.tables, self.experiments, self.candidates, self.marks, self.plain_runs, self.units, self.undecided,
-          self.outcomes, self.fits, self.seconds, self.nests, self.unstable_terms);
+          self.outcomes, self.fits, self.seconds, self.nests, self.unstable_terms, self.lines, self.headroom_tests);
   }
 };
 

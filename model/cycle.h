@@ -50,6 +50,16 @@ struct Gain {
 };
 Gain operator*(const Gain& a, const Gain& b);
 
+// A delay used up the headroom of a timeout or limit in proportion to its dose. Headroom has the program's own unit.
+struct Tipping {
+  double seconds = 0;  // Extrapolated: the check fires when one execution of the loop takes so much longer. 0: unknown.
+  double usual_headroom = 0;
+  double least_headroom = 0;  // With the greatest dose after which the check did not fire,
+  double dose_seconds = 0;    // which added so much to one execution.
+
+  auto operator<=>(const Tipping&) const = default;
+};
+
 // With `cause` injected in `workload`, `effect` occurred more than the profile explains. Structural ones say less: of
 // kEnclosing and kSibling the cause is a loop that grew, and they hold in the workload that showed the nesting;
 // kSamePredicate has no workload and no states.
@@ -76,6 +86,7 @@ struct Edge {
   // `effect` (fca/refuted.h). Sorted.
   std::vector<SiteId> not_by;
   bool goes_on = false;  // After the injection the effect kept occurring to the end of most runs.
+  Tipping tipping = {};  // Of kErrorByDelay. With `injected_mean` 0, only the headroom shows the edge.
 
   auto operator<=>(const Edge&) const = default;  // Of all fields: what differs in any is another edge.
 };
@@ -197,6 +208,9 @@ struct Findings {
 
   bool operator==(const Findings&) const = default;
 };
+
+// The edge of the cycle with the greatest tipping point; null if none was measured.
+const Edge* TippingEdgeOf(const std::vector<Edge>& edges, const Cycle& cycle);
 
 // The faults in order: faults[i] is the cause of the cycle's i-th edge.
 std::vector<Fault> FaultsOf(const Findings& findings, const Cycle& cycle);

@@ -118,6 +118,13 @@ size_t Findings::ReportedClusters() const {
       clusters, [this](const Cluster& cluster) { return IsReported(cycles[cluster.cycles.front()]); }));
 }
 
+const Edge* TippingEdgeOf(const std::vector<Edge>& edges, const Cycle& cycle) {
+  const Edge* greatest = nullptr;
+  for (const size_t index : cycle.edges)
+    if (edges[index].tipping.seconds > (greatest != nullptr ? greatest->tipping.seconds : 0)) greatest = &edges[index];
+  return greatest;
+}
+
 std::vector<Fault> FaultsOf(const Findings& findings, const Cycle& cycle) {
   std::vector<Fault> faults;
   for (const size_t edge : cycle.edges) faults.push_back(findings.edges[edge].cause);

@@ -25,11 +25,21 @@ struct Fault {
   auto operator<=>(const Fault&) const = default;
 };
 
+// One server of a test. A server's start-up ends when it enters its main loop, which spans most of its life.
+struct ServerId {
+  SiteId main_loop;
+  int64_t number = 0;  // Among the processes that enter this loop, from 1. 0: no server is meant.
+
+  auto operator<=>(const ServerId&) const = default;
+};
+
 struct Dose {
   int64_t first_hit = 1;  // Errors: the first hit after arming that fires, from 1.
   int64_t hits = 1;       // Errors: how many consecutive hits fire, >= 1.
   int64_t delay_ns = 0;   // Delays: sleep per iteration, > 0.
   int64_t total_ns = 0;   // Delays: bound on the time in which any thread of a process sleeps, >= delay_ns.
+  // The fault waits for the end of this server's start-up. Without a server it strikes the first process that reaches it.
+  ServerId server = {};
 
   auto operator<=>(const Dose&) const = default;
 };
@@ -126,6 +136,26 @@ struct Injection {
   bool operator==(const Injection&) const = default;
 };
 
+// The least distance, in the program's own unit, that one comparison of a site kept from an outcome. 0: it got there.
+struct Headroom {
+  SiteId site;
+  uint64_t comparison = 0;
+  bool outcome = false;  // An error is the outcome `true`.
+  float least = 0;
+
+  auto operator<=>(const Headroom&) const = default;
+};
+
+// The loops and checks that one server reached after its start-up.
+struct ServerTrace {
+  ServerId id;
+  std::vector<SiteId> sites = {};          // Sorted.
+  std::vector<SiteId> reached_first = {};  // Of these: neither a start-up nor another process came earlier. Sorted.
+
+  static void Fields(auto& self, auto& image) { image(self.id, self.sites, self.reached_first); }
+  bool operator==(const ServerTrace&) const = default;
+};
+
 // How a run ended. Numbers are frozen: they stand in stores.
 enum class Ending : uint8_t { kPassed = 1, kFailed = 2, kCrashed = 3, kTimedOut = 4, kNotStarted = 5 };
 std::string_view ToName(Ending ending);
@@ -148,6 +178,8 @@ struct Run {
   Injection injection;
   std::map<std::string, uint64_t> losses;  // What was dropped: name of the loss -> count; empty is the rule.
   Clock clock = Clock::kReal;              // Of all its times. The stored runs of one workload have the same.
+  std::vector<Headroom> headroom;          // Of runs with a delay or without a fault. Sorted.
+  std::vector<ServerTrace> servers;        // Of the first run without a fault, in the order of their start-ups.
 
   bool operator==(const Run&) const = default;
 };

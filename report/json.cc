@@ -27,6 +27,14 @@ Json DoseJson(const model::Dose& dose) {
   return {{"delay_ms", ms(dose.delay_ns)}, {"total_ms", ms(dose.total_ns)}};
 }
 
+Json TippingJson(const model::Tipping& tipping) {
+  if (tipping.seconds == 0) return nullptr;
+  return {{"fires_at_ms", 1e3 * tipping.seconds},
+          {"dose_ms", 1e3 * tipping.dose_seconds},
+          {"usual_headroom", tipping.usual_headroom},
+          {"least_headroom", tipping.least_headroom}};
+}
+
 Json FaultsJson(const model::Catalogue& catalogue, const std::vector<model::Fault>& faults) {
   Json json = Json::array();
   for (const model::Fault& fault : faults) json.push_back(FaultJson(catalogue, fault));
@@ -48,6 +56,8 @@ Json EdgeJson(const model::Catalogue& catalogue, const model::Findings& findings
           {"plain_mean", edge.plain_mean},
           {"q", edge.q},
           {"gain", GainJson(edge.gain)},
+          {"tipping", TippingJson(edge.tipping)},
+          {"server", edge.dose.server.number > 0 ? Json(edge.dose.server.number) : Json()},
           {"dose", DoseJson(edge.dose)},
           {"shortest_dose", DoseJson(ShortestDose(findings, index))},
           {"mediators", FaultsJson(catalogue, mediators)}};

@@ -64,13 +64,18 @@ std::string_view Effect(const model::Edge& edge) {
     case model::EdgeType::kGrowthByError:
       return "makes more work for";
     default:
-      return "causes";
+      return edge.tipping.seconds > 0 && edge.injected_mean == 0 ? "uses up the headroom of" : "causes";
   }
 }
 
 std::string Evidence(const model::Edge& edge) {
   if (edge.type == model::EdgeType::kSamePredicate) return "the same predicate, so the same answer; not tested";
   if (model::IsStructural(edge.type)) return fmt::format("nesting seen in {}", edge.workload);
+  if (const model::Tipping& tipping = edge.tipping; tipping.seconds > 0 && edge.injected_mean == 0)
+    return fmt::format(
+        "{}: it did not fire, but {:.3g} s of delay cut its headroom from {:.4g} to {:.4g}; {} runs, q {:.2g}",
+        edge.workload, tipping.dose_seconds, tipping.usual_headroom, tipping.least_headroom, edge.injected_runs,
+        edge.q);
   if (edge.effect.kind == model::Kind::kDelay)
     return fmt::format("{}: {} times a run instead of {}; {} of {} runs, q {:.2g}", edge.workload,
                        FormatRate(edge.injected_mean), FormatRate(edge.plain_mean), edge.injected_with,
@@ -93,10 +98,16 @@ std::string DoseText(const model::Dose& dose) {
 
 std::string DoseOf(const model::Findings& findings, size_t index) {
   const model::Edge& edge = findings.edges[index];
-  if (edge.dose.hits > 1) return fmt::format(" ({} times in a row)", edge.dose.hits);
-  if (edge.cause.kind != model::Kind::kDelay || edge.dose.delay_ns == 0) return "";
-  const model::Dose shortest = ShortestDose(findings, index);
-  return fmt::format(" ({}{})", DoseText(edge.dose), shortest == edge.dose ? "" : "; enough: " + DoseText(shortest));
+  std::vector<std::string> parts;
+  if (edge.dose.hits > 1) parts.push_back(fmt::format("{} times in a row", edge.dose.hits));
+  if (edge.cause.kind == model::Kind::kDelay && edge.dose.delay_ns > 0) {
+    parts.push_back(DoseText(edge.dose));
+    if (const model::Dose shortest = ShortestDose(findings, index); shortest != edge.dose)
+      parts.push_back("enough: " + DoseText(shortest));
+  }
+  if (edge.dose.server.number > 0)
+    parts.push_back(fmt::format("in server {}, after its start-up", edge.dose.server.number));
+  return parts.empty() ? "" : fmt::format(" ({})", fmt::join(parts, "; "));
 }
 
 }  // namespace

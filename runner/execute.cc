@@ -9,6 +9,7 @@
 #include "runner/process/namespaces.h"
 #include "runner/process/process.h"
 #include "runner/recording.h"
+#include "runner/run_headroom.h"
 #include "runner/run_page.h"
 #include "runner/system/soak_network.h"
 #include "runner/test_network.h"
@@ -69,7 +70,8 @@ Command CommandFor(const RunRequest& request, const std::string& root, const std
     SetVariable(command.environment, std::string(kBoundedVariable) + "=1");
   // With CSNAKE_FAULT, a process that cannot reach the page would make the fault a second time.
   for (const auto& [name, value] : RuntimeVariables(request, directory + "/spool"))
-    if (name != CSNAKE_ENV_FAULT || request.old_wrappers) SetVariable(command.environment, name + "=" + value);
+    if ((name != CSNAKE_ENV_FAULT && name != CSNAKE_ENV_SERVER) || request.old_wrappers)
+      SetVariable(command.environment, name + "=" + value);
   return command;
 }
 
@@ -145,13 +147,17 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
   }
   const auto temporary = SetTemporary(request.target->workload, *directory, command);
   const auto page = MakePage(request, *directory + "/spool");
-  if (!temporary || !page) {
+  // Only a delay has a dose that the headroom could follow.
+  const bool measures = !request.fault || request.fault->kind == model::Kind::kDelay;
+  const auto headroom = measures ? RunHeadroom::Start(*directory + "/spool") : nullptr;
+  if (!temporary || !page || !headroom) {
     RunDirectories::Remove(*directory);
-    return std::unexpected(page ? temporary.error() : page.error());
+    return std::unexpected(!page ? page.error() : !temporary ? temporary.error() : headroom.error());
   }
   const Unrecorded unrecorded(*directory + "/spool");
   RunOutcome outcome{.run = Begin(request)};
   auto exit = ExecuteOn(request.clock, command, *directory + "/spool", root, stop, outcome);
+  if (measures) outcome.run.headroom = (*headroom)->End();
   std::error_code ignored;
   const bool has_spools = std::filesystem::exists(*directory + "/spool", ignored);
   if (exit && !has_spools) *exit = WithoutSpools(*exit);
@@ -209,6 +215,9 @@ std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunReque
       {CSNAKE_ENV_BODY, request.body == Body::kHook ? "hook" : "process"}};
   if (!request.fault) return variables;
   variables.emplace_back(CSNAKE_ENV_FAULT, FaultVariable(*request.fault, request.dose));
+  if (const model::ServerId& server = request.dose.server; server.number > 0)
+    variables.emplace_back(CSNAKE_ENV_SERVER,
+                           model::ToHex(server.main_loop.value) + ":" + std::to_string(server.number));
   variables.emplace_back(CSNAKE_ENV_ASSERT, "continue");
   return variables;
 }

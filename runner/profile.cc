@@ -1,6 +1,7 @@
 #include "runner/profile.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <numeric>
 #include <vector>
@@ -34,6 +35,24 @@ bool IsOutsideBody(const model::Run& run, const model::Observation& seen, const 
   return before || after;
 }
 
+// Equal replicas differ in a few rare paths, and a primary and its replica in whole subsystems.
+bool AreOfOneKind(const model::ServerTrace& one, const model::ServerTrace& other) {
+  constexpr double kSharedSites = 0.8;
+  std::vector<model::SiteId> shared;
+  std::ranges::set_intersection(one.sites, other.sites, std::back_inserter(shared));
+  const size_t all = one.sites.size() + other.sites.size() - shared.size();
+  return one.id.main_loop == other.id.main_loop &&
+         static_cast<double>(shared.size()) >= kSharedSites * static_cast<double>(all);
+}
+
+std::vector<model::ServerTrace> FirstOfEachKind(const std::vector<model::ServerTrace>& servers) {
+  std::vector<model::ServerTrace> kinds;
+  for (const model::ServerTrace& server : servers)
+    if (std::ranges::none_of(kinds, [&](const model::ServerTrace& kind) { return AreOfOneKind(kind, server); }))
+      kinds.push_back(server);
+  return kinds;
+}
+
 std::string OutOf(int some, int all) { return std::to_string(some) + " of " + std::to_string(all) + " runs"; }
 
 }  // namespace
@@ -49,6 +68,7 @@ void ProfileSum::Add(const model::Run& run, const model::Catalogue& catalogue) {
   hooked_ = hooked_ || run.start_ns > 0;
   sum_.old_wrappers = sum_.old_wrappers || run.losses.contains(std::string(store::kOldWrappers));
   sum_.extent.Add(run);
+  if (run.repeat == 0) sum_.servers = FirstOfEachKind(run.servers);
   // The observations of one site follow each other.
   for (auto at = run.observations.begin(); at != run.observations.end();) {
     const model::SiteId id = at->first.site;

@@ -33,6 +33,7 @@ struct WorkloadProfile {
   std::map<model::SiteId, SiteProfile> sites = {};  // Reached in at least one run, occurred or not.
   bool old_wrappers = false;                        // As in RunRequest.
   model::Clock clock = model::Clock::kReal;
+  std::vector<model::ServerTrace> servers = {};  // The first of each kind.
 };
 
 // A profile while its runs come in.

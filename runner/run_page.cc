@@ -88,6 +88,8 @@ model::Result<int> RunPage::Arm(const Armed& armed) {
   fault.hits = static_cast<uint64_t>(armed.dose.hits);
   fault.delay_ns = armed.dose.delay_ns;
   fault.total_ns = armed.dose.total_ns;
+  if (const model::ServerId& server = armed.dose.server; server.number > 0)
+    page_->server = {server.main_loop.value, static_cast<uint32_t>(server.number), 0};
   Store(fault.site, armed.fault.site.value);
   std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
   return number;

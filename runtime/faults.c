@@ -14,7 +14,26 @@
  * busy, so that no signal handler waits for it. */
 static int lock;
 
-void csnake_faults_after_fork(void) { lock = 0; }
+/* Among the processes that have entered the main loop of csnake_page_server. 0: this process has not. */
+static uint32_t server_number;
+
+void csnake_faults_after_fork(void) {
+  lock = 0;
+  server_number = 0;
+}
+
+/* Only the first thread that enters the loop takes a number. */
+static void EnterMainLoop(csnake_page_server* server) {
+  uint32_t none = 0;
+  if (__atomic_compare_exchange_n(&server_number, &none, UINT32_MAX, 0, __ATOMIC_RELAXED, __ATOMIC_RELAXED))
+    CSNAKE_STORE(server_number, __atomic_add_fetch(&server->entered, 1, __ATOMIC_RELAXED));
+}
+
+static int HasBegun(const csnake_page_fault* fault) {
+  const csnake_page_server* server = &csnake_the_page()->server;
+  if (server->main_loop && CSNAKE_LOAD(server_number) != server->number) return 0;
+  return !fault->begin_ns || csnake_clock() >= fault->begin_ns;
+}
 
 static void Lock(void) {
   csnake_busy = 1;
@@ -48,6 +67,7 @@ unsigned csnake_ask(csnake_site* site) {
   csnake_page* page = csnake_the_page();
   const unsigned turn = __atomic_load_n(&page->turn, __ATOMIC_ACQUIRE);
   unsigned open = 0;
+  if (site->id == page->server.main_loop) EnterMainLoop(&page->server);
   for (unsigned i = 0; csnake_active() && i < CSNAKE_PAGE_FAULTS; ++i)
     if (__atomic_load_n(&page->fault[i].site, __ATOMIC_ACQUIRE) == site->id && IsOpen(&page->fault[i])) open |= 1u << i;
   if (csnake_hold_of(site)) open |= CSNAKE_HELD;
@@ -87,7 +107,7 @@ static int IsNoted(uint64_t site) {
 
 /* A hit of an armed site: its number from 1, or 0 when the fault's window has not begun or is another process's. */
 static uint64_t Hit(csnake_page_fault* fault, uint64_t site) {
-  if (csnake_busy || (fault->begin_ns && csnake_clock() < fault->begin_ns) || !Claim(fault)) return 0;
+  if (csnake_busy || !HasBegun(fault) || !Claim(fault)) return 0;
   if (IsNoted(site)) __atomic_fetch_add(&csnake_injection_spool()->injection_hits, 1, __ATOMIC_RELAXED);
   return __atomic_add_fetch(&fault->reached, 1, __ATOMIC_RELAXED);
 }
@@ -123,7 +143,7 @@ int csnake_will_fire(unsigned open, int value) {
   for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i) {
     csnake_page_fault* fault = &csnake_the_page()->fault[i];
     if (open & 1u << i && (int)fault->value == value && CSNAKE_LOAD(fault->fired) < fault->hits &&
-        csnake_clock() >= fault->begin_ns && Claim(fault))
+        HasBegun(fault) && Claim(fault))
       return 1;
   }
   return 0;

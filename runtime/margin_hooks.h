@@ -6,7 +6,7 @@
  *
  * A comparison in the site's own function names the site. One in a predicate cannot, so it leaves a note in its thread,
  * and each site takes the notes that were left during its call. Timed waits in callees do the same (wait_hooks.h).
- * Outside a soak each hook is one branch that is never taken. */
+ * Without a table each hook is one branch that is never taken. */
 #ifndef CSNAKE_RUNTIME_MARGIN_HOOKS_H_
 #define CSNAKE_RUNTIME_MARGIN_HOOKS_H_
 
@@ -14,9 +14,9 @@
 extern "C" {
 #endif
 
-/* The table; null outside a soak. It is set before the program's own constructors run. */
+/* The table; null unless csnake measures margins. It is set before the program's own constructors run. */
 extern struct csnake_margin* csnake_margins;
-/* The number of csnake's present look at the table; 0 outside a soak. */
+/* The number of csnake's present look at the table; 0 without a table. */
 extern const csnake_u64* csnake_look;
 /* How many comparisons and timed waits this thread has noted for its callers. */
 extern __thread unsigned csnake_notes __attribute__((tls_model("initial-exec")));

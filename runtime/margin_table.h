@@ -1,8 +1,8 @@
-/* runtime/margin_table.h — how near each time-out and limit came to firing, for all processes of a soak together.
+/* runtime/margin_table.h — how near each time-out and limit came to firing, for all processes of a run together.
  *
  *   hooks of every process (margin_hooks.h) ──▶ <CSNAKE_SPOOL>/margins ──▶ csnake (store/live_margins.h)
  *
- * csnake makes the file, filled with zeros, before it starts a soak. A process that finds none measures nothing.
+ * csnake makes the file, filled with zeros, before it starts a soak or a test. A process that finds none measures nothing.
  * The file is a hash table with one slot for each comparison or timed wait of a site. Slots are never given back.
  * The first slot belongs to no site. Its `site` is the number of the present look, to which csnake adds 1 each time.
  * Everything is read and written by atomics: a process may be killed at any time, so nobody may hold a lock here. */

@@ -70,6 +70,13 @@ static void ReadEnvironment(csnake_page* page, int recorded) {
   fault->delay_ns = delay;
   fault->total_ns = total;
   page->turn = 1;
+  if (!(text = getenv(CSNAKE_ENV_SERVER)) || !*text) return;
+  if (sscanf(text, "%llx:%u%c", &site, &value, &rest) != 2) {
+    fprintf(stderr, "csnake: cannot read " CSNAKE_ENV_SERVER "=%s: want main_loop:number. This process ends.\n", text);
+    _exit(70);
+  }
+  page->server.main_loop = site;
+  page->server.number = value;
 }
 
 /* Makes the file whole or not at all: others may start at the same moment, and this process may be killed. */
@@ -118,6 +125,7 @@ void csnake_page_join(void) {
   csnake_page* page = csnake_the_page();
   order = __atomic_add_fetch(&page->processes, 1, __ATOMIC_RELAXED);
   /* The child of a fork has its sites as they were settled for its parent. */
+  if (page->server.main_loop) __atomic_fetch_add(&page->turn, 1, __ATOMIC_RELEASE);
   for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i)
     if (CSNAKE_LOAD(page->fault[i].site) && page->fault[i].process == order) __atomic_fetch_add(&page->turn, 1, __ATOMIC_RELEASE);
 }

@@ -71,6 +71,13 @@ typedef struct csnake_page_cost {
   uint32_t process;
 } csnake_page_cost;
 
+/* With a `main_loop`, the faults are for one server, and wait until it has entered that loop. */
+typedef struct csnake_page_server {
+  uint64_t main_loop;
+  uint32_t number;  /* Among the processes that enter the loop, from 1. */
+  uint32_t entered; /* So many have entered it. */
+} csnake_page_server;
+
 typedef struct csnake_page {
   uint32_t turn;      /* Keep it first: hooks look at it. Never 0 while anything is recorded or armed. */
   uint32_t processes; /* Started so far: a process adds 1 and has the sum as its order of start. */
@@ -82,6 +89,7 @@ typedef struct csnake_page {
   int64_t hold_end_ns; /* The knock-out ends then at the latest. A timed wait gets longer by the time that is left. */
   csnake_page_hold hold[CSNAKE_PAGE_HOLDS];
   csnake_page_cost cost;
+  csnake_page_server server;
 } csnake_page;
 
 #ifdef __cplusplus

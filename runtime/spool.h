@@ -33,10 +33,11 @@
 /* Where this FIFO exists beside the spools, a process that may not write takes one byte out of it, and so is counted. */
 #define CSNAKE_UNRECORDED_FILE "unrecorded"
 
-/* Environment read when the process starts. CSNAKE_FAULT and CSNAKE_BODY are for a page that is not there yet. */
+/* Environment read when the process starts. CSNAKE_FAULT, CSNAKE_SERVER and CSNAKE_BODY are for a page that is not there yet. */
 #define CSNAKE_ENV_SPOOL "CSNAKE_SPOOL" /* Directory for spools. Unset or empty: nothing is recorded. */
 #define CSNAKE_ENV_FAULT "CSNAKE_FAULT" /* "site:value:first_hit:hits:delay_ns:total_ns", site in hex, rest decimal. */
-#define CSNAKE_ENV_BODY "CSNAKE_BODY"   /* "hook": armed between body hooks; "process" (default): from the start. */
+#define CSNAKE_ENV_SERVER "CSNAKE_SERVER"   /* "main_loop:number" of csnake_page_server, the loop in hex. */
+#define CSNAKE_ENV_BODY "CSNAKE_BODY"       /* "hook": armed between body hooks; "process" (default): from the start. */
 #define CSNAKE_ENV_ASSERT "CSNAKE_ASSERT"   /* "continue": a fatal test assertion does not end the test's body. */
 #define CSNAKE_ENV_SANDBOX "CSNAKE_SANDBOX" /* "trust": seccomp filters from before the start allow all our calls. */
 
@@ -124,6 +125,7 @@ typedef struct csnake_spool_header {
   /* Losses because the process has restricted itself. Earlier runtimes leave them 0. */
   uint64_t lost_restricted; /* Events whose slot it was not allowed to allocate. */
   uint64_t lost_children;   /* Forks of it, and forks of those, that could not make a spool. */
+  uint64_t knows_servers;   /* 1: it obeys csnake_page_server. Earlier runtimes leave it 0. */
 } csnake_spool_header;
 
 #ifdef __cplusplus

@@ -33,7 +33,8 @@ static void from_json(const json& in, Trigger& trigger) { trigger = in.get<Trial
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(SiteId, value)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, site, kind, value)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Dose, first_hit, hits, delay_ns, total_ns)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServerId, main_loop, number)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Dose, first_hit, hits, delay_ns, total_ns, server)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Error, code, message)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Dips, health, signals)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Obstacles, unseen, no_relay)

@@ -1,6 +1,7 @@
 #include "stitcher/join.h"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <ranges>
 #include <set>
@@ -244,10 +245,14 @@ void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
   const auto is_sure = [&](const Cluster& cluster) { return IsSure(findings.cycles[cluster.cycles.front()]); };
   const auto sure = std::ranges::find_if(clusters, is_sure);
   const std::ranges::subrange reported(sure, std::find_if_not(sure, clusters.end(), is_sure));
-  std::map<size_t, std::tuple<int, bool, bool, int, int, ptrdiff_t>> ranks;  // By first cycle.
+  std::map<size_t, std::tuple<int, bool, double, int, int, ptrdiff_t>> ranks;  // By first cycle.
   for (const Cluster& cluster : reported) {
-    const Clarity clarity = ClarityOf(catalogue, findings.edges, findings.cycles[cluster.cycles.front()]);
-    ranks[cluster.cycles.front()] = {clarity.missing, TierOf(clarity) == kLastTier, clarity.slight, TierOf(clarity),
+    const model::Cycle& cycle = findings.cycles[cluster.cycles.front()];
+    const Clarity clarity = ClarityOf(catalogue, findings.edges, cycle);
+    // The less delay a cycle needs, the sooner production meets it.
+    const model::Edge* tipping = model::TippingEdgeOf(findings.edges, cycle);
+    const double needs_seconds = tipping != nullptr ? tipping->tipping.seconds : std::numeric_limits<double>::max();
+    ranks[cluster.cycles.front()] = {clarity.missing, TierOf(clarity) == kLastTier, needs_seconds, TierOf(clarity),
                                      clarity.steps,   -std::ssize(cluster.loops)};
   }
   std::ranges::stable_sort(reported, {}, [&](const Cluster& cluster) { return ranks.at(cluster.cycles.front()); });

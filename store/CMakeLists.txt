@@ -16,5 +16,5 @@ csnake_library(store SOURCES activity.cc analysis_cache.cc binary_catalogue.cc c
 target_sources(csnake_store PRIVATE usual.cc internal/cache_file.cc internal/run_index.cc)
 # Records for the verdict.
 target_sources(csnake_store PRIVATE retries.cc sweeps.cc unexplained.cc)
-target_sources(csnake_store PRIVATE libtool.cc program_outline.cc)
+target_sources(csnake_store PRIVATE libtool.cc program_outline.cc server_traces.cc)
 csnake_batch(csnake_store 6)

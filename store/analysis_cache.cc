@@ -26,7 +26,7 @@ void PlainFields(auto& edge, auto& image) {
   FaultFields(edge.cause, image);
   FaultFields(edge.effect, image);
   image(edge.type, edge.dose, edge.injected_runs, edge.injected_with, edge.plain_runs, edge.plain_with,
-        edge.injected_mean, edge.plain_mean, edge.q, edge.gain, edge.grown, edge.not_by, edge.goes_on);
+        edge.injected_mean, edge.plain_mean, edge.q, edge.gain, edge.grown, edge.not_by, edge.goes_on, edge.tipping);
 }
 
 void ContextFields(auto& context, auto& image) { image(context.callers, context.states, context.complete); }

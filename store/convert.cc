@@ -84,6 +84,26 @@ bool Take(const schema::Injection& stored, model::Injection& out) {
   return Take(stored.states(), out.states);
 }
 
+void Put(const model::Headroom& headroom, schema::Headroom& out) {
+  out.set_site(headroom.site.value);
+  out.set_comparison(headroom.comparison);
+  out.set_outcome(headroom.outcome);
+  out.set_least(headroom.least);
+}
+
+void Put(const model::ServerTrace& trace, schema::ServerTrace& out) {
+  store::Put(trace.id, *out.mutable_id());
+  for (const model::SiteId site : trace.sites) out.add_sites(site.value);
+  for (const model::SiteId site : trace.reached_first) out.add_reached_first(site.value);
+}
+
+model::ServerTrace Take(const schema::ServerTrace& stored) {
+  model::ServerTrace trace{.id = store::Take(stored.id())};
+  for (const uint64_t site : stored.sites()) trace.sites.push_back({site});
+  for (const uint64_t site : stored.reached_first()) trace.reached_first.push_back({site});
+  return trace;
+}
+
 // It replaces all of `run`. Observations whose key is there already keep their memory.
 bool Take(const schema::Run& stored, model::Run& run) {
   auto earlier = std::exchange(run, {}).observations;
@@ -108,6 +128,9 @@ bool Take(const schema::Run& stored, model::Run& run) {
   }
   run.observations.erase(at, run.observations.end());
   for (const auto& [name, count] : stored.losses()) run.losses.emplace(name, count);
+  for (const schema::Headroom& one : stored.headroom())
+    run.headroom.push_back({model::SiteId{one.site()}, one.comparison(), one.outcome(), one.least()});
+  for (const schema::ServerTrace& one : stored.servers()) run.servers.push_back(Take(one));
   return Take(stored.injection(), run.injection);
 }
 
@@ -136,6 +159,8 @@ std::string EncodeRun(const model::Run& run) {
   out.set_clock(static_cast<uint32_t>(run.clock));
   for (const auto& [key, seen] : run.observations) Put(key, seen, *out.add_observations());
   Put(run.injection, *out.mutable_injection());
+  for (const model::Headroom& one : run.headroom) Put(one, *out.add_headroom());
+  for (const model::ServerTrace& one : run.servers) Put(one, *out.add_servers());
   for (const auto& [name, count] : run.losses) (*out.mutable_losses())[name] = count;
   return out.SerializeAsString();
 }

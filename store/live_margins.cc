@@ -21,7 +21,7 @@ constexpr size_t kBytes = CSNAKE_MARGIN_SLOTS * sizeof(csnake_margin);
 
 std::unexpected<model::Error> Unavailable(const std::string& path, int error) {
   return model::Fail(model::Code::kUnavailable,
-                     "cannot make " + path + ", in which the processes of a soak note their margins: " +
+                     "cannot make " + path + ", in which the processes of a run note their margins: " +
                          std::generic_category().message(error) + "; check that the folder exists and has space");
 }
 

@@ -20,6 +20,12 @@ std::string EncodeKey(const RunKey& key) {
     PutFault(out, *key.fault);
     for (const int64_t part : {key.dose.first_hit, key.dose.hits, key.dose.delay_ns, key.dose.total_ns})
       PutSigned(out, part);
+    // No repeat begins with this byte, so these keys follow those of the same dose without a server.
+    if (key.dose.server.number > 0) {
+      out += '\xff';
+      PutBig(out, key.dose.server.main_loop.value, 8);
+      PutSigned(out, key.dose.server.number);
+    }
   }
   PutBig(out, static_cast<uint64_t>(key.repeat), 4);
   return out;

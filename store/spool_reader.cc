@@ -13,6 +13,7 @@
 #include <span>
 
 #include "store/losses.h"
+#include "store/server_traces.h"
 #include "store/spool_checks.h"
 #include "store/spool_merge.h"
 
@@ -70,10 +71,12 @@ model::LocalState ToModel(const csnake_spool_state& raw) {
   return state;
 }
 
-// Reads one spool into a run. `offset_ns` is how much later its process started than the first one.
+// Reads one spool into a run. `offset_ns` is how much later its process started than the first one. `counted` may be
+// null, or gets what this process counted.
 class SpoolReader {
  public:
-  SpoolReader(Bytes bytes, int64_t offset_ns, model::Run& run) : bytes_(bytes), offset_ns_(offset_ns), run_(run) {}
+  SpoolReader(Bytes bytes, int64_t offset_ns, model::Run& run, std::vector<Counted>* counted)
+      : bytes_(bytes), offset_ns_(offset_ns), run_(run), counted_(counted) {}
 
   void Read() {
     uint64_t at = CSNAKE_SPOOL_HEADER_BYTES;
@@ -160,6 +163,8 @@ class SpoolReader {
     if (slot.count != 0) {
       seen.first_ns = slot.first_ns + offset_ns_;
       seen.last_ns = std::max(slot.first_ns, slot.last_ns) + offset_ns_;
+      if (counted_ != nullptr && slot.first_ns != 0)  // A watched branch has no times.
+        counted_->push_back({{slot.site}, seen.first_ns, seen.last_ns, slot.entries == 1 && slot.timed > 0});
     }
     seen.states = States(slot, chunk, states_at);
     seen.states_dropped = slot.states_dropped;
@@ -195,6 +200,7 @@ class SpoolReader {
   Bytes bytes_;
   int64_t offset_ns_;
   model::Run& run_;
+  std::vector<Counted>* counted_;
 };
 
 struct BodyWindow {
@@ -227,6 +233,8 @@ model::Result<void> ReadSpools(const std::string& directory, model::Run& run) {
   }
   int64_t origin_ns = kTimeMax;
   for (const auto& [path, header] : spools) origin_ns = std::min(origin_ns, header.start_ns);
+  const bool traces_servers = !run.fault && run.repeat == 0;
+  std::vector<ProcessCounts> processes;
   BodyWindow body;
   bool fault_known = spools.empty();
   for (const auto& [path, header] : spools) {
@@ -235,13 +243,16 @@ model::Result<void> ReadSpools(const std::string& directory, model::Run& run) {
       ++run.losses[std::string(kSpoolUnreadable)];
       continue;
     }
-    SpoolReader reader(copy.bytes, header.start_ns - origin_ns, run);
+    const int64_t offset_ns = header.start_ns - origin_ns;
+    if (traces_servers) processes.push_back({offset_ns, header.knows_servers == 1 && header.body_begin_ns == 0});
+    SpoolReader reader(copy.bytes, offset_ns, run, traces_servers ? &processes.back().counted : nullptr);
     reader.ReadHeader();
     reader.Read();
     NoteBody(body, header);
     fault_known = fault_known || header.fault_known != 0;
     ++run.processes;
   }
+  run.servers = ServerTracesOf(processes);
   if (run.fault && !fault_known) ++run.losses[std::string(kFaultUnknown)];
   if (body.begin_ns != 0) run.start_ns = body.begin_ns - origin_ns;
   if (body.end_ns != 0) run.body_ns = body.end_ns - body.begin_ns;

@@ -367,6 +367,12 @@ components:
         gain: {$ref: "#/components/schemas/Gain"}
         dose: {$ref: "#/components/schemas/Dose"}
         shortest_dose: {$ref: "#/components/schemas/Dose"}
+        server: {type: [integer, "null"], description: The fault waited for the start-up of this server of the test}
+        tipping:
+          type: [object, "null"]
+          description: The delay used up the headroom of a timeout or limit, which has the program's own unit
+          required: [fires_at_ms, dose_ms, usual_headroom, least_headroom]
+          properties: {fires_at_ms: {type: number}, dose_ms: {type: number}, usual_headroom: {type: number}, least_headroom: {type: number}}
         mediators: {type: array, description: Errors that had to happen between cause and effect, items: {$ref: "#/components/schemas/Fault"}}
     EdgeType: {type: string, enum: ["E(D)", "S+(D)", "E(I)", "S+(I)", ICFG, CFG, PRED]}
     Dose:

@@ -158,8 +158,18 @@ std::vector<std::string> StepsOf(const model::Catalogue& catalogue, const model:
 
 std::string SentenceOf(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cycle& cycle) {
   const auto steps = StepsOf(catalogue, findings, cycle);
-  return fmt::format("When {}, {}, and it begins again.", steps.front(),
-                     fmt::join(steps.begin() + 1, steps.end(), ", then "));
+  std::string sentence = fmt::format("When {}, {}, and it begins again.", steps.front(),
+                                     fmt::join(steps.begin() + 1, steps.end(), ", then "));
+  if (const model::Edge* edge = model::TippingEdgeOf(findings.edges, cycle)) {
+    const double seconds = edge->tipping.seconds;
+    sentence +=
+        fmt::format(" The check in {} fires when the work in {} takes about {:.{}f} s (extrapolated).",
+                    Code(StepOf(catalogue, edge->effect).who), Code(StepOf(catalogue, edge->cause).who), seconds,
+                    seconds < 1    ? 3
+                    : seconds < 10 ? 1
+                                   : 0);
+  }
+  return sentence;
 }
 
 }  // namespace csnake::report

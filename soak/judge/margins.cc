@@ -242,11 +242,6 @@ void KeepNearest(std::vector<Margin>& margins, const std::map<model::Fault, Evid
 
 }  // namespace
 
-bool HasMargin(const model::Fault& fault, model::Role role) {
-  if (role.checks == model::Checks::kSize) role.checks = model::Checks::kLimit;
-  return (ChecksTime(role) || ChecksLimit(role)) && IsExplicit(fault, role);
-}
-
 int64_t LongestBackOffNs(const Measures& measures) {
   const model::TrialRecord& record = measures.record();
   const Span since{record.trigger_begin, record.looks.size()};

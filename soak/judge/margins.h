@@ -20,9 +20,6 @@ inline constexpr double kUnmeasured = -1;
 
 inline double NearnessOf(const model::Margin& margin) { return std::max(margin.at_rest, margin.under_trigger); }
 
-// Whether `fault` is the failing outcome of a condition that checks time, a timed wait, a limit or a size.
-bool HasMargin(const model::Fault& fault, model::Role role);
-
 // The longest timer that is seen to run towards the end of a new answer, with the time that it has left; 0: none.
 int64_t LongestBackOffNs(const Measures& measures);
 

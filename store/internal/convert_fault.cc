@@ -13,15 +13,23 @@ bool Take(const schema::Fault& stored, model::Fault& out) {
   return model::ToName(out.kind) != "unknown";
 }
 
+void Put(const model::ServerId& server, schema::ServerId& out) {
+  out.set_main_loop(server.main_loop.value);
+  out.set_number(server.number);
+}
+
+model::ServerId Take(const schema::ServerId& stored) { return {model::SiteId{stored.main_loop()}, stored.number()}; }
+
 void Put(const model::Dose& dose, schema::Dose& out) {
   out.set_first_hit(dose.first_hit);
   out.set_hits(dose.hits);
   out.set_delay_ns(dose.delay_ns);
   out.set_total_ns(dose.total_ns);
+  if (dose.server.number > 0) Put(dose.server, *out.mutable_server());
 }
 
 model::Dose Take(const schema::Dose& stored) {
-  return {stored.first_hit(), stored.hits(), stored.delay_ns(), stored.total_ns()};
+  return {stored.first_hit(), stored.hits(), stored.delay_ns(), stored.total_ns(), Take(stored.server())};
 }
 
 void Put(const std::vector<model::LocalState>& states, States& out) {

@@ -17,6 +17,8 @@ inline bool Take(uint32_t stored, model::Clock& out) {
   out = static_cast<model::Clock>(stored);
   return stored <= static_cast<uint32_t>(model::Clock::kSimulated);
 }
+void Put(const model::ServerId& server, schema::ServerId& out);
+model::ServerId Take(const schema::ServerId& stored);
 void Put(const model::Dose& dose, schema::Dose& out);
 model::Dose Take(const schema::Dose& stored);
 void Put(const std::vector<model::LocalState>& states, States& out);

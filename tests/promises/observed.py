@@ -61,6 +61,7 @@ def of_variables(source, project):
 def of_built(project):
     for command in "doctor", "sites list", "run", "gate":
         yield from answer(project, command, *command.split())
+    yield from answer(project, "plan", "plan", "--explain", SITE)
     yield from answer(project, "score", "score", "--truth", str(project / "truth.yml"))
     yield from answer(project, "sites show", "sites", "show", SITE)
     config = (project / "csnake.yml").read_text()

@@ -51,12 +51,32 @@ TEST(Plan, WorkThatGrowsIsSlowedFirstWhereItRunsMost) {
   profiles[1].sites[SiteId{3}] = {{}, 500, 1};
   profiles[0].sites[SiteId{4}] = {{}, 1, 1000};  // It is mostly empty.
   const ExperimentPlan plan = MakePlan(catalogue, profiles, {});
-  ASSERT_EQ(plan.growing.size(), 1U);
   Explorer explorer(plan, 1);
-  const model::Experiment first = explorer.Next({}, 2).at(0).experiment;
-  EXPECT_EQ(first.fault.site, SiteId{3});
-  EXPECT_EQ(first.workload, "many");
-  EXPECT_EQ(explorer.left(), plan.experiments.size() - 2);
+  const auto next = explorer.Next({}, 4);
+  for (size_t i = 0; i < 2; ++i) {
+    const model::Experiment& graded = next.at(i).experiment;
+    EXPECT_EQ(graded.fault.site, SiteId{3});
+    EXPECT_EQ(graded.workload, "many");
+    EXPECT_EQ(graded.dose.delay_ns, graded.dose.total_ns / 500);
+  }
+  EXPECT_GT(next[0].experiment.dose.total_ns, 2 * next[1].experiment.dose.total_ns);
+  EXPECT_EQ(plan.graded.size(), 2U);
+  EXPECT_EQ(explorer.left(), plan.experiments.size() - 4);
+  const ExperimentCounter counter(catalogue, {});
+  EXPECT_EQ(counter.Of(profiles[0]) + counter.Of(profiles[1]) + counter.GradedIn(catalogue, profiles),
+            plan.experiments.size());
+}
+
+TEST(Plan, EachKindOfServerIsStruckAfterItsStartUp) {
+  const Catalogue catalogue = Catalogue().With(1, Kind::kDelay).With(2, Kind::kDelay).With(3, Kind::kDelay);
+  std::vector profiles = {Reaches("cluster", {1, 2, 3})};
+  const SiteId main_loop{9};
+  profiles[0].servers = {{{main_loop, 1}, {{1}, {2}}, {{2}}}, {{main_loop, 2}, {{1}}, {}}};
+  std::map<uint64_t, std::vector<int64_t>> servers;
+  for (const model::Experiment& one : MakePlan(catalogue, profiles, {}).experiments)
+    servers[one.fault.site.value].push_back(one.dose.server.number);
+  // Site 2 is first reached by a server that has started, and site 3 only during a start-up.
+  EXPECT_EQ(servers, (std::map<uint64_t, std::vector<int64_t>>{{1, {1, 2}}, {2, {0}}, {3, {0}}}));
 }
 
 TEST(Plan, FaultsAreWhatTheProfileReaches) {

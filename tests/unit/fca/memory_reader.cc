@@ -45,6 +45,17 @@ RunTeller& RunTeller::Ends(model::Ending ending) {
   return *this;
 }
 
+RunTeller& RunTeller::Sleeps(int64_t ns) {
+  run_.injection.slept_ns = ns;
+  return *this;
+}
+
+RunTeller& RunTeller::HasHeadroom(const std::string& site, double least) {
+  run_.headroom.push_back({SiteNamed(site), 1, true, static_cast<float>(least)});
+  std::ranges::sort(run_.headroom);
+  return *this;
+}
+
 RunTeller& RunTeller::Fires(uint64_t times) {
   run_.injection.fired = times;
   return *this;

@@ -57,6 +57,8 @@ class RunTeller {
   RunTeller& Says(const std::string& site, uint64_t times_false, uint64_t times_true);
   RunTeller& Iterates(const std::string& loop, uint64_t times, const LoopShape& shape = {});
   RunTeller& IteratesThroughout(const std::string& loop, uint64_t times, const LoopShape& shape = {});
+  RunTeller& Sleeps(int64_t ns);
+  RunTeller& HasHeadroom(const std::string& site, double least);  // From the outcome true.
 
   const model::Run& run() const { return run_; }
 

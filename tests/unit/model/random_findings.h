@@ -14,9 +14,10 @@ namespace csnake::model {
 // References to all of them, in order.
 inline auto FieldsOf(Edge& edge) {
   auto& [cause, effect, type, workload, dose, injected_runs, injected_with, plain_runs, plain_with, injected_mean,
-         plain_mean, q, cause_states, effect_states, mediators, gain, grown, not_by, goes_on] = edge;
+         plain_mean, q, cause_states, effect_states, mediators, gain, grown, not_by, goes_on, tipping] = edge;
   return std::tie(cause, effect, type, workload, dose, injected_runs, injected_with, plain_runs, plain_with,
-                  injected_mean, plain_mean, q, cause_states, effect_states, mediators, gain, grown, not_by, goes_on);
+                  injected_mean, plain_mean, q, cause_states, effect_states, mediators, gain, grown, not_by, goes_on,
+                  tipping);
 }
 
 class RandomFindings : public RandomValues {
@@ -67,7 +68,13 @@ class RandomFindings : public RandomValues {
   void Fill(Fault& value) {
     value = {SiteId{Below(SIZE_MAX)}, static_cast<Kind>(1 + Below(7)), static_cast<uint8_t>(Below(2))};
   }
-  void Fill(Dose& value) { Fill(value.first_hit), Fill(value.hits), Fill(value.delay_ns), Fill(value.total_ns); }
+  void Fill(Dose& value) {
+    Fill(value.first_hit), Fill(value.hits), Fill(value.delay_ns), Fill(value.total_ns);
+    Fill(value.server.main_loop), Fill(value.server.number);
+  }
+  void Fill(Tipping& value) {
+    Fill(value.seconds), Fill(value.usual_headroom), Fill(value.least_headroom), Fill(value.dose_seconds);
+  }
   void Fill(Gain& value) { Fill(value.low), Fill(value.mid), Fill(value.high); }
   void Fill(LocalFrame& value) { Fill(value.function), Fill(value.seen), value.taken = value.seen & Below(SIZE_MAX); }
   void Fill(LocalState& value) {

@@ -51,9 +51,16 @@
         <span>{mean(edge.injected_mean)} {grows ? 'iterations' : 'times'} a run instead of {mean(edge.plain_mean)}</span>
       {/if}
       {#if dose}<span class="muted">{edge.dose?.delay_ms ? 'Delay:' : 'Injected'} {dose}{enough && enough !== dose ? `; ${enough} is enough` : ''}</span>{/if}
+      {#if edge.server}<span class="muted">in server {edge.server}, after its start-up</span>{/if}
       {#if gain}<span class="muted" title="What one unit of the cause makes of the effect: seconds of delay, times of an error. The range is over the runs.">{gain}</span>{/if}
       {#if edge.q !== undefined}<span class="muted" title="Share of false ones that must be expected among all effects at least as clear as this one">q {edge.q.toPrecision(2)}</span>{/if}
     </p>
+    {#if edge.tipping}
+      <p class="evidence">
+        A delay of {span(edge.tipping.dose_ms)} cut its headroom from {mean(edge.tipping.usual_headroom)} to {mean(edge.tipping.least_headroom)},
+        so it fires at about {span(edge.tipping.fires_at_ms)} (extrapolated).
+      </p>
+    {/if}
     {#if edge.mediators?.length}
       <p class="evidence">In between: {#each edge.mediators as between, i (i)}{i > 0 ? ', ' : ''}<a href={href(`sites/${between.site}`)}><Phrase phrase={phraseOf(between)} /></a>{/each}</p>
     {/if}
@@ -62,7 +69,7 @@
     {:else}
       <div class="pair">
         <Source site={siteOf(hop.cause)} mark={done[hop.cause.kind]} />
-        <Source site={siteOf(hop.effect)} mark={followed[hop.effect.kind]} accent />
+        <Source site={siteOf(hop.effect)} mark={edge.tipping && !edge.injected_mean ? 'loses headroom' : followed[hop.effect.kind]} accent />
       </div>
     {/if}
   {/if}
