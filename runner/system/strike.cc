@@ -83,11 +83,8 @@ Result<void> Strike::RunCommand() {
 }
 
 Result<void> Strike::Send(const Member& member, disturb::Signal signal) {
-  if (signal == disturb::Signal::kKill) {
-    auto killed = event_.of_server ? servers_.Send(member, SIGKILL) : programs_.Kill(event_);
-    if (killed && event_.of_server) HoldDown(member);
-    return Reach(member, std::move(killed));
-  }
+  if (signal == disturb::Signal::kKill)
+    return Reach(member, event_.of_server ? servers_.Send(member, SIGKILL) : programs_.Kill(event_));
   if (signal == disturb::Signal::kStop) {
     auto paused = event_.of_server ? servers_.Send(member, SIGSTOP) : programs_.Pause(event_);
     if (paused && event_.of_server) overlaps_.Count({"pause", member}, true);
@@ -105,12 +102,8 @@ Result<void> Strike::TakeDown(const Member& member, disturb::Ending ending) {
   auto sent = servers_.Send(member, ending == disturb::Ending::kSudden ? SIGKILL : 0);
   if (!sent) return sent;
   servers_.Find(member)->TakeDown();
-  HoldDown(member);
+  if (held_down_.insert(member).second) overlaps_.Count({"down", member}, true);
   return Reach(member, {});
-}
-
-void Strike::HoldDown(const Member& server) {
-  if (held_down_.insert(server).second) overlaps_.Count({"down", server}, true);
 }
 
 Result<void> Strike::Start(const Member& member, disturb::Folder folder) {

@@ -70,7 +70,6 @@ class Strike final : private disturb::Cluster {
   model::Result<void> SetAddedLoads(int copies) override { return loads_.Set(copies); }
   uint64_t WorkingLoads() const override { return loads_.working(); }
 
-  void HoldDown(const Member& server);
   void NoteUnixSocket(const Member& one, const Member& other);
   void NoteAsynchronousIo(const Member& server);
   model::Result<void> Reach(const Member& member, model::Result<void> result);
