@@ -107,7 +107,9 @@ double RisingTail(std::span<const double> x, std::span<const double> y) {
   if (degrees < 1 || !(products > 0)) return 1;
   const double explained = products * products / SquaredDistances(x), rest = SquaredDistances(y) - explained;
   if (!(rest > 0)) return 0;
-  const boost::math::students_t_distribution<double, InDouble> t(degrees);
+  // Only points with a dose add degrees of freedom, because real noise has a long tail and the slope rests on them.
+  const auto dosed = static_cast<double>(std::ranges::count_if(x, [](double dose) { return dose != 0; }));
+  const boost::math::students_t_distribution<double, InDouble> t(std::min(degrees, dosed));
   return boost::math::cdf(boost::math::complement(t, std::sqrt(explained * degrees / rest)));
 }
 
