@@ -219,6 +219,28 @@ Cluster Joined(const Findings& findings, const Group& group) {
   return joined;
 }
 
+// The least seconds that any test predicts for a loop and a check.
+using TippingPoints = std::map<std::pair<model::Fault, model::Fault>, double>;
+
+TippingPoints TippingPointsOf(const std::vector<model::Edge>& edges) {
+  TippingPoints points;
+  for (const model::Edge& edge : edges) {
+    if (edge.tipping.seconds <= 0) continue;
+    double& least = points.try_emplace({edge.cause, edge.effect}, edge.tipping.seconds).first->second;
+    least = std::min(least, edge.tipping.seconds);
+  }
+  return points;
+}
+
+// The less delay a cycle needs, the sooner production meets it. Without a tipping point it comes last.
+double DelayNeededBy(const model::Cycle& cycle, const std::vector<model::Edge>& edges, const TippingPoints& points) {
+  double seconds = 0;
+  for (const size_t index : cycle.edges)
+    if (const auto point = points.find({edges[index].cause, edges[index].effect}); point != points.end())
+      seconds = std::max(seconds, point->second);
+  return seconds > 0 ? seconds : std::numeric_limits<double>::max();
+}
+
 }  // namespace
 
 bool HadId(const Findings& findings, const Cluster& cluster, std::string_view id) {
@@ -246,12 +268,11 @@ void JoinFindings(const model::Catalogue& catalogue, Findings& findings) {
   const auto sure = std::ranges::find_if(clusters, is_sure);
   const std::ranges::subrange reported(sure, std::find_if_not(sure, clusters.end(), is_sure));
   std::map<size_t, std::tuple<int, bool, double, int, int, ptrdiff_t>> ranks;  // By first cycle.
+  const TippingPoints tipping_points = TippingPointsOf(findings.edges);
   for (const Cluster& cluster : reported) {
     const model::Cycle& cycle = findings.cycles[cluster.cycles.front()];
     const Clarity clarity = ClarityOf(catalogue, findings.edges, cycle);
-    // The less delay a cycle needs, the sooner production meets it.
-    const model::Edge* tipping = model::TippingEdgeOf(findings.edges, cycle);
-    const double needs_seconds = tipping != nullptr ? tipping->tipping.seconds : std::numeric_limits<double>::max();
+    const double needs_seconds = DelayNeededBy(cycle, findings.edges, tipping_points);
     ranks[cluster.cycles.front()] = {clarity.missing, TierOf(clarity) == kLastTier, needs_seconds, TierOf(clarity),
                                      clarity.steps,   -std::ssize(cluster.loops)};
   }

@@ -13,15 +13,17 @@ struct Cost {
   int doubts = 0;
   int rare = 0;
   int once = 0;
+  int extrapolated = 0;
   double q = 0;
 
   Cost operator+(const Cost& other) const {
-    return {doubts + other.doubts, rare + other.rare, once + other.once, q + other.q};
+    return {doubts + other.doubts, rare + other.rare, once + other.once, extrapolated + other.extrapolated,
+            q + other.q};
   }
   auto operator<=>(const Cost&) const = default;
 };
-Cost CostOf(const Lane& lane) { return {0, lane.rare ? 1 : 0, lane.once ? 1 : 0, lane.q}; }
-constexpr Cost kNoWay{1'000, 0, 0, 0};  // More doubts than a cycle has links.
+Cost CostOf(const Lane& lane) { return {0, lane.rare ? 1 : 0, lane.once ? 1 : 0, lane.extrapolated ? 1 : 0, lane.q}; }
+constexpr Cost kNoWay{1'000, 0, 0, 0, 0};  // More doubts than a cycle has links.
 
 // The first lanes of a combination, with a bound on the cost of its best completion.
 struct Prefix {

@@ -109,6 +109,7 @@ class Builder {
     lane.persists = structural || edge.goes_on;
     lane.rare = IsRare(edge);
     lane.once = RestsOnOneRun(edge);
+    lane.extrapolated = edge.tipping.seconds > 0 && edge.injected_mean == 0;
     lane.q = structural ? 0 : edge.q;
     graph_.lanes.push_back(std::move(lane));
   }
@@ -139,7 +140,7 @@ class Builder {
   void KeepLanesOnCycles() {
     const auto ports = [](const Lane& lane) { return std::tuple(lane.from, lane.to, lane.out, lane.in); };
     std::ranges::stable_sort(graph_.lanes, {}, [&](const Lane& lane) {
-      return std::tuple(ports(lane), lane.rare, lane.once, lane.q, lane.edge);
+      return std::tuple(ports(lane), lane.rare, lane.once, lane.extrapolated, lane.q, lane.edge);
     });
     std::vector<Lane> best;
     size_t begin = 0;  // Of those with the same ports.

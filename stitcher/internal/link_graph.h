@@ -26,7 +26,9 @@ struct Lane {
   bool persists = true;  // Structural, or the effect kept occurring.
   bool rare = false;     // IsRare() of verdict.h: any other lane is better evidence.
   bool once = false;     // RestsOnOneRun() of single_run.h: a lane that was repeated is better evidence.
-  double q = 0;          // 0 for structural lanes: they are observed, not tested.
+  // Only headroom shows the edge: a lane whose check fired is better evidence.
+  bool extrapolated = false;
+  double q = 0;  // 0 for structural lanes: they are observed, not tested.
 };
 
 // All lanes from one fault to another, best evidence first.

@@ -54,6 +54,16 @@ TEST(SingleRun, AnEdgeThatWasRepeatedIsChosenAlthoughItsQIsHigher) {
   EXPECT_EQ(graph.Workloads(findings, 0), (std::vector<std::string>{"Repeated", "Slow"}));
 }
 
+TEST(SingleRun, ACheckThatFiredIsChosenBeforeAnExtrapolation) {
+  Graph graph;
+  model::Edge& extrapolated = graph.Add("delay a", "error b", "Headroom", 1e-60);
+  extrapolated.injected_mean = 0;
+  extrapolated.tipping.seconds = 3600;
+  graph.Add("delay a", "error b", "Fired", 0.01);
+  graph.Add("error b", "delay a", "Retry");
+  EXPECT_EQ(graph.Workloads(graph.Find(), 0), (std::vector<std::string>{"Fired", "Retry"}));
+}
+
 TEST(SingleRun, ReportedFindingsComeFirstAndTellTheirOwnStory) {
   Graph graph;
   Once(graph.Add("delay a", "error x"));
