@@ -44,7 +44,7 @@ class Prometheus(unittest.TestCase):
 
     def test_a_total_that_passes_for_a_gauge_is_refused(self):
         project = project_with({"pause": "m1", "length": "30s"}, health={**HEALTH, "type": "gauge"}, warmup="4s")
-        self.assertIn("add type: counter", project.csnake("gate", "--budget", "10m", code=3))
+        self.assertIn("add type: counter", project.csnake("gate", "--budget", "10m", code=2))
 
 
 class Gates(unittest.TestCase):
