@@ -89,6 +89,7 @@ END
 expect 0 $'autoreconf --install\n  csnake build -- ./configure' csnake init
 has_soak src/keeper src/keeper-bench
 cp Makefile.am Makefile
+printf '#!/bin/sh\n' | tee one.sh >two.sh && chmod +x one.sh two.sh
 sed -i '/^soaks:/,/^$/d' csnake.yml
 expect 0 "tests: 2 tests" csnake doctor
 
