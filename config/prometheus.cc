@@ -27,7 +27,7 @@ void ReadMetric(Entry& entry, Scrape& scrape) {
   scrape.metric = *metric;
   try {
     for (const Label& label : metric->labels)
-      if (label.relation.ends_with('~')) const std::regex checked(label.value);
+      if (label.relation.ends_with('~')) std::regex().assign(label.value);
   } catch (const std::regex_error& error) {
     entry.Complain("metric", std::string("a label has no valid regular expression: ") + error.what());
   }

@@ -1,4 +1,5 @@
 // The stress of a `slow` event, such as `delay: 200ms`.
+#include <algorithm>
 #include <charconv>
 #include <cmath>
 

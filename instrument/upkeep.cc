@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "instrument/guards.h"
+#include "instrument/loop_kinds.h"
 #include "instrument/scope.h"
 #include "instrument/status_types.h"
 #include "instrument/texts.h"

@@ -1,5 +1,6 @@
 #include "runner/health/metric_reader.h"
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <random>
@@ -22,8 +23,8 @@ std::string Scraped(std::string_view selector, bool is_signal,
   for (int64_t at_ns = 0; const auto& [first, second] : rounds) {
     at_ns += 2'000'000'000;
     const auto page = [&](const std::string& url, const std::string& text) {
-      return text == "down" ? "! failed " + url + " refused\n"
-                            : "! page " + url + " " + std::to_string(at_ns) + "\n" + text + "\n";
+      return text == "down" ? fmt::format("! failed {} refused\n", url)
+                            : fmt::format("! page {} {}\n{}\n", url, at_ns, text);
     };
     if (const auto value = reader.Take(PlainLines(page("a", first) + page("b", second)), killed))
       values << " " << *value;
