@@ -33,8 +33,13 @@ def ask(port: int, path: str, **fields: str) -> Any:
         return call(member, path, **fields)
 
 
+def is_leader(port: int) -> bool:
+    status = ask(port, "maintenance/status")
+    return bool(status.get("leader") == status["header"]["member_id"])
+
+
 load.main(connect=connect,
           request=lambda member, n: call(member, "kv/put", key=load.key(n), value=load.value(n)),
           read=read,
-          is_leader=lambda port: bool((said := ask(port, "maintenance/status")).get("leader") == said["header"]["member_id"]),
+          is_leader=is_leader,
           position=lambda port: ask(port, "kv/range", key="probe")["header"]["revision"])

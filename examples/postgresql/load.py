@@ -39,7 +39,8 @@ def position(port: int) -> object:
 psycopg2.extensions.set_wait_callback(wait)
 load.main(connect=lambda _: connect(load.ports[0]),
           request=lambda sql, n: sql.execute(
-              "insert into kv values (%s, %s) on conflict (k) do update set v = excluded.v", (load.key(n), load.value(n))),
+              "insert into kv values (%s, %s) on conflict (k) do update set v = excluded.v",
+              (load.key(n), load.value(n))),
           read=read,
           prepare=lambda: connect(load.ports[0]).execute("create table kv (k text primary key, v text)"),
           position=position)

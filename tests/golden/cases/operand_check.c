@@ -53,7 +53,8 @@ int main(void) {
   guard_behind(&fourth);
   guard_leaves(NULL);
   guard_leaves(&third);
-  if (guard_of_error(NULL) < 0 || guard_of_error(&fourth) < 0) printf("failed\n");
+  printf("result %d\n", guard_of_error(NULL));
+  printf("result %d\n", guard_of_error(&fourth));
   overdue(NULL);
   overdue(&late);
   printf("overdue %d\n", late.is_dropped);

@@ -98,7 +98,8 @@ class Reproduction(unittest.TestCase):
         """Only a crash of both servers ends the service."""
         event = {"crash": "a", "length": "1s", "repeat": 2, "every": "4s",
                  "then": {"crash": "b", "when": "recovering", "length": "1s"}}
-        load = "while sleep 0.5; do test -e {dir:a}/was-dirty -a -e {dir:b}/was-dirty -a ! -e cure; echo alive: $?; done"
+        load = ("while sleep 0.5; do test -e {dir:a}/was-dirty -a -e {dir:b}/was-dirty -a ! -e cure; "
+                "echo alive: $?; done")
         project = Project(CLOCK, event, run=["sh", "-c", load], verify=["true"])
         project.csnake("gate", "--budget", "10m", code=1)
         [finding] = json.loads(project.csnake("cycles", "--json"))["clusters"]

@@ -1,4 +1,4 @@
-"""timer.py WORK FOLDER PORT: repeats one piece of work, and notes in `journal` how long each took. `echo` serves PORT."""
+"""timer.py WORK FOLDER PORT: repeats one piece of work, and notes its times in `journal`. `echo` serves PORT."""
 import os
 import socket
 import sys
