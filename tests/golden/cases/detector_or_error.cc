@@ -16,7 +16,7 @@ class Buffer {
     items_.push_back(item);
   }
   void Drop() {
-    if (IsFull() && items_.size() > 2) items_.clear();  // [negation=1] still 0 // [detector=1] still 0
+    if (IsFull() || items_.size() > 4) items_.clear();  // [negation=1] still 0 // [detector=1] still 0
     std::printf("still %zu\n", items_.size());
   }
   bool IsFull() const { return items_.size() >= kMost; }

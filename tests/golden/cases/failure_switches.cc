@@ -34,6 +34,7 @@ class Disk {
 
 int main(int count, char**) {
   Disk disk;
+  disk.Check(true);
   if (count > 5) disk.Break();
   try {
     disk.Write();
