@@ -5,6 +5,7 @@
 #include "model/asynchronous.h"
 #include "model/timeouts.h"
 #include "model/work.h"
+#include "stitcher/strength.h"
 
 namespace csnake::stitcher {
 
@@ -52,7 +53,7 @@ Clarity ClarityOf(const model::Catalogue& catalogue, const std::vector<model::Ed
     clarity.thin += edge.injected_runs < model::kTellingRuns;
     if (edge.type == model::EdgeType::kGrowthByError) clarity.light -= edge.gain.low;
   }
-  clarity.untipped = model::TippingEdgeOf(edges, cycle) == nullptr;
+  clarity.slight = has_loop && cycle.gain.high < kLeastGain;
   clarity.missing = has_loop && has_error ? 0 : errors.empty() ? 2 : 1;
   return clarity;
 }

@@ -27,16 +27,16 @@ std::set<model::Fault> ErrorsOn(const std::vector<model::Edge>& edges, const mod
 
 // Less is clearer; earlier fields count first.
 struct Clarity {
-  int missing = 0;     // 0: it has a slow loop and an error; 1: no loop, or the error only as a mediator; 2: no error.
-  int steps = 0;       // Injected faults.
-  bool vague = false;  // None of its errors is an alarm, or healthy runs show one that is no time-out.
-  int inferred = 0;    // Structural hops: the loop has to wait for another one, and has no more to do itself.
-  bool untipped = false;  // No tipping point was measured, so its error may not follow the size of its work.
-  int usual = 0;          // Errors that healthy runs show as well.
-  int calls = 0;          // Slow calls and handlers: a loop says whose work it is.
-  int thin = 0;           // Hops that rest on fewer than model::kTellingRuns runs.
-  double light = 0;       // Seconds of work that one error brings back at least, negated: a costly loop explains more.
-  size_t mediators = 0;   // Errors between a slow loop and the error that is told.
+  int missing = 0;      // 0: it has a slow loop and an error; 1: no loop, or the error only as a mediator; 2: no error.
+  int steps = 0;        // Injected faults.
+  bool vague = false;   // None of its errors is an alarm, or healthy runs show one that is no time-out.
+  int inferred = 0;     // Structural hops: the loop has to wait for another one, and has no more to do itself.
+  bool slight = false;  // Its work was measured to cost next to nothing (strength.h).
+  int usual = 0;        // Errors that healthy runs show as well.
+  int calls = 0;        // Slow calls and handlers: a loop says whose work it is.
+  int thin = 0;         // Hops that rest on fewer than model::kTellingRuns runs.
+  double light = 0;     // Seconds of work that one error brings back at least, negated: a costly loop explains more.
+  size_t mediators = 0;  // Errors between a slow loop and the error that is told.
 
   auto operator<=>(const Clarity&) const = default;
 };
