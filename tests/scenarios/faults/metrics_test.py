@@ -52,6 +52,11 @@ class Gates(unittest.TestCase):
         for keys in {}, {"health": {**HEALTH, "metric": 'done{result!="ok"}'}, "signals": LAG}:
             project = project_with({"restart": "m2"}, env={"BROKEN": "1"}, **keys)
             project.csnake("gate", "--budget", "10m", code=1)
+
+    def test_a_bundle_reads_the_metrics(self):
+        # The health must fall too, because a signal alone gives a permanent failure, which has no bundle.
+        project = project_with({"restart": "m2"}, env={"BROKEN": "1"}, signals=LAG)
+        project.csnake("gate", "--budget", "10m", code=1)
         project.csnake("repro", "c-", "--bundle", "out")
         said = subprocess.check_output(project.folder / "out/repro.sh", text=True,
                                        env=os.environ | {"WATCH": "5", "TMPDIR": str(project.folder)})
