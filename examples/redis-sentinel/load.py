@@ -12,6 +12,11 @@ sentinel_ports = [int(port) for port in os.environ["SENTINELS"].split(",")]
 sentinels = redis.Sentinel([("127.0.0.1", port) for port in sentinel_ports], socket_timeout=load.timeout)
 
 
+def connect(_: int) -> Any:
+    """A client has a connection of its own, because a pool costs as much CPU time as the request."""
+    return redis.Redis(*sentinels.discover_master("main"), socket_timeout=load.timeout, single_connection_client=True)
+
+
 @functools.cache
 def server(port: int) -> Any:
     return redis.Redis("127.0.0.1", port, socket_timeout=load.timeout)
@@ -26,9 +31,9 @@ def position(port: int) -> object:
     return time.monotonic()
 
 
-load.main(connect=lambda _: server(sentinels.discover_master("main")[1]),
+load.main(connect=connect,
           request=lambda primary, n: primary.set(load.key(n), load.value(n)),
-          read=lambda primary, key: primary.get(key),
+          read_many=lambda primary, keys: primary.mget(keys),
           is_leader=lambda port: bool(sentinels.discover_master("main")[1] == port),
           is_follower=lambda port: server(port).info("replication")["role"] == "slave",
           position=position)

@@ -12,7 +12,7 @@ from pathlib import Path
 EXAMPLES = Path(__file__).resolve().parents[2] / "examples"
 LIBRARY = runpy.run_path(str(EXAMPLES / "csnake_load.py"))
 LOAD = """
-import csnake_load, pathlib
+import csnake_load, os, pathlib
 load = csnake_load.Load()
 def request(port, n):
     assert n != 7, "this write is never acknowledged"
@@ -22,7 +22,10 @@ def request(port, n):
 async def read(port, key):
     assert port != 2, "this member is gone"
     return pathlib.Path(key).read_bytes() if pathlib.Path(key).exists() else None
-load.main(int, request, read=read, is_leader=lambda port: port == 3)
+async def read_many(port, keys):
+    values = [await read(port, key) for key in keys]
+    return values if os.environ["BATCHES"] == "whole" else [value for value in values if value]
+load.main(int, request, read=read, read_many=read_many if "BATCHES" in os.environ else None, is_leader=lambda port: port == 3)
 """
 
 
@@ -65,6 +68,14 @@ class Writes(unittest.TestCase):
         self.assertNotIn("note", self.verify(0, "--may-lose=1000", fault_in_s=2000))
         (self.folder / "fill1-4").write_text("damaged")
         self.assertIn("fill1-4", self.verify(1, "--may-lose=1000", fault_in_s=0))
+
+    def test_batches_name_the_same_loss_and_must_be_complete(self):
+        self.start("--prepare", "--fill=7").communicate()
+        self.write("--rate=2000", "--size=20")
+        (self.folder / "load1-3").unlink()
+        check = "--verify", "--timeout=5"
+        self.assertRegex(self.start(*check, BATCHES="whole").communicate()[0], r"error: 1 of \d+ .* load1-3 ")
+        self.assertIn("None for a missing key", self.start(*check, BATCHES="short").communicate()[0])
 
     def test_writes_that_were_overwritten_are_named_as_unchecked(self):
         self.write("--keys=5")
