@@ -9,7 +9,7 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc private_tree.cc run_headroom.cc system/links.cc test_network.cc test_rules.cc unrecorded.cc)
-target_sources(csnake_runner PRIVATE system/server_devices.cc system/setup_steps.cc system/slow_processor.cc)
+target_sources(csnake_runner PRIVATE process/listeners.cc system/server_devices.cc system/setup_steps.cc system/slow_processor.cc)
 target_sources(csnake_runner PRIVATE health/health_pattern.cc health/health_readers.cc health/load_tool_readers.cc health/numbers.cc system/shared_files.cc health/terminal.cc)
 target_sources(csnake_runner PRIVATE clock/keeper/core.cc clock/keeper/packets.cc clock/keeper/refusals.cc clock/keeper/threads.cc clock/preload.cc
                                      clock/keeper/paused_listeners.cc clock/mapped_code.cc clock/own_clocks.cc clock/simulated_clock.cc)

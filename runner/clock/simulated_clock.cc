@@ -345,6 +345,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
                                            : std::min(kJumpErrorMaxNs, UncheckedAllNs());
     if (trusts_yields && unchecked_ns_ + (to_ns - now_ns) <= bound_ns)
       to_ns = std::min(to_ns, now_ns + kJumpErrorMaxNs);
+    paused_.Take(threads_, *page_);  // Otherwise each attempt of each client would have all threads asked.
     const bool must_ask = unchecked_ns_ >= kNever || WatchesSocket();
     const bool checks = must_ask || unchecked_ns_ + (to_ns - now_ns) > bound_ns;
     const bool may_nap =

@@ -12,6 +12,7 @@
 
 #include "runner/clock/keeper/packets.h"
 #include "runner/health/health_pattern.h"
+#include "runner/process/listeners.h"
 #include "runner/shell.h"
 #include "runner/system/ports.h"
 #include "runner/system/shared_files.h"

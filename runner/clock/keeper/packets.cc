@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <sstream>
 #include <string>
 #include <system_error>
@@ -26,18 +27,16 @@ struct Connection {
   std::string port, peer_port;
   uint64_t inode = 0;
   bool resends = false;
-  bool listens = false;
 };
 
 // "0: 0100007F:1F90 0100007F:C350 01 SENT:RECEIVED TIMER:WHEN RESENT UID PROBES INODE ..."
 std::optional<Connection> ReadLine(const std::string& line) {
   std::istringstream fields(line);
-  std::string other, own, peer, state, timer;
+  std::string other, own, peer, timer;
   uint64_t inode = 0;
-  if (!(fields >> other >> own >> peer >> state >> other >> timer >> other >> other >> other >> inode))
+  if (!(fields >> other >> own >> peer >> other >> other >> timer >> other >> other >> other >> inode))
     return std::nullopt;
-  return Connection{own.substr(own.find(':') + 1), peer.substr(peer.find(':') + 1), inode, timer.starts_with("01:"),
-                    state == "0A"};
+  return Connection{own.substr(own.find(':') + 1), peer.substr(peer.find(':') + 1), inode, timer.starts_with("01:")};
 }
 
 std::optional<std::string> TableOf(pid_t process) {
@@ -98,15 +97,6 @@ std::set<uint64_t> SocketsOf(pid_t process) {
        at.increment(error))
     if (struct stat file{}; stat(at->path().c_str(), &file) == 0 && S_ISSOCK(file.st_mode)) sockets.insert(file.st_ino);
   return sockets;
-}
-
-std::map<uint64_t, uint64_t> ListeningPorts(pid_t process) {
-  std::map<uint64_t, uint64_t> ports;
-  std::istringstream lines(TableOf(process).value_or(""));
-  for (std::string line; std::getline(lines, line);)
-    if (const auto one = ReadLine(line); one && one->listens)
-      std::istringstream(one->port) >> std::hex >> ports[one->inode];
-  return ports;
 }
 
 void TablePacer::NoteOwed(int64_t begin_ns, int64_t end_ns) {

@@ -4,7 +4,6 @@
 #include <sys/types.h>
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -32,8 +31,6 @@ std::optional<std::set<uint64_t>> AwaitingResend(pid_t process, const std::set<u
 
 // The inodes of the sockets that the process has open.
 std::set<uint64_t> SocketsOf(pid_t process);
-// The port of each socket that listens in the network of that process, by its inode.
-std::map<uint64_t, uint64_t> ListeningPorts(pid_t process);
 
 // When that table is read again while packets are owed, in real time. The clock stands during a reading, which takes a
 // tenth of a second after a storm of connections. So the pauses grow with the wait, until readings are a small part of it.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "runner/clock/keeper/packets.h"
+#include "runner/process/listeners.h"
 #include "runner/process/process_tree.h"
 #include "runtime/clocks/simulated.h"
 
@@ -43,6 +44,10 @@ void PausedListeners::Update(std::set<pid_t> standing, SystemThreads& threads, c
     *this = {};
     paused_ = std::move(standing);
   }
+  Take(threads, page);
+}
+
+void PausedListeners::Take(SystemThreads& threads, csnake_simulated& page) {
   if (paused_.empty()) return;
   const uint32_t used = std::min<uint32_t>(std::atomic_ref(page.watched_used).load(), CSNAKE_WATCHED_SOCKETS);
   for (uint64_t& place : std::span(page.watched, used)) {

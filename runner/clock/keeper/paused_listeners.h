@@ -21,6 +21,8 @@ class PausedListeners {
   // Takes such connections from the page's watched sockets, and gives them back when the pause is over. `standing`: the
   // processes that are stopped, or zombies. Cost: a pause with a full queue reads all descriptors of the system once.
   void Update(std::set<pid_t> standing, SystemThreads& threads, csnake_simulated& page);
+  // Takes the connections to the processes that were paused at the last Update().
+  void Take(SystemThreads& threads, csnake_simulated& page);
 
  private:
   std::set<pid_t> paused_;
