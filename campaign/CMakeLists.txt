@@ -4,5 +4,6 @@ csnake_library(campaign SOURCES analysis.cc earlier_outages.cc exclusions.cc lea
 # What a verdict rests on.
 target_sources(csnake_campaign PRIVATE anew.cc basis.cc)
 # Experiments with the tests.
+target_sources(csnake_campaign PRIVATE closings.cc held_tests.cc)
 target_sources(csnake_campaign PRIVATE doses.cc explorer.cc growing_work.cc plan.cc possible.cc replay.cc test_campaign.cc test_loop.cc test_strategy.cc)
 csnake_batch(csnake_campaign 4)

@@ -19,6 +19,7 @@
 #include "fca/evidence.h"
 #include "fca/prospects.h"
 #include "model/cause.h"
+#include "model/held_test.h"
 #include "runner/session.h"
 #include "soak/asked.h"
 #include "soak/survival.h"
@@ -143,8 +144,9 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
   if (!trials) return std::unexpected(trials.error());
   analysis->trials = static_cast<size_t>(std::ssize(*trials) -
                                          std::ranges::count(*trials, model::Outcome::kNotMade, &model::Trial::outcome));
-  const auto sweeps = store::ReadSweeps(campaign);
+  auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());
+  std::erase_if(*sweeps, [](const store::Sweep& sweep) { return model::IsHeldTest(sweep.setup); });
   soak::Conclusions conclusions = soak::Conclude(analysis->catalogue, *trials);
   analysis->findings.survival =
       soak::SurvivalOf(config.soaks, analysis->catalogue, *trials, conclusions.slow, *sweeps, conclusions.suspicions);

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <utility>
 
 #include "campaign/anew.h"
 #include "campaign/basis.h"
+#include "campaign/held_tests.h"
 #include "campaign/renew.h"
 #include "campaign/tuning.h"
 #include "impact/work_tree.h"
@@ -16,6 +18,8 @@ namespace {
 using model::Code;
 using model::Result;
 using std::chrono::steady_clock;
+
+constexpr int64_t kWorthHoldingNs = 300 * kSecond;
 
 // The runs before the soak trials and those after them are one campaign.
 void AddEarlier(const runner::Summary& earlier, runner::Summary& later) {
@@ -47,6 +51,8 @@ class Phases {
  private:
   Result<CampaignReport> Work() {
     const bool soaks = options_.with_soaks && !config_.soaks.empty();
+    if (options_.with_soaks && !soaks && !options_.takes_over && options_.since.empty() && budget_.runs == 0)
+      return TestsAndHeldTests();
     if (auto good = Tests(soaks ? budget_.time_ns / 2 - later_ns() : budget_.time_ns, soaks || renewal_.only); !good)
       return std::unexpected(good.error());
     if (!soaks || report_.interrupted) return std::move(report_);
@@ -57,6 +63,37 @@ class Phases {
     Say("the rest of the time goes to experiments with the tests");
     if (auto good = Tests(left_ns(), true); !good) return std::unexpected(good.error());
     return std::move(report_);
+  }
+
+  // Without a soak, only a held test can confirm a finding. Those trials take minutes, so a short budget keeps no time
+  // for them. Each round of experiments takes half of the time that is left, and may bring further findings.
+  Result<CampaignReport> TestsAndHeldTests() {
+    for (bool is_last = false; !is_last;) {
+      is_last = budget_.time_ns == 0 || left_ns() < kWorthHoldingNs;
+      const int64_t time_ns = !tested_ && is_last ? budget_.time_ns : is_last ? left_ns() : left_ns() / 2;
+      if (auto good = Tests(time_ns, false); !good) return std::unexpected(good.error());
+      if (report_.interrupted || !HasTimeLeft()) break;
+      if (auto good = HoldTests(); !good) return std::unexpected(good.error());
+      is_last = is_last || report_.interrupted || report_.tests.complete || !HasTimeLeft();
+    }
+    return std::move(report_);
+  }
+
+  bool HasTimeLeft() const {
+    return budget_.time_ns == 0 || left_ns() >= kWorthBeginningNs + report_.tests.runs.listing_ns;
+  }
+
+  Result<void> HoldTests() {
+    HeldOptions options{.soak = {.seed = options_.tests.run.seed, .cluster = options_.tests.cluster},
+                        .only_growing = true};
+    options.soak.session.budget_ns = budget_.time_ns > 0 ? left_ns() : 0;
+    if (options_.tests.aim.shard.of > 1) return {};  // A shard knows only a part of each cycle.
+    const auto held = RunHeldTests(config_, options, campaign_, sink_, stop_);
+    if (!held) return std::unexpected(held.error());
+    for (const HeldResult& result : held->results)
+      if (said_.insert(ToText(result)).second) Say(ToText(result));
+    report_.interrupted = held->interrupted;
+    return {};
   }
 
   // Only the gate tries without a selection by its user. A large campaign is never complete, so a gate that is not
@@ -163,6 +200,7 @@ class Phases {
   Renewal renewal_;
   std::vector<model::Trigger> order_;
   CampaignReport report_;
+  std::set<std::string> said_;  // About held tests.
   bool said_none_ = false;
   bool tested_ = false;  // report_ has runs of an earlier round.
 };

@@ -2,6 +2,7 @@
 //
 //   what a change concerns (renew.h) => RunTests() => RunSoaks() => RunTests() with the time that is left
 //
+// Without a soak, RunTests() takes turns with RunHeldTests().
 // Threads: one call at a time on a campaign; `stop` may be set from anywhere, also from a signal handler.
 #pragma once
 

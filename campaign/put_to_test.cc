@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "campaign/earlier_outages.h"
+#include "model/held_test.h"
 #include "soak/evidence/trials.h"
 
 namespace csnake::campaign {
@@ -19,9 +20,10 @@ using model::Outcome;
 using model::Survived;
 using model::Trial;
 
+// A held test has little data and load, so its recovery refutes nothing.
 bool IsTest(const Trial& trial) {
-  return !model::IsProbe(trial.role) && trial.knocked_out.empty() && !trial.trigger.IsNothing() &&
-         trial.outcome != Outcome::kNotMade;
+  return !model::IsHeldTest(trial.setup) && !model::IsProbe(trial.role) && trial.knocked_out.empty() &&
+         !trial.trigger.IsNothing() && trial.outcome != Outcome::kNotMade;
 }
 
 // An event that csnake.yml does not ask for is told, but changes no verdict that a gate reads.

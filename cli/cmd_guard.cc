@@ -12,6 +12,7 @@
 #include "cli/known.h"
 #include "cli/progress.h"
 #include "gate/guard.h"
+#include "model/held_test.h"
 #include "report/condition.h"
 #include "report/log_text.h"
 #include "report/trials.h"
@@ -137,6 +138,12 @@ class GuardCommand final : public Command {
                          story.id +
                              " was not confirmed by soak trials, so there is nothing to try again; `csnake soak " +
                              story.id + "` tries");
+    if (model::IsHeldTest(now->analysis.findings.confirmations[*outage].setup))
+      return model::Fail(model::Code::kInvalidArgument,
+                         story.id +
+                             " was shown in a held test, and a guard needs a soak of csnake.yml; after a fix, "
+                             "`csnake repro " +
+                             story.id + "` tries that test again");
     const std::string file = "csnake-guards/" + story.id + ".yml";
     std::error_code ignored;
     std::filesystem::create_directories(std::filesystem::path(config.root) / "csnake-guards", ignored);

@@ -2,9 +2,11 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 #include <set>
 
 #include "campaign/analysis.h"
+#include "campaign/held_tests.h"
 #include "campaign/soak_campaign.h"
 #include "cli/command.h"
 #include "cli/committed.h"
@@ -67,6 +69,12 @@ class SoakCommand final : public Command {
     app.add_flag("--judge-again", judge_again_,
                  "Make no trial: judge the records of the stored trials again, by the rules of this release")
         ->excludes("--fresh");
+    auto* const in_tests = app.add_flag(
+        "--in-tests", in_tests_,
+        "Use no soak: hold a test during its recovery, and see whether the loop of a plausible finding closes");
+    for (const char* other :
+         {"--soak", "--fault", "--event", "--untriggered", "--as-configured", "--judge-again", "--shard"})
+      in_tests->excludes(other);
   }
 
   int Run(const Globals& globals) override {
@@ -86,6 +94,7 @@ class SoakCommand final : public Command {
     auto cluster = executor_.Open(globals, *config, progress);
     if (!cluster) return Report(cluster.error());
     options_.cluster = cluster->get();
+    if (in_tests_) return HoldTests(globals, *config, **campaign, progress);
     const auto report = campaign::RunSoaks(*config, options_, **campaign, progress, Interrupted());
     cluster->reset();
     if (!report) return Report(report.error());
@@ -107,6 +116,28 @@ class SoakCommand final : public Command {
   static void Show(const Globals& globals, const model::Catalogue& catalogue, const soak::Report& report) {
     if (globals.verbosity > 0 && !globals.json()) Print(report::TrialList(catalogue, report.trials));
     Print(globals.json() ? SoakJson(catalogue, report) : SoakText(catalogue, report, TerminalWidth()));
+  }
+
+  int HoldTests(const Globals& globals, const config::Config& config, store::Campaign& campaign,
+                ProgressLine& progress) const {
+    const auto report =
+        campaign::RunHeldTests(config, {.soak = options_, .finding = finding_}, campaign, progress, Interrupted());
+    if (!report) return Report(report.error());
+    if (report->results.empty())
+      return Report(
+          {model::Code::kNothingToTest,
+           "no plausible finding has a loop whose delay brought an error nearer in a test; `csnake run` looks "
+           "for such findings"});
+    std::string text;
+    nlohmann::ordered_json attempts = nlohmann::ordered_json::array();
+    for (const campaign::HeldResult& one : report->results) {
+      text += report::OneLine(ToText(one).substr(0, ToText(one).find('\n'))) + "\n";
+      attempts.push_back(
+          {{"finding", one.finding}, {"test", one.test}, {"result", ToName(one.state)}, {"why", one.why}});
+    }
+    const nlohmann::ordered_json json = {{"held_tests", attempts}};
+    Print(globals.json() ? json.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n" : text);
+    return report->interrupted ? InterruptedExit() : kPass;
   }
 
   int JudgeAgain(const Globals& globals, const config::Config& config, store::Campaign& campaign) const {
@@ -165,7 +196,7 @@ class SoakCommand final : public Command {
   ExecutorFlags executor_;
   std::string finding_, budget_, shard_, jobs_, clock_;
   std::vector<std::string> faults_, events_;
-  bool judge_again_ = false;
+  bool judge_again_ = false, in_tests_ = false;
 };
 
 }  // namespace

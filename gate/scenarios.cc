@@ -7,6 +7,7 @@
 #include <optional>
 #include <string_view>
 
+#include "model/held_test.h"
 #include "report/outage.h"
 
 namespace csnake::gate {
@@ -98,8 +99,10 @@ Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalo
   };
   for (const Guard& guard : committed.guards)
     if (committed.conditional || !IsConditional(guard)) add(guard.id, guard);
+  // A gate holds no tests.
   for (const Story& story : committed.stories)
-    if (story.margin && !story.damage && !story.unasked && (committed.conditional || !story.condition))
+    if (story.margin && !story.margin->soak.starts_with(model::kHeldTest) && !story.damage && !story.unasked &&
+        (committed.conditional || !story.condition))
       add(story.id, AsGuard(story, *story.margin, committed, catalogue));
   return scenarios;
 }

@@ -11,6 +11,7 @@
 #include "impact/named_inputs.h"
 #include "impact/snapshot.h"
 #include "impact/work_tree.h"
+#include "model/held_test.h"
 #include "runner/programs.h"
 #include "runner/project.h"
 #include "store/sweeps.h"
@@ -244,6 +245,12 @@ Result<Names> ForgetStale(const Stale& stale, const config::Config& config, stor
     Add(*cut_off, "run.timeout changed", tests);
   }
   if (auto good = ForgetRuns(tests, campaign, sink); !good) return std::unexpected(good.error());
+  const auto is_of_changed_test = [&](const model::Trial& trial) {
+    const auto held = model::HeldTestOf(trial.setup);
+    return held && (stale.tests || tests.contains(held->test));
+  };
+  if (stale.tests || !tests.empty())
+    if (auto good = campaign.ForgetTrials(is_of_changed_test); !good) return std::unexpected(good.error());
   if (auto good = ForgetTrials(trials, stale, campaign, sink); !good) return std::unexpected(good.error());
   const bool no_trials = !trials.empty() || (!stale.soaks.empty() && stale.soaks.size() == stale.stored.soaks.size());
   store::Inputs inputs = Renewed(stale, !tests.empty() && tests.size() == workloads->size(), no_trials);

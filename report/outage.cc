@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "model/activity.h"
+#include "model/held_test.h"
 #include "model/log_lines.h"
 #include "model/process_name.h"
 #include "report/account.h"
@@ -64,6 +65,7 @@ std::string Timeline(const model::Catalogue& catalogue, const model::Confirmatio
 }  // namespace
 
 std::string NameOf(const model::SoakSetup& setup) {
+  if (const auto held = model::HeldTestOf(setup)) return setup.name + " " + held->test;
   std::string text = "soak " + setup.name;
   for (const auto& [name, value] : setup.settings) text += fmt::format(", {} {}", name, value);
   return text;

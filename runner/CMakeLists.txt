@@ -9,6 +9,7 @@ csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc 
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
 target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc private_tree.cc run_headroom.cc system/links.cc test_network.cc test_rules.cc unrecorded.cc)
+target_sources(csnake_runner PRIVATE held/driver.cc held/held_run.cc held/held_test.cc run_command.cc)
 target_sources(csnake_runner PRIVATE process/listeners.cc system/server_devices.cc system/setup_steps.cc system/slow_processor.cc)
 target_sources(csnake_runner PRIVATE health/health_pattern.cc health/health_readers.cc health/load_tool_readers.cc health/numbers.cc system/shared_files.cc health/terminal.cc)
 target_sources(csnake_runner PRIVATE clock/keeper/core.cc clock/keeper/packets.cc clock/keeper/refusals.cc clock/keeper/threads.cc clock/preload.cc
@@ -37,4 +38,4 @@ target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
 install(TARGETS csnake-scrape RUNTIME)
 
 add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_clocks csnake_simulated)
-csnake_batch(csnake_runner 8 clock/simulated_clock.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc)
+csnake_batch(csnake_runner 8 clock/simulated_clock.cc held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc)

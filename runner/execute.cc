@@ -5,14 +5,11 @@
 #include <system_error>
 
 #include "runner/clock/simulated_clock.h"
-#include "runner/private_tree.h"
-#include "runner/process/namespaces.h"
 #include "runner/process/process.h"
 #include "runner/recording.h"
+#include "runner/run_command.h"
 #include "runner/run_headroom.h"
 #include "runner/run_page.h"
-#include "runner/system/soak_network.h"
-#include "runner/test_network.h"
 #include "runner/test_rules.h"
 #include "runner/unrecorded.h"
 #include "runtime/spool.h"
@@ -58,47 +55,6 @@ uint64_t NotFollowing(const Exit& exit, const model::Run& run, uint64_t unrecord
   return old == run.losses.end() ? lost : lost - std::min(lost, old->second);
 }
 
-Command CommandFor(const RunRequest& request, const std::string& root, const std::string& directory) {
-  const store::Workload& workload = request.target->workload;
-  Command command{request.target->arguments, TargetEnvironment(),
-                  workload.directory.empty() ? root : workload.directory, directory + "/output", request.timeout_ns};
-  command.real_timeout_ns = request.real_timeout_ns;
-  if (HasOwnNetwork(workload) && NamespaceRefusal().empty()) command.network = kNewNetwork;
-  for (const std::string& entry : workload.environment)
-    if (!IsRule(entry)) SetVariable(command.environment, entry);
-  if (!request.fault && request.repeat < model::kFirstControl && RulesOf(workload).has_steps)
-    SetVariable(command.environment, std::string(kBoundedVariable) + "=1");
-  // With CSNAKE_FAULT, a process that cannot reach the page would make the fault a second time.
-  for (const auto& [name, value] : RuntimeVariables(request, directory + "/spool"))
-    if ((name != CSNAKE_ENV_FAULT && name != CSNAKE_ENV_SERVER) || request.old_wrappers)
-      SetVariable(command.environment, name + "=" + value);
-  return command;
-}
-
-// Gives the run a new temporary folder: inside the one that the test names, if that exists, else in `directory`.
-// Returns what must live as long as the run.
-model::Result<std::vector<std::unique_ptr<RunDirectories>>> SetTemporary(const store::Workload& workload,
-                                                                         const std::string& directory,
-                                                                         Command& command) {
-  std::vector<std::unique_ptr<RunDirectories>> held;
-  std::string folder = directory;
-  for (const std::string variable : {"TMPDIR=", "TEST_TMPDIR="}) {
-    const auto named =
-        std::ranges::find_if(workload.environment, [&](const std::string& one) { return one.starts_with(variable); });
-    const std::string value = named == workload.environment.end() ? "" : named->substr(variable.size());
-    const auto base = std::filesystem::path(command.directory) / value;
-    if (std::error_code ignored; !value.empty() && std::filesystem::is_directory(base, ignored)) {
-      auto inside = RunDirectories::Make(base.string());
-      if (!inside) return std::unexpected(inside.error());
-      const auto made = held.emplace_back(*std::move(inside))->Add();
-      if (!made) return std::unexpected(made.error());
-      folder = *made;
-    }
-    SetVariable(command.environment, variable + folder + "/tmp");
-  }
-  return held;
-}
-
 // Turns the end of the process into the verdict of the test's own runner, and keeps the output of a failure.
 void ApplyRules(const store::Workload& workload, const Command& command, Exit& exit, RunOutcome& outcome) {
   Judgement judgement{.ending = exit.ending};
@@ -139,21 +95,16 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
                                       const std::atomic<int>& stop) {
   const auto directory = directories.Add();
   if (!directory) return std::unexpected(directory.error());
-  Command command = CommandFor(request, root, *directory);
-  if (const auto good = UsePrivateTree(root, RulesOf(request.target->workload).private_paths, *directory, command);
-      !good) {
-    RunDirectories::Remove(*directory);
-    return std::unexpected(good.error());
-  }
-  const auto temporary = SetTemporary(request.target->workload, *directory, command);
+  const auto prepared = PrepareRun(request, root, *directory);
   const auto page = MakePage(request, *directory + "/spool");
   // Only a delay has a dose that the headroom could follow.
   const bool measures = !request.fault || request.fault->kind == model::Kind::kDelay;
   const auto headroom = measures ? RunHeadroom::Start(*directory + "/spool") : nullptr;
-  if (!temporary || !page || !headroom) {
+  if (!prepared || !page || !headroom) {
     RunDirectories::Remove(*directory);
-    return std::unexpected(!page ? page.error() : !temporary ? temporary.error() : headroom.error());
+    return std::unexpected(!prepared ? prepared.error() : !page ? page.error() : headroom.error());
   }
+  const Command& command = prepared->command;
   const Unrecorded unrecorded(*directory + "/spool");
   RunOutcome outcome{.run = Begin(request)};
   auto exit = ExecuteOn(request.clock, command, *directory + "/spool", root, stop, outcome);

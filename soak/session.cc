@@ -12,9 +12,11 @@
 #include <thread>
 #include <utility>
 
+#include "config/find_soak.h"
 #include "config/processors.h"
 #include "config/units.h"
 #include "model/configured.h"
+#include "model/held_test.h"
 #include "runner/deadline.h"
 #include "runner/names.h"
 #include "runner/process/process.h"
@@ -40,7 +42,7 @@ using SteadyClock = std::chrono::steady_clock;
 using Lock = std::unique_lock<std::mutex>;
 
 const config::Soak& SoakOf(const config::Config& config, const SoakSetup& setup) {
-  return *std::ranges::find(config.soaks, setup.name, &config::Soak::name);
+  return *config::FindSoak(config, setup);
 }
 
 std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<SoakSetup>& setups) {
@@ -110,7 +112,8 @@ class Session {
         log_(std::move(log)),
         jobs_(JobsFor(config, setups, options)),
         machines_(options.machines ? options.machines->count : 1) {
-    for (const SoakSetup& setup : setups) RunAloneIfNeeded(SoakOf(config, setup));
+    for (const SoakSetup& setup : setups)
+      if (!model::IsHeldTest(setup)) RunAloneIfNeeded(SoakOf(config, setup));
     for (const SoakSetup& setup : setups) agenda_.Require(PlansToTryAgain(log_.SweepOf(setup)));
     for (const SoakSetup& setup : setups)
       for (const auto& [key, row] : agenda_.SearchIn(setup).table().rows())
@@ -382,6 +385,7 @@ class Session {
     }
     if (whole <= std::exchange(announced_[setup], whole)) return;
     ended_ = ended_ || (options_.is_decided && options_.is_decided());
+    if (model::IsHeldTest(setup)) return;
     sink_.OnMessage(Severity::kNote, "an outage of soak " + setup.name + " is confirmed" +
                                          (setup.condition.IsNone() ? "" : " under a stress setting") +
                                          "; `csnake cycles` lists it");

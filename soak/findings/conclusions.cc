@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <optional>
 #include <set>
 #include <tuple>
 
+#include "model/held_test.h"
 #include "soak/evidence/peers.h"
 #include "soak/findings/outages.h"
 #include "soak/findings/work.h"
@@ -222,13 +224,23 @@ void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions&
   }
 }
 
+// A held test has no service level, and may be made to fail. So it shows only a loop that an ablation ends, under a cost.
+void AddHeldTest(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {
+  Conclusions all;
+  AddSoak(catalogue, table, all);
+  std::ranges::copy_if(all.confirmed, std::back_inserter(conclusions.confirmed), [](const model::Confirmation& outage) {
+    return outage.IsConditional() && outage.explanation == model::Explanation::kCascade;
+  });
+}
+
 }  // namespace
 
 Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> trials) {
   std::set<model::SoakSetup> setups;
   for (const Trial& trial : trials) setups.insert(AsConfigured(trial.setup));
   Conclusions conclusions;
-  for (const model::SoakSetup& setup : setups) AddSoak(catalogue, Table(setup, trials), conclusions);
+  for (const model::SoakSetup& setup : setups)
+    (model::IsHeldTest(setup) ? AddHeldTest : AddSoak)(catalogue, Table(setup, trials), conclusions);
   // The lower the share of its capacity from which a system is vulnerable, the more the finding matters.
   std::ranges::stable_sort(conclusions.confirmed, {}, [](const model::Confirmation& outage) {
     const double share = outage.vulnerability ? outage.vulnerability->Share() : 0;

@@ -4,6 +4,7 @@
 
 #include <thread>
 
+#include "runner/held/held_test.h"
 #include "soak/judge/judge.h"
 #include "soak/run/recorder.h"
 
@@ -59,6 +60,8 @@ World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectori
   return {.start =
               [&](const config::Soak& soak, const model::SoakSetup& setup, model::Clock clock,
                   const runner::Relaying& relaying) {
+                if (const auto held = model::HeldTestOf(setup))
+                  return runner::StartHeldTest(config, *held, directories, stop, clock);
                 return runner::StartSoak(config, soak, setup, directories, stop, clock, relaying);
               },
           .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },

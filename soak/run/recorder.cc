@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "config/asked.h"
+#include "config/find_soak.h"
 #include "config/timeouts.h"
 #include "config/victims.h"
 #include "disturb/stress.h"
@@ -409,9 +410,9 @@ model::Error Advised(model::Error error) {
 }  // namespace
 
 Result<const config::Soak*> Recorder::SoakOf(const model::SoakSetup& setup) const {
-  const auto soak = std::ranges::find(config_.soaks, setup.name, &config::Soak::name);
-  if (soak == config_.soaks.end()) return Fail(Code::kNotFound, "csnake.yml has no soak named " + setup.name);
-  return &*soak;
+  const config::Soak* const soak = config::FindSoak(config_, setup);
+  if (soak == nullptr) return Fail(Code::kNotFound, "csnake.yml has no soak named " + setup.name);
+  return soak;
 }
 
 Result<void> Recorder::StartSystem(const model::SoakSetup& setup, model::Clock clock, const runner::Relaying& relaying,

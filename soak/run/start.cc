@@ -10,6 +10,7 @@
 
 #include "config/timeouts.h"
 #include "model/activity.h"
+#include "model/held_test.h"
 #include "model/ordinary.h"
 #include "model/process_name.h"
 #include "runner/system/links.h"
@@ -202,6 +203,8 @@ void AddActivities(const Started& started, const Measures& measures, Survey& sur
 }
 
 Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey) {
+  // Its trigger is known, and its servers may be idle.
+  if (model::IsHeldTest(started.setup)) return Rest(started, 2);
   const System& system = *started.system;
   const std::vector<store::LiveSlot> before = system.soak().Slots();
   const auto guards = GuardsReached(started);
@@ -264,6 +267,7 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
 }  // namespace
 
 std::string NameOf(const model::SoakSetup& setup) {
+  if (const auto held = model::HeldTestOf(setup)) return setup.name + " " + held->test;
   std::string text = "soak " + setup.name;
   for (const auto& [name, value] : setup.settings) text.append(" ").append(name).append("=").append(value);
   return text;

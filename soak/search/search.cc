@@ -6,6 +6,7 @@
 #include "disturb/stress.h"
 #include "model/activity.h"
 #include "model/configured.h"
+#include "model/held_test.h"
 #include "soak/follow/shrink.h"
 #include "soak/search/costs.h"
 #include "soak/search/loads.h"
@@ -265,7 +266,9 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
 
   distinct_ = outages_.All(catalogue, table_, subject_.survey.clock);
   std::set<Trigger> settled;  // Another length of these would tell nothing new.
+  const bool is_held = model::IsHeldTest(subject_.setup);
   for (const Distinct& one : distinct_) {
+    if (is_held && one.outage->condition.IsNone()) continue;  // The test may be made to fail like that.
     const size_t before = wanted_.size();
     WantFollowUps(one);
     const Outage& outage = *one.outage;
@@ -278,6 +281,8 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
     for (const Outage* other : one.others)
       if (other->condition.IsNone()) settled.insert(WithLength(other->trigger, 0));
   }
+  // A held test serves only the plans that it was given.
+  if (is_held) return WantUnexplained(catalogue);
   const std::vector<Required> required = RequiredOf(demands_, table_);
   WantRequired(required);
   WantUnexplained(catalogue);

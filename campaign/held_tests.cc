@@ -1,0 +1,210 @@
+#include "campaign/held_tests.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cmath>
+#include <utility>
+
+#include "campaign/analysis.h"
+#include "campaign/closings.h"
+#include "campaign/growing_work.h"
+#include "campaign/tuning.h"
+#include "impact/recording.h"
+#include "runner/origin.h"
+#include "runner/profile.h"
+#include "slurm/cluster.h"
+
+namespace csnake::campaign {
+namespace {
+
+using model::Code;
+using model::Result;
+using State = HeldResult::State;
+using Profiles = std::vector<runner::WorkloadProfile>;
+
+Result<Profiles> ProfilesOf(const store::Campaign& campaign, const model::Catalogue& catalogue) {
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  Profiles profiles;
+  for (const store::Workload& workload : *workloads) {
+    auto profile = runner::SummariseProfile(campaign, catalogue, workload.name);
+    if (!profile) return std::unexpected(profile.error());
+    profiles.push_back(*std::move(profile));
+  }
+  return profiles;
+}
+
+const runner::WorkloadProfile* ProfileOf(const Profiles& profiles, const std::string& test) {
+  const auto profile = std::ranges::find(profiles, test, &runner::WorkloadProfile::workload);
+  return profile == profiles.end() ? nullptr : &*profile;
+}
+
+// A finding that a held test has made conditional may still lack trials, such as those for its threshold.
+bool IsOpen(const model::Findings& findings, const model::Cluster& cluster) {
+  const model::Cycle& best = findings.cycles[cluster.cycles.front()];
+  return cluster.confirmation ? model::IsHeldTest(findings.confirmations[*cluster.confirmation].setup)
+                              : model::IsReported(best);
+}
+
+Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Profiles& profiles,
+                                            const HeldOptions& options) {
+  const auto chosen = options.finding.empty() ? Result<size_t>() : FindFinding(analysis, options.finding);
+  if (!chosen) return std::unexpected(chosen.error());
+  const std::vector<GrowingLoop> growing = GrowingLoops(analysis.catalogue, profiles);
+  const auto iterations = [&](const std::string& test, model::SiteId loop) -> int64_t {
+    const runner::WorkloadProfile* profile = ProfileOf(profiles, test);
+    if (profile == nullptr || !profile->sites.contains(loop)) return 0;
+    if (options.only_growing && std::ranges::count(growing, loop, &GrowingLoop::loop) == 0) return 0;
+    const runner::SiteProfile& seen = profile->sites.at(loop);
+    return seen.entries > 0 ? std::llround(std::ceil(seen.iterations / seen.entries)) : 0;
+  };
+  std::vector<Closing> closings;
+  const model::Findings& findings = analysis.findings;
+  for (size_t i = 0; i < findings.clusters.size(); ++i)
+    if (options.finding.empty() ? IsOpen(findings, findings.clusters[i]) : i == *chosen)
+      for (Closing& closing : ClosingsOf(findings, findings.clusters[i], iterations))
+        if (std::ranges::count(closings, closing.held, &Closing::held) == 0) closings.push_back(std::move(closing));
+  return closings;
+}
+
+std::string WhyNotClosed(std::span<const model::Trial> trials) {
+  const auto any = [&](bool is_slowed, bool has_trigger, const auto& test) {
+    return std::ranges::any_of(trials, [&](const model::Trial& trial) {
+      return trial.setup.condition.slowed.has_value() == is_slowed && trial.trigger.IsNothing() != has_trigger &&
+             trial.knocked_out.empty() && test(trial.outcome);
+    });
+  };
+  const auto is_lost = [](model::Outcome outcome) { return outcome == model::Outcome::kDown; };
+  if (any(false, true, is_lost) || any(true, true, is_lost)) return "a process ended or stood still";
+  if (any(false, true, model::Persists)) return "errors keep occurring without the dose too";
+  if (any(true, false, model::Persists)) return "errors keep occurring without a recovery too";
+  if (any(true, true, model::Persists)) return "errors came back, but no repeat and ablation tied them to a check";
+  return any(true, true, model::IsBack) ? "the slowed recovery finished, and no error came back"
+                                        : "the dose slowed nothing after the driver was held";
+}
+
+class HeldTests {
+ public:
+  HeldTests(const config::Config& config, const HeldOptions& options, soak::Sites& sites, store::Campaign& campaign,
+            runner::ProgressSink& sink, const std::atomic<int>& stop)
+      : config_(config), options_(options), sites_(sites), campaign_(campaign), sink_(sink), stop_(stop) {}
+
+  Result<HeldReport> Run(std::span<const Closing> closings, const Profiles& profiles) {
+    for (const Closing& closing : closings) {
+      const auto has_closed = [&](const HeldResult& one) {
+        return one.finding == closing.finding && one.state == State::kClosed;
+      };
+      if (std::ranges::any_of(report_.results, has_closed)) continue;
+      auto result = Attempt(closing, ProfileOf(profiles, closing.held.test)->clock);
+      if (!result) return std::unexpected(result.error());
+      report_.results.push_back(*std::move(result));
+    }
+    return std::move(report_);
+  }
+
+ private:
+  int64_t LeftNs() const {
+    return options_.soak.session.budget_ns -
+           std::chrono::nanoseconds(std::chrono::steady_clock::now() - begin_).count();
+  }
+  bool MayBegin() const {
+    return !report_.interrupted && (options_.soak.session.budget_ns == 0 || LeftNs() >= kWorthBeginningNs);
+  }
+
+  Result<HeldResult> Attempt(const Closing& closing, model::Clock clock) {
+    HeldResult result{closing.finding, closing.held.test};
+    const auto ends = [&](State state, std::string why) {
+      return HeldResult{result.finding, result.test, state, std::move(why)};
+    };
+    if (IsTooSlow(closing))
+      return ends(State::kNotHeld,
+                  fmt::format("one round of the loop would take {:.0f} minutes", closing.needed_s / 60));
+    auto trials = campaign_.ReadTrials();
+    if (!trials) return std::unexpected(trials.error());
+    for (std::vector<model::TrialPlan> plans = FirstPlansOf(closing, *trials); MayBegin();) {
+      const auto report = RunSession(closing, plans, clock);
+      if (!report && report.error().code == Code::kUnavailable) return ends(State::kNotHeld, report.error().message);
+      if (!report) return std::unexpected(report.error());
+      report_.interrupted = report->interrupted;
+      if (!report->conclusions.confirmed.empty()) return ends(State::kClosed, "");
+      const std::vector<model::TrialPlan> before = std::exchange(plans, FirstPlansOf(closing, report->trials));
+      if (report->left + report->left_conditional > 0 || (!plans.empty() && plans == before)) break;
+      if (plans.empty()) return ends(State::kNotClosed, WhyNotClosed(report->trials));
+    }
+    return result;
+  }
+
+  // The test's baseline runs have shown which clock it can use.
+  Result<soak::Report> RunSession(const Closing& closing, std::vector<model::TrialPlan> plans, model::Clock clock) {
+    config::Config config = config_;
+    if (clock == model::Clock::kReal) config.clock = "real";
+    const soak::SessionOptions& asked = options_.soak.session;
+    soak::SessionOptions session{.sweep = {.unexplained = std::move(plans)},
+                                 .budget_ns = asked.budget_ns > 0 ? std::max<int64_t>(1, LeftNs()) : 0,
+                                 .jobs = asked.jobs,
+                                 .until_found = true,
+                                 .machines = slurm::ForTrials(options_.soak.cluster)};
+    return soak::RunSession(config, {model::SetupOf(closing.held)}, session, sites_, campaign_, sink_, stop_);
+  }
+
+  const config::Config& config_;
+  const HeldOptions& options_;
+  soak::Sites& sites_;
+  store::Campaign& campaign_;
+  runner::ProgressSink& sink_;
+  const std::atomic<int>& stop_;
+  const std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
+  HeldReport report_;
+};
+
+}  // namespace
+
+std::string_view ToName(State state) {
+  constexpr std::array<std::string_view, 4> kNames = {"closed", "not closed", "not held", "unfinished"};
+  return kNames[static_cast<size_t>(state)];
+}
+
+std::string ToText(const HeldResult& result) {
+  switch (result.state) {
+    case State::kClosed:
+      return fmt::format("{0}: a loop closed in the test {1}; `csnake cycles` lists it as conditional", result.finding,
+                         result.test);
+    case State::kNotClosed:
+      return fmt::format("{}: the loop did not close in the test {}: {}", result.finding, result.test, result.why);
+    case State::kNotHeld:
+      return fmt::format("{}: not tried to the end in the test {}: {}", result.finding, result.test, result.why);
+    case State::kUnfinished:
+      break;
+  }
+  return fmt::format("{}: the trials in the test {} are unfinished; `csnake soak --in-tests` continues them",
+                     result.finding, result.test);
+}
+
+Result<HeldReport> RunHeldTests(const config::Config& config, const HeldOptions& options, store::Campaign& campaign,
+                                runner::ProgressSink& sink, const std::atomic<int>& stop) {
+  const auto recording = impact::Recording::Begin(config, impact::User::kSoaks, campaign, sink);
+  if (!recording) return std::unexpected(recording.error());
+  if (const auto is_held = [](const model::Trial& trial) { return model::IsHeldTest(trial.setup); }; options.soak.fresh)
+    if (auto good = campaign.ForgetTrials(is_held); !good) return std::unexpected(good.error());
+  const auto analysis = Analyze(campaign, config, {});
+  if (!analysis) return std::unexpected(analysis.error());
+  if (analysis->findings.clusters.empty() && options.finding.empty()) return HeldReport();
+  const auto profiles = ProfilesOf(campaign, analysis->catalogue);
+  if (!profiles) return std::unexpected(profiles.error());
+  const auto closings = ChosenClosings(*analysis, *profiles, options);
+  if (!closings) return std::unexpected(closings.error());
+  if (closings->empty()) return HeldReport();
+  auto project = runner::JoinCampaign(config, options.soak.seed, campaign, sink);
+  if (!project) return std::unexpected(project.error());
+  soak::Sites sites(config.root, *std::move(project));
+  if (auto good = (*recording)->Watch(slurm::OpenedIn(options.soak.cluster)); !good)
+    return std::unexpected(good.error());
+  auto report = HeldTests(config, options, sites, campaign, sink, stop).Run(*closings, *profiles);
+  if (const auto good = (*recording)->End(); !good && report) return std::unexpected(good.error());
+  return report;
+}
+
+}  // namespace csnake::campaign

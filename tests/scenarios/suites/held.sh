@@ -1,0 +1,57 @@
+#!/bin/bash
+# A cycle from the tests closes in a held test, with a driver process and with a test body beside its server.
+# shellcheck source=tests/scenarios/lib.sh
+source "$(dirname "$0")/../lib.sh"
+cd "$work"
+cp "$here/suites/sync.c" .
+csnake-cc sync.c -o sync -pthread
+cat >driver.sh <<'END'
+./sync serve "$1" >"$TMPDIR/log" &
+sleep 1
+kill -USR1 $!
+until grep -q "in sync" "$TMPDIR/log"; do sleep 0.5; done
+kill $!
+END
+
+# configure COMMAND [ENV]: one test with little data, and one with much.
+configure() {
+  rm -rf .csnake
+  cat >csnake.yml <<END
+version: 1
+tests:
+  - {adapter: command, name: few, binary: sync, run: [$1, "2"], env: {${2:-}}}
+  - {adapter: command, name: many, binary: sync, run: [$1, "200"], env: {${2:-}}}
+faults: {delay: {max_total: 48s}}
+run: {clock: simulated, timeout: {min: 200s}}
+END
+}
+
+# first VERDICT: prints the id of the first finding, which has to have this verdict.
+first() {
+  csnake cycles --json | python3 -c '
+import json, sys
+first = json.load(sys.stdin)["clusters"][0]
+assert first["verdict"] == sys.argv[1], first
+assert {fault["function"] for fault in first["cycles"][0]["faults"]} == {"load", "check"}, first
+print(first["id"])' "$1"
+}
+
+configure "sh, driver.sh"
+expect 0 "a loop closed in the test many" csnake run --budget all
+id=$(first conditional)
+expect 0 "held test many" csnake show "$id"
+expect 2 "a guard needs a soak" csnake guard "$id"
+
+configure "./sync, test"
+csnake run --no-soak --budget all >/dev/null
+id=$(first plausible)
+expect 0 '"result": "closed"' csnake soak --in-tests "$id" --json
+expect 0 "finding $(first conditional), conditional" csnake show "$id"
+
+configure "./sync, test" 'BACK_OFF: "1"'
+expect 0 "did not close in the test many: the slowed recovery finished" csnake run --budget all
+first plausible >/dev/null
+
+configure "./sync, inline"
+expect 0 "many cannot be held: the loop stops with the test's driver" csnake run --budget all
+first plausible >/dev/null
