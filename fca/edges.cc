@@ -19,7 +19,7 @@ namespace {
 
 // One workload on its way through the steps. Each step frees what the next does not need.
 struct Part {
-  std::string name;
+  store::Workload workload;
   WorkloadTests tests = {};
   std::vector<Finding> findings = {};
   Effects effects = {};
@@ -37,7 +37,7 @@ model::Result<Campaign> ReadAll(const store::Reader& reader, const model::Catalo
                                 std::vector<Part>& parts) {
   std::vector<std::optional<model::Error>> errors(parts.size());
   OnAllCores(parts.size(), [&](size_t index) {
-    if (auto tests = ReadWorkload(reader, catalogue, parts[index].name))
+    if (auto tests = ReadWorkload(reader, catalogue, parts[index].workload))
       parts[index].tests = *std::move(tests);
     else
       errors[index] = tests.error();
@@ -64,7 +64,7 @@ void CountTests(Part& part, const Campaign& campaign, EdgeReport& report) {
   report.tests += (tests.units + static_cast<size_t>(further)) * tests.experiments.size();
   report.unstable_terms.merge(tests.unstable_terms);
   for (const TestedExperiment& tested : tests.experiments) {
-    report.tried.push_back({tested.fault, tested.dose, part.name});
+    report.tried.push_back({tested.fault, tested.dose, part.workload.name});
     report.runs += static_cast<uint64_t>(tested.runs);
   }
 }
@@ -145,7 +145,7 @@ model::Result<EdgeReport> FindEdges(const store::Reader& reader, const model::Ca
   if (!workloads) return std::unexpected(workloads.error());
   std::vector<Part> parts;
   for (const store::Workload& workload : *workloads)
-    if (workload.excluded.empty()) parts.push_back({.name = workload.name});
+    if (workload.excluded.empty()) parts.push_back({workload});
   const auto campaign = ReadAll(reader, catalogue, parts);
   if (!campaign) return std::unexpected(campaign.error());
 
@@ -158,10 +158,10 @@ model::Result<EdgeReport> FindEdges(const store::Reader& reader, const model::Ca
   const std::set<model::SiteId> helpers = CommonHelpers(parts);
   StatesPool pool;
   HeadroomEdges headroom;
-  for (const Part& part : parts) headroom.Add(part.name, part.tests, pool);
+  for (const Part& part : parts) headroom.Add(part.workload.name, part.tests, pool);
   OnAllCores(parts.size(), [&](size_t index) {
     Part& part = parts[index];
-    part.effects = EffectsOf(part.name, part.tests, part.findings, catalogue, helpers, fdr, pool);
+    part.effects = EffectsOf(part.workload.name, part.tests, part.findings, catalogue, helpers, fdr, pool);
     part.tests = {};
   });
   CompleteEffects(parts, catalogue);

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "fca/polling.h"
 #include "model/image.h"
 #include "store/keeper.h"
 
@@ -20,8 +21,9 @@ using Visit = std::function<void(const model::Run&)>;
 
 constexpr std::string_view kTests = "tests", kPass = "pass";
 
-Result<WorkloadTests> Test(const model::Catalogue& catalogue, Gathered& gathered, const auto& for_each_run) {
-  WorkloadPass pass(catalogue, gathered);
+Result<WorkloadTests> Test(const model::Catalogue& catalogue, const store::Workload& test, Gathered& gathered,
+                           const auto& for_each_run) {
+  WorkloadPass pass(catalogue, gathered, HasDriver(test));
   Result<void> good = for_each_run([&pass](const model::Run& run) { pass.Add(run); });
   if (good) good = pass.Finish();
   if (!good) return std::unexpected(good.error());
@@ -43,7 +45,8 @@ std::optional<std::vector<RunHead>> RunsToRead(const std::vector<RunHead>& heads
 }
 
 Result<WorkloadTests> ReadWithKeeper(const store::Reader& reader, const store::Keeper& keeper,
-                                     const model::Catalogue& catalogue, const std::string& workload) {
+                                     const model::Catalogue& catalogue, const store::Workload& test) {
+  const std::string& workload = test.name;
   const auto heads = keeper.ReadHeads(workload);
   if (!heads) return std::unexpected(heads.error());
   Digests runs;
@@ -60,7 +63,7 @@ Result<WorkloadTests> ReadWithKeeper(const store::Reader& reader, const store::K
                        std::ranges::includes(runs, known);
   const auto some = goes_on ? RunsToRead(*heads, known) : std::nullopt;
   if (!some) gathered = {};
-  auto tests = Test(catalogue, gathered, [&](const Visit& visit) {
+  auto tests = Test(catalogue, test, gathered, [&](const Visit& visit) {
     return some ? keeper.ForEachRunOf(workload, *some, visit) : reader.ForEachRun(workload, visit);
   });
   if (!tests) return tests;
@@ -72,10 +75,11 @@ Result<WorkloadTests> ReadWithKeeper(const store::Reader& reader, const store::K
 }  // namespace
 
 Result<WorkloadTests> ReadWorkload(const store::Reader& reader, const model::Catalogue& catalogue,
-                                   const std::string& workload) {
+                                   const store::Workload& workload) {
   if (const store::Keeper* keeper = reader.keeper()) return ReadWithKeeper(reader, *keeper, catalogue, workload);
   Gathered gathered;
-  return Test(catalogue, gathered, [&](const Visit& visit) { return reader.ForEachRun(workload, visit); });
+  return Test(catalogue, workload, gathered,
+              [&](const Visit& visit) { return reader.ForEachRun(workload.name, visit); });
 }
 
 }  // namespace csnake::fca

@@ -16,6 +16,6 @@ namespace csnake::fca {
 
 // Errors: those of the reader and of WorkloadPass::Finish().
 model::Result<WorkloadTests> ReadWorkload(const store::Reader& reader, const model::Catalogue& catalogue,
-                                          const std::string& workload);
+                                          const store::Workload& workload);
 
 }  // namespace csnake::fca

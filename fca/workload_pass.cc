@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "fca/occurrences.h"
+#include "fca/polling.h"
 #include "model/work.h"
 
 namespace csnake::fca {
@@ -36,8 +37,9 @@ auto KeyOf(const GatheredExperiment& one) { return std::pair(one.tested.fault, o
 
 }  // namespace
 
-WorkloadPass::WorkloadPass(const model::Catalogue& catalogue, Gathered& gathered)
+WorkloadPass::WorkloadPass(const model::Catalogue& catalogue, Gathered& gathered, bool has_driver)
     : gathered_(gathered),
+      has_driver_(has_driver),
       numbers_(gathered.tables),
       summarizer_(catalogue, numbers_, gathered.unstable_terms),
       profile_(gathered.tables, summarizer_),
@@ -110,6 +112,7 @@ void WorkloadPass::CloseExperiment(GatheredExperiment open) {
   std::ranges::sort(units, {}, [this](UnitId unit) -> const Unit& { return gathered_.tables.units[unit]; });
   for (const UnitId unit : units)
     if (profile_.IsOccurrence(unit).value_or(true)) TryUnit(unit, open);
+  if (has_driver_) DropPolling(open);
   cause_states_.clear();
   shape_.Clear();
   group_runs_ = 0;
@@ -119,6 +122,20 @@ void WorkloadPass::CloseExperiment(GatheredExperiment open) {
     *place = std::move(open);
   else
     all.insert(place, std::move(open));
+}
+
+// Such a loop stays a control for other experiments.
+void WorkloadPass::DropPolling(GatheredExperiment& open) {
+  const auto looks = [&](size_t index, const auto& like) {
+    const Excess& excess = open.excesses[index];
+    return excess.may_be_effect && !model::IsError(gathered_.tables.units[excess.unit].effect.kind) &&
+           like(profile_.Of(excess.unit, std::nullopt).pace,
+                std::span(open.counts).subspan(index * group_runs_, group_runs_));
+  };
+  for (size_t index = 0; index < open.excesses.size(); ++index)
+    if (looks(index, LooksLikeRetries)) return;
+  for (size_t index = 0; index < open.excesses.size(); ++index)
+    if (looks(index, LooksLikePolling)) open.excesses[index] = {.unit = open.excesses[index].unit};
 }
 
 // What drives a loop is known only after all experiments, so each possibility is tried.

@@ -70,7 +70,8 @@ struct Gathered {
 class WorkloadPass {
  public:
   // `gathered` is empty, or of the same profile runs. It is referred to, and is whole after Finish().
-  WorkloadPass(const model::Catalogue& catalogue, Gathered& gathered);
+  // `has_driver`: polling.h.
+  WorkloadPass(const model::Catalogue& catalogue, Gathered& gathered, bool has_driver);
 
   // All profile runs first. Of an experiment all runs or none: it replaces what was gathered of it.
   void Add(const model::Run& run);
@@ -89,6 +90,7 @@ class WorkloadPass {
   model::Result<void> Summarize(const model::Run& run, RunSummary& summary, BatchShape& shape);
   void CloseExperiment(GatheredExperiment open);
   void TryUnit(UnitId unit, GatheredExperiment& open);
+  void DropPolling(GatheredExperiment& open);
   Excess EffectAt(UnitId unit);
   void FindLines();
   std::vector<ContextId> StatesBefore(const model::Fault& check);
@@ -96,6 +98,7 @@ class WorkloadPass {
   std::span<const RunSummary> group() const { return std::span(group_).first(group_runs_); }
 
   Gathered& gathered_;
+  const bool has_driver_;
   Numbers numbers_;
   Summarizer summarizer_;
   Profile profile_;

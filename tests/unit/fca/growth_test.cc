@@ -16,6 +16,35 @@ TEST_F(GrowthTest, PerfectlyRepeatableIncrease) {
   EXPECT_EQ(Story(), "A -S+(I)-> L in w\n");
 }
 
+class PollingTest : public EdgesTest {
+ protected:
+  // L serves a request in 16 iterations, M is a recovery, and P is a client's retry loop.
+  std::string StoryOf(const std::string& command, uint64_t attempts) {
+    for (int i = 0; i < kProfileRuns; ++i)
+      world.Profile("w").Iterates("L", 320, {.entries = 20}).Iterates("M", 100).Iterates("P", 20, {.entries = 20});
+    for (int i = 0; i < kRepeats; ++i)
+      world.Inject("w", "A")
+          .Iterates("L", 1600, {.entries = 100})
+          .Iterates("M", 200, {.entries = 2})
+          .Iterates("P", attempts, {.entries = 20});
+    MemoryReader reader = world.Reader();
+    store::Workload& test = *std::ranges::find(reader.workloads, "w", &store::Workload::name);
+    test.binary = "src/server";
+    test.arguments = {command};
+    return Story(*FindEdges(reader));
+  }
+};
+
+TEST_F(PollingTest, MoreRequestsOfADriverAreNoEffect) { EXPECT_EQ(StoryOf("tclsh", 20), "A -S+(I)-> M in w\n"); }
+
+TEST_F(PollingTest, MoreRequestsOfARetryLoopAreAnEffect) {
+  EXPECT_EQ(StoryOf("tclsh", 100), "A -S+(I)-> L in w\nA -S+(I)-> M in w\nA -S+(I)-> P in w\n");
+}
+
+TEST_F(PollingTest, TestWithoutADriverKeepsItsEffects) {
+  EXPECT_EQ(StoryOf("/project/src/server", 20), "A -S+(I)-> L in w\nA -S+(I)-> M in w\n");
+}
+
 TEST_F(GrowthTest, NoisyIncreaseIsNone) {
   Profile({5, 14, 8, 20, 11});
   Inject({12, 19, 22});
