@@ -5,6 +5,7 @@
 #include <map>
 #include <ranges>
 #include <set>
+#include <tuple>
 #include <vector>
 
 #include "stitcher/clarity.h"
@@ -26,7 +27,35 @@ struct Way {
   size_t cycle = 0;
   Clarity clarity;
   Errors errors;
+  bool is_outer = false;  // Its loop only surrounds the work that its error brings.
+
+  bool TellsMoreThan(const Way& other) const {
+    return std::tie(is_outer, clarity) < std::tie(other.is_outer, other.clarity);
+  }
 };
+
+using Hops = std::set<std::pair<Fault, Fault>>;
+
+// The hops from an error to a loop around a loop that gets many times its extra iterations. The loop over a database's keys
+// is the work, and not the loop over the databases. A helper that runs a few times for each key is not the work either.
+Hops HopsToOuterLoops(const std::vector<model::Edge>& edges) {
+  constexpr double kManyTimes = 10;
+  std::map<std::pair<Fault, Fault>, double> extra;
+  std::map<Fault, std::set<Fault>> inside;
+  for (const model::Edge& edge : edges) {
+    if (edge.type == model::EdgeType::kEnclosing) inside[edge.effect].insert(edge.cause);
+    if (edge.type != model::EdgeType::kGrowthByError) continue;
+    double& most = extra[{edge.cause, edge.effect}];
+    most = std::max(most, edge.injected_mean - edge.plain_mean);
+  }
+  Hops outer;
+  for (const auto& [hop, iterations] : extra)
+    for (const Fault& inner : inside[hop.second])
+      if (const auto more = extra.find({hop.first, inner});
+          more != extra.end() && more->second >= kManyTimes * iterations)
+        outer.insert(hop);
+  return outer;
+}
 
 // As numbered in the header.
 constexpr int kLastTier = 3;
@@ -47,13 +76,17 @@ struct Part {
   }
 };
 
-Part PartOf(const model::Catalogue& catalogue, const Findings& findings, size_t cluster, Doubt doubt) {
+Part PartOf(const model::Catalogue& catalogue, const Findings& findings, size_t cluster, Doubt doubt,
+            const Hops& outer) {
   Part part{.cluster = cluster};
   for (const size_t index : findings.clusters[cluster].cycles) {
     const model::Cycle& cycle = findings.cycles[index];
     if (cycle.verdict != model::Verdict::kPlausible || DoubtAbout(findings.edges, cycle) > doubt) continue;
+    const bool is_outer = std::ranges::any_of(cycle.edges, [&](size_t edge) {
+      return outer.contains({findings.edges[edge].cause, findings.edges[edge].effect});
+    });
     if (Errors errors = ErrorsOn(findings.edges, cycle); !errors.empty())
-      part.ways.push_back({index, ClarityOf(catalogue, findings.edges, cycle), std::move(errors)});
+      part.ways.push_back({index, ClarityOf(catalogue, findings.edges, cycle), std::move(errors), is_outer});
   }
   if (part.ways.empty()) return part;
   std::ranges::stable_sort(part.ways, {}, [](const Way& way) { return std::pair(TierOf(way.clarity), way.clarity); });
@@ -107,7 +140,7 @@ class Unnamed {
       taken_[index] = true;
       const Part& part = parts_[index];
       const Way& way = part.WayBy(group.error);
-      if (group.clusters.empty() || way.clarity < group.story.clarity) group.story = way;
+      if (group.clusters.empty() || way.TellsMoreThan(group.story)) group.story = way;
       group.Add(part);
       for (const Fault& error : part.names) {
         best_first_.erase(RankOf(error));
@@ -187,11 +220,12 @@ class Groups {
 std::vector<Group> GroupsOf(const model::Catalogue& catalogue, const Findings& findings) {
   // What rests on a single run comes last, so it never tells the story of a finding that has a sure one.
   std::map<std::pair<Doubt, int>, std::vector<Part>> tiers;
+  const Hops outer = HopsToOuterLoops(findings.edges);
   for (size_t i = 0; i < findings.clusters.size(); ++i) {
     const model::Cycle& best = findings.cycles[findings.clusters[i].cycles.front()];
     const Doubt doubt = DoubtAbout(findings.edges, best);
     if (best.verdict != model::Verdict::kPlausible || doubt == Doubt::kLink) continue;
-    if (Part part = PartOf(catalogue, findings, i, doubt); !part.names.empty())
+    if (Part part = PartOf(catalogue, findings, i, doubt, outer); !part.names.empty())
       tiers[{doubt, part.tier}].push_back(std::move(part));
   }
   Groups groups;

@@ -53,6 +53,27 @@ struct World {
 
 using Loops = std::vector<std::vector<uint64_t>>;
 
+// Loop 1 goes over the databases, loop 2 inside it over their keys, and loop 3 writes each key in three parts.
+TEST(JoinFindings, StoryHasTheInnermostLoopThatMultipliesTheWork) {
+  World world;
+  std::vector<model::Edge>& edges = world.findings.edges;
+  for (const auto& [loop, iterations] : {std::pair(uint64_t{1}, 16), {2, 5000}, {3, 15'000}}) {
+    world.Add(loop, {Failure(10)});
+    edges.back().type = model::EdgeType::kGrowthByError;
+    edges.back().injected_mean = iterations;
+    edges.back().gain.low = 10 - static_cast<double>(loop);  // An outer loop's time includes that of the inner loops.
+  }
+  for (const uint64_t outer : {1U, 2U}) {
+    model::Edge& nesting = edges.emplace_back();
+    nesting.cause = Loop(outer + 1);
+    nesting.effect = Loop(outer);
+    nesting.type = model::EdgeType::kEnclosing;
+  }
+  ASSERT_EQ(world.Joined(), (Loops{{1, 2, 3}}));
+  const model::Cycle& story = world.findings.cycles[world.findings.clusters.front().cycles.front()];
+  EXPECT_EQ(edges[story.edges.front()].cause, Loop(2));
+}
+
 TEST(JoinFindings, LoopsThatOneErrorBringsBackAreOneFinding) {
   World world;
   world.Add(1, {Failure(10)});
