@@ -256,6 +256,7 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
       outcome.run.start_ns == 0) {
     // Nothing in the program marks the test's body: what counts is the process from its start.
     series.request.body = Body::kProcess;
+    SettleClock(series, outcome);  // A second run in real time may take minutes.
     if (HasBodies(workload.adapter) && outcome.run.processes > 0) summary_.fell_back.push_back(workload.name);
     return Verdict::kAgain;
   }
