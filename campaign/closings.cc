@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "campaign/tuning.h"
+#include "model/failures.h"
 #include "soak/judge/levels.h"
+#include "stitcher/clarity.h"
 
 namespace csnake::campaign {
 namespace {
@@ -19,6 +22,12 @@ constexpr size_t kTestsEach = 2;
 // A check that has fired bounds the dose, where its headroom gave no prediction.
 double NeededS(const model::Edge& edge) {
   return edge.tipping.seconds > 0 ? edge.tipping.seconds : static_cast<double>(edge.dose.total_ns) / kSecond;
+}
+
+bool IsTimeoutOrLimit(const model::Catalogue& catalogue, const model::Fault& error) {
+  const model::Site* site = catalogue.Find(error.site);
+  return site != nullptr && model::HasMargin(error, site->role) &&
+         stitcher::AlarmOf(catalogue, error) != stitcher::Alarm::kNone;
 }
 
 }  // namespace
@@ -36,6 +45,27 @@ std::vector<Closing> ClosingsOf(const model::Findings& findings, const model::Cl
     }
   std::ranges::stable_sort(closings, {}, IsTooSlow);
   closings.resize(std::min(closings.size(), kTestsEach));
+  return closings;
+}
+
+// The longest delay that any of its checks needs fires the other checks too.
+std::vector<Closing> ClosingsOfHalves(const model::Catalogue& catalogue, std::span<const model::Edge> edges,
+                                      const IterationsIn& iterations) {
+  std::map<model::SiteId, Closing> by_loop;
+  std::set<model::SiteId> run_again;
+  for (const model::Edge& edge : edges) {
+    if (edge.type == model::EdgeType::kGrowthByDelay && edge.cause == edge.effect) run_again.insert(edge.cause.site);
+    if (edge.type != model::EdgeType::kErrorByDelay || !IsTimeoutOrLimit(catalogue, edge.effect)) continue;
+    const Closing closing{
+        "", {edge.workload, edge.cause.site, iterations(edge.workload, edge.cause.site)}, NeededS(edge)};
+    if (closing.held.iterations == 0 || IsTooSlow(closing)) continue;
+    if (Closing& best = by_loop[edge.cause.site]; closing.needed_s > best.needed_s) best = closing;
+  }
+  std::vector<Closing> closings;
+  closings.reserve(by_loop.size());
+  for (auto& [loop, closing] : by_loop) closings.push_back(std::move(closing));
+  std::ranges::stable_sort(
+      closings, {}, [&](const Closing& one) { return std::pair(!run_again.contains(one.held.loop), one.needed_s); });
   return closings;
 }
 

@@ -1,4 +1,4 @@
-// campaign/closings.h — which test to hold, and with which dose, to see whether a plausible cycle closes. Pure.
+// campaign/closings.h — which test to hold, and with which dose, to see whether a loop closes. Pure.
 #pragma once
 
 #include <cstdint>
@@ -9,12 +9,13 @@
 
 #include "model/cycle.h"
 #include "model/held_test.h"
+#include "model/site.h"
 
 namespace csnake::campaign {
 
-// One attempt to close the loop of a finding.
+// One attempt to close a loop.
 struct Closing {
-  std::string finding;  // Its id.
+  std::string finding;  // Its id; empty: the tests have shown only half of a cycle.
   model::HeldTest held;
   double needed_s = 0;  // The check fires when one execution of the loop takes so much longer.
 };
@@ -26,6 +27,12 @@ using IterationsIn = std::function<int64_t(const std::string& test, model::SiteI
 // one of its errors nearer.
 std::vector<Closing> ClosingsOf(const model::Findings& findings, const model::Cluster& cluster,
                                 const IterationsIn& iterations);
+
+// The attempts for loops whose delay brought a timeout or limit nearer, one for each loop. Tests seldom show the way back
+// from the check to the work: a test's recovery is too short to be struck by a forced check, and its driver gives up before
+// a delay is over. Loops whose delay made them run again come first.
+std::vector<Closing> ClosingsOfHalves(const model::Catalogue& catalogue, std::span<const model::Edge> edges,
+                                      const IterationsIn& iterations);
 
 // Whether one round of the loop would take too long to watch several.
 bool IsTooSlow(const Closing& closing);

@@ -54,19 +54,25 @@ Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Prof
   const auto chosen = options.finding.empty() ? Result<size_t>() : FindFinding(analysis, options.finding);
   if (!chosen) return std::unexpected(chosen.error());
   const std::vector<GrowingLoop> growing = GrowingLoops(analysis.catalogue, profiles);
-  const auto iterations = [&](const std::string& test, model::SiteId loop) -> int64_t {
+  const auto of_any = [&](const std::string& test, model::SiteId loop) -> int64_t {
     const runner::WorkloadProfile* profile = ProfileOf(profiles, test);
     if (profile == nullptr || !profile->sites.contains(loop)) return 0;
-    if (options.only_growing && std::ranges::count(growing, loop, &GrowingLoop::loop) == 0) return 0;
     const runner::SiteProfile& seen = profile->sites.at(loop);
     return seen.entries > 0 ? std::llround(std::ceil(seen.iterations / seen.entries)) : 0;
   };
+  const IterationsIn of_growing = [&](const std::string& test, model::SiteId loop) {
+    return std::ranges::count(growing, loop, &GrowingLoop::loop) > 0 ? of_any(test, loop) : 0;
+  };
   std::vector<Closing> closings;
+  const auto add = [&](std::vector<Closing> more) {
+    for (Closing& closing : more)
+      if (std::ranges::count(closings, closing.held, &Closing::held) == 0) closings.push_back(std::move(closing));
+  };
   const model::Findings& findings = analysis.findings;
   for (size_t i = 0; i < findings.clusters.size(); ++i)
     if (options.finding.empty() ? IsOpen(findings, findings.clusters[i]) : i == *chosen)
-      for (Closing& closing : ClosingsOf(findings, findings.clusters[i], iterations))
-        if (std::ranges::count(closings, closing.held, &Closing::held) == 0) closings.push_back(std::move(closing));
+      add(ClosingsOf(findings, findings.clusters[i], options.only_growing ? of_growing : of_any));
+  if (options.finding.empty()) add(ClosingsOfHalves(analysis.catalogue, findings.edges, of_growing));
   return closings;
 }
 
@@ -95,7 +101,7 @@ class HeldTests {
   Result<HeldReport> Run(std::span<const Closing> closings, const Profiles& profiles) {
     for (const Closing& closing : closings) {
       const auto has_closed = [&](const HeldResult& one) {
-        return one.finding == closing.finding && one.state == State::kClosed;
+        return !one.finding.empty() && one.finding == closing.finding && one.state == State::kClosed;
       };
       if (std::ranges::any_of(report_.results, has_closed)) continue;
       auto result = Attempt(closing, ProfileOf(profiles, closing.held.test)->clock);
@@ -115,9 +121,10 @@ class HeldTests {
   }
 
   Result<HeldResult> Attempt(const Closing& closing, model::Clock clock) {
-    HeldResult result{closing.finding, closing.held.test};
+    const model::Site& loop = *sites_.Now()->Find(closing.held.loop);
+    HeldResult result{closing.finding, fmt::format("{}:{}", loop.file, loop.line), closing.held.test};
     const auto ends = [&](State state, std::string why) {
-      return HeldResult{result.finding, result.test, state, std::move(why)};
+      return HeldResult{result.finding, result.loop, result.test, state, std::move(why)};
     };
     if (IsTooSlow(closing))
       return ends(State::kNotHeld,
@@ -168,19 +175,19 @@ std::string_view ToName(State state) {
 }
 
 std::string ToText(const HeldResult& result) {
+  const std::string loop = (result.finding.empty() ? "" : result.finding + ": ") + "the loop at " + result.loop;
+  const std::string why = result.why.substr(0, result.why.find('\n'));
   switch (result.state) {
     case State::kClosed:
-      return fmt::format("{0}: a loop closed in the test {1}; `csnake cycles` lists it as conditional", result.finding,
-                         result.test);
+      return fmt::format("{} closed in the test {}; `csnake cycles` lists it as conditional", loop, result.test);
     case State::kNotClosed:
-      return fmt::format("{}: the loop did not close in the test {}: {}", result.finding, result.test, result.why);
+      return fmt::format("{} did not close in the test {}: {}", loop, result.test, why);
     case State::kNotHeld:
-      return fmt::format("{}: not tried to the end in the test {}: {}", result.finding, result.test, result.why);
+      return fmt::format("{} could not be tried: {}", loop, why);
     case State::kUnfinished:
       break;
   }
-  return fmt::format("{}: the trials in the test {} are unfinished; `csnake soak --in-tests` continues them",
-                     result.finding, result.test);
+  return fmt::format("{} has trials left in the test {}; `csnake soak --in-tests` continues them", loop, result.test);
 }
 
 Result<HeldReport> RunHeldTests(const config::Config& config, const HeldOptions& options, store::Campaign& campaign,
@@ -191,7 +198,7 @@ Result<HeldReport> RunHeldTests(const config::Config& config, const HeldOptions&
     if (auto good = campaign.ForgetTrials(is_held); !good) return std::unexpected(good.error());
   const auto analysis = Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
-  if (analysis->findings.clusters.empty() && options.finding.empty()) return HeldReport();
+  if (analysis->findings.edges.empty() && options.finding.empty()) return HeldReport();
   const auto profiles = ProfilesOf(campaign, analysis->catalogue);
   if (!profiles) return std::unexpected(profiles.error());
   const auto closings = ChosenClosings(*analysis, *profiles, options);

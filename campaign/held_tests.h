@@ -1,4 +1,4 @@
-// campaign/held_tests.h — closes the loops of plausible findings inside the project's own tests.
+// campaign/held_tests.h — closes the loops of plausible findings, and of half cycles, inside the project's own tests.
 //
 //   findings => closings.h => soak/session.h, with a held test as its soak => conditional findings
 //
@@ -22,7 +22,8 @@ struct HeldOptions {
 // What became of one attempt.
 struct HeldResult {
   enum class State : uint8_t { kClosed, kNotClosed, kNotHeld, kUnfinished };
-  std::string finding;
+  std::string finding;  // Empty: the tests have shown only half of a cycle.
+  std::string loop;     // Its file and line.
   std::string test;
   State state = State::kUnfinished;
   std::string why = {};  // Of kNotClosed and kNotHeld.

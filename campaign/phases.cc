@@ -66,11 +66,14 @@ class Phases {
   }
 
   // Without a soak, only a held test can confirm a finding. Those trials take minutes, so a short budget keeps no time
-  // for them. Each round of experiments takes half of the time that is left, and may bring further findings.
+  // for them. A first short round of experiments mostly shows the loops that grow. Each further one takes half of the
+  // time that is left.
   Result<CampaignReport> TestsAndHeldTests() {
     for (bool is_last = false; !is_last;) {
       is_last = budget_.time_ns == 0 || left_ns() < kWorthHoldingNs;
-      const int64_t time_ns = !tested_ && is_last ? budget_.time_ns : is_last ? left_ns() : left_ns() / 2;
+      const int64_t time_ns = !tested_ && is_last ? budget_.time_ns
+                              : is_last           ? left_ns()
+                                                  : left_ns() / (tested_ ? 2 : 4);
       if (auto good = Tests(time_ns, false); !good) return std::unexpected(good.error());
       if (report_.interrupted || !HasTimeLeft()) break;
       if (auto good = HoldTests(); !good) return std::unexpected(good.error());

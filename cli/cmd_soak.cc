@@ -124,16 +124,17 @@ class SoakCommand final : public Command {
         campaign::RunHeldTests(config, {.soak = options_, .finding = finding_}, campaign, progress, Interrupted());
     if (!report) return Report(report.error());
     if (report->results.empty())
-      return Report(
-          {model::Code::kNothingToTest,
-           "no plausible finding has a loop whose delay brought an error nearer in a test; `csnake run` looks "
-           "for such findings"});
+      return Report({model::Code::kNothingToTest,
+                     "no test has shown a loop whose delay brings an error nearer; `csnake run` looks for such loops"});
     std::string text;
     nlohmann::ordered_json attempts = nlohmann::ordered_json::array();
     for (const campaign::HeldResult& one : report->results) {
-      text += report::OneLine(ToText(one).substr(0, ToText(one).find('\n'))) + "\n";
-      attempts.push_back(
-          {{"finding", one.finding}, {"test", one.test}, {"result", ToName(one.state)}, {"why", one.why}});
+      text += report::OneLine(ToText(one)) + "\n";
+      attempts.push_back({{"finding", one.finding},
+                          {"loop", one.loop},
+                          {"test", one.test},
+                          {"result", ToName(one.state)},
+                          {"why", one.why}});
     }
     const nlohmann::ordered_json json = {{"held_tests", attempts}};
     Print(globals.json() ? json.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n" : text);

@@ -8,6 +8,7 @@
 #include <cstdint>
 
 #include "model/activity.h"
+#include "model/held_test.h"
 #include "model/ids.h"
 #include "report/condition.h"
 #include "report/internal/activity_phrase.h"
@@ -121,6 +122,7 @@ std::string IdOf(const model::Trial& trial) {
                                           condition.recovery_ns, condition.slowed_in),
                               hash),
                   condition.slowed.value_or(model::Fault{}));
+  if (const auto held = model::HeldTestOf(trial.setup)) hash = model::HashMix(hash, held->loop.value);
   if (!trial.setup.condition.scales.empty()) hash = model::Hash(ScalesText(trial.setup.condition.scales), hash);
   return model::ToHex(hash).substr(0, kIdDigits);
 }

@@ -37,7 +37,7 @@ print(first["id"])' "$1"
 }
 
 configure "sh, driver.sh"
-expect 0 "a loop closed in the test many" csnake run --budget all
+expect 0 "the loop at sync.c:23 closed in the test many" csnake run --budget all
 id=$(first conditional)
 expect 0 "held test many" csnake show "$id"
 expect 2 "a guard needs a soak" csnake guard "$id"
