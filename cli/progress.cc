@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 
 #include "cli/command.h"
@@ -32,14 +33,16 @@ const char* ToWord(runner::Phase phase) {
   return "";
 }
 
-// The number of planned trials grows with what the others show, so there is no share.
+// The number of planned trials grows with what the others show, so a budget tells the progress better.
 std::string SoakLine(const runner::Progress& p) {
-  return fmt::format("{}: {} made{}, {} planned, {}{} elapsed{}; now {}", ToWord(p.phase), p.done,
-                     p.skipped > 0 ? fmt::format(", {} skipped", p.skipped) : "", p.total - p.done,
-                     p.speed > 0 ? fmt::format("speed {:.3g}, ", p.speed) : "", FormatTime(p.elapsed_ns),
-                     p.remaining_ns > 0
-                         ? fmt::format(", at {} {} left", p.has_budget ? "most" : "least", FormatTime(p.remaining_ns))
-                         : "",
+  constexpr size_t kBarColumns = 10;
+  const double share = p.has_budget ? static_cast<double>(p.elapsed_ns) /
+                                          static_cast<double>(std::max<int64_t>(1, p.elapsed_ns + p.remaining_ns))
+                                    : static_cast<double>(p.done) / static_cast<double>(p.total);
+  const std::string filled(std::min(kBarColumns, static_cast<size_t>(share * kBarColumns)), '#');
+  const std::string left =
+      p.remaining_ns == 0 ? "" : ", " + FormatTime(p.remaining_ns) + (p.has_budget ? " left" : " or more left");
+  return fmt::format("[{:.<{}}] {} of {} trials{}; {}", filled, kBarColumns, p.done, p.total, left,
                      report::OneLine(p.doing));
 }
 
@@ -103,6 +106,13 @@ void ProgressLine::OnProgress(const runner::Progress& p) {
   } else {
     std::fprintf(stderr, "%s\n", line.c_str());
   }
+}
+
+void ProgressLine::OnTrial(const std::string& words) {
+  const std::scoped_lock lock(mutex_);
+  if (verbosity_ < 0) return;
+  Erase();
+  PrintToLog(fmt::format("trial {}: {}\n", ++trials_, report::OneLine(words)));
 }
 
 void ProgressLine::OnFinding(const std::string& story, const std::string& command) {

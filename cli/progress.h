@@ -19,6 +19,7 @@ class ProgressLine final : public runner::ProgressSink {
 
   void OnProgress(const runner::Progress& progress) override;
   void OnMessage(runner::Severity severity, const std::string& text) override;
+  void OnTrial(const std::string& words) override;
   // A finding that was not there before, and the command that tells more.
   void OnFinding(const std::string& story, const std::string& command);
 
@@ -32,6 +33,7 @@ class ProgressLine final : public runner::ProgressSink {
   bool terminal_;
   bool drawn_ = false;
   size_t findings_ = 0;
+  size_t trials_ = 0;
   runner::Phase phase_ = runner::Phase::kListing;
   std::chrono::steady_clock::time_point last_{};
   std::chrono::steady_clock::time_point told_{};

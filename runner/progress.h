@@ -44,7 +44,8 @@ class ProgressSink {
   virtual ~ProgressSink() = default;
   virtual void OnProgress(const Progress& progress) = 0;  // At least five times a second.
   virtual void OnMessage(Severity severity, const std::string& text) = 0;
-  virtual void OnRun(const model::Run&) {}  // After it was stored.
+  virtual void OnRun(const model::Run&) {}               // After it was stored.
+  virtual void OnTrial(const std::string& /*words*/) {}  // The same of a soak trial: its fault and its result.
 };
 
 }  // namespace csnake::runner

@@ -1,7 +1,7 @@
 find_package(fmt REQUIRED)
 find_package(Threads REQUIRED)
 csnake_library(soak SOURCES asked.cc margin_summary.cc obstacles.cc session.cc stored.cc survival.cc sweep_log.cc thresholds.cc
-                            tolerance.cc untried.cc
+                            tolerance.cc trial_words.cc untried.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE run/event_run.cc run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc
                                    run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/survey.cc run/system.cc)

@@ -14,7 +14,6 @@
 
 #include "config/find_soak.h"
 #include "config/processors.h"
-#include "config/units.h"
 #include "model/configured.h"
 #include "model/held_test.h"
 #include "runner/deadline.h"
@@ -23,11 +22,12 @@
 #include "soak/asked.h"
 #include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
-#include "soak/judge/signs.h"
+#include "soak/judge/measures.h"
 #include "soak/run/recorder.h"
 #include "soak/run/spare.h"
 #include "soak/search/agenda.h"
 #include "soak/sweep_log.h"
+#include "soak/trial_words.h"
 
 namespace csnake::soak {
 namespace {
@@ -75,24 +75,6 @@ SweepOptions SweepOf(const config::Config& config, const SessionOptions& options
   SweepOptions sweep = options.sweep;
   sweep.clock = FirstClock(config);
   return sweep;
-}
-
-// "a confirm trial of soak writers: restart replica, with injected latency".
-std::string WordsFor(const Task& task) {
-  const model::TrialPlan& plan = task.plan;
-  if (task.is_survey) return "the start of " + NameOf(plan.setup);
-  const model::Trigger& trigger = plan.trigger;
-  const model::Condition& condition = plan.setup.condition;
-  std::string text = fmt::format("a {} trial of {}", ToName(plan.role), NameOf(plan.setup));
-  if (!trigger.IsNothing() && plan.role != model::TrialRole::kCapacity)
-    text += ", " +
-            (!trigger.fault           ? trigger.event
-             : IsWork(*trigger.fault) ? "a stall"
-                                      : "an error") +
-            (trigger.length_ns > 0 ? " of " + config::FormatDuration(trigger.length_ns) : "");
-  if (condition.rate > 0) text += fmt::format(", rate {}", condition.rate);
-  for (const auto& [name, value] : condition.scales) text += fmt::format(", {} = {}", name, value);
-  return condition.slowed ? text + ", with injected latency" : text;
 }
 
 // What the threads share: each runs a system of its own, and takes the next task when it is done with one.
@@ -236,7 +218,7 @@ class Session {
       recorder.ShareAmong(allowed);
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
-      doing_ = WordsFor(*task);
+      doing_ = task->is_survey ? "the start of " + NameOf(task->plan.setup) : WordsFor(task->plan, setups_.size() > 1);
       const int owed = IsOwed(*task) ? 1 : 0;
       owed_ += owed;
       const auto good = task->is_survey ? Survey(task->plan, recorder, lock) : Try(*task, allowed, recorder, lock);
@@ -302,6 +284,7 @@ class Session {
       return good;
     }
     ++(trial.outcome == model::Outcome::kNotMade ? skipped_ : made_);
+    sink_.OnTrial(WordsFor(task.plan, setups_.size() > 1) + ": " + ResultInWords(trial));
     system_ns_ += trial.clock == model::Clock::kSimulated ? trial.simulated_ns : trial.real_ns;
     real_ns_ += trial.real_ns;
     if (!record->unasked) log_.Reached(*record);

@@ -1,0 +1,67 @@
+#include "soak/trial_words.h"
+
+#include <fmt/format.h>
+
+#include "config/units.h"
+#include "model/held_test.h"
+#include "soak/judge/signs.h"
+#include "soak/run/start.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Outcome;
+using model::TrialRole;
+
+std::string Seconds(int64_t length_ns) { return fmt::format("{:.1f} s", static_cast<double>(length_ns) / 1e9); }
+
+std::string FaultOf(const model::TrialPlan& plan) {
+  const model::Trigger& trigger = plan.trigger;
+  if (plan.role == TrialRole::kCapacity) return trigger.fault ? "rising latency" : "steady load";
+  if (trigger.IsNothing()) return "no fault";
+  const std::string fault = !trigger.fault ? trigger.event : IsWork(*trigger.fault) ? "a stall" : "an error";
+  return trigger.length_ns > 0 ? fault + " for " + config::FormatDuration(trigger.length_ns) : fault;
+}
+
+const char* PurposeOf(TrialRole role) {
+  switch (role) {
+    case TrialRole::kConfirm:
+    case TrialRole::kLongWatch:
+      return " (repeat)";
+    case TrialRole::kControl:
+      return " (control)";
+    case TrialRole::kKnockOut:
+      return " (ablation)";
+    case TrialRole::kBisect:
+      return " (threshold)";
+    case TrialRole::kSweep:
+    case TrialRole::kCapacity:
+    case TrialRole::kForce:
+      break;
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string WordsFor(const model::TrialPlan& plan, bool names_soak) {
+  const model::Condition& condition = plan.setup.condition;
+  std::string text = (names_soak || model::IsHeldTest(plan.setup) ? NameOf(plan.setup) + ", " : "") + FaultOf(plan);
+  if (condition.rate > 0) text += fmt::format(", rate {}", condition.rate);
+  for (const auto& [name, value] : condition.scales) text += fmt::format(", {} = {}", name, value);
+  return text + (condition.slowed ? ", with injected latency" : "") + PurposeOf(plan.role);
+}
+
+std::string ResultInWords(const model::Trial& trial) {
+  const std::string note = trial.note.substr(0, trial.note.find('\n'));
+  if (trial.outcome == Outcome::kNotMade) return "skipped: " + note;
+  if (model::IsProbe(trial.role)) return "measured";
+  if (trial.outcome == Outcome::kDown) return "permanent failure: " + note;
+  if (trial.outcome == Outcome::kStayed) return "did not recover within " + Seconds(trial.watched_ns);
+  if (trial.outcome == Outcome::kUndecided) return "undecided";
+  if (trial.trigger.IsNothing()) return "healthy";
+  return std::string(trial.outcome == Outcome::kSuspected ? "recovered, but errors continue" : "recovered") +
+         (trial.unavailable_ns ? ", downtime " + Seconds(*trial.unavailable_ns) : "");
+}
+
+}  // namespace csnake::soak
