@@ -145,9 +145,7 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   if (outage.amplifier)
     return fmt::format("{}, so one repair may not be enough.",
                        outage.knock_outs == 0 ? "No suspect could be disabled" : "No ablation has prevented it");
-  if (model::ShowsNoWork(outage))
-    return "No extra work was seen, so its cause is not known. A server can hide such work when it is saturated, "
-           "linked statically or written in Go.";
+  if (model::ShowsNoWork(outage)) return "No extra work was seen, so its cause is not known, and it may be a hang.";
   const std::string advice = RebuildAdvice(catalogue, outage);
   if (outage.knock_outs == 0)
     return advice.empty() ? "No suspect could be disabled, so its cause is not known." : advice;

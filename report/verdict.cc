@@ -43,9 +43,14 @@ std::string Counted(size_t count, std::string_view noun) {
   return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
+static bool IsOfSoaksAlone(const model::Basis& basis) {
+  return basis.tests == 0 && basis.unprofiled == 0 && !basis.soaks.empty();
+}
+
 std::string Totals(const model::Basis& basis) {
   size_t trials = 0;
   for (const model::SoakBasis& soak : basis.soaks) trials += soak.trials;
+  if (IsOfSoaksAlone(basis)) return Counted(trials, "soak trial");
   return fmt::format("{}, {} and {}", Counted(basis.tests, "test"), Counted(basis.faults, "injected fault"),
                      Counted(trials, "soak trial"));
 }
@@ -54,6 +59,7 @@ std::vector<std::string> RestsOn(const model::Basis& basis) {
   std::vector<std::string> lines = {fmt::format("{}: {} injected in {}, {}", Counted(basis.tests, "test"),
                                                 Counted(basis.faults, "fault"),
                                                 Counted(basis.experiments, "experiment"), Counted(basis.runs, "run"))};
+  if (IsOfSoaksAlone(basis)) lines.clear();
   for (const model::SoakBasis& soak : basis.soaks) lines.push_back(TrialsText(soak));
   return lines;
 }

@@ -89,6 +89,13 @@ std::string ActivityRate(const model::Catalogue& catalogue, const model::Rate& r
                      WordingOf(fault).verb, figures);
 }
 
+// The wrappers cannot instrument what such a program runs.
+static bool IsInterpreter(std::string_view program) {
+  constexpr std::array<std::string_view, 9> kNames = {"python", "pypy", "java", "node",  "ruby",
+                                                      "perl",   "php",  "erl",  "dotnet"};
+  return std::ranges::count(kNames, program.substr(0, program.find_first_of("0123456789"))) > 0;
+}
+
 // Of a server with hooks only the slowed activity persists, beside its loops.
 std::string RebuildAdvice(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   const bool has_code = !std::ranges::all_of(outage.persists, model::IsActivity);
@@ -96,7 +103,8 @@ std::string RebuildAdvice(const model::Catalogue& catalogue, const model::Confir
   for (const model::Fault& fault : outage.persists)
     if (const auto [server, program] = model::OwnerOf(catalogue, fault.site);
         model::IsActivity(fault) && KindOf(fault) != Activity::kSignal && !server.empty() &&
-        server != model::kAllServers && (!has_code || fault != outage.setup.condition.slowed))
+        server != model::kAllServers && !IsInterpreter(program) &&
+        (!has_code || fault != outage.setup.condition.slowed))
       programs.insert(program.empty() || program == "sh" || program == "bash" || program == "env"
                           ? "the program of " + Code(server)
                           : Code(program));
