@@ -18,7 +18,7 @@
     const step = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600].find((one) => seconds / one <= 9) ?? 7200;
     const from = (begin * windowMs) / 1000, all: { at: number; text: string }[] = [];
     for (let at = Math.ceil(-from / step); at * step <= seconds - from; ++at)
-      all.push({ at: ((at * step + from) / seconds) * 100, text: at === 0 ? '0' : `${at < 0 ? '−' : ''}${span(Math.abs(at * step) * 1000)}` });
+      all.push({ at: ((at * step + from) / seconds) * 100, text: at === 0 ? '0' : `${at < 0 ? '−' : ''}${step >= 1 && step < 60 ? `${Math.abs(at * step)} s` : span(Math.abs(at * step) * 1000)}` });
     return all.filter((tick) => tick.at < 97);
   });
 
@@ -62,7 +62,7 @@
     <div class="now"><strong>{rate(rise.after)}/s</strong><span class="muted">before {rate(rise.before)}</span></div>
   {/each}
   <div class="axis">
-    {#each ticks as tick (tick.text)}<span style:left="{tick.at}%">{tick.text}</span>{/each}
+    {#each ticks as tick (tick.at)}<span style:left="{tick.at}%">{tick.text}</span>{/each}
   </div>
 </div>
 

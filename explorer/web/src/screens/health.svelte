@@ -9,6 +9,7 @@
   import { count, plural } from '../words/units';
 
   const answer = answerOf(api.health);
+  const overview = answerOf(api.overview);
   const health = $derived(answer.value);
   const endings = $derived(Object.entries(health?.endings ?? {}).sort((a, b) => b[1] - a[1]));
   const total = $derived(endings.reduce((sum, [, number]) => sum + number, 0));
@@ -18,7 +19,7 @@
 {:else if health}
   <article class="page">
     <h1>What was left out or lost</h1>
-    <div class="two">
+    {#if (overview.value?.done.workloads ?? 1) > 0}<div class="two">
       <section>
         <h2>{health.workloads.length === 0 ? 'Every test takes part' : `${plural(health.workloads.length, 'test takes', 'tests take')} no part`}</h2>
         {#if health.workloads.length === 0}<p class="muted">None is red or flaky.</p>{/if}
@@ -30,9 +31,9 @@
           <li><a href={href('runs', { of: 'tests', q: `"${ending}"` })}>{ending}</a><span class="bar" style:width="{(number / Math.max(1, total)) * 100}%"></span><span class="muted">{count(number)}</span></li>
         {:else}<li class="muted">No run had a fault yet.</li>{/each}</ul>
       </section>
-    </div>
+    </div>{/if}
     <section>
-      <h2>Data that was lost</h2>
+      <h2>Gaps in CSnake’s own recordings</h2>
       {#if health.losses.length > 0}<Notices notices={health.losses} />{:else}<p class="muted">None.</p>{/if}
     </section>
     <section>

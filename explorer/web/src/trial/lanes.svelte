@@ -38,7 +38,7 @@
   {#each answer.value.lanes.filter((lane) => lane.lines.length > 0 || lane.struck) as lane, i (i)}
     <div class="lane">
       <p style:grid-row="1 / span {lane.lines.length || 1}"><strong>{lane.name}</strong> {lane.roles?.join(', ') ?? ''}{#if lane.struck}<br /><span class="struck">struck by {kindsOf(lane.name) || event}</span>{/if}</p>
-      {#each lane.lines as line (line.unit)}
+      {#each lane.lines as line, n (n)}
         {@const top = highest([...line.trial, ...line.control])}
         <!-- The slider below does the same for the keyboard. -->
         <svg viewBox="0 0 1000 26" preserveAspectRatio="none" aria-hidden="true" onclick={choose}>

@@ -78,7 +78,7 @@ export function phraseOf(fault: Fault): Phrase {
 }
 
 export function triggerPhrase(trigger: Trigger, fault: Fault | undefined): Phrase {
-  if (trigger.event) return ['event ', { code: trigger.event }];
+  if (trigger.event) return ['event ', { code: trigger.event }, ...(trigger.ms > 0 ? [` for ${span(trigger.ms)}`] : [])];
   if (fault && isCall(fault)) return [`${span(trigger.ms)} of `, ...phraseOf(fault)];
   const kind = trigger.kind ?? fault?.kind ?? 'delay';
   return [`${span(trigger.ms)} of ${during[kind]} `, fault ? code(fault) : { code: trigger.site ?? '?' }];
