@@ -92,6 +92,9 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
   gate::AddUncheckedGuards(committed->guards, scenarios.impossible, assessment.judgement);
   assessment.guards = gate::DueGuards(*committed, *catalogue, unmade, known, rules, assessment.judgement);
   CheckBounds(config, rules, assessment);
+  if (std::ranges::count(rules.fail_on, gate::kSlowerRecovery) > 0 && !rules.one_shard)
+    gate::CheckTimes(known.baseline.times, gate::TimesOf(assessment.now.analysis.findings.survival),
+                     assessment.judgement);
   for (const std::string& gap : StressGaps(config, *assessment.judgement.basis))
     gate::AddGap(gap, assessment.judgement);
   if (!assessment.now.analysis.findings.complete)

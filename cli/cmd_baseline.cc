@@ -7,12 +7,14 @@
 #include <optional>
 
 #include "campaign/basis.h"
+#include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/known.h"
 #include "cli/log.h"
 #include "gate/gaps.h"
 #include "gate/update.h"
 #include "report/log_text.h"
+#include "report/matrix.h"
 #include "report/verdict.h"
 
 namespace csnake::cli {
@@ -136,6 +138,8 @@ class BaselineCommand final : public Command {
     if (action_ == "init" || action_ == "update") {
       if (auto good = TellLimits(project.config); !good) return std::unexpected(good.error());
       after->recoveries = project.now.slowest;
+      if (std::ranges::count(project.config.gate.fail_on, gate::kSlowerRecovery) > 0)
+        after->times = gate::TimesOf(project.now.analysis.findings.survival);
       ids = gate::ChangedIds(before, project.now.stories, project.now.tried);
     }
     const auto rename = [&](const std::string& text) {
@@ -268,7 +272,8 @@ class DiffCommand final : public Command {
  public:
   const char* name() const override { return "diff"; }
   const char* help() const override {
-    return "Compare two campaigns: which findings are new, known, fixed, or not checked";
+    return "Compare two campaigns: their downtimes and recovery times, and which findings are new, known, fixed, or "
+           "not checked";
   }
   const char* example() const override { return "csnake diff ../release-2.3 ."; }
   void AddFlags(CLI::App& app) override {
@@ -280,11 +285,19 @@ class DiffCommand final : public Command {
     if (!before) return Report(before.error());
     const auto after = Open(In(globals, after_));
     if (!after) return Report(after.error());
-    const gate::Judgement judgement = gate::Judge({.baseline = *before, .decisions = {}}, after->now.stories,
-                                                  after->now.tried, {.fail_on = {}, .today = Today()});
-    Print(globals.json()
-              ? gate::ToJson(judgement)
-              : gate::ToText(judgement) + fmt::format("from {} to {}: {}\n", before_, after_, gate::Counts(judgement)));
+    gate::Judgement judgement = gate::Judge({.baseline = before->baseline, .decisions = {}}, after->now.stories,
+                                            after->now.tried, {.fail_on = {}, .today = Today()});
+    const std::vector<model::Survival>& survival = after->now.analysis.findings.survival;
+    if (!before->baseline.times.empty()) {
+      gate::Judgement of_times;
+      gate::CheckTimes(before->baseline.times, gate::TimesOf(survival), of_times);
+      for (const report::Violation& slower : of_times.violations) judgement.notes.push_back(slower.words);
+    }
+    std::string text;
+    for (const report::Matrix& matrix : report::SideBySide(before->survival, survival, before_, after_))
+      text += report::MatrixText(matrix, HasColours()) + "\n";
+    text += gate::ToText(judgement) + fmt::format("from {} to {}: {}\n", before_, after_, gate::Counts(judgement));
+    Print(globals.json() ? gate::ToJson(judgement) : text);
     return kPass;
   }
 
@@ -294,13 +307,25 @@ class DiffCommand final : public Command {
     return globals;
   }
 
-  Result<gate::Baseline> Before(const Globals& globals) const {
+  struct Earlier {
+    gate::Baseline baseline;
+    std::vector<model::Survival> survival = {};  // A baseline file has none.
+  };
+
+  Result<Earlier> Before(const Globals& globals) const {
     const std::string path = std::filesystem::path(globals.directory) / before_;
-    if (std::filesystem::is_regular_file(path)) return ReadBaseline(path, before_);
+    if (std::filesystem::is_regular_file(path)) {
+      const auto file = ReadBaseline(path, before_);
+      if (!file) return std::unexpected(file.error());
+      return Earlier{*file};
+    }
     const auto project = Open(In(globals, before_));
     if (!project) return std::unexpected(project.error());
-    return gate::Baseline{.stories = gate::Update({}, project->now.stories, project->now.tried).stories,
-                          .recoveries = project->now.slowest};
+    const std::vector<model::Survival>& survival = project->now.analysis.findings.survival;
+    return Earlier{{.stories = gate::Update({}, project->now.stories, project->now.tried).stories,
+                    .recoveries = project->now.slowest,
+                    .times = gate::TimesOf(survival)},
+                   survival};
   }
 
   std::string before_, after_;

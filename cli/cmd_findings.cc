@@ -8,6 +8,7 @@
 #include "campaign/analysis.h"
 #include "campaign/refusals.h"
 #include "campaign/replay.h"
+#include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/finding_counts.h"
 #include "cli/known.h"
@@ -223,7 +224,8 @@ class CyclesCommand final : public Command {
     return WithAnalysis(globals, options_, [&](const config::Config&, campaign::Analysis& analysis) -> int {
       const std::string summary = Summary(analysis);
       if (const auto good = KeepChosen(analysis); !good) return Report(good.error());
-      if (!globals.json()) Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival));
+      if (!globals.json())
+        Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival, {.has_colours = HasColours()}));
       if (globals.json())
         Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign));
       else if (analysis.findings.clusters.empty())

@@ -5,6 +5,7 @@
 
 #include "campaign/phases.h"
 #include "cli/assess.h"
+#include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/committed.h"
 #include "cli/executor.h"
@@ -19,6 +20,7 @@
 #include "cli/retry.h"
 #include "cli/tests.h"
 #include "report/drawing.h"
+#include "report/matrix.h"
 
 namespace csnake::cli {
 namespace {
@@ -189,8 +191,12 @@ class GateCommand final : public Command {
       (void)WriteReports(Replaceable(wanted_), *subject);  // It fails for the same cause, which was told.
     }
     Annotate(*subject);
+    std::string matrices;
+    for (const model::Survival& survival : assessment.now.analysis.findings.survival)
+      if (!survival.results.empty())
+        matrices += report::MatrixText(report::MatrixOf(survival), HasColours() && !TakesStdout(wanted_)) + "\n";
     Answer(json_ ? gate::ToJson(judgement)
-                 : gate::ToText(judgement) + gate::Sentence(judgement, pictures.value_or("")));
+                 : matrices + gate::ToText(judgement) + gate::Sentence(judgement, pictures.value_or("")));
     return ExitCodeOf(gate::Conclude(judgement));
   }
 

@@ -8,6 +8,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/possible.h"
+#include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/finding_counts.h"
 #include "cli/progress.h"
@@ -96,7 +97,8 @@ class StatusCommand final : public Command {
       const auto status = Look(*config, **campaign);
       if (!status) return Report(status.error());
       text += Tell(*status, answer);
-      survival = report::SurvivalText(status->analysis.catalogue, status->analysis.findings.survival);
+      survival = report::SurvivalText(status->analysis.catalogue, status->analysis.findings.survival,
+                                      {.has_colours = HasColours(), .has_reasons = true});
       next = Next(*config, *status);
     }
     uint64_t bytes = 0;

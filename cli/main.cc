@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/log.h"
 #include "cli/standard_streams.h"
@@ -74,6 +75,7 @@ int RunCommand(int argc, char** argv) {
     CLI::App* sub = app.add_subcommand(command->name(), command->help());
     sub->footer(std::string("Example: ") + command->example());
     sub->fallthrough();
+    if (std::string_view(command->name()) == "cycles") sub->alias("findings");
     command->AddFlags(*sub);
   }
   try {
@@ -86,6 +88,7 @@ int RunCommand(int argc, char** argv) {
     PrintToLog(complaint.str());
     return code == 0 ? kPass : kUsage;
   }
+  ChooseColours(globals.color);
   try {
     for (const auto& command : commands)
       if (app.got_subcommand(command->name())) return command->Run(globals);

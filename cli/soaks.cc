@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/colour.h"
 #include "disturb/production.h"
 #include "model/configured.h"
 #include "report/brief.h"
@@ -136,7 +137,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
         outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
-  text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival);
+  text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival, {.has_colours = HasColours()});
   return text + CountsOf(report) + VerdictOf(report) + "\n";
 }
 

@@ -15,7 +15,8 @@ namespace {
 
 using model::Result;
 
-constexpr std::array<std::string_view, 4> kFailOn = {"new-confirmed", "new-conditional", "new-plausible", "new-damage"};
+constexpr std::array<std::string_view, 5> kFailOn = {"new-confirmed", "new-conditional", "new-plausible", "new-damage",
+                                                     "slower-recovery"};
 
 Result<Exclusion> ReadExclusion(const Config& config, const input::Node& node) {
   static constexpr std::array<std::string_view, 3> kKeys = {"function", "file", "reason"};

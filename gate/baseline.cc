@@ -161,8 +161,17 @@ Result<Recovery> RecoveryFrom(const input::Node& node, const std::string& name) 
                fields.Has("took_ms") ? std::optional(fields.Whole("took_ms", 0, kTimeMaxMs)) : std::nullopt});
 }
 
+Result<EventTimes> TimesFrom(const input::Node& node, const std::string& name) {
+  input::Fields fields(name, node, {"soak", "event", "length_ms", "downtime_ms", "recovery_ms"});
+  fields.Require({"soak", "event", "length_ms", "recovery_ms"});
+  return fields.End(
+      EventTimes{fields.Text("soak"), fields.Text("event"), fields.Whole("length_ms", 0, kTimeMaxMs),
+                 fields.Has("downtime_ms") ? std::optional(fields.Whole("downtime_ms", 0, kTimeMaxMs)) : std::nullopt,
+                 fields.Whole("recovery_ms", 0, kTimeMaxMs)});
+}
+
 Result<Baseline> BaselineFrom(const input::Node& root, const std::string& name) {
-  input::Fields fields(name, root, {"schema", "findings", "recoveries"});
+  input::Fields fields(name, root, {"schema", "findings", "recoveries", "times"});
   const input::Node schema = root["schema"];
   if (std::strtol(schema.Scalar().c_str(), nullptr, 10) > 1)
     return input::At(name, schema.Mark(),
@@ -181,6 +190,8 @@ Result<Baseline> BaselineFrom(const input::Node& root, const std::string& name) 
   for (auto& [id, story] : stories) baseline.stories.push_back(std::move(story));
   for (const input::Node& node : fields.List("recoveries"))
     if (fields.good()) baseline.recoveries.push_back(fields.Take(RecoveryFrom(node, name)));
+  for (const input::Node& node : fields.List("times"))
+    if (fields.good()) baseline.times.push_back(fields.Take(TimesFrom(node, name)));
   return fields.End(std::move(baseline));
 }
 
@@ -190,6 +201,13 @@ Json RecoveryJson(const Recovery& recovery) {
   json["trigger_ms"] = recovery.trigger_ms;
   json["recovered_ms"] = recovery.recovered_ms;
   if (recovery.took_ms) json["took_ms"] = *recovery.took_ms;
+  return json;
+}
+
+Json TimesJson(const EventTimes& times) {
+  Json json = {{"soak", times.soak}, {"event", times.event}, {"length_ms", times.length_ms}};
+  if (times.downtime_ms) json["downtime_ms"] = *times.downtime_ms;
+  json["recovery_ms"] = times.recovery_ms;
   return json;
 }
 
@@ -213,7 +231,8 @@ std::string ToText(const Baseline& baseline) {
   std::vector<Story> stories = baseline.stories;
   std::ranges::sort(stories, {}, &Story::id);
   return "{\"schema\": 1, \"findings\": [" + Lines(stories, StoryJson) + "\n], \"recoveries\": [" +
-         Lines(baseline.recoveries, RecoveryJson) + "\n]}\n";
+         Lines(baseline.recoveries, RecoveryJson) +
+         (baseline.times.empty() ? "" : "\n], \"times\": [" + Lines(baseline.times, TimesJson)) + "\n]}\n";
 }
 
 Result<Baseline> BaselineFromText(std::string_view text, const std::string& name) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "gate/story.h"
+#include "gate/times.h"
 #include "model/status.h"
 
 namespace csnake::gate {
@@ -18,6 +19,7 @@ namespace csnake::gate {
 struct Baseline {
   std::vector<Story> stories = {};        // Sorted by id.
   std::vector<Recovery> recoveries = {};  // SlowestRecoveries().
+  std::vector<EventTimes> times = {};     // Only for the rule kSlowerRecovery.
 
   bool operator==(const Baseline&) const = default;
 };

@@ -66,6 +66,22 @@ struct EventSurvival {
   bool operator==(const EventSurvival&) const = default;
 };
 
+// One cell of the resilience matrix: the trials of one event at one length, as the soak is configured.
+struct EventResult {
+  Trigger trigger = {};
+  std::string fault = {};   // "pause", or the name of an event that no kind and victim describe.
+  std::string victim = {};  // A server, role or program; empty: the event has no single victim.
+  // Instances by their outcome. Those with an open suspicion have recovered.
+  int recovered = 0, suspicions = 0, stayed_down = 0, failed_permanently = 0;
+  // The worst of the instances that recovered: the time below half of the usual goodput, absent without health; and the
+  // time until service and servers were back, from the end of the fault, or from its start if it has no length.
+  std::optional<int64_t> downtime_ns = {};
+  int64_t recovery_ns = 0;
+  std::vector<TrialPlan> trials = {};  // Those that did not recover come first.
+
+  bool operator==(const EventResult&) const = default;
+};
+
 // What was not tried for one reason.
 struct Untried {
   std::vector<std::string> what = {};     // "join", "slow syncs", "event backup".
@@ -103,6 +119,7 @@ struct Survival {
   std::vector<EventSurvival> by_event = {};
   std::vector<Untried> untried = {};
   std::vector<ScaleSurvival> scales = {};
+  std::vector<EventResult> results = {};  // In the order of the soak's events, and then by length.
 
   int64_t rate = 0;      // Of the soak; 0: it has no `{rate}`.
   int64_t capacity = 0;  // The highest rate that it has carried; 0: not measured.

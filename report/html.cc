@@ -6,6 +6,7 @@
 #include "report/formats.h"
 #include "report/internal/page.h"
 #include "report/internal/phrase.h"
+#include "report/matrix.h"
 #include "report/survival.h"
 
 namespace csnake::report {
@@ -72,8 +73,28 @@ void AddSections(Node main, const Verdict& verdict) {
   }
 }
 
-void AddSurvival(Node main, const SurvivalTable& table) {
+void AddMatrix(Node main, const Matrix& matrix) {
+  if (matrix.rows.empty()) return;
+  Node rows = Add(main, "table", {{"class", "survival"}});
+  Node head = Add(rows, "tr");
+  Add(head, "th", {}, "fault");
+  for (const std::string& victim : matrix.victims) Add(head, "th", {}, victim);
+  for (const Matrix::Row& row : matrix.rows) {
+    Node cells = Add(rows, "tr");
+    Add(cells, "th", {}, row.fault);
+    for (const std::optional<Matrix::Cell>& cell : row.cells)
+      if (cell)
+        Add(cells, "td", {{"class", ToName(cell->verdict)}, {"title", "csnake runs --trial " + cell->trials.front()}},
+            cell->Text());
+      else
+        Add(cells, "td", {}, "-");
+  }
+  Add(main, "p", {{"class", "dim small"}}, kMatrixLegend);
+}
+
+void AddSurvival(Node main, const Matrix& matrix, const SurvivalTable& table) {
   Add(main, "h3", {}, table.title);
+  AddMatrix(main, matrix);
   Node rows = Add(main, "table", {{"class", "survival"}});
   size_t servers = 1;
   for (const auto& block : BlocksOf(table))
@@ -119,20 +140,17 @@ std::string ToHtml(const Subject& subject) {
     const auto add_verdict = [&] {
       Add(Add(main, "p", {{"style", "overflow-wrap:anywhere"}}), "strong", {}, subject.verdict->sentence);
     };
-    const auto add_tables = [&] {
-      for (const model::Survival& one : subject.findings.survival) AddSurvival(main, TableOf(subject.catalogue, one));
-    };
     if (subject.verdict && subject.LeadsWithVerdict()) add_verdict();
     if (!summary.empty()) Add(main, "p", {}, summary);
+    for (const model::Survival& one : subject.findings.survival)
+      AddSurvival(main, MatrixOf(one), DetailsOf(subject.catalogue, one));
     if (!findings.empty()) AddList(main, findings);
     AddGone(main, subject);
     if (!subject.LeadsWithVerdict()) {
-      add_tables();
       Add(main, "h3", {}, "What a gate would say now");
       add_verdict();
     }
     if (subject.verdict) AddSections(main, *subject.verdict);
-    if (subject.LeadsWithVerdict()) add_tables();
   }
   for (const Finding& finding : findings) AddArticle(main, subject, finding);
   AddFooter(main, subject, left_out);

@@ -113,8 +113,8 @@ std::string List(std::string_view title, const std::vector<std::string>& lines) 
   return text + "\n";
 }
 
-std::string VerdictText(const Verdict& verdict) {
-  std::string text = PlainToMarkdown(verdict.sentence) + "\n\n";
+std::string SectionsText(const Verdict& verdict) {
+  std::string text;
   for (const Section& section : SectionsOf(verdict)) text += List(section.title, section.lines);
   return text;
 }
@@ -132,7 +132,11 @@ std::string ToSummary(const Subject& subject) {
                       : "",
                   confirmed, conditional > 0 ? fmt::format("{} conditional, ", conditional) : "",
                   std::ssize(findings) - confirmed - conditional);
-  if (subject.verdict && subject.LeadsWithVerdict()) text += VerdictText(*subject.verdict);
+  const bool leads_with_verdict = subject.verdict && subject.LeadsWithVerdict();
+  if (leads_with_verdict) text += PlainToMarkdown(subject.verdict->sentence) + "\n\n";
+  if (subject.only.empty() && !subject.findings.survival.empty())
+    text += SurvivalMarkdown(subject.catalogue, subject.findings.survival).substr(1) + "\n";
+  if (leads_with_verdict) text += SectionsText(*subject.verdict);
   if (findings.empty() && subject.checked()) text += "No metastable failure was found.\n";
   for (size_t i = 0; i < findings.size(); ++i) {
     const Finding& finding = findings[i];
@@ -146,9 +150,10 @@ std::string ToSummary(const Subject& subject) {
     text += fmt::format("- {}: {} {}{}\n", judged->status == Status::kFixed ? "Fixed" : "Not checked",
                         ToMarkdown(Code(id)), PlainToMarkdown(ToPlain(judged->story)),
                         judged->reason.empty() ? "" : "; " + PlainToMarkdown(judged->reason));
-  if (subject.only.empty()) text += SurvivalMarkdown(subject.catalogue, subject.findings.survival);
-  return subject.LeadsWithVerdict() ? text
-                                    : text + "\n### What a gate would say now\n\n" + VerdictText(*subject.verdict);
+  return subject.LeadsWithVerdict()
+             ? text
+             : text + "\n### What a gate would say now\n\n" + PlainToMarkdown(subject.verdict->sentence) + "\n\n" +
+                   SectionsText(*subject.verdict);
 }
 
 std::string ToIssue(const Subject& subject) {

@@ -17,6 +17,7 @@
 #include "report/internal/markdown_text.h"
 #include "report/internal/phrase.h"
 #include "report/log_text.h"
+#include "report/matrix.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -99,7 +100,7 @@ std::string StrainedOf(const ServerSurvival& server, const Stress& stress) {
                      event.empty() ? "a fault" : OneLine(event), Chance(*one.failed));
 }
 
-Rows RowsOf(const std::vector<ServerSurvival>& servers) {
+Rows RowsOf(const std::vector<ServerSurvival>& servers, bool has_events) {
   Rows rows;
   const auto add = [&](const std::string& label, const std::function<std::string(const ServerSurvival&)>& cell) {
     std::vector<std::string> row = {label};
@@ -126,7 +127,8 @@ Rows RowsOf(const std::vector<ServerSurvival>& servers) {
         [&](const auto& server) { return StrainedOf(server, stress); });
   };
   add("server", [](const auto& server) { return OneLine(ServerName(server.name)); });
-  for (const disturb::Trigger* kind : disturb::Triggers()) add_kind(*kind);
+  for (const disturb::Trigger* kind : disturb::Triggers())
+    if (has_events) add_kind(*kind);
   for (const Stress* stress : disturb::Stresses()) add_device(*stress);
   if (rows.size() == 1) rows.clear();
   return rows;
@@ -193,16 +195,18 @@ std::string RestOf(const Survival& survival) {
              : text + "; that takes " + FormatSpan(std::max(kSecondNs, survival.left_ns)) + " or more";
 }
 
-}  // namespace
+std::string UntriedInOneLine(std::span<const model::Untried> all) {
+  constexpr size_t kShown = 3;
+  std::vector<std::string> kinds;
+  for (const model::Untried& untried : all)
+    for (const std::string& what : untried.what)
+      if (std::ranges::count(kinds, what) == 0) kinds.push_back(what);
+  return Listed(kinds, kShown) + "; `csnake status` says where and why";
+}
 
-SurvivalTable TableOf(const model::Catalogue& catalogue, const Survival& survival) {
-  SurvivalTable table{.title = "What " + OneLine(NameOf(survival.setup)) + " survives",
-                      .rows = RowsOf(survival.servers)};
+void AddLines(const model::Catalogue& catalogue, const Survival& survival, bool has_reasons, SurvivalTable& table) {
   const NameOfFault name = [&](const model::Fault& fault) { return Describe(catalogue, fault); };
   const auto add = [&](const char* label, const std::string& text) { table.lines.emplace_back(label, OneLine(text)); };
-  for (const model::EventSurvival& event : survival.by_event)
-    if (event.is_command && event.tolerance != Tolerance())
-      table.lines.emplace_back("event " + OneLine(event.name), AfterCommand(event.tolerance));
   if (const Tolerance& stall = survival.stall; stall.failed)
     add("longest stall of a loop", Longest(stall) + ": " + NameOf(stall.failed->trigger, name));
   else if (stall.survived)
@@ -216,10 +220,29 @@ SurvivalTable TableOf(const model::Catalogue& catalogue, const Survival& surviva
                     FormatShare(std::max(0.0, seen.margin.under_trigger)), NameOf(seen.trigger, name)));
   for (const model::Aftermath& slow : survival.slow)
     add("slow recovery", fmt::format("{} after {}", FormatSpan(slow.lasted_ns), NameOf(slow.trigger, name)));
-  for (const model::Untried& untried : survival.untried) add("not tried", UntriedText(untried));
+  if (has_reasons)
+    for (const model::Untried& untried : survival.untried) add("not tried", UntriedText(untried));
+  else if (!survival.untried.empty())
+    add("not tried", UntriedInOneLine(survival.untried));
   if (survival.made > 0) add("measured in", ClockOf(survival));
   add("trials", ProgressOf(survival));
   add("left", RestOf(survival));
+}
+
+}  // namespace
+
+SurvivalTable TableOf(const model::Catalogue& catalogue, const Survival& survival) {
+  SurvivalTable table{.title = MatrixOf(survival).title, .rows = RowsOf(survival.servers, true)};
+  for (const model::EventSurvival& event : survival.by_event)
+    if (event.is_command && event.tolerance != Tolerance())
+      table.lines.emplace_back("event " + OneLine(event.name), AfterCommand(event.tolerance));
+  AddLines(catalogue, survival, true, table);
+  return table;
+}
+
+SurvivalTable DetailsOf(const model::Catalogue& catalogue, const Survival& survival, bool has_reasons) {
+  SurvivalTable table{.title = MatrixOf(survival).title, .rows = RowsOf(survival.servers, false)};
+  AddLines(catalogue, survival, has_reasons, table);
   return table;
 }
 
@@ -258,32 +281,35 @@ std::string UntriedText(const model::Untried& untried) {
          untried.why;
 }
 
-std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Survival> all) {
+std::string TableText(const SurvivalTable& table) {
   std::string text;
-  for (const Survival& survival : all) {
-    const SurvivalTable table = TableOf(catalogue, survival);
-    size_t labels = WidthOf(table.rows, 0);
-    for (const auto& [label, line] : table.lines) labels = std::max(labels, Columns(label));
-    text += table.title + ":\n";
-    const std::vector<Rows> blocks = BlocksOf(table);
-    for (const Rows& block : blocks) {
-      for (const auto& row : block) {
-        for (size_t i = 0; i + 1 < row.size(); ++i) text += Cell(row[i], i == 0 ? labels : WidthOf(block, i));
-        text += "  " + row.back() + "\n";
-      }
-      if (blocks.size() > 1) text += "  " + std::string(labels, '-') + "\n";
+  size_t labels = WidthOf(table.rows, 0);
+  for (const auto& [label, line] : table.lines) labels = std::max(labels, Columns(label));
+  const std::vector<Rows> blocks = BlocksOf(table);
+  for (const Rows& block : blocks) {
+    for (const auto& row : block) {
+      for (size_t i = 0; i + 1 < row.size(); ++i) text += Cell(row[i], i == 0 ? labels : WidthOf(block, i));
+      text += "  " + row.back() + "\n";
     }
-    for (const auto& [label, line] : table.lines) text += Cell(label, labels) + "  " + line + "\n";
-    text += "\n";
+    if (blocks.size() > 1) text += "  " + std::string(labels, '-') + "\n";
   }
+  for (const auto& [label, line] : table.lines) text += Cell(label, labels) + "  " + line + "\n";
+  return text;
+}
+
+std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Survival> all, SurvivalStyle style) {
+  std::string text;
+  for (const Survival& survival : all)
+    text += MatrixText(MatrixOf(survival), style.has_colours) +
+            TableText(DetailsOf(catalogue, survival, style.has_reasons)) + "\n";
   return text;
 }
 
 std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const Survival> all) {
   std::string text;
   for (const Survival& survival : all) {
-    const SurvivalTable table = TableOf(catalogue, survival);
-    text += "\n### " + PlainToMarkdown(table.title) + "\n\n";
+    const SurvivalTable table = DetailsOf(catalogue, survival);
+    text += "\n### " + PlainToMarkdown(table.title) + "\n\n" + MatrixMarkdown(MatrixOf(survival));
     for (const Rows& block : BlocksOf(table)) {
       for (const auto& row : block) {
         for (const std::string& cell : row) text += "| " + PlainToMarkdown(cell) + " ";

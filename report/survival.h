@@ -1,6 +1,7 @@
-// report/survival.h — what the system of each soak survives, as one table that every command and report shows.
+// report/survival.h — what the system of each soak survives, in every command and report.
 //
-//   model::Survival => TableOf() => a terminal, Markdown, HTML, JSON and the explorer
+//   model::Survival => its matrix (matrix.h) and DetailsOf() => a terminal, Markdown, HTML and the explorer
+//                   => TableOf() => JSON
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -24,14 +25,23 @@ struct SurvivalTable {
 };
 
 SurvivalTable TableOf(const model::Catalogue& catalogue, const model::Survival& survival);
+// What the matrix does not show: devices, stalls, the capacity and the progress. Without `has_reasons`, all that was not
+// tried takes one line.
+SurvivalTable DetailsOf(const model::Catalogue& catalogue, const model::Survival& survival, bool has_reasons = false);
+std::string TableText(const SurvivalTable& table);  // Without its title.
 // Its rows, in blocks of as many servers as fit on a page. The first row of each has its servers.
 std::vector<SurvivalTable::Rows> BlocksOf(const SurvivalTable& table);
 
 std::string UntriedText(const model::Untried& untried);  // "join of a, b: REASON"
 nlohmann::ordered_json UntriedJson(std::span<const model::Untried> all);
 
-// Each table ends with an empty line.
-std::string SurvivalText(const model::Catalogue& catalogue, std::span<const model::Survival> all);
+struct SurvivalStyle {
+  bool has_colours = false;
+  bool has_reasons = false;  // As in DetailsOf().
+};
+// Each soak ends with an empty line.
+std::string SurvivalText(const model::Catalogue& catalogue, std::span<const model::Survival> all,
+                         SurvivalStyle style = {});
 std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const model::Survival> all);
 // docs/formats.md#survival
 nlohmann::ordered_json SurvivalJson(const model::Catalogue& catalogue, std::span<const model::Survival> all);

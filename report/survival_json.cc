@@ -6,6 +6,7 @@
 #include "disturb/stress.h"
 #include "model/activity.h"
 #include "report/json_parts.h"
+#include "report/matrix.h"
 #include "report/survival.h"
 
 namespace csnake::report {
@@ -86,16 +87,35 @@ Json ScalesJson(const Survival& survival) {
   return all;
 }
 
+Json TableJson(const SurvivalTable& table) {
+  Json lines = Json::array();
+  for (const auto& [label, text] : table.lines) lines.push_back({{"label", label}, {"text", text}});
+  return {{"title", table.title}, {"rows", table.rows}, {"lines", std::move(lines)}};
+}
+
+Json CellJson(const std::optional<Matrix::Cell>& cell) {
+  if (!cell) return {};
+  return {{"verdict", ToName(cell->verdict)}, {"words", cell->words}, {"times", cell->times}, {"trials", cell->trials}};
+}
+
+Json MatrixJson(const Matrix& matrix) {
+  Json rows = Json::array();
+  for (const Matrix::Row& row : matrix.rows) {
+    Json cells = Json::array();
+    std::ranges::transform(row.cells, std::back_inserter(cells), CellJson);
+    rows.push_back({{"fault", row.fault}, {"cells", std::move(cells)}});
+  }
+  return {{"victims", matrix.victims}, {"rows", std::move(rows)}};
+}
+
 Json OneJson(const model::Catalogue& catalogue, const Survival& survival) {
-  Json servers = Json::array(), slow = Json::array(), lines = Json::array(), events = Json::array();
+  Json servers = Json::array(), slow = Json::array(), events = Json::array();
   for (const model::EventSurvival& event : survival.by_event) {
     events.push_back({{"name", event.name}});
     events.back().update(ToleranceJson(event.tolerance));
   }
   std::ranges::transform(survival.servers, std::back_inserter(servers), ServerJson);
   for (const model::Aftermath& one : survival.slow) slow.push_back(AftermathJson(one, "recovery_ms"));
-  const SurvivalTable table = TableOf(catalogue, survival);
-  for (const auto& [label, text] : table.lines) lines.push_back({{"label", label}, {"text", text}});
   const auto known = [](const std::optional<size_t>& left) { return left ? Json(*left) : Json(); };
   return {{"name", survival.setup.name},
           {"settings", survival.setup.settings},
@@ -117,7 +137,9 @@ Json OneJson(const model::Catalogue& catalogue, const Survival& survival) {
             {"left", known(survival.left)},
             {"left_conditional", known(survival.left_conditional)},
             {"left_ms", survival.left_ns / 1'000'000}}},
-          {"table", {{"title", table.title}, {"rows", table.rows}, {"lines", std::move(lines)}}}};
+          {"table", TableJson(TableOf(catalogue, survival))},
+          {"matrix", MatrixJson(MatrixOf(survival))},
+          {"details", TableJson(DetailsOf(catalogue, survival))}};
 }
 
 }  // namespace

@@ -120,6 +120,23 @@ model::EventSurvival OfEvent(const config::Soak& soak, const Table& table, const
           ToleranceOf(table, {}, [&](const model::Trigger& trigger) { return trigger.event == event.name; })};
 }
 
+// Two events of one kind and victim would share a cell, so they go by their names.
+void AddResults(const config::Soak& soak, const Table& table, model::Survival& survival) {
+  const std::vector<config::SoakEvent> events = config::AllEventsOf(soak);
+  for (const config::SoakEvent& event : events) {
+    const std::string victim = config::SoleVictimOf(soak, event);
+    const auto is_alike = [&](const config::SoakEvent& other) {
+      return other.kind == event.kind && config::SoleVictimOf(soak, other) == victim;
+    };
+    const bool has_kind = !victim.empty() && std::ranges::count_if(events, is_alike) == 1;
+    for (model::EventResult& result : ResultsOf(table, event.name)) {
+      result.fault = has_kind ? std::string(config::KindOf(event).noun) : event.name;
+      result.victim = victim;
+      survival.results.push_back(std::move(result));
+    }
+  }
+}
+
 Seen SeenIn(std::span<const store::Sweep> sweeps, const model::SoakSetup& setup) {
   Seen seen;
   for (const store::Sweep& sweep : sweeps) {
@@ -155,6 +172,7 @@ std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, con
       for (const config::SoakEvent& event : soak.events) one.by_event.push_back(OfEvent(soak, table, event));
       for (const config::SoakEvent& event : soak.unasked_events)
         if (!table.Row({}, {.event = event.name}).empty()) one.by_event.push_back(OfEvent(soak, table, event));
+      AddResults(soak, table, one);
       const Capacity capacity = CapacityOf(table);
       one.capacity = capacity.rate;
       one.bound = capacity.bound;

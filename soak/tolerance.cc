@@ -106,4 +106,27 @@ model::Tolerance ToleranceOf(const Table& table, const model::Condition& conditi
   return {survived};
 }
 
+std::vector<model::EventResult> ResultsOf(const Table& table, const std::string& event) {
+  std::map<int64_t, Trials> by_length;
+  for (const Trial* trial : table.Row({}, {.event = event}))
+    if (trial->knocked_out.empty() && trial->outcome != Outcome::kNotMade && trial->outcome != Outcome::kUndecided)
+      by_length[trial->trigger.length_ns].push_back(trial);
+  std::vector<model::EventResult> results;
+  for (auto& [length_ns, trials] : by_length) {
+    const auto [up, down] = OfOneLength(table, trials);
+    const auto permanent = static_cast<int>(std::ranges::count(trials, Outcome::kDown, &Trial::outcome));
+    model::EventResult& result = results.emplace_back(model::EventResult{
+        .trigger = up.trigger,
+        .recovered = up.of,
+        .suspicions = up.suspicions,
+        .stayed_down = down.stayed - permanent,
+        .failed_permanently = permanent,
+        .downtime_ns = up.unavailable_ns,
+        .recovery_ns = length_ns > 0 ? std::max(up.lasted_ns, up.back_ns.value_or(0) - length_ns) : up.whole_ns});
+    std::ranges::stable_partition(trials, [&](const Trial* trial) { return IsDown(table, *trial); });
+    for (const Trial* trial : trials) result.trials.push_back(model::PlanOf(*trial));
+  }
+  return results;
+}
+
 }  // namespace csnake::soak

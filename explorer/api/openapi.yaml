@@ -142,7 +142,7 @@ components:
     Survival:
       type: object
       description: "docs/formats.md#survival has its other fields."
-      required: [name, table]
+      required: [name, table, matrix, details]
       properties:
         name: {type: string}
         table:
@@ -152,6 +152,37 @@ components:
             title: {type: string}
             rows: {type: array, description: The first has the servers, items: {type: array, items: {type: string}}}
             lines: {type: array, items: {type: object, required: [label, text], properties: {label: {type: string}, text: {type: string}}}}
+        details:
+          type: object
+          description: The part of `table` that `matrix` does not show
+          required: [title, rows, lines]
+          properties:
+            title: {type: string}
+            rows: {type: array, items: {type: array, items: {type: string}}}
+            lines: {type: array, items: {type: object, required: [label, text], properties: {label: {type: string}, text: {type: string}}}}
+        matrix:
+          type: object
+          required: [victims, rows]
+          properties:
+            victims: {type: array, items: {type: string}}
+            rows:
+              type: array
+              items:
+                type: object
+                required: [fault, cells]
+                properties:
+                  fault: {type: string}
+                  cells:
+                    type: array
+                    description: One for each victim; null if it was not tried
+                    items:
+                      type: [object, "null"]
+                      required: [verdict, words, times, trials]
+                      properties:
+                        verdict: {type: string, enum: [recovered, unconfirmed, failed]}
+                        words: {type: string}
+                        times: {type: string, description: The downtime and the recovery time}
+                        trials: {type: array, items: {type: string}}
     Fault:
       type: object
       required: [site, kind]

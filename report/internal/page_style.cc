@@ -25,6 +25,9 @@ p code,li code,dd code{background:var(--soft);border-radius:4px;padding:.12em .3
 .survival{border-collapse:collapse}
 .survival th,.survival td{padding:3px 18px 3px 0;text-align:left;vertical-align:top;border-bottom:1px solid var(--line)}
 .survival td{overflow-wrap:anywhere}
+.survival .recovered{background:#2da44e26}
+.survival .unconfirmed{background:#d4a72c40}
+.survival .failed{background:#e5484d40;font-weight:600}
 .small{font-size:14px}
 .badges{display:flex;flex-wrap:wrap;gap:8px;align-items:center;font-size:13px;color:var(--dim)}
 .badge{border:1px solid var(--line);border-radius:99px;padding:1px 11px;font-weight:600}

@@ -31,12 +31,12 @@ for part in "If the disk of copy reads only" "kB/s" "never recovers from the eve
 done
 
 # One value stands behind every command and report.
-table <said | grep -q "recovery from a restart  *-  *under 1 s" || die "no table in: $(cat said)"
-for command in status cycles; do
-  diff <(table <said) <(csnake "$command" | table) || die "$command has another table than soak"
+table <said | grep -q "^  restart .*ok <1 s / <1 s" || die "no table in: $(cat said)"
+for command in status cycles findings; do
+  diff <(table <said | sed '/^  times: /q') <(csnake "$command" | table | sed '/^  times: /q') || die "$command has another table than soak"
 done
-expect 0 "| recovery from a restart |" csnake report --md=-
-expect 0 "<th>recovery from a restart</th>" csnake report --html=-
+expect 0 "| restart |" csnake report --md=-
+expect 0 "<th>restart</th>" csnake report --html=-
 csnake cycles --json | /usr/bin/python3 -c '
 import json, jsonschema, sys
 answer = json.load(sys.stdin)

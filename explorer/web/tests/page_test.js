@@ -40,6 +40,33 @@ test('an outage leads with the line to repair, and blames none that no knock-out
   assert.doesNotMatch(await page.locator('article').innerText(), /The line to repair/);
 }));
 
+test('a project without tests gets its matrix, whose cells lead to their trials, and nothing about tests', () => {
+  const answers = story(), overview = answers['/api/overview'], table = { title: 'What soak raft survives', rows: [], lines: [] };
+  const cell = { verdict: 'failed', words: 'DOWN in 2 of 2', times: '', trials: ['0000000a', '0000000b'] };
+  overview.survival = [{ name: 'raft', table, details: table, matrix: { victims: ['leader', 'follower'], rows: [{ fault: 'crash 96 s', cells: [cell, null] }] } }];
+  Object.assign(overview.done, { runs: 0, workloads: 0, workloads_excluded: 0 });
+  overview.notices = [];
+  return withPage(async (page) => {
+    await see(page, 'crash 96 s');
+    assert.doesNotMatch(await page.locator('article .lead').innerText(), /test/);
+    assert.doesNotMatch(await page.locator('article').innerText(), /What this rests on|lost/);
+    await page.getByRole('link', { name: 'DOWN in 2 of 2' }).click();
+    await see(page, 'The log was cut.');
+  }, answers);
+});
+
+test('a trial of some minutes has a time axis without equal labels', () => {
+  const answers = story(), trial = answers['/api/trials'].trials.find((one) => one.id === '0000000a');
+  trial.timeline = structuredClone(answers[`/api/findings/${confirmed}`].soak.timeline);
+  trial.timeline.window_ms = 260_000 / trial.timeline.rates[0].per_second.length;
+  return withPage(async (page) => {
+    await visit(page, 'trials/0000000a');
+    await see(page, 'The log was cut.');
+    const labels = await page.locator('.timeline .axis span').allInnerTexts();
+    assert.ok(labels.length > 4 && new Set(labels).size === labels.length, String(labels));
+  }, answers);
+});
+
 test('a trial shows what its verdict rests on', () => withPage(async (page) => {
   await visit(page, 'runs?of=soaks');
   for (const text of ['did not recover', 'ablation', 'without src/name_node.cc:40', '100 → 6', 'settled']) await see(page, text);

@@ -126,7 +126,7 @@ class Verdicts(unittest.TestCase):
         project = Project(CLOCK, {"restart": "a"}, auto_events=None)
         project.csnake("soak", "--event", "isolate b")
         self.assertEqual({(one["event"], one["outcome"]) for one in project.trials()}, {("isolate b", "recovered")})
-        self.assertIn("longest isolation", project.csnake("status", code=None))
+        self.assertRegex(project.csnake("status", code=None), r"\n  isolation [\d.]+ s .* ok ")
 
 
 unittest.main()

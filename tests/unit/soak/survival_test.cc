@@ -9,7 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "report/matrix.h"
 #include "report/survival.h"
+#include "report/trials.h"
 #include "soak/tuning.h"
 #include "soak/untried.h"
 
@@ -37,7 +39,44 @@ model::Survival Of(const std::vector<Trial>& trials, const std::vector<store::Sw
   return SurvivalOf({&soak, 1}, {}, trials, {}, sweeps, {}).at(0);
 }
 
-std::string Text(const model::Survival& survival) { return report::SurvivalText({}, {&survival, 1}); }
+std::string Text(const model::Survival& survival) { return report::TableText(report::TableOf({}, survival)); }
+
+TEST(Matrix, HasARowForEachLengthAndNoEmptyColumn) {
+  std::vector trials = {Pause(96, Outcome::kStayed, 600), Pause(96, Outcome::kStayed, 600),
+                        Pause(16, Outcome::kStayed, 60), Pause(6, Outcome::kRecovered, 2),
+                        Pause(2, Outcome::kNotMade, 0)};
+  trials[3].unavailable_ns = 5 * kSecond;
+  trials[3].back_ns = 9 * kSecond;
+  trials.push_back({.setup = {"s", {}}, .trigger = {.event = "backup"}, .outcome = Outcome::kDown});
+  const report::Matrix matrix = report::MatrixOf(Of(trials));
+  EXPECT_EQ(report::MatrixText(matrix, false),
+            "What soak s survives:\n"
+            "  fault        db                           whole system\n"
+            "  pause 6.0 s  ok 5.0 s / 3.0 s             -\n"
+            "  pause 16 s   down in 1 of 1, unconfirmed  -\n"
+            "  pause 96 s   DOWN in 2 of 2               -\n"
+            "  backup       -                            FAILED for good in 1 of 1\n"
+            "  times: downtime (below half of the usual goodput) / recovery after the fault\n");
+  EXPECT_THAT(matrix.rows.at(0).cells.at(0).value_or(report::Matrix::Cell()).trials,
+              testing::ElementsAre(report::IdOf(trials[3])));
+  EXPECT_THAT(report::MatrixText(matrix, true), HasSubstr("\033[31mDOWN in 2 of 2\033[0m"));
+}
+
+TEST(Matrix, TwoCampaignsStandSideBySide) {
+  const std::vector before = {Of({Pause(6, Outcome::kRecovered, 1)})};
+  const std::vector after = {Of({Pause(6, Outcome::kRecovered, 6), Pause(96, Outcome::kRecovered, 7)})};
+  const std::string text = report::MatrixText(report::SideBySide(before, after, "old", "new").at(0), false);
+  EXPECT_THAT(text, ContainsRegex("pause 6.0 s, db +ok \\? / 1.0 s +ok \\? / 6.0 s\n  pause 96 s, db +- +ok"));
+}
+
+TEST(Matrix, ManyVictimsFitInEightyColumns) {
+  model::Survival survival;
+  for (int member = 0; member < 30; ++member)
+    survival.results.push_back({.fault = "pause", .victim = "member" + std::to_string(member), .recovered = 1});
+  const std::string text = report::MatrixText(report::MatrixOf(survival), false);
+  EXPECT_THAT(text, HasSubstr("member29"));
+  for (const auto line : std::views::split(text, '\n')) EXPECT_LE(line.size(), 80) << text;
+}
 
 TEST(Survival, NoPauseCountsBeyondOneThatFailed) {
   const auto survival =

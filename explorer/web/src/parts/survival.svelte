@@ -1,14 +1,17 @@
 <!-- What the system of one soak survives. The server makes the table, as it does for the terminal and the reports. -->
 <script lang="ts">
   import type { components } from '../api/schema';
+  import Matrix from './matrix.svelte';
 
-  let { table }: { table: components['schemas']['Survival']['table'] } = $props();
+  let { survival }: { survival: components['schemas']['Survival'] } = $props();
+  const table = $derived(survival.details);
   const MOST = 6; // Servers side by side.
   const servers = $derived((table.rows[0] ?? []).slice(1));
   const starts = $derived(servers.map((_, i) => i).filter((i) => i % MOST === 0));
 </script>
 
 <h2>{table.title}</h2>
+<Matrix matrix={survival.matrix} />
 <table>
   {#each starts as start (start)}
     <tbody>

@@ -36,6 +36,7 @@
     : damage.length > 0 ? `${overview?.project} fails permanently after ${plural(damage.length, 'trigger')}; no metastable failure is confirmed`
     : plausible > 0 ? `${plural(plausible, 'cycle')} may keep ${overview?.project} down; none is confirmed yet`
     : `No metastable failure was found in ${overview?.project}`);
+  const hasTests = $derived((overview?.done.workloads ?? 0) > 0);
   const basis = $derived(overview ? [
     { name: 'Fault points', of: overview.done.sites, part: overview.done.sites_reached, text: 'reached by a test' },
     { name: 'Tests', of: overview.done.workloads, part: overview.done.workloads - overview.done.workloads_excluded, text: 'take part' },
@@ -48,10 +49,10 @@
 {:else if overview}
   <article class="page">
     <h1>{#if first && overview.survival?.length}<a href={href(`findings/${first.id}`)}>{verdict}</a>{:else}{verdict}{/if}</h1>
-    <p class="lead muted">{plural(overview.done.runs, 'run')} of {plural(overview.done.workloads, 'test')}{overview.done.wall_ms ? ` in ${span(overview.done.wall_ms)}` : ''}, and {plural(overview.done.trials, 'soak trial')}{overview.created_s ? `, begun ${date(overview.created_s)}` : ''}.
+    <p class="lead muted">{#if hasTests}{plural(overview.done.runs, 'run')} of {plural(overview.done.workloads, 'test')}{overview.done.wall_ms ? ` in ${span(overview.done.wall_ms)}` : ''}, and{' '}{/if}{plural(overview.done.trials, 'soak trial')}{overview.created_s ? `, begun ${date(overview.created_s)}` : ''}.
       {#if !overview.complete}The search reached a bound: there may be more.{/if}</p>
     <Running />
-    {#each overview.survival ?? [] as one, i (i)}<section><Survival table={one.table} /></section>{/each}
+    {#each overview.survival ?? [] as one, i (i)}<section><Survival survival={one} /></section>{/each}
     {#each groups as group (group.standing)}
       <section>
         <header><h2>{verdicts[group.standing]}</h2><span class="muted">{verdictMeanings[group.standing]}</span></header>
@@ -66,7 +67,8 @@
         <p class="all"><a href={href('runs', { of: 'soaks' })}>The soak trials, with their output</a></p>
       </section>
     {/if}
-    <div class="two">
+    {#if !hasTests && overview.notices?.length}<section><h2>Good to know</h2><Notices notices={overview.notices} /></section>{/if}
+    {#if hasTests}<div class="two">
       <section>
         <h2>What this rests on</h2>
         <dl>
@@ -79,10 +81,10 @@
       </section>
       <section>
         <h2>Good to know</h2>
-        {#if overview.notices?.length}<Notices notices={overview.notices} />{:else}<p class="muted">No data was lost, and no test was flaky.</p>{/if}
+        {#if overview.notices?.length}<Notices notices={overview.notices} />{:else}<p class="muted">CSnake’s recordings are complete, and no test was flaky.</p>{/if}
         <p class="all"><a href={href('health')}>What was left out</a></p>
       </section>
-    </div>
+    </div>{/if}
   </article>
 {/if}
 

@@ -1,0 +1,42 @@
+<!-- The resilience matrix of one soak. The server makes it, as it does for the terminal and the reports. -->
+<script lang="ts">
+  import type { components } from '../api/schema';
+  import { href } from '../state/route.svelte';
+
+  let { matrix }: { matrix: components['schemas']['Survival']['matrix'] } = $props();
+</script>
+
+{#if matrix.rows.length > 0}
+  <table>
+    <thead><tr><th scope="col">fault</th>{#each matrix.victims as victim, i (i)}<th scope="col">{victim}</th>{/each}</tr></thead>
+    <tbody>
+      {#each matrix.rows as row, r (r)}
+        <tr>
+          <th scope="row">{row.fault}</th>
+          {#each row.cells as cell, i (i)}
+            <td class={cell?.verdict}>
+              {#if cell}
+                <a href={href(`trials/${cell.trials[0]}`)}><strong>{cell.words}</strong> {cell.times}</a>
+                {#each cell.trials.slice(1) as trial, k (k)}<a class="more" href={href(`trials/${trial}`)} aria-label="Trial {k + 2}">{k + 2}</a>{/each}
+              {/if}
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  <p class="muted">Each cell has the downtime (below half of the usual goodput), and then the recovery time after the fault. It links to its trials.</p>
+{/if}
+
+<style>
+  table { width: 100%; border-collapse: collapse; }
+  th, td { padding: 7px 12px; border: 1px solid var(--line); text-align: left; overflow-wrap: anywhere; }
+  th[scope='row'] { width: 200px; font-weight: normal; }
+  a { color: var(--text); text-decoration: none; }
+  a:hover, .more { text-decoration: underline; }
+  .more { display: inline-block; min-width: 24px; text-align: center; }
+  .recovered { background: #2da44e26; }
+  .unconfirmed { background: #d4a72c40; }
+  .failed { background: #e5484d40; }
+  p { margin: 8px 0 16px; }
+</style>

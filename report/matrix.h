@@ -1,0 +1,53 @@
+// report/matrix.h — the resilience matrix of a soak: faults by victims, with a verdict and two times in each cell.
+//
+//   model::Survival => MatrixOf() => a terminal, Markdown, HTML, JSON and the explorer
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/survival.h"
+
+namespace csnake::report {
+
+// All text is plain and on one line.
+struct Matrix {
+  enum class Verdict : uint8_t { kRecovered, kUnconfirmed, kFailed };
+  struct Cell {
+    Verdict verdict = Verdict::kRecovered;
+    std::string words = {};                // "ok", "DOWN in 3 of 3".
+    std::string times = {};                // "5.8 s / 7.4 s"; empty if no instance recovered.
+    std::vector<std::string> trials = {};  // Their ids. Those that did not recover come first.
+
+    std::string Text() const { return times.empty() ? words : words + " " + times; }
+  };
+  struct Row {
+    std::string fault = {};                       // "pause 6.0 s".
+    std::vector<std::optional<Cell>> cells = {};  // One for each victim. Absent: not tried.
+  };
+
+  std::string title = {};
+  std::vector<std::string> victims = {};  // Each has a cell.
+  std::vector<Row> rows = {};
+};
+
+inline constexpr std::string_view kMatrixLegend =
+    "times: downtime (below half of the usual goodput) / recovery after the fault";
+
+std::string_view ToName(Matrix::Verdict verdict);  // "recovered", "unconfirmed", "failed".
+
+Matrix MatrixOf(const model::Survival& survival);
+
+// The soaks that both lists have. A row is a fault with its victim, and the two columns have these names.
+std::vector<Matrix> SideBySide(std::span<const model::Survival> before, std::span<const model::Survival> after,
+                               const std::string& before_name, const std::string& after_name);
+
+// With its title. Victims that do not fit in 80 columns go into further blocks.
+std::string MatrixText(const Matrix& matrix, bool has_colours);
+std::string MatrixMarkdown(const Matrix& matrix);  // Without its title.
+
+}  // namespace csnake::report
