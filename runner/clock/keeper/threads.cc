@@ -55,10 +55,11 @@ bool HasFilesToSpare() {
 }
 
 // The kernel names no function for a thread that can run. In these it waits for another thread, and never for a disk.
+// Which function of a call the kernel names depends on what its compiler has inlined.
 bool IsOrdinarySleep(std::string_view function) {
-  constexpr std::array<std::string_view, 9> kParts = {"futex",      "nanosleep",   "poll_schedule",
-                                                      "ep_poll",    "do_select",   "sk_wait",
-                                                      "wait_woken", "unix_stream", "inet_csk_accept"};
+  constexpr std::array<std::string_view, 12> kParts = {"futex",       "nanosleep",  "sigtimedwait",  "poll_schedule",
+                                                       "do_sys_poll", "ep_poll",    "do_epoll_wait", "do_select",
+                                                       "sk_wait",     "wait_woken", "unix_stream",   "inet_csk_accept"};
   return std::ranges::any_of(kParts, [&](std::string_view part) { return function.contains(part); });
 }
 
