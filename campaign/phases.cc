@@ -69,6 +69,7 @@ class Phases {
   // for them. A first short round of experiments mostly shows the loops that grow. Each further one takes half of the
   // time that is left.
   Result<CampaignReport> TestsAndHeldTests() {
+    options_.tests.campaign_ns = budget_.time_ns;
     for (bool is_last = false; !is_last;) {
       is_last = budget_.time_ns == 0 || left_ns() < kWorthHoldingNs;
       const int64_t time_ns = !tested_ && is_last ? budget_.time_ns

@@ -116,7 +116,7 @@ class Rounds {
     if (time_ns == 0) return;
     deadline_.start_by = steady_clock::now() + nanoseconds(time_ns);
     deadline_.end_by = deadline_.start_by + runner::GraceOf(time_ns);
-    patience_ns_ = std::max(kLeastPatienceNs, time_ns / kPatiencePart);
+    patience_ns_ = std::max(kLeastPatienceNs, std::max(time_ns, options.campaign_ns) / kPatiencePart);
   }
 
   Result<TestReport> Run() {

@@ -38,6 +38,8 @@ struct TestOptions {
   OnFinding found = {};
   Explorer::Order order = Explorer::Order::kPromise;
   slurm::Cluster* cluster = nullptr;  // It makes the runs and trials; null: this machine does.
+  int64_t campaign_ns =
+      0;  // If this call is one of several rounds: the time of all, which sets how long a test may take.
 };
 
 struct TestReport {

@@ -29,13 +29,17 @@ HeldRun::HeldRun(const Plan& plan, std::string directory)
   kept_.Add("the test", OutputFile());
 }
 
-// A stopped driver cleans nothing up, and a kernel without lists of children hides daemons from the supervisor.
 HeldRun::~HeldRun() {
+  End();
+  RunDirectories::Remove(directory_);
+}
+
+// A stopped driver cleans nothing up, and a kernel without lists of children hides daemons from the supervisor.
+void HeldRun::End() {
   for (const pid_t pid : tree_.Find())
     if (const auto process = tree_.Hold(pid)) process->Signal(SIGKILL);
   driver_.reset();
   process_.reset();
-  RunDirectories::Remove(directory_);
 }
 
 Result<std::unique_ptr<HeldRun>> HeldRun::Start(const Plan& plan) {

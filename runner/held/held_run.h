@@ -37,6 +37,8 @@ class HeldRun {
   HeldRun& operator=(const HeldRun&) = delete;
   ~HeldRun();
 
+  // Ends its processes. Only its time and its logs can be asked for afterwards.
+  void End();
   // Waits until the loop rests, or for a minute.
   void FinishLoop();
   model::Result<SoakState> Now(bool with_counts);

@@ -102,12 +102,12 @@ class HeldTestSoak final : public Soak {
   }
   std::vector<std::string> Modules() const override { return run_->Modules(); }
 
-  // The first run ends before the second starts, because both may use the same ports. After an error no run is left.
+  // The first run ends before the second starts, because both may use the same ports.
   Result<void> Begin(const config::SoakEvent& /*event*/) override {
     const auto last = run_->Now(true);
     if (!last) return std::unexpected(last.error());
     const uint64_t paid = Paid();
-    run_.reset();
+    run_->End();
     auto next = HeldRun::Start(plan_);
     if (!next) return std::unexpected(next.error());
     run_ = *std::move(next);
