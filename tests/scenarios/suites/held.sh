@@ -1,5 +1,5 @@
 #!/bin/bash
-# A cycle from the tests closes in a held test, with a driver process and with a test body beside its server.
+# held.sh driver|body: a cycle closes in a held test that has a driver process, or a test body beside its server.
 # shellcheck source=tests/scenarios/lib.sh
 source "$(dirname "$0")/../lib.sh"
 cd "$work"
@@ -36,22 +36,29 @@ assert {fault["function"] for fault in first["cycles"][0]["faults"]} == {"load",
 print(first["id"])' "$1"
 }
 
-configure "sh, driver.sh"
-expect 0 "the loop at sync.c:23 closed in the test many" csnake run --budget all
-id=$(first conditional)
-expect 0 "held test many" csnake show "$id"
-expect 2 "a guard needs a soak" csnake guard "$id"
+driver() {
+  configure "sh, driver.sh"
+  expect 0 "the loop at sync.c:23 closed in the test many" csnake run --budget all
+  id=$(first conditional)
+  expect 0 "held test many" csnake show "$id"
+  expect 0 "stayed" csnake repro "$id" --times 1
+  expect 2 "a guard needs a soak" csnake guard "$id"
+}
 
-configure "./sync, test"
-csnake run --no-soak --budget all >/dev/null
-id=$(first plausible)
-expect 0 '"result": "closed"' csnake soak --in-tests "$id" --json
-expect 0 "finding $(first conditional), conditional" csnake show "$id"
+body() {
+  configure "./sync, test"
+  csnake run --no-soak --budget all >/dev/null
+  id=$(first plausible)
+  expect 0 '"result": "closed"' csnake soak --in-tests "$id" --json
+  expect 0 "finding $(first conditional), conditional" csnake show "$id"
 
-configure "./sync, test" 'BACK_OFF: "1"'
-expect 0 "did not close in the test many: the slowed recovery finished" csnake run --budget all
-first plausible >/dev/null
+  configure "./sync, test" 'BACK_OFF: "1"'
+  expect 0 "did not close in the test many: the slowed recovery finished" csnake run --budget all
+  first plausible >/dev/null
 
-configure "./sync, inline"
-expect 0 "many cannot be held: the loop stops with the test's driver" csnake run --budget all
-first plausible >/dev/null
+  configure "./sync, inline"
+  expect 0 "many cannot be held: the loop stops with the test's driver" csnake run --budget all
+  first plausible >/dev/null
+}
+
+"$1"
