@@ -33,8 +33,10 @@ std::string TableText(const std::vector<Trial>& trials, const std::string& scale
                       const std::string& condition = "scales") {
   const std::vector<config::Soak> soaks = {
       {.name = "shop", .run = {}, .conditions = {condition}, .scales = {{scale, today}}}};
-  return report::SurvivalText(SimulatedCatalogue(), SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {},
-                                                               Conclude(SimulatedCatalogue(), trials).suspicions));
+  return report::SurvivalText(
+      SimulatedCatalogue(),
+      SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {}, Conclude(SimulatedCatalogue(), trials).suspicions),
+      {.has_reasons = true});
 }
 
 TEST(Scales, ACopyThatOutlastsItsTimeOutIsFoundWithTheSizeFromWhichItDoes) {
