@@ -75,11 +75,12 @@ int RunCommand(int argc, char** argv) {
     CLI::App* sub = app.add_subcommand(command->name(), command->help());
     sub->footer(std::string("Example: ") + command->example());
     sub->fallthrough();
-    if (std::string_view(command->name()) == "cycles") sub->alias("findings");
     command->AddFlags(*sub);
   }
   try {
     const std::vector<char*> words = WithoutSeparator(argc, argv);
+    // The alias exists only when it is used, because it would change the list of commands, which programs read.
+    if (std::ranges::count(words, std::string_view("findings")) > 0) app.get_subcommand("cycles")->alias("findings");
     app.parse(static_cast<int>(words.size()), words.data());
   } catch (const CLI::ParseError& error) {
     std::ostringstream help, complaint;
