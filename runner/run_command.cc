@@ -28,7 +28,7 @@ Command CommandFor(const RunRequest& request, const std::string& root, const std
   // With CSNAKE_FAULT, a process that cannot reach the page would make the fault a second time.
   for (const auto& [name, value] : RuntimeVariables(request, directory + "/spool"))
     if ((name != CSNAKE_ENV_FAULT && name != CSNAKE_ENV_SERVER) || request.old_wrappers)
-      SetVariable(command.environment, name + "=" + value);
+      SetVariable(command.environment, std::string(name).append("=").append(value));
   return command;
 }
 

@@ -33,7 +33,7 @@ def position(port: int) -> object:
 
 load.main(connect=connect,
           request=lambda primary, n: primary.set(load.key(n), load.value(n)),
-          read_many=lambda primary, keys: primary.mget(keys),
+          read_many=lambda primary, keys: list(primary.mget(keys)),
           is_leader=lambda port: bool(sentinels.discover_master("main")[1] == port),
           is_follower=lambda port: server(port).info("replication")["role"] == "slave",
           position=position)

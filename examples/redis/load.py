@@ -21,5 +21,5 @@ def position(port: int) -> object:
 
 load.main(connect=lambda _: server(load.ports[0]),
           request=lambda primary, n: primary.mset({n % 250: value, load.key(n): load.value(n)}),
-          read_many=lambda primary, keys: primary.mget(keys),
+          read_many=lambda primary, keys: list(primary.mget(keys)),
           position=position)

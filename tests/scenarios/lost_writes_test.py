@@ -25,7 +25,8 @@ async def read(port, key):
 async def read_many(port, keys):
     values = [await read(port, key) for key in keys]
     return values if os.environ["BATCHES"] == "whole" else [value for value in values if value]
-load.main(int, request, read=read, read_many=read_many if "BATCHES" in os.environ else None, is_leader=lambda port: port == 3)
+load.main(int, request, read=read, read_many=read_many if "BATCHES" in os.environ else None,
+          is_leader=lambda port: port == 3)
 """
 
 
