@@ -86,7 +86,8 @@ std::optional<HeadroomLine> LineOf(const MeasuredComparison& comparison, uint32_
   const Level& high = *std::ranges::max_element(clear, {}, [](const Level& one) { return Mean(one.seconds); });
   if (std::ranges::none_of(clear, [&](const Level& low) { return AreProportional(low, high); })) return std::nullopt;
   line.experiment = high.experiment;
-  line.tipping = {usual / high.slope(), usual, usual - Mean(high.losses), Mean(high.seconds)};
+  line.tipping = {usual / high.slope(), usual, usual - Mean(high.losses), Mean(high.seconds),
+                  comparison.key.comparison};
   line.p = RisingTail(seconds, losses);
   return line;
 }

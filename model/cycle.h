@@ -56,6 +56,7 @@ struct Tipping {
   double usual_headroom = 0;
   double least_headroom = 0;  // With the greatest dose after which the check did not fire,
   double dose_seconds = 0;    // which added so much to one execution.
+  uint64_t comparison = 0;    // Of the check, as in Headroom.
 
   auto operator<=>(const Tipping&) const = default;
 };
@@ -86,7 +87,7 @@ struct Edge {
   // `effect` (fca/refuted.h). Sorted.
   std::vector<SiteId> not_by;
   bool goes_on = false;  // After the injection the effect kept occurring to the end of most runs.
-  Tipping tipping = {};  // Of kErrorByDelay. With `injected_mean` 0, only the headroom shows the edge.
+  Tipping tipping = {};  // Of kErrorByDelay.
 
   auto operator<=>(const Edge&) const = default;  // Of all fields: what differs in any is another edge.
 };
@@ -96,6 +97,9 @@ inline constexpr int kTellingRuns = 3;
 
 // Measured, with a delay injected.
 inline bool IsOfDelay(const Edge& edge) { return edge.cause.kind == Kind::kDelay && !IsStructural(edge.type); }
+
+// The check never fired, and only its headroom shows the edge.
+inline bool IsExtrapolated(const Edge& edge) { return edge.tipping.seconds > 0 && edge.injected_mean == 0; }
 
 // That showed it; of a structural one, the workload alone means something.
 inline Experiment ExperimentOf(const Edge& edge) { return {edge.cause, edge.dose, edge.workload}; }

@@ -151,4 +151,14 @@ void RunPage::SetCost(model::SiteId loop, int64_t each_ns, uint32_t process) {
 
 uint64_t RunPage::Paid() const { return Load(page_->cost.paid); }
 
+void RunPage::BoundCost(int64_t iterations) { Store(page_->costly_iterations, static_cast<uint64_t>(iterations)); }
+
+void RunPage::Lower(const model::LoweredLimit& limit) {
+  page_->lowered.outcome = !model::HasOutcomes(limit.check.kind) || limit.check.value != 0 ? 1 : 0;
+  page_->lowered.headroom = static_cast<float>(limit.usual_headroom - limit.headroom);
+  Store(page_->lowered.comparison, limit.comparison);
+  Store(page_->lowered.site, limit.check.site.value);
+  std::atomic_ref(page_->turn).fetch_add(1, std::memory_order_release);
+}
+
 }  // namespace csnake::runner

@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 
+#include "model/held_test.h"
 #include "model/run.h"
 #include "model/status.h"
 
@@ -64,6 +65,11 @@ class RunPage {
   // `process`: the order of start of the only one that pays; 0: all do.
   void SetCost(model::SiteId loop, int64_t each_ns, uint32_t process = 0);
   uint64_t Paid() const;  // Iterations that any cost has slowed so far.
+  // From now on, a cost slows only so many iterations of each execution of its loop.
+  void BoundCost(int64_t iterations);
+
+  // Makes the limit fire earlier in all processes, for the rest of the run.
+  void Lower(const model::LoweredLimit& limit);
 
  private:
   explicit RunPage(csnake_page* page) : page_(page) {}

@@ -53,14 +53,33 @@ void csnake_skip_outlined(csnake_site* site) {
   if (csnake_is_costly(site) && AddToLead(site, -2)) prepaid = site;
 }
 
-void csnake_pay(const csnake_site* site, int64_t* owed_ns) {
+/* A bound keeps each round of a recovery equally long while its data grows. A new cost begins a new count. */
+static int IsBeyondBound(const csnake_u64* slot, int64_t each_ns) {
+  static __thread struct {
+    const csnake_u64* slot;
+    uint64_t entry;
+    int64_t each_ns;
+    uint64_t paid;
+  } execution;
+  const uint64_t bound = CSNAKE_LOAD(csnake_the_page()->costly_iterations);
+  if (!bound || !csnake_is_counted(slot)) return 0;
+  if (execution.slot != slot || execution.entry != slot[CSNAKE_WORD_OF_ENTRIES] || execution.each_ns != each_ns)
+    execution.paid = 0;
+  execution.slot = slot;
+  execution.entry = slot[CSNAKE_WORD_OF_ENTRIES];
+  execution.each_ns = each_ns;
+  return execution.paid++ >= bound;
+}
+
+void csnake_pay(const csnake_site* site, const csnake_u64* slot, int64_t* owed_ns) {
   csnake_page_cost* cost = &csnake_the_page()->cost;
+  const int64_t each_ns = CSNAKE_LOAD(cost->each_ns);
   const int is_paid = prepaid == site;
   prepaid = 0;
-  if (is_paid) return;
+  if (is_paid || IsBeyondBound(slot, each_ns)) return;
   AddToLead(site, 1);
   __atomic_fetch_add(&cost->paid, 1, __ATOMIC_RELAXED);
-  debt_ns += CSNAKE_LOAD(cost->each_ns);
+  debt_ns += each_ns;
   if (debt_ns < kLeastSleepNs) return;
   if (owed_ns) {
     /* A coroutine sleeps by itself, for whole milliseconds. */
@@ -71,4 +90,7 @@ void csnake_pay(const csnake_site* site, int64_t* owed_ns) {
   }
   debt_ns -= SleepOff(site, debt_ns);
   if (debt_ns < -kMostCreditNs) debt_ns = -kMostCreditNs;
+  /* A held test gets its cost while an iteration sleeps, and that may be the only iteration of its recovery. */
+  if (CSNAKE_LOAD(csnake_the_page()->costly_iterations) && CSNAKE_LOAD(cost->each_ns) > each_ns && csnake_is_costly(site))
+    csnake_pay(site, slot, NULL);
 }

@@ -114,10 +114,18 @@ static int Reach(const csnake_frame* own, csnake_site* site) {
   return !interrupts;
 }
 
+static int TakesLowered(unsigned open, int outcome) {
+  if (!(open & CSNAKE_LOWERED)) return 0;
+  const int is_reached = csnake_reached_lowered(outcome);
+  csnake_forget_lowered();
+  return is_reached;
+}
+
 int csnake_force_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                           int wanted, int value) {
   const csnake_frame own = {caller, function, seen, taken, 0, 0};
   const unsigned open = Reach(&own, site) ? csnake_ask(site) : 0;
+  if (TakesLowered(open, 1)) value = 2 | wanted;
   if (open & CSNAKE_HELD && (value & 1) == wanted && csnake_holds(site, 0)) return 2 | !wanted;
   if (!open || (value & 1) == wanted || !csnake_fires(&own, site, open, -1)) return value;
   __atomic_fetch_or(&site->marks, CSNAKE_FORCED, __ATOMIC_RELAXED);
@@ -192,6 +200,7 @@ static __attribute__((noinline)) csnake_u64 NegateAsking(csnake_frame* caller, c
                                                          csnake_u64 seen, csnake_u64 taken, int natural) {
   const csnake_frame own = {caller, function, seen, taken, 0, 0};
   const unsigned open = csnake_ask(site);
+  if (TakesLowered(open, !natural)) natural = !natural;
   if (open & CSNAKE_HELD && csnake_holds(site, natural)) return !natural;
   if (open && csnake_fires(&own, site, open, natural)) return !natural;
   Count(caller, site, function, seen, taken, natural);
@@ -209,15 +218,17 @@ int csnake_is_due_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 f
                            int wanted) {
   enum { kDetector = 5 }; /* model::Kind. Any other site is an error, whose only outcome is 0. */
   const csnake_frame own = {caller, function, seen, taken, 0, 0};
-  if (site->kind != kDetector) return Reach(&own, site) && csnake_will_fire(csnake_ask(site), 0);
+  if (site->kind != kDetector && !Reach(&own, site)) return 0;
   const unsigned open = csnake_ask(site);
+  if (open & CSNAKE_LOWERED && csnake_reached_lowered(site->kind != kDetector || wanted)) return 1;
+  if (site->kind != kDetector) return csnake_will_fire(open, 0);
   const csnake_page_hold* hold = open & CSNAKE_HELD ? csnake_hold_of(site) : NULL;
   return (hold && hold->value != (uint64_t)wanted) || csnake_will_fire(open, wanted);
 }
 
 void csnake_count_outlined(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,
                            int value) {
-  csnake_ask(site); /* It settles the site where nothing is armed. */
+  if (csnake_ask(site) & CSNAKE_LOWERED) csnake_forget_lowered(); /* Asking settles the site where nothing is armed. */
   Count(caller, site, function, seen, taken & seen, value);
 }
 
@@ -269,7 +280,7 @@ static inline void Tick(const csnake_frame* own, csnake_site* site, csnake_u64* 
   const unsigned open = csnake_settled(site) ? 0 : csnake_ask(site);
   if (csnake_is_counted(slot) && (open || slot[0] >= slot[1])) csnake_slot_time((csnake_spool_slot*)(void*)slot);
   if (open) csnake_delay(own, site, open, owed_ns);
-  if (open & CSNAKE_COSTLY) csnake_pay(site, owed_ns);
+  if (open & CSNAKE_COSTLY) csnake_pay(site, slot, owed_ns);
 }
 
 void csnake_tick(csnake_frame* caller, csnake_site* site, csnake_u64 function, csnake_u64 seen, csnake_u64 taken,

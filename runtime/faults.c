@@ -72,6 +72,7 @@ unsigned csnake_ask(csnake_site* site) {
     if (__atomic_load_n(&page->fault[i].site, __ATOMIC_ACQUIRE) == site->id && IsOpen(&page->fault[i])) open |= 1u << i;
   if (csnake_hold_of(site)) open |= CSNAKE_HELD;
   if (csnake_is_costly(site)) open |= CSNAKE_COSTLY;
+  if (__atomic_load_n(&page->lowered.site, __ATOMIC_ACQUIRE) == site->id) open |= CSNAKE_LOWERED;
   if (!open) CSNAKE_STORE(site->turn, turn);
   return open;
 }

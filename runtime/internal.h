@@ -71,10 +71,11 @@ int csnake_active(void);
 unsigned csnake_ask(csnake_site* site);
 #define CSNAKE_HELD (1u << CSNAKE_PAGE_FAULTS) /* In what csnake_ask returns: the site is knocked out. */
 #define CSNAKE_COSTLY (CSNAKE_HELD << 1)       /* In the same: the site is the loop with an added cost. */
+#define CSNAKE_LOWERED (CSNAKE_COSTLY << 1)    /* In the same: the site is the lowered limit. */
 
 int csnake_is_costly(const csnake_site* site); /* In this process. */
 /* Pays that cost for one iteration. `owed_ns`: as for csnake_delay. */
-void csnake_pay(const csnake_site* site, int64_t* owed_ns);
+void csnake_pay(const csnake_site* site, const csnake_u64* slot, int64_t* owed_ns);
 
 /* The place of a site that is knocked out, or NULL. */
 csnake_page_hold* csnake_hold_of(const csnake_site* site);
@@ -100,6 +101,10 @@ void csnake_body_after_fork(void);
 
 /* margins.c: once a process, maps the table of margins if `directory` has one. */
 void csnake_margins_open(const char* directory);
+/* Whether the comparison that this thread has just made reached the lowered limit, which then gives its site `outcome`. */
+int csnake_reached_lowered(int outcome);
+/* The site has dealt with that comparison. */
+void csnake_forget_lowered(void);
 
 /* spool.c */
 

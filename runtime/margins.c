@@ -113,6 +113,21 @@ static inline int IsKnown(uint64_t key, int outcome, float distance) {
   return CSNAKE_LOAD(slot->key) == key && BitsOf(distance) <= (uint32_t)known && ~BitsOf(distance) <= known >> kHalf;
 }
 
+/* --- the lowered limit --- */
+
+static __thread int reached_lowered;
+
+static inline void CompareWithLowered(uint64_t key, float distance) {
+  const csnake_page_lowered* lowered = &csnake_the_page()->lowered;
+  if (__builtin_expect(CSNAKE_LOAD(lowered->comparison) == key, 0)) reached_lowered = distance <= lowered->headroom;
+}
+
+int csnake_reached_lowered(int outcome) {
+  return reached_lowered && csnake_the_page()->lowered.outcome == (uint32_t)outcome;
+}
+
+void csnake_forget_lowered(void) { reached_lowered = 0; }
+
 /* --- comparisons --- */
 
 /* Threads may overwrite each other's counts, which only lets a few more be measured. */
@@ -134,6 +149,7 @@ void csnake_compared(csnake_u64 site, csnake_u64 comparison, int outcome, double
   if (!IsFinite(left) || !IsFinite(right)) return;
   const float distance = (float)__builtin_fabs(left - right);
   const uint64_t key = KeyOf(site, comparison);
+  CompareWithLowered(key, distance);
   if (IsKnown(key, outcome, distance) || IsGreatest(left) || IsGreatest(right)) return;
   Widen(site, key, outcome, distance, distance);
 }
@@ -154,6 +170,7 @@ void csnake_take_notes(csnake_u64 site, unsigned since, int flipped) {
     const uint64_t key = KeyOf(site, notes[note % kNotes].comparison);
     const int outcome = notes[note % kNotes].outcome ^ flipped;
     const float distance = notes[note % kNotes].distance;
+    CompareWithLowered(key, distance);
     if (!IsKnown(key, outcome, distance)) Widen(site, key, outcome, distance, distance);
   }
 }

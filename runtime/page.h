@@ -16,6 +16,9 @@
  * A cost applies to all processes too: each iteration of the loop `cost.site` takes `cost.each_ns` longer. A cost in one
  * process has a place of its own, so that a runtime which does not know it pays nothing, and csnake sees that.
  *
+ * A lowered limit applies to all processes as well: `lowered.site` takes its outcome while one of its comparisons still has
+ * headroom. That counts as an occurrence and not as a fault, and a knock-out of the site prevents it.
+ *
  * Everything is read and written by atomics: a process may be killed at any time, so nobody may hold a lock here. */
 #ifndef CSNAKE_RUNTIME_PAGE_H_
 #define CSNAKE_RUNTIME_PAGE_H_
@@ -78,6 +81,14 @@ typedef struct csnake_page_server {
   uint32_t entered; /* So many have entered it. */
 } csnake_page_server;
 
+/* All but `site` is set first, and is then constant. */
+typedef struct csnake_page_lowered {
+  uint64_t site;       /* 0: there is none. */
+  uint64_t comparison; /* Its key in margin_table.h. */
+  uint32_t outcome;    /* Of the site; an error is outcome 1. */
+  float headroom;      /* The limit fires when no more than this is left. */
+} csnake_page_lowered;
+
 typedef struct csnake_page {
   uint32_t turn;      /* Keep it first: hooks look at it. Never 0 while anything is recorded or armed. */
   uint32_t processes; /* Started so far: a process adds 1 and has the sum as its order of start. */
@@ -90,6 +101,8 @@ typedef struct csnake_page {
   csnake_page_hold hold[CSNAKE_PAGE_HOLDS];
   csnake_page_cost cost;
   csnake_page_server server;
+  csnake_page_lowered lowered;
+  uint64_t costly_iterations; /* Only so many iterations of each execution of the loop pay the cost. 0: all do. */
 } csnake_page;
 
 #ifdef __cplusplus

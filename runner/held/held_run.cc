@@ -130,8 +130,13 @@ Result<void> HeldRun::HoldDriver() {
       return Fail(Code::kUnavailable, "the loop stops with the test's driver, which runs it or supplies its work");
     if (auto good = Step(); !good) return good;
   }
-  page_->SetCost(plan_.held.loop, 0);
+  if (plan_.held.limit) page_->Lower(*plan_.held.limit);
   return {};
+}
+
+void HeldRun::SetCost(model::SiteId loop, int64_t each_ns) {
+  page_->BoundCost(plan_.held.iterations);
+  page_->SetCost(loop, each_ns);
 }
 
 void HeldRun::FinishLoop() {

@@ -30,7 +30,7 @@ class HeldRun {
     const std::atomic<int>& stop;
   };
 
-  // Returns while the loop still runs, at its usual speed.
+  // Returns while the loop still runs. It stays a little slower until SetCost() or FinishLoop().
   // Errors: kUnavailable  the test cannot be started or held (says why); kInterrupted.
   static model::Result<std::unique_ptr<HeldRun>> Start(const Plan& plan);
   HeldRun(const HeldRun&) = delete;
@@ -39,6 +39,7 @@ class HeldRun {
 
   // Ends its processes. Only its time and its logs can be asked for afterwards.
   void End();
+  void SetCost(model::SiteId loop, int64_t each_ns);
   // Waits until the loop rests, or for a minute.
   void FinishLoop();
   model::Result<SoakState> Now(bool with_counts);

@@ -8,6 +8,7 @@
 
 #include "runner/adapters.h"
 #include "runner/held/held_run.h"
+#include "runner/test_network.h"
 
 namespace csnake::runner {
 namespace {
@@ -92,7 +93,7 @@ class HeldTestSoak final : public Soak {
   }
   void SetCost(model::SiteId loop, int64_t each_ns, uint32_t /*process*/) override {
     cost_ = {loop, each_ns};
-    run_->page().SetCost(loop, each_ns);
+    run_->SetCost(loop, each_ns);
   }
   uint64_t Paid() const override { return run_->page().Paid() + offsets_.paid; }
   std::vector<store::LiveSlot> Slots() const override {
@@ -111,7 +112,7 @@ class HeldTestSoak final : public Soak {
     auto next = HeldRun::Start(plan_);
     if (!next) return std::unexpected(next.error());
     run_ = *std::move(next);
-    run_->page().SetCost(cost_.first, cost_.second);
+    run_->SetCost(cost_.first, cost_.second);
     const auto first = run_->Now(true);
     if (!first) return std::unexpected(first.error());
     NoteOffsets(*last, *first);
@@ -167,6 +168,7 @@ Result<std::unique_ptr<Soak>> StartHeldTest(const config::Config& config, const 
                                             model::Clock clock) {
   auto target = FindTarget(config, held.test, directories, stop);
   if (!target) return std::unexpected(target.error());
+  SetOwnNetwork(target->workload, held.has_own_network);
   auto soak = std::make_unique<HeldTestSoak>(HeldRun::Plan{config, *std::move(target), held, clock, directories, stop});
   if (const auto started = soak->Start(); !started) return std::unexpected(started.error());
   return soak;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "model/held_test.h"
 #include "soak/invariant.h"
 #include "soak/tuning.h"
 
@@ -33,6 +34,15 @@ bool WastesWork(const Signature& outage, const Trial& trial, const std::vector<m
          (failures.empty() || static_cast<size_t>(kLeap) * failures.size() > outage.failures.size());
 }
 
+// A held test has no health, and many errors are its own. So its outage is that the slowed recovery runs again and again. Its
+// background load may come to an end, so an ablation counts only if it ends the outage within the time that this has lasted.
+Match InHeldTest(const Signature& outage, const Trial& trial, Outcome outcome) {
+  if (outcome != Outcome::kRecovered && FeedsSlowedLoop(trial)) return Match::kSame;
+  const int64_t ended_ns = outcome == Outcome::kRecovered ? trial.recovery_ns : trial.watched_ns / 2;
+  const bool is_late = !trial.knocked_out.empty() && outage.lasted_ns > 0 && ended_ns > outage.lasted_ns;
+  return is_late ? Match::kUnknown : Match::kGone;
+}
+
 }  // namespace
 
 Signature SignatureOf(const Trials& stayed, const Background& background) {
@@ -43,6 +53,7 @@ Signature SignatureOf(const Trials& stayed, const Background& background) {
     outage.loss = outage.loss && HasLostHealth(*trial) ? std::max(outage.loss, std::optional(LossOf(*trial->health)))
                                                        : std::nullopt;
     std::ranges::copy(FailuresOf(*trial, background), std::inserter(outage.failures, outage.failures.end()));
+    outage.lasted_ns = std::max(outage.lasted_ns, trial->watched_ns);
     outage.has_work = outage.has_work || MayWork(*trial);
   }
   return outage;
@@ -56,6 +67,7 @@ Match Compare(const Signature& outage, const Trial& trial, const Background& bac
     return Match::kGone;
   if (outcome == Outcome::kNotMade || outcome == Outcome::kUndecided) return Match::kUnknown;
   if (outcome == Outcome::kDown) return outage.counts_crash ? Match::kSame : Match::kOther;
+  if (trial.setup.condition.slowed && model::IsHeldTest(trial.setup)) return InHeldTest(outage, trial, outcome);
   // Health under an ablation says nothing about an outage that has its health too.
   if (outcome == Outcome::kRecovered)
     return trial.caveat == model::Caveat::kFellBack && !outage.loss ? Match::kSame : Match::kGone;

@@ -21,6 +21,7 @@ struct Signature {
   bool has_work = false;
   double extra = 0;  // Iterations a second of the slowed loop, beyond the usual ones.
   double failures_per_second = 0;
+  int64_t lasted_ns = 0;  // The longest time for which it was observed.
 };
 
 // `stayed` is not empty.

@@ -7,6 +7,7 @@
 
 #include "disturb/stress.h"
 #include "model/activity.h"
+#include "model/held_test.h"
 #include "soak/evidence/peers.h"
 #include "soak/follow/shrink.h"
 #include "soak/follow/suspects.h"
@@ -165,6 +166,7 @@ class FollowUp {
     outage_.clock = !IsAsConfigured() ? stayed().front()->clock : shows_simulated ? Clock::kSimulated : Clock::kReal;
     if (HasSteadyCost()) outage_.amplifiers = AmplifiersOf(catalogue_, table_, stayed());
     for (const model::Amplifier& one : outage_.amplifiers.found) leads_.amplifiers.push_back(one.fault);
+    if (const auto limit = model::LoweredLimitOf(first_.setup)) leads_.amplifiers.push_back(limit->check);
     const Search& search = outage_.search = soak::Ablate(catalogue_, outage_.series, trials_, leads_, outage_.clock);
     if (outage_.clock == Clock::kSimulated) outage_.explaining = search.others;
     outage_.further.insert(outage_.further.end(), search.again.begin(), search.again.end());

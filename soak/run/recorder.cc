@@ -14,6 +14,7 @@
 #include "config/timeouts.h"
 #include "config/victims.h"
 #include "disturb/stress.h"
+#include "model/held_test.h"
 #include "model/log_lines.h"
 #include "runner/clock/preload.h"
 #include "runner/system/links.h"
@@ -63,7 +64,9 @@ class Recording {
     // A cost leaves little room to catch up, and a recovery may go back far beyond the trigger. A recovery whose length
     // the cost sets gets as long as in the sweep.
     const int64_t least_ns =
-        plan.setup.condition.slowed && plan.clock == model::Clock::kSimulated ? 2 * kUsualTimeoutNs : 0;
+        plan.setup.condition.slowed && plan.clock == model::Clock::kSimulated && !model::IsHeldTest(plan.setup)
+            ? 2 * kUsualTimeoutNs
+            : 0;
     const int64_t hold_ns = std::max(least_ns, DrainNs(recovery_ns > 0 ? trigger_ns / 2 : trigger_ns));
     const int64_t hold_end_ns = now_ns() + (length_ns > 0 ? length_ns : timeouts().event_ns) + recovery_ns + hold_ns;
     if (plan.setup.condition.slowed && !Bears(Measures(record_))) {

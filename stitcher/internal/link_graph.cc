@@ -109,7 +109,7 @@ class Builder {
     lane.persists = structural || edge.goes_on;
     lane.rare = IsRare(edge);
     lane.once = RestsOnOneRun(edge);
-    lane.extrapolated = edge.tipping.seconds > 0 && edge.injected_mean == 0;
+    lane.extrapolated = model::IsExtrapolated(edge);
     lane.q = structural ? 0 : edge.q;
     graph_.lanes.push_back(std::move(lane));
   }

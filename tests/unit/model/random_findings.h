@@ -74,6 +74,7 @@ class RandomFindings : public RandomValues {
   }
   void Fill(Tipping& value) {
     Fill(value.seconds), Fill(value.usual_headroom), Fill(value.least_headroom), Fill(value.dose_seconds);
+    Fill(value.comparison);
   }
   void Fill(Gain& value) { Fill(value.low), Fill(value.mid), Fill(value.high); }
   void Fill(LocalFrame& value) { Fill(value.function), Fill(value.seen), value.taken = value.seen & Below(SIZE_MAX); }
