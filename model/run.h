@@ -178,8 +178,9 @@ struct Run {
   Injection injection;
   std::map<std::string, uint64_t> losses;  // What was dropped: name of the loss -> count; empty is the rule.
   Clock clock = Clock::kReal;              // Of all its times. The stored runs of one workload have the same.
-  std::vector<Headroom> headroom;          // Of runs with a delay or without a fault. Sorted.
-  std::vector<ServerTrace> servers;        // Of the first run without a fault, in the order of their start-ups.
+  int64_t work_ns = 0;               // In simulated time: the part that the clock could not jump over. 0: unknown.
+  std::vector<Headroom> headroom;    // Of runs with a delay or without a fault. Sorted.
+  std::vector<ServerTrace> servers;  // Of the first run without a fault, in the order of their start-ups.
 
   bool operator==(const Run&) const = default;
 };

@@ -93,7 +93,7 @@ class Scheduler {
   };
 
   int WeightOf(const RunRequest& request) const {
-    return std::max(request.target->cpus, IsSimulated(request) ? batch_.jobs_of_simulated : 1);
+    return std::max(request.target->cpus, IsSimulated(request) || request.tries_both ? batch_.jobs_of_simulated : 1);
   }
 
   bool MayStart() const {
@@ -135,9 +135,10 @@ class Scheduler {
     Job job{index, series_[index].request, attempt};
     job.request.repeat = repeat;
     const int64_t limit_ns = std::min(series_[index].patience_ns, LeftNs(batch_.deadline.end_by));
-    int64_t& own_ns = IsSimulated(job.request) ? job.request.real_timeout_ns : job.request.timeout_ns;
-    job.shortened = limit_ns < own_ns;
-    if (job.shortened) own_ns = limit_ns;
+    RunRequest& request = job.request;
+    job.shortened = limit_ns < (IsSimulated(request) ? request.real_timeout_ns : request.timeout_ns);
+    if (job.shortened)
+      (IsSimulated(request) || request.tries_both ? request.real_timeout_ns : request.timeout_ns) = limit_ns;
     busy_ += WeightOf(job.request);
     batch_.started(job.request);
     executor_->Add(++started_, job.request);

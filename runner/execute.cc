@@ -86,7 +86,11 @@ model::Result<Exit> ExecuteOn(model::Clock clock, Command command, const std::st
     (*simulated)->GiveTo(command);
   }
   auto exit = Execute(command, stop);
-  if (command.clock) outcome.needs_real_time = command.clock->Refusal();
+  if (command.clock) {
+    outcome.needs_real_time = command.clock->Refusal();
+    const ClockUse use = command.clock->Use();
+    outcome.run.work_ns = use.work_ns + use.disk_ns + use.network_ns;
+  }
   if (exit) outcome.wall_ns = command.clock ? NowNsOn(nullptr) - begin_ns : exit->wall_ns;
   return exit;
 }
@@ -137,21 +141,39 @@ model::Result<RunOutcome> ExecuteOnce(const RunRequest& request, const std::stri
   return outcome;
 }
 
+bool CanBeBaseline(const RunOutcome& outcome) {
+  return outcome.run.ending == model::Ending::kPassed && outcome.left_out.empty() && outcome.run.processes > 0 &&
+         !outcome.run.losses.contains(std::string(store::kOldWrappers));
+}
+
+// Simulated time comes first, because a test that mostly waits takes minutes in real time. A test may also spin in simulated
+// time, so that first try is short, and only the run in real time tells how long a second try may take.
 model::Result<RunOutcome> ExecuteOnBoth(RunRequest request, const std::string& root, RunDirectories& directories,
                                         const std::atomic<int>& stop) {
-  constexpr int64_t kSlower = 10, kStartNs = 5'000'000'000;  // On one core, which other programs may share.
+  constexpr int64_t kFirstTryNs = 20'000'000'000;
+  constexpr int64_t kSlower = 10;  // On one core, which other programs may share.
   request.tries_both = false;
-  request.clock = model::Clock::kReal;
-  auto real = ExecuteRun(request, root, directories, stop);
-  if (!real || real->run.ending != model::Ending::kPassed || !real->left_out.empty() || real->run.processes == 0 ||
-      real->run.losses.contains(std::string(store::kOldWrappers)))
-    return real;
-  request.clock = model::Clock::kSimulated;
-  request.real_timeout_ns = request.timeout_ns = std::min(request.timeout_ns, kSlower * real->wall_ns + kStartNs);
-  auto simulated = ExecuteOnce(request, root, directories, stop);
-  if (!simulated && simulated.error().code == model::Code::kInterrupted) return simulated;
+  const auto simulate = [&](int64_t limit_ns) {
+    RunRequest again = request;
+    again.clock = model::Clock::kSimulated;
+    again.real_timeout_ns = std::min({request.timeout_ns, request.real_timeout_ns, limit_ns});
+    return ExecuteOnce(again, root, directories, stop);
+  };
+  const auto will_do = [](const model::Result<RunOutcome>& one) {
+    return one ? CanBeBaseline(*one) && WhyNotSimulated(*one).empty() : one.error().code == model::Code::kInterrupted;
+  };
+  auto simulated = simulate(kFirstTryNs);
+  if (will_do(simulated) || (simulated && simulated->wall_ns >= request.real_timeout_ns)) return simulated;
+  RunRequest in_real_time = request;
+  in_real_time.clock = model::Clock::kReal;
+  in_real_time.timeout_ns = std::min(request.timeout_ns, request.real_timeout_ns);
+  auto real = ExecuteRun(in_real_time, root, directories, stop);
+  if (!real || !CanBeBaseline(*real)) return real;
+  if (simulated && simulated->wall_ns >= kFirstTryNs && kSlower * real->wall_ns > kFirstTryNs)
+    simulated = simulate(kSlower * real->wall_ns);
+  if (will_do(simulated)) return simulated;
   real->needs_real_time = simulated ? WhyNotSimulated(*simulated) : simulated.error().message;
-  return real->needs_real_time.empty() ? std::move(simulated) : std::move(real);
+  return real;
 }
 
 }  // namespace

@@ -31,9 +31,9 @@ struct RunRequest {
   bool old_wrappers = false;  // A program of the workload knows no shared page, and needs CSNAKE_FAULT.
   bool records = false;       // Earlier runs of the test left a spool, so a run without one has lost it.
   model::Clock clock = model::Clock::kReal;
-  // The test runs in real time first. Unless it passes there and in simulated time, that run is the outcome.
+  // The outcome is a run in simulated time if the test passes there, and else a run in real time.
   bool tries_both = false;
-  int64_t real_timeout_ns = kNoTimeout;  // In simulated time: a second limit, on the machine's clock.
+  int64_t real_timeout_ns = kNoTimeout;  // In simulated time, and with `tries_both`: a limit on the machine's clock.
 };
 
 struct RunOutcome {

@@ -65,6 +65,8 @@ void ProfileSum::Add(const model::Run& run, const model::Catalogue& catalogue) {
   sum_.timed_out += run.ending == model::Ending::kTimedOut ? 1 : 0;
   bodies_.push_back(run.body_ns);
   durations_.push_back(run.start_ns + run.body_ns);
+  real_times_.push_back(run.clock == model::Clock::kReal ? durations_.back()
+                                                         : std::min(run.work_ns, durations_.back()));
   hooked_ = hooked_ || run.start_ns > 0;
   sum_.old_wrappers = sum_.old_wrappers || run.losses.contains(std::string(store::kOldWrappers));
   sum_.extent.Add(run);
@@ -97,6 +99,7 @@ WorkloadProfile ProfileSum::Profile() const {
   }
   profile.body_ns = Median(bodies_);
   profile.duration_ns = Median(durations_);
+  profile.real_ns = Median(real_times_);
   profile.body = hooked_ || profile.runs == 0 ? Body::kHook : Body::kProcess;
   return profile;
 }

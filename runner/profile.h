@@ -28,12 +28,16 @@ struct WorkloadProfile {
   int timed_out = 0;        // Of the failed ones.
   int64_t body_ns = 0;      // Median.
   int64_t duration_ns = 0;  // Median of start and body.
+  int64_t real_ns = 0;      // Median of the part of that which simulated time cannot jump over.
   Body body = Body::kHook;  // kProcess: no body hook ran in any run.
   Extent extent = {};
   std::map<model::SiteId, SiteProfile> sites = {};  // Reached in at least one run, occurred or not.
   bool old_wrappers = false;                        // As in RunRequest.
   model::Clock clock = model::Clock::kReal;
   std::vector<model::ServerTrace> servers = {};  // The first of each kind.
+
+  // The real time that a second of delay takes. It is near 1 in real time, and where a background load never rests.
+  double Pace() const { return duration_ns > 0 ? static_cast<double>(real_ns) / static_cast<double>(duration_ns) : 1; }
 };
 
 // A profile while its runs come in.
@@ -49,6 +53,7 @@ class ProfileSum {
   WorkloadProfile sum_;  // With sums instead of means.
   std::vector<int64_t> bodies_;
   std::vector<int64_t> durations_;
+  std::vector<int64_t> real_times_;
   bool hooked_ = false;
 };
 

@@ -18,7 +18,9 @@ using std::chrono::duration_cast;
 using std::chrono::nanoseconds;
 using std::chrono::steady_clock;
 
-constexpr int kSimulatedEachCore = 2;  // One runs while the other is being started or read.
+// One runs while the other is being started or read. A run without a fault has a core to itself, because the budget cuts it
+// off by its real time.
+int SimulatedEachCore(Phase phase) { return phase == Phase::kProfile ? 1 : 2; }
 
 // In real time, experiments mostly wait for what their fault delays.
 int RunsEachCore(Phase phase) { return phase == Phase::kProfile ? 2 : 8; }
@@ -116,7 +118,7 @@ model::Result<void> Session::Run(std::vector<Series>& series, Phase phase,
             return lost;
           },
       .machines = options_.machines,
-      .jobs_of_simulated = options_.jobs > 0 || config_.jobs > 0 ? 1 : RunsEachCore(phase) / kSimulatedEachCore,
+      .jobs_of_simulated = options_.jobs > 0 || config_.jobs > 0 ? 1 : RunsEachCore(phase) / SimulatedEachCore(phase),
       .jobs_when_idle = options_.machines ? 0 : JobsOf(config_, options_, Phase::kInjection),
       .completes_series = phase == Phase::kProfile};
   const size_t before = summary_.profile_runs + summary_.injection_runs;

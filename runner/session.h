@@ -94,9 +94,11 @@ class Session {
   // Lists the tests and runs them without faults. With a deadline a run may take only `patience_ns`, or twice as long as
   // earlier runs of its test, so that a test that hangs leaves time for the others.
   model::Result<void> Profile(int64_t patience_ns = kNoTimeout);
-  // Goes on with a profile that the deadline left incomplete. Tests that were cut off come after all others, and then
-  // have all the time that is left.
-  model::Result<void> ContinueProfile(int64_t patience_ns);
+  // Gives one run to each test that has none, which is enough to tell what the test does and what it costs.
+  model::Result<void> Survey(int64_t patience_ns);
+  // Goes on with a profile that the deadline left incomplete: the tests in `first` in their order, then the cheapest. Tests
+  // that were cut off come after all others, and then have all the time that is left.
+  model::Result<void> ContinueProfile(int64_t patience_ns, std::span<const std::string> first);
   bool profiled() const { return profiled_; }  // Every test has its runs without faults.
   // Gives each experiment its runs. Profile() must have been called on the campaign before. `later`: runs that
   // further calls of this phase will ask for, for the progress. False: ended early. Errors: kMismatch  a program
@@ -119,7 +121,8 @@ class Session {
   model::Result<void> WriteListed();
   model::Result<Series> ProfileSeries(const Target& target, int64_t patience_ns);
   model::Result<std::vector<Series>> OpenProfiles(int64_t patience_ns);
-  model::Result<void> ProfileRound(std::vector<Series> series);
+  // `is_whole`: the series have all runs that their tests lack.
+  model::Result<void> ProfileRound(std::vector<Series> series, bool is_whole = true);
   // Whether the test's working directory was there once and is gone: a test has deleted it.
   bool LostItsFolder(const store::Workload& workload) const;
   // Leaves out tests whose working directory an experiment has deleted.
@@ -176,7 +179,8 @@ class Session {
   std::map<std::string, std::string> misbehaving_;  // Why a test takes no part, by its name.
   std::map<std::string, std::string> left_out_;     // The same of skipped ones, which each session asks anew.
   std::map<std::string, std::string> needs_real_time_;  // Why, by the name of the test.
-  std::set<std::string> anew_;  // Tests of this round whose runs in simulated time are to be forgotten.
+  std::set<std::string> guessed_wrong_;  // Tests whose first run was repeated with or without hooks around the body.
+  std::set<std::string> anew_;           // Tests of this round whose runs in simulated time are to be forgotten.
   Summary summary_;
   std::map<Phase, Tracker> trackers_;
   Tracker* tracker_ = nullptr;  // Of the phase that runs.

@@ -1,9 +1,11 @@
 // The profile step of a session: run every workload without faults, decide which take part.
 #include <algorithm>
+#include <bit>
 #include <filesystem>
 #include <fstream>
 #include <map>
 #include <string_view>
+#include <tuple>
 
 #include "runner/names.h"
 #include "runner/origin.h"
@@ -71,11 +73,16 @@ int RepeatsOf(const config::Config& config, const RunOptions& options) {
   return options.profile_repeats > 0 ? options.profile_repeats : std::max(kProfileRepeatsMin, config.repeat_min);
 }
 
-// The programs take turns, so that a short budget reaches each.
+// The programs take turns, so that a short budget reaches each. Tests with neighbouring names are alike, so the tests of a
+// program are spread: the first, the middle, the quarters and so on.
 void InterleavePrograms(std::vector<Series>& all) {
-  std::map<std::string, size_t> tests_of;
+  std::map<std::string, std::vector<const Target*>> tests_of;
+  for (const Series& one : all) tests_of[one.request.target->workload.binary].push_back(one.request.target);
   std::map<const Target*, size_t> turns;
-  for (const Series& one : all) turns[one.request.target] = tests_of[one.request.target->workload.binary]++;
+  for (const auto& [program, tests] : tests_of)
+    for (size_t turn = 0, step = std::bit_ceil(tests.size()); step > 0; step /= 2)
+      for (size_t i = 0; i < tests.size(); i += step)
+        if (turns.try_emplace(tests[i], turn).second) ++turn;
   std::ranges::stable_sort(all, {}, [&](const Series& one) { return turns.at(one.request.target); });
 }
 
@@ -172,10 +179,12 @@ Result<Series> Session::ProfileSeries(const Target& target, int64_t patience_ns)
     sum = ProfileSum(name);
   }
   const WorkloadProfile profile = sum.Profile();
+  guessed_wrong_.erase(name);
   sums_.insert_or_assign(name, std::move(sum));
   Series series{.request = {.target = &target, .body = profile.body, .timeout_ns = config_.timeout_max_ns},
                 .judged = profile.runs > 0,
                 .patience_ns = std::max(patience_ns, 2 * profile.duration_ns)};
+  if (profile.runs == 0 && RunsAnyProgram(target.workload.adapter)) series.request.body = Body::kProcess;
   series.request.clock = profile.clock;
   series.request.tries_both = profile.runs == 0 && config_.clock != "real" && !needs_real_time_.contains(name);
   if (const int64_t own_ns = OwnTimeoutNs(target.workload); own_ns < config_.timeout_max_ns)
@@ -252,12 +261,14 @@ Result<Verdict> Session::JudgeProfile(Series& series, RunOutcome outcome) {
       tracker_->Shrink(series.repeats.size());
     return Verdict::kEndSeries;
   }
-  if (first && series.request.body == Body::kHook && outcome.run.ending == model::Ending::kPassed &&
-      outcome.run.start_ns == 0) {
-    // Nothing in the program marks the test's body: what counts is the process from its start.
-    series.request.body = Body::kProcess;
+  // The first run guesses whether hooks mark the test's body. Without them the process counts from its start.
+  if (const Body body = outcome.run.start_ns > 0 ? Body::kHook : Body::kProcess;
+      first && series.request.body != body && outcome.run.ending == model::Ending::kPassed &&
+      guessed_wrong_.insert(workload.name).second) {
+    series.request.body = body;
     SettleClock(series, outcome);  // A second run in real time may take minutes.
-    if (HasBodies(workload.adapter) && outcome.run.processes > 0) summary_.fell_back.push_back(workload.name);
+    if (body == Body::kProcess && HasBodies(workload.adapter) && outcome.run.processes > 0)
+      summary_.fell_back.push_back(workload.name);
     return Verdict::kAgain;
   }
   const bool behaves = outcome.misbehaviour.empty();
@@ -361,7 +372,7 @@ Result<std::vector<Series>> Session::OpenProfiles(int64_t patience_ns) {
   return all;
 }
 
-Result<void> Session::ProfileRound(std::vector<Series> series) {
+Result<void> Session::ProfileRound(std::vector<Series> series, bool is_whole) {
   profiles_.clear();
   later_ = 0;
   if (auto good = Run(series, Phase::kProfile, &Session::JudgeProfile); !good) return good;
@@ -377,7 +388,7 @@ Result<void> Session::ProfileRound(std::vector<Series> series) {
   stored_in_phase_ = 0;
   if (auto good = anew.empty() ? Result<void>() : Run(anew, Phase::kProfile, &Session::JudgeProfile); !good)
     return good;
-  summary_.out_of_time = summary_.out_of_time || !cut_off_.empty();
+  summary_.out_of_time = summary_.out_of_time || !cut_off_.empty() || !is_whole;
   profiled_ = !ended();
   profiles_.clear();
   targets_.clear();
@@ -386,9 +397,30 @@ Result<void> Session::ProfileRound(std::vector<Series> series) {
   return Conclude(project_);
 }
 
-Result<void> Session::ContinueProfile(int64_t patience_ns) {
+Result<void> Session::Survey(int64_t patience_ns) {
   auto series = OpenProfiles(patience_ns);
   if (!series) return std::unexpected(series.error());
+  std::erase_if(*series, [&](const Series& one) {
+    const std::string& name = NameOf(*one.request.target);
+    return one.judged || cut_off_.contains(name) || cut_before_.contains(name);
+  });
+  if (series->empty()) return {};
+  for (Series& one : *series) one.repeats.resize(1);
+  stored_in_phase_ = 0;
+  trackers_.erase(Phase::kProfile);
+  return ProfileRound(*std::move(series), false);
+}
+
+Result<void> Session::ContinueProfile(int64_t patience_ns, std::span<const std::string> first) {
+  auto series = OpenProfiles(patience_ns);
+  if (!series) return std::unexpected(series.error());
+  std::map<const Target*, std::tuple<bool, ptrdiff_t, int64_t>> places;
+  for (const Series& one : *series) {
+    const std::string& name = NameOf(*one.request.target);
+    places[one.request.target] = {cut_before_.contains(name), std::ranges::find(first, name) - first.begin(),
+                                  one.judged ? sums_.at(name).Profile().real_ns : kNoTimeout};
+  }
+  std::ranges::stable_sort(*series, {}, [&](const Series& one) { return places.at(one.request.target); });
   stored_in_phase_ = 0;              // The first round has counted what was stored,
   trackers_.erase(Phase::kProfile);  // and the runs that are open.
   const auto was_cut = [&](const Series& one) { return cut_off_.contains(NameOf(*one.request.target)); };

@@ -118,6 +118,7 @@ bool Take(const schema::Run& stored, model::Run& run) {
   run.body_ns = stored.body_ns();
   run.start_ns = stored.start_ns();
   run.processes = stored.processes();
+  run.work_ns = stored.work_ns();
   if (!Take(stored.clock(), run.clock)) return false;
   auto at = run.observations.begin();
   for (const schema::Observation& observation : stored.observations()) {
@@ -156,6 +157,7 @@ std::string EncodeRun(const model::Run& run) {
   out.set_body_ns(run.body_ns);
   out.set_start_ns(run.start_ns);
   out.set_processes(run.processes);
+  out.set_work_ns(run.work_ns);
   out.set_clock(static_cast<uint32_t>(run.clock));
   for (const auto& [key, seen] : run.observations) Put(key, seen, *out.add_observations());
   Put(run.injection, *out.mutable_injection());
