@@ -178,6 +178,8 @@ Result<Known> Learn(const store::Reader& runs, const config::Config& config) {
   known.open = fca::FaultsBehindCycles(edges);
   for (const model::Edge* edge : fca::InDoubt(edges, settings->fdr / 2))  // Those of a cycle may add up to the rate.
     known.in_doubt.push_back(model::ExperimentOf(*edge));
+  for (const model::Edge& edge : report->inconclusive)
+    if (model::IsExtrapolated(edge)) known.thin_lines.insert(model::ExperimentOf(edge));
   auto findings = Stitch(*catalogue, *report, *settings);
   if (!findings) return std::unexpected(findings.error());
   known.findings = *std::move(findings);

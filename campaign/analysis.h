@@ -52,6 +52,8 @@ struct Known {
   std::vector<size_t> stories = {};
   // Were their edges beyond doubt, there might be another cycle. Most promising first.
   std::vector<model::Experiment> in_doubt = {};
+  // Headroom followed their dose, in too few runs for an edge.
+  std::set<model::Experiment> thin_lines = {};
 };
 model::Result<Known> Learn(const store::Reader& runs, const config::Config& config);
 

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "campaign/tuning.h"
@@ -17,12 +19,9 @@ namespace {
 // Times the predicted dose. A tenth of the loop is over when the driver is held. The second allows for a wrong prediction.
 constexpr std::array kDoses = {1.5, 5.0};
 constexpr double kLongestRoundS = 300;
-constexpr size_t kTestsEach = 2;
-
-// A check that has fired bounds the dose, where its headroom gave no prediction.
-double NeededS(const model::Edge& edge) {
-  return edge.tipping.seconds > 0 ? edge.tipping.seconds : static_cast<double>(edge.dose.total_ns) / kSecond;
-}
+constexpr double kLongestRealRoundS = 20;  // A confirmation watches about a hundred rounds.
+constexpr size_t kTestsEach = 2;           // For a finding.
+constexpr size_t kLoopsEach = 3;           // For a check.
 
 bool IsTimeoutOrLimit(const model::Catalogue& catalogue, const model::Fault& error) {
   const model::Site* site = catalogue.Find(error.site);
@@ -30,46 +29,76 @@ bool IsTimeoutOrLimit(const model::Catalogue& catalogue, const model::Fault& err
          stitcher::AlarmOf(catalogue, error) != stitcher::Alarm::kNone;
 }
 
+double RealSeconds(const Closing& closing) { return closing.needed_s * closing.pace; }
+
+// A limit that is out of reach is lowered to the headroom that half of the measured dose used up, where the line is known to
+// hold. A timeout stays as it is, because a shorter one would change its relation to the system's other timers.
+void LowerIfOutOfReach(const model::Catalogue& catalogue, const model::Edge& edge, Closing& closing) {
+  constexpr double kWithinReach = 4;  // Times the measured dose.
+  const model::Tipping& tipping = edge.tipping;
+  const int64_t headroom = std::llround((tipping.usual_headroom - tipping.least_headroom) / 2);
+  if (!model::IsExtrapolated(edge) || model::ChecksTime(catalogue.Find(edge.effect.site)->role) || headroom <= 0 ||
+      tipping.seconds <= kWithinReach * tipping.dose_seconds)
+    return;
+  closing.held.limit = {edge.effect, tipping.comparison, std::llround(tipping.usual_headroom), headroom};
+  closing.needed_s = tipping.dose_seconds / 2;
+}
+
+// A check that has fired bounds the dose, where its headroom gave no prediction.
+std::optional<Closing> ClosingOf(const model::Catalogue& catalogue, const model::Edge& edge,
+                                 const ClosingIn& closing_in) {
+  if (edge.type != model::EdgeType::kErrorByDelay) return std::nullopt;
+  std::optional<Closing> closing = closing_in(edge.workload, edge.cause.site);
+  if (!closing) return std::nullopt;
+  closing->check = edge.effect;
+  const int64_t fired_ns = std::min(edge.dose.total_ns, edge.dose.delay_ns * closing->held.iterations);
+  closing->needed_s = edge.tipping.seconds > 0 ? edge.tipping.seconds : static_cast<double>(fired_ns) / kSecond;
+  LowerIfOutOfReach(catalogue, edge, *closing);
+  return closing;
+}
+
 }  // namespace
 
-std::vector<Closing> ClosingsOf(const model::Findings& findings, const model::Cluster& cluster,
-                                const IterationsIn& iterations) {
+std::vector<Closing> ClosingsOf(const model::Catalogue& catalogue, const model::Findings& findings,
+                                const model::Cluster& cluster, const ClosingIn& closing_in) {
   std::vector<Closing> closings;
   for (const size_t cycle : cluster.cycles)
-    for (const size_t index : findings.cycles[cycle].edges) {
-      const model::Edge& edge = findings.edges[index];
-      if (edge.type != model::EdgeType::kErrorByDelay) continue;
-      const model::HeldTest held{edge.workload, edge.cause.site, iterations(edge.workload, edge.cause.site)};
-      if (held.iterations > 0 && std::ranges::count(closings, held, &Closing::held) == 0)
-        closings.push_back({cluster.id, held, NeededS(edge)});
-    }
+    for (const size_t index : findings.cycles[cycle].edges)
+      if (auto closing = ClosingOf(catalogue, findings.edges[index], closing_in);
+          closing && std::ranges::count(closings, closing->held, &Closing::held) == 0)
+        closings.emplace_back(*std::move(closing)).finding = cluster.id;
   std::ranges::stable_sort(closings, {}, IsTooSlow);
   closings.resize(std::min(closings.size(), kTestsEach));
   return closings;
 }
 
-// The longest delay that any of its checks needs fires the other checks too.
+// Many loops belong to one recovery, and few checks follow a dose. So each check has its turn before any has a second.
 std::vector<Closing> ClosingsOfHalves(const model::Catalogue& catalogue, std::span<const model::Edge> edges,
-                                      const IterationsIn& iterations) {
-  std::map<model::SiteId, Closing> by_loop;
+                                      const ClosingIn& closing_in) {
   std::set<model::SiteId> run_again;
+  std::vector<std::pair<const model::Edge*, Closing>> all;
   for (const model::Edge& edge : edges) {
     if (edge.type == model::EdgeType::kGrowthByDelay && edge.cause == edge.effect) run_again.insert(edge.cause.site);
-    if (edge.type != model::EdgeType::kErrorByDelay || !IsTimeoutOrLimit(catalogue, edge.effect)) continue;
-    const Closing closing{
-        "", {edge.workload, edge.cause.site, iterations(edge.workload, edge.cause.site)}, NeededS(edge)};
-    if (closing.held.iterations == 0 || IsTooSlow(closing)) continue;
-    if (Closing& best = by_loop[edge.cause.site]; closing.needed_s > best.needed_s) best = closing;
+    auto closing = IsTimeoutOrLimit(catalogue, edge.effect) ? ClosingOf(catalogue, edge, closing_in) : std::nullopt;
+    if (closing && !IsTooSlow(*closing)) all.emplace_back(&edge, *std::move(closing));
   }
+  std::ranges::stable_sort(all, {}, [&](const auto& one) {
+    const auto& [edge, closing] = one;
+    return std::tuple(edge->tipping.seconds == 0, closing.frequency, !run_again.contains(closing.held.loop),
+                      RealSeconds(closing));
+  });
   std::vector<Closing> closings;
-  closings.reserve(by_loop.size());
-  for (auto& [loop, closing] : by_loop) closings.push_back(std::move(closing));
-  std::ranges::stable_sort(
-      closings, {}, [&](const Closing& one) { return std::pair(!run_again.contains(one.held.loop), one.needed_s); });
+  std::map<model::Fault, std::set<model::SiteId>> loops_of;
+  for (size_t turn = 0; turn < kLoopsEach; ++turn)
+    for (const auto& [edge, closing] : all)
+      if (auto& loops = loops_of[edge->effect]; loops.size() == turn && loops.insert(closing.held.loop).second)
+        closings.push_back(closing);
   return closings;
 }
 
-bool IsTooSlow(const Closing& closing) { return closing.needed_s > kLongestRoundS; }
+bool IsTooSlow(const Closing& closing) {
+  return closing.needed_s > kLongestRoundS || RealSeconds(closing) > kLongestRealRoundS;
+}
 
 std::vector<model::TrialPlan> FirstPlansOf(const Closing& closing, std::span<const model::Trial> trials) {
   const model::SoakSetup plain = model::SetupOf(closing.held);
@@ -86,6 +115,7 @@ std::vector<model::TrialPlan> FirstPlansOf(const Closing& closing, std::span<con
   if (!has_plain) plans.push_back({plain, recovery});
   if (by_dose.size() >= kDoses.size() || (!by_dose.empty() && by_dose.rbegin()->second != model::Outcome::kRecovered))
     return plans;
+  if (!by_dose.empty() && kDoses[by_dose.size()] * RealSeconds(closing) > kLongestRealRoundS / 2) return plans;
   const double length_ns = kDoses[by_dose.size()] * closing.needed_s * kSecond;
   model::SoakSetup slowed = plain;
   slowed.condition = {.slowed = model::Fault{closing.held.loop, model::Kind::kDelay},

@@ -2,12 +2,16 @@
 
 #include <algorithm>
 
+#include "campaign/growing_work.h"
+
 namespace csnake::campaign {
 namespace {
 
 constexpr int64_t kDelayMinNs = 20'000'000;
 constexpr int64_t kDelayMaxNs = 300'000'000;
 constexpr int64_t kTotalMinNs = 300'000'000;
+constexpr int64_t kMostUnderLoadNs =
+    24'000'000'000;  // Of `max_total_ns`, where a delay costs real time in spite of the clock.
 constexpr int64_t kIterationsMin = 4;
 constexpr int64_t kErrorsInARow = 10;  // In a test that makes 121 connections one more is lost in the noise.
 
@@ -43,7 +47,8 @@ std::vector<model::Dose> StrengthsFor(const model::Site& site, const runner::Wor
   const int64_t total_ns =
       std::min(max_total_ns, std::max({2 * profile.body_ns, kTotalMinNs, kIterationsMin * delay_ns}));
   std::vector<model::Dose> doses = {{.delay_ns = delay_ns, .total_ns = total_ns}};
-  if (profile.clock == model::Clock::kSimulated && max_total_ns > total_ns)
+  if (profile.clock == model::Clock::kSimulated && max_total_ns > total_ns &&
+      (max_total_ns <= kMostUnderLoadNs || !HasBackgroundLoad(profile)))
     doses.push_back({.delay_ns = max_total_ns, .total_ns = max_total_ns});
   return doses;
 }
@@ -59,6 +64,7 @@ std::vector<model::Dose> GradedDoses(model::SiteId loop, const runner::WorkloadP
   constexpr int64_t kShortestSleepNs = 1'000'000;  // A shorter sleep lasts much longer than it should.
   const runner::SiteProfile& seen = profile.sites.at(loop);
   const auto iterations = static_cast<int64_t>(std::max(1.0, seen.iterations / seen.entries));
+  if (HasBackgroundLoad(profile)) max_total_ns = std::min(max_total_ns, kMostUnderLoadNs);
   std::vector<model::Dose> doses;
   for (const int64_t total_ns : {max_total_ns / 3, max_total_ns / 8})
     if (total_ns >= kShortestSleepNs)

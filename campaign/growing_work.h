@@ -1,6 +1,6 @@
 // campaign/growing_work.h — the loops whose work grows with the data or the load, as the baseline runs show them.
 //
-// Only such work can come to outlast a time-out in production. Pure.
+// Only such work can come to outlast a timeout in production. Pure.
 #pragma once
 
 #include <span>
@@ -13,12 +13,20 @@ namespace csnake::campaign {
 
 struct GrowingLoop {
   model::SiteId loop;
-  const runner::WorkloadProfile* test;  // In which it has most iterations for each time that it is entered,
-  double factor = 0;                    // and how many times more these are than in the test with the fewest.
+  const runner::WorkloadProfile* test;
+  double factor = 0;  // One execution has so many times more iterations there than in the test with the fewest.
 };
 
-// The loops that differ tenfold between tests, the greatest factor first. They point into `profiles`.
+// The loops that differ tenfold between tests, each with up to four tests in which it is that much longer: the cheapest, and
+// among cheap tests those where it is longest. Several are needed, because a queue fills only in a test whose load goes on
+// meanwhile. A recovery is rare, so loops with fewer executions come first. The result points into `profiles`.
 std::vector<GrowingLoop> GrowingLoops(const model::Catalogue& catalogue,
                                       std::span<const runner::WorkloadProfile> profiles);
+
+// The order of magnitude of a loop's executions in a test: 0 up to 9, 1 up to 99 and so on.
+int FrequencyOf(model::SiteId loop, const runner::WorkloadProfile& test);
+
+// Whether its processes seldom all wait, so that a delay costs real time even on a simulated clock.
+bool HasBackgroundLoad(const runner::WorkloadProfile& test);
 
 }  // namespace csnake::campaign

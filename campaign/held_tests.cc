@@ -6,6 +6,7 @@
 #include <array>
 #include <chrono>
 #include <cmath>
+#include <set>
 #include <utility>
 
 #include "campaign/analysis.h"
@@ -15,6 +16,7 @@
 #include "impact/recording.h"
 #include "runner/origin.h"
 #include "runner/profile.h"
+#include "runner/test_network.h"
 #include "slurm/cluster.h"
 
 namespace csnake::campaign {
@@ -25,16 +27,23 @@ using model::Result;
 using State = HeldResult::State;
 using Profiles = std::vector<runner::WorkloadProfile>;
 
-Result<Profiles> ProfilesOf(const store::Campaign& campaign, const model::Catalogue& catalogue) {
+struct Tests {
+  Profiles profiles;
+  std::set<std::string> isolated;  // Their runs have a network of their own.
+};
+
+Result<Tests> TestsOf(const store::Campaign& campaign, const model::Catalogue& catalogue) {
   const auto workloads = campaign.ReadWorkloads();
   if (!workloads) return std::unexpected(workloads.error());
-  Profiles profiles;
+  Tests tests;
   for (const store::Workload& workload : *workloads) {
+    if (!workload.excluded.empty()) continue;
     auto profile = runner::SummariseProfile(campaign, catalogue, workload.name);
     if (!profile) return std::unexpected(profile.error());
-    profiles.push_back(*std::move(profile));
+    tests.profiles.push_back(*std::move(profile));
+    if (runner::HasOwnNetwork(workload)) tests.isolated.insert(workload.name);
   }
-  return profiles;
+  return tests;
 }
 
 const runner::WorkloadProfile* ProfileOf(const Profiles& profiles, const std::string& test) {
@@ -49,19 +58,23 @@ bool IsOpen(const model::Findings& findings, const model::Cluster& cluster) {
                               : model::IsReported(best);
 }
 
-Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Profiles& profiles,
-                                            const HeldOptions& options) {
+Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Tests& tests, const HeldOptions& options) {
   const auto chosen = options.finding.empty() ? Result<size_t>() : FindFinding(analysis, options.finding);
   if (!chosen) return std::unexpected(chosen.error());
-  const std::vector<GrowingLoop> growing = GrowingLoops(analysis.catalogue, profiles);
-  const auto of_any = [&](const std::string& test, model::SiteId loop) -> int64_t {
-    const runner::WorkloadProfile* profile = ProfileOf(profiles, test);
-    if (profile == nullptr || !profile->sites.contains(loop)) return 0;
+  const std::vector<GrowingLoop> growing = GrowingLoops(analysis.catalogue, tests.profiles);
+  const ClosingIn of_any = [&](const std::string& test, model::SiteId loop) -> std::optional<Closing> {
+    const runner::WorkloadProfile* profile = ProfileOf(tests.profiles, test);
+    if (profile == nullptr || !profile->sites.contains(loop)) return std::nullopt;
     const runner::SiteProfile& seen = profile->sites.at(loop);
-    return seen.entries > 0 ? std::llround(std::ceil(seen.iterations / seen.entries)) : 0;
+    if (seen.entries == 0 || seen.iterations == 0) return std::nullopt;
+    const int64_t iterations = std::llround(std::ceil(seen.iterations / seen.entries));
+    return Closing{.finding = "",
+                   .held = {test, loop, iterations, tests.isolated.contains(test)},
+                   .pace = profile->Pace(),
+                   .frequency = FrequencyOf(loop, *profile)};
   };
-  const IterationsIn of_growing = [&](const std::string& test, model::SiteId loop) {
-    return std::ranges::count(growing, loop, &GrowingLoop::loop) > 0 ? of_any(test, loop) : 0;
+  const ClosingIn of_growing = [&](const std::string& test, model::SiteId loop) {
+    return std::ranges::count(growing, loop, &GrowingLoop::loop) > 0 ? of_any(test, loop) : std::nullopt;
   };
   std::vector<Closing> closings;
   const auto add = [&](std::vector<Closing> more) {
@@ -71,7 +84,7 @@ Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Prof
   const model::Findings& findings = analysis.findings;
   for (size_t i = 0; i < findings.clusters.size(); ++i)
     if (options.finding.empty() ? IsOpen(findings, findings.clusters[i]) : i == *chosen)
-      add(ClosingsOf(findings, findings.clusters[i], options.only_growing ? of_growing : of_any));
+      add(ClosingsOf(analysis.catalogue, findings, findings.clusters[i], options.only_growing ? of_growing : of_any));
   if (options.finding.empty()) add(ClosingsOfHalves(analysis.catalogue, findings.edges, of_growing));
   return closings;
 }
@@ -99,13 +112,18 @@ class HeldTests {
       : config_(config), options_(options), sites_(sites), campaign_(campaign), sink_(sink), stop_(stop) {}
 
   Result<HeldReport> Run(std::span<const Closing> closings, const Profiles& profiles) {
+    std::vector<Closing> closed;
     for (const Closing& closing : closings) {
-      const auto has_closed = [&](const HeldResult& one) {
-        return !one.finding.empty() && one.finding == closing.finding && one.state == State::kClosed;
+      // The checks of one recovery mostly fire together, so a half cycle with the same check or loop would add nothing.
+      const auto covers = [&](const Closing& one) {
+        return closing.finding.empty() ? one.check == closing.check || one.held.loop == closing.held.loop
+                                       : one.finding == closing.finding;
       };
-      if (std::ranges::any_of(report_.results, has_closed)) continue;
+      if (std::ranges::any_of(closed, covers)) continue;
       auto result = Attempt(closing, ProfileOf(profiles, closing.held.test)->clock);
       if (!result) return std::unexpected(result.error());
+      if (result->state == State::kClosed) closed.push_back(closing);
+      if (options_.attempted) options_.attempted(*result);
       report_.results.push_back(*std::move(result));
     }
     return std::move(report_);
@@ -127,8 +145,9 @@ class HeldTests {
       return HeldResult{result.finding, result.loop, result.test, state, std::move(why)};
     };
     if (IsTooSlow(closing))
-      return ends(State::kNotHeld,
-                  fmt::format("one round of the loop would take {:.0f} minutes", closing.needed_s / 60));
+      return ends(
+          State::kNotHeld,
+          fmt::format("each round of the loop would take {:.0f} s, which is too long to watch many", closing.needed_s));
     auto trials = campaign_.ReadTrials();
     if (!trials) return std::unexpected(trials.error());
     for (std::vector<model::TrialPlan> plans = FirstPlansOf(closing, *trials); MayBegin();) {
@@ -144,10 +163,10 @@ class HeldTests {
     return result;
   }
 
-  // The test's baseline runs have shown which clock it can use.
+  // The dose was measured on the clock of the test's baseline runs, and holds only there.
   Result<soak::Report> RunSession(const Closing& closing, std::vector<model::TrialPlan> plans, model::Clock clock) {
     config::Config config = config_;
-    if (clock == model::Clock::kReal) config.clock = "real";
+    config.clock = clock == model::Clock::kReal ? "real" : "simulated";
     const soak::SessionOptions& asked = options_.soak.session;
     soak::SessionOptions session{.sweep = {.unexplained = std::move(plans)},
                                  .budget_ns = asked.budget_ns > 0 ? std::max<int64_t>(1, LeftNs()) : 0,
@@ -199,9 +218,9 @@ Result<HeldReport> RunHeldTests(const config::Config& config, const HeldOptions&
   const auto analysis = Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   if (analysis->findings.edges.empty() && options.finding.empty()) return HeldReport();
-  const auto profiles = ProfilesOf(campaign, analysis->catalogue);
-  if (!profiles) return std::unexpected(profiles.error());
-  const auto closings = ChosenClosings(*analysis, *profiles, options);
+  const auto tests = TestsOf(campaign, analysis->catalogue);
+  if (!tests) return std::unexpected(tests.error());
+  const auto closings = ChosenClosings(*analysis, *tests, options);
   if (!closings) return std::unexpected(closings.error());
   if (closings->empty()) return HeldReport();
   auto project = runner::JoinCampaign(config, options.soak.seed, campaign, sink);
@@ -209,7 +228,7 @@ Result<HeldReport> RunHeldTests(const config::Config& config, const HeldOptions&
   soak::Sites sites(config.root, *std::move(project));
   if (auto good = (*recording)->Watch(slurm::OpenedIn(options.soak.cluster)); !good)
     return std::unexpected(good.error());
-  auto report = HeldTests(config, options, sites, campaign, sink, stop).Run(*closings, *profiles);
+  auto report = HeldTests(config, options, sites, campaign, sink, stop).Run(*closings, tests->profiles);
   if (const auto good = (*recording)->End(); !good && report) return std::unexpected(good.error());
   return report;
 }

@@ -6,18 +6,13 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "campaign/soak_campaign.h"
 
 namespace csnake::campaign {
-
-struct HeldOptions {
-  SoakOptions soak = {};      // Its budget, jobs, seed and cluster apply.
-  std::string finding = {};   // A prefix of the id of the only finding to try; empty: all, the best first.
-  bool only_growing = false;  // Only loops that grow with the data, for which a dose stands in for more data.
-};
 
 // What became of one attempt.
 struct HeldResult {
@@ -30,6 +25,13 @@ struct HeldResult {
 };
 std::string_view ToName(HeldResult::State state);  // "closed", "not closed", "not held", "unfinished".
 std::string ToText(const HeldResult& result);      // One sentence.
+
+struct HeldOptions {
+  SoakOptions soak = {};      // Its budget, jobs, seed and cluster apply.
+  std::string finding = {};   // A prefix of the id of the only finding to try; empty: all, the best first.
+  bool only_growing = false;  // Only loops that grow with the data, for which a dose stands in for more data.
+  std::function<void(const HeldResult&)> attempted = {};  // Called as each attempt ends.
+};
 
 struct HeldReport {
   std::vector<HeldResult> results = {};

@@ -74,7 +74,7 @@ class Phases {
       is_last = budget_.time_ns == 0 || left_ns() < kWorthHoldingNs;
       const int64_t time_ns = !tested_ && is_last ? budget_.time_ns
                               : is_last           ? left_ns()
-                                                  : left_ns() / (tested_ ? 2 : 4);
+                                                  : left_ns() / (tested_ ? 2 : 3);
       if (auto good = Tests(time_ns, false); !good) return std::unexpected(good.error());
       if (report_.interrupted || !HasTimeLeft()) break;
       if (auto good = HoldTests(); !good) return std::unexpected(good.error());
@@ -92,10 +92,15 @@ class Phases {
                         .only_growing = true};
     options.soak.session.budget_ns = budget_.time_ns > 0 ? left_ns() : 0;
     if (options_.tests.aim.shard.of > 1) return {};  // A shard knows only a part of each cycle.
+    options.attempted = [this](const HeldResult& result) {
+      if (result.state != HeldResult::State::kUnfinished && said_.insert(ToText(result)).second) Say(ToText(result));
+    };
     const auto held = RunHeldTests(config_, options, campaign_, sink_, stop_);
     if (!held) return std::unexpected(held.error());
-    for (const HeldResult& result : held->results)
-      if (said_.insert(ToText(result)).second) Say(ToText(result));
+    const auto unfinished = std::ranges::count(held->results, HeldResult::State::kUnfinished, &HeldResult::state);
+    if (unfinished > 0)
+      Say("attempts to close a loop in a test that are left: " + std::to_string(unfinished) +
+          "; `csnake soak --in-tests` makes them");
     report_.interrupted = held->interrupted;
     return {};
   }

@@ -153,7 +153,8 @@ ExperimentPlan MakePlan(const model::Catalogue& catalogue, std::span<const Workl
     const model::Checks checks = catalogue.Find(fault.site)->role.checks;
     if (checks == model::Checks::kTime || checks == model::Checks::kWait) plan.timeouts.insert(fault);
   }
-  for (const WorkloadProfile& profile : profiles) plan.length_ns[profile.workload] = profile.duration_ns;
+  for (const WorkloadProfile& profile : profiles)
+    plan.length_ns[profile.workload] = profile.real_ns > 0 ? profile.real_ns : profile.duration_ns;
   bool more = true;
   for (size_t round = 0; more; ++round) {
     more = false;

@@ -56,7 +56,7 @@ struct PlanOptions {
 struct ExperimentPlan {
   std::vector<model::Experiment> experiments;
   size_t faults = 0;                              // Reached by at least one workload, not excluded.
-  std::map<std::string, int64_t> length_ns = {};  // Of each workload without a fault.
+  std::map<std::string, int64_t> length_ns = {};  // The real time of each workload without a fault.
   std::set<model::SiteId> suspects = {};  // Of outages without a story (soak_story.h): they come before all others.
   std::set<model::Fault> timeouts = {};   // Of the alarms.
   std::set<model::Fault> alarms = {};     // Time-outs and errors by which the system gives something up.

@@ -1,8 +1,10 @@
 #include "campaign/possible.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "campaign/analysis.h"
+#include "campaign/growing_work.h"
 #include "campaign/soak_story.h"
 #include "fca/all_cores.h"
 #include "model/image.h"
@@ -23,8 +25,8 @@ struct SiteEntry {
 };
 
 void PlainFields(runner::WorkloadProfile& profile, auto& image) {
-  image(profile.runs, profile.failed, profile.timed_out, profile.body_ns, profile.duration_ns, profile.body,
-        profile.old_wrappers, profile.clock, profile.servers);
+  image(profile.runs, profile.failed, profile.timed_out, profile.body_ns, profile.duration_ns, profile.real_ns,
+        profile.body, profile.old_wrappers, profile.clock, profile.servers);
 }
 
 // Without its extent, which is large and which no plan needs. It reads the runs only when they have changed.
@@ -100,6 +102,24 @@ Result<std::map<model::Fault, double>> OrdinaryAnswers(const store::Campaign& ca
         most = std::max(most, seen.iterations);
       }
   return answers;
+}
+
+Result<std::vector<std::string>> TestsOfGrowingWork(const store::Campaign& campaign) {
+  const auto catalogue = campaign.ReadCatalogue();
+  if (!catalogue) return std::unexpected(catalogue.error());
+  const auto workloads = campaign.ReadWorkloads();
+  if (!workloads) return std::unexpected(workloads.error());
+  std::vector<runner::WorkloadProfile> profiles;
+  for (const store::Workload& workload : *workloads) {
+    if (!workload.excluded.empty() && workload.excluded != runner::kTooFewRuns) continue;
+    auto profile = ReadProfile(campaign, *catalogue, workload.name);
+    if (!profile) return std::unexpected(profile.error());
+    profiles.push_back(*std::move(profile));
+  }
+  std::vector<std::string> tests;
+  for (const GrowingLoop& growing : GrowingLoops(*catalogue, profiles))
+    if (std::ranges::count(tests, growing.test->workload) == 0) tests.push_back(growing.test->workload);
+  return tests;
 }
 
 Result<void> CountRuns(const store::Campaign& campaign, Possible& possible) {

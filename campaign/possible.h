@@ -34,4 +34,7 @@ model::Result<std::map<model::Fault, double>> OrdinaryAnswers(const store::Campa
 // Reads anew what is stored.
 model::Result<void> CountRuns(const store::Campaign& campaign, Possible& possible);
 
+// The tests in which growing work is slowed, the most urgent first. Tests that still lack baseline runs count too.
+model::Result<std::vector<std::string>> TestsOfGrowingWork(const store::Campaign& campaign);
+
 }  // namespace csnake::campaign

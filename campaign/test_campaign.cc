@@ -116,13 +116,14 @@ class Rounds {
     if (time_ns == 0) return;
     deadline_.start_by = steady_clock::now() + nanoseconds(time_ns);
     deadline_.end_by = deadline_.start_by + runner::GraceOf(time_ns);
-    patience_ns_ = std::max(kLeastPatienceNs, std::max(time_ns, options.campaign_ns) / kPatiencePart);
+    patience_ns_ =
+        std::clamp(std::max(time_ns, options.campaign_ns) / kPatiencePart, kLeastPatienceNs, kFirstProfileNs / 2);
   }
 
   Result<TestReport> Run() {
     for (bool first = true;; first = false) {
-      if (auto good = Profile(first); !good) return std::unexpected(good.error());
-      const auto done = Experiment();
+      if (auto good = first ? Profile() : SurveyAndProfile(); !good) return std::unexpected(good.error());
+      const auto done = Experiment(first);
       if (!done) return std::unexpected(done.error());
       if (session_.profiled()) break;
       report_.complete = false;
@@ -139,24 +140,38 @@ class Rounds {
   // The experiments have left time for another round.
   bool IsTurnOver() const { return turn_.start_by < deadline_.start_by && !session_.summary().interrupted; }
 
-  Result<void> Profile(bool first) {
+  void EndProfileAfter(int64_t length_ns) {
     runner::Deadline part = deadline_;
     if (options_.budget.time_ns > 0)
-      part.start_by =
-          steady_clock::now() + nanoseconds(std::min(profile_ns_, runner::LeftNs(deadline_.start_by) / kProfilePart));
+      part.start_by = std::min(part.start_by, steady_clock::now() + nanoseconds(length_ns));
     session_.EndAt(part);
-    return first ? session_.Profile(patience_ns_) : session_.ContinueProfile(patience_ns_);
+  }
+  int64_t ProfileNs() const { return std::min(profile_ns_, runner::LeftNs(deadline_.start_by) / kProfilePart); }
+
+  Result<void> Profile() {
+    EndProfileAfter(ProfileNs());
+    return session_.Profile(patience_ns_);
   }
 
-  // True when the tests that have a profile leave nothing to do.
-  Result<bool> Experiment() {
+  // One run of each test shows where work grows, and those tests get their other runs first.
+  Result<void> SurveyAndProfile() {
+    EndProfileAfter(runner::LeftNs(deadline_.start_by) / kSurveyPart);
+    if (auto good = session_.Survey(patience_ns_ / 2); !good || session_.summary().interrupted) return good;
+    const auto first = TestsOfGrowingWork(campaign_);
+    if (!first) return std::unexpected(first.error());
+    EndProfileAfter(ProfileNs());
+    return session_.ContinueProfile(patience_ns_, *first);
+  }
+
+  // True when the tests that have a profile leave nothing to do. The first round knows few tests, so its turn is short.
+  Result<bool> Experiment(bool is_first) {
     const auto tests = campaign_.ReadWorkloads();
     if (!tests) return std::unexpected(tests.error());
     for (const std::string& test : session_.summary().changed) options_.aim.known_tests.erase(test);
     turn_ = deadline_;
     if (!session_.profiled() && options_.budget.time_ns > 0 &&
         runner::LeftNs(deadline_.start_by) > kProfilePart * profile_ns_)
-      turn_.start_by = steady_clock::now() + nanoseconds((kProfilePart - 1) * profile_ns_);
+      turn_.start_by = steady_clock::now() + nanoseconds(is_first ? profile_ns_ / 2 : (kProfilePart - 1) * profile_ns_);
     session_.EndAt(turn_);
     if (session_.ended()) return false;
     if (std::ranges::none_of(*tests, [](const store::Workload& test) { return test.excluded.empty(); })) return true;

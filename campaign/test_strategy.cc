@@ -97,15 +97,18 @@ TestStrategy::Wanted TestStrategy::Explore(const Known& known, Means means, int6
 // runs that are wanted already.
 void TestStrategy::Repeat(const Known& known, int64_t most, Wanted& wanted) const {
   for (const runner::Wanted& one : wanted) most -= CostOf(one);
-  for (const Experiment& experiment : SingleRuns(known)) {
-    const runner::Wanted again{
-        .experiment = experiment, .runs = kRepeated, .always = true, .why = "a finding rests on its single run"};
+  const auto ask = [&](const Experiment& experiment, int runs, const char* why) {
+    const runner::Wanted again{.experiment = experiment, .runs = runs, .always = true, .why = why};
     const int64_t cost = CostOf(again);
     if (cost == 0 || cost > most || std::ranges::find(wanted, experiment, &runner::Wanted::experiment) != wanted.end())
-      continue;
+      return;
     most -= cost;
     wanted.push_back(again);
-  }
+  };
+  for (const Experiment& experiment : SingleRuns(known))
+    ask(experiment, kRepeated, "a finding rests on its single run");
+  for (const Experiment& experiment : known.thin_lines)
+    ask(experiment, repeat_min_, "it seems to use up the headroom of a timeout or limit");
 }
 
 // Of each finding all that it rests on or nothing.

@@ -43,6 +43,8 @@ inline constexpr int64_t kConfirming = 10;
 inline constexpr int kSettlings = 10;
 inline constexpr int64_t kNotWorth = 50;    // One of so many parts of a budget is not worth another analysis.
 inline constexpr int64_t kProfilePart = 3;  // Runs without a fault take at most one of so many parts of a time.
+inline constexpr int64_t kSurveyPart =
+    2;  // The same for the first runs of the tests that the first round has not reached.
 // The first of them start for so long, so that the first fault comes within a minute.
 inline constexpr int64_t kFirstProfileNs = 35 * kSecond;
 // At first a run without a fault may take one of so many parts of a time, and at least so long; then it is cut off. Half

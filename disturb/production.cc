@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "disturb/stress.h"
+#include "model/held_test.h"
 
 namespace csnake::disturb {
 namespace {
@@ -48,9 +49,12 @@ Production OfCost(const model::Condition& condition, const model::Vulnerability&
 std::optional<Production> ProductionOf(const model::Confirmation& outage) {
   if (!outage.IsConditional()) return std::nullopt;
   const model::Condition& condition = outage.setup.condition;
-  const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability());
+  model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability());
   Production terms;
   if (condition.slowed) {
+    // A held test slows a known number of iterations, and its real limit needs as many times more as it was lowered.
+    if (const auto held = model::HeldTestOf(outage.setup))
+      found.iterations = static_cast<double>(held->iterations) * (held->limit ? held->limit->Times() : 1);
     terms = OfCost(condition, found);
   } else if (found.today > 0) {
     if (condition.scales.empty()) terms.utilisation = std::min(1.0, found.Share());

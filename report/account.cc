@@ -11,6 +11,7 @@
 
 #include "model/activity.h"
 #include "model/cause.h"
+#include "model/held_test.h"
 #include "report/condition.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/outage_phrase.h"
@@ -58,6 +59,7 @@ std::vector<model::Rate> RatesOfCourse(const Confirmation& outage, bool errors) 
 }
 
 std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bool with_length) {
+  if (model::IsHeldTest(outage.setup)) return "the start of the test's own recovery";
   return TriggerPhrase(catalogue, OnSystemClocks(outage.setup, outage.trigger), with_length);
 }
 
@@ -107,6 +109,7 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
                                              after, FormatRate(outage.health->after), FormatRate(outage.health->before))
                                : fmt::format("{}, health stays at {} ({} before).", after,
                                              FormatRate(outage.health->after), FormatRate(outage.health->before));
+  if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";
   if (!outage.earlier && !outage.persists.empty())
     return after + ", failures keep occurring; the soak reports no health.";
   const auto health = std::ranges::find_if(outage.course.rates, [](const auto& line) { return !line.fault; });

@@ -9,6 +9,7 @@
 
 #include "disturb/production.h"
 #include "model/activity.h"
+#include "model/held_test.h"
 #include "model/process_name.h"
 #include "model/work.h"
 #include "report/condition.h"
@@ -115,6 +116,10 @@ Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirm
   Json json = outage.IsConditional() ? ConditionFields(catalogue, condition) : Json::object();
   if (const auto terms = disturb::ProductionOf(outage)) json["production"] = ProductionJson(catalogue, outage, *terms);
   if (outage.IsNote()) json["near_capacity"] = true;
+  if (const auto limit = model::LoweredLimitOf(outage.setup))
+    json["lowered_limit"] = {{"check", FaultJson(catalogue, limit->check)},
+                             {"usual_headroom", limit->usual_headroom},
+                             {"headroom", limit->headroom}};
   if (condition.slowed) json["condition"]["cost_today_ns"] = std::llround(found.today);
   for (const model::Condition& other : outage.other_conditions)
     json["other_conditions"].push_back(ConditionJson(catalogue, other));

@@ -6,8 +6,10 @@
 #include <string_view>
 
 #include "disturb/production.h"
+#include "model/held_test.h"
 #include "report/condition.h"
 #include "report/internal/activity_phrase.h"
+#include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/internal/scaled.h"
 #include "report/timeline.h"
@@ -66,11 +68,30 @@ std::string ProductionPremise(const model::Catalogue& catalogue, const model::Co
   const std::string slowed = Slowed(catalogue, condition);
   const std::string_view less = terms.is_upper_bound ? " (perhaps less)" : "";
   const std::string with = condition.scales.empty() ? "" : " with " + Words(ScalesText(condition.scales));
+  if (model::LoweredLimitOf(outage.setup))
+    return fmt::format("a recovery under the test's load spends {} (extrapolated) on {}",
+                       FormatSpan(std::llround(terms.recovery_ns)), slowed);
   if (terms.recovery_ns > 0)
     return fmt::format("a recovery spends {}{} on {}{}", FormatCost(terms.recovery_ns), less, slowed, with);
   if (terms.utilisation > 0)
     return fmt::format("the utilisation of {} reaches {}{}{}", slowed, FormatShare(terms.utilisation), less, with);
   return fmt::format("the load keeps {} as busy as in the trials{}{}", slowed, less, with);
+}
+
+std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  const auto held = model::HeldTestOf(outage.setup);
+  const model::Condition& condition = outage.setup.condition;
+  if (!held || !condition.slowed) return "";
+  const std::string delay =
+      fmt::format("In the trials each execution of {} took {} longer", Slowed(catalogue, condition),
+                  FormatCost(static_cast<double>(condition.cost_ns * held->iterations)));
+  if (!held->limit) return delay + ", as a stand-in for more data.";
+  return fmt::format(
+      "{}, and the {} was lowered from {} to {}. Both changes stand in for more data. These values of the limit are "
+      "its "
+      "headroom in the test, in the program's own unit.",
+      delay, ConditionOf(catalogue, held->limit->check).Name(),
+      FormatRate(static_cast<double>(held->limit->usual_headroom)), About(static_cast<double>(held->limit->headroom)));
 }
 
 std::string ProductionPhrase(const model::Catalogue& catalogue, const model::Confirmation& outage) {

@@ -16,4 +16,7 @@ std::string ProductionPremise(const model::Catalogue& catalogue, const model::Co
 // The same, and then ": 21 MB at 350 kB/s, or (extrapolated) 6.0 GB at 100 MB/s".
 std::string ProductionPhrase(const model::Catalogue& catalogue, const model::Confirmation& outage);
 
+// Sentences on what the trials of a held test had in place of more data; empty for a soak.
+std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Confirmation& outage);
+
 }  // namespace csnake::report

@@ -64,14 +64,14 @@ std::string_view Effect(const model::Edge& edge) {
     case model::EdgeType::kGrowthByError:
       return "makes more work for";
     default:
-      return edge.tipping.seconds > 0 && edge.injected_mean == 0 ? "uses up the headroom of" : "causes";
+      return model::IsExtrapolated(edge) ? "uses up the headroom of" : "causes";
   }
 }
 
 std::string Evidence(const model::Edge& edge) {
   if (edge.type == model::EdgeType::kSamePredicate) return "the same predicate, so the same answer; not tested";
   if (model::IsStructural(edge.type)) return fmt::format("nesting seen in {}", edge.workload);
-  if (const model::Tipping& tipping = edge.tipping; tipping.seconds > 0 && edge.injected_mean == 0)
+  if (const model::Tipping& tipping = edge.tipping; model::IsExtrapolated(edge))
     return fmt::format(
         "{}: it did not fire, but {:.3g} s of delay cut its headroom from {:.4g} to {:.4g}; {} runs, q {:.2g}",
         edge.workload, tipping.dose_seconds, tipping.usual_headroom, tipping.least_headroom, edge.injected_runs,

@@ -1,5 +1,6 @@
 #!/bin/bash
-# held.sh driver|body: a cycle closes in a held test that has a driver process, or a test body beside its server.
+# held.sh driver|body|limit: a cycle closes in a held test that has a driver process, or a test body beside its server, or a
+# limit that no test reaches.
 # shellcheck source=tests/scenarios/lib.sh
 source "$(dirname "$0")/../lib.sh"
 cd "$work"
@@ -59,6 +60,26 @@ body() {
   configure "./sync, inline"
   expect 0 "many cannot be held: the loop stops with the test's driver" csnake run --budget all
   first plausible >/dev/null
+}
+
+limit() {
+  cp "$here/suites/buffer.c" .
+  csnake-cc buffer.c -o sync -pthread
+  sed -i 's/sync serve/sync/' driver.sh
+  configure "sh, driver.sh"
+  expect 0 "the loop at buffer.c:20 closed in the test many" csnake run --budget all
+  id=$(csnake cycles --json | python3 -c '
+import json, sys
+first = json.load(sys.stdin)["clusters"][0]
+lowered = first["soak"]["lowered_limit"]
+assert first["verdict"] == "conditional" and lowered["check"]["function"] == "buffer_write", first
+assert abs(lowered["usual_headroom"] - (256 << 20)) < 2000 and 50_000 < lowered["headroom"] < 300_000, lowered
+print(first["id"])')
+  expect 0 "was lowered from 268.4M to" csnake show "$id"
+
+  configure "sh, driver.sh" 'THROTTLE: "1"'
+  expect 0 "did not close in the test many" csnake run --budget all
+  ! csnake cycles --json | grep '"conditional"' || die "the loop has closed although the writes are refused"
 }
 
 "$1"

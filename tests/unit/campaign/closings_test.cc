@@ -19,6 +19,67 @@ TEST(HeldTest, SetupNamesTheTestAndIsNoSoakOfTheSameName) {
   EXPECT_FALSE(model::IsHeldTest({std::string(model::kHeldTest), {{"test", "sync"}}}));
 }
 
+TEST(HeldTest, SetupKeepsTheNetworkAndTheLoweredLimit) {
+  model::HeldTest held = kLoading.held;
+  held.has_own_network = true;
+  held.limit = {{model::SiteId{UINT64_MAX}, model::Kind::kDetector, 1}, UINT64_MAX - 1, 1 << 28, 700'000};
+  model::SoakSetup setup = model::SetupOf(held);
+  EXPECT_EQ(model::HeldTestOf(setup), held);
+  setup.settings.at("the limit") = "damaged";
+  EXPECT_FALSE(model::IsHeldTest(setup));
+}
+
+// Site 1 is a limit and site 2 a timeout. Each delay of 8 s has used up a hundredth of a check's headroom.
+class Halves : public testing::Test {
+ protected:
+  Halves() {
+    for (const auto& [id, checks] : {std::pair(1U, model::Checks::kLimit), std::pair(2U, model::Checks::kTime)}) {
+      model::Site& site = catalogue_.sites[model::SiteId{id}];
+      site.id = {id};
+      site.kind = model::Kind::kDetector;
+      site.role.checks = checks;
+      site.role.reaction = model::Reaction::kGivesUp;
+    }
+  }
+
+  static model::Edge Nearer(uint64_t loop, uint64_t check, double seconds = 800) {
+    model::Edge edge;
+    edge.cause = {{loop}, model::Kind::kDelay};
+    edge.effect = {{check}, model::Kind::kDetector, 1};
+    edge.workload = "sync";
+    edge.tipping = {seconds, 1000, 990, 8, 77};
+    return edge;
+  }
+
+  std::vector<Closing> Of(const std::vector<model::Edge>& edges) const {
+    return ClosingsOfHalves(catalogue_, edges, [](const std::string& test, model::SiteId loop) {
+      return Closing{.finding = "", .held = {test, loop, 100}};
+    });
+  }
+
+  model::Catalogue catalogue_;
+};
+
+TEST_F(Halves, ALimitOutOfReachIsLoweredToHalfOfTheMeasuredDose) {
+  const auto closings = Of({Nearer(7, 1)});
+  ASSERT_EQ(closings.size(), 1U);
+  EXPECT_EQ(closings[0].held.limit, (model::LoweredLimit{{{1}, model::Kind::kDetector, 1}, 77, 1000, 5}));
+  EXPECT_EQ(closings[0].needed_s, 4);
+}
+
+TEST_F(Halves, TimeoutsAndNearLimitsStayAsTheyAre) {
+  EXPECT_TRUE(Of({Nearer(7, 2)}).empty());
+  const auto closings = Of({Nearer(7, 2, 60), Nearer(8, 1, 20)});
+  ASSERT_EQ(closings.size(), 2U);
+  for (const Closing& closing : closings) EXPECT_FALSE(closing.held.limit);
+}
+
+TEST_F(Halves, EachCheckHasATurnBeforeAnyHasASecond) {
+  const auto closings = Of({Nearer(7, 1), Nearer(8, 1), Nearer(9, 2, 60)});
+  ASSERT_EQ(closings.size(), 3U);
+  EXPECT_EQ(closings[1].held.loop, model::SiteId{9});
+}
+
 TEST(FirstPlansOf, RaisesTheDoseOnceAfterARecovery) {
   const auto first = FirstPlansOf(kLoading, {});
   ASSERT_EQ(first.size(), 2U);

@@ -67,6 +67,25 @@ TEST(Plan, WorkThatGrowsIsSlowedFirstWhereItRunsMost) {
             plan.experiments.size());
 }
 
+TEST(Plan, GrowingWorkIsSlowedInCheapTestsAndGentlyUnderLoad) {
+  constexpr int64_t kSecondNs = 1'000'000'000;
+  std::vector profiles = {Reaches("few", {1}), Reaches("idle", {1}), Reaches("loaded", {1}), Reaches("heavy", {1})};
+  const auto set = [&](size_t test, double iterations, int64_t real_s, int64_t duration_s) {
+    profiles[test].sites[SiteId{1}] = {{}, iterations, 1};
+    profiles[test].clock = model::Clock::kSimulated;
+    profiles[test].real_ns = real_s * kSecondNs;
+    profiles[test].duration_ns = duration_s * kSecondNs;
+  };
+  set(1, 1000, 1, 10);
+  set(2, 500, 1, 1);
+  set(3, 200'000, 15, 15);
+  std::map<std::string, int64_t> longest_ns;
+  for (const auto& [graded, factor] :
+       MakePlan(Catalogue().With(1, Kind::kDelay), profiles, {.delay_max_total_ns = 72 * kSecondNs}).graded)
+    longest_ns[graded.workload] = std::max(longest_ns[graded.workload], graded.dose.total_ns);
+  EXPECT_EQ(longest_ns, (std::map<std::string, int64_t>{{"idle", 24 * kSecondNs}, {"loaded", 8 * kSecondNs}}));
+}
+
 TEST(Plan, EachKindOfServerIsStruckAfterItsStartUp) {
   const Catalogue catalogue = Catalogue().With(1, Kind::kDelay).With(2, Kind::kDelay).With(3, Kind::kDelay);
   std::vector profiles = {Reaches("cluster", {1, 2, 3})};
