@@ -5,9 +5,11 @@
 #include <cmath>
 #include <functional>
 #include <span>
+#include <string_view>
 
 #include "model/activity.h"
 #include "report/evidence.h"
+#include "report/load_figures.h"
 #include "report/trials.h"
 
 namespace csnake::explorer {
@@ -61,7 +63,14 @@ Value RateOf(const TrialRecord& record, const model::Fault& fault, double scale)
 
 Value Line(const char* unit, const model::Fault& fault, double scale, const TrialRecord& record,
            const TrialRecord& control) {
-  return {{"unit", unit}, {"trial", RateOf(record, fault, scale)}, {"control", RateOf(control, fault, scale)}};
+  // Without the relay, a control does not see the disk or the messages of some servers. That is not a rate of 0.
+  const auto activity = model::ActivityOf(fault.site);
+  const auto series = std::ranges::find(control.series, fault, &model::Series::fault);
+  const bool is_unseen = (activity == Activity::kWrite || activity == Activity::kMessage) &&
+                         (series == control.series.end() || std::ranges::all_of(series->counts, std::logical_not()));
+  return {{"unit", unit},
+          {"trial", RateOf(record, fault, scale)},
+          {"control", is_unseen ? Value::array() : RateOf(control, fault, scale)}};
 }
 
 Value LinesOfServer(const std::string& name, const TrialRecord& record, const TrialRecord& control) {
@@ -96,6 +105,25 @@ Value Lanes(const model::Catalogue& catalogue, const TrialRecord& record, const 
   return lanes;
 }
 
+Value PointsOfLoad(const TrialRecord& record, std::string_view label) {
+  const auto log = std::ranges::find(record.logs, "the load", &model::ServerLog::name);
+  return log == record.logs.end() ? Value::array() : Value(report::FiguresAfter(label, log->text));
+}
+
+Value LoadLanes(const TrialRecord& record, const TrialRecord& control) {
+  static constexpr std::array<std::array<const char*, 3>, 4> kShown = {{{"errors", "failed/s:", "failed requests/s"},
+                                                                        {"retries", "repeated/s:", "retries/s"},
+                                                                        {"latency p50", "p50:", "ms"},
+                                                                        {"latency p99", "p99:", "ms"}}};
+  Value lanes = Value::array();
+  for (const auto& [name, label, unit] : kShown)
+    if (Value points = PointsOfLoad(record, label); !points.empty()) {
+      const Value line = {{"unit", unit}, {"trial", std::move(points)}, {"control", PointsOfLoad(control, label)}};
+      lanes.push_back({{"name", name}, {"lines", Value::array({line})}});
+    }
+  return lanes;
+}
+
 Value FaultSpans(const TrialRecord& record) {
   Value spans = Value::array();
   for (const model::FaultSpan& span : record.faults)
@@ -118,12 +146,13 @@ std::optional<Value> LanesAnswer(const Snapshot& snapshot, const std::string& tr
   const auto own = (*campaign)->ReadTrialRecord(*trial);
   const auto other = control != nullptr ? (*campaign)->ReadTrialRecord(*control) : std::optional<TrialRecord>();
   if (!own || !other) return std::nullopt;
-  const TrialRecord record = own->value_or(TrialRecord());
+  const TrialRecord record = own->value_or(TrialRecord()), beside = other->value_or(TrialRecord());
   Value json = {
       {"from_s", -SecondsOf(record, 0, record.trigger_begin)},
       {"trigger_s", trial->trigger.IsNothing() ? 0 : SecondsOf(record, record.trigger_begin, record.trigger_end)},
       {"to_s", SecondsOf(record, record.trigger_begin, record.looks.size())},
-      {"lanes", Lanes(snapshot.catalogue, record, other->value_or(TrialRecord()))}};
+      {"lanes", Lanes(snapshot.catalogue, record, beside)},
+      {"load", LoadLanes(record, beside)}};
   if (!record.faults.empty()) json["faults"] = FaultSpans(record);
   if (control != nullptr) json["control"] = report::IdOf(*control);
   return json;

@@ -673,12 +673,20 @@ components:
               roles: {type: array, items: {type: string}, description: Those of the event's roles that it held when the trigger began}
               struck: {type: boolean}
               log: {type: string}
-              lines:
+              lines: &lines
                 type: array
                 items:
                   type: object
                   required: [unit, trial, control]
+                  description: "`control` is empty if there is no control, or if the control did not measure this line."
                   properties: {unit: {type: string}, trial: {$ref: "#/components/schemas/Points"}, control: {$ref: "#/components/schemas/Points"}}
+        load:
+          description: The errors, retries and latency percentiles that the load printed. Empty unless it prints them as csnake_load.py does.
+          type: array
+          items:
+            type: object
+            required: [name, lines]
+            properties: {name: {type: string}, lines: *lines}
     TrialList:
       type: object
       required: [trials, sites]

@@ -33,6 +33,7 @@ export type GraphMap = Schemas['Map'];
 export type Run = Schemas['Run'];
 export type RunDetail = Schemas['RunDetail'];
 export type Trial = Schemas['Trial'];
+export type Lanes = Schemas['Lanes'];
 export type Health = Schemas['Health'];
 export type Live = Schemas['Live'];
 
@@ -98,7 +99,7 @@ export const api = {
   runs: () => ask<Schemas['RunList']>('/api/runs'),
   run: (id: string) => ask<RunDetail>(`/api/runs/${encodeURIComponent(id)}`),
   trials: () => ask<Schemas['TrialList']>('/api/trials'),
-  lanes: (id: string) => ask<Schemas['Lanes']>(`/api/trials/${encodeURIComponent(id)}`),
+  lanes: (id: string) => ask<Lanes>(`/api/trials/${encodeURIComponent(id)}`),
   health: () => ask<Health>('/api/health'),
 };
 

@@ -2,9 +2,10 @@
 //
 //   World + View => scene => arrows and faults in ink, kept until the view changes => loop, names
 import type { GraphMap } from '../api/answers';
+import { coloursOf, css, type Colours } from '../state/colours';
 import { nameOf } from '../words/phrases';
 import { Camera, type Box } from './camera';
-import { Ink, type Colour } from './ink';
+import { Ink } from './ink';
 import { sceneOf, type Scene, type View } from './scene';
 import { labelOf, type World } from './world';
 
@@ -12,7 +13,7 @@ export interface Handlers { component: (name: string) => void; fault: (fault: nu
 
 interface Arrow { x0: number; y0: number; x1: number; y1: number; length: number }
 // Arrows in one colour. What a frame has no time for comes with the next ones.
-interface Layer { ink: Ink; colour: (typeof colourNames)[number]; shade: number; arrows: number[]; laid: number }
+interface Layer { ink: Ink; colour: keyof Colours; shade: number; arrows: number[]; laid: number }
 
 const faultSize = 2.6;  // As the world is measured.
 const mostHeads = 2000;  // Beyond that arrows are plain thin lines.
@@ -20,22 +21,6 @@ const beside = 2.5;  // So far an arrow keeps to its right: the way back has roo
 const frame = 8;  // Milliseconds that the arrows of one may take.
 const rest = 150;  // Milliseconds without a move, after which a picture that was slid is drawn anew.
 const named = 1.9;  // From this scale on faults have room for their names.
-const colourNames = ['text', 'muted', 'edge', 'surface', 'accent'] as const;
-type Colours = Record<(typeof colourNames)[number], Colour>;
-
-const css = (colour: Colour, opacity = 1): string => `rgb(${colour.join(' ')} / ${opacity})`;
-
-// A canvas knows no variables.
-function coloursOf(element: HTMLElement): Colours {
-  const probe = element.appendChild(document.createElement('i'));
-  const read = (name: string) => {
-    probe.style.color = `var(--${name})`;
-    return getComputedStyle(probe).color.match(/[\d.]+/g)!.slice(0, 3).map(Number) as Colour;
-  };
-  const colours = Object.fromEntries(colourNames.map((name) => [name, read(name)])) as Colours;
-  probe.remove();
-  return colours;
-}
 
 // Every 64th, then their neighbours, and so on: any beginning of it is a fair sample.
 function spread(arrows: number[]): number[] {

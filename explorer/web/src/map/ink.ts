@@ -2,7 +2,7 @@
 //
 // The processor adds them up. A browser without a graphics card, which has to emulate one, takes a second where this takes a frame.
 
-export type Colour = [red: number, green: number, blue: number];
+import type { Colour } from '../state/colours';
 
 const unit = 1 << 10;  // What a line leaves on a pixel that it covers.
 const margin = 10;  // Pixels around the picture, so that thick lines at its edge need no check.

@@ -1,7 +1,6 @@
 <!-- One soak trial, with all that a reader needs to check its verdict. -->
 <script lang="ts">
   import { api } from '../api/answers';
-  import SoakTimeline from '../finding/soak_timeline.svelte';
   import Phrase from '../marks/phrase.svelte';
   import FaultList from '../parts/fault_list.svelte';
   import { answerOf } from '../state/answer.svelte';
@@ -54,8 +53,7 @@
       {#if trial.void}<dt>Invalid</dt><dd>It says nothing about the system, so CSnake repeats it.</dd>{/if}
       {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}
     </dl>
-    {#key id}<section><Lanes {id} event={trial.trigger.event ?? 'the trigger'} /></section>{/key}
-    {#if trial.timeline && !isProbe(trial)}<section><SoakTimeline timeline={trial.timeline} trigger={trial.trigger} clockFactor={trial.clock_factor} {faultOf} /></section>{/if}
+    <section><Lanes {trial} {faultOf} /></section>
     <FaultList faults={(trial.persists ?? []).map(faultOf)} skip={0} />
     {#if trial.output}<section><h2>End of its output</h2><!-- svelte-ignore a11y_no_noninteractive_tabindex --><pre class="card" tabindex="0">{trial.output}</pre></section>{/if}
   </article>

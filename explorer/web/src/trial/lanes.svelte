@@ -1,80 +1,60 @@
-<!-- One lane for the health, each signal and each member of a trial. A click on any of them opens the logs at that moment. -->
+<!-- A trial on one time axis: what clients saw, the rates that stayed raised, then each member. A click opens all logs at that moment. -->
 <script lang="ts">
-  import { api } from '../api/answers';
+  import { api, type Fault, type Trial } from '../api/answers';
+  import { groupsOfLanes, groupsOfTimeline, spansOfTimeline } from '../chart/rows';
+  import TimeAxis from '../chart/time_axis.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { href } from '../state/route.svelte';
-  import { rate } from '../words/units';
+  import { isProbe } from '../words/runs';
   import LogAt from './log_at.svelte';
 
-  let { id, event }: { id: string; event: string } = $props();
-  const answer = answerOf(() => api.lanes(id));
-  const from = $derived(Math.floor(answer.value?.from_s ?? 0));
-  const to = $derived(Math.max(from + 1, Math.ceil(answer.value?.to_s ?? 0)));
-  const logs = $derived((answer.value?.lanes ?? []).filter((lane) => lane.log !== undefined));
-  const faults = $derived((answer.value?.faults?.length ?? 0) > 1 ? (answer.value?.faults ?? []) : []);
+  let { trial, faultOf }: { trial: Trial; faultOf: (site: string) => Fault | undefined } = $props();
+  const answer = answerOf(() => api.lanes(trial.id));
+  const factor = $derived(trial.clock_factor ?? 1);
+  // A saved page and a trial of an early release have no lanes, but they have the stored timeline.
+  const lanes = $derived(answer.value?.lanes.length ? answer.value : undefined);
+  const timeline = $derived(isProbe(trial) || !trial.timeline?.rates.length ? undefined : trial.timeline);
+  const chart = $derived.by(() => {
+    if (lanes) {
+      const { service, members, faults } = groupsOfLanes(lanes, factor, trial.trigger.event ?? 'the trigger');
+      const rates = timeline?.rates.filter(({ site }) => site !== null && trial.persists?.includes(site)) ?? [];
+      const lasting = timeline ? groupsOfTimeline({ ...timeline, rates }, factor, faultOf) : [];
+      return { groups: [...service, ...lasting, ...members], faults, whole: { from: Math.floor(lanes.from_s * factor), to: Math.max(1, Math.ceil(lanes.to_s * factor)) } };
+    }
+    if (!timeline) return undefined;
+    const { whole, trigger } = spansOfTimeline(timeline, factor);
+    return { groups: groupsOfTimeline(timeline, factor, faultOf), faults: [trigger], whole };
+  });
+  const hasTrigger = $derived(!isProbe(trial) && Boolean(trial.trigger.event ?? trial.trigger.site));
+  const logs = $derived((lanes?.lanes ?? []).filter((lane) => lane.log !== undefined));
   let moment = $state<number>();
-
-  const faultsOf = (member: string) => faults.filter((fault) => fault.victims.includes(member));
-  const kindsOf = (member: string) => [...new Set(faultsOf(member).map((fault) => fault.kind))].join(', ');
-  const x = (seconds: number) => (1000 * (seconds - from)) / (to - from);
-  const highest = (points: number[][]) => Math.max(0, ...points.filter(([at = 0]) => at >= from && at <= to).map(([, value = 0]) => value));
-  const drawn = (points: number[][], top: number) => points.map(([at = 0, value = 0]) => `${x(at)},${24 - (22 * value) / (top || 1)}`).join(' ');
-
-  function choose(click: MouseEvent & { currentTarget: Element }): void {
-    const box = click.currentTarget.getBoundingClientRect();
-    moment = Math.round(10 * (from + ((to - from) * (click.clientX - box.left)) / box.width)) / 10;
-  }
 </script>
 
-{#snippet shade(begin: number, end: number, hit: boolean)}
-  <rect class:hit x={x(begin)} width={Math.max(2, x(end) - x(begin))} height="26" />
-{/snippet}
-
-{#if answer.problem}<p class="muted">{answer.problem}</p>
-{:else if answer.value?.lanes.length}
-  <h2>Member by member</h2>
-  <p class="muted">Click a lane to open all logs at that moment.
-    {#if answer.value.control}The dashed lines are <a href={href(`trials/${answer.value.control}`)}>its control</a>.{/if}</p>
-  {#each answer.value.lanes.filter((lane) => lane.lines.length > 0 || lane.struck) as lane, i (i)}
-    <div class="lane">
-      <p style:grid-row="1 / span {lane.lines.length || 1}"><strong>{lane.name}</strong> {lane.roles?.join(', ') ?? ''}{#if lane.struck}<br /><span class="struck">struck by {kindsOf(lane.name) || event}</span>{/if}</p>
-      {#each lane.lines as line, n (n)}
-        {@const top = highest([...line.trial, ...line.control])}
-        <!-- The slider below does the same for the keyboard. -->
-        <svg viewBox="0 0 1000 26" preserveAspectRatio="none" aria-hidden="true" onclick={choose}>
-          {#each faults as fault, k (k)}
-            {@render shade(fault.from_s, fault.to_s, false)}
-          {:else}
-            {@render shade(0, answer.value.trigger_s, lane.struck)}
-          {/each}
-          {#each faultsOf(lane.name) as fault, k (k)}{@render shade(fault.from_s, fault.to_s, true)}{/each}
-          <polyline class="control" points={drawn(line.control, top)} />
-          <polyline points={drawn(line.trial, top)} />
-          {#if moment !== undefined}<line x1={x(moment)} x2={x(moment)} y2="26" />{/if}
-        </svg>
-        <span class="muted">up to {rate(top)} {line.unit}</span>
-      {/each}
-    </div>
-  {/each}
-  <label class="lane">
-    <span>Seconds from the trigger</span>
-    <input type="range" min={from} max={to} step="0.1" value={moment ?? 0} oninput={(input) => (moment = input.currentTarget.valueAsNumber)} />
-    <span>{moment ?? 0} <span class="muted">of {from} to {to}</span></span>
-  </label>
-  {#if moment !== undefined}
-    {#each logs as lane, i (i)}<LogAt name={lane.name} log={lane.log ?? ''} {moment} />{:else}<p class="muted">This trial has no stored logs.</p>{/each}
+{#if answer.value || answer.problem}
+  <h2>Over time</h2>
+  {#if answer.problem}<p class="muted">{answer.problem}</p>{/if}
+  {#if chart?.groups.length}
+    <p class="muted">
+      {#if hasTrigger}Faults are shaded.{/if}
+      {#if lanes?.control}The dashed lines are <a href={href(`trials/${lanes.control}`)}>its control</a>.{/if}
+      Drag to zoom{logs.length > 0 ? ', or click to open all logs at that moment' : ''}.
+      {#if lanes && !lanes.load?.length}Errors, retries and latency need a load that prints them as <code>csnake_load.py</code> does.{/if}
+    </p>
+    <TimeAxis groups={chart.groups} whole={chart.whole} faults={hasTrigger ? chart.faults : []} {moment}
+              choose={(seconds) => { if (logs.length > 0) moment = Math.round(10 * seconds) / 10; }} />
+  {:else}<p class="muted">This trial has no stored measurements.</p>{/if}
+  {#if chart && logs.length > 0}
+    <label>
+      <span>Open the logs at</span>
+      <input type="range" min={chart.whole.from} max={chart.whole.to} step="0.1" value={moment ?? 0} oninput={(input) => (moment = input.currentTarget.valueAsNumber)} />
+      <span>{moment ?? 0} s</span>
+    </label>
+    {#if moment !== undefined}{#each logs as lane, i (i)}<LogAt name={lane.name} log={lane.log ?? ''} moment={moment / factor} />{/each}{/if}
   {/if}
 {/if}
 
 <style>
-  .lane { display: grid; grid-template-columns: 170px minmax(0, 1fr) 190px; gap: 2px 12px; align-items: center; padding: 6px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
-  .struck { color: var(--accent); }
   a { text-decoration: underline; }
-  svg { width: 100%; height: 26px; cursor: crosshair; }
-  rect { fill: var(--hover); }
-  .hit { fill: var(--accent-line); }
-  polyline, line { fill: none; stroke: var(--text); vector-effect: non-scaling-stroke; }
-  line { stroke: var(--accent); }
-  .control { stroke: var(--muted); stroke-dasharray: 3 3; }
-  input { width: 100%; padding: 0; margin: 0; accent-color: var(--accent); }
+  label { display: grid; grid-template-columns: 230px minmax(0, 1fr) 152px; gap: 10px; align-items: center; padding: 4px 0; }
+  input[type='range'] { padding: 0; margin: 0; border: 0; background: none; accent-color: var(--accent); }
 </style>

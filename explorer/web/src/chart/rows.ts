@@ -1,0 +1,74 @@
+// rows.ts — what is drawn on one time axis: groups of rows, each row a line beside the control's line.
+//
+//   a stored timeline, the lanes of a trial => Group[] => time_axis.svelte
+//
+// Times are seconds from the trigger, on the system's own clocks.
+import type { Fault, Lanes, Timeline } from '../api/answers';
+import { capital, phraseOf, placeOf, riseOf, type Phrase } from '../words/phrases';
+import { rate } from '../words/units';
+
+export type Points = number[][];
+export interface Span { from: number; to: number }
+export interface Row {
+  unit: string;
+  trial: Points;
+  control: Points;
+  summary?: string;   // Replaces the highest value beside the row.
+  lasting?: boolean;  // It did not return to its usual rate.
+}
+export interface Group {
+  name: Phrase;
+  detail?: string;
+  hitBy?: string;  // The faults whose victim this member was,
+  hits?: Span[];   // and when.
+  rows: Row[];
+}
+
+const mostPoints = 300;
+const goodput = 'Goodput';
+
+export function spansOfTimeline(timeline: Timeline, clockFactor: number): { whole: Span; trigger: Span } {
+  const [begin = 0, end = 0] = timeline.trigger, seconds = (timeline.window_ms * clockFactor) / 1000;
+  const windows = Math.max(1, ...timeline.rates.map((one) => one.per_second.length));
+  return { whole: { from: -begin * seconds, to: (windows - begin) * seconds }, trigger: { from: 0, to: (end - begin) * seconds } };
+}
+
+// Neighbouring windows are averaged, because a single short window mostly shows noise.
+function pointsOf(timeline: Timeline, values: number[], clockFactor: number): Points {
+  const each = Math.max(1, Math.ceil(values.length / mostPoints)), points: Points = [];
+  for (let i = 0; i < values.length; i += each) {
+    const part = values.slice(i, i + each), end = i + part.length - (timeline.trigger[0] ?? 0);
+    points.push([(end * timeline.window_ms * clockFactor) / 1000, part.reduce((sum, value) => sum + value, 0) / part.length]);
+  }
+  return points;
+}
+
+export function groupsOfTimeline(timeline: Timeline, clockFactor: number, faultOf: (site: string) => Fault | undefined): Group[] {
+  return timeline.rates.map(({ site, per_second: values }) => {
+    const fault = site ? faultOf(site) : undefined, { before, after } = riseOf(timeline, values);
+    return {
+      name: site === null ? [goodput] : fault ? capital(phraseOf(fault)) : [`Site ${site}`],
+      detail: fault && placeOf(fault),
+      rows: [{ unit: 'per second', trial: pointsOf(timeline, values, clockFactor), control: [], lasting: site !== null, summary: `${rate(before)}/s before, ${rate(after)}/s at the end` }],
+    };
+  });
+}
+
+// `service` is what clients saw. A member is a lane with a log. `event` names the fault of a trial that stored no list of faults.
+export function groupsOfLanes(lanes: Lanes, clockFactor: number, event: string): { service: Group[]; members: Group[]; faults: Span[] } {
+  const scaled = (points: Points) => points.map(([at = 0, value = 0]) => [at * clockFactor, value]);
+  const rowsOf = (lines: Row[]) => lines.map(({ unit, trial, control }) => ({ unit, trial: scaled(trial), control: scaled(control) }));
+  const several = (lanes.faults?.length ?? 0) > 1 ? lanes.faults : undefined;
+  const faults = (several ?? [{ kind: event, victims: lanes.lanes.filter((lane) => lane.struck).map((lane) => lane.name), from_s: 0, to_s: lanes.trigger_s }])
+    .map((fault) => ({ ...fault, from: fault.from_s * clockFactor, to: fault.to_s * clockFactor }));
+  const ofService = lanes.lanes.filter((lane) => lane.log === undefined);
+  const named = (lane: { name: string; lines: Row[] }): Group => ({ name: capital([lane.name === 'health' ? goodput : lane.name]), rows: rowsOf(lane.lines) });
+  return {
+    faults,
+    service: [...ofService.filter((lane) => lane.name === 'health'), ...(lanes.load ?? []), ...ofService.filter((lane) => lane.name !== 'health')].map(named),
+    members: lanes.lanes.filter((lane) => lane.log !== undefined && (lane.lines.length > 0 || lane.struck)).map((lane) => {
+      const hits = faults.filter((fault) => fault.victims.includes(lane.name));
+      return { name: [lane.name], detail: lane.roles?.join(', '), hits, hitBy: [...new Set(hits.map((fault) => fault.kind))].join(', '), rows: rowsOf(lane.lines) };
+    }),
+  };
+}
