@@ -8,5 +8,6 @@ csnake_library(report SOURCES account.cc condition.cc drawing.cc formats.cc grap
                               internal/vulnerability_phrase.cc
                PUBLIC csnake::model csnake::disturb PRIVATE nlohmann_json::nlohmann_json fmt::fmt pugixml::pugixml)
 target_compile_definitions(csnake_report PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
-target_sources(csnake_report PRIVATE brief.cc evidence.cc load_figures.cc margins.cc matrix.cc production.cc survival.cc survival_json.cc internal/activity_phrase.cc)
-csnake_batch(csnake_report 5 json_parts.cc matrix.cc survival.cc survival_json.cc trace.cc trials.cc account.cc)
+target_sources(csnake_report PRIVATE brief.cc evidence.cc load_figures.cc margins.cc matrix.cc production.cc survival.cc survival_json.cc sustaining_loop.cc
+               internal/activity_phrase.cc)
+csnake_batch(csnake_report 5 json_parts.cc matrix.cc survival.cc survival_json.cc sustaining_loop.cc trace.cc trials.cc account.cc)

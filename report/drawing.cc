@@ -52,12 +52,11 @@ Node EndDrawing(Node svg, double y) {
 }
 
 double DrawStory(Node svg, const Subject& subject, const Finding& finding) {
-  double y = kTop;
-  if (!finding.cycle->edges.empty())
-    y = DrawSteps(svg, y, subject, *finding.cycle);
-  else if (finding.outage)
-    y = DrawOutage(svg, y, subject, *finding.outage);
-  return finding.outage ? DrawCourse(svg, y + 20, subject, *finding.outage) : y;
+  if (!finding.outage) return DrawSteps(svg, kTop, subject, *finding.cycle);
+  const double y = DrawCourse(svg, DrawOutage(svg, kTop, subject, *finding.outage) + 20, subject, *finding.outage);
+  if (finding.cycle->edges.empty()) return y;
+  DrawText(svg, kTop, y + 34, "cs-head", "The cycle that the tests showed");
+  return DrawSteps(svg, y + 48, subject, *finding.cycle);
 }
 
 // An image has no page around it, so it brings its own style.

@@ -9,6 +9,7 @@
 #include "report/internal/characters.h"
 #include "report/internal/markup.h"
 #include "report/internal/phrase.h"
+#include "report/sustaining_loop.h"
 
 namespace csnake::report {
 namespace {
@@ -42,6 +43,24 @@ std::string QuoteCsv(std::string_view text) {
   if (!text.empty() && std::string_view("=+-@\t\r").contains(text.front())) quoted += '\'';
   for (const char c : CleanText(text)) quoted += c == '"' ? std::string("\"\"") : std::string(1, c);
   return quoted + "\"";
+}
+
+// A box of its own for each outage, because its steps are roles in that outage and need not be faults.
+std::string LoopAsDot(const Subject& subject, const Finding& finding) {
+  const SustainingLoop loop = SustainingLoopOf(subject.catalogue, *finding.outage);
+  const auto id = [&](size_t node) { return QuoteDot(fmt::format("{}-{}", finding.anchor, node)); };
+  std::string text = fmt::format("  subgraph {} {{\n    label={};\n", QuoteDot("cluster-" + finding.anchor),
+                                 QuoteDot(finding.anchor + (loop.stress.empty() ? "" : "\nThis stress stays: ") + loop.stress));
+  for (size_t i = 0; i < loop.nodes.size(); ++i) {
+    const SustainingLoop::Node& node = loop.nodes[i];
+    text += fmt::format("    {} [label={}];\n", id(i),
+                        QuoteDot(fmt::format("{}: {}\n{}\n{}", node.label, node.name, node.measured, node.place)));
+  }
+  for (const SustainingLoop::Arrow& arrow : loop.arrows)
+    text += fmt::format("    {} -> {} [style={}, label={}];\n", id(arrow.from), id(arrow.to),
+                        arrow.is_proved ? "solid" : "dashed",
+                        QuoteDot(arrow.is_proved ? "proved: " + arrow.evidence : "observed"));
+  return text + "  }\n";
 }
 
 void AddData(Node node, const char* key, std::string_view text) { Add(node, "data", {{"key", key}}, text); }
@@ -92,6 +111,8 @@ std::string ToDot(const Subject& subject, std::span<const size_t> edges) {
     text += fmt::format("  {} -> {} [label={}];\n", QuoteDot(IdOf(edge.cause)), QuoteDot(IdOf(edge.effect)),
                         QuoteDot(std::string(model::ToName(edge.type)) + "\n" + edge.workload));
   }
+  for (const Finding& finding : FindingsOf(subject))
+    if (finding.outage) text += LoopAsDot(subject, finding);
   return text + "}\n";
 }
 

@@ -17,6 +17,7 @@ namespace csnake::report {
 std::vector<size_t> EdgesOfFindings(const Subject& subject);  // Of their best cycles, each edge once.
 std::vector<size_t> AllEdges(const Subject& subject);
 
+// It also has the sustaining loop of each outage (sustaining_loop.h).
 std::string ToDot(const Subject& subject, std::span<const size_t> edges);
 std::string ToGraphml(const Subject& subject, std::span<const size_t> edges);
 // One edge a line, as RFC 4180 has it. Text that a spreadsheet would take for a formula begins with an apostrophe.

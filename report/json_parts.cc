@@ -17,6 +17,7 @@
 #include "report/internal/characters.h"
 #include "report/internal/phrase.h"
 #include "report/production.h"
+#include "report/sustaining_loop.h"
 #include "report/tested.h"
 #include "report/trials.h"
 
@@ -251,7 +252,8 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
                {"prevented_by", PreventionsJson(catalogue, outage.prevented_by)},
                {"failures", RatesJson(catalogue, outage.failures)},
                {"work", RatesJson(catalogue, outage.work)},
-               {"path", FunctionsJson(catalogue, outage.path)}};
+               {"path", FunctionsJson(catalogue, outage.path)},
+               {"sustaining_loop", LoopJson(SustainingLoopOf(catalogue, outage))}};
   json.update(VulnerabilityFields(catalogue, outage));
   if (const auto& amplifier = outage.amplifier) {
     json["amplifier"] = FaultJson(catalogue, amplifier->fault);

@@ -6,6 +6,7 @@
 #include "explorer/api/answers.h"
 #include "report/json.h"
 #include "report/json_parts.h"
+#include "report/sustaining_loop.h"
 
 namespace csnake::explorer {
 namespace {
@@ -72,6 +73,22 @@ Value FindingsThrough(const model::Findings& findings, model::SiteId site) {
   return json;
 }
 
+// The sustaining loop of each outage; with `site`, only the loops that have it.
+Value LoopsOf(const Snapshot& snapshot, std::optional<model::SiteId> site = {}) {
+  Value json = Value::array();
+  std::map<std::string, int> seen;
+  for (const model::Cluster& cluster : snapshot.findings.clusters) {
+    const int outage = seen[cluster.id]++;
+    if (!cluster.confirmation) continue;
+    const report::SustainingLoop loop =
+        report::SustainingLoopOf(snapshot.catalogue, snapshot.findings.confirmations[*cluster.confirmation]);
+    const auto has_site = [&](const auto& node) { return node.fault && node.fault->site == site; };
+    if (!site || std::ranges::any_of(loop.nodes, has_site))
+      json.push_back({{"finding", cluster.id}, {"outage", outage}, {"loop", Value(report::LoopJson(loop))}});
+  }
+  return json;
+}
+
 }  // namespace
 
 Value MapAnswer(const Snapshot& snapshot) {
@@ -100,7 +117,7 @@ Value MapAnswer(const Snapshot& snapshot) {
       paths[cluster.id].push_back(numbers.at(fault));
   }
   return {{"faults", std::move(faults)}, {"from", std::move(from)},           {"to", std::move(to)},
-          {"type", std::move(type)},     {"workloads", std::move(workloads)}, {"findings", std::move(paths)}};
+          {"type", std::move(type)},     {"workloads", std::move(workloads)}, {"findings", std::move(paths)}, {"loops", LoopsOf(snapshot)}};
 }
 
 std::optional<Value> SiteAnswer(const Snapshot& snapshot, model::SiteId id) {
@@ -120,6 +137,7 @@ std::optional<Value> SiteAnswer(const Snapshot& snapshot, model::SiteId id) {
   json["causes"] = causes.ToValue(snapshot.catalogue);
   json["effects"] = effects.ToValue(snapshot.catalogue);
   json["findings"] = FindingsThrough(snapshot.findings, id);
+  json["loops"] = LoopsOf(snapshot, id);
   return json;
 }
 

@@ -443,9 +443,43 @@ components:
         failures: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         work: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         path: {type: array, description: Recorded calls that follow the line to repair, items: {$ref: "#/components/schemas/Function"}}
+        sustaining_loop: {$ref: "#/components/schemas/SustainingLoop"}
         condition: {$ref: "#/components/schemas/Condition"}
         clock: {$ref: "#/components/schemas/Clock"}  # Of the fresh systems with the trigger.
         clock_factor: {type: integer, description: "The system's clocks ran so many times faster. They show all durations but that of `timeline`."}
+    SustainingLoop:
+      type: object
+      description: What sustains an outage, as far as it was measured (docs/formats.md#outages). All text is plain.
+      required: [nodes, arrows, stress]
+      properties:
+        nodes:
+          type: array
+          minItems: 2
+          items:
+            type: object
+            required: [role, label, name, place, measured]
+            properties:
+              role: {type: string, enum: [trigger, slow_work, failure, log_line, repeated_work, symptom]}
+              label: {type: string}
+              name: {type: string}
+              place: {type: string}
+              measured: {type: string}
+              site: {$ref: "#/components/schemas/SiteId"}
+        arrows:
+          type: array
+          description: Arrow i leaves node i. If the last node has an arrow, it leads back to node 1.
+          items:
+            type: object
+            required: [from, to, proved, evidence]
+            properties: {from: {type: integer}, to: {type: integer}, proved: {type: boolean}, evidence: {type: string}}
+        stress: {type: string, description: It stays after the trigger; empty if nothing is injected then}
+    LoopOfFinding:
+      type: object
+      required: [finding, outage, loop]
+      properties:
+        finding: {$ref: "#/components/schemas/FindingId"}
+        outage: {type: integer, description: "As in FindingRow, and 0 for the first"}
+        loop: {$ref: "#/components/schemas/SustainingLoop"}
     Clock: {type: string, enum: [real, simulated], description: Simulated time jumps when every thread waits.}
     Amplifier:
       allOf:
@@ -538,6 +572,7 @@ components:
         type: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
         workloads: {type: array, items: {type: integer}, description: How many tests showed it}
         findings: {type: object, description: "By finding id: indices of faults on its best cycle, in order", additionalProperties: {type: array, items: {type: integer}}}
+        loops: {type: array, description: Of the outages that soak trials showed, items: {$ref: "#/components/schemas/LoopOfFinding"}}
     SiteDetail:
       allOf:
         - $ref: "#/components/schemas/SiteWithSource"
@@ -551,6 +586,7 @@ components:
             causes: {type: array, items: {$ref: "#/components/schemas/Neighbour"}, description: "What brings it about, at most 200"}
             effects: {type: array, items: {$ref: "#/components/schemas/Neighbour"}, description: "What it brings about, at most 200"}
             findings: {type: array, items: {$ref: "#/components/schemas/FindingId"}}
+            loops: {type: array, description: The sustaining loops that have this site, items: {$ref: "#/components/schemas/LoopOfFinding"}}
     Neighbour:
       type: object
       required: [fault, type]

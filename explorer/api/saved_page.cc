@@ -6,6 +6,7 @@
 
 #include "explorer/api/lanes.h"
 #include "report/evidence.h"
+#include "report/sustaining_loop.h"
 #include "report/trials.h"
 
 namespace csnake::explorer {
@@ -64,6 +65,9 @@ model::Result<std::string> SavedPage(std::string_view page, const Snapshot& snap
     answers.Add("/api/findings/" + cluster.id, *FindingAnswer(snapshot, marks, conclusions, cluster.id));
     for (const model::Fault& fault : model::FaultsOf(findings, findings.cycles[cluster.cycles.front()]))
       if (sites.size() < kSites) sites.insert(fault.site);
+    if (!cluster.confirmation) continue;
+    for (const auto& node : report::SustainingLoopOf(snapshot.catalogue, findings.confirmations[*cluster.confirmation]).nodes)
+      if (node.fault && sites.size() < kSites) sites.insert(node.fault->site);
   }
   for (const model::Confirmation& outage :
        std::span(findings.confirmations).first(std::min(kWithLogs, findings.confirmations.size())))

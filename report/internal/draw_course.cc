@@ -63,7 +63,7 @@ void DrawRate(Node svg, double y, const Subject& subject, const model::Course& c
   const size_t end = std::min(values.size(), static_cast<size_t>(std::max(0, course.trigger_end)));
   const std::string numbers = fmt::format("{}/s before, {}/s in the end", FormatRate(Mean(values.first(begin))),
                                           FormatRate(Mean(values.last((values.size() - end + 2) / 3))));
-  std::string name = "sign of health";
+  std::string name = "goodput";
   if (rate.fault) {
     const Step step = PersistingStepOf(subject.catalogue, *rate.fault);
     name = ToPlain(step.who + " " + step.does);
@@ -104,8 +104,8 @@ double DrawCourse(Node svg, double y, const Subject& subject, const model::Confi
   const double height = kRow * static_cast<double>(rates.size()) - 14;
   const double name = std::min(trigger.begin, kLeft + kWidth - 250);
   DrawText(svg, name, y + 10, "cs-mark",
-           fmt::format("trigger, {}; then nothing is injected",
-                       FormatSpan((course.trigger_end - course.trigger_begin) * course.window_ns)));
+           fmt::format("trigger, {}; {}", FormatSpan((course.trigger_end - course.trigger_begin) * course.window_ns),
+                       outage.IsConditional() ? "the stress stays" : "then nothing is injected"));
   y += 18;
   Add(svg, "rect",
       {{"class", "cs-band"},

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <vector>
 
-#include "report/condition.h"
 #include "report/internal/characters.h"
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
 #include "report/story.h"
+#include "report/sustaining_loop.h"
 #include "report/timeline.h"
 
 namespace csnake::report {
@@ -44,11 +44,16 @@ void DrawHead(Node svg, double x, double y, double dx, double dy, const char* st
                          y - 8 * dy + 5 * dx)}});
 }
 
+void DrawDown(Node svg, double y, const char* style) {
+  Add(svg, "path", {{"class", style}, {"d", fmt::format("M{0} {1}V{2}", kArrow, y, y + kBetween - 6)}});
+  DrawHead(svg, kArrow, y + kBetween, 0, 1, "cs-dim");
+}
+
 // From the bottom of the last card around to the first one.
-void DrawReturn(Node svg, double first, double last) {
+void DrawReturn(Node svg, double first, double last, const char* style) {
   const double down = last + 24, up = first + kHeight / 2;
   Add(svg, "path",
-      {{"class", "cs-rail"},
+      {{"class", style},
        {"d", fmt::format("M{0} {1}V{2}Q{0} {3} {4} {3}H{5}Q{6} {3} {6} {2}V{7}Q{6} {8} {5} {8}H{9}", kArrow, last,
                          down - 12, down, kArrow - 12, kRail + 12, kRail, up + 12, up, kLeft - 6)}});
   DrawHead(svg, kLeft, up, 1, 0, "cs-accent");
@@ -94,42 +99,38 @@ double DrawSteps(Node svg, double y, const Subject& subject, const model::Cycle&
     DrawCard(svg, y, step, step.does);
     const double end = y + kHeight;
     if (i + 1 == cycle.edges.size()) {
-      DrawReturn(svg, first, end);
+      DrawReturn(svg, first, end, "cs-rail");
       DrawNote(svg, end + 18, How(edge) + " the first step again", edge);
       return end + 34;
     }
-    Add(svg, "path", {{"class", "cs-arrow"}, {"d", fmt::format("M{0} {1}V{2}", kArrow, end, end + kBetween - 6)}});
-    DrawHead(svg, kArrow, end + kBetween, 0, 1, "cs-dim");
+    DrawDown(svg, end, "cs-arrow");
     DrawNote(svg, end + kBetween / 2 + 4, How(edge), edge);
   }
   return y;
 }
 
 double DrawOutage(Node svg, double y, const Subject& subject, const model::Confirmation& outage) {
-  constexpr size_t kShown = 4;
-  const model::Trigger trigger = OnSystemClocks(outage.setup, outage.trigger);
-  const Step step = trigger.fault ? StepOf(subject.catalogue, *trigger.fault)
-                                  : Step{.who = "event " + trigger.event, .does = "happens", .place = ""};
-  DrawCard(svg, y, step,
-           step.does + (trigger.length_ns > 0 ? " for " + FormatSpan(trigger.length_ns) + ", then no more" : " once"));
-  const std::vector<model::Fault> faults = LeadingFaults(outage);
-  y += kHeight;
-  Add(svg, "path", {{"class", "cs-arrow"}, {"d", fmt::format("M{0} {1}V{2}", kArrow, y, y + kBetween - 6)}});
-  DrawHead(svg, kArrow, y + kBetween, 0, 1, "cs-dim");
-  DrawText(svg, kArrow + 16, y + kBetween / 2 + 4, "cs-how",
-           faults.empty() ? "the system stays down, though nothing is injected any more"
-                          : "these keep occurring, though nothing is injected any more");
-  y += kBetween;
-  const double first = y;
-  const size_t shown = std::min(kShown, faults.size());
-  for (size_t i = 0; i < shown; ++i, y += kHeight + 8) {
-    const Step kept = PersistingStepOf(subject.catalogue, faults[i]);
-    DrawCard(svg, y, kept, kept.does);
+  const SustainingLoop loop = SustainingLoopOf(subject.catalogue, outage);
+  const double second = y + kHeight + kBetween;
+  for (size_t i = 0; i < loop.nodes.size(); ++i) {
+    const SustainingLoop::Node& node = loop.nodes[i];
+    DrawCard(svg, y, {.who = node.name, .does = "", .place = node.place}, node.label + ": " + node.measured);
+    y += kHeight;
+    if (i == loop.arrows.size()) break;
+    const SustainingLoop::Arrow& arrow = loop.arrows[i];
+    if (arrow.to > i)
+      DrawDown(svg, y, arrow.is_proved ? "cs-arrow" : "cs-arrow cs-dashed");
+    else
+      DrawReturn(svg, second, y, arrow.is_proved ? "cs-rail" : "cs-rail cs-dashed");
+    Node text = Add(svg, "text", {{"class", "cs-note"}, {"x", kArrow + 16}, {"y", y + kBetween / 2 + 4}});
+    Add(text, "tspan", {{"class", "cs-how"}}, arrow.is_proved ? "proved" : "observed");
+    Add(text, "tspan", {{"dx", 10}}, arrow.evidence);
+    y += kBetween;
   }
-  if (shown > 0) DrawReturn(svg, first, y - 8);
-  if (faults.size() > shown)
-    DrawText(svg, kArrow + 16, y + 10, "cs-note", fmt::format("and {} more", faults.size() - shown));
-  return y + 26;
+  const std::string after =
+      loop.stress.empty() ? "Nothing is injected after the trigger." : "This stress stays: " + loop.stress + ".";
+  DrawText(svg, kLeft, y + 20, "cs-how", Shorten(CleanText(after), Fit(kCard, kTextWidth)));
+  return y + 28;
 }
 
 }  // namespace csnake::report

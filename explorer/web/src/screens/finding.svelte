@@ -11,6 +11,7 @@
   import Outage from '../finding/outage.svelte';
   import { hopsOf, stationsOf } from '../finding/ring';
   import SoakTimeline from '../finding/soak_timeline.svelte';
+  import SustainingLoop from '../finding/sustaining_loop.svelte';
   import TippingPoint from '../finding/tipping_point.svelte';
   import Vulnerability from '../finding/vulnerability.svelte';
   import Phrase from '../marks/phrase.svelte';
@@ -94,6 +95,7 @@
         <h1><Phrase phrase={title} /></h1>
         {#if finding.brief}<Brief brief={finding.brief} />{/if}
         {#if soak}
+          {#if soak.sustaining_loop}<div class="timeline"><SustainingLoop loop={soak.sustaining_loop} /></div>{/if}
           <div class="timeline">
             <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor} />
           </div>

@@ -5,6 +5,7 @@
   import { layOut } from '../map/world';
   import KindMark from '../marks/kind_mark.svelte';
   import Phrase from '../marks/phrase.svelte';
+  import LoopList from '../parts/loop_list.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { useKeys } from '../state/keys.svelte';
   import { href, route } from '../state/route.svelte';
@@ -21,6 +22,9 @@
   const filter = $derived(filterOf(route.query.get('q') ?? ''));
   const open = $derived(new Set(route.query.getAll('open')));
   const finding = $derived(route.query.get('finding') ?? '');
+  const loops = $derived(map?.loops ?? []);
+  // Until the reader chooses a finding, the loop of the first outage is shown.
+  const shownLoops = $derived(loops.filter((one) => one.finding === (finding || loops[0]?.finding)));
   const fault = $derived(map?.faults[Number(route.query.get('fault') ?? -1)]);
   const shown = $derived(world?.components.map((component) => ({ ...component, faults: component.faults.filter((one) => filter(texts[one] ?? '')) })).filter((one) => one.faults.length > 0) ?? []);
   const neighbours = $derived.by(() => {
@@ -61,16 +65,18 @@
 
 {#if answer.problem && !map}
   <p class="problem">{answer.problem}</p>
+{:else if map?.faults.length === 0 && loops.length > 0}
+  <article class="page"><h1>What sustains each outage</h1><LoopList {loops} /></article>
 {:else if map?.faults.length === 0}
-  <p class="problem">No fault was seen to cause another yet. <code>csnake run</code> looks for it; <a href={href('health')}>Health</a> lists what was left out.</p>
+  <p class="problem">The map shows what sustains an outage, and no outage or cycle was found yet. The <a href={href('')}>overview</a> shows what was tried.</p>
 {:else if map && world}
   <div class="screen">
     <aside>
       <h1 class="hidden">Map</h1>
       <input type="search" bind:this={search} value={route.query.get('q') ?? ''} oninput={(event) => set({ q: event.currentTarget.value })} placeholder="Find, or hide: apply -metrics" aria-label="Find or hide faults" />
       <label>Loop <select value={finding} onchange={(event) => set({ finding: event.currentTarget.value })}>
-        <option value="">none</option>
-        {#each (list.value?.findings ?? []).filter((row) => !row.outage && map.findings?.[row.id]).slice(0, 300) as row (row.id)}<option value={row.id}>{row.rank}. {plain(headlineOfRow(row))}</option>{/each}
+        <option value="">{loops.length > 0 ? 'the first outage' : 'none'}</option>
+        {#each (list.value?.findings ?? []).filter((row) => !row.outage && (map.findings?.[row.id] ?? row.soak)).slice(0, 300) as row (row.id)}<option value={row.id}>{row.rank}. {plain(headlineOfRow(row))}</option>{/each}
       </select></label>
       {#if fault}
         <section class="fault">
@@ -91,14 +97,16 @@
         </ul>
       </section>
     </aside>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    {#if shownLoops.length > 0}<div class="loops" tabindex="0" role="group" aria-label="Outages in soak trials"><LoopList loops={shownLoops} /></div>{/if}
     <div class="canvas" bind:this={element} role="img" aria-label="Map of {plural(map.faults.length, 'fault')} and {plural(map.from.length, 'effect')}; the list beside it has the same"></div>
     <p class="legend muted">{plural(map.faults.length, 'fault')}, {plural(map.from.length, 'effect')}. An arrow leads from a cause to its effect; point at a component to see all of its arrows, click it to see its faults.</p>
   </div>
 {/if}
 
 <style>
-  .screen { position: relative; display: grid; grid-template: minmax(0, 1fr) / 268px minmax(0, 1fr); height: calc(100vh - 48px); }
-  aside { display: flex; flex-direction: column; gap: 14px; overflow-y: auto; padding: 14px 16px 24px 24px; border-right: 1px solid var(--line); }
+  .screen { position: relative; display: grid; grid-template: auto minmax(0, 1fr) / 268px minmax(0, 1fr); height: calc(100vh - 48px); }
+  aside { grid-row: 1 / -1; display: flex; flex-direction: column; gap: 14px; overflow-y: auto; padding: 14px 16px 24px 24px; border-right: 1px solid var(--line); }
   aside > label { display: grid; grid-template-columns: auto 1fr; gap: 8px; align-items: center; }
   select { min-width: 0; }
   li label { display: flex; align-items: center; gap: 8px; padding: 2px 0; cursor: pointer; }
@@ -107,6 +115,7 @@
   h3 { margin: 8px 0 2px; color: var(--muted); font-weight: 550; }
   .fault a { text-decoration: none; }
   .fault a:hover { text-decoration: underline; }
-  .canvas { background: var(--surface); }
+  .loops { max-height: 46vh; overflow-y: auto; padding: 0 24px; border-bottom: 1px solid var(--line); }
+  .canvas { grid-area: 2 / 2; background: var(--surface); }
   .legend { position: absolute; right: 16px; bottom: 10px; padding: 2px 8px; background: var(--surface); border-radius: 6px; pointer-events: none; }
 </style>

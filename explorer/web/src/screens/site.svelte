@@ -3,6 +3,7 @@
   import { api, type Neighbour } from '../api/answers';
   import Phrase from '../marks/phrase.svelte';
   import FindingCard from '../parts/finding_card.svelte';
+  import LoopList from '../parts/loop_list.svelte';
   import Source from '../parts/source.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { href } from '../state/route.svelte';
@@ -13,6 +14,8 @@
   const mostTests = 12;
   const answer = answerOf(() => api.site(id));
   const list = answerOf(api.findings);
+  const overview = answerOf(api.overview);
+  const hasTests = $derived((overview.value?.done.workloads ?? 0) > 0);
   const site = $derived(answer.value);
   const findings = $derived(list.value?.findings.filter((row) => site?.findings.includes(row.id)) ?? []);
   const sides = $derived<{ title: string; all: Neighbour[] }[]>(site ? [{ title: 'Brought about by', all: site.causes }, { title: 'Brings about', all: site.effects }] : []);
@@ -25,17 +28,18 @@
     <p class="lead muted">{#if site.excluded}No fault is injected here: {site.excluded}{:else if site.guard}To inject it, the condition <code>{site.guard.condition}</code> in line {site.guard.line} is forced to {site.guard.forced_to ? 'true' : 'false'}.{/if} {site.basis ?? ''}</p>
     <section class="two">
       <Source {site} mark="" context={10} />
-      <div>
+      {#if hasTests}<div>
         <h2>Reached by {plural(site.reached_by.length, 'test')}</h2>
         <ul>{#each site.reached_by.slice(0, mostTests) as one (one.workload)}<li><a class="cut" href={href('runs', { q: one.workload })}>{one.workload}</a><span class="muted">{rate(one.count)} times a run</span></li>
           {:else}<li class="muted">No test reaches this fault point.</li>{/each}
           {#if site.reached_by.length > mostTests}<li class="muted">and {count(site.reached_by.length - mostTests)} more</li>{/if}</ul>
-      </div>
+      </div>{/if}
     </section>
+    {#if site.loops?.length}<section><h2>Its part in outages</h2><LoopList loops={site.loops} /></section>{/if}
     {#if findings.length > 0}
       <section><h2>Part of these findings</h2><FindingCard rows={findings.map((finding) => ({ finding }))} /></section>
     {/if}
-    <section class="two">
+    {#if hasTests}<section class="two">
       {#each sides as side (side.title)}
         <div>
           <h2>{side.title}</h2>
@@ -43,11 +47,11 @@
             {#each side.all as one, i (i)}
               <li><a class="cut" href={href(`sites/${one.fault.site}`)}><Phrase phrase={capital(phraseOf(one.fault))} /></a>
                 <span class="muted" title={one.workload}>{effects[one.type]}{one.injected ? `, ${one.injected.replace('/', ' of ')} runs` : ''}</span></li>
-            {:else}<li class="muted">Nothing that was seen.</li>{/each}
+            {:else}<li class="muted">Nothing that a test showed.</li>{/each}
           </ul>
         </div>
       {/each}
-    </section>
+    </section>{/if}
   </article>
 {/if}
 
