@@ -5,12 +5,9 @@
 #include <utility>
 
 #include "campaign/basis.h"
+#include "cli/bounds.h"
 #include "cli/committed.h"
 #include "cli/kinds.h"
-#include "config/recovery.h"
-#include "config/schedule.h"
-#include "config/victims.h"
-#include "gate/bounds.h"
 #include "gate/gaps.h"
 #include "impact/stale.h"
 
@@ -41,29 +38,6 @@ model::Error WhyNothing(const model::Error& error, const model::Basis& basis, co
   return failed || basis.empty_runs > 0 ? told : error;
 }
 
-void CheckBounds(const config::Config& config, const gate::Rules& rules, Assessment& assessment) {
-  for (const model::SoakSetup& setup : campaign::SetupsOf(config)) {
-    const config::Soak& soak = *std::ranges::find(config.soaks, setup.name, &config::Soak::name);
-    std::string unmeasured;
-    for (const config::SoakEvent& event : soak.events) {
-      const auto check = [&](gate::Bound::Kind kind, int64_t own_ns, int64_t soaks_ns) {
-        gate::CheckBound({setup, event.name, kind, own_ns > 0 ? own_ns : soaks_ns}, assessment.now.analysis.soak_trials,
-                         rules, assessment.judgement);
-      };
-      // The soak's bound is that of one fault, and a trial adds up the downtime of all faults of its event.
-      const int64_t faults = event.repeat * std::ssize(config::FaultsOf(event));
-      check(gate::Bound::Kind::kUnavailable, event.recovery.unavailable_ns, faults * soak.recovery.unavailable_ns);
-      if (config::MeasuresBack(soak, event))
-        check(gate::Bound::Kind::kBack, event.recovery.back_ns, soak.recovery.back_ns);
-      else if (soak.recovery.back_ns > 0 && !config::Kills(event))
-        unmeasured += (unmeasured.empty() ? "" : ", ") + event.name;
-    }
-    if (!unmeasured.empty())
-      gate::AddLimit(setup, "without `signals`, recovery.back does not apply to these events: " + unmeasured,
-                     assessment.judgement);
-  }
-}
-
 }  // namespace
 
 Result<Assessment> Assess(const config::Config& config, const gate::Known& known, const store::Campaign& campaign,
@@ -91,7 +65,7 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
   assessment.judgement = gate::Judge(known, assessment.now.stories, assessment.now.tried, rules);
   gate::AddUncheckedGuards(committed->guards, scenarios.impossible, assessment.judgement);
   assessment.guards = gate::DueGuards(*committed, *catalogue, unmade, known, rules, assessment.judgement);
-  CheckBounds(config, rules, assessment);
+  CheckBounds(config, assessment.now.analysis.soak_trials, rules, assessment.judgement);
   if (std::ranges::count(rules.fail_on, gate::kSlowerRecovery) > 0 && !rules.one_shard)
     gate::CheckTimes(known.baseline.times, gate::TimesOf(assessment.now.analysis.findings.survival),
                      assessment.judgement);

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "campaign/basis.h"
+#include "cli/bounds.h"
 #include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/known.h"
@@ -294,7 +295,8 @@ class DiffCommand final : public Command {
       for (const report::Violation& slower : of_times.violations) judgement.notes.push_back(slower.words);
     }
     std::string text;
-    for (const report::Matrix& matrix : report::SideBySide(before->survival, survival, before_, after_))
+    const report::MatrixSide later{after_, survival, OverrunsOf(after->config, after->now.analysis.soak_trials)};
+    for (const report::Matrix& matrix : report::SideBySide({before_, before->survival, before->overruns}, later))
       text += report::MatrixText(matrix, HasColours()) + "\n";
     text += gate::ToText(judgement) + fmt::format("from {} to {}: {}\n", before_, after_, gate::Counts(judgement));
     Print(globals.json() ? gate::ToJson(judgement) : text);
@@ -310,6 +312,7 @@ class DiffCommand final : public Command {
   struct Earlier {
     gate::Baseline baseline;
     std::vector<model::Survival> survival = {};  // A baseline file has none.
+    report::Overruns overruns = {};
   };
 
   Result<Earlier> Before(const Globals& globals) const {
@@ -325,7 +328,7 @@ class DiffCommand final : public Command {
     return Earlier{{.stories = gate::Update({}, project->now.stories, project->now.tried).stories,
                     .recoveries = project->now.slowest,
                     .times = gate::TimesOf(survival)},
-                   survival};
+                   survival, OverrunsOf(project->config, project->now.analysis.soak_trials)};
   }
 
   std::string before_, after_;

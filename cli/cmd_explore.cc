@@ -13,6 +13,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/refusals.h"
+#include "cli/bounds.h"
 #include "cli/command.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
@@ -129,6 +130,7 @@ explorer::Conclusions ConclusionsFor(const config::Config& config) {
             analysed.findings = std::move(analysis->findings);
             analysed.unstable_terms = std::move(analysis->unstable_terms);
             analysed.catalogue = std::move(analysis->catalogue);
+            analysed.overruns = OverrunsOf(config, analysis->soak_trials);
             analysed.trials = std::move(analysis->soak_trials);
             return analysed;
           },

@@ -8,6 +8,7 @@
 #include "campaign/analysis.h"
 #include "campaign/refusals.h"
 #include "campaign/replay.h"
+#include "cli/bounds.h"
 #include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/finding_counts.h"
@@ -176,9 +177,9 @@ class AnalyzeCommand final : public Command {
   }
   int Run(const Globals& globals) override {
     if (calibrate_) return RunCalibration(globals);
-    return WithAnalysis(globals, options_, [&](const config::Config&, const campaign::Analysis& analysis) {
+    return WithAnalysis(globals, options_, [&](const config::Config& config, const campaign::Analysis& analysis) {
       if (globals.json())
-        Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign));
+        Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, OverrunsOf(config, analysis.soak_trials)));
       else
         Print((globals.verbosity > 0 ? EdgeList(analysis) : "") + Summary(analysis));
       return kPass;
@@ -221,13 +222,14 @@ class CyclesCommand final : public Command {
         ->check(CLI::ExistingFile);
   }
   int Run(const Globals& globals) override {
-    return WithAnalysis(globals, options_, [&](const config::Config&, campaign::Analysis& analysis) -> int {
+    return WithAnalysis(globals, options_, [&](const config::Config& config, campaign::Analysis& analysis) -> int {
+      const report::Overruns overruns = OverrunsOf(config, analysis.soak_trials);
       const std::string summary = Summary(analysis);
       if (const auto good = KeepChosen(analysis); !good) return Report(good.error());
       if (!globals.json())
-        Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival, {.has_colours = HasColours()}));
+        Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival, overruns, {.has_colours = HasColours()}));
       if (globals.json())
-        Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign));
+        Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, overruns));
       else if (analysis.findings.clusters.empty())
         Print((analysis.findings.cycles.empty() ? "No cycle found. " : "No finding matches. In all: ") + summary);
       else
@@ -280,7 +282,7 @@ class ShowCommand final : public Command {
                           const auto cycle = campaign::FindCycle(analysis, fingerprint_);
                           if (!cycle) return Report(cycle.error());
                           if (globals.json())
-                            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, *cycle));
+                            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, OverrunsOf(config, analysis.soak_trials), *cycle));
                           else
                             PrintFolded(Text(config, analysis, **cycle));
                           return kPass;

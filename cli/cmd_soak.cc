@@ -8,6 +8,7 @@
 #include "campaign/analysis.h"
 #include "campaign/held_tests.h"
 #include "campaign/soak_campaign.h"
+#include "cli/bounds.h"
 #include "cli/command.h"
 #include "cli/committed.h"
 #include "cli/executor.h"
@@ -100,7 +101,7 @@ class SoakCommand final : public Command {
     if (!report) return Report(report.error());
     const auto catalogue = (*campaign)->ReadCatalogue();
     if (!catalogue) return Report(catalogue.error());
-    Show(globals, *catalogue, *report);
+    Show(globals, *config, *catalogue, *report);
     if (report->interrupted)
       return Report({model::Code::kInterrupted, "interrupted; the same command continues where it was"});
     if (report->trials.empty())
@@ -113,9 +114,10 @@ class SoakCommand final : public Command {
   }
 
  private:
-  static void Show(const Globals& globals, const model::Catalogue& catalogue, const soak::Report& report) {
+  static void Show(const Globals& globals, const config::Config& config, const model::Catalogue& catalogue, const soak::Report& report) {
     if (globals.verbosity > 0 && !globals.json()) Print(report::TrialList(catalogue, report.trials));
-    Print(globals.json() ? SoakJson(catalogue, report) : SoakText(catalogue, report, TerminalWidth()));
+    const report::Overruns overruns = OverrunsOf(config, report.trials);
+    Print(globals.json() ? SoakJson(catalogue, report, overruns) : SoakText(catalogue, report, overruns, TerminalWidth()));
   }
 
   int HoldTests(const Globals& globals, const config::Config& config, store::Campaign& campaign,
@@ -154,7 +156,7 @@ class SoakCommand final : public Command {
     if (!report) return Report(report.error());
     report->notes.push_back(fmt::format("{} trials were judged again, and {} of them have another outcome",
                                         judged->trials, judged->changed));
-    Show(globals, *catalogue, *report);
+    Show(globals, config, *catalogue, *report);
     return kPass;
   }
 

@@ -8,6 +8,7 @@
 
 #include "campaign/analysis.h"
 #include "campaign/possible.h"
+#include "cli/bounds.h"
 #include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/finding_counts.h"
@@ -27,6 +28,7 @@ struct Status {
   std::map<std::string, size_t> findings;  // By verdict.
   std::string stale;                       // Why what is stored does not describe the programs of now.
   campaign::Analysis analysis;
+  report::Overruns overruns;
 };
 
 model::Result<Status> Look(const config::Config& config, const store::Campaign& campaign) {
@@ -42,6 +44,7 @@ model::Result<Status> Look(const config::Config& config, const store::Campaign& 
   auto analysis = campaign::Analyze(campaign, config, {});
   if (!analysis) return std::unexpected(analysis.error());
   status.analysis = *std::move(analysis);
+  status.overruns = OverrunsOf(config, status.analysis.soak_trials);
   const auto possible = campaign::CountPossible(config, campaign, status.analysis.catalogue);
   if (!possible) return std::unexpected(possible.error());
   status.possible = *possible;
@@ -70,7 +73,7 @@ std::string Next(const config::Config& config, const Status& status) {
   if (!config.soaks.empty() && analysis.trials == 0) return "csnake soak: tries to confirm the findings";
   if (!analysis.findings.clusters.empty())
     return "csnake show " + analysis.findings.clusters.front().id + ": the first finding";
-  if (std::ranges::any_of(analysis.findings.survival,
+  if (std::ranges::any_of(analysis.findings.survival, status->overruns,
                           [](const model::Survival& one) { return one.left != 0U || one.left_conditional > 0U; }))
     return "csnake soak: continues where it was";
   if (config.tests.empty() && analysis.trials > 0)
@@ -123,7 +126,7 @@ class StatusCommand final : public Command {
                    {"wall_s", analysis.wall_s},
                    {"trials", analysis.trials},
                    {"findings", status.findings},
-                   {"survival", report::SurvivalJson(analysis.catalogue, analysis.findings.survival)}});
+                   {"survival", report::SurvivalJson(analysis.catalogue, analysis.findings.survival, status.overruns)}});
     std::string findings;
     for (const char* verdict : kStatuses)
       if (const auto count = status.findings.find(verdict); count != status.findings.end())

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/bounds.h"
 #include "cli/command.h"
 #include "cli/output.h"
 
@@ -13,7 +14,8 @@ model::Result<report::Subject> SubjectOf(const config::Config& config, const cam
   report::Subject subject{.catalogue = analysis.catalogue,
                           .findings = analysis.findings,
                           .project = config.name,
-                          .campaign = analysis.campaign};
+                          .campaign = analysis.campaign,
+ .overruns = OverrunsOf(config, analysis.soak_trials)};
   if (!finding.empty()) {
     const auto cycle = campaign::FindCycle(analysis, finding);
     if (!cycle) return std::unexpected(cycle.error());

@@ -123,7 +123,7 @@ std::string CountsOf(const soak::Report& report) {
 
 }  // namespace
 
-std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, size_t width) {
+std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns, size_t width) {
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : Ranked(report.conclusions.confirmed))
@@ -137,11 +137,11 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
         outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
-  text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival, {.has_colours = HasColours()});
+  text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival, overruns, {.has_colours = HasColours()});
   return text + CountsOf(report) + VerdictOf(report) + "\n";
 }
 
-std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& report) {
+std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns) {
   using Json = nlohmann::ordered_json;
   Json confirmed = Json::array(), conditional = Json::array();
   for (const model::Confirmation& outage : Ranked(report.conclusions.confirmed))
@@ -169,7 +169,7 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
                      {"unconfirmed_conditional", std::ssize(report.conclusions.unconfirmed) - unconfirmed},
                      {"notes", report.notes},
                      {"margins", report::MarginsJson(catalogue, report.margins)},
-                     {"survival", report::SurvivalJson(catalogue, report.survival)},
+                     {"survival", report::SurvivalJson(catalogue, report.survival, overruns)},
                      {"damage", std::move(damage)},
                      {"confirmed", std::move(confirmed)},
                      {"conditional", std::move(conditional)}};

@@ -109,4 +109,13 @@ void CheckBound(const Bound& bound, std::span<const Trial> trials, const Rules& 
              judgement);
 }
 
+report::Overruns OverrunsOf(const Bound& bound, std::span<const Trial> trials) {
+  report::Overruns overruns;
+  if (bound.most_ns == 0) return overruns;
+  for (const auto& [length_ns, tally] : TalliesOf(bound, trials))
+    if (tally.over > 0)
+      overruns.push_back({bound.setup, bound.event, length_ns, bound.kind == Bound::Kind::kUnavailable, bound.most_ns});
+  return overruns;
+}
+
 }  // namespace csnake::gate

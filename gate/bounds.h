@@ -10,6 +10,7 @@
 #include <string>
 
 #include "gate/verdict.h"
+#include "report/overrun.h"
 
 namespace csnake::gate {
 
@@ -23,5 +24,8 @@ struct Bound {
 };
 
 void CheckBound(const Bound& bound, std::span<const model::Trial> trials, const Rules& rules, Judgement& judgement);
+
+// One for each length of the event at which a trial exceeded the bound.
+report::Overruns OverrunsOf(const Bound& bound, std::span<const model::Trial> trials);
 
 }  // namespace csnake::gate

@@ -83,7 +83,7 @@ Place PlaceOf(const Subject& subject, const Finding& finding) {
 }
 
 std::string ToFindingsJson(const Subject& subject) {
-  const std::string text = ToJson(subject.catalogue, subject.findings, subject.campaign);
+  const std::string text = ToJson(subject.catalogue, subject.findings, subject.campaign, subject.overruns);
   if (subject.judged.empty() && subject.only.empty() && !subject.verdict) return text;
   Json json = Json::parse(text);
   Json clusters = Json::array();

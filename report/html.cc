@@ -143,7 +143,7 @@ std::string ToHtml(const Subject& subject) {
     if (subject.verdict && subject.LeadsWithVerdict()) add_verdict();
     if (!summary.empty()) Add(main, "p", {}, summary);
     for (const model::Survival& one : subject.findings.survival)
-      AddSurvival(main, MatrixOf(one), DetailsOf(subject.catalogue, one));
+      AddSurvival(main, MatrixOf(one, subject.overruns), DetailsOf(subject.catalogue, one));
     if (!findings.empty()) AddList(main, findings);
     AddGone(main, subject);
     if (!subject.LeadsWithVerdict()) {

@@ -94,13 +94,13 @@ Json CycleJson(const model::Catalogue& catalogue, const model::Findings& finding
 }  // namespace
 
 std::string ToJson(const model::Catalogue& catalogue, const model::Findings& findings, const std::string& campaign,
-                   const model::Cycle* only) {
+                   const Overruns& overruns, const model::Cycle* only) {
   const auto text_of = [](const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); };
   // As values all findings of a large campaign would take ten times the memory of their text.
   std::string text = text_of({{"schema", 1},
                               {"campaign", campaign},
                               {"complete", findings.complete},
-                              {"survival", SurvivalJson(catalogue, findings.survival)},
+                              {"survival", SurvivalJson(catalogue, findings.survival, overruns)},
                               {"clusters", Json::array()}});
   const size_t empty = text.size() - std::string_view("]}").size();
   text.resize(empty);

@@ -135,7 +135,7 @@ std::string ToSummary(const Subject& subject) {
   const bool leads_with_verdict = subject.verdict && subject.LeadsWithVerdict();
   if (leads_with_verdict) text += PlainToMarkdown(subject.verdict->sentence) + "\n\n";
   if (subject.only.empty() && !subject.findings.survival.empty())
-    text += SurvivalMarkdown(subject.catalogue, subject.findings.survival).substr(1) + "\n";
+    text += SurvivalMarkdown(subject.catalogue, subject.findings.survival, subject.overruns).substr(1) + "\n";
   if (leads_with_verdict) text += SectionsText(*subject.verdict);
   if (findings.empty() && subject.checked()) text += "No metastable failure was found.\n";
   for (size_t i = 0; i < findings.size(); ++i) {

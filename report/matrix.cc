@@ -36,9 +36,24 @@ std::pair<Verdict, std::string> VerdictOn(const EventResult& result) {
                                : std::pair(Verdict::kRecovered, "ok");
 }
 
-Matrix::Cell CellOf(const EventResult& result) {
+// "downtime OVER 10 s"; empty if the trials kept their bounds.
+std::string OverrunWords(const model::SoakSetup& setup, const model::Trigger& trigger, const Overruns& overruns) {
+  std::string words;
+  for (const Overrun& one : overruns)
+    if (one.setup == setup && one.event == trigger.event && one.length_ns == trigger.length_ns)
+      words += fmt::format("{}{} OVER {}", words.empty() ? "" : ", ", one.is_downtime ? "downtime" : "recovery",
+                           FormatSpan(one.bound_ns));
+  return words;
+}
+
+Matrix::Cell CellOf(const model::SoakSetup& setup, const EventResult& result, const Overruns& overruns) {
   Matrix::Cell cell;
   std::tie(cell.verdict, cell.words) = VerdictOn(result);
+  if (const std::string over = OverrunWords(setup, result.trigger, overruns);
+      !over.empty() && cell.verdict != Verdict::kFailed) {
+    cell.words = (result.stayed_down > 0 ? cell.words + "; " : "") + over + (result.recovered > 0 ? ":" : "");
+    cell.verdict = Verdict::kFailed;
+  }
   if (result.recovered > 0)
     cell.times = result.downtime_ns.transform(TimeInCell).value_or("?") + " / " + TimeInCell(result.recovery_ns);
   for (const model::TrialPlan& plan : result.trials)
@@ -96,8 +111,10 @@ std::string_view ToName(Verdict verdict) {
   return kNames.at(std::to_underlying(verdict));
 }
 
-Matrix MatrixOf(const model::Survival& survival) {
-  Matrix matrix{.title = "What " + OneLine(NameOf(survival.setup)) + " survives"};
+std::string TitleOfMatrix(const model::SoakSetup& setup) { return "What " + OneLine(NameOf(setup)) + " survives"; }
+
+Matrix MatrixOf(const model::Survival& survival, const Overruns& overruns) {
+  Matrix matrix{.title = TitleOfMatrix(survival.setup)};
   const auto column_of = [&](const EventResult& result) {
     return PlaceOf(matrix.victims, result.victim.empty() ? "whole system" : OneLine(result.victim));
   };
@@ -108,28 +125,27 @@ Matrix MatrixOf(const model::Survival& survival) {
     Matrix::Row& row = rows[{PlaceOf(faults, result.fault), result.trigger.length_ns}];
     row.fault = FaultInRow(result);
     row.cells.resize(matrix.victims.size());
-    row.cells[column_of(result)] = CellOf(result);
+    row.cells[column_of(result)] = CellOf(survival.setup, result, overruns);
   }
   for (auto& [place, row] : rows) matrix.rows.push_back(std::move(row));
   return matrix;
 }
 
-std::vector<Matrix> SideBySide(std::span<const model::Survival> before, std::span<const model::Survival> after,
-                               const std::string& before_name, const std::string& after_name) {
+std::vector<Matrix> SideBySide(const MatrixSide& before, const MatrixSide& after) {
   std::vector<Matrix> matrices;
-  for (const model::Survival& later : after) {
-    const auto earlier = std::ranges::find(before, later.setup, &model::Survival::setup);
-    if (earlier == before.end()) continue;
+  for (const model::Survival& later : after.soaks) {
+    const auto earlier = std::ranges::find(before.soaks, later.setup, &model::Survival::setup);
+    if (earlier == before.soaks.end()) continue;
     std::map<model::Trigger, Matrix::Row> rows;
     for (const model::Survival* side : {&*earlier, &later})
       for (const EventResult& result : side->results) {
         Matrix::Row& row = rows[result.trigger];
         row.fault = FaultInRow(result) + (result.victim.empty() ? "" : ", " + OneLine(result.victim));
         row.cells.resize(2);
-        row.cells[side == &later ? 1 : 0] = CellOf(result);
+        row.cells[side == &later ? 1 : 0] = CellOf(later.setup, result, (side == &later ? after : before).overruns);
       }
     if (rows.empty()) continue;
-    Matrix& matrix = matrices.emplace_back(Matrix{MatrixOf(later).title, {OneLine(before_name), OneLine(after_name)}});
+    Matrix& matrix = matrices.emplace_back(Matrix{TitleOfMatrix(later.setup), {OneLine(before.name), OneLine(after.name)}});
     for (auto& [trigger, row] : rows) matrix.rows.push_back(std::move(row));
   }
   return matrices;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "model/survival.h"
+#include "report/overrun.h"
 
 namespace csnake::report {
 
@@ -40,11 +41,18 @@ inline constexpr std::string_view kMatrixLegend =
 
 std::string_view ToName(Matrix::Verdict verdict);  // "recovered", "unconfirmed", "failed".
 
-Matrix MatrixOf(const model::Survival& survival);
+std::string TitleOfMatrix(const model::SoakSetup& setup);
 
-// The soaks that both lists have. A row is a fault with its victim, and the two columns have these names.
-std::vector<Matrix> SideBySide(std::span<const model::Survival> before, std::span<const model::Survival> after,
-                               const std::string& before_name, const std::string& after_name);
+// A cell whose trials exceeded a bound has failed, as it has for the gate.
+Matrix MatrixOf(const model::Survival& survival, const Overruns& overruns);
+
+struct MatrixSide {
+  std::string name = {};
+  std::span<const model::Survival> soaks = {};
+  Overruns overruns = {};
+};
+// The soaks that both sides have. A row is a fault with its victim, and each side has a column.
+std::vector<Matrix> SideBySide(const MatrixSide& before, const MatrixSide& after);
 
 // With its title. Victims that do not fit in 80 columns go into further blocks.
 std::string MatrixText(const Matrix& matrix, bool has_colours);

@@ -14,6 +14,7 @@
 #include "model/site.h"
 #include "report/account.h"
 #include "report/judged.h"
+#include "report/overrun.h"
 #include "report/verdict.h"
 
 namespace csnake::report {
@@ -33,6 +34,7 @@ struct Subject {
   std::string folder = {};                 // project.root as seen from the top of its repository; empty: it is the top.
   std::string config_file = "csnake.yml";  // Relative to project.root.
   bool of_search = false;                  // No gate has asked for it.
+  Overruns overruns = {};
 
   // A search is seldom complete, so what a gate would still miss is not the first thing to say of it.
   bool LeadsWithVerdict() const {

@@ -232,7 +232,7 @@ void AddLines(const model::Catalogue& catalogue, const Survival& survival, bool 
 }  // namespace
 
 SurvivalTable TableOf(const model::Catalogue& catalogue, const Survival& survival) {
-  SurvivalTable table{.title = MatrixOf(survival).title, .rows = RowsOf(survival.servers, true)};
+  SurvivalTable table{.title = TitleOfMatrix(survival.setup), .rows = RowsOf(survival.servers, true)};
   for (const model::EventSurvival& event : survival.by_event)
     if (event.is_command && event.tolerance != Tolerance())
       table.lines.emplace_back("event " + OneLine(event.name), AfterCommand(event.tolerance));
@@ -241,7 +241,7 @@ SurvivalTable TableOf(const model::Catalogue& catalogue, const Survival& surviva
 }
 
 SurvivalTable DetailsOf(const model::Catalogue& catalogue, const Survival& survival, bool has_reasons) {
-  SurvivalTable table{.title = MatrixOf(survival).title, .rows = RowsOf(survival.servers, false)};
+  SurvivalTable table{.title = TitleOfMatrix(survival.setup), .rows = RowsOf(survival.servers, false)};
   AddLines(catalogue, survival, has_reasons, table);
   return table;
 }
@@ -297,19 +297,19 @@ std::string TableText(const SurvivalTable& table) {
   return text;
 }
 
-std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Survival> all, SurvivalStyle style) {
+std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Survival> all, const Overruns& overruns, SurvivalStyle style) {
   std::string text;
   for (const Survival& survival : all)
-    text += MatrixText(MatrixOf(survival), style.has_colours) +
+    text += MatrixText(MatrixOf(survival, overruns), style.has_colours) +
             TableText(DetailsOf(catalogue, survival, style.has_reasons)) + "\n";
   return text;
 }
 
-std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const Survival> all) {
+std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const Survival> all, const Overruns& overruns) {
   std::string text;
   for (const Survival& survival : all) {
     const SurvivalTable table = DetailsOf(catalogue, survival);
-    text += "\n### " + PlainToMarkdown(table.title) + "\n\n" + MatrixMarkdown(MatrixOf(survival));
+    text += "\n### " + PlainToMarkdown(table.title) + "\n\n" + MatrixMarkdown(MatrixOf(survival, overruns));
     for (const Rows& block : BlocksOf(table)) {
       for (const auto& row : block) {
         for (const std::string& cell : row) text += "| " + PlainToMarkdown(cell) + " ";

@@ -12,6 +12,7 @@
 
 #include "model/site.h"
 #include "model/survival.h"
+#include "report/overrun.h"
 
 namespace csnake::report {
 
@@ -41,9 +42,9 @@ struct SurvivalStyle {
 };
 // Each soak ends with an empty line.
 std::string SurvivalText(const model::Catalogue& catalogue, std::span<const model::Survival> all,
-                         SurvivalStyle style = {});
-std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const model::Survival> all);
+                         const Overruns& overruns, SurvivalStyle style = {});
+std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const model::Survival> all, const Overruns& overruns);
 // docs/formats.md#survival
-nlohmann::ordered_json SurvivalJson(const model::Catalogue& catalogue, std::span<const model::Survival> all);
+nlohmann::ordered_json SurvivalJson(const model::Catalogue& catalogue, std::span<const model::Survival> all, const Overruns& overruns);
 
 }  // namespace csnake::report

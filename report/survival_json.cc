@@ -108,7 +108,7 @@ Json MatrixJson(const Matrix& matrix) {
   return {{"victims", matrix.victims}, {"rows", std::move(rows)}};
 }
 
-Json OneJson(const model::Catalogue& catalogue, const Survival& survival) {
+Json OneJson(const model::Catalogue& catalogue, const Survival& survival, const Overruns& overruns) {
   Json servers = Json::array(), slow = Json::array(), events = Json::array();
   for (const model::EventSurvival& event : survival.by_event) {
     events.push_back({{"name", event.name}});
@@ -138,7 +138,7 @@ Json OneJson(const model::Catalogue& catalogue, const Survival& survival) {
             {"left_conditional", known(survival.left_conditional)},
             {"left_ms", survival.left_ns / 1'000'000}}},
           {"table", TableJson(TableOf(catalogue, survival))},
-          {"matrix", MatrixJson(MatrixOf(survival))},
+          {"matrix", MatrixJson(MatrixOf(survival, overruns))},
           {"details", TableJson(DetailsOf(catalogue, survival))}};
 }
 
@@ -150,9 +150,9 @@ Json UntriedJson(std::span<const model::Untried> all) {
   return json;
 }
 
-Json SurvivalJson(const model::Catalogue& catalogue, std::span<const Survival> all) {
+Json SurvivalJson(const model::Catalogue& catalogue, std::span<const Survival> all, const Overruns& overruns) {
   Json json = Json::array();
-  for (const Survival& survival : all) json.push_back(OneJson(catalogue, survival));
+  for (const Survival& survival : all) json.push_back(OneJson(catalogue, survival, overruns));
   return json;
 }
 

@@ -116,7 +116,7 @@ Value OverviewAnswer(const Snapshot& snapshot, bool read_only) {
           {"verdicts", VerdictsOf(snapshot.findings)},
           {"done", done},
           {"damage", DamageOf(snapshot)},
-          {"survival", Value(report::SurvivalJson(snapshot.catalogue, snapshot.findings.survival))},
+          {"survival", Value(report::SurvivalJson(snapshot.catalogue, snapshot.findings.survival, snapshot.overruns))},
           {"notices", Notices(snapshot)}};
 }
 

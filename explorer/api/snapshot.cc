@@ -46,6 +46,7 @@ Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, co
   if (!catalogue) return std::unexpected(catalogue.error());
   snapshot->catalogue = *std::move(catalogue);
   snapshot->trials = std::move(analysed->trials);
+  snapshot->overruns = std::move(analysed->overruns);
   snapshot->findings = std::move(analysed->findings);
   snapshot->unstable_terms = std::move(analysed->unstable_terms);
   snapshot->campaign = std::move(analysed->campaign);

@@ -20,6 +20,7 @@
 #include "model/site.h"
 #include "model/soak.h"
 #include "model/status.h"
+#include "report/overrun.h"
 #include "store/campaign.h"
 #include "store/usual.h"
 
@@ -41,6 +42,7 @@ struct Analysed {
   std::set<std::string> unstable_terms = {};       // Of the analysis: the solver needs them to refuse the same links.
   std::optional<model::Catalogue> catalogue = {};  // Spares reading it again.
   std::vector<model::Trial> trials = {};           // That the findings rest on.
+  report::Overruns overruns = {};
 };
 
 // Two edges whose conditions cannot hold together, though they share a fault.
@@ -89,6 +91,7 @@ struct Snapshot {
   std::set<std::string> unstable_terms = {};
   std::vector<store::Workload> workloads = {};
   std::vector<model::Trial> trials = {};
+  report::Overruns overruns = {};
   std::vector<RunRow> runs = {};
   std::map<std::string, std::string> status = {};  // As in Analysed, like the next.
   std::vector<Gone> gone = {};

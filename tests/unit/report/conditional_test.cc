@@ -345,14 +345,14 @@ TEST(SoakVerdictTest, OnlyOutagesAsConfiguredAreConfirmed) {
   Sample sample = UnderCost();
   const model::Trial open{.setup = OutageIn(sample).setup, .trigger = {}, .outcome = model::Outcome::kStayed};
   soak::Report report{.conclusions = {.confirmed = {OutageIn(sample)}, .unconfirmed = {open}}};
-  const json answer = json::parse(cli::SoakJson(sample.catalogue, report));
+  const json answer = json::parse(cli::SoakJson(sample.catalogue, report, {}));
   EXPECT_EQ(answer["confirmed"].size(), 0U);
   EXPECT_EQ(answer["conditional"].size(), 1U);
   EXPECT_EQ(answer["unconfirmed"], 0);
   EXPECT_EQ(answer["unconfirmed_conditional"], 1);
-  EXPECT_FALSE(Has(cli::SoakText(sample.catalogue, report, 100), "confirmed"));
+  EXPECT_FALSE(Has(cli::SoakText(sample.catalogue, report, {}, 100), "confirmed"));
   report.conclusions.confirmed = {Cascade(false).findings.confirmations.front(), OutageIn(sample)};
-  const std::string text = cli::SoakText(sample.catalogue, report, 100);
+  const std::string text = cli::SoakText(sample.catalogue, report, {}, 100);
   EXPECT_TRUE(Has(text, "\nconfirmed: The"));
   EXPECT_TRUE(Has(text, "\nconditional: The system is at risk"));
   EXPECT_TRUE(text.ends_with("\n1 outage confirmed, and 1 conditional.\n")) << text;
@@ -360,7 +360,7 @@ TEST(SoakVerdictTest, OnlyOutagesAsConfiguredAreConfirmed) {
 
 TEST(SoakVerdictTest, CapacityTrialsAreNeitherRecoveriesNorOutages) {
   soak::Report report;
-  const auto verdict = [&] { return json::parse(cli::SoakJson({}, report))["verdict"].get<std::string>(); };
+  const auto verdict = [&] { return json::parse(cli::SoakJson({}, report, {}))["verdict"].get<std::string>(); };
   for (const model::Outcome outcome : {model::Outcome::kRecovered, model::Outcome::kStayed})
     report.trials.push_back({.setup = {}, .trigger = {}, .outcome = outcome, .role = model::TrialRole::kCapacity});
   EXPECT_EQ(verdict(), "No trial with a trigger was made.");

@@ -84,7 +84,7 @@ constexpr const char* kTwoHops = "      - {kind: delay, at: [LOOP]}\n      - {ki
 TEST_F(FindingsTest, JsonNamesPlacesEdgesAndNeeds) {
   AddCycle("00000000000000aa", {AddEdge(Loop(), Late(), EdgeType::kErrorByDelay, "T.Slow"),
                                 AddEdge(Late(), Loop(), EdgeType::kGrowthByError, "T.Many")});
-  const auto json = nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0"));
+  const auto json = nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0", {}));
   EXPECT_EQ(json["schema"], 1);
   const auto& cycle = json["clusters"][0]["cycles"][0];
   EXPECT_EQ(cycle["delays"], 1);
@@ -101,7 +101,7 @@ TEST_F(FindingsTest, JsonOfOneCycleKeepsItsPlaceAmongAll) {
   AddCycle("00000000000000aa", {AddEdge(Loop(), Loop(), EdgeType::kGrowthByDelay, "T.Slow")});
   AddCycle("00000000000000bb", {slow, AddEdge(Late(), Loop(), EdgeType::kGrowthByError, "T.Many")});
   findings_.clusters[1].cycles.push_back(0);
-  const auto json = nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0", &findings_.cycles[1]));
+  const auto json = nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0", {}, &findings_.cycles[1]));
   ASSERT_EQ(json["clusters"].size(), 1U);
   const auto& cluster = json["clusters"][0];
   EXPECT_EQ(cluster["rank"], 2);
@@ -158,7 +158,7 @@ TEST_F(FindingsTest, ADoubtfulLinkIsTold) {
   findings_.cycles[0].doubt = "called by Start in T, called by Stop in U";
   EXPECT_NE(Show(catalogue_, findings_, findings_.cycles[0], "", 0).find("called by Stop in U"), std::string::npos);
   EXPECT_TRUE(
-      nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0"))["clusters"][0]["cycles"][0]["doubtful"]);
+      nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0", {}))["clusters"][0]["cycles"][0]["doubtful"]);
 }
 
 TEST(StoryTest, SaysInAFewWordsWhatHappens) {
@@ -197,7 +197,7 @@ TEST_F(FindingsTest, EachVerdictIsShownWithItsOwnReason) {
     EXPECT_TRUE(explanations.insert(explanation).second) << explanation;
     const std::string line = "verdict: " + std::string(model::ToName(cycle.verdict)) + ": " + explanation + "\n";
     EXPECT_NE(Show(catalogue_, findings_, cycle, "", 0).find(line), std::string::npos) << line;
-    const auto json = nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0"));
+    const auto json = nlohmann::json::parse(ToJson(catalogue_, findings_, "relay-1-0", {}));
     EXPECT_EQ(json["clusters"][0]["explanation"], explanation);
     for (const auto& judged : {json["clusters"][0], json["clusters"][0]["cycles"][0]}) {
       EXPECT_EQ(judged["verdict"], model::ToName(cycle.verdict));

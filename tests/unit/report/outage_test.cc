@@ -136,7 +136,7 @@ TEST_F(OutageTest, AnOutageOfAnEarlierReleaseIsToldFromItsCourse) {
 }
 
 TEST_F(OutageTest, JsonListsWhatPreventsItWithTheLineToRepairFirst) {
-  const auto soak = nlohmann::json::parse(ToJson(sample().catalogue, sample().findings, ""))["clusters"][0]["soak"];
+  const auto soak = nlohmann::json::parse(ToJson(sample().catalogue, sample().findings, "", {}))["clusters"][0]["soak"];
   const nlohmann::json expected = {{"site", "0000000000000007"},
                                    {"file", "src/name_node_monitor.cc"},
                                    {"line", 13},

@@ -36,7 +36,7 @@ std::string TableText(const std::vector<Trial>& trials, const std::string& scale
   return report::SurvivalText(
       SimulatedCatalogue(),
       SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {}, Conclude(SimulatedCatalogue(), trials).suspicions),
-      {.has_reasons = true});
+      {}, {.has_reasons = true});
 }
 
 TEST(Scales, ACopyThatOutlastsItsTimeOutIsFoundWithTheSizeFromWhichItDoes) {

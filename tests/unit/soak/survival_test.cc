@@ -48,7 +48,7 @@ TEST(Matrix, HasARowForEachLengthAndNoEmptyColumn) {
   trials[3].unavailable_ns = 5 * kSecond;
   trials[3].back_ns = 9 * kSecond;
   trials.push_back({.setup = {"s", {}}, .trigger = {.event = "backup"}, .outcome = Outcome::kDown});
-  const report::Matrix matrix = report::MatrixOf(Of(trials));
+  const report::Matrix matrix = report::MatrixOf(Of(trials), {});
   EXPECT_EQ(report::MatrixText(matrix, false),
             "What soak s survives:\n"
             "  fault        db                           whole system\n"
@@ -62,10 +62,18 @@ TEST(Matrix, HasARowForEachLengthAndNoEmptyColumn) {
   EXPECT_THAT(report::MatrixText(matrix, true), HasSubstr("\033[31mDOWN in 2 of 2\033[0m"));
 }
 
+TEST(Matrix, OnlyTheCellThatExceededABoundHasFailed) {
+  const model::Survival survival = Of({Pause(6, Outcome::kRecovered, 1), Pause(96, Outcome::kRecovered, 40)});
+  const report::Matrix matrix = report::MatrixOf(survival, {{survival.setup, "nap", 96 * kSecond, false, 30 * kSecond},
+                                                            {{"other", {}}, "nap", 6 * kSecond, true, kSecond}});
+  EXPECT_THAT(report::MatrixText(matrix, true), HasSubstr("\033[32mok ? / 1.0 s\033[0m"));
+  EXPECT_THAT(report::MatrixText(matrix, true), HasSubstr("\033[31mrecovery OVER 30 s: ? / 40 s\033[0m"));
+}
+
 TEST(Matrix, TwoCampaignsStandSideBySide) {
   const std::vector before = {Of({Pause(6, Outcome::kRecovered, 1)})};
   const std::vector after = {Of({Pause(6, Outcome::kRecovered, 6), Pause(96, Outcome::kRecovered, 7)})};
-  const std::string text = report::MatrixText(report::SideBySide(before, after, "old", "new").at(0), false);
+  const std::string text = report::MatrixText(report::SideBySide({"old", before}, {"new", after}).at(0), false);
   EXPECT_THAT(text, ContainsRegex("pause 6.0 s, db +ok \\? / 1.0 s +ok \\? / 6.0 s\n  pause 96 s, db +- +ok"));
 }
 
@@ -73,7 +81,7 @@ TEST(Matrix, ManyVictimsFitInEightyColumns) {
   model::Survival survival;
   for (int member = 0; member < 30; ++member)
     survival.results.push_back({.fault = "pause", .victim = "member" + std::to_string(member), .recovered = 1});
-  const std::string text = report::MatrixText(report::MatrixOf(survival), false);
+  const std::string text = report::MatrixText(report::MatrixOf(survival, {}), false);
   EXPECT_THAT(text, HasSubstr("member29"));
   for (const auto line : std::views::split(text, '\n')) EXPECT_LE(line.size(), 80) << text;
 }
@@ -152,7 +160,7 @@ TEST(Survival, EachEventHasItsTimesFromItsBeginning) {
                            "a kill +12 s\n[ .]+unavailable for +11 s",
                            "event backup +recovery: 12 s; unavailable for 11 s\n", "measured in +simulated time\n"})
     EXPECT_THAT(Text(survival), ContainsRegex(part));
-  const auto json = report::SurvivalJson({}, {&survival, 1}).at(0);
+  const auto json = report::SurvivalJson({}, {&survival, 1}, {}).at(0);
   EXPECT_EQ(json["servers"][0]["restart"]["survived"]["back_ms"].get<double>(), 14'000);
   EXPECT_TRUE(json["servers"][0]["kill"]["survived"]["back_ms"].is_null());
   EXPECT_EQ(json["events"][3]["survived"]["unavailable_ms"].get<double>(), 11'000);

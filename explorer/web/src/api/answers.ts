@@ -14,6 +14,7 @@ export type SiteDetail = Schemas['SiteDetail'];
 export type Neighbour = Schemas['Neighbour'];
 export type Source = Schemas['Source'];
 export type Overview = Schemas['Overview'];
+export type Survival = Schemas['Survival'];
 export type Notice = Schemas['Notice'];
 export type FindingRow = Schemas['FindingRow'];
 export type Finding = Schemas['Finding'];

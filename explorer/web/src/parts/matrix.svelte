@@ -3,7 +3,8 @@
   import type { components } from '../api/schema';
   import { href } from '../state/route.svelte';
 
-  let { matrix }: { matrix: components['schemas']['Survival']['matrix'] } = $props();
+  // `foreign`: it is of another campaign, whose trials have no pages here.
+  let { matrix, foreign = false }: { matrix: components['schemas']['Survival']['matrix']; foreign?: boolean } = $props();
 </script>
 
 {#if matrix.rows.length > 0}
@@ -15,7 +16,8 @@
           <th scope="row">{row.fault}</th>
           {#each row.cells as cell, i (i)}
             <td class={cell?.verdict}>
-              {#if cell}
+              {#if cell && foreign}<strong>{cell.words}</strong> {cell.times}
+              {:else if cell}
                 <a href={href(`trials/${cell.trials[0]}`)}><strong>{cell.words}</strong> {cell.times}</a>
                 {#each cell.trials.slice(1) as trial, k (k)}<a class="more" href={href(`trials/${trial}`)} aria-label="Trial {k + 2}">{k + 2}</a>{/each}
               {/if}
@@ -25,13 +27,13 @@
       {/each}
     </tbody>
   </table>
-  <p class="muted">Each cell has the downtime (below half of the usual goodput), and then the recovery time after the fault. It links to its trials.</p>
+  <p class="muted">Each cell has the downtime (below half of the usual goodput), and then the recovery time after the fault.{foreign ? '' : ' It links to its trials.'}</p>
 {/if}
 
 <style>
-  table { width: 100%; border-collapse: collapse; }
+  table { width: 100%; table-layout: fixed; border-collapse: collapse; }
   th, td { padding: 7px 12px; border: 1px solid var(--line); text-align: left; overflow-wrap: anywhere; }
-  th[scope='row'] { width: 200px; font-weight: normal; }
+  th[scope='row'] { width: 18%; font-weight: normal; }
   a { color: var(--text); text-decoration: none; }
   a:hover, .more { text-decoration: underline; }
   .more { display: inline-block; min-width: 24px; text-align: center; }

@@ -1,17 +1,18 @@
 <!-- This campaign beside what the project knew, or beside another one: a file that `csnake cycles --json` wrote elsewhere. It never leaves this page. -->
 <script lang="ts" module>
-  import type { FindingRow } from '../api/answers';
-  let other = $state.raw<{ name: string; campaign: string; findings: FindingRow[] }>();
+  import type { FindingRow, Survival } from '../api/answers';
+  let other = $state.raw<{ name: string; campaign: string; findings: FindingRow[]; survival: Survival[] }>();
 </script>
 
 <script lang="ts">
   import { api, type Cycle, type Soak, type Verdict } from '../api/answers';
   import FindingCard from '../parts/finding_card.svelte';
+  import MatrixPairs from '../parts/matrix_pairs.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { standingOf, verdicts } from '../words/phrases';
   import { plural } from '../words/units';
 
-  interface Stored { campaign?: string; clusters?: { id: string; verdict: Verdict; doubtful?: boolean; rank: number; story: string; cycles: Cycle[]; soak?: Soak }[] }
+  interface Stored { campaign?: string; survival?: Partial<Survival>[]; clusters?: { id: string; verdict: Verdict; doubtful?: boolean; rank: number; story: string; cycles: Cycle[]; soak?: Soak }[] }
   interface Group { title: string; text?: string; rows: { finding: FindingRow; note?: string }[]; gone?: { id: string; story: string }[] }
   const list = answerOf(api.findings);
   const overview = answerOf(api.overview);
@@ -45,15 +46,19 @@
     ];
   }
 
+  const hasMatrix = (soak: Partial<Survival>): soak is Survival =>
+    typeof soak.table?.title === 'string' && Array.isArray(soak.matrix?.victims) && Array.isArray(soak.matrix.rows) && soak.matrix.rows.every((row) => Array.isArray(row.cells));
+
   async function read(file: File | undefined) {
     if (!file) return;
     try {
       const stored = JSON.parse(await file.text()) as Stored;
       if (!stored.clusters) throw new Error('it has no findings');
-      other = { name: file.name, campaign: stored.campaign ?? '', findings: stored.clusters.map((one) => ({
+      const survival = (stored.survival ?? []).filter(hasMatrix);
+      problem = survival.length < (stored.survival?.length ?? 0) ? `${file.name} has soaks without a matrix, as releases before the matrix wrote them. Write it again with: csnake cycles --json > findings.json` : '';
+      other = { name: file.name, campaign: stored.campaign ?? '', survival, findings: stored.clusters.map((one) => ({
         id: one.id, fingerprint: one.cycles[0]?.fingerprint ?? '', verdict: one.verdict, doubtful: one.doubtful, rank: one.rank, story: one.story, faults: one.cycles[0]?.faults ?? [],
         workloads: [...new Set(one.cycles[0]?.edges.flatMap((edge) => edge.workload ?? []))] })) };
-      problem = '';
     } catch (error) {
       problem = `${file.name} cannot be read as findings (${(error as Error).message}). Make one with: csnake cycles --json > findings.json`;
     }
@@ -72,6 +77,7 @@
   </label>
   {#if other}<p><button class="quiet" onclick={() => { other = undefined; }}>{hasBaseline ? 'Back to the baseline file' : 'Close it'}</button></p>{/if}
   {#if problem}<p role="alert">{problem}</p>{/if}
+  {#if other}<MatrixPairs ours={overview.value?.survival ?? []} theirs={other.survival} name={other.name} />{/if}
   {#if list.value && (other || hasBaseline)}
     {#each groups as group (group.title)}
       <section>

@@ -1,0 +1,59 @@
+#include "cli/bounds.h"
+
+#include <algorithm>
+#include <iterator>
+#include <string>
+#include <vector>
+
+#include "config/recovery.h"
+#include "config/schedule.h"
+#include "config/victims.h"
+#include "gate/bounds.h"
+#include "gate/gaps.h"
+#include "runner/system/soak.h"
+
+namespace csnake::cli {
+namespace {
+
+std::vector<gate::Bound> BoundsOf(const config::Soak& soak, const model::SoakSetup& setup) {
+  std::vector<gate::Bound> bounds;
+  for (const config::SoakEvent& event : soak.events) {
+    const auto add = [&](gate::Bound::Kind kind, int64_t own_ns, int64_t soaks_ns) {
+      bounds.push_back({setup, event.name, kind, own_ns > 0 ? own_ns : soaks_ns});
+    };
+    // The soak's bound is that of one fault, and a trial adds up the downtime of all faults of its event.
+    const int64_t faults = event.repeat * std::ssize(config::FaultsOf(event));
+    add(gate::Bound::Kind::kUnavailable, event.recovery.unavailable_ns, faults * soak.recovery.unavailable_ns);
+    if (config::MeasuresBack(soak, event)) add(gate::Bound::Kind::kBack, event.recovery.back_ns, soak.recovery.back_ns);
+  }
+  return bounds;
+}
+
+}  // namespace
+
+void CheckBounds(const config::Config& config, std::span<const model::Trial> trials, const gate::Rules& rules,
+                 gate::Judgement& judgement) {
+  for (const config::Soak& soak : config.soaks) {
+    std::string unmeasured;
+    for (const config::SoakEvent& event : soak.events)
+      if (soak.recovery.back_ns > 0 && !config::MeasuresBack(soak, event) && !config::Kills(event))
+        unmeasured += (unmeasured.empty() ? "" : ", ") + event.name;
+    for (const model::SoakSetup& setup : runner::SetupsOf(soak)) {
+      for (const gate::Bound& bound : BoundsOf(soak, setup)) gate::CheckBound(bound, trials, rules, judgement);
+      if (!unmeasured.empty())
+        gate::AddLimit(setup, "without `signals`, recovery.back does not apply to these events: " + unmeasured,
+                       judgement);
+    }
+  }
+}
+
+report::Overruns OverrunsOf(const config::Config& config, std::span<const model::Trial> trials) {
+  report::Overruns overruns;
+  for (const config::Soak& soak : config.soaks)
+    for (const model::SoakSetup& setup : runner::SetupsOf(soak))
+      for (const gate::Bound& bound : BoundsOf(soak, setup))
+        std::ranges::move(gate::OverrunsOf(bound, trials), std::back_inserter(overruns));
+  return overruns;
+}
+
+}  // namespace csnake::cli

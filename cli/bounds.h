@@ -1,0 +1,18 @@
+// cli/bounds.h — the bounds that csnake.yml sets on downtime and recovery time, for the gate and for every matrix.
+#pragma once
+
+#include <span>
+
+#include "config/config.h"
+#include "gate/verdict.h"
+#include "model/soak.h"
+#include "report/overrun.h"
+
+namespace csnake::cli {
+
+void CheckBounds(const config::Config& config, std::span<const model::Trial> trials, const gate::Rules& rules,
+                 gate::Judgement& judgement);
+
+report::Overruns OverrunsOf(const config::Config& config, std::span<const model::Trial> trials);
+
+}  // namespace csnake::cli
