@@ -16,8 +16,10 @@
 #include "config/processors.h"
 #include "config/units.h"
 #include "doctor/checkup_run.h"
+#include "doctor/gate_time.h"
 #include "report/outage.h"
 #include "report/survival.h"
+#include "report/verdict.h"
 #include "runner/programs.h"
 #include "runner/system/soak.h"
 #include "soak/tuning.h"
@@ -184,12 +186,25 @@ void AddEvents(const config::Soak& soak, const doctor::Checkup& checkup, SoakAns
     answer.lines += Line("it has no events; `servers` or `events` bring pauses and restarts, which run recovery code");
 }
 
+void AddGateTime(const config::Config& config, const Choice& choice, const doctor::Tried& tried, bool has_hooks,
+                 SoakAnswer& answer) {
+  const doctor::GateTime gate = doctor::EstimateGate(config, *choice.soak, choice.setup, tried, has_hooks);
+  const int64_t minutes = std::chrono::ceil<std::chrono::minutes>(std::chrono::nanoseconds(gate.length_ns)).count();
+  answer.json["gate"] = {{"trials", gate.trials}, {"minutes", minutes}};
+  if (gate.trials == 0) return;
+  answer.lines +=
+      Line(fmt::format("gate: about {} for the {} of its events, if the system always recovers{}",
+                       report::Counted(static_cast<size_t>(minutes), "minute"), report::Counted(gate.trials, "trial"),
+                       has_hooks ? "; stalls in its code add to that" : ""));
+}
+
 SoakAnswer Begin(const model::SoakSetup& setup) {
   return {.name = report::NameOf(setup),
           .json = {{"name", setup.name}, {"settings", setup.settings}, {"tried", false}}};
 }
 
-SoakAnswer AnswerOf(const Choice& choice, const doctor::Tried& tried, const model::Catalogue& catalogue) {
+SoakAnswer AnswerOf(const config::Config& config, const Choice& choice, const doctor::Tried& tried,
+                    const model::Catalogue& catalogue) {
   SoakAnswer answer = Begin(choice.setup);
   if (tried.end != doctor::Tried::End::kMeasured) {
     const bool failed = tried.end != doctor::Tried::End::kStillStarting;
@@ -214,6 +229,7 @@ SoakAnswer AnswerOf(const Choice& choice, const doctor::Tried& tried, const mode
   AddClock(tried, answer);
   AddReach(catalogue, tried.checkup, answer);
   AddEvents(*choice.soak, tried.checkup, answer);
+  AddGateTime(config, choice, tried, doctor::ReachOf(catalogue, tried.checkup).points > 0, answer);
   const auto untried = soak::NeverTried(*choice.soak, {tried.checkup.seen, tried.checkup.obstacles});
   answer.json["not_tried"] = report::UntriedJson(untried);
   for (const model::Untried& one : untried) answer.lines += Line("not covered: " + report::UntriedText(one));
@@ -239,7 +255,7 @@ model::Result<SoakAnswer> Try(const config::Config& config, const Choice& choice
       return std::unexpected(added.error());
   const auto tried = doctor::TrySoak(config, *choice.soak, choice.setup, wait_ns, project, Interrupted());
   if (!tried) return std::unexpected(tried.error());
-  return AnswerOf(choice, *tried, project.catalogue);
+  return AnswerOf(config, choice, *tried, project.catalogue);
 }
 
 bool Matches(const model::SoakSetup& setup, const std::regex& chosen) {

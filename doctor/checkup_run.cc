@@ -253,10 +253,9 @@ class Try {
     Growth rest = GrowthOf(rest_begin_, rest_end_);
     for (const config::Server& server : soak_.servers)
       if (rest[MessagesOf(server)] == 0)
-        if (const std::string why = watch_.system().WhyUnseen(server.name); !why.empty()) {
+        if (const std::string why = watch_.system().WhyUnseen(server.name); !why.empty())
           checkup_.obstacles.unseen[server.name] = why;
-          Warn(soak::UnseenNote(server.name, why));
-        }
+    for (std::string& note : soak::UnseenNotes(checkup_.obstacles)) Warn(std::move(note));
     if (!state().lost_program.empty())
       Warn(state().lost_program +
            " has fault points, but nothing is seen of it: it runs for "
@@ -474,7 +473,7 @@ Result<Tried> TryOn(model::Clock clock, const config::Config& config, const conf
                     const std::atomic<int>& stop) {
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
-  const auto end = Clock::now() + nanoseconds(wait_ns);
+  const auto begin = Clock::now(), end = begin + nanoseconds(wait_ns);
   // The system gives up waiting when `stop` rises, or when its start has lasted until `end`.
   std::atomic<int> give_up = 0;
   std::atomic<bool> has_started = false;
@@ -485,14 +484,17 @@ Result<Tried> TryOn(model::Clock clock, const config::Config& config, const conf
   const auto system = runner::StartSoak(config, soak, setup, **directories, give_up, clock, RelayingOf(soak));
   has_started = true;
   if (stop.load() >= runner::kStopStarting) return Fail(Code::kInterrupted, "interrupted");
-  const std::string longer = fmt::format("its whole start gets {}, so try --wait {}", config::FormatDuration(wait_ns),
-                                         config::FormatDuration(kLongerWait * wait_ns));
+  std::string longer = fmt::format("its whole start gets {}, so try --wait {}", config::FormatDuration(wait_ns),
+                                   config::FormatDuration(kLongerWait * wait_ns));
+  if (!soak.servers.empty() && kLongerWait * wait_ns > soak.timeouts.ready_ns)
+    longer += fmt::format(", and raise the soak's timeouts.ready if one server needs more than {}",
+                          config::FormatDuration(soak.timeouts.ready_ns));
   if (!system) {
     const bool late = system.error().code == Code::kInterrupted;
     return Tried{Tried::End::kFailed,
                  (late ? "it did not start in time (--wait): " + longer + "\n" : "") + system.error().message};
   }
-  Tried tried;
+  Tried tried{.start_ns = nanoseconds(Clock::now() - begin).count()};
   if (clock == model::Clock::kSimulated) tried.speed.emplace();
   Watch watch(**system, stop);
   const auto good =

@@ -1,12 +1,23 @@
 #include "soak/obstacles.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <map>
 
 namespace csnake::soak {
 
-std::string UnseenNote(std::string_view server, const std::string& why) {
-  return "the messages of server " + std::string(server) +
-         " cannot be slowed, and its disk only through the relay: " + why;
+std::vector<std::string> UnseenNotes(const model::Obstacles& obstacles) {
+  std::map<std::string, std::vector<std::string>> servers_by_reason;
+  for (const auto& [server, why] : obstacles.unseen) servers_by_reason[why].push_back(server);
+  std::vector<std::string> notes;
+  notes.reserve(servers_by_reason.size());
+  for (const auto& [why, servers] : servers_by_reason)
+    notes.push_back(fmt::format("the messages of {} {} cannot be slowed, and {} only through the relay: {}",
+                                servers.size() == 1 ? "server" : "the servers", fmt::join(servers, ", "),
+                                servers.size() == 1 ? "its disk" : "their disks", why));
+  return notes;
 }
 
 std::string NoRelayNote(const std::string& why) { return "no stress that needs the relay is tried: " + why; }

@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "disturb/stress.h"
 #include "model/obstacles.h"
@@ -12,7 +13,8 @@ namespace csnake::soak {
 
 inline constexpr const char* kSwitchedOff = "the soak's `conditions` say so";
 
-std::string UnseenNote(std::string_view server, const std::string& why);  // Its calls bypass the activity library.
+// About the servers whose calls bypass the activity library. Servers with the same reason share a note.
+std::vector<std::string> UnseenNotes(const model::Obstacles& obstacles);
 std::string NoRelayNote(const std::string& why);
 
 // In these, model::kAllServers stands for any server.

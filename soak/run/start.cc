@@ -195,11 +195,10 @@ void AddActivities(const Started& started, const Measures& measures, Survey& sur
   for (const config::Server& server : started.soak->servers) {
     if (is_counted(model::Activity::kConnect, server))
       survey.reached.push_back({.trigger = {.fault = model::FaultOf(model::Activity::kConnect, server.name)}});
-    if (const std::string why = WhyUnseen(started, server.name); !why.empty()) {
+    if (const std::string why = WhyUnseen(started, server.name); !why.empty())
       survey.obstacles.unseen[server.name] = why;
-      survey.notes.push_back(UnseenNote(server.name, why));
-    }
   }
+  for (std::string& note : UnseenNotes(survey.obstacles)) survey.notes.push_back(std::move(note));
 }
 
 Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey) {

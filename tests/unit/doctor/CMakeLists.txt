@@ -1,1 +1,1 @@
-csnake_unit_test(doctor SOURCES checkup_test.cc LINK csnake::doctor)
+csnake_unit_test(doctor SOURCES checkup_test.cc gate_time_test.cc LINK csnake::doctor)
