@@ -36,7 +36,7 @@ std::vector<std::string> WaysIn(const BuildFacts& build) {
   const bool make = tool == "make" || tool == "gmake";
   std::vector<std::string> ways = {
       "If it was up to date, that is right. If it was built without CSnake, clean it first.",
-      "CMake, Meson and configure keep their first compiler: configure a new build folder with `csnake build`."};
+      "CMake, Meson and configure keep their first compiler: configure a new build folder with `csnake build -- CMD`."};
   if (tool == "cmake" || tool == "meson" || tool == "ninja")
     ways.emplace_back(
         "If the project names its compiler by a path, docs/building.md shows how to put the wrapper in front.");

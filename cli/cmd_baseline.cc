@@ -328,7 +328,8 @@ class DiffCommand final : public Command {
     return Earlier{{.stories = gate::Update({}, project->now.stories, project->now.tried).stories,
                     .recoveries = project->now.slowest,
                     .times = gate::TimesOf(survival)},
-                   survival, OverrunsOf(project->config, project->now.analysis.soak_trials)};
+                   survival,
+                   OverrunsOf(project->config, project->now.analysis.soak_trials)};
   }
 
   std::string before_, after_;

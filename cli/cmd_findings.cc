@@ -179,7 +179,8 @@ class AnalyzeCommand final : public Command {
     if (calibrate_) return RunCalibration(globals);
     return WithAnalysis(globals, options_, [&](const config::Config& config, const campaign::Analysis& analysis) {
       if (globals.json())
-        Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, OverrunsOf(config, analysis.soak_trials)));
+        Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign,
+                             OverrunsOf(config, analysis.soak_trials)));
       else
         Print((globals.verbosity > 0 ? EdgeList(analysis) : "") + Summary(analysis));
       return kPass;
@@ -227,7 +228,8 @@ class CyclesCommand final : public Command {
       const std::string summary = Summary(analysis);
       if (const auto good = KeepChosen(analysis); !good) return Report(good.error());
       if (!globals.json())
-        Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival, overruns, {.has_colours = HasColours()}));
+        Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival, overruns,
+                                   {.has_colours = HasColours()}));
       if (globals.json())
         Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, overruns));
       else if (analysis.findings.clusters.empty())
@@ -282,7 +284,8 @@ class ShowCommand final : public Command {
                           const auto cycle = campaign::FindCycle(analysis, fingerprint_);
                           if (!cycle) return Report(cycle.error());
                           if (globals.json())
-                            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, OverrunsOf(config, analysis.soak_trials), *cycle));
+                            Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign,
+                                                 OverrunsOf(config, analysis.soak_trials), *cycle));
                           else
                             PrintFolded(Text(config, analysis, **cycle));
                           return kPass;
@@ -294,6 +297,7 @@ class ShowCommand final : public Command {
     const model::Confirmation* outage = report::ConfirmationOf(analysis.findings, cycle);
     std::string text = outage ? report::BriefOf(analysis.catalogue, *outage).Lines() + "\n" +
                                     Outage(config, analysis, cycle, *outage) + Trials(analysis, *outage) +
+                                    "  Repeat it: " + report::ReproCommand(fingerprint_, *outage) + "\n" +
                                     Namesakes(config, analysis, *outage)
                               : "";
     if (outage && !evidence_) return text + fmt::format("  More: csnake show {} --evidence\n", fingerprint_);

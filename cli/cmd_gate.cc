@@ -194,7 +194,9 @@ class GateCommand final : public Command {
     std::string matrices;
     for (const model::Survival& survival : assessment.now.analysis.findings.survival)
       if (!survival.results.empty())
-        matrices += report::MatrixText(report::MatrixOf(survival, subject->overruns), HasColours() && !TakesStdout(wanted_)) + "\n";
+        matrices +=
+            report::MatrixText(report::MatrixOf(survival, subject->overruns), HasColours() && !TakesStdout(wanted_)) +
+            "\n";
     Answer(json_ ? gate::ToJson(judgement)
                  : matrices + gate::ToText(judgement) + gate::Sentence(judgement, pictures.value_or("")));
     return ExitCodeOf(gate::Conclude(judgement));

@@ -128,7 +128,7 @@ class ReproCommand final : public Command {
     Print(fmt::format("# {}: {} -> {}\n", number, report::Describe(analysis.catalogue, edge.cause),
                       report::Describe(analysis.catalogue, edge.effect)));
     if (model::IsStructural(edge.type)) {
-      Print("# structural: follows from the code, see `csnake show`; nothing to run\n");
+      Print("# structural: follows from the code, see `csnake show ID`; nothing to run\n");
       return kPass;
     }
     auto repro = runner::ReproCommand(config, campaign, model::ExperimentOf(edge), "");

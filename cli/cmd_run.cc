@@ -93,7 +93,9 @@ class RunCommand final : public Command {
   static int Conclude(const Globals& globals, const Opened& opened, const campaign::CampaignReport& report) {
     const auto analysis = campaign::Analyze(*opened.campaign, opened.config, {});
     if (!analysis) return Report(analysis.error());
-    if (report.soaks && !globals.json()) Print(SoakText(analysis->catalogue, *report.soaks, OverrunsOf(opened.config, report.soaks->trials), TerminalWidth()));
+    if (report.soaks && !globals.json())
+      Print(SoakText(analysis->catalogue, *report.soaks, OverrunsOf(opened.config, report.soaks->trials),
+                     TerminalWidth()));
     Print(globals.json() ? ToJson(report, *analysis) : ToText(report, *analysis));
     if (report.failed) return Report({report.failed->code, "no soak trials: " + report.failed->message});
     return report.interrupted ? InterruptedExit() : kPass;

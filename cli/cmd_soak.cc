@@ -114,10 +114,12 @@ class SoakCommand final : public Command {
   }
 
  private:
-  static void Show(const Globals& globals, const config::Config& config, const model::Catalogue& catalogue, const soak::Report& report) {
+  static void Show(const Globals& globals, const config::Config& config, const model::Catalogue& catalogue,
+                   const soak::Report& report) {
     if (globals.verbosity > 0 && !globals.json()) Print(report::TrialList(catalogue, report.trials));
     const report::Overruns overruns = OverrunsOf(config, report.trials);
-    Print(globals.json() ? SoakJson(catalogue, report, overruns) : SoakText(catalogue, report, overruns, TerminalWidth()));
+    Print(globals.json() ? SoakJson(catalogue, report, overruns)
+                         : SoakText(catalogue, report, overruns, TerminalWidth()));
   }
 
   int HoldTests(const Globals& globals, const config::Config& config, store::Campaign& campaign,

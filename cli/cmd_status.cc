@@ -73,7 +73,7 @@ std::string Next(const config::Config& config, const Status& status) {
   if (!config.soaks.empty() && analysis.trials == 0) return "csnake soak: tries to confirm the findings";
   if (!analysis.findings.clusters.empty())
     return "csnake show " + analysis.findings.clusters.front().id + ": the first finding";
-  if (std::ranges::any_of(analysis.findings.survival, status->overruns,
+  if (std::ranges::any_of(analysis.findings.survival,
                           [](const model::Survival& one) { return one.left != 0U || one.left_conditional > 0U; }))
     return "csnake soak: continues where it was";
   if (config.tests.empty() && analysis.trials > 0)
@@ -100,7 +100,7 @@ class StatusCommand final : public Command {
       const auto status = Look(*config, **campaign);
       if (!status) return Report(status.error());
       text += Tell(*status, answer);
-      survival = report::SurvivalText(status->analysis.catalogue, status->analysis.findings.survival,
+      survival = report::SurvivalText(status->analysis.catalogue, status->analysis.findings.survival, status->overruns,
                                       {.has_colours = HasColours(), .has_reasons = true});
       next = Next(*config, *status);
     }
@@ -118,15 +118,16 @@ class StatusCommand final : public Command {
  private:
   static std::string Tell(const Status& status, nlohmann::ordered_json& answer) {
     const campaign::Analysis& analysis = status.analysis;
-    answer.update({{"tests", status.tests},
-                   {"tests_left_out", status.left_out},
-                   {"experiments", analysis.experiments},
-                   {"experiments_possible", status.possible},
-                   {"runs", analysis.runs},
-                   {"wall_s", analysis.wall_s},
-                   {"trials", analysis.trials},
-                   {"findings", status.findings},
-                   {"survival", report::SurvivalJson(analysis.catalogue, analysis.findings.survival, status.overruns)}});
+    answer.update(
+        {{"tests", status.tests},
+         {"tests_left_out", status.left_out},
+         {"experiments", analysis.experiments},
+         {"experiments_possible", status.possible},
+         {"runs", analysis.runs},
+         {"wall_s", analysis.wall_s},
+         {"trials", analysis.trials},
+         {"findings", status.findings},
+         {"survival", report::SurvivalJson(analysis.catalogue, analysis.findings.survival, status.overruns)}});
     std::string findings;
     for (const char* verdict : kStatuses)
       if (const auto count = status.findings.find(verdict); count != status.findings.end())

@@ -10,7 +10,8 @@ namespace {
 constexpr auto kMeanings = std::to_array<ExitMeaning>({
     {kPass, "The command finished, whatever it found. For `csnake gate`: nothing new fails the build."},
     {kFindings,
-     "`csnake gate`: a finding or a permanent failure fails the build. `csnake guard --run`: the metastable failure is "
+     "`csnake gate`: a finding or a permanent failure fails the build. `csnake guard --run FILE`: the metastable "
+     "failure is "
      "back."},
     {kUsage, "The command line or an input file is wrong, or the programs are not those of the stored campaign."},
     {kInconclusive, "Inconclusive: something could not be checked, run or written. The message says why."},

@@ -35,7 +35,8 @@ Result<void> CheckTried(const store::Campaign& campaign, const gate::Tried& trie
   if (!workloads->empty() && tried.tests.empty())
     return Fail(Code::kRedTests, "no test can take part: " + workloads->front().name + ": " +
                                      workloads->front().excluded + "; `csnake profile` lists them all");
-  return Fail(Code::kNothingToTest, "the stored campaign made no fault yet; `csnake run` does");
+  return Fail(Code::kNothingToTest,
+              "the stored campaign has no injected fault and no finished trial yet; `csnake run` makes them");
 }
 
 gate::RateCapacities RateCapacitiesOf(std::span<const model::Trial> trials) {

@@ -123,7 +123,8 @@ std::string CountsOf(const soak::Report& report) {
 
 }  // namespace
 
-std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns, size_t width) {
+std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns,
+                     size_t width) {
   std::string text;
   for (const std::string& note : report.notes) text += "note: " + note + "\n";
   for (const model::Confirmation& outage : Ranked(report.conclusions.confirmed))
@@ -137,7 +138,8 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
         outage.note.substr(0, outage.note.find('\n')));
   text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
-  text += (text.empty() ? "" : "\n") + report::SurvivalText(catalogue, report.survival, overruns, {.has_colours = HasColours()});
+  text += (text.empty() ? "" : "\n") +
+          report::SurvivalText(catalogue, report.survival, overruns, {.has_colours = HasColours()});
   return text + CountsOf(report) + VerdictOf(report) + "\n";
 }
 

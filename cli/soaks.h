@@ -10,7 +10,8 @@
 namespace csnake::cli {
 
 // What the trials showed, the verdict in the last line. `width`: of the terminal.
-std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns, size_t width);
+std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns,
+                     size_t width);
 
 // Its figures, and each confirmed or conditional outage as `soak` of `csnake cycles --json`.
 std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns);

@@ -17,8 +17,9 @@ constexpr config::Budget kBudget{.runs = 0, .time_ns = 1'800'000'000'000};  // W
 }  // namespace
 
 void AddShard(CLI::App& app, std::string& shard) {
-  app.add_option("--shard", shard,
-                 "Only one part of the plan, such as 2/3: each machine runs one, and `csnake merge` joins them")
+  app.add_option(
+         "--shard", shard,
+         "Only one part of the plan, such as 2/3: each machine runs one, and `csnake merge OUT IN...` joins them")
       ->type_name("I/N");
 }
 

@@ -51,6 +51,10 @@ const Trial* ControlOf(const Trial& trial, std::span<const Trial> trials) {
   return longest;
 }
 
+std::string ReproCommand(const std::string& id, const model::Confirmation& outage) {
+  return "csnake repro " + id + (outage.clock == model::Clock::kSimulated ? " --clock real" : "");
+}
+
 std::string ClientRetriesIn(const model::Confirmation& outage, std::span<const Trial> trials) {
   const std::vector<const Trial*> behind = TrialsOf(outage, trials);
   const std::string output = behind.empty() ? "" : behind.front()->output;

@@ -15,6 +15,9 @@ std::vector<const model::Trial*> TrialsOf(const model::Confirmation& outage, std
 // The longest trial without a trigger under the same stress. Null when there is none, or `trial` is one itself.
 const model::Trial* ControlOf(const model::Trial& trial, std::span<const model::Trial> trials);
 
+// "csnake repro ID". An outage that was seen only in simulated time is repeated in real time.
+std::string ReproCommand(const std::string& id, const model::Confirmation& outage);
+
 // One sentence on whether the clients' retries take part. Empty unless the load prints `sent/s: N repeated/s: N`, as
 // csnake_load.py does.
 std::string ClientRetriesIn(const model::Confirmation& outage, std::span<const model::Trial> trials);

@@ -160,7 +160,7 @@ std::string ClockOf(const Survival& survival) {
 std::string CapacityOf(const Survival& survival) {
   constexpr std::array kEnds = {"", " or more: the load sent no more, or a server read no more",
                                 " or more: it used all the cores that it had", " or more: no higher rate is tried"};
-  if (survival.capacity == 0) return "not measured";
+  if (survival.capacity == 0) return "the highest rate was not measured";
   return fmt::format(
       "a rate of {} (today {}){}", FormatRate(static_cast<double>(survival.capacity)),
       FormatRate(static_cast<double>(survival.rate)),
@@ -297,7 +297,8 @@ std::string TableText(const SurvivalTable& table) {
   return text;
 }
 
-std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Survival> all, const Overruns& overruns, SurvivalStyle style) {
+std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Survival> all, const Overruns& overruns,
+                         SurvivalStyle style) {
   std::string text;
   for (const Survival& survival : all)
     text += MatrixText(MatrixOf(survival, overruns), style.has_colours) +
@@ -305,7 +306,8 @@ std::string SurvivalText(const model::Catalogue& catalogue, std::span<const Surv
   return text;
 }
 
-std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const Survival> all, const Overruns& overruns) {
+std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const Survival> all,
+                             const Overruns& overruns) {
   std::string text;
   for (const Survival& survival : all) {
     const SurvivalTable table = DetailsOf(catalogue, survival);

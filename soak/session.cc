@@ -334,10 +334,12 @@ class Session {
     const int64_t length_ns = std::max(plan.trigger.length_ns, plan.setup.condition.recovery_ns);
     const bool begins = plan.role == model::TrialRole::kSweep || model::Repeats(plan.role);
     if (!begins || !IsLongInRealTime(plan)) return;
-    const std::string told =
-        fmt::format("{}: a time-out or limit needs {} s of real time; a {} trial takes about {} min if it stays down",
-                    plan.setup.name, length_ns / kSecond, ToName(plan.role),
-                    ExpectedNs(plan, AllowanceOf(SoakOf(config_, plan.setup))) / kMinute + 1);
+    const std::string told = fmt::format(
+        "{}: the trial \"{}\" runs in real time, and lasts {} s to outlast the system's timeouts; it takes about {} "
+        "min "
+        "if the system stays down",
+        plan.setup.name, WordsFor(plan, false), length_ns / kSecond,
+        ExpectedNs(plan, AllowanceOf(SoakOf(config_, plan.setup))) / kMinute + 1);
     SayOnce(Severity::kNote, told);
   }
 

@@ -104,7 +104,8 @@ class Bundle {
       if (name.starts_with('/') || name.starts_with("../"))
         outside.push_back(path);
       else if (!AddText(name))
-        versions += fmt::format("{} ({}) is no small text, so you have to put it into files/.\n", name, input.digest);
+        versions += fmt::format("{} ({}) is not included, because it is binary or large. Copy it into files/.\n", name,
+                                input.digest);
     }
     AddConfiguration();
     return versions + PackagesOf(outside);
@@ -191,7 +192,8 @@ Result<std::string> WriteBundle(const config::Config& config, const store::Campa
   if (auto good = bundle.AddLogs("control", control); !good) return std::unexpected(good.error());
   const auto versions = bundle.AddInputs();
   if (!versions) return std::unexpected(versions.error());
-  std::string how = AddScript(config, analysis.catalogue, *trials.front(), bundle);
+  std::string how = AddScript(config, analysis.catalogue, *trials.front(), bundle) +
+                    "In the project that found it: " + report::ReproCommand(told.front().cluster->id, *outage) + "\n";
   bundle.Add("finding.svg", report::ToSvg(*subject, told.front()));
   bundle.Add(
       "README.md",

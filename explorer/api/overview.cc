@@ -30,8 +30,8 @@ Value LossNotices(const std::map<std::string, uint64_t>& losses) {
   for (const auto& [name, count] : losses) {
     const store::Loss* loss = store::FindLoss(name);
     const store::Severity severity = loss ? loss->severity : store::Severity::kWarning;
-    const std::string text =
-        loss ? std::string(loss->sentence) : "Data was lost in a way that this version does not know: " + name + ".";
+    const std::string text = loss ? std::string(loss->sentence)
+                                  : "CSnake's recordings have a gap that this version does not know: " + name + ".";
     notices.push_back({severity, {{"severity", ToName(severity)}, {"text", text}, {"count", count}}});
   }
   std::ranges::stable_sort(notices, std::greater(), &std::pair<store::Severity, Value>::first);

@@ -237,7 +237,7 @@ std::string SoakServer::WhatIsAwaited() const {
   if (!ready.run.empty())
     return ShellWords(ready_command_.arguments) + (answer_.empty() ? " has not ended" : " ends with " + answer_);
   return "it has not printed \"" + commands_.Fill(ready.log, &server_) + "\"" +
-         (starts_ > 1 ? " again; ready.log must be a text that every start prints" : "");
+         (starts_ > 1 ? " again; either this start is slow, or only the first start prints that text" : "");
 }
 
 std::string SoakServer::ExplainWait(const std::string& how) const {

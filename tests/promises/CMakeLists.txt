@@ -6,6 +6,7 @@ function(csnake_promise_test name label script)
 endfunction()
 csnake_promise_test(interface scenario interface.py)
 csnake_promise_test(older scenario older_test.py)
+csnake_promise_test(pasted scenario pasted_test.py)
 csnake_promise_test(stored scenario stored_test.py Stored Servers)
 csnake_promise_test(guard slow stored_test.py Slow)
 # These make soak trials, which need the machine alone.
