@@ -49,8 +49,9 @@ std::string QuoteCsv(std::string_view text) {
 std::string LoopAsDot(const Subject& subject, const Finding& finding) {
   const SustainingLoop loop = SustainingLoopOf(subject.catalogue, *finding.outage);
   const auto id = [&](size_t node) { return QuoteDot(fmt::format("{}-{}", finding.anchor, node)); };
-  std::string text = fmt::format("  subgraph {} {{\n    label={};\n", QuoteDot("cluster-" + finding.anchor),
-                                 QuoteDot(finding.anchor + (loop.stress.empty() ? "" : "\nThis stress stays: ") + loop.stress));
+  std::string text =
+      fmt::format("  subgraph {} {{\n    label={};\n", QuoteDot("cluster-" + finding.anchor),
+                  QuoteDot(finding.anchor + (loop.stress.empty() ? "" : "\nThis stress stays: ") + loop.stress));
   for (size_t i = 0; i < loop.nodes.size(); ++i) {
     const SustainingLoop::Node& node = loop.nodes[i];
     text += fmt::format("    {} [label={}];\n", id(i),

@@ -145,7 +145,8 @@ std::vector<Matrix> SideBySide(const MatrixSide& before, const MatrixSide& after
         row.cells[side == &later ? 1 : 0] = CellOf(later.setup, result, (side == &later ? after : before).overruns);
       }
     if (rows.empty()) continue;
-    Matrix& matrix = matrices.emplace_back(Matrix{TitleOfMatrix(later.setup), {OneLine(before.name), OneLine(after.name)}});
+    Matrix& matrix =
+        matrices.emplace_back(Matrix{TitleOfMatrix(later.setup), {OneLine(before.name), OneLine(after.name)}});
     for (auto& [trigger, row] : rows) matrix.rows.push_back(std::move(row));
   }
   return matrices;

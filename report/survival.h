@@ -43,8 +43,10 @@ struct SurvivalStyle {
 // Each soak ends with an empty line.
 std::string SurvivalText(const model::Catalogue& catalogue, std::span<const model::Survival> all,
                          const Overruns& overruns, SurvivalStyle style = {});
-std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const model::Survival> all, const Overruns& overruns);
+std::string SurvivalMarkdown(const model::Catalogue& catalogue, std::span<const model::Survival> all,
+                             const Overruns& overruns);
 // docs/formats.md#survival
-nlohmann::ordered_json SurvivalJson(const model::Catalogue& catalogue, std::span<const model::Survival> all, const Overruns& overruns);
+nlohmann::ordered_json SurvivalJson(const model::Catalogue& catalogue, std::span<const model::Survival> all,
+                                    const Overruns& overruns);
 
 }  // namespace csnake::report

@@ -44,15 +44,15 @@ class LoopFinder {
     else if (!outage_.log.empty())
       loop.nodes.push_back(LogNode(model::MostTelling(outage_.log, 1).front()));
     if (repeated) loop.nodes.push_back(NodeOf(Role::kRepeatedWork, "repeated work", *repeated, RateWords(*repeated)));
-    const bool has_work = repeated || (slow && FindRate(*slow) != nullptr);
+    const bool has_work = repeated || (slow && HasMoreWork(*slow));
     const bool closes = has_work && (failure || !outage_.log.empty());
     if (!closes)
       loop.nodes.push_back({Role::kSymptom, "symptom", "the outage", "", ToPlain(BriefOf(catalogue_, outage_).what)});
     for (size_t from = 0; from + (closes ? 0 : 1) < loop.nodes.size(); ++from) {
       const size_t to = from + 1 < loop.nodes.size() ? from + 1 : 1;
       const std::string proof = Proof(loop.nodes[from], loop.nodes[to]);
-      loop.arrows.push_back(
-          {from, to, !proof.empty(), proof.empty() ? "both occur in the outage; no experiment tested this step" : proof});
+      loop.arrows.push_back({from, to, !proof.empty(),
+                             proof.empty() ? "both occur in the outage; no experiment tested this step" : proof});
     }
     return loop;
   }
@@ -75,6 +75,13 @@ class LoopFinder {
     return nullptr;
   }
 
+  // A slowed loop is listed even if it is too saturated to iterate more. Forcing the amplifier then shows its extra work.
+  bool HasMoreWork(const model::Fault& fault) const {
+    const model::Rate* rate = FindRate(fault);
+    return (rate != nullptr && rate->per_second > rate->usual) ||
+           (outage_.amplifier && outage_.amplifier->work.fault == fault);
+  }
+
   // A line that fires only around the trigger starts the outage, and is no part of its loop.
   MaybeFault Failure() const {
     const MaybeFault cause = model::CauseOf(outage_);
@@ -89,7 +96,7 @@ class LoopFinder {
     if (slowed && outage_.prevented_by.empty() && outage_.amplifier) return {slowed, {}};
     const MaybeFault main = slowed || work_.empty() ? slowed : work_.front().fault;
     MaybeFault retries = FirstOf(work_, [&](const auto& fault) { return fault != main && Surrounds(fault, failure); });
-    if (!retries && !failure) retries = FirstOf(failures_, IsNewAttempt);
+    if (!retries) retries = FirstOf(failures_, IsNewAttempt);
     if (slowed) return {slowed, retries ? retries : FirstOf(work_, [&](const auto& fault) { return fault != main; })};
     if (retries && main && work_.front().more_time > 0) return {main, retries};
     return {{}, main ? main : retries};
@@ -141,9 +148,9 @@ class LoopFinder {
     const std::string rate = RateWords(fault);
     if (condition.slowed != fault) return NodeOf(Role::kSlowWork, "slow work", fault, rate);
     const auto cost_ns = static_cast<double>(condition.cost_ns);
-    const std::string cost = model::IsActivity(fault) ? ActivityCost(catalogue_, fault, cost_ns)
-                                                      : FormatCost(cost_ns) + " slower in each iteration";
-    return NodeOf(Role::kSlowWork, "slow work, under stress", fault, cost + (rate.empty() ? "" : "; " + rate));
+    std::string measured = FormatCost(cost_ns) + " slower in each iteration" + (rate.empty() ? "" : "; " + rate);
+    if (model::IsActivity(fault)) measured = rate.empty() ? ActivityCost(catalogue_, fault, cost_ns) : rate;
+    return NodeOf(Role::kSlowWork, "slow work, under stress", fault, measured);
   }
 
   Node FailureNode(const model::Fault& fault) const {
@@ -211,7 +218,8 @@ nlohmann::ordered_json LoopJson(const SustainingLoop& loop) {
     if (node.fault) nodes.back()["site"] = model::ToHex(node.fault->site.value);
   }
   for (const SustainingLoop::Arrow& arrow : loop.arrows)
-    arrows.push_back({{"from", arrow.from}, {"to", arrow.to}, {"proved", arrow.is_proved}, {"evidence", arrow.evidence}});
+    arrows.push_back(
+        {{"from", arrow.from}, {"to", arrow.to}, {"proved", arrow.is_proved}, {"evidence", arrow.evidence}});
   return {{"nodes", std::move(nodes)}, {"arrows", std::move(arrows)}, {"stress", loop.stress}};
 }
 

@@ -128,8 +128,8 @@ Value ClusterValue(const Snapshot& snapshot, const model::Cluster& cluster) {
   Value json;
   for (const size_t index : std::span(cluster.cycles).first(std::min(kCycles, cluster.cycles.size()))) {
     const model::Cycle& cycle = snapshot.findings.cycles[index];
-    Value one =
-        Value::parse(report::ToJson(snapshot.catalogue, snapshot.findings, snapshot.campaign, snapshot.overruns, &cycle))["clusters"][0];
+    Value one = Value::parse(report::ToJson(snapshot.catalogue, snapshot.findings, snapshot.campaign, snapshot.overruns,
+                                            &cycle))["clusters"][0];
     if (!cycle.edges.empty())
       one["cycles"][0]["sentence"] = report::MarkedStory(snapshot.catalogue, snapshot.findings, cycle);
     if (json.is_null())

@@ -117,7 +117,8 @@ Value MapAnswer(const Snapshot& snapshot) {
       paths[cluster.id].push_back(numbers.at(fault));
   }
   return {{"faults", std::move(faults)}, {"from", std::move(from)},           {"to", std::move(to)},
-          {"type", std::move(type)},     {"workloads", std::move(workloads)}, {"findings", std::move(paths)}, {"loops", LoopsOf(snapshot)}};
+          {"type", std::move(type)},     {"workloads", std::move(workloads)}, {"findings", std::move(paths)},
+          {"loops", LoopsOf(snapshot)}};
 }
 
 std::optional<Value> SiteAnswer(const Snapshot& snapshot, model::SiteId id) {

@@ -66,7 +66,8 @@ model::Result<std::string> SavedPage(std::string_view page, const Snapshot& snap
     for (const model::Fault& fault : model::FaultsOf(findings, findings.cycles[cluster.cycles.front()]))
       if (sites.size() < kSites) sites.insert(fault.site);
     if (!cluster.confirmation) continue;
-    for (const auto& node : report::SustainingLoopOf(snapshot.catalogue, findings.confirmations[*cluster.confirmation]).nodes)
+    for (const auto& node :
+         report::SustainingLoopOf(snapshot.catalogue, findings.confirmations[*cluster.confirmation]).nodes)
       if (node.fault && sites.size() < kSites) sites.insert(node.fault->site);
   }
   for (const model::Confirmation& outage :

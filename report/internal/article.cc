@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "model/activity.h"
 #include "report/condition.h"
 #include "report/internal/draw.h"
 #include "report/internal/page.h"
@@ -24,6 +25,7 @@ void AddSource(Node parent, const Subject& subject, const model::Fault& fault, c
   Add(caption, "strong", {}, step.who);
   AddPhrase(caption, " " + step.does);
   Add(caption, "div", {{"class", "dim"}}, step.place);
+  if (model::IsActivity(fault)) return;  // It has no line of source.
   const Excerpt excerpt = site ? ExcerptOf(subject, *site, kContext) : Excerpt{};
   Node code = Add(Add(figure, "pre"), "code");
   const auto add = [&](int number, std::string_view text) {

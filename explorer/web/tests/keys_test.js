@@ -95,7 +95,7 @@ for (const screen of screens)
       for (const [text, effect] of Object.entries(effects))
         for (const keys of help[group][text]) {
           await visit(page, 'health');  // So that the screen begins anew.
-          await see(page, 'left out or lost');
+          await see(page, 'CSnake left out');
           await show(page, screen);
           await effect(page, keys, server);
           await page.evaluate(() => { document.querySelector('dialog[open]')?.close(); document.activeElement?.blur(); });

@@ -9,9 +9,9 @@ test('a finding leads to its trial, where a click opens all logs at that moment'
   await visit(page, `findings/${confirmed}`);
   await see(page, 'Repair the time-out');
   await page.getByRole('link', { name: '0000000a' }).click();
-  for (const text of ['m1 leader', 'struck by', 'its control', 'up to 80 messages/s']) await see(page, text);
+  for (const text of ['m1 leader', 'hit by', 'its control', 'up to 80 messages/s']) await see(page, text);
   assert.equal(await page.locator('pre mark').count(), 0);
-  await page.locator('.lane svg').first().click();
+  await page.locator('.plot .u-over').first().click();
   await see(page, 'The log of load');
   const logs = await page.locator('pre:has(mark)').allInnerTexts();
   assert.match(logs[0], /<b>lost<\/b>\s+at 5 s\s+\+9.0 asks again/);
@@ -25,6 +25,25 @@ test('each fault of an event is shaded in the lanes of its victims', () => withP
     { kind: 'crash', victims: ['m1'], from_s: 2, to_s: 3 },
   ];
   await visit(page, 'trials/0000000a');
-  await see(page, 'struck by isolate, crash');
-  assert.equal(await page.locator('.lane:has(.struck) svg').first().locator('rect.hit').count(), 2);
+  await see(page, 'hit by isolate, crash');
+  assert.equal(await page.locator('.lane', { hasText: 'hit by' }).locator('.hit').count(), 2);
+}));
+
+test('all rows share one axis: they line up, follow one pointer, and zoom together', () => withPage(async (page) => {
+  await visit(page, 'trials/0000000a');
+  await page.getByRole('img', { name: 'Time axis: -2 s' }).waitFor();
+  assert.match(await page.locator('.timeline').innerText(), /Retries.*ReportBlocks.*m1/s);
+  const boxes = await page.locator('.u-over, .shades').evaluateAll((all) => all.map((one) => one.getBoundingClientRect()).map(({ left, width }) => `${Math.round(left)} ${Math.round(width)}`));
+  assert.ok(boxes.length > 4 && new Set(boxes).size === 1, String(boxes));
+  const { x, y, width } = await page.locator('.plot .u-over').first().boundingBox();
+  await page.mouse.move(x + width / 2, y + 5);
+  await see(page, '7 retries/s, control 1');
+  assert.doesNotMatch(await page.locator('.timeline').innerText(), /up to/);
+  await page.mouse.down();
+  await page.mouse.move(x + 0.75 * width, y + 5, { steps: 3 });
+  await page.mouse.up();
+  await page.getByRole('img', { name: /Time axis: 5(\.5)? s/ }).waitFor();
+  assert.equal(await page.locator('pre mark').count(), 0, 'a drag opens no logs');
+  await page.getByRole('button', { name: 'Show the whole trial' }).click();
+  await page.getByRole('img', { name: 'Time axis: -2 s' }).waitFor();
 }));

@@ -13,7 +13,7 @@ import { pathToFileURL } from 'node:url';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'The line to repair', 'findings/c-000000000002': 'No soak reaches', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
-  'trials/0000000a': 'Disabled', 'sites/0000000000000001': 'Reached by', health: 'left out or lost', compare: 'another campaign' };
+  'trials/0000000a': 'Disabled', 'sites/0000000000000001': 'Reached by', health: 'CSnake left out', compare: 'another campaign' };
 
 for (const colorScheme of ['light', 'dark'])
   test(`every screen shows its answer and is accessible, ${colorScheme}`, () => withPage(async (page) => {
@@ -59,10 +59,11 @@ test('a trial of some minutes has a time axis without equal labels', () => {
   const answers = story(), trial = answers['/api/trials'].trials.find((one) => one.id === '0000000a');
   trial.timeline = structuredClone(answers[`/api/findings/${confirmed}`].soak.timeline);
   trial.timeline.window_ms = 260_000 / trial.timeline.rates[0].per_second.length;
+  answers['/api/trials/0000000a'].to_s = 228;
   return withPage(async (page) => {
     await visit(page, 'trials/0000000a');
     await see(page, 'The log was cut.');
-    const labels = await page.locator('.timeline .axis span').allInnerTexts();
+    const labels = (await page.getByRole('img', { name: 'Time axis: ' }).getAttribute('aria-label')).split(': ')[1].split(', ');
     assert.ok(labels.length > 4 && new Set(labels).size === labels.length, String(labels));
   }, answers);
 });
@@ -254,6 +255,39 @@ test('a campaign is compared with the baseline, and with another one', () => wit
   await see(page, 'march.json cannot be read as findings');
 }));
 
+test('the matrices of two campaigns stand side by side, with the same rows and columns', () => {
+  const answers = story(), table = { title: 'What soak raft survives', rows: [], lines: [] };
+  const soak = (victims, rows) => ({ name: 'raft', table, details: table, matrix: { victims, rows } });
+  const ok = (times) => ({ verdict: 'recovered', words: 'ok', times, trials: ['0000000a'] });
+  answers['/api/overview'].survival = [soak(['leader'], [{ fault: 'crash 6.0 s', cells: [ok('6.0 s / <1 s')] }])];
+  const there = { clusters: [], survival: [soak(['m3', 'leader'], [{ fault: 'pause 6.0 s', cells: [ok('<1 s / <1 s'), null] }, { fault: 'crash 6.0 s', cells: [null, ok('1.0 s / <1 s')] }])] };
+  return withPage(async (page) => {
+    await visit(page, 'compare');
+    const give = (stored) => page.locator('input[type=file]').setInputFiles({ name: 'old.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(stored)) });
+    await give(there);
+    await see(page, 'pause 6.0 s');
+    const cells = await page.locator('.pair table').evaluateAll((tables) => tables.map((one) => [...one.rows].map((row) => [...row.cells].map((cell) => cell.innerText.trim()).join('|'))));
+    assert.deepEqual(cells, [['fault|leader|m3', 'crash 6.0 s|ok 1.0 s / <1 s|', 'pause 6.0 s||ok <1 s / <1 s'], ['fault|leader|m3', 'crash 6.0 s|ok 6.0 s / <1 s|', 'pause 6.0 s||']]);
+    assert.equal(await page.locator('.pair a').count(), 1, 'only this campaign has pages for its trials');
+    await give({ clusters: [], survival: [{ name: 'raft', table }] });
+    await see(page, 'old.json has soaks without a matrix');
+  }, answers);
+});
+
+test('a finding, the map and a site show the sustaining loop, with its proved arrows and its stress', () => withPage(async (page, server) => {
+  for (const path of [`findings/${confirmed}`, 'map', 'sites/0000000000000001']) {
+    await visit(page, path);
+    await page.reload();
+    const loop = page.getByRole('figure', { name: 'The sustaining loop' });
+    assert.match(await loop.innerText(), /Trigger.*Error.*Repeated work.*1 Proved.*2 Proved.*3 Observed.*This stress stays after the trigger: a rate of 800/s, path);
+    assert.deepEqual(await loop.locator('.arrow').evaluateAll((all) => all.map((one) => getComputedStyle(one).borderBottomStyle)), ['solid', 'solid', 'dashed']);
+  }
+  Object.assign(server.answers['/api/map'], { faults: [], from: [], to: [], type: [], workloads: [], findings: {} });
+  await visit(page, 'map');
+  await page.reload();
+  await see(page, /What sustains each outage.*Repeated work/s);
+}));
+
 test('a decision has its history', () => withPage(async (page) => {
   await visit(page, `findings/${confirmed}`);
   const history = page.getByRole('list', { name: 'History of the decision' });
@@ -267,7 +301,7 @@ test('a decision has its history', () => withPage(async (page) => {
 test('text from the program never becomes markup', () => {
   const evil = `</script><img src=x onerror="globalThis.hacked=1"><script>globalThis.hacked=1</script>`;
   const soiled = JSON.parse(JSON.stringify(story()), (key, value) =>
-    (['function', 'text', 'reason', 'condition', 'output', 'workload', 'project', 'explanation', 'title', 'symptom', 'round', 'words', 'note', 'log'].includes(key) && typeof value === 'string' ? value + evil : key === 'lines' ? value.map((line) => (typeof line === 'string' ? line + evil : line)) : value));
+    (['function', 'text', 'reason', 'condition', 'output', 'workload', 'project', 'explanation', 'title', 'symptom', 'round', 'words', 'note', 'log', 'label', 'measured', 'evidence', 'stress', 'place'].includes(key) && typeof value === 'string' ? value + evil : key === 'lines' ? value.map((line) => (typeof line === 'string' ? line + evil : line)) : value));
   return withPage(async (page) => {
     for (const path of Object.keys(screens)) {
       await visit(page, path);

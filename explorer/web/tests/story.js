@@ -18,6 +18,11 @@ const account = {
   work: [{ site: loop.site, words: '`NameNode::ApplyReport` has 4.9 times the work' }],
 };
 
+const step = (role, label, fault, measured) => ({ role, label, name: fault.function, place: `${fault.file}:${fault.line}`, measured, site: fault.site });
+const sustaining = { stress: 'a rate of 800',
+  nodes: [step('trigger', 'trigger', loop, 'stalls for 300 ms'), step('failure', 'error', error, '46 times a second'), step('repeated_work', 'repeated work', loop, '980 times a second')],
+  arrows: [{ from: 0, to: 1, proved: true, evidence: '3 of 3 instances stayed down' }, { from: 1, to: 2, proved: true, evidence: '0 of 3 stayed down with it disabled' }, { from: 2, to: 1, proved: false, evidence: 'both occur' }] };
+
 function soak() {
   const windows = Array.from({ length: 160 }, (_, i) => i);
   const rates = [
@@ -27,7 +32,7 @@ function soak() {
   ];
   return { name: 'writers', settings: { replicas: '3' }, trigger: { ms: 300, site: loop.site, kind: 'delay' }, recovered_ms: 100, stayed_ms: 300, with: '3/3', without: '0/3', persists: [error.site, loop.site, stale.site],
     other_triggers: [{ ms: 600, event: 'restart' }, { ms: 600, site: stale.site, kind: 'negation' }], timeline: { window_ms: 100, trigger: [20, 30], rates },
-    clock: 'real', explanation: 'cascade', knock_outs: 6, health: { before: 100, after: 6, back: false }, path: [{ function: error.function, file: error.file, line: 5 }],
+    sustaining_loop: sustaining, clock: 'real', explanation: 'cascade', knock_outs: 6, health: { before: 100, after: 6, back: false }, path: [{ function: error.function, file: error.file, line: 5 }],
     prevented_by: [{ ...error, with: '0/3', keeps_firing: true }, { ...stale, with: '0/1', keeps_firing: true }],
     failures: [{ ...error, before: 0, after: 46, callers: [] }], work: [{ ...loop, before: 200, after: 980, more_time: 0.7, callers: [{ function: 'blockstore::NameNode::Serve' }] }],
     log: [{ text: 'report of # blocks failed: no answer within # ms', before: 0, after: 48 }, { text: 'sending # blocks again', before: 0.1, after: 47 }] };
@@ -46,6 +51,7 @@ export function story() {
     refused: [{ fault: error, occurred_in: many, injected_in: 'KnownNodes.TakeBlocksInTurn', because: ['options.replication == 1', 'options.replication >= 3'] }] };
   const row = (id, rank, verdict, cycle, more) => ({ id, fingerprint: cycle.fingerprint, verdict, rank, story: found.story, faults: cycle.faults, workloads: [many, throttled], ...more });
   const { log, ...proof } = soak();
+  const sustained = [{ finding: confirmed, outage: 0, loop: sustaining }];
   const runs = [
     { id: 'r1', workload: many, repeat: 0, ending: 'passed', status: 0, ms: 812, losses: 0 },
     { id: 'r2', workload: many, fault: loop.site, dose: { delay_ms: 5, total_ms: 500, first_hit: 1, hits: 1 }, repeat: 0, ending: 'crashed', status: 11, ms: 1420, losses: 1 },
@@ -62,8 +68,8 @@ export function story() {
     [`/api/findings/${confirmed}`]: { id: confirmed, verdict: 'confirmed', rank: 1, status: 'new', soak: { ...proof, log }, account, ...found,
       history: [{ state: 'open', at_s: 1741000000, author: 'Ben', commit: 'a'.repeat(40) }, { state: 'accepted', reason: 'Seen once in February.', owner: 'Ada', at_s: 1740000000, author: 'Ada Lovelace', commit: 'b'.repeat(40) }] },
     [`/api/findings/${plausible}`]: { id: plausible, verdict: 'plausible', doubtful: true, rank: 2, status: 'known', triage: { state: 'accepted', reason: 'Back-off comes with version 4.', owner: 'Ada', expires: '2031-01-31', revision: '7' }, ...found, cycles: [longer], cycles_total: 1, tests: ['No soak reaches src/name_node.cc:40 in `NameNode::CheckReplicas`.'], explanation: 'an error lies on the way, and errors have a threshold: a larger load may bring it every time' },
-    '/api/map': { faults: [loop, error, stale], from: [0, 1, 0, 2], to: [1, 0, 2, 1], type: ['E(D)', 'S+(I)', 'E(D)', 'E(I)'], workloads: [2, 1, 1, 1], findings: { [confirmed]: [0, 1], [plausible]: [0, 2, 1] } },
-    [`/api/sites/${loop.site}`]: { ...sites[loop.site], guard: { line: 11, condition: 'report.size() > 0', forced_to: true }, reached_by: [{ workload: many, count: 41 }], findings: [confirmed, plausible],
+    '/api/map': { loops: sustained, faults: [loop, error, stale], from: [0, 1, 0, 2], to: [1, 0, 2, 1], type: ['E(D)', 'S+(I)', 'E(D)', 'E(I)'], workloads: [2, 1, 1, 1], findings: { [confirmed]: [0, 1], [plausible]: [0, 2, 1] } },
+    [`/api/sites/${loop.site}`]: { ...sites[loop.site], guard: { line: 11, condition: 'report.size() > 0', forced_to: true }, reached_by: [{ workload: many, count: 41 }], findings: [confirmed, plausible], loops: sustained,
       causes: [{ fault: error, type: 'S+(I)', workload: throttled, injected: '5/5', plain: '0/5', q: 0.001 }], effects: [{ fault: error, type: 'E(D)', workload: many, injected: '5/5', plain: '0/5', q: 0.001 }] },
     '/api/runs': { total: 2, runs, sites: { [loop.site]: loop } },
     '/api/runs/r1': { run: runs[0], command: ['build/blockstore_test', `--gtest_filter=${many}`], events: [], sites: {} },
@@ -73,7 +79,8 @@ export function story() {
       { id: '0000000a', role: 'knock-out', knocked_out: [stale], health: proof.health, output: 'ops/s: 6', note: 'The log was cut.', clock: 'simulated', simulated_ms: 13300, real_ms: 700,
         soak: 'writers', settings: { replicas: '3' }, trigger: proof.trigger, repeat: 0, fresh: true, outcome: 'stayed', watched_ms: 13000, persists: [error.site], timeline: proof.timeline },
       { id: '0000000b', role: 'sweep', settled: true, clock: 'real', simulated_ms: 0, real_ms: 2600, soak: 'writers', settings: { replicas: '1' }, trigger: { ms: 600, event: 'restart' }, repeat: 0, fresh: false, outcome: 'recovered', recovery_ms: 900, watched_ms: 2000 }] },
-    '/api/trials/0000000a': { from_s: -2, trigger_s: 1, to_s: 12, control: '0000000b', lanes: [
+    '/api/trials/0000000a': { from_s: -2, trigger_s: 1, to_s: 12, control: '0000000b',
+      load: [{ name: 'retries', lines: [{ unit: 'retries/s', trial: [[-1, 0], [5, 7], [11, 9]], control: [[-1, 0], [5, 1], [11, 1]] }] }], lanes: [
       { name: 'm1', roles: ['leader'], struck: true, log: '  +1.0 <b>lost</b>\n  +9.0 asks again\n', lines: [{ unit: 'messages/s', trial: [[-1, 20], [11, 80]], control: [[-1, 20], [11, 20]] }] },
       { name: 'load', struck: false, log: '  +2.0 ops/s: 9\n', lines: [] }] },
     '/api/trials/0000000b': { from_s: 0, trigger_s: 0, to_s: 0, lanes: [] },

@@ -216,6 +216,18 @@ TEST(Bounds, OneTrialAsConfiguredBeyondItFailsTheBuild) {
   ExpectInEveryReport(judgement, "1 of 2 trials exceeded the 45 s");
 }
 
+TEST(Bounds, TheMatrixLearnsEachLengthThatExceededOne) {
+  std::vector trials = {Paused(96, 100), Paused(50, 100), Paused(5, 100)};
+  trials[1].trigger.length_ns = 60 * kSecond;
+  trials[2].trigger.length_ns = 6 * kSecond;
+  const report::Overruns overruns =
+      OverrunsOf({{"raft", {}}, "pause", Bound::Kind::kUnavailable, 45 * kSecond}, trials);
+  ASSERT_EQ(overruns.size(), 2);
+  EXPECT_EQ(overruns[0].length_ns, 60 * kSecond);
+  EXPECT_EQ(overruns[1].length_ns, 96 * kSecond);
+  EXPECT_TRUE(OverrunsOf({{"raft", {}}, "pause", Bound::Kind::kUnavailable, 0}, trials).empty());
+}
+
 TEST(Bounds, BackLeavesThePauseOut) {
   EXPECT_EQ(Conclude(Bounded(Bound::Kind::kBack, {Paused(0, 141)})), Ending::kPass);
   EXPECT_EQ(Conclude(Bounded(Bound::Kind::kBack, {Paused(0, 142)})), Ending::kFail);

@@ -35,8 +35,8 @@ std::string TableText(const std::vector<Trial>& trials, const std::string& scale
       {.name = "shop", .run = {}, .conditions = {condition}, .scales = {{scale, today}}}};
   return report::SurvivalText(
       SimulatedCatalogue(),
-      SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {}, Conclude(SimulatedCatalogue(), trials).suspicions),
-      {}, {.has_reasons = true});
+      SurvivalOf(soaks, SimulatedCatalogue(), trials, {}, {}, Conclude(SimulatedCatalogue(), trials).suspicions), {},
+      {.has_reasons = true});
 }
 
 TEST(Scales, ACopyThatOutlastsItsTimeOutIsFoundWithTheSizeFromWhichItDoes) {

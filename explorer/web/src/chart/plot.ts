@@ -18,12 +18,15 @@ export interface Handlers {
 export const highest = (row: Row, { from, to }: Span): number =>
   Math.max(0, ...[...row.trial, ...row.control].filter(([at = 0]) => at >= from && at <= to).map(([, value = 0]) => value));
 
-// A line is broken where values are missing, because a straight line there would look like a measurement.
-function tableOf(points: Points): uPlot.AlignedData {
-  const times = points.map(([at = 0]) => at), steps = times.slice(1).map((at, i) => at - times[i]!).sort((a, b) => a - b);
-  const longest = 2.5 * (steps[steps.length >> 1] || Infinity);
-  const broken = points.flatMap(([at = 0, value = 0], i): [number, number | null][] =>
-    (i > 0 && at - times[i - 1]! > longest ? [[(at + times[i - 1]!) / 2, null], [at, value]] : [[at, value]]));
+// A value covers the usual step before its point. The line is broken where values are missing, because a line there would look like a measurement.
+function tableOf(points: Points, missing: number): uPlot.AlignedData {
+  const times = points.map(([at = 0]) => at), steps = times.slice(1).map((at, i) => at - times[i]!).filter((step) => step > 0).sort((a, b) => a - b);
+  const step = steps[steps.length >> 1] ?? 1;
+  const broken = points.flatMap(([at = 0, value = 0], i): [number, number | null][] => {
+    const last = times[i - 1];
+    if (last === undefined) return [[at - step, value], [at, value]];
+    return at - last > missing * step ? [[last + step / 100, null], [at - step, value], [at, value]] : [[at, value]];
+  });
   return [broken.map(([at]) => at), broken.map(([, value]) => value)];
 }
 
@@ -66,7 +69,7 @@ export function plotRow(element: HTMLElement, width: number, height: number, row
       setCursor: [({ cursor: { idx }, data }) => handlers.point(idx === null || idx === undefined ? undefined : { control: valueAt(data[1]!, idx), trial: valueAt(data[2]!, idx) })],
       setSelect: [(self) => { if (self.select.width > 0) handlers.zoom({ from: self.posToVal(self.select.left, 'x'), to: self.posToVal(self.select.left + self.select.width, 'x') }); }],
     },
-  }, uPlot.join([tableOf(row.control), tableOf(row.trial)]), element);
+  }, uPlot.join([row.control, row.trial].map((points) => tableOf(points, row.punctual ? 1.7 : 2.5))), element);
   plot.over.onclick = (click) => handlers.choose(plot.posToVal(click.clientX - plot.over.getBoundingClientRect().left, 'x'));
   return plot;
 }

@@ -4,7 +4,7 @@
 //
 // Times are seconds from the trigger, on the system's own clocks.
 import type { Fault, Lanes, Timeline } from '../api/answers';
-import { capital, phraseOf, placeOf, riseOf, type Phrase } from '../words/phrases';
+import { capital, nameOf, phraseOf, placeOf, riseOf, type Phrase } from '../words/phrases';
 import { rate } from '../words/units';
 
 export type Points = number[][];
@@ -15,6 +15,7 @@ export interface Row {
   control: Points;
   summary?: string;   // Replaces the highest value beside the row.
   lasting?: boolean;  // It did not return to its usual rate.
+  punctual?: boolean;  // Its values come at a steady pace, so a single missing value is a gap.
 }
 export interface Group {
   name: Phrase;
@@ -43,13 +44,21 @@ function pointsOf(timeline: Timeline, values: number[], clockFactor: number): Po
   return points;
 }
 
+// The rate of a delay point is the work that it does.
+const nameOfRate = (fault: Fault): Phrase =>
+  (fault.kind === 'delay' && !fault.activity ? ['Work in ', { code: nameOf(fault) }] : capital(phraseOf(fault)));
+
 export function groupsOfTimeline(timeline: Timeline, clockFactor: number, faultOf: (site: string) => Fault | undefined): Group[] {
   return timeline.rates.map(({ site, per_second: values }) => {
     const fault = site ? faultOf(site) : undefined, { before, after } = riseOf(timeline, values);
+    const per = ['read', 'write', 'bandwidth', 'transfer'].includes(fault?.activity ?? '') ? 'KiB per' : 'per';
+    // A rate below 1 gets a longer unit, or a timeout that fires each minute would read as 0.
+    const [scale, period] = Math.max(before, after) < 1 ? [60, 'minute'] : [1, 'second'];
+    const summary = `${rate(scale * before)} → ${rate(scale * after)} ${per} ${period}`;
     return {
-      name: site === null ? [goodput] : fault ? capital(phraseOf(fault)) : [`Site ${site}`],
+      name: site === null ? [goodput] : fault ? nameOfRate(fault) : [`Site ${site}`],
       detail: fault && placeOf(fault),
-      rows: [{ unit: 'per second', trial: pointsOf(timeline, values, clockFactor), control: [], lasting: site !== null, summary: `${rate(before)}/s before, ${rate(after)}/s at the end` }],
+      rows: [{ unit: `${per} second`, trial: pointsOf(timeline, values, clockFactor), control: [], lasting: site !== null, summary }],
     };
   });
 }
@@ -57,15 +66,16 @@ export function groupsOfTimeline(timeline: Timeline, clockFactor: number, faultO
 // `service` is what clients saw. A member is a lane with a log. `event` names the fault of a trial that stored no list of faults.
 export function groupsOfLanes(lanes: Lanes, clockFactor: number, event: string): { service: Group[]; members: Group[]; faults: Span[] } {
   const scaled = (points: Points) => points.map(([at = 0, value = 0]) => [at * clockFactor, value]);
-  const rowsOf = (lines: Row[]) => lines.map(({ unit, trial, control }) => ({ unit, trial: scaled(trial), control: scaled(control) }));
+  const rowsOf = (lines: Row[]) => lines.map(({ trial, control, ...row }) => ({ ...row, trial: scaled(trial), control: scaled(control) }));
   const several = (lanes.faults?.length ?? 0) > 1 ? lanes.faults : undefined;
   const faults = (several ?? [{ kind: event, victims: lanes.lanes.filter((lane) => lane.struck).map((lane) => lane.name), from_s: 0, to_s: lanes.trigger_s }])
     .map((fault) => ({ ...fault, from: fault.from_s * clockFactor, to: fault.to_s * clockFactor }));
   const ofService = lanes.lanes.filter((lane) => lane.log === undefined);
+  const ofLoad = (lanes.load ?? []).map(({ name, lines }) => ({ name, lines: lines.map((line) => ({ ...line, punctual: true })) }));
   const named = (lane: { name: string; lines: Row[] }): Group => ({ name: capital([lane.name === 'health' ? goodput : lane.name]), rows: rowsOf(lane.lines) });
   return {
     faults,
-    service: [...ofService.filter((lane) => lane.name === 'health'), ...(lanes.load ?? []), ...ofService.filter((lane) => lane.name !== 'health')].map(named),
+    service: [...ofService.filter((lane) => lane.name === 'health'), ...ofLoad, ...ofService.filter((lane) => lane.name !== 'health')].map(named),
     members: lanes.lanes.filter((lane) => lane.log !== undefined && (lane.lines.length > 0 || lane.struck)).map((lane) => {
       const hits = faults.filter((fault) => fault.victims.includes(lane.name));
       return { name: [lane.name], detail: lane.roles?.join(', '), hits, hitBy: [...new Set(hits.map((fault) => fault.kind))].join(', '), rows: rowsOf(lane.lines) };

@@ -3,7 +3,7 @@
   import { api } from '../api/answers';
   import { answerOf } from '../state/answer.svelte';
   import { href } from '../state/route.svelte';
-  import { phaseText } from '../words/runs';
+  import { outcomeText, phaseText } from '../words/runs';
 
   let { ids }: { ids: string[] } = $props();
   const answer = answerOf(api.trials);
@@ -11,7 +11,7 @@
 </script>
 
 <ul>
-  {#each trials as trial, i (i)}<li><a href={href(`trials/${trial.id}`)}><code>{trial.id}</code> {phaseText(trial)}, {trial.outcome}</a></li>{/each}
+  {#each trials as trial, i (i)}<li><a href={href(`trials/${trial.id}`)}><code>{trial.id}</code> {phaseText(trial)}, {outcomeText(trial)}</a></li>{/each}
 </ul>
 
 <style>

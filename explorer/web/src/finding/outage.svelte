@@ -21,7 +21,7 @@
   <p><Phrase phrase={marked(account.round)} /></p>
   <div class="sources">
     <Source site={line} mark="The line to repair" context={3} accent />
-    {#if work}<Source site={work} mark="The extra work" context={3} />{/if}
+    {#if work && !work.activity}<Source site={work} mark="The extra work" context={3} />{/if}
   </div>
 {/if}
 {#each lists as list (list.title)}

@@ -30,6 +30,7 @@
 
 <style>
   .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 6px 24px; margin-top: 22px; }
+  .pair :global(td) { height: 54px; }  /* Two lines, so that the rows of both sides line up. */
   h2 { grid-column: 1 / -1; }
   h3 { margin-bottom: 6px; overflow-wrap: anywhere; }
 </style>

@@ -78,7 +78,8 @@
   {#if other}<p><button class="quiet" onclick={() => { other = undefined; }}>{hasBaseline ? 'Back to the baseline file' : 'Close it'}</button></p>{/if}
   {#if problem}<p role="alert">{problem}</p>{/if}
   {#if other}<MatrixPairs ours={overview.value?.survival ?? []} theirs={other.survival} name={other.name} />{/if}
-  {#if list.value && (other || hasBaseline)}
+  {#if list.value && other && here.length + other.findings.length === 0}<p class="muted">Neither campaign has a finding.</p>
+  {:else if list.value && (other || hasBaseline)}
     {#each groups as group (group.title)}
       <section>
         <header><h2>{group.title} <span class="muted">{group.rows.length + (group.gone?.length ?? 0)}</span></h2>{#if group.text && group.gone?.length}<span class="muted">{group.text}</span>{/if}</header>
@@ -91,7 +92,7 @@
 
 <style>
   .lead { margin-top: 4px; }
-  .drop { display: flex; align-items: center; justify-content: space-between; gap: 16px; margin: 14px 0 8px; padding: 10px 12px 10px 16px; border-style: dashed; border-color: var(--edge); cursor: pointer; }
+  .drop { position: relative; overflow: hidden; display: flex; align-items: center; justify-content: space-between; gap: 16px; margin: 14px 0 8px; padding: 10px 12px 10px 16px; border-style: dashed; border-color: var(--edge); cursor: pointer; }
   .over { background: var(--hover); }
   .drop:focus-within .button { outline: 2px solid var(--text); outline-offset: 2px; }
   section { margin-top: 22px; }

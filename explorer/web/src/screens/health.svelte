@@ -18,7 +18,7 @@
 {#if answer.problem && !health}<p class="problem">{answer.problem}</p>
 {:else if health}
   <article class="page">
-    <h1>What was left out or lost</h1>
+    <h1>What CSnake left out</h1>
     {#if (overview.value?.done.workloads ?? 1) > 0}<div class="two">
       <section>
         <h2>{health.workloads.length === 0 ? 'Every test takes part' : `${plural(health.workloads.length, 'test takes', 'tests take')} no part`}</h2>

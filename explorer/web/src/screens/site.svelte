@@ -27,8 +27,8 @@
     <h1><Phrase phrase={capital(phraseOf(site))} /></h1>
     <p class="lead muted">{#if site.excluded}No fault is injected here: {site.excluded}{:else if site.guard}To inject it, the condition <code>{site.guard.condition}</code> in line {site.guard.line} is forced to {site.guard.forced_to ? 'true' : 'false'}.{/if} {site.basis ?? ''}</p>
     <section class="two">
-      <Source {site} mark="" context={10} />
-      {#if hasTests}<div>
+      {#if !site.activity}<Source {site} mark="" context={10} />{/if}
+      {#if hasTests && !site.activity}<div>
         <h2>Reached by {plural(site.reached_by.length, 'test')}</h2>
         <ul>{#each site.reached_by.slice(0, mostTests) as one (one.workload)}<li><a class="cut" href={href('runs', { q: one.workload })}>{one.workload}</a><span class="muted">{rate(one.count)} times a run</span></li>
           {:else}<li class="muted">No test reaches this fault point.</li>{/each}

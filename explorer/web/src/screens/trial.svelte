@@ -9,7 +9,7 @@
   import Lanes from '../trial/lanes.svelte';
   import { capital, phraseOf, placeOf } from '../words/phrases';
   import { conditionOf, isProbe, outcomeOf, phaseText, settingsText, triggerOf } from '../words/runs';
-  import { rate, span } from '../words/units';
+  import { plural, rate, span } from '../words/units';
 
   let { id }: { id: string } = $props();
   const answer = answerOf(api.trials);
@@ -35,18 +35,20 @@
     <p class="muted"><a href={href('runs', { of: 'soaks' })}>Soak trials</a></p>
     <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {ends[outcomeOf(trial)]}</h1>
     <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}<Phrase phrase={conditionOf(trial)} />; {trial.fresh ? 'the instance was started for this trial' : 'the instance was already running'}.
-      {#if isProbe(trial)}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}The system returned to its steady state after {span(trial.recovery_ms ?? 0)}.{:else if trial.watched_ms}The observation window after the trigger lasted {span(trial.watched_ms)}.{/if}</p>
+      {#if isProbe(trial)}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}{trial.recovery_ms ? `The system returned to its steady state ${span(trial.recovery_ms)} after the trigger.` : 'The system was in its steady state when the observation window began.'}{:else if trial.watched_ms}The observation window after the trigger lasted {span(trial.watched_ms)}.{/if}</p>
     <dl>
       <dt>Phase</dt><dd>{phaseText(trial)}: {roles[trial.role]}</dd>
       {#if trial.clock === 'simulated'}<dt>Clock</dt><dd>It ran in simulated time{trial.simulated_ms && trial.real_ms ? `: ${span(trial.simulated_ms)} took ${span(trial.real_ms)}` : ''}.</dd>{/if}
-      {#if trial.struck}<dt>Struck</dt><dd>{trial.struck.join(', ')}</dd>{/if}
-      {#if trial.effect !== undefined}<dt>Effect</dt><dd>{trial.effect}</dd>{/if}
+      {#if trial.struck}<dt>Victims</dt><dd>{trial.struck.join(', ')}</dd>{/if}
+      {#if trial.effect !== undefined}<dt>Effect</dt><dd>{trial.effect > 0 ? `The fault took effect: CSnake counted ${plural(trial.effect, 'affected server, reset or blocked call', 'affected servers, resets or blocked calls')}.` : 'The fault had no effect.'}</dd>{/if}
+      {#if trial.unavailable_ms !== undefined && !isProbe(trial)}<dt>Downtime</dt><dd>{trial.unavailable_ms > 0 ? `${span(trial.unavailable_ms)} with less than half of the usual goodput` : 'none'}</dd>{/if}
       {#if trial.bore}<dt>Sustained</dt><dd>{trial.bore}</dd>{/if}
       {#if trial.knocked_out?.length}
         <dt>Disabled</dt>
         <dd>{#each trial.knocked_out as fault, i (i)}<p><a href={href(`sites/${fault.site}`)}><Phrase phrase={capital(phraseOf(fault))} /></a> <span class="muted">{placeOf(fault)}</span> <code>{fault.text}</code></p>{/each}</dd>
       {/if}
-      {#if trial.health && !isProbe(trial)}<dt>Health</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it did not recover'}</dd>{/if}
+      {#if trial.health && !isProbe(trial)}<dt>Goodput</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it did not recover'}</dd>{/if}
+      {#if trial.outcome === 'stayed' && !isProbe(trial)}<dt>Caution</dt><dd>A single trial may stay down by chance. Only a <a href={href('findings')}>finding</a> is confirmed by repeats and controls.</dd>{/if}
       {#if trial.slow}<dt>Slow recovery</dt><dd>It took longer than the longest time-out. Only a bound on the recovery fails it.</dd>{/if}
       {#if trial.suspicion}<dt>Suspicion</dt><dd>The service is back, but work keeps failing. Controls and longer trials decide whether that is a finding.</dd>{/if}
       {#if trial.settled}<dt>Settled</dt><dd>Health has recovered, but other rates stay changed. That is no outage.</dd>{/if}

@@ -36,7 +36,7 @@
   {#if chart?.groups.length}
     <p class="muted">
       {#if hasTrigger}Faults are shaded.{/if}
-      {#if lanes?.control}The dashed lines are <a href={href(`trials/${lanes.control}`)}>its control</a>.{/if}
+      {#if lanes?.control}The dashed lines are <a href={href(`trials/${lanes.control}`)}>its control</a>.{:else if lanes && hasTrigger}No control has run for this trial.{/if}
       Drag to zoom{logs.length > 0 ? ', or click to open all logs at that moment' : ''}.
       {#if lanes && !lanes.load?.length}Errors, retries and latency need a load that prints them as <code>csnake_load.py</code> does.{/if}
     </p>
