@@ -98,7 +98,7 @@ void Explorer::TakeLeads(const Known& known, size_t most, std::vector<Wanted>& n
   DropTaken();
   for (const Experiment& lead : Leads(left_, known.outcomes, alarms_, timeouts_, slow_))
     if (next.size() < most)
-      Take(lead, "it may close a cycle of a time-out or error and the work that this brings", next);
+      Take(lead, "it may close a cycle of a timeout or error and the work that this brings", next);
 }
 
 void Explorer::TakeGrowing(size_t most, std::vector<Wanted>& next) {

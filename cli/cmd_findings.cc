@@ -269,7 +269,7 @@ class ShowCommand final : public Command {
  public:
   const char* name() const override { return "show"; }
   const char* help() const override {
-    return "Show one finding: the line to repair or its cycle, with source and evidence";
+    return "Show one finding: the line to fix or its cycle, with source and evidence";
   }
   const char* example() const override { return "csnake show a3f1 --source 3"; }
   void AddFlags(CLI::App& app) override {

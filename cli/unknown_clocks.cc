@@ -179,12 +179,11 @@ std::optional<UnknownClocks> FindUnknownClocks(const config::Config& config) {
         kIndent, helper);
   if (lines.empty() && !HasChecksButNoneOfTime(code->catalogue)) return std::nullopt;
   return UnknownClocks{
-      .text =
-          lines.empty()
-              ? "no comparison with a clock was found. If the programs have time-outs, name the function that "
-                "returns the time in `faults.clocks`, or add its file to `project.include` and rebuild"
-              : "time-outs may be missing, because functions outside the hooked code seem to read or compare times" +
-                    lines,
+      .text = lines.empty()
+                  ? "no comparison with a clock was found. If the programs have timeouts, name the function that "
+                    "returns the time in `faults.clocks`, or add its file to `project.include` and rebuild"
+                  : "timeouts may be missing, because functions outside the hooked code seem to read or compare times" +
+                        lines,
       .fields = {{"clocks", clocks}, {"helpers", helpers}}};
 }
 

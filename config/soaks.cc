@@ -100,7 +100,7 @@ void ReadWindow(Entry& entry, Soak& soak) {
   soak.longest_timeout_ns = ReadLength(entry, "longest_timeout");
   soak.horizon_ns = ReadLength(entry, "horizon");
   if (entry.End() && soak.horizon_ns > 0 && soak.horizon_ns < soak.longest_timeout_ns)
-    entry.Complain("horizon", "it is shorter than longest_timeout, so no time-out could fire within it");
+    entry.Complain("horizon", "it is shorter than longest_timeout, so no timeout could fire within it");
 }
 
 void ReadDirLimit(Entry& entry, Soak& soak) {

@@ -143,17 +143,17 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
                        StayedDown(line),
                        open ? " Further ablations are still to be made; `csnake soak` makes them." : "");
   }
-  if (open) return "The ablations that name the line to repair are still to be made; `csnake soak` makes them.";
+  if (open) return "The ablations that name the line to fix are still to be made; `csnake soak` makes them.";
   if (outage.earlier) return "Its trials are from a release that made no ablations, so its cause is not known.";
   if (outage.amplifier)
-    return fmt::format("{}, so one repair may not be enough.",
+    return fmt::format("{}, so one fix may not be enough.",
                        outage.knock_outs == 0 ? "No suspect could be disabled" : "No ablation has prevented it");
   if (model::ShowsNoWork(outage)) return "No extra work was seen, so its cause is not known, and it may be a hang.";
   const std::string advice = RebuildAdvice(catalogue, outage);
   if (outage.knock_outs == 0)
     return advice.empty() ? "No suspect could be disabled, so its cause is not known." : advice;
   return Counted(static_cast<size_t>(outage.knock_outs), "ablation") +
-         " found no line to repair, so its cause is not known." + (advice.empty() ? "" : " " + advice);
+         " found no line to fix, so its cause is not known." + (advice.empty() ? "" : " " + advice);
 }
 
 // Lambdas go by the name of the function around them, so neighbours of the path may have one name.

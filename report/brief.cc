@@ -41,10 +41,10 @@ std::string When(const Catalogue& catalogue, const Confirmation& outage) {
 std::string Change(const Catalogue& catalogue, const Confirmation& outage) {
   if (const auto cause = model::CauseOf(outage))
     return fmt::format("{} the {}, or the work that follows it.",
-                       outage.prevented_by.empty() || outage.prevented_by.front().jointly ? "Begin with" : "Repair",
+                       outage.prevented_by.empty() || outage.prevented_by.front().jointly ? "Begin with" : "Fix",
                        ConditionOf(catalogue, *cause).Name());
   return outage.log.empty() ? "No line is known yet. Begin with what keeps occurring."
-                            : "No line is known yet. Look for a time-out or limit in the log lines that repeat.";
+                            : "No line is known yet. Look for a timeout or limit in the log lines that repeat.";
 }
 
 }  // namespace

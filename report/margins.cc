@@ -62,7 +62,7 @@ std::string NearestLines(const SeenMargin& seen, const NameOfFault& name) {
 std::string UnreachedText(const model::Catalogue& catalogue, const model::MarginSummary& summary) {
   if (!summary.unreached) return "";
   const std::string heading =
-      fmt::format("time-outs and limits that no soak reached, {} of {}", summary.unreached->size(), summary.known);
+      fmt::format("timeouts and limits that no soak reached, {} of {}", summary.unreached->size(), summary.known);
   return List(catalogue, heading, *summary.unreached, [&](model::SiteId id) {
     const model::Site& site = catalogue.sites.at(id);
     const model::Function* function = catalogue.Find(site.function);
@@ -99,10 +99,10 @@ std::string MarginsText(const model::Catalogue& catalogue, const model::MarginSu
     return fmt::format("{}\n    within {}, under {}", WithWait(seen.margin, name),
                        FormatSpan(seen.margin.fires_after_ns), Where(seen, name));
   };
-  return List(catalogue, "time-outs and limits that a trigger fired", summary.fired, fired) +
-         List(catalogue, "nearest time-outs and limits that did not fire", summary.nearest,
+  return List(catalogue, "timeouts and limits that a trigger fired", summary.fired, fired) +
+         List(catalogue, "nearest timeouts and limits that did not fire", summary.nearest,
               [&](const SeenMargin& seen) { return NearestLines(seen, name); }) +
-         List(catalogue, "time-outs and limits whose headroom was not measured", summary.unmeasured, name) +
+         List(catalogue, "timeouts and limits whose headroom was not measured", summary.unmeasured, name) +
          UnreachedText(catalogue, summary);
 }
 

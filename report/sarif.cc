@@ -250,11 +250,11 @@ std::string ToSarif(const Subject& subject) {
             "outlive its trigger."),
        Rule(kConditional, "ConditionalCascade", "warning",
             "A metastable failure under a condition: a higher rate, a slower loop or a slower machine.",
-            "The message names the stress setting and its distance from today. Repair the sustaining loop, or keep the "
+            "The message names the stress setting and its distance from today. Fix the sustaining loop, or keep the "
             "system below the level at which it heals. The property 'repeat' is the command that reproduces it."),
        Rule(kDamage, "PermanentFailure", "warning",
             "A short trigger leaves lasting damage, such as a crash or a deadlock.",
-            "Repair it, or accept its id with 'csnake baseline accept'. It fails the build if gate.fail_on has "
+            "Fix it, or accept its id with 'csnake baseline accept'. It fails the build if gate.fail_on has "
             "new-damage."),
        Rule(kViolation, "BoundOrGuard", "error",
             "An event exceeds a bound on its recovery, or the outage of a guard is back.",

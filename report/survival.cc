@@ -215,7 +215,7 @@ void AddLines(const model::Catalogue& catalogue, const Survival& survival, bool 
   for (const model::ScaleSurvival& scale : survival.scales)
     if (scale.tolerance != Tolerance()) add((scale.name + " with a trigger").c_str(), RaisedTo(scale, name));
   for (const model::SeenMargin& seen : survival.nearest)
-    add("near time-out or limit",
+    add("near timeout or limit",
         fmt::format("{}: {} of the way under {}", name(seen.margin.fault),
                     FormatShare(std::max(0.0, seen.margin.under_trigger)), NameOf(seen.trigger, name)));
   for (const model::Aftermath& slow : survival.slow)

@@ -90,7 +90,7 @@ std::vector<std::string> Limits(const model::Basis& basis) {
     if (const size_t left = soak.left.value_or(0); left > 0)
       lines.push_back(fmt::format("not run: {} of {}", Counted(left, "planned trial"), NameOf(soak.setup)));
     if (soak.required.beyond_reach > 0)
-      lines.push_back(fmt::format("{}: no required stall is long enough for {} of its time-outs and limits",
+      lines.push_back(fmt::format("{}: no required stall is long enough for {} of its timeouts and limits",
                                   NameOf(soak.setup), soak.required.beyond_reach));
   }
   return lines;

@@ -122,7 +122,7 @@ std::string ExplanationLines(const Score& score) {
   const std::vector<int> trials = ExplanationTrials(score.outages);
   const auto median = MedianOf(trials);
   return fmt::format(
-      "first lines: {} of {} outages lead with a planted time-out or limit of their cycle; {} name a decoy alone\n"
+      "first lines: {} of {} outages lead with a planted timeout or limit of their cycle; {} name a decoy alone\n"
       "explanations: {} finished, {} open{}\n",
       CountOutages(score, &ScoredOutage::leads_with_limit), OutagesOf(score).size(),
       CountOutages(score, &ScoredOutage::decoy_alone), trials.size(), OutagesOf(score).size() - trials.size(),

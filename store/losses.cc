@@ -41,7 +41,7 @@ constexpr std::array kLosses = {
          "An older csnake-cc built a program of the run, so each of its processes makes the fault, not only the first: "
          "rebuild it from scratch."},
     Loss{kKeptRealTime, Severity::kWarning,
-         "A fault made a test in simulated time do something that keeps real time, so its time-outs may have fired "
+         "A fault made a test in simulated time do something that keeps real time, so its timeouts may have fired "
          "without a reason: `--clock real` forgets the runs in simulated time, and makes them in real time."},
 };
 

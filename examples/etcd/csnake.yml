@@ -1,4 +1,4 @@
-# etcd with three members, with its default time-outs.
+# etcd with three members, with its default timeouts.
 version: 1
 gate: {fail_on: [new-confirmed, new-damage]}
 soaks:

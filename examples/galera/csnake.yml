@@ -1,4 +1,4 @@
-# MariaDB Galera with three nodes, with its default time-outs.
+# MariaDB Galera with three nodes, with its default timeouts.
 version: 1
 gate: {fail_on: [new-confirmed, new-damage]}
 soaks:

@@ -1,4 +1,4 @@
-# A MongoDB replica set of three, with its default time-outs.
+# A MongoDB replica set of three, with its default timeouts.
 version: 1
 gate: {fail_on: [new-confirmed, new-damage]}
 soaks:

@@ -9,7 +9,7 @@ load = Load()
 
 
 def wait(database: Any) -> None:
-    """Gives psycopg2 a time-out. `statement_timeout` acts in the server, and so misses a server that is cut off."""
+    """Gives psycopg2 a timeout. `statement_timeout` acts in the server, and so misses a server that is cut off."""
     while (state := database.poll()) != psycopg2.extensions.POLL_OK:
         ready = select.poll()
         ready.register(database, select.POLLIN if state == psycopg2.extensions.POLL_READ else select.POLLOUT)

@@ -1,4 +1,4 @@
-# Redis Cluster with three primaries and three replicas, with its default time-outs.
+# Redis Cluster with three primaries and three replicas, with its default timeouts.
 version: 1
 gate: {fail_on: [new-confirmed, new-damage]}
 soaks:

@@ -1,4 +1,4 @@
-# Three Redis servers and three sentinels, with their default time-outs.
+# Three Redis servers and three sentinels, with their default timeouts.
 version: 1
 gate: {fail_on: [new-confirmed, new-damage]}
 soaks:

@@ -1,4 +1,4 @@
-# ZooKeeper with three members, with the time-outs of its sample configuration.
+# ZooKeeper with three members, with the timeouts of its sample configuration.
 version: 1
 gate: {fail_on: [new-confirmed, new-damage]}
 soaks:

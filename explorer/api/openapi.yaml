@@ -236,7 +236,7 @@ components:
             trigger: {$ref: "#/components/schemas/Trigger"}
             fault: {$ref: "#/components/schemas/Fault"}  # The trigger's.
             title: {$ref: "#/components/schemas/Phrase"}
-            repair: {$ref: "#/components/schemas/Fault"}  # The line to repair.
+            repair: {$ref: "#/components/schemas/Fault"}  # The line to fix.
             recovered_ms: {type: number}
             stayed_ms: {type: number}
             share: {type: number, description: "Of its capacity, from which the system is vulnerable; 0: it has no known capacity"}
@@ -437,12 +437,12 @@ components:
         log: {type: array, description: "Log lines that repeat while the system is down, in the order of one round", items: {$ref: "#/components/schemas/LogLine"}}
         explanation: {type: string, enum: [open, cascade, unexplained]}
         knock_outs: {type: integer, description: Trials that were made for the explanation}
-        prevented_by: {type: array, description: The line to repair comes first., items: {$ref: "#/components/schemas/Prevention"}}
+        prevented_by: {type: array, description: The line to fix comes first., items: {$ref: "#/components/schemas/Prevention"}}
         amplifier: {$ref: "#/components/schemas/Amplifier"}
         health: {$ref: "#/components/schemas/HealthChange"}
         failures: {type: array, items: {$ref: "#/components/schemas/Rate"}}
         work: {type: array, items: {$ref: "#/components/schemas/Rate"}}
-        path: {type: array, description: Recorded calls that follow the line to repair, items: {$ref: "#/components/schemas/Function"}}
+        path: {type: array, description: Recorded calls that follow the line to fix, items: {$ref: "#/components/schemas/Function"}}
         sustaining_loop: {$ref: "#/components/schemas/SustainingLoop"}
         condition: {$ref: "#/components/schemas/Condition"}
         clock: {$ref: "#/components/schemas/Clock"}  # Of the fresh systems with the trigger.
@@ -673,7 +673,7 @@ components:
         health: {$ref: "#/components/schemas/HealthChange"}
         failures: {type: array, items: {$ref: "#/components/schemas/Fault"}}
         settled: {type: boolean, description: "It recovered, but other rates stay changed."}
-        slow: {type: boolean, description: "It took longer than the longest time-out to recover."}
+        slow: {type: boolean, description: "It took longer than the longest timeout to recover."}
         suspicion: {type: boolean, description: "Its service level is back, but work keeps failing."}
         void: {type: boolean, description: "The machine or the load tool spoiled it, and it is made again."}
         output: {type: string, description: The end of what the soak printed}

@@ -109,7 +109,7 @@ std::string RebuildAdvice(const model::Catalogue& catalogue, const model::Confir
                           ? "the program of " + Code(server)
                           : Code(program));
   if (programs.empty()) return "";
-  return fmt::format("To learn the line to repair, rebuild {} with the wrappers: {}.", fmt::join(programs, " and "),
+  return fmt::format("To learn the line to fix, rebuild {} with the wrappers: {}.", fmt::join(programs, " and "),
                      Code("csnake build -- CMD"));
 }
 

@@ -22,7 +22,7 @@ constexpr double kSecondsAMinute = 60;
 
 Condition WordsFor(const model::Fault& fault, model::Checks checks) {
   using model::Checks;
-  if (checks == Checks::kTime || checks == Checks::kWait) return {"time-out", "fires", "cannot fire"};
+  if (checks == Checks::kTime || checks == Checks::kWait) return {"timeout", "fires", "cannot fire"};
   if (checks == Checks::kLimit) return {"limit", "is reached", "cannot be reached"};
   if (!model::HasOutcomes(fault.kind)) return {"error", "occurs", "cannot occur"};
   return fault.value != 0 ? Condition{"condition", "is true", "cannot be true"}

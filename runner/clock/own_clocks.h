@@ -9,7 +9,7 @@
 
 namespace csnake::runner {
 
-inline constexpr std::string_view kOwnClockAdvice = ", which stays real; if its time-outs use that, pass --clock real";
+inline constexpr std::string_view kOwnClockAdvice = ", which stays real; if its timeouts use that, pass --clock real";
 
 // A sentence about `name` that ends with the advice; empty for most files.
 // Threads: any, at once. Cost: the first call for a file reads it.

@@ -93,7 +93,7 @@ void ClockWatch::LookAtMap(pid_t pid, Seen& seen) {
   std::ostringstream text;
   text << std::ifstream(fmt::format("/proc/{}/maps", pid)).rdbuf();
   const std::string_view map = text.view();
-  if (map.contains("[io_uring]")) Report(seen.program, "it uses io_uring, whose time-outs cannot be shortened");
+  if (map.contains("[io_uring]")) Report(seen.program, "it uses io_uring, whose timeouts cannot be shortened");
   const bool lacks = !map.empty() && !map.contains(CSNAKE_CLOCKS_LIBRARY);
   if (std::exchange(seen.lacked_library, lacks) && lacks) Report(seen.program, WhyNotLoaded(pid, seen.program));
 }

@@ -15,7 +15,7 @@ class LoadWarnings {
     if (text.contains(" requests expired unsent"))
       passing_ =
           "requests expired before the load could send them, which may hide a retry storm: raise or remove its "
-          "--clients, and give its driver a time-out";
+          "--clients, and give its driver a timeout";
     if (text.contains("dropped_iterations,"))
       passing_ =
           "k6 dropped iterations because all its virtual users were busy, which may hide a retry storm: raise "

@@ -3,7 +3,7 @@
 
 Usage: tests/bench/watch_cost.py BIN, where BIN is the folder of the programs.
 
-Every thread of the system reaches every fault point in every look, and its limits and time-outs measure their margins.
+Every thread of the system reaches every fault point in every look, and its limits and timeouts measure their margins.
 The figure is that of the whole command: its start, the survey, looks, verdicts and the writing of trials.
 """
 import pathlib

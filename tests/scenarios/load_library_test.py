@@ -80,7 +80,7 @@ def stopped_for(seconds):
 COUNT_THREADS = "n % 10 or csnake_load.say(f'threads: {threading.active_count()}.'); time.sleep(n < 50)"
 assert prints(start(COUNT_THREADS, "--rate=50"), r"threads: [3-9]\d\.", r"threads: 12\."), "clients come and go"
 assert prints(start("time.sleep(0.2)", "--clients=1", "--timeout=0.3"), "requests expired unsent, with 1 clients")
-assert prints(start("time.sleep(n % 20 == 0)", "--timeout=0.5"), r"p99: \d{4}"), "time-outs have a latency"
+assert prints(start("time.sleep(n % 20 == 0)", "--timeout=0.5"), r"p99: \d{4}"), "timeouts have a latency"
 assert prints(stopped_for(1.5), r"p99: \d{4}"), "the load's own stall counts"
 assert totals("return later(0)", "answered", "--timeout=1000")["failed"] == 0
 assert totals("return later(1000)", "failed", "--timeout=0.1")["answered"] == 0

@@ -58,7 +58,7 @@ long long now_ms(void) { return mstime(); }
 bool apart(long long from, long long to, int most) { return to - from > most; }
 CODE
 csnake-cc src/server.c src/util.c lib/os.c -o server
-expect 0 "WARN clocks: time-outs may be missing" csnake doctor
+expect 0 "WARN clocks: timeouts may be missing" csnake doctor
 expect 0 "\`GetCurrentTimestamp\` reaches 2 checks, such as src/server.c:5  \`GetCurrentTimestamp() >= peer->deadline\`" csnake doctor
 expect 0 "\`mstime\` reaches the check at src/server.c:10" csnake doctor
 expect 0 "ready, but see the lines marked WARN" csnake doctor

@@ -69,7 +69,7 @@ class Marker {
                                    blueprint_.members, blueprint_.rate);
     for (const Part part : kLoops)
       if (const Design& loop = blueprint_.parts[part]; blueprint_.loops[part])
-        text += fmt::format("planted: {} through {}, time-out {:.1f} s, room {:.1f}\n", kLoopNames[part],
+        text += fmt::format("planted: {} through {}, timeout {:.1f} s, room {:.1f}\n", kLoopNames[part],
                             ToName(loop.through), loop.timeout_s, loop.room);
     for (size_t i = 0; const model::Trial& trial : explored_.trials) {
       text +=

@@ -53,7 +53,7 @@ const screens = [
     'Choose none': async (page, keys) => { await press(page, 'a'); await press(page, keys); assert.equal(await picked(page), 0); },
     Decide: async (page, keys) => { await press(page, keys); await page.locator('dialog[open]', { hasText: 'Accepted' }).waitFor(); },
   } } },
-  { path: `findings/${confirmed}`, shows: 'The line to repair', keys: { 'This finding': {
+  { path: `findings/${confirmed}`, shows: 'The line to fix', keys: { 'This finding': {
     'Next edge': goes(`#/findings/${confirmed}?hop=0`), 'Previous edge': async (page, keys) => { await press(page, 'n n'); await goes(`#/findings/${confirmed}?hop=0`)(page, keys); },
     'Next finding': goes('#/findings/c-000000000002'), 'Previous finding': async (page, keys) => { await press(page, 'j'); await see(page, 'may keep itself'); await goes(`#/findings/${confirmed}`)(page, keys); },
     Decide: async (page, keys) => { await press(page, keys); assert.equal(await focused(page), 'radio'); },

@@ -4,10 +4,10 @@ import { test } from 'node:test';
 import { confirmed, see, visit, withPage } from './pages.js';
 
 test('a finding leads to its trial, where a click opens all logs at that moment', () => withPage(async (page, server) => {
-  const brief = { what: 'Health falls.', when: 'It follows a stall.', change: 'Repair the time-out.' };
+  const brief = { what: 'Health falls.', when: 'It follows a stall.', change: 'Fix the timeout.' };
   Object.assign(server.answers[`/api/findings/${confirmed}`], { brief, trials: ['0000000a'] });
   await visit(page, `findings/${confirmed}`);
-  await see(page, 'Repair the time-out');
+  await see(page, 'Fix the timeout');
   await page.getByRole('link', { name: '0000000a' }).click();
   for (const text of ['m1 leader', 'hit by', 'its control', 'up to 80 messages/s']) await see(page, text);
   assert.equal(await page.locator('pre mark').count(), 0);

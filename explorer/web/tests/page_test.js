@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
-const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'The line to repair', 'findings/c-000000000002': 'No soak reaches', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
+const screens = { '': 'down long after', findings: '2 findings', [`findings/${confirmed}`]: 'The line to fix', 'findings/c-000000000002': 'No soak reaches', map: '3 faults', runs: '2 runs', 'runs?of=soaks': '2 trials', 'runs/r2': 'crashed',
   'trials/0000000a': 'Disabled', 'sites/0000000000000001': 'Reached by', health: 'CSnake left out', compare: 'another campaign' };
 
 for (const colorScheme of ['light', 'dark'])
@@ -29,15 +29,15 @@ for (const colorScheme of ['light', 'dark'])
     assert.deepEqual(all, []);
   }, story(), { colorScheme, bypassCSP: true }));
 
-test('an outage leads with the line to repair, and blames none that no knock-out named', () => withPage(async (page, server) => {
+test('an outage leads with the line to fix, and blames none that no knock-out named', () => withPage(async (page, server) => {
   await see(page, /Permanent failures.*name_node is gone/s);
   await visit(page, `findings/${confirmed}`);
   await read(page, 'The error at src/name_node_stub.cc:9 keeps the outage going');
-  assert.match(await page.locator('article').innerText(), /observation window.*cannot occur.*The line to repair.*The extra work.*also needs.*In the logs.*Reproduced in soak trials.*Evidence from the tests/s);
+  assert.match(await page.locator('article').innerText(), /observation window.*cannot occur.*The line to fix.*The extra work.*also needs.*In the logs.*Reproduced in soak trials.*Evidence from the tests/s);
   server.answers[`/api/findings/${confirmed}`].soak.prevented_by = [];
   await page.reload();
   await see(page, 'These keep occurring');
-  assert.doesNotMatch(await page.locator('article').innerText(), /The line to repair/);
+  assert.doesNotMatch(await page.locator('article').innerText(), /The line to fix/);
 }));
 
 test('a project without tests gets its matrix, whose cells lead to their trials, and nothing about tests', () => {

@@ -17,7 +17,7 @@
 namespace csnake::runner {
 namespace {
 
-constexpr std::string_view kUsesRing = "it uses io_uring, whose work and time-outs the kernel does in real time";
+constexpr std::string_view kUsesRing = "it uses io_uring, whose work and timeouts the kernel does in real time";
 
 std::string TextIn(std::span<const char> room) { return {room.begin(), std::ranges::find(room, '\0')}; }
 

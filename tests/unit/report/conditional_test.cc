@@ -70,7 +70,7 @@ TEST(ConditionalTest, AnAmplifierIsToldWithItsMeasurementAndIsNoLineToRepair) {
   OutageIn(sample).prevented_by.clear();
   OutageIn(sample).explanation = model::Explanation::kUnexplained;
   const Account account = AccountOf(sample.catalogue, OutageIn(sample));
-  EXPECT_TRUE(Has(account.headline, "the time-out at src/name_node_monitor.cc:13 amplifies the work"));
+  EXPECT_TRUE(Has(account.headline, "the timeout at src/name_node_monitor.cc:13 amplifies the work"));
   EXPECT_TRUE(Has(account.cause, "No ablation has prevented it"));
   EXPECT_TRUE(Has(Tell(sample.catalogue, OutageIn(sample), 100),
                   "for 2.0 s in a healthy instance gave `NameNode::Replicate` 3,000 extra iterations"));
@@ -101,7 +101,7 @@ TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
             "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it sustains 2 "
             "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
   const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
-  EXPECT_TRUE(told.starts_with(words + "\n\n  The time-out at src/name_node_monitor.cc:13")) << told;
+  EXPECT_TRUE(told.starts_with(words + "\n\n  The timeout at src/name_node_monitor.cc:13")) << told;
   EXPECT_TRUE(Has(told, "the same errors with:\n    `NameNode::ApplyReport` (src/name_node.cc:168) 3 ms slower"));
 }
 

@@ -127,7 +127,7 @@ TEST_F(OutageScoreTest, TheAttachedCycleNamesItsFaults) {
   findings().cycles.push_back({.edges = {0, 1}, .verdict = model::Verdict::kConfirmed});
   findings().clusters.push_back({.id = "c-1", .cycles = {0}, .confirmation = 0});
   EXPECT_EQ(Last().entries, Ids{"COPY"});
-  EXPECT_FALSE(Last().leads_with_limit) << "the error is not the time-out that makes it";
+  EXPECT_FALSE(Last().leads_with_limit) << "the error is not the timeout that makes it";
 }
 
 TEST_F(OutageScoreTest, ALimitLeadsOnlyForItsOwnCycle) {
@@ -154,7 +154,7 @@ TEST_F(OutageScoreTest, FiguresAreToldInWordsAndAsJson) {
   for (const char* words :
        {"soak trials: 1 of 3 planted cycles confirmed, 0 of 0 unplanted ones, 1 of 1 decoys; 3 outages, 1 of them true",
         "src/a.cc:5", "a planted limit; counts for RESEND; cascade, 9 knock-outs",
-        "first lines: 1 of 3 outages lead with a planted time-out or limit of their cycle; 1 name a decoy alone",
+        "first lines: 1 of 3 outages lead with a planted timeout or limit of their cycle; 1 name a decoy alone",
         "explanations: 2 finished, 1 open; trials: 4 9; median 6.5"})
     EXPECT_TRUE(text.contains(words)) << words << "\n" << text;
   const auto json = nlohmann::json::parse(ToJson(score, {}));

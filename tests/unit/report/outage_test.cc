@@ -21,7 +21,7 @@ namespace csnake::report {
 namespace {
 
 constexpr size_t kWidth = 100;
-constexpr std::string_view kLine = "The time-out at src/name_node_monitor.cc:13 keeps the outage going";
+constexpr std::string_view kLine = "The timeout at src/name_node_monitor.cc:13 keeps the outage going";
 constexpr std::string_view kBystander = "src/replication_manager.cc";
 
 testing::AssertionResult Has(std::string_view text, std::string_view part) {
@@ -46,7 +46,7 @@ TEST_F(OutageTest, TheLineToRepairLeadsToTheExtraWork) {
                                  "`NameNode::NodeMonitorLoop`");
   EXPECT_EQ(account().Paragraph(),
             "After a stall of 300 ms in `NameNode::ApplyReport`, health stays at 60 (500 before). It does not happen "
-            "when this time-out cannot fire (0 of 3 instances stayed down). The time-out fires 48 times a second (none "
+            "when this timeout cannot fire (0 of 3 instances stayed down). The timeout fires 48 times a second (none "
             "before) and is followed by calls of `NameNode::MarkDead`, then `NameNode::Replicate`. "
             "`NameNode::Replicate` at src/name_node.cc:240 has 5.0 times the work (2,500 iterations a second, 500 "
             "before), called by `NameNode::MarkDead`.");
@@ -56,7 +56,7 @@ TEST_F(OutageTest, TheTitleOfATimedWaitLeadsWithItsCaller) {
   outage().failures.front().callers = outage().work.front().callers;
   EXPECT_TRUE(account().title.starts_with(kLine));
   line().role.checks = model::Checks::kWait;
-  EXPECT_TRUE(Has(account().title, "In calls from `NameNode::MarkDead`, the time-out at"));
+  EXPECT_TRUE(Has(account().title, "In calls from `NameNode::MarkDead`, the timeout at"));
   outage().failures.front().callers.clear();
   EXPECT_TRUE(account().title.starts_with(kLine));
 }
@@ -98,13 +98,13 @@ TEST_F(OutageTest, ALineIsNotBlamedForMoreThanTheTrialsShowed) {
   outage().prevented_by.front().with = 1;
   outage().prevented_by.front().keeps_firing = false;
   EXPECT_TRUE(Has(account().title, "starts the outage"));
-  EXPECT_TRUE(Has(account().cause, "happens less often when this time-out cannot fire (1 of 3"));
+  EXPECT_TRUE(Has(account().cause, "happens less often when this timeout cannot fire (1 of 3"));
 }
 
 TEST_F(OutageTest, TheWordsOfABaselineOutlastMovedLinesAndOtherLengths) {
   const auto words = [&] { return OneLine(sample().catalogue, sample().findings, sample().findings.cycles.front()); };
   const std::string before = words();
-  EXPECT_TRUE(Has(before, "The time-out in `NameNode::NodeMonitorLoop` keeps the outage going: `now - node"));
+  EXPECT_TRUE(Has(before, "The timeout in `NameNode::NodeMonitorLoop` keeps the outage going: `now - node"));
   ++line().line;
   EXPECT_EQ(words(), before);
   outage().prevented_by.clear();
@@ -123,8 +123,7 @@ TEST_F(OutageTest, WithoutAKnockOutThatPreventsItNoLineIsBlamed) {
   EXPECT_TRUE(Has(Told(), "still to be made; `csnake soak` makes them"));
   sample() = WithoutCause(model::Explanation::kUnexplained);
   EXPECT_EQ(account().title, "The system does not recover from a stall of 300 ms in `NameNode::ApplyReport`");
-  for (const char* part :
-       {"9 ablations found no line to repair", "the time-out at", "the limit at", "5.0 times the work"})
+  for (const char* part : {"9 ablations found no line to fix", "the timeout at", "the limit at", "5.0 times the work"})
     EXPECT_TRUE(Has(Told(), part));
 }
 

@@ -26,10 +26,10 @@ std::string Shape(const Sample& sample) {
 
 TEST(SustainingLoop, ControlsAndAnAblationProveTheirArrows) {
   Sample sample = Cascade(false);
-  EXPECT_EQ(Shape(sample), "trigger => time-out => repeated work -> back");
+  EXPECT_EQ(Shape(sample), "trigger => timeout => repeated work -> back");
   OutageIn(sample).without_of = 0;
-  EXPECT_EQ(Shape(sample), "trigger -> time-out => repeated work -> back");
-  EXPECT_EQ(Shape(WithoutCause(model::Explanation::kOpen)), "trigger => time-out -> repeated work -> back");
+  EXPECT_EQ(Shape(sample), "trigger -> timeout => repeated work -> back");
+  EXPECT_EQ(Shape(WithoutCause(model::Explanation::kOpen)), "trigger => timeout -> repeated work -> back");
 }
 
 TEST(SustainingLoop, ALineThatOnlyStartsTheOutageIsLeftOut) {
@@ -40,15 +40,15 @@ TEST(SustainingLoop, ALineThatOnlyStartsTheOutageIsLeftOut) {
 
 TEST(SustainingLoop, OnlyARecoveryAtALowerCostProvesTheSlowWork) {
   Sample sample = UnderCost();
-  EXPECT_EQ(Shape(sample), "trigger => slow work, under stress => time-out => back");
+  EXPECT_EQ(Shape(sample), "trigger => slow work, under stress => timeout => back");
   OutageIn(sample).vulnerability = model::Vulnerability{.knob = model::Vulnerability::Knob::kCost, .stays_from = 1e6};
-  EXPECT_EQ(Shape(sample), "trigger => slow work, under stress -> time-out => back");
+  EXPECT_EQ(Shape(sample), "trigger => slow work, under stress -> timeout => back");
 }
 
 TEST(SustainingLoop, WithoutExtraWorkNoArrowLeadsBack) {
   Sample sample = WithoutCause(model::Explanation::kUnexplained);
   OutageIn(sample).work.clear();
-  EXPECT_EQ(Shape(sample), "trigger => time-out -> symptom");
+  EXPECT_EQ(Shape(sample), "trigger => timeout -> symptom");
   OutageIn(sample).failures.clear();
   OutageIn(sample).log.clear();
   EXPECT_EQ(Shape(sample), "trigger => symptom");

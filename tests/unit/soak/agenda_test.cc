@@ -203,7 +203,7 @@ TEST(Order, ATrialThatIsWantedTwiceKeepsItsBestPriorityAndStaysRequired) {
 
 TEST(Lengths, FollowFromTheTimeOutsThatAStallFired) {
   Trial stall{.setup = {}, .trigger = Simulation::Stall(6)};
-  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no time-out is known";
+  EXPECT_THAT(ShorterLengths(stall, false), ElementsAre(kStallNs[1], kStallNs[2])) << "no timeout is known";
   stall.margins = {{.fault = {}, .fires_after_ns = 5 * kSecond}};
   EXPECT_THAT(ShorterLengths(stall, false), IsEmpty());
   stall.margins.push_back({.fault = {}, .fires_after_ns = 1800 * kMillisecond});

@@ -103,7 +103,7 @@ TEST(Margins, WhatFiredTellsWhenItDidWithoutAnyDistance) {
     return Trial().Counts(kFails, [=](double at_s) { return at_s > first_s ? 5 : 0; }).Only();
   };
   EXPECT_EQ(from(1.5), (Margin{kFails, kUnmeasured, 1, 1600 * kMillisecond}));
-  EXPECT_EQ(from(7).fires_after_ns, 6 * kSecond) << "a stalled thread notices its time-out after the stall";
+  EXPECT_EQ(from(7).fires_after_ns, 6 * kSecond) << "a stalled thread notices its timeout after the stall";
 }
 
 TEST(Margins, ATimerThatFiresInHealthHasNoLength) {

@@ -1,4 +1,4 @@
-<!-- What the knock-outs say about an outage: the line to repair beside the extra work, or what persists. -->
+<!-- What the knock-outs say about an outage: the line to fix beside the extra work, or what persists. -->
 <script lang="ts">
   import type { Account, Site, Soak } from '../api/answers';
   import Phrase from '../marks/phrase.svelte';
@@ -20,7 +20,7 @@
 {#if line}
   <p><Phrase phrase={marked(account.round)} /></p>
   <div class="sources">
-    <Source site={line} mark="The line to repair" context={3} accent />
+    <Source site={line} mark="The line to fix" context={3} accent />
     {#if work && !work.activity}<Source site={work} mark="The extra work" context={3} />{/if}
   </div>
 {/if}

@@ -1,4 +1,4 @@
-<!-- One finding, in the order in which one judges it: sentence, timeline, the line to repair or the loop, proof, steps, conditions, decision. -->
+<!-- One finding, in the order in which one judges it: sentence, timeline, the line to fix or the loop, proof, steps, conditions, decision. -->
 <script lang="ts">
   import { api, type Fault, type Site } from '../api/answers';
   import Brief from '../finding/brief.svelte';
@@ -46,7 +46,7 @@
   const siteOf = (fault: Fault): Site => ({ ...finding?.sites[fault.site], ...fault });
   const soak = $derived(finding?.soak);
   const title = $derived(finding && cycle ? headline(cycle.faults, finding.verdict, finding.account?.headline ?? finding.account?.title) : []);
-  // Beside a line to repair, only the health and the main work are drawn: the other rates may be bystanders.
+  // Beside a line to fix, only the health and the main work are drawn: the other rates may be bystanders.
   const drawn = $derived(soak?.timeline.rates.filter(({ site }) => !soak.prevented_by?.length || [null, soak.prevented_by[0]?.site, soak.work?.[0]?.site].includes(site)) ?? []);
   const settings = $derived(Object.entries(soak?.settings ?? {}).map(([name, value]) => `${name} ${value}`).join(', '));
 

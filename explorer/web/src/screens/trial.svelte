@@ -23,7 +23,7 @@
     sweep: 'it looks for an outage', confirm: 'it repeats the trigger of an outage', control: 'it observes an instance without a trigger',
     'knock-out': 'it repeats the trigger while suspected checks are disabled', bisect: 'it tries another length of the trigger, or another level of the stress setting',
     capacity: 'it measures what the system sustains without a trigger',
-    force: 'it forces a time-out or limit in a healthy instance, and counts the extra work',
+    force: 'it forces a timeout or limit in a healthy instance, and counts the extra work',
     'long watch': 'it repeats the trigger of an outage, and waits until its timers have run out',
   };
   useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs', { of: 'soaks' })) }]);
@@ -49,7 +49,7 @@
       {/if}
       {#if trial.health && !isProbe(trial)}<dt>Goodput</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it did not recover'}</dd>{/if}
       {#if trial.outcome === 'stayed' && !isProbe(trial)}<dt>Caution</dt><dd>A single trial may stay down by chance. Only a <a href={href('findings')}>finding</a> is confirmed by repeats and controls.</dd>{/if}
-      {#if trial.slow}<dt>Slow recovery</dt><dd>It took longer than the longest time-out. Only a bound on the recovery fails it.</dd>{/if}
+      {#if trial.slow}<dt>Slow recovery</dt><dd>It took longer than the longest timeout. Only a bound on the recovery fails it.</dd>{/if}
       {#if trial.suspicion}<dt>Suspicion</dt><dd>The service is back, but work keeps failing. Controls and longer trials decide whether that is a finding.</dd>{/if}
       {#if trial.settled}<dt>Settled</dt><dd>Health has recovered, but other rates stay changed. That is no outage.</dd>{/if}
       {#if trial.void}<dt>Invalid</dt><dd>It says nothing about the system, so CSnake repeats it.</dd>{/if}
