@@ -218,7 +218,8 @@ class Session {
       recorder.ShareAmong(allowed);
       const model::Trigger& trigger = task->plan.trigger;
       latest_ = {.place = "soak " + task->plan.setup.name, .fault = trigger.fault, .event = trigger.event};
-      doing_ = task->is_survey ? "the start of " + NameOf(task->plan.setup) : WordsFor(task->plan, setups_.size() > 1);
+      doing_ = task->is_survey ? "the start of " + NameOf(task->plan.setup)
+                               : WordsFor(*sites_.Now(), task->plan, setups_.size() > 1);
       const int owed = IsOwed(*task) ? 1 : 0;
       owed_ += owed;
       const auto good = task->is_survey ? Survey(task->plan, recorder, lock) : Try(*task, allowed, recorder, lock);
@@ -284,7 +285,7 @@ class Session {
       return good;
     }
     ++(trial.outcome == model::Outcome::kNotMade ? skipped_ : made_);
-    sink_.OnTrial(WordsFor(task.plan, setups_.size() > 1) + ": " + ResultInWords(trial));
+    sink_.OnTrial(WordsFor(*sites_.Now(), task.plan, setups_.size() > 1) + ": " + ResultInWords(trial));
     system_ns_ += trial.clock == model::Clock::kSimulated ? trial.simulated_ns : trial.real_ns;
     real_ns_ += trial.real_ns;
     if (!record->unasked) log_.Reached(*record);
@@ -338,7 +339,7 @@ class Session {
         "{}: the trial \"{}\" runs in real time, and lasts {} s to outlast the system's timeouts; it takes about {} "
         "min "
         "if the system stays down",
-        plan.setup.name, WordsFor(plan, false), length_ns / kSecond,
+        plan.setup.name, WordsFor(*sites_.Now(), plan, false), length_ns / kSecond,
         ExpectedNs(plan, AllowanceOf(SoakOf(config_, plan.setup))) / kMinute + 1);
     SayOnce(Severity::kNote, told);
   }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "config/units.h"
+#include "model/activity.h"
 #include "model/held_test.h"
 #include "soak/judge/signs.h"
 #include "soak/run/start.h"
@@ -15,12 +16,32 @@ using model::TrialRole;
 
 std::string Seconds(int64_t length_ns) { return fmt::format("{:.1f} s", static_cast<double>(length_ns) / 1e9); }
 
-std::string FaultOf(const model::TrialPlan& plan) {
+// " at service.cc:36", or nothing for a site that is not in the code.
+std::string AtLine(const model::Catalogue& catalogue, const model::Fault& fault) {
+  const model::Site* site = catalogue.Find(fault.site);
+  if (site == nullptr || model::IsActivity(fault)) return "";
+  return fmt::format(" at {}:{}", site->file.substr(site->file.rfind('/') + 1), site->line);
+}
+
+std::string ServerOf(const model::Catalogue& catalogue, const model::Fault& activity) {
+  const std::string_view name = model::OwnerOf(catalogue, activity.site).name;
+  return name.empty() ? "a server" : name == model::kAllServers ? "all servers" : std::string(name);
+}
+
+std::string TriggerOf(const model::Catalogue& catalogue, const model::TrialPlan& plan) {
   const model::Trigger& trigger = plan.trigger;
-  if (plan.role == TrialRole::kCapacity) return trigger.fault ? "rising latency" : "steady load";
+  if (plan.role == TrialRole::kCapacity)
+    return trigger.fault ? "rising latency" + AtLine(catalogue, *trigger.fault) : "steady load";
   if (trigger.IsNothing()) return "no fault";
-  const std::string fault = !trigger.fault ? trigger.event : IsWork(*trigger.fault) ? "a stall" : "an error";
-  return trigger.length_ns > 0 ? fault + " for " + config::FormatDuration(trigger.length_ns) : fault;
+  const auto& fault = trigger.fault;
+  const std::string text = fault ? (IsWork(*fault) ? "stall" : "error") + AtLine(catalogue, *fault) : trigger.event;
+  return trigger.length_ns > 0 ? text + " for " + config::FormatDuration(trigger.length_ns) : text;
+}
+
+std::string StressOf(const model::Catalogue& catalogue, const model::Fault& slowed) {
+  const auto activity = model::ActivityOf(slowed.site);
+  if (!activity) return ", latency" + AtLine(catalogue, slowed);
+  return fmt::format(", {} stress on {}", model::ToName(*activity), ServerOf(catalogue, slowed));
 }
 
 const char* PurposeOf(TrialRole role) {
@@ -44,12 +65,13 @@ const char* PurposeOf(TrialRole role) {
 
 }  // namespace
 
-std::string WordsFor(const model::TrialPlan& plan, bool names_soak) {
+std::string WordsFor(const model::Catalogue& catalogue, const model::TrialPlan& plan, bool names_soak) {
   const model::Condition& condition = plan.setup.condition;
-  std::string text = (names_soak || model::IsHeldTest(plan.setup) ? NameOf(plan.setup) + ", " : "") + FaultOf(plan);
+  std::string text =
+      (names_soak || model::IsHeldTest(plan.setup) ? NameOf(plan.setup) + ", " : "") + TriggerOf(catalogue, plan);
   if (condition.rate > 0) text += fmt::format(", rate {}", condition.rate);
   for (const auto& [name, value] : condition.scales) text += fmt::format(", {} = {}", name, value);
-  return text + (condition.slowed ? ", with injected latency" : "") + PurposeOf(plan.role);
+  return text + (condition.slowed ? StressOf(catalogue, *condition.slowed) : "") + PurposeOf(plan.role);
 }
 
 std::string ResultInWords(const model::Trial& trial) {

@@ -3,12 +3,13 @@
 
 #include <string>
 
+#include "model/site.h"
 #include "model/soak.h"
 
 namespace csnake::soak {
 
-// "crash leader for 6s (repeat)". `names_soak`: the search has several soaks.
-std::string WordsFor(const model::TrialPlan& plan, bool names_soak);
+// "crash leader for 6s (repeat)", or "stall at log.cc:36 for 2s". `names_soak`: the search has several soaks.
+std::string WordsFor(const model::Catalogue& catalogue, const model::TrialPlan& plan, bool names_soak);
 
 // "recovered, downtime 5.8 s", or "did not recover within 180 s".
 std::string ResultInWords(const model::Trial& trial);
