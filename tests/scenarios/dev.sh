@@ -3,10 +3,10 @@
 # and the stages of the tests.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},targets/frontcache,build/release/{bin,lib}}}
+mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},examples,build/release/{bin,lib}}}
 cd "$work/tree"
 cp "$here/../../dev" "$here/../../CMakePresets.json" .
-cp "$here/../../targets/frontcache/csnake.yml" targets/frontcache
+cp -r "$here/../../examples/retry-storm" examples
 touch -d yesterday CMakePresets.json explorer/api/openapi.yaml
 export CALLS=$work/calls PATH=$work/stand-ins:$PATH
 
@@ -31,9 +31,11 @@ stand_in ../stand-ins/node <<<'[[ -e ../has-node ]]'
 stand_in lint/run </dev/null
 stand_in build/release/bin/csnake <<'END'
 case $3 in
-  soak) echo "a page of statistics"; exit "${SOAK_EXIT:-0}";;
+  run) rm -f "$2/soaked";;
+  soak) echo "a page of statistics"; touch "$2/soaked"; exit "${SOAK_EXIT:-0}";;
   guard) [[ $4 != --run ]] || { echo "PASSED in $2"; exit "${GUARD_EXIT:-0}"; };;
-  cycles) [[ -n ${NO_FINDING:-} ]] || printf '%s  conditional  a story\n' c-0123456789ab c-ba9876543210;;
+  cycles) [[ ! -e $2/soaked || -n ${NO_OUTAGE:-} ]] || printf '%s  confirmed  a story\n' c-0123456789ab c-ba9876543210
+    [[ -n ${NO_CYCLE:-} ]] || echo "c-aaaaaaaaaaaa  plausible  a story";;
   show) echo "finding $4";;
 esac
 END
@@ -43,17 +45,19 @@ called 'apt-get .* install .*clang-19 .*libgtest-dev'
 not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^npm|^csnake .* score'
 called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
 called 'cmake --build build/release .*--target csnake csnake-cc'
-[[ $(grep -o 'FIXED=[A-Z]*' "$CALLS" | paste -sd ,) == FIXED=ON,FIXED=OFF ]] || die "the search gets the repaired build: $(<"$CALLS")"
-called '^csnake .* soak --soak ordinary --until-found'
-called '^csnake .* report --html=/.*/build/demo/frontcache/csnake-report.html$'
+! grep -q retry_budget_ build/demo/retry-storm/src/service.cc || die "the search gets the fixed build"
+grep -q retry_budget_ build/demo/retry-storm-fixed/src/service.cc || die "the guard does not get the fixed build"
+called '^csnake .* soak c-aaaaaaaaaaaa --until-confirmed'
+called '^csnake .* report --html=/.*/build/demo/retry-storm/csnake-report.html$'
 not_called '^csnake .* --(fault|file|function|tests)'  # The demo is not told where the failure is.
 [[ $(grep -c '^finding ' said) == 1 && $(<said) != *statistics* ]] || die "not one finding alone: $(<said)"
 [[ $(tail -n 2 said) == *"repro c-0123456789ab"*$'\n'*" soak "* ]] || die "not the next two commands: $(<said)"
-[[ $(<said) == *"PASSED in build/demo/frontcache-repaired"*"frontcache/csnake-report.html"* ]] || die "no repair or no report: $(<said)"
+[[ $(<said) == *"PASSED in build/demo/retry-storm-fixed"*"retry-storm/csnake-report.html"* ]] || die "no repair or no report: $(<said)"
 
-expect 1 "no failure was confirmed" env NO_FINDING=1 ./dev demo
+expect 1 "the tests proposed no cycle" env NO_CYCLE=1 ./dev demo
+expect 1 "the cycle was not confirmed" env NO_OUTAGE=1 ./dev demo
 expect 3 "doctor" env SOAK_EXIT=3 ./dev demo
-expect 1 "FAILED: repair" env GUARD_EXIT=1 ./dev demo
+expect 1 "FAILED: fix" env GUARD_EXIT=1 ./dev demo
 
 # The lint of one file takes the build as it is, though it installs packages.
 touch ../has-node
