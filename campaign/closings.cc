@@ -11,6 +11,7 @@
 #include "campaign/tuning.h"
 #include "model/failures.h"
 #include "soak/judge/levels.h"
+#include "soak/tuning.h"
 #include "stitcher/clarity.h"
 
 namespace csnake::campaign {
@@ -30,6 +31,11 @@ bool IsTimeoutOrLimit(const model::Catalogue& catalogue, const model::Fault& err
 }
 
 double RealSeconds(const Closing& closing) { return closing.needed_s * closing.pace; }
+
+// A trial lasts only a few rounds, so it may not tell such a loop's extra iterations from noise.
+bool HasFewIterations(const Closing& closing) {
+  return static_cast<double>(closing.held.iterations) < soak::kTellingIterations;
+}
 
 // A limit that is out of reach is lowered to the headroom that half of the measured dose used up, where the line is known to
 // hold. A timeout stays as it is, because a shorter one would change its relation to the system's other timers.
@@ -67,7 +73,8 @@ std::vector<Closing> ClosingsOf(const model::Catalogue& catalogue, const model::
       if (auto closing = ClosingOf(catalogue, findings.edges[index], closing_in);
           closing && std::ranges::count(closings, closing->held, &Closing::held) == 0)
         closings.emplace_back(*std::move(closing)).finding = cluster.id;
-  std::ranges::stable_sort(closings, {}, IsTooSlow);
+  std::ranges::stable_sort(closings, {},
+                           [](const Closing& one) { return std::pair(IsTooSlow(one), HasFewIterations(one)); });
   closings.resize(std::min(closings.size(), kTestsEach));
   return closings;
 }
@@ -84,8 +91,8 @@ std::vector<Closing> ClosingsOfHalves(const model::Catalogue& catalogue, std::sp
   }
   std::ranges::stable_sort(all, {}, [&](const auto& one) {
     const auto& [edge, closing] = one;
-    return std::tuple(edge->tipping.seconds == 0, closing.frequency, !run_again.contains(closing.held.loop),
-                      RealSeconds(closing));
+    return std::tuple(edge->tipping.seconds == 0, closing.frequency, HasFewIterations(closing),
+                      !run_again.contains(closing.held.loop), RealSeconds(closing));
   });
   std::vector<Closing> closings;
   std::map<model::Fault, std::set<model::SiteId>> loops_of;

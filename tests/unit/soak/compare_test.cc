@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "model/held_test.h"
+
 namespace csnake::soak {
 namespace {
 
@@ -36,6 +38,26 @@ TEST(Compare, WastedWorkIsGoneOnlyWithItsFailures) {
   EXPECT_EQ(Shows(waste, With(Outcome::kSuspected, 100, {kOtherError}, true)), Match::kSame);
   EXPECT_EQ(Shows(waste, With(Outcome::kSuspected, 100, {kOtherError})), Match::kGone);
   EXPECT_EQ(Shows(waste, With(Outcome::kStayed, 0)), Match::kSame);
+}
+
+TEST(Compare, InAHeldTestTheOutageIsThatTheSlowedLoopRepeats) {
+  const auto held = [](Trial trial, int64_t watched_ns) {
+    trial.setup = model::SetupOf(model::HeldTest{"sync", kWork.site, 100});
+    trial.setup.condition.slowed = kWork;
+    trial.health.reset();
+    trial.watched_ns = watched_ns;
+    return trial;
+  };
+  const Trial outage = held(With(Outcome::kStayed, 0, {kTimeOut}, true), 60);
+  EXPECT_EQ(Shows(outage, outage), Match::kSame);
+  EXPECT_EQ(Shows(outage, held(With(Outcome::kStayed, 0, {kTimeOut}), 60)), Match::kGone);
+
+  Trial ablated = held(With(Outcome::kRecovered, 0), 200);
+  ablated.knocked_out = {{kTimeOut}};
+  ablated.recovery_ns = 30;
+  EXPECT_EQ(Shows(outage, ablated), Match::kGone);
+  ablated.recovery_ns = 100;
+  EXPECT_EQ(Shows(outage, ablated), Match::kUnknown) << "the test's background load may have ended by then";
 }
 
 TEST(Compare, ACrashAndATrialWithoutAVerdictSayNothing) {
