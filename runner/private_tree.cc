@@ -46,6 +46,8 @@ struct View {
   }
 };
 
+std::string TreeIn(const std::string& directory) { return directory + "/tree"; }
+
 }  // namespace
 
 model::Result<void> UsePrivateTree(const std::string& root, std::span<const std::string> paths,
@@ -55,7 +57,7 @@ model::Result<void> UsePrivateTree(const std::string& root, std::span<const std:
   if (own.empty() || *own.begin() == "..")
     return model::Fail(model::Code::kInvalidArgument,
                        "tests: `private` needs a `dir` within project.root, unlike " + command.directory);
-  View view{root, directory + "/tree", {paths.begin(), paths.end()}};
+  View view{root, TreeIn(directory), {paths.begin(), paths.end()}};
   view.AddFolder(own);  // Through a link the test would be back in the project.
   for (const fs::path& path : view.copies) view.AddFolder(path.parent_path());
   view.Make("");
@@ -64,6 +66,11 @@ model::Result<void> UsePrivateTree(const std::string& root, std::span<const std:
 } catch (const fs::filesystem_error& error) {
   return model::Fail(model::Code::kUnavailable, "cannot give a test its private copy of " + error.path1().string() +
                                                     ": " + error.code().message());
+}
+
+std::string OutsidePrivateTree(const std::string& path, const std::string& root, const std::string& directory) {
+  const std::string tree = TreeIn(directory);
+  return path.starts_with(tree + "/") ? root + path.substr(tree.size()) : path;
 }
 
 }  // namespace csnake::runner

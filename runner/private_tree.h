@@ -17,4 +17,7 @@ namespace csnake::runner {
 model::Result<void> UsePrivateTree(const std::string& root, std::span<const std::string> paths,
                                    const std::string& directory, Command& command);
 
+// The project's own path of a file that a run in `directory` knows by its copy. Other paths are returned as they are.
+std::string OutsidePrivateTree(const std::string& path, const std::string& root, const std::string& directory);
+
 }  // namespace csnake::runner

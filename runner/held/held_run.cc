@@ -4,6 +4,7 @@
 #include <csignal>
 #include <utility>
 
+#include "runner/private_tree.h"
 #include "store/spool_reader.h"
 
 namespace csnake::runner {
@@ -159,6 +160,9 @@ Result<SoakState> HeldRun::Now(bool with_counts) {
     state.margins = margins_->Take();
   }
   state.processes = counts_.processes();
+  // A trial has two runs, and must not take the second copy of a program for another program.
+  for (store::LiveProcess& process : state.processes)
+    process.program = OutsidePrivateTree(process.program, plan_.config.root, directory_);
   if (clock_) {
     state.clock = clock_->Use();
     state.keeps_real_time = clock_->Refusal();

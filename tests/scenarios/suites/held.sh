@@ -39,6 +39,7 @@ print(first["id"])' "$1"
 
 driver() {
   configure "sh, driver.sh"
+  sed -i 's/binary: sync,/& private: [sync],/' csnake.yml  # Each run of a trial then has its own copy of the program.
   expect 0 "the loop at sync.c:23 closed in the test many" csnake run --budget all
   id=$(first conditional)
   expect 0 "held test many" csnake show "$id"
