@@ -60,16 +60,16 @@ std::vector<model::Dose> DosesFor(const model::Site& site, const runner::Workloa
   return InEachServer(StrengthsFor(site, profile, max_total_ns), site.id, profile);
 }
 
-std::vector<model::Dose> GradedDoses(model::SiteId loop, const runner::WorkloadProfile& profile, int64_t max_total_ns) {
+std::vector<model::Dose> GradedDoses(const model::Site& loop, const runner::WorkloadProfile& profile,
+                                     int64_t max_total_ns) {
   constexpr int64_t kShortestSleepNs = 1'000'000;  // A shorter sleep lasts much longer than it should.
-  const runner::SiteProfile& seen = profile.sites.at(loop);
-  const auto iterations = static_cast<int64_t>(std::max(1.0, seen.iterations / seen.entries));
+  const auto iterations = static_cast<int64_t>(SizeOf(loop, profile));
   if (HasBackgroundLoad(profile)) max_total_ns = std::min(max_total_ns, kMostUnderLoadNs);
   std::vector<model::Dose> doses;
   for (const int64_t total_ns : {max_total_ns / 3, max_total_ns / 8})
     if (total_ns >= kShortestSleepNs)
       doses.push_back({.delay_ns = std::max(kShortestSleepNs, total_ns / iterations), .total_ns = total_ns});
-  return InEachServer(doses, loop, profile);
+  return InEachServer(doses, loop.id, profile);
 }
 
 }  // namespace csnake::campaign

@@ -21,6 +21,7 @@ std::vector<model::Dose> DosesFor(const model::Site& site, const runner::Workloa
 
 // Two delays that are spread over one execution of a growing loop, as more data would be. They stay well below
 // `max_total_ns`, so that the test goes on and the headroom of its timeouts can be measured (fca/headroom.h).
-std::vector<model::Dose> GradedDoses(model::SiteId loop, const runner::WorkloadProfile& profile, int64_t max_total_ns);
+std::vector<model::Dose> GradedDoses(const model::Site& loop, const runner::WorkloadProfile& profile,
+                                     int64_t max_total_ns);
 
 }  // namespace csnake::campaign

@@ -6,28 +6,33 @@
 #include <tuple>
 #include <utility>
 
+#include "model/work.h"
+
 namespace csnake::campaign {
 namespace {
 
 using runner::WorkloadProfile;
 
 constexpr double kGrows = 10;
+constexpr size_t kRareShare = 3;  // Recovery code runs in at most one of so many tests.
 constexpr double kBusyPace = 0.5;
 constexpr int64_t kCheapNs = 1'500'000'000;  // Differences below this real time matter less than the size of the loop.
 constexpr int64_t kEachLoopNs = 4 * kCheapNs;
 
 int64_t CostOf(const WorkloadProfile& test) { return std::max(kCheapNs, test.real_ns); }
 
-// A loop that is mostly empty counts as one iteration, because a tenth of nothing is no less work.
-double SizeIn(const WorkloadProfile* test, model::SiteId loop) {
-  const runner::SiteProfile& seen = test->sites.at(loop);
-  return std::max(1.0, seen.iterations / seen.entries);
-}
+bool IsCall(const model::Site& site) { return model::IsSlowCall(site) || model::IsHandler(site); }
 
 }  // namespace
 
-int FrequencyOf(model::SiteId loop, const WorkloadProfile& test) {
-  return static_cast<int>(std::log10(std::max(1.0, test.sites.at(loop).entries)));
+// A loop that is mostly empty counts as one iteration, because a tenth of nothing is no less work.
+double SizeOf(const model::Site& work, const WorkloadProfile& test) {
+  const runner::SiteProfile& seen = test.sites.at(work.id);
+  return std::max(1.0, IsCall(work) ? seen.iterations : seen.iterations / seen.entries);
+}
+
+int FrequencyOf(const model::Site& work, const WorkloadProfile& test) {
+  return IsCall(work) ? 1 : static_cast<int>(std::log10(std::max(1.0, test.sites.at(work.id).entries)));
 }
 
 bool HasBackgroundLoad(const WorkloadProfile& test) {
@@ -42,8 +47,11 @@ std::vector<GrowingLoop> GrowingLoops(const model::Catalogue& catalogue, std::sp
         tests_of[id].push_back(&profile);
   std::vector<GrowingLoop> loops;
   for (auto& [loop, tests] : tests_of) {
-    const auto size = [&](const WorkloadProfile* test) { return SizeIn(test, loop); };
-    const double least = size(std::ranges::min(tests, {}, size));
+    const model::Site& site = *catalogue.Find(loop);
+    // A call that most tests reach serves ordinary requests, and their number is only the test's own choice.
+    if (IsCall(site) && kRareShare * tests.size() > profiles.size()) continue;
+    const auto size = [&](const WorkloadProfile* test) { return SizeOf(site, *test); };
+    const double least = IsCall(site) ? 1 : size(std::ranges::min(tests, {}, size));
     std::erase_if(tests, [&](const WorkloadProfile* test) { return size(test) < kGrows * least; });
     std::ranges::stable_sort(tests, {},
                              [&](const WorkloadProfile* test) { return std::pair(CostOf(*test), -size(test)); });
@@ -54,8 +62,8 @@ std::vector<GrowingLoop> GrowingLoops(const model::Catalogue& catalogue, std::sp
       loops.push_back({loop, test, size(test) / least});
     }
   }
-  std::ranges::stable_sort(loops, {}, [](const GrowingLoop& one) {
-    return std::tuple(FrequencyOf(one.loop, *one.test), CostOf(*one.test), -one.factor);
+  std::ranges::stable_sort(loops, {}, [&](const GrowingLoop& one) {
+    return std::tuple(FrequencyOf(*catalogue.Find(one.loop), *one.test), CostOf(*one.test), -one.factor);
   });
   return loops;
 }

@@ -1,6 +1,7 @@
 // campaign/growing_work.h — the loops whose work grows with the data or the load, as the baseline runs show them.
 //
-// Only such work can come to outlast a timeout in production. Pure.
+// Only such work can come to outlast a timeout in production. A transfer that sends its data piece by piece has no loop in
+// the code, so a call or handler counts too, if few tests reach it and a test repeats it. Pure.
 #pragma once
 
 #include <span>
@@ -23,8 +24,11 @@ struct GrowingLoop {
 std::vector<GrowingLoop> GrowingLoops(const model::Catalogue& catalogue,
                                       std::span<const runner::WorkloadProfile> profiles);
 
-// The order of magnitude of a loop's executions in a test: 0 up to 9, 1 up to 99 and so on.
-int FrequencyOf(model::SiteId loop, const runner::WorkloadProfile& test);
+// The iterations of one execution of a loop in a test. All executions of a call or handler count as one loop.
+double SizeOf(const model::Site& work, const runner::WorkloadProfile& test);
+
+// The order of magnitude of a loop's executions in a test: 0 up to 9, 1 up to 99 and so on. Calls follow the rarest loops.
+int FrequencyOf(const model::Site& work, const runner::WorkloadProfile& test);
 
 // Whether its processes seldom all wait, so that a delay costs real time even on a simulated clock.
 bool HasBackgroundLoad(const runner::WorkloadProfile& test);

@@ -71,7 +71,7 @@ Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Test
     return Closing{.finding = "",
                    .held = {test, loop, iterations, tests.isolated.contains(test)},
                    .pace = profile->Pace(),
-                   .frequency = FrequencyOf(loop, *profile)};
+                   .frequency = FrequencyOf(*analysis.catalogue.Find(loop), *profile)};
   };
   const ClosingIn of_growing = [&](const std::string& test, model::SiteId loop) {
     return std::ranges::count(growing, loop, &GrowingLoop::loop) > 0 ? of_any(test, loop) : std::nullopt;

@@ -49,7 +49,7 @@ std::optional<model::Fault> FaultAt(const model::Site& site, const SiteProfile& 
 
 // A graded dose may happen to be one of the usual doses.
 std::vector<model::Dose> FurtherDoses(const model::Site& loop, const WorkloadProfile& profile, int64_t max_total_ns) {
-  std::vector<model::Dose> doses = GradedDoses(loop.id, profile, max_total_ns);
+  std::vector<model::Dose> doses = GradedDoses(loop, profile, max_total_ns);
   for (const model::Dose& usual : DosesFor(loop, profile, max_total_ns)) std::erase(doses, usual);
   return doses;
 }

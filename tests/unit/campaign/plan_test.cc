@@ -86,6 +86,19 @@ TEST(Plan, GrowingWorkIsSlowedInCheapTestsAndGentlyUnderLoad) {
   EXPECT_EQ(longest_ns, (std::map<std::string, int64_t>{{"idle", 24 * kSecondNs}, {"loaded", 8 * kSecondNs}}));
 }
 
+TEST(Plan, ACallThatFewTestsRepeatIsSlowedAsOneLoop) {
+  model::Catalogue catalogue = Catalogue().With(1, Kind::kDelay).With(2, Kind::kDelay);
+  for (auto& [id, site] : catalogue.sites) site.role.work = model::Work::kSlowCall;
+  std::vector profiles = {Reaches("catch-up", {1, 2}), Reaches("write", {2}), Reaches("read", {2})};
+  profiles[0].sites[SiteId{1}] = profiles[0].sites[SiteId{2}] = {{}, 100, 100};
+  const Plan plan = MakePlan(catalogue, profiles, {.delay_max_total_ns = 24'000'000'000});
+  ASSERT_EQ(plan.graded.size(), 2U);
+  for (const auto& [graded, factor] : plan.graded) {
+    EXPECT_EQ(graded.fault.site, SiteId{1});
+    EXPECT_EQ(graded.dose.total_ns, 100 * graded.dose.delay_ns);
+  }
+}
+
 TEST(Plan, EachKindOfServerIsStruckAfterItsStartUp) {
   const Catalogue catalogue = Catalogue().With(1, Kind::kDelay).With(2, Kind::kDelay).With(3, Kind::kDelay);
   std::vector profiles = {Reaches("cluster", {1, 2, 3})};
