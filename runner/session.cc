@@ -70,6 +70,15 @@ int64_t TimeoutOf(const config::Config& config, const WorkloadProfile& profile, 
   return static_cast<int64_t>(bounded) + dose.total_ns;
 }
 
+int64_t RealTimeoutOf(const config::Config& config, const WorkloadProfile& profile, const model::Dose& dose) {
+  constexpr int64_t kLeastNs = 20'000'000'000;
+  constexpr double kBusyMachine = 2;
+  // Runs from earlier releases have no real duration.
+  if (profile.clock != model::Clock::kSimulated || profile.real_ns == 0) return kNoTimeout;
+  const double real_ns = kBusyMachine * profile.Pace() * static_cast<double>(TimeoutOf(config, profile, dose));
+  return std::max(kLeastNs, static_cast<int64_t>(real_ns));
+}
+
 Session::Session(const config::Config& config, const RunOptions& options, store::Campaign& campaign, ProgressSink& sink,
                  const std::atomic<int>& stop, std::unique_ptr<RunDirectories> directories)
     : config_(config),
@@ -200,7 +209,8 @@ model::Result<RunRequest> Session::RequestFor(const std::string& workload, const
                     .timeout_ns = TimeoutOf(config_, **profile, dose),
                     .old_wrappers = (*profile)->old_wrappers,
                     .records = true,
-                    .clock = (*profile)->clock};
+                    .clock = (*profile)->clock,
+                    .real_timeout_ns = RealTimeoutOf(config_, **profile, dose)};
 }
 
 model::Result<bool> Session::IsDull(const model::Experiment& experiment, const model::Run& first) {

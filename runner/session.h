@@ -200,5 +200,8 @@ class Session {
 int JobsOf(const config::Config& config, const RunOptions& options, Phase phase);
 // Factor times the median, within the configured bounds, and what the delays may add.
 int64_t TimeoutOf(const config::Config& config, const WorkloadProfile& profile, const model::Dose& dose);
+// The same limit on the machine's clock, with room for a busy machine. A fault can make a thread spin, and simulated time
+// then passes only as fast as real time: one run could take as long as hundreds of others.
+int64_t RealTimeoutOf(const config::Config& config, const WorkloadProfile& profile, const model::Dose& dose);
 
 }  // namespace csnake::runner

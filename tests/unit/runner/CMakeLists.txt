@@ -8,7 +8,7 @@ target_link_libraries(fake_system PRIVATE csnake_options csnake::rt)
 csnake_unit_test(runner SOURCES adapters_test.cc batch_test.cc process_test.cc process_tree_test.cc shell_test.cc profile_test.cc revision_test.cc run_page_test.cc screen_test.cc soak_health_test.cc soak_logs_test.cc soak_test.cc LINK csnake::runner csnake_test_support)
 target_sources(runner_test PRIVATE metric_reader_test.cc setup_steps_test.cc signal_reader_test.cc soak_servers_test.cc)
 target_compile_definitions(runner_test PRIVATE FAKE_TARGET="$<TARGET_FILE:fake_target>" FAKE_SYSTEM="$<TARGET_FILE:fake_system>")
-target_sources(runner_test PRIVATE health_pattern_test.cc test_rules_test.cc)
+target_sources(runner_test PRIVATE health_pattern_test.cc test_rules_test.cc time_limit_test.cc)
 add_dependencies(runner_test fake_target fake_system)
 
 # Faster clocks and simulated time. A sanitizer permits no static program.
