@@ -367,8 +367,9 @@ class Session {
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));
       if (ended_ || !options_.until_found) continue;
       const auto level = ShrinkStress(search.table(), outage.scenario()).vulnerability.value_or(model::Vulnerability());
-      // The tipping point of a held test is known from its headroom, so no search for the level is needed.
-      found_ = found_ || model::IsHeldTest(setup) || (!level.rough && !level.IsNearCapacity());
+      // A finding in a held test needs a line, but no search for the level: its headroom has given the tipping point.
+      found_ = found_ || (model::IsHeldTest(setup) ? !outage.search.prevented_by.empty()
+                                                   : !level.rough && !level.IsNearCapacity());
     }
     if (whole <= std::exchange(announced_[setup], whole)) return;
     ended_ = ended_ || (options_.is_decided && options_.is_decided());
