@@ -77,7 +77,8 @@ class Searching {
           Ask({suspect.fault}, std::max(1, needed_ - suspect.prevented), search);
       if (!search.missing.empty() || !search.prevented_by.empty() || Narrow(search)) break;
       if (made_ >= kKnockOutsMax) continue;
-      search.is_hopeful = (rank == Rank::kTimeOut && results_.size() < kAlone) || AskAllAtOnce(search);
+      search.is_hopeful =
+          AskCopiesAtOnce(search) || (rank == Rank::kTimeOut && results_.size() < kAlone) || AskAllAtOnce(search);
       if (search.missing.empty()) AskUntried(rank, search);
       if (!search.missing.empty()) break;
     }
@@ -142,6 +143,21 @@ class Searching {
   bool IsOfOneRank(const std::vector<Fault>& group) const {
     const std::vector<const Tried*> some = SuspectsIn(group);
     return std::ranges::all_of(some, [&](const Tried* one) { return one->rank == some.front()->rank; });
+  }
+
+  // A timer that is checked in several places fires at the next place when one check is disabled. False: none is left to try.
+  bool AskCopiesAtOnce(Search& search) const {
+    for (const Tried& first : suspects_) {
+      std::vector<Fault> copies;
+      for (const Tried& one : suspects_)
+        if (one.rank <= Rank::kInNewCode && AreCopies(*one.site, *first.site) && one.fault.value == first.fault.value)
+          copies.push_back(one.fault);
+      std::ranges::sort(copies);
+      if (copies.size() < 2 || results_.contains(copies)) continue;
+      Ask(std::move(copies), 1, search);
+      return true;
+    }
+    return false;
   }
 
   // Retries at several layers each sustain an outage, so no single ablation ends it. False: none is left to try.

@@ -72,6 +72,20 @@ std::vector<Suspect> Arisen(const model::Catalogue& catalogue, const Series& ser
   return suspects;
 }
 
+// A timer that is checked in several places fires only at the first. Its other checks take over when that check is disabled.
+void AddCopies(std::vector<Suspect>& suspects) {
+  for (const Suspect& fires : std::vector(suspects))
+    for (const Suspect& asked : std::vector(suspects)) {
+      if (fires.rank > Rank::kInNewCode || fires.site == asked.site || !AreCopies(*fires.site, *asked.site)) continue;
+      const Fault copy{asked.fault.site, asked.fault.kind, fires.fault.value};
+      const auto known = std::ranges::find(suspects, copy, &Suspect::fault);
+      if (known == suspects.end())
+        suspects.push_back({copy, fires.rank, asked.site});
+      else if (known->rank == Rank::kEnded)
+        known->rank = fires.rank;
+    }
+}
+
 // Where a healthy system never asks a timer, both of its answers are new. The far commoner one means "not yet", and so
 // does the return that it leads to. Their knock-out would fire the time-out, and spoil any group that has them.
 bool MeansNotYet(const Suspect& one, std::span<const Suspect> all, const Trials& stayed) {
@@ -85,6 +99,11 @@ bool MeansNotYet(const Suspect& one, std::span<const Suspect> all, const Trials&
 }
 
 }  // namespace
+
+bool AreCopies(const model::Site& one, const model::Site& other) {
+  return ChecksTime(one.role) && model::HasOutcomes(one.kind) && one.kind == other.kind && !one.text.empty() &&
+         one.text == other.text;
+}
 
 bool IsReversed(const Trial& trial, const Fault& fault) {
   const auto rate = std::ranges::find(trial.rates, fault, &model::Rate::fault);
@@ -114,6 +133,8 @@ std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series&
     suspects.push_back(one);
   }
   std::ranges::stable_sort(suspects, {}, [&](const Suspect& one) { return places.at(one.fault); });
+  AddCopies(suspects);
+  std::ranges::stable_sort(suspects, {}, &Suspect::rank);
   return suspects;
 }
 

@@ -32,6 +32,9 @@ struct Suspect {
 // Whether a healthy system asks this condition too, and gets the other answer than in `trial`.
 bool IsReversed(const model::Trial& trial, const model::Fault& fault);
 
+// Whether both sites check a timeout with the same words, and so presumably the same timer.
+bool AreCopies(const model::Site& one, const model::Site& other);
+
 // By rank. Within one, a time-out comes before the callers that only pass it on, and a setting before other values.
 std::vector<Suspect> SuspectsOf(const model::Catalogue& catalogue, const Series& series);
 

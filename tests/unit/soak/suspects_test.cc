@@ -27,5 +27,25 @@ TEST(Suspects, TheCommonAnswerOfANewTimerMeansNotYet) {
   EXPECT_EQ(time_outs(1, 2).size(), 2U);
 }
 
+TEST(Suspects, AnotherCheckOfTheSameTimerIsASuspectBeforeItFires) {
+  model::Catalogue catalogue = SimulatedCatalogue();
+  model::Site& first = catalogue.sites.at(kSyncTimeout);
+  first.kind = model::Kind::kNegation;
+  first.text = "timer.Expired()";
+  model::Site second = first;
+  second.id = {first.id.value + 1000};
+  catalogue.sites[second.id] = second;
+  const model::Fault fires{first.id, first.kind, 1}, asked{second.id, first.kind, 0}, copy{second.id, first.kind, 1};
+  model::Trial trial{.setup = {}, .trigger = {}, .persists = {fires, asked}};
+  trial.failures = trial.persists;
+  trial.rates = {{fires, 1}, {asked, 2}};
+  const auto has_copy = [&] {
+    return std::ranges::count(SuspectsOf(catalogue, {.stayed = {&trial}}), copy, &Suspect::fault) == 1;
+  };
+  EXPECT_TRUE(has_copy());
+  catalogue.sites[second.id].text = "other.Expired()";
+  EXPECT_FALSE(has_copy());
+}
+
 }  // namespace
 }  // namespace csnake::soak
