@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "campaign/growing_work.h"
 #include "campaign/tuning.h"
 #include "model/failures.h"
 #include "soak/judge/levels.h"
@@ -60,6 +61,9 @@ std::optional<Closing> ClosingOf(const model::Catalogue& catalogue, const model:
   const int64_t fired_ns = std::min(edge.dose.total_ns, edge.dose.delay_ns * closing->held.iterations);
   closing->needed_s = edge.tipping.seconds > 0 ? edge.tipping.seconds : static_cast<double>(fired_ns) / kSecond;
   LowerIfOutOfReach(catalogue, edge, *closing);
+  // The tipping point of a call is the delay of each call, and a recovery makes all of them.
+  if (const model::Site* work = catalogue.Find(edge.cause.site); work && IsCall(*work) && edge.tipping.seconds > 0)
+    closing->needed_s *= static_cast<double>(closing->held.iterations);
   return closing;
 }
 

@@ -21,9 +21,9 @@ constexpr int64_t kEachLoopNs = 4 * kCheapNs;
 
 int64_t CostOf(const WorkloadProfile& test) { return std::max(kCheapNs, test.real_ns); }
 
-bool IsCall(const model::Site& site) { return model::IsSlowCall(site) || model::IsHandler(site); }
-
 }  // namespace
+
+bool IsCall(const model::Site& work) { return model::IsSlowCall(work) || model::IsHandler(work); }
 
 // A loop that is mostly empty counts as one iteration, because a tenth of nothing is no less work.
 double SizeOf(const model::Site& work, const WorkloadProfile& test) {

@@ -62,19 +62,22 @@ Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Test
   const auto chosen = options.finding.empty() ? Result<size_t>() : FindFinding(analysis, options.finding);
   if (!chosen) return std::unexpected(chosen.error());
   const std::vector<GrowingLoop> growing = GrowingLoops(analysis.catalogue, tests.profiles);
+  const auto grows = [&](model::SiteId loop) { return std::ranges::count(growing, loop, &GrowingLoop::loop) > 0; };
   const ClosingIn of_any = [&](const std::string& test, model::SiteId loop) -> std::optional<Closing> {
     const runner::WorkloadProfile* profile = ProfileOf(tests.profiles, test);
     if (profile == nullptr || !profile->sites.contains(loop)) return std::nullopt;
     const runner::SiteProfile& seen = profile->sites.at(loop);
     if (seen.entries == 0 || seen.iterations == 0) return std::nullopt;
-    const int64_t iterations = std::llround(std::ceil(seen.iterations / seen.entries));
+    const model::Site& site = *analysis.catalogue.Find(loop);
+    const int64_t iterations =
+        std::llround(std::ceil(grows(loop) ? SizeOf(site, *profile) : seen.iterations / seen.entries));
     return Closing{.finding = "",
                    .held = {test, loop, iterations, tests.isolated.contains(test)},
                    .pace = profile->Pace(),
-                   .frequency = FrequencyOf(*analysis.catalogue.Find(loop), *profile)};
+                   .frequency = FrequencyOf(site, *profile)};
   };
   const ClosingIn of_growing = [&](const std::string& test, model::SiteId loop) {
-    return std::ranges::count(growing, loop, &GrowingLoop::loop) > 0 ? of_any(test, loop) : std::nullopt;
+    return grows(loop) ? of_any(test, loop) : std::nullopt;
   };
   std::vector<Closing> closings;
   const auto add = [&](std::vector<Closing> more) {

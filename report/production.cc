@@ -7,6 +7,7 @@
 
 #include "disturb/production.h"
 #include "model/held_test.h"
+#include "model/work.h"
 #include "report/condition.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/outage_phrase.h"
@@ -82,14 +83,16 @@ std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Co
   const auto held = model::HeldTestOf(outage.setup);
   const model::Condition& condition = outage.setup.condition;
   if (!held || !condition.slowed) return "";
+  const model::Site* site = catalogue.Find(condition.slowed->site);
+  const bool is_loop = site == nullptr || model::WorkOf(*site) == "loop";
   const std::string delay =
-      fmt::format("In the trials each execution of {} took {} longer", Slowed(catalogue, condition),
-                  FormatCost(static_cast<double>(condition.cost_ns * held->iterations)));
+      fmt::format("In the trials each {} {} took {} longer", is_loop ? "execution of" : "such call in",
+                  Slowed(catalogue, condition),
+                  FormatCost(static_cast<double>(condition.cost_ns * (is_loop ? held->iterations : 1))));
   if (!held->limit) return delay + ", as a stand-in for more data.";
   return fmt::format(
       "{}, and the {} was lowered from {} to {}. Both changes stand in for more data. These values of the limit are "
-      "its "
-      "headroom in the test, in the program's own unit.",
+      "its headroom in the test, in the program's own unit.",
       delay, ConditionOf(catalogue, held->limit->check).Name(),
       FormatRate(static_cast<double>(held->limit->usual_headroom)), About(static_cast<double>(held->limit->headroom)));
 }
