@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/activity.h"
+#include "model/held_test.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 
@@ -43,6 +44,8 @@ bool IsUnhealthy(const Trial& control) {
   if (control.outcome == Outcome::kDown && (!control.earlier || control.persists.empty() || !control.stopped.empty()))
     return true;
   if (control.health) return !control.health->back;
+  // A held test has many errors of its own, so only the return of its slowed recovery is an outage.
+  if (control.setup.condition.slowed && model::IsHeldTest(control.setup)) return FeedsSlowedLoop(control);
   // One that was overloaded before its watch began has neither health nor anything that persists.
   return !control.earlier && (control.persists.empty() || HasExtraWork(control));
 }

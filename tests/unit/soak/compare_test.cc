@@ -52,6 +52,11 @@ TEST(Compare, InAHeldTestTheOutageIsThatTheSlowedLoopRepeats) {
   EXPECT_EQ(Shows(outage, outage), Match::kSame);
   EXPECT_EQ(Shows(outage, held(With(Outcome::kStayed, 0, {kTimeOut}), 60)), Match::kGone);
 
+  EXPECT_TRUE(ShowsToo(outage, outage));
+  Trial control = held(With(Outcome::kStayed, 0, {kOtherError}), 60);
+  control.persists.push_back({{4}, model::Kind::kDelay});
+  EXPECT_FALSE(ShowsToo(control, outage)) << "the test's own errors and work are no outage";
+
   Trial ablated = held(With(Outcome::kRecovered, 0), 200);
   ablated.knocked_out = {{kTimeOut}};
   ablated.recovery_ns = 30;
