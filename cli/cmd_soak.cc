@@ -109,7 +109,7 @@ class SoakCommand final : public Command {
                      options_.session.sweep.only && report->left == 0
                          ? "no soak reaches the chosen faults while it is healthy; "
                            "without FP and --fault all that are reached are tried"
-                         : "no trial ended in time: mend what a warning above says, or give a longer --budget"});
+                         : "no trial ended in time: fix what a warning above says, or give a longer --budget"});
     return kPass;
   }
 

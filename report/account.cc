@@ -102,20 +102,20 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
       (outage.with < outage.with_of ? fmt::format(", in {} of {} instances", outage.with, outage.with_of) : "");
   for (const model::Rate& rate : outage.failures)
     if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal && outage.health)
-      return fmt::format("{}, {}, with health at {} ({} before).", after, ActivityRate(catalogue, rate),
+      return fmt::format("{}, {}, with goodput at {} ({} before).", after, ActivityRate(catalogue, rate),
                          FormatRate(outage.health->after), FormatRate(outage.health->before));
   if (outage.health)
-    return outage.health->back ? fmt::format("{}, failures keep occurring, though health is back at {} ({} before).",
+    return outage.health->back ? fmt::format("{}, failures keep occurring, though goodput is back at {} ({} before).",
                                              after, FormatRate(outage.health->after), FormatRate(outage.health->before))
-                               : fmt::format("{}, health stays at {} ({} before).", after,
+                               : fmt::format("{}, goodput stays at {} ({} before).", after,
                                              FormatRate(outage.health->after), FormatRate(outage.health->before));
   if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";
   if (!outage.earlier && !outage.persists.empty())
-    return after + ", failures keep occurring; the soak reports no health.";
+    return after + ", failures keep occurring; the soak reports no goodput.";
   const auto health = std::ranges::find_if(outage.course.rates, [](const auto& line) { return !line.fault; });
   if (health == outage.course.rates.end()) return after + ", the outage goes on.";
   const Rise rise = RiseOf(outage.course, *health);
-  return fmt::format("{}, the outage goes on, with health at {} ({} before).", after, FormatRate(rise.after),
+  return fmt::format("{}, the outage goes on, with goodput at {} ({} before).", after, FormatRate(rise.after),
                      FormatRate(rise.before));
 }
 
