@@ -253,7 +253,8 @@ std::set<std::string> FilesNamedIn(std::string_view text, std::span<const std::s
       const fs::path path = (fs::path(folder) / word).lexically_normal();
       if (std::error_code ignored; fs::is_regular_file(path, ignored)) files.insert(path.string());
     }
-    if (word.contains('/')) continue;
+    // Scripts that serve CSnake mention its name, and an upgrade must not discard the stored runs.
+    if (word.contains('/') || word == "csnake") continue;
     if (const auto program = runner::FindProgram(std::string(word), "")) files.insert(*program);
   }
   return files;
