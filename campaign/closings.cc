@@ -11,6 +11,7 @@
 #include "campaign/growing_work.h"
 #include "campaign/tuning.h"
 #include "model/failures.h"
+#include "soak/evidence/trials.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
 #include "stitcher/clarity.h"
@@ -20,6 +21,8 @@ namespace {
 
 // Times the predicted dose. A tenth of the loop is over when the driver is held. The second allows for a wrong prediction.
 constexpr std::array kDoses = {1.5, 5.0};
+// The second dose is cut to so much real time a round, and is left out if it would then hardly exceed the first.
+constexpr double kLongestSecondTryS = 12, kLeastSecondDose = 2.5;
 constexpr double kLongestRoundS = 300;
 constexpr double kLongestRealRoundS = 20;  // A confirmation watches about a hundred rounds.
 constexpr size_t kTestsEach = 2;           // For a finding.
@@ -107,6 +110,11 @@ std::vector<Closing> ClosingsOfHalves(const model::Catalogue& catalogue, std::sp
   return closings;
 }
 
+bool HasFinishedRecovery(const model::Trial& trial) {
+  return trial.outcome == model::Outcome::kRecovered ||
+         (model::Persists(trial.outcome) && !soak::FeedsSlowedLoop(trial));
+}
+
 bool IsTooSlow(const Closing& closing) {
   return closing.needed_s > kLongestRoundS || RealSeconds(closing) > kLongestRealRoundS;
 }
@@ -115,19 +123,22 @@ std::vector<model::TrialPlan> FirstPlansOf(const Closing& closing, std::span<con
   const model::SoakSetup plain = model::SetupOf(closing.held);
   const model::Trigger recovery{.event = std::string(model::kOwnRecovery)};
   std::vector<model::TrialPlan> plans;
-  std::map<int64_t, model::Outcome> by_dose;  // A later prediction may differ, and does not repeat the attempt.
+  std::map<int64_t, bool> by_dose;  // Whether it was too weak. A later prediction may differ, and repeats no attempt.
   bool has_plain = false;
   for (const model::Trial& trial : trials) {
     if (AsConfigured(trial.setup) != plain || trial.trigger != recovery || trial.role != model::TrialRole::kSweep)
       continue;
     has_plain = has_plain || trial.setup == plain;
-    if (trial.setup != plain) by_dose[trial.setup.condition.recovery_ns] = trial.outcome;
+    if (trial.setup != plain) by_dose[trial.setup.condition.recovery_ns] = HasFinishedRecovery(trial);
   }
   if (!has_plain) plans.push_back({plain, recovery});
-  if (by_dose.size() >= kDoses.size() || (!by_dose.empty() && by_dose.rbegin()->second != model::Outcome::kRecovered))
-    return plans;
-  if (!by_dose.empty() && kDoses[by_dose.size()] * RealSeconds(closing) > kLongestRealRoundS / 2) return plans;
-  const double length_ns = kDoses[by_dose.size()] * closing.needed_s * kSecond;
+  if (by_dose.size() >= kDoses.size() || (!by_dose.empty() && !by_dose.rbegin()->second)) return plans;
+  double dose = kDoses[by_dose.size()];
+  if (!by_dose.empty() && dose * RealSeconds(closing) > kLongestSecondTryS) {
+    dose = kLongestSecondTryS / RealSeconds(closing);
+    if (dose < kLeastSecondDose) return plans;
+  }
+  const double length_ns = dose * closing.needed_s * kSecond;
   model::SoakSetup slowed = plain;
   slowed.condition = {.slowed = model::Fault{closing.held.loop, model::Kind::kDelay},
                       .cost_ns = soak::RoundLevel(length_ns / static_cast<double>(closing.held.iterations)),

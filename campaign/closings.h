@@ -38,6 +38,9 @@ std::vector<Closing> ClosingsOf(const model::Catalogue& catalogue, const model::
 std::vector<Closing> ClosingsOfHalves(const model::Catalogue& catalogue, std::span<const model::Edge> edges,
                                       const ClosingIn& closing_in);
 
+// Whether the slowed loop of a held test has stopped running. Errors of the test's own may go on.
+bool HasFinishedRecovery(const model::Trial& trial);
+
 // Whether one round of the loop would take too long to watch several.
 bool IsTooSlow(const Closing& closing);
 

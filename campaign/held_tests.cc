@@ -6,6 +6,7 @@
 #include <array>
 #include <chrono>
 #include <cmath>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -101,6 +102,12 @@ std::string WhyNotClosed(std::span<const model::Trial> trials) {
   };
   const auto is_lost = [](model::Outcome outcome) { return outcome == model::Outcome::kDown; };
   if (any(false, true, is_lost) || any(true, true, is_lost)) return "a process ended or stood still";
+  const auto is_dosed = [](const model::Trial& trial) {
+    return trial.setup.condition.slowed && !trial.trigger.IsNothing() && trial.knocked_out.empty();
+  };
+  auto dosed = trials | std::views::filter(is_dosed);
+  if (!dosed.empty() && std::ranges::all_of(dosed, HasFinishedRecovery))
+    return "the slowed recovery finished, and did not start again";
   if (any(false, true, model::Persists)) return "errors keep occurring without the dose too";
   if (any(true, false, model::Persists)) return "errors keep occurring without a recovery too";
   if (any(true, true, model::Persists)) return "errors came back, but no repeat and ablation tied them to a check";

@@ -95,8 +95,22 @@ TEST(FirstPlansOf, RaisesTheDoseOnceAfterARecovery) {
 
 TEST(FirstPlansOf, LeavesAnOutageToTheSearch) {
   const auto first = FirstPlansOf(kLoading, {});
-  const std::vector trials = {MadeFrom(first[0], Outcome::kRecovered), MadeFrom(first[1], Outcome::kStayed)};
+  std::vector trials = {MadeFrom(first[0], Outcome::kRecovered), MadeFrom(first[1], Outcome::kStayed)};
+  trials[1].persists = {{kLoading.held.loop, model::Kind::kDelay}};
   EXPECT_TRUE(FirstPlansOf(kLoading, trials).empty());
+  trials[1].persists.clear();
+  EXPECT_EQ(FirstPlansOf(kLoading, trials).size(), 1U) << "only the test's own errors went on";
+}
+
+TEST(FirstPlansOf, CutsASecondDoseThatCostsRealTime) {
+  Closing loaded = kLoading;
+  loaded.needed_s = 4;
+  loaded.pace = 1;
+  const auto first = FirstPlansOf(loaded, {});
+  const std::vector trials = {MadeFrom(first[0], Outcome::kRecovered), MadeFrom(first[1], Outcome::kRecovered)};
+  EXPECT_EQ(FirstPlansOf(loaded, trials).at(0).setup.condition.recovery_ns, 12 * kOneSecond);
+  loaded.needed_s = 8;
+  EXPECT_TRUE(FirstPlansOf(loaded, trials).empty());
 }
 
 }  // namespace
