@@ -91,7 +91,7 @@ TEST(Plan, ACallThatFewTestsRepeatIsSlowedAsOneLoop) {
   for (auto& [id, site] : catalogue.sites) site.role.work = model::Work::kSlowCall;
   std::vector profiles = {Reaches("catch-up", {1, 2}), Reaches("write", {2}), Reaches("read", {2})};
   profiles[0].sites[SiteId{1}] = profiles[0].sites[SiteId{2}] = {{}, 100, 100};
-  const Plan plan = MakePlan(catalogue, profiles, {.delay_max_total_ns = 24'000'000'000});
+  const auto plan = MakePlan(catalogue, profiles, {.delay_max_total_ns = 24'000'000'000});
   ASSERT_EQ(plan.graded.size(), 2U);
   for (const auto& [graded, factor] : plan.graded) {
     EXPECT_EQ(graded.fault.site, SiteId{1});
