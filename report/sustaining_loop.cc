@@ -9,6 +9,7 @@
 
 #include "model/activity.h"
 #include "model/cause.h"
+#include "model/held_test.h"
 #include "model/log_lines.h"
 #include "report/brief.h"
 #include "report/condition.h"
@@ -94,6 +95,8 @@ class LoopFinder {
     const MaybeFault slowed = outage_.setup.condition.slowed;
     // Forcing the amplifier was measured in the slowed work itself, so no step lies between the two.
     if (slowed && outage_.prevented_by.empty() && outage_.amplifier) return {slowed, {}};
+    // The outage of a held test is that its slowed work starts again.
+    if (slowed && model::IsHeldTest(outage_.setup)) return {slowed, {}};
     const MaybeFault main = slowed || work_.empty() ? slowed : work_.front().fault;
     MaybeFault retries = FirstOf(work_, [&](const auto& fault) { return fault != main && Surrounds(fault, failure); });
     if (!retries) retries = FirstOf(failures_, IsNewAttempt);
