@@ -8,9 +8,9 @@
 #include <tuple>
 #include <utility>
 
-#include "campaign/growing_work.h"
 #include "campaign/tuning.h"
 #include "model/failures.h"
+#include "model/work.h"
 #include "soak/evidence/trials.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
@@ -65,7 +65,8 @@ std::optional<Closing> ClosingOf(const model::Catalogue& catalogue, const model:
   closing->needed_s = edge.tipping.seconds > 0 ? edge.tipping.seconds : static_cast<double>(fired_ns) / kSecond;
   LowerIfOutOfReach(catalogue, edge, *closing);
   // The tipping point of a call is the delay of each call, and a recovery makes all of them.
-  if (const model::Site* work = catalogue.Find(edge.cause.site); work && IsCall(*work) && edge.tipping.seconds > 0)
+  if (const model::Site* work = catalogue.Find(edge.cause.site);
+      work && model::IsCall(*work) && edge.tipping.seconds > 0)
     closing->needed_s *= static_cast<double>(closing->held.iterations);
   return closing;
 }

@@ -23,16 +23,14 @@ int64_t CostOf(const WorkloadProfile& test) { return std::max(kCheapNs, test.rea
 
 }  // namespace
 
-bool IsCall(const model::Site& work) { return model::IsSlowCall(work) || model::IsHandler(work); }
-
 // A loop that is mostly empty counts as one iteration, because a tenth of nothing is no less work.
 double SizeOf(const model::Site& work, const WorkloadProfile& test) {
   const runner::SiteProfile& seen = test.sites.at(work.id);
-  return std::max(1.0, IsCall(work) ? seen.iterations : seen.iterations / seen.entries);
+  return std::max(1.0, model::IsCall(work) ? seen.iterations : seen.iterations / seen.entries);
 }
 
 int FrequencyOf(const model::Site& work, const WorkloadProfile& test) {
-  return IsCall(work) ? 1 : static_cast<int>(std::log10(std::max(1.0, test.sites.at(work.id).entries)));
+  return model::IsCall(work) ? 1 : static_cast<int>(std::log10(std::max(1.0, test.sites.at(work.id).entries)));
 }
 
 bool HasBackgroundLoad(const WorkloadProfile& test) {
@@ -49,9 +47,9 @@ std::vector<GrowingLoop> GrowingLoops(const model::Catalogue& catalogue, std::sp
   for (auto& [loop, tests] : tests_of) {
     const model::Site& site = *catalogue.Find(loop);
     // A call that most tests reach serves ordinary requests, and their number is only the test's own choice.
-    if (IsCall(site) && kRareShare * tests.size() > profiles.size()) continue;
+    if (model::IsCall(site) && kRareShare * tests.size() > profiles.size()) continue;
     const auto size = [&](const WorkloadProfile* test) { return SizeOf(site, *test); };
-    const double least = IsCall(site) ? 1 : size(std::ranges::min(tests, {}, size));
+    const double least = model::IsCall(site) ? 1 : size(std::ranges::min(tests, {}, size));
     std::erase_if(tests, [&](const WorkloadProfile* test) { return size(test) < kGrows * least; });
     std::ranges::stable_sort(tests, {},
                              [&](const WorkloadProfile* test) { return std::pair(CostOf(*test), -size(test)); });

@@ -24,9 +24,6 @@ struct GrowingLoop {
 std::vector<GrowingLoop> GrowingLoops(const model::Catalogue& catalogue,
                                       std::span<const runner::WorkloadProfile> profiles);
 
-// Whether a delay point is a call or a handler, and no loop.
-bool IsCall(const model::Site& work);
-
 // The iterations of one execution of a loop in a test. All executions of a call or handler count as one loop.
 double SizeOf(const model::Site& work, const runner::WorkloadProfile& test);
 

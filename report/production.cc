@@ -84,7 +84,7 @@ std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Co
   const model::Condition& condition = outage.setup.condition;
   if (!held || !condition.slowed) return "";
   const model::Site* site = catalogue.Find(condition.slowed->site);
-  const bool is_loop = site == nullptr || model::WorkOf(*site) == "loop";
+  const bool is_loop = site == nullptr || !model::IsCall(*site);
   const std::string delay =
       fmt::format("In the trials each {} {} took {} longer", is_loop ? "execution of" : "such call in",
                   Slowed(catalogue, condition),

@@ -49,7 +49,7 @@ Clarity ClarityOf(const model::Catalogue& catalogue, const std::vector<model::Ed
     const bool timeout = edge.effect.kind == model::Kind::kDetector && AlarmOf(catalogue, edge.effect) == Alarm::kLoud;
     clarity.vague |= usual && !timeout;
     if (model::IsOfDelay(edge)) clarity.mediators += edge.mediators.size();
-    clarity.calls += site && (model::IsSlowCall(*site) || model::IsHandler(*site));
+    clarity.calls += site && model::IsCall(*site);
     clarity.thin += edge.injected_runs < model::kTellingRuns;
     if (edge.type == model::EdgeType::kGrowthByError) clarity.light -= edge.gain.low;
   }

@@ -103,7 +103,7 @@ std::string WorkPhrase(const model::Catalogue& catalogue, const model::Rate& rat
   const std::string does = has_factor ? "has " + FormatRate(rate.per_second / rate.usual) + " times the work"
                            : is_more  ? "has more to do"
                                       : "goes on working";
-  const char* counted = site != nullptr && model::WorkOf(*site) != "loop" ? "calls" : "iterations";
+  const char* counted = site != nullptr && model::IsCall(*site) ? "calls" : "iterations";
   return fmt::format("{} {}{}{}", who, does, rate.per_second > 0 ? " (" + Figures(rate, counted, ", ") + ")" : "",
                      Callers(catalogue, rate));
 }
