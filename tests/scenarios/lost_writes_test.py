@@ -18,7 +18,9 @@ def request(port, n):
     assert n != 7, "this write is never acknowledged"
     if n == 9:
         return "this request only reads"
-    pathlib.Path(load.key(n)).write_text(load.value(n))
+    # A write is atomic, because the test kills this process at any moment, and an empty file would be a true loss.
+    pathlib.Path(f"part-{n}").write_text(load.value(n))
+    os.replace(f"part-{n}", load.key(n))
 async def read(port, key):
     assert port != 2, "this member is gone"
     return pathlib.Path(key).read_bytes() if pathlib.Path(key).exists() else None
