@@ -24,4 +24,10 @@ inline bool IsHandledCase(const Site& site, bool outcome) {
          site.role.reaction != Reaction::kOnlyLeaves;
 }
 
+// Whether this case passes a guard such as `if (deadline > now) continue;`. The code after the guard handles the timeout.
+inline bool IsDue(const Site& site, bool outcome) {
+  return site.kind == Kind::kDetector && !outcome && site.role.checks == Checks::kTime &&
+         site.role.reaction == Reaction::kOnlyLeaves;
+}
+
 }  // namespace csnake::model

@@ -16,6 +16,7 @@ Alarm AlarmOf(const model::Catalogue& catalogue, const model::Fault& fault) {
   // `if (timer.Expired())` is as much a time-out as the comparison behind it.
   if (site && site->kind == model::Kind::kNegation && site->role.checks == model::Checks::kTime) return Alarm::kLoud;
   if (site && model::IsGivenError(*site) && fault.value != 0) return Alarm::kQuiet;
+  if (site && model::IsDue(*site, fault.value != 0)) return Alarm::kQuiet;
   if (site == nullptr || !model::IsHandledCase(*site, fault.value != 0)) return Alarm::kNone;
   const model::Role& role = site->role;
   if (role.reaction == model::Reaction::kWaits) return Alarm::kNone;

@@ -17,7 +17,7 @@ namespace csnake::stitcher {
 // a status is tested, a flag is set, a socket was closed by the one who gave up. Best first.
 enum class Alarm : uint8_t {
   kLoud,   // An exception; a time-out: a condition on time that does more than wait or leave early.
-  kQuiet,  // An error return, or such a condition on a count or a limit.
+  kQuiet,  // An error return, such a condition on a count or a limit, or a deadline that has passed a guard.
   kNone,
 };
 Alarm AlarmOf(const model::Catalogue& catalogue, const model::Fault& fault);

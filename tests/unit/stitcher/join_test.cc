@@ -156,6 +156,8 @@ TEST(Alarms, AConditionIsOneWhenItsCaseIsHandled) {
   EXPECT_EQ(of("looks at time, and what it guards changes a state"), Alarm::kLoud);
   EXPECT_EQ(of("looks at time, and what it guards changes a state", 0), Alarm::kNone);
   EXPECT_EQ(of("looks at time, and what it guards leaves early"), Alarm::kNone);
+  EXPECT_EQ(of("looks at time, and what it guards leaves early", 0), Alarm::kQuiet);
+  EXPECT_EQ(of("looks at a count, and what it guards leaves early", 0), Alarm::kNone);
   EXPECT_EQ(of("looks at time, and a loop waits for it"), Alarm::kNone);
   EXPECT_EQ(of("looks at a count, and what it guards changes a state"), Alarm::kQuiet);
   EXPECT_EQ(of("looks at a state, and what it guards changes a state"), Alarm::kNone);
