@@ -31,7 +31,8 @@ csnake_library(cli SOURCES ${topics} ${prelude} ${blocks} bundle/script.cc catal
   program_scan.cc progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
   kinds.cc standard_streams.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc
   PUBLIC csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca csnake::solver csnake::stitcher
-         csnake::campaign csnake::doctor csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score fmt::fmt)
+         csnake::campaign csnake::doctor csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score fmt::fmt
+  PRECOMPILED unoptimised)
 
 add_executable(csnake
   cmd_baseline.cc cmd_build.cc cmd_clean.cc cmd_completion.cc cmd_doctor.cc cmd_explore.cc cmd_export.cc
@@ -41,6 +42,10 @@ add_executable(csnake
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::cli CLI11::CLI11)
 csnake_precompile(csnake program)
+# The linker keeps the first copy of each inline function, so the optimised libraries come before the unoptimised code.
+foreach(room fca stitcher solver soak store runner campaign model impact report explorer)
+  target_link_options(csnake PRIVATE "LINKER:--whole-archive,$<TARGET_FILE:csnake_${room}>,--no-whole-archive")
+endforeach()
 install(TARGETS csnake RUNTIME)
 csnake_batch(csnake_cli 4 bazel_build.cc soak_draft.cc)
 csnake_batch(csnake 4 doctor_soaks.cc)

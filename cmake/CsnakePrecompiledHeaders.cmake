@@ -10,10 +10,18 @@ function(csnake_headers_of set result)
   set(headers algorithm array atomic charconv chrono cmath deque expected filesystem fstream functional map memory mutex
               numeric optional ranges set span sstream string thread unordered_map vector)
   set(library fmt/format.h nlohmann/json.hpp)
+  set(unoptimised ${library})
   set(program ${library} CLI/CLI.hpp)
   set(test ${library} gtest/gtest.h)
   set(clang clang/AST/ASTContext.h clang/AST/Attr.h clang/AST/DeclTemplate.h clang/AST/ExprCXX.h clang/AST/StmtCXX.h)
   set(${result} ${headers} ${${set}} PARENT_SCOPE)
+endfunction()
+
+# Optimising is half of the compile time, and these sets are for code whose speed does not matter.
+function(csnake_choose_optimisation target set)
+  if(set MATCHES "^(unoptimised|program)$")
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
+  endif()
 endfunction()
 
 function(csnake_add_precompiled holder set user)
@@ -22,6 +30,7 @@ function(csnake_add_precompiled holder set user)
   file(CONFIGURE OUTPUT ${empty} CONTENT "")
   add_library(${holder} OBJECT EXCLUDE_FROM_ALL ${empty})
   target_link_libraries(${holder} PRIVATE csnake_options)
+  csnake_choose_optimisation(${holder} ${set})
   if(set STREQUAL "test")
     target_link_libraries(${holder} PRIVATE GTest::gtest_main)  # Its flags define a macro that its header reads.
   endif()
@@ -39,6 +48,7 @@ endfunction()
 
 # Further arguments are folders in which the set's headers are found.
 function(csnake_precompile target set)
+  csnake_choose_optimisation(${target} ${set})
   if(NOT CSNAKE_PCH OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     return()
   endif()
