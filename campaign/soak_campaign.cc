@@ -83,8 +83,12 @@ Result<void> NoteUnexplained(store::Campaign& campaign) {
   return store::WriteUnexplained(*scenarios, campaign);
 }
 
-Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
-                              runner::ProgressSink& sink, const std::atomic<int>& stop) {
+namespace {
+
+// Calls `work` with the chosen setups and their fault points, once `options` have all that the campaign knows.
+template <typename Value, typename Work>
+Result<Value> WithSoaks(const config::Config& config, SoakOptions& options, store::Campaign& campaign,
+                        runner::ProgressSink& sink, const Work& work) {
   const auto setups = ChosenSetups(config, options.soaks);
   if (!setups) return std::unexpected(setups.error());
   if (auto good = options.fresh ? store::WriteUnexplained({}, campaign) : NoteUnexplained(campaign); !good)
@@ -110,9 +114,27 @@ Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options,
   });
   options.session.machines = slurm::ForTrials(options.cluster);
   if (auto good = (*recording)->Watch(slurm::OpenedIn(options.cluster)); !good) return std::unexpected(good.error());
-  auto report = soak::RunSession(config, *setups, options.session, sites, campaign, sink, stop);
+  auto report = work(*setups, sites);
   if (const auto good = (*recording)->End(); !good && report) return std::unexpected(good.error());
   return report;
+}
+
+}  // namespace
+
+Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
+                              runner::ProgressSink& sink, const std::atomic<int>& stop) {
+  return WithSoaks<soak::Report>(config, options, campaign, sink, [&](const auto& setups, soak::Sites& sites) {
+    return soak::RunSession(config, setups, options.session, sites, campaign, sink, stop);
+  });
+}
+
+Result<std::vector<soak::NextTrial>> PreviewSoaks(const config::Config& config, SoakOptions options,
+                                                  store::Campaign& campaign, runner::ProgressSink& sink,
+                                                  const std::atomic<int>& stop) {
+  return WithSoaks<std::vector<soak::NextTrial>>(
+      config, options, campaign, sink, [&](const auto& setups, soak::Sites& sites) {
+        return soak::NextTrials(config, setups, options.session.sweep, sites, campaign, stop);
+      });
 }
 
 void AimAt(const model::Findings& findings, size_t finding, soak::SweepOptions& sweep) {

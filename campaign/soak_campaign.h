@@ -13,6 +13,7 @@
 #include "config/config.h"
 #include "model/cycle.h"
 #include "runner/progress.h"
+#include "soak/preview.h"
 #include "soak/session.h"
 #include "store/campaign.h"
 
@@ -44,6 +45,11 @@ model::Result<void> NoteUnexplained(store::Campaign& campaign);
 //                         the store and of the analysis.
 model::Result<soak::Report> RunSoaks(const config::Config& config, SoakOptions options, store::Campaign& campaign,
                                      runner::ProgressSink& sink, const std::atomic<int>& stop);
+
+// The trials that RunSoaks() would begin with. It starts each soak once, and makes no trial. Errors: as RunSoaks().
+model::Result<std::vector<soak::NextTrial>> PreviewSoaks(const config::Config& config, SoakOptions options,
+                                                         store::Campaign& campaign, runner::ProgressSink& sink,
+                                                         const std::atomic<int>& stop);
 
 // Adds a finding, by its index in `findings.clusters`, to what alone a sweep tries: its loops, the faults of its story,
 // and the trigger that confirmed it.

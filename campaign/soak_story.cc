@@ -143,7 +143,7 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
     const bool conditional = cluster.confirmation && findings.confirmations[*cluster.confirmation].IsConditional();
     return std::tuple(
         RankOf(findings, cluster),
-        conditional ? disturb::RankInProduction(findings.confirmations[*cluster.confirmation]) : std::pair(false, 0.0),
+        conditional ? disturb::RankInProduction(findings.confirmations[*cluster.confirmation]) : std::pair(0, 0.0),
         conditional ? *cluster.confirmation : 0);
   });
 }

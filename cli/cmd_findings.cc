@@ -52,7 +52,7 @@ std::string Summary(const campaign::Analysis& analysis) {
     return one.confirmation && findings.confirmations[*one.confirmation].IsNote();
   }));
   const std::string found = report::Counted(findings.ReportedClusters() - notes, "finding") +
-                            (notes > 0 ? " and " + report::Counted(notes, "note") + " on spare capacity" : "");
+                            (notes > 0 ? " and " + report::Counted(notes, "note") : "");
   if (analysis.experiments == 0 && analysis.trials > 0)
     return fmt::format("{} from {}\n", found, report::Counted(analysis.trials, "soak trial"));
   return fmt::format(

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "campaign/possible.h"
+#include "campaign/soak_campaign.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
 #include "cli/tests.h"
@@ -74,7 +75,7 @@ class PlanCommand final : public Command {
  public:
   const char* name() const override { return "plan"; }
   const char* help() const override {
-    return "List the experiments that `csnake run` would make next, with reasons, without running them";
+    return "List the experiments or soak trials that would come next, with reasons, without running them";
   }
   const char* example() const override { return "csnake plan --budget 500runs --kind delay"; }
   void AddFlags(CLI::App& app) override {
@@ -82,9 +83,15 @@ class PlanCommand final : public Command {
     aim_.Add(app);
     app.add_option("--explain", explain_, "List all experiments with this fault: done, planned, or beyond the budget")
         ->type_name("ID");
+    app.add_flag("--soaks", of_soaks_,
+                 "List soak trials, which is the default without tests. This starts each soak once")
+        ->excludes("--explain");
   }
 
   int Run(const Globals& globals) override {
+    const auto config = LoadConfig(globals);
+    if (!config) return Report(config.error());
+    if (of_soaks_ || (config->tests.empty() && !config->soaks.empty())) return ListTrials(globals, *config);
     auto opened = Open(globals, tests_, store::OpenMode::kRead);
     if (!opened) return Report(opened.error());
     if (!explain_.empty()) aim_.aim.faults = {explain_};
@@ -128,9 +135,32 @@ class PlanCommand final : public Command {
   }
 
  private:
+  static int ListTrials(const Globals& globals, const config::Config& config) {
+    auto campaign = store::Campaign::Open(config.root, store::OpenMode::kWrite);
+    if (!campaign) return Report(campaign.error());
+    CatchInterrupts();
+    ProgressLine progress(globals.verbosity, config.root);
+    campaign::SoakOptions options;
+    if (globals.seed_given) options.seed = globals.seed;
+    const auto trials = campaign::PreviewSoaks(config, options, **campaign, progress, Interrupted());
+    if (!trials) return Report(trials.error());
+    auto listed = nlohmann::ordered_json::array();
+    std::string text;
+    for (const auto& [soak, trial, why] : *trials) {
+      listed.push_back({{"soak", soak}, {"trial", trial}, {"why", why}});
+      text += report::OneLine(fmt::format("{}: {}: {}", soak, trial, why)) + "\n";
+    }
+    const nlohmann::ordered_json all = {{"schema", 1}, {"trials", listed}};
+    Print(globals.json() ? all.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"
+                         : fmt::format("{}{} trials would come next; later ones depend on what these show.\n", text,
+                                       trials->size()));
+    return kPass;
+  }
+
   TestFlags tests_;
   AimFlags aim_;
   std::string explain_;
+  bool of_soaks_ = false;
 };
 
 }  // namespace

@@ -18,10 +18,11 @@ model::Result<gate::Committed> ReadCommitted(const config::Config& config, const
   for (const config::Soak& soak : config.soaks)
     for (model::SoakSetup& setup : runner::SetupsOf(soak)) {
       committed.soaks.push_back({.setup = std::move(setup), .has_rate = soak.rate > 0, .scales = soak.scales});
-      for (const config::SoakEvent& event : config::AllEventsOf(soak)) {
-        committed.soaks.back().events.insert(event.name);
-        if (event.length_ns > 0) committed.soaks.back().fixed.insert(event.name);
-      }
+      for (const auto& events : {config::AllEventsOf(soak), soak.double_events})
+        for (const config::SoakEvent& event : events) {
+          committed.soaks.back().events.insert(event.name);
+          if (event.length_ns > 0) committed.soaks.back().fixed.insert(event.name);
+        }
     }
   std::set<fs::path> files;
   std::error_code error;

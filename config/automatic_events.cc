@@ -3,8 +3,10 @@
 #include <ranges>
 #include <utility>
 
+#include "config/asked.h"
 #include "config/events.h"
 #include "config/victims.h"
+#include "disturb/triggers/crash.h"
 #include "input/limits.h"
 
 namespace csnake::config {
@@ -88,6 +90,29 @@ void AddAutomaticEvents(const AutomaticKinds& named, Soak& soak) {
       if (own) Add(*kind, "", own, soak);
     if (named.of_soak || std::ranges::any_of(named.of_servers, [](const auto& one) { return !one.second; }))
       Add(*kind, "", named.of_soak, soak);
+  }
+}
+
+void AddDoubleEvents(Soak& soak) {
+  for (SoakEvent fault : AllEventsOf(soak)) {
+    const std::string name = DoubleOf(fault.name);
+    if (!KindOf(fault).Restarts() || !fault.of_server || !fault.faults.empty() || TakesTurns(soak, fault) ||
+        FindEvent(soak, name) != nullptr)
+      continue;
+    SoakEvent event = fault;
+    if (fault.length_ns == 0) fault.length_ns = KindOf(fault).length.count();
+    event.faults.push_back(fault);
+    // The second fault only interrupts the recovery, so its victim returns at once.
+    fault.name = name + ", fault 2";
+    fault.kind = disturb::kCrash.name;
+    fault.begin_ns = fault.length_ns + kSecondStrikeNs;
+    fault.length_ns = kShortestFaultNs;
+    fault.strikes_recovery = true;
+    event.name = name;
+    event.automatic = true;
+    event.length_ns = fault.begin_ns + fault.length_ns;
+    event.faults.push_back(std::move(fault));
+    soak.double_events.push_back(std::move(event));
   }
 }
 

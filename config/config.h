@@ -187,6 +187,8 @@ struct Soak {
   std::vector<std::string> verify = {};        // A command that fails when a recovery has left damage.
   int64_t horizon_ns = 0;                      // A recovery may take this long; 0: the file does not say.
   Scrape health_scrape = {};                   // In place of the other sources of health.
+  // Each repeats an event that restarts a server, while that server recovers. No file asks for them.
+  std::vector<SoakEvent> double_events = {};
 
   bool AsksForHealth() const { return !health_run.empty() || !health_scrape.urls.empty(); }  // The load prints none.
   bool ReportsHealth() const {

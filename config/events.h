@@ -33,5 +33,6 @@ struct AutomaticKinds {
 };
 // It leaves out those that an event of the soak has the name or the effect of (automatic_events.cc).
 void AddAutomaticEvents(const AutomaticKinds& named, Soak& soak);
+void AddDoubleEvents(Soak& soak);  // After the automatic events.
 
 }  // namespace csnake::config

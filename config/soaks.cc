@@ -161,6 +161,7 @@ model::Result<Soak> ReadSoak(const Config& config, const input::Node& node) {
   ReadRoles(entry, soak);
   ReadEvents(config, entry, soak);
   if (entry.End()) AddAutomaticEvents(automatic, soak);
+  if (entry.End()) AddDoubleEvents(soak);
   soak.recovery = ReadRecovery(config, entry);
   CheckRecovery(entry, soak);
   CheckSettings(entry, soak);

@@ -65,10 +65,12 @@ std::optional<Production> ProductionOf(const model::Confirmation& outage) {
   return terms;
 }
 
-std::pair<bool, double> RankInProduction(const model::Confirmation& outage) {
+std::pair<int, double> RankInProduction(const model::Confirmation& outage) {
   const std::optional<Production> terms = ProductionOf(outage);
   if (!terms) return {};
-  return {outage.IsNote(), terms->distance > 0 ? terms->distance : std::numeric_limits<double>::infinity()};
+  const bool is_shown = outage.size ? outage.size->Holds() : !model::IsHeldTest(outage.setup);
+  const int rank = outage.IsNote() ? 3 : outage.size && outage.size->Disappears() ? 2 : is_shown ? 0 : 1;
+  return {rank, terms->distance > 0 ? terms->distance : std::numeric_limits<double>::infinity()};
 }
 
 }  // namespace csnake::disturb

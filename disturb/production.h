@@ -27,7 +27,8 @@ struct Production {
 
 std::optional<Production> ProductionOf(const model::Confirmation& outage);  // Absent: it needs no condition.
 
-// Outages without a condition sort first, then the others by their distance, and notes on spare capacity last.
-std::pair<bool, double> RankInProduction(const model::Confirmation& outage);
+// The classes, in their order: outages that a system of real size has shown, those that were not checked at a larger size,
+// those that disappear there, and notes. Within a class the distance decides, and outages without a condition come first.
+std::pair<int, double> RankInProduction(const model::Confirmation& outage);
 
 }  // namespace csnake::disturb

@@ -39,6 +39,8 @@ inline constexpr std::string_view kCost = "cost";
 inline constexpr std::string_view kRelayedDisk = "relayed_disk";
 inline constexpr std::string_view kInAllServers = "all_servers";
 
+inline constexpr int64_t kThrottledKibNs = 102'400;  // 10 MB/s.
+
 struct Stress {
   // How a level is told: "4 MB/s", "20 ms", "5 times".
   enum class Unit : uint8_t { kSpeed, kTime, kFactor };
@@ -61,9 +63,10 @@ struct Stress {
   std::string_view condition;
   Unit unit;
   Way way;
-  int64_t most_ns = INT64_MAX;  // The lowest level is 1.
-  bool adds_up = true;          // Work lasts as long as the costs of its iterations together.
-  bool is_shared = false;       // All threads of a server queue for one device.
+  int64_t most_ns = INT64_MAX;       // The lowest level is 1.
+  int64_t throttled_ns = INT64_MAX;  // A throttled cloud machine is no slower than this level.
+  bool adds_up = true;               // Work lasts as long as the costs of its iterations together.
+  bool is_shared = false;            // All threads of a server queue for one device.
   Words words;
   uint64_t (*count)(const Usage& usage);  // Its iterations.
   void (*apply)(Devices& devices, int64_t each_ns) = nullptr;

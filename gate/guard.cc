@@ -156,7 +156,7 @@ Guard GuardOf(const model::Catalogue& catalogue, const model::Confirmation& outa
               .place = {},
               .trigger = outage.trigger,
               .health = HealthBefore(outage.course),
-              .clock = outage.clock,
+              .clock = outage.setup.condition.IsNone() ? model::Clock::kReal : outage.clock,
               .stress = std::round(100 * outage.stress) / 100};
   if (guard.trigger.fault) {
     guard.place = PlaceOf(catalogue, guard.trigger.fault->site);

@@ -185,7 +185,8 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
   const bool open = decision == nullptr ? finding.status == Status::kNew : finding.expired;
   const bool is_forbidden = rules.Has("new-" + std::string(VerdictName(finding.story))) && !finding.story.is_note;
   finding.fatal = open && !finding.story.unasked && (is_forbidden || FailsAsCycle(finding, known, tried, rules));
-  if (finding.story.is_note && finding.note.empty()) finding.note = "it is only a note on spare capacity";
+  if (finding.story.is_note && finding.note.empty())
+    finding.note = "it is only a note, because production would hardly meet its stress";
   if (finding.story.unasked) finding.note += (finding.note.empty() ? "" : "; ") + HowItCounts(finding.story);
   return finding;
 }

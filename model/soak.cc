@@ -20,6 +20,10 @@ std::string_view ToName(TrialRole role) {
       return "long watch";
     case TrialRole::kForce:
       return "force";
+    case TrialRole::kLarger:
+      return "larger";
+    case TrialRole::kLogWatch:
+      return "log watch";
   }
   return "unknown";
 }

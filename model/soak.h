@@ -14,6 +14,7 @@
 #include "model/condition.h"
 #include "model/margin.h"
 #include "model/run.h"
+#include "model/size_check.h"
 #include "model/window.h"
 
 namespace csnake::model {
@@ -59,6 +60,9 @@ enum class TrialRole : uint8_t {
   kCapacity = 6,
   kLongWatch = 7,  // As kConfirm, with a full observation window.
   kForce = 8,      // It forces a time-out or limit in a healthy system, and counts the extra work.
+  kLarger = 9,     // It repeats an outage with more data or load, and with less stress (size_check.h).
+  kLogWatch = 10,  // It repeats an outage up to the horizon, because its loop may write a log line only now and then.
+
 };
 
 // Such a trial only measures, and its outcome says nothing about an outage.
@@ -196,8 +200,9 @@ struct Trial {
   // Unless it recovered: what keeps occurring above its usual rate. `failures` come first, then other answers that a
   // healthy system lacks, then work.
   std::vector<Fault> persists = {};
-  std::vector<Fault> stopped = {};  // kDown: loops that turned all the time and do so no more.
-  std::vector<Fault> rose = {};     // What occurred above its rate since the trigger began; the earliest first.
+  // kDown: loops that turned all the time and do so no more. kStayed: the messages of servers that have fallen silent.
+  std::vector<Fault> stopped = {};
+  std::vector<Fault> rose = {};  // What occurred above its rate since the trigger began; the earliest first.
   Course course = {};
   std::vector<LogLine> log = {};  // Lines that repeated after the trigger, in the order of their first appearance.
   std::string note = {};          // What a reader should know: why it is undecided, how the system died.
@@ -237,7 +242,9 @@ struct Trial {
   bool is_slow = false;
   std::optional<Dips> dips = {};  // Of a control: in all of its life. Of kStayed: in the later half of its window.
   Caveat caveat = Caveat::kNone;
-  double stress = 0;  // The greatest share of the time that its cost took, over a few seconds.
+  double stress = 0;         // The greatest share of the time that its cost took, over a few seconds.
+  bool grows = false;        // A signal or a folder was still growing when the trigger ended.
+  std::string unready = {};  // kStayed: a server that runs, and has not become ready again.
 
   // An older release judged it, by other rules.
   bool IsOlder() const { return window.horizon_ns == 0; }
@@ -345,7 +352,7 @@ struct Confirmation {
   std::optional<Vulnerability> vulnerability = {};
   // Other loops with a cost in which the same failures stayed, in trials that were not repeated: level and loop.
   std::vector<Condition> other_conditions = {};
-  Clock clock = Clock::kReal;  // Of the fresh soaks with the trigger. Only a conditional outage can have another.
+  Clock clock = Clock::kReal;  // Of the fresh soaks with the trigger. It is real for an outage that can fail a gate.
   std::optional<Amplifier> amplifier = {};  // The strongest. It is sought only under a cost.
   bool unasked = false;                     // As its trials.
   int64_t watched_ns = 0;                   // The longest that one of its instances was observed after the trigger.
@@ -353,6 +360,9 @@ struct Confirmation {
   bool is_metastable = true;                // Repeated work was measured. Otherwise it is only called an outage.
   // The same outage, confirmed in other scenarios. Each may have been a finding of its own, whose id still resolves.
   std::vector<Confirmation> variants = {};
+  std::optional<SizeCheck> size = {};  // Only where a slowed device or loop of a soak stands in for more data or load.
+  std::vector<Fault> stopped = {};     // These two are as in most of its trials.
+  std::string unready = {};
 
   // Whether it needs a cost, faster clocks, another scale, or more than the configured rate.
   bool IsConditional() const {
@@ -361,7 +371,9 @@ struct Confirmation {
            (vulnerability && static_cast<double>(condition.rate) > vulnerability->today);
   }
   // Almost any system that retries stays down near its capacity. So this one is a note on spare capacity, and no finding.
-  bool IsNote() const { return IsConditional() && vulnerability && vulnerability->IsNearCapacity(); }
+  bool IsNearCapacity() const { return IsConditional() && vulnerability && vulnerability->IsNearCapacity(); }
+  // Nor is an outage a finding if it needs a device that production does not have.
+  bool IsNote() const { return IsNearCapacity() || (size && size->needs_rare_device); }
   bool operator==(const Confirmation&) const = default;
 };
 
@@ -375,6 +387,8 @@ struct Damage {
   std::vector<Prevention> prevented_by = {};  // None of them keeps firing.
   bool unasked = false;                       // As its trials.
   int64_t watched_ns = 0;                     // As in Confirmation.
+  std::vector<Fault> stopped = {};            // These two are as in its first trial.
+  std::string unready = {};
 
   bool operator==(const Damage&) const = default;
 };

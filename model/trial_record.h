@@ -37,6 +37,7 @@ struct TrialLook {
   std::vector<std::optional<double>> headroom = {};
   uint32_t server_restarts = 0;  // Servers that ended by themselves, and are started again.
   uint32_t complaints = 0;       // Log lines that tell of trouble (log_lines.h).
+  int64_t folder_bytes = 0;      // In the {dir} of all servers and of the load, as of a moment ago.
 
   bool operator==(const TrialLook&) const = default;
 };
@@ -138,6 +139,7 @@ struct TrialRecord {
   double health_deviation = 0;         // Of one value of health, in `healthy_ns`.
   double absent_share = 0;             // Of the health: what `taken_away` may have served.
   std::vector<FaultSpan> faults = {};  // Older releases kept none.
+  std::string unready = {};            // A server that runs and is not ready, at the last look.
 
   bool operator==(const TrialRecord&) const = default;
 };

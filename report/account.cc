@@ -1,6 +1,7 @@
 #include "report/account.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
@@ -90,7 +91,9 @@ std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
   if (!outage.IsConditional()) return Title(catalogue, outage, false);
   const std::optional<model::Fault> cause = model::CauseOf(outage);
   const std::string when = ProductionPremise(catalogue, outage);
-  const std::string premise = (outage.IsNote() ? "Note on spare capacity: " : "") +
+  const std::string premise = (outage.IsNearCapacity() ? "Note on spare capacity: "
+                               : outage.IsNote()       ? "Note on a very slow device: "
+                                                       : "") +
                               (when.empty() ? PremiseOf(catalogue, outage) : "When " + when);
   if (!cause) return premise + ", the system does not recover from " + TriggerOf(catalogue, outage, true);
   return fmt::format("{}, the {} {}", premise, ConditionOf(catalogue, *cause).Name(), PartIn("an outage", outage));
@@ -148,7 +151,9 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
   if (outage.amplifier)
     return fmt::format("{}, so one fix may not be enough.",
                        outage.knock_outs == 0 ? "No suspect could be disabled" : "No ablation has prevented it");
-  if (model::ShowsNoWork(outage)) return "No extra work was seen, so its cause is not known, and it may be a hang.";
+  if (model::ShowsNoWork(outage))
+    return outage.stopped.empty() ? "No extra work was seen, so the trials cannot tell a hang from a loop of work."
+                                  : "No extra work was seen, so this is a hang, and not a loop of work.";
   const std::string advice = RebuildAdvice(catalogue, outage);
   if (outage.knock_outs == 0)
     return advice.empty() ? "No suspect could be disabled, so its cause is not known." : advice;
@@ -190,6 +195,18 @@ std::vector<std::string> FunctionsOf(const Catalogue& catalogue, const std::vect
         !model::IsActivity(one.fault) && std::ranges::count(names, name) == 0)
       names.push_back(name);
   return names;
+}
+
+// "`m2` runs, but does not become ready." Empty if the trials have shown no such server.
+std::string Stuck(const Catalogue& catalogue, const std::string& unready, const std::vector<model::Fault>& stopped) {
+  if (!unready.empty()) return Code(unready) + " is stuck: it runs, but does not become ready.";
+  std::vector<std::string> silent;
+  for (const model::Fault& messages : stopped)
+    if (const std::string_view name = model::OwnerOf(catalogue, messages.site).name; !name.empty())
+      silent.push_back(Code(std::string(name)));
+  if (silent.empty()) return "";
+  return fmt::format("{} hardly {} any more.", fmt::join(silent, " and "),
+                     silent.size() == 1 ? "sends or receives" : "send or receive");
 }
 
 std::string Persisting(const Catalogue& catalogue, const Account& account) {
@@ -277,17 +294,20 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
   (outage.IsConditional() ? account.condition : account.healing) = VulnerabilityOf(catalogue, outage);
   AddLists(catalogue, outage, account);
   account.round = outage.prevented_by.empty() ? Persisting(catalogue, account) : Round(catalogue, outage);
+  if (const std::string stuck = Stuck(catalogue, outage.unready, outage.stopped); !stuck.empty())
+    account.symptom += " " + stuck;
   if (outage.amplifier) account.cause += " " + Amplification(catalogue, outage, *outage.amplifier);
   return account;
 }
 
 std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {
-  return Capital(fmt::format("{}{} does not recover after {}{}, in {} of {}{}{}", PhraseOf(catalogue, damage.setup),
+  const std::string stuck = Stuck(catalogue, damage.unready, damage.stopped);
+  return Capital(fmt::format("{}{} does not recover after {}{}, in {} of {}{}{}{}", PhraseOf(catalogue, damage.setup),
                              damage.setup.condition.IsNone() ? "" : ",",
                              TriggerPhrase(catalogue, OnSystemClocks(damage.setup, damage.trigger), true),
                              TriggerPlace(catalogue, damage.trigger), damage.with,
                              Counted(static_cast<size_t>(damage.with_of), "trial"), damage.why.empty() ? "" : ": ",
-                             Words(damage.why)));
+                             Words(damage.why), stuck.empty() ? "" : ". " + stuck.substr(0, stuck.size() - 1)));
 }
 
 std::vector<model::Fault> LeadingFaults(const Confirmation& outage) {

@@ -33,8 +33,11 @@ std::string When(const Catalogue& catalogue, const Confirmation& outage) {
       "It follows " + TriggerPhrase(catalogue, OnSystemClocks(outage.setup, outage.trigger), true);
   if (!outage.IsConditional()) return after + ".";
   const std::string premise = ProductionPremise(catalogue, outage);
+  const model::SizeCheck size = outage.size.value_or(model::SizeCheck());
   return after + (premise.empty() ? ", with " + PhraseOf(catalogue, outage.setup.condition) : ", when " + premise) +
-         ".";
+         (size.Holds()        ? ". It holds at a larger size."
+          : size.Disappears() ? ". It disappears at a larger size."
+                              : ".");
 }
 
 // Only an ablation names a cause, so without one this says where to look.
@@ -43,7 +46,7 @@ std::string Change(const Catalogue& catalogue, const Confirmation& outage) {
     return fmt::format("{} the {}, or the work that follows it.",
                        outage.prevented_by.empty() || outage.prevented_by.front().jointly ? "Begin with" : "Fix",
                        ConditionOf(catalogue, *cause).Name());
-  return outage.log.empty() ? "No line is known yet. Begin with what keeps occurring."
+  return outage.log.empty() ? "No line is known yet. Look at the server and the work that this finding names."
                             : "No line is known yet. Look for a timeout or limit in the log lines that repeat.";
 }
 

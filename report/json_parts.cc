@@ -106,7 +106,17 @@ Json ProductionJson(const model::Catalogue& catalogue, const model::Confirmation
   if (terms.distance > 0) json["distance"] = terms.distance;
   if (terms.utilisation > 0) json["utilisation"] = terms.utilisation;
   if (terms.iterations > 0) json.update({{"recovery_ms", terms.recovery_ns / 1e6}, {"iterations", terms.iterations}});
-  if (terms.Times() > 0) json["extrapolated"] = {{"each_ns", terms.ordinary_ns}, {"times", terms.Times()}};
+  if (terms.Times() > 0 && !outage.size.value_or(model::SizeCheck()).Disappears())
+    json["extrapolated"] = {{"each_ns", terms.ordinary_ns}, {"times", terms.Times()}};
+  return json;
+}
+
+Json SizeJson(const model::Catalogue& catalogue, const model::Confirmation& outage, const model::SizeCheck& size) {
+  Json json = {{"result", model::ToName(size)},
+               {"open", size.result == model::SizeCheck::Result::kOpen},
+               {"note", size.needs_rare_device},
+               {"words", ToPlain(SizeSentences(catalogue, outage))}};
+  if (!size.larger.IsNone()) json["condition"] = ConditionJson(catalogue, size.larger);
   return json;
 }
 
@@ -116,7 +126,8 @@ Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirm
   const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{});
   Json json = outage.IsConditional() ? ConditionFields(catalogue, condition) : Json::object();
   if (const auto terms = disturb::ProductionOf(outage)) json["production"] = ProductionJson(catalogue, outage, *terms);
-  if (outage.IsNote()) json["near_capacity"] = true;
+  if (outage.IsNearCapacity()) json["near_capacity"] = true;
+  if (outage.size) json["larger_size"] = SizeJson(catalogue, outage, *outage.size);
   if (const auto limit = model::LoweredLimitOf(outage.setup))
     json["lowered_limit"] = {{"check", FaultJson(catalogue, limit->check)},
                              {"usual_headroom", limit->usual_headroom},

@@ -1,9 +1,11 @@
 #include "report/production.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cmath>
 #include <string_view>
+#include <vector>
 
 #include "disturb/production.h"
 #include "model/held_test.h"
@@ -60,11 +62,31 @@ std::string Slowed(const model::Catalogue& catalogue, const model::Condition& co
                                               : Code(StepOf(catalogue, *condition.slowed).who) + WhereSlowed(condition);
 }
 
+// "a system with 4 times the load and `keys`".
+std::string LargerSystem(const model::SizeCheck& size) {
+  std::vector<std::string> raised = {size.has_more_load ? "load" : "time under load"};
+  for (const auto& [name, value] : size.larger.scales) raised.push_back(Code(name));
+  if (!size.has_more_load && raised.size() > 1) raised.erase(raised.begin());
+  return fmt::format("a system with {} times the {}", model::kLargerTimes, fmt::join(raised, " and "));
+}
+
+std::string LessStress(const model::Catalogue& catalogue, const model::Condition& larger) {
+  const model::Fault slowed = larger.slowed.value_or(model::Fault());
+  const auto cost_ns = static_cast<double>(larger.cost_ns);
+  const Stress* stress = disturb::StressOf(slowed.site);
+  if (stress == nullptr) return fmt::format("{} took only {} more", Slowed(catalogue, larger), FormatCost(cost_ns));
+  const std::string level = FormatStress(*stress, cost_ns);
+  return stress->unit == kSpeed
+             ? fmt::format("its {} had {}", stress->words.device, level)
+             : fmt::format("its stress was only {}{}", level, stress->unit == kFactor ? " slower" : "");
+}
+
 }  // namespace
 
 std::string ProductionPremise(const model::Catalogue& catalogue, const model::Confirmation& outage) {
   const model::Condition& condition = outage.setup.condition;
   const Production terms = disturb::ProductionOf(outage).value_or(Production());
+  if (outage.size && outage.size->Disappears()) return "";
   if (terms.each_ns == 0 || terms.distance == 0 || (condition.recovery_ns > 0 && terms.iterations == 0)) return "";
   const std::string slowed = Slowed(catalogue, condition);
   const std::string_view less = terms.is_upper_bound ? " (perhaps less)" : "";
@@ -77,6 +99,37 @@ std::string ProductionPremise(const model::Catalogue& catalogue, const model::Co
   if (terms.utilisation > 0)
     return fmt::format("the utilisation of {} reaches {}{}{}", slowed, FormatShare(terms.utilisation), less, with);
   return fmt::format("the load keeps {} as busy as in the trials{}{}", slowed, less, with);
+}
+
+std::string SizeSentences(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  using enum model::SizeCheck::Result;
+  if (!outage.size) return "";
+  const model::SizeCheck& size = *outage.size;
+  const char* const unchecked = "It could not be checked at a larger size";
+  switch (size.result) {
+    case kHolds:
+      return fmt::format("It holds at a larger size: {} stayed down too, although {}.", LargerSystem(size),
+                         LessStress(catalogue, size.larger));
+    case kDisappears:
+      return fmt::format(
+          "It disappears at a larger size: {} recovered when {}. So more data or load does not replace "
+          "the stress.",
+          LargerSystem(size), LessStress(catalogue, size.larger));
+    case kNoMoreWork:
+      return fmt::format("{}: {} recovered, but was not seen to have more of the slowed work. Give the soak {}.",
+                         unchecked, LargerSystem(size),
+                         outage.setup.condition.recovery_ns > 0
+                             ? "an entry in `scales` for its amount of data"
+                             : "a `rate` that its load can raise, and pass it as {rate}");
+    case kNotPossible:
+      return fmt::format(
+          "{}: no larger system gave a verdict, as `csnake runs` shows. Give the soak less data or load "
+          "today, and raise them with `scales` or {{rate}}.",
+          unchecked);
+    case kOpen:
+      break;
+  }
+  return "It has not been checked at a larger size yet; `csnake soak` does that.";
 }
 
 std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Confirmation& outage) {
@@ -108,6 +161,7 @@ std::string ProductionPhrase(const model::Catalogue& catalogue, const model::Con
   };
   const std::string tried = fmt::format("{}: {} at {}", premise, work(1), Speed(stress, terms.each_ns));
   if (terms.Times() == 0) return tried + " more than today";
+  if (outage.size && !outage.size->Holds()) return tried;
   return fmt::format("{}, or (extrapolated) {} at {}", tried, work(terms.Times()),
                      OrdinarySpeed(stress, terms.ordinary_ns));
 }

@@ -1,18 +1,20 @@
 find_package(fmt REQUIRED)
 find_package(Threads REQUIRED)
-csnake_library(soak SOURCES asked.cc margin_summary.cc obstacles.cc session.cc stored.cc survival.cc sweep_log.cc thresholds.cc
+csnake_library(soak SOURCES asked.cc margin_summary.cc obstacles.cc preview.cc session.cc stored.cc survival.cc sweep_log.cc
+                            thresholds.cc
                             tolerance.cc trial_words.cc untried.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE run/event_run.cc run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc
                                    run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/survey.cc run/system.cc)
 set(judge judge/borne.cc judge/describe.cc judge/device_knee.cc judge/judge.cc judge/margins.cc judge/measures.cc
           judge/service_level.cc judge/sources.cc judge/suspicion.cc)
-target_sources(csnake_soak PRIVATE ${judge} judge/levels.cc judge/load_check.cc judge/window.cc)
+target_sources(csnake_soak PRIVATE ${judge} judge/growth.cc judge/levels.cc judge/load_check.cc judge/window.cc)
 target_sources(csnake_soak PRIVATE evidence/background.cc evidence/chance.cc evidence/compare.cc evidence/confirm.cc
                                    evidence/table.cc evidence/trials.cc)
 target_sources(csnake_soak PRIVATE axes/axis.cc axes/bisection.cc axes/capacity.cc axes/climb.cc axes/cost.cc axes/length.cc
                                    axes/rate.cc axes/recovery.cc axes/scale.cc)
-target_sources(csnake_soak PRIVATE follow/ablations.cc follow/amplifiers.cc follow/follow.cc follow/shrink.cc follow/suspects.cc)
+target_sources(csnake_soak PRIVATE follow/ablations.cc follow/amplifiers.cc follow/follow.cc follow/shrink.cc follow/size.cc
+                                   follow/suspects.cc)
 target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/grouping.cc findings/outages.cc findings/work.cc)
 target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/loads.cc search/order.cc
                                    search/recoveries.cc search/required.cc search/search.cc search/stalls.cc search/wanted.cc)

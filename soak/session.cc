@@ -48,18 +48,7 @@ const config::Soak& SoakOf(const config::Config& config, const SoakSetup& setup)
 std::vector<Subject> SubjectsOf(const config::Config& config, const std::vector<SoakSetup>& setups) {
   std::vector<Subject> subjects;
   subjects.reserve(setups.size());
-  for (const SoakSetup& setup : setups) {
-    const config::Soak& soak = SoakOf(config, setup);
-    subjects.push_back({setup,
-                        soak.events,
-                        {},
-                        soak.conditions,
-                        soak.rate,
-                        soak.longest_timeout_ns,
-                        soak.unasked_events,
-                        soak.scales,
-                        soak.horizon_ns});
-  }
+  for (const SoakSetup& setup : setups) subjects.push_back(SubjectOf(SoakOf(config, setup), setup));
   return subjects;
 }
 
@@ -111,6 +100,11 @@ class Session {
     world.note = [&](const std::string& text) {
       const Lock lock(mutex_);
       SayOnce(Severity::kNote, text);
+    };
+    world.still_down = [&](model::Trial so_far) {
+      const Lock lock(mutex_);
+      so_far.made_ns = begun_ns_.at(model::PlanOf(so_far));
+      agenda_.StillDown(std::move(so_far), *sites_.Now());
     };
     {
       std::vector<std::jthread> workers;
@@ -261,12 +255,15 @@ class Session {
     const int64_t now_ns = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
     const int64_t made_ns = newest_ns_ = std::max(now_ns, newest_ns_ + 1);
     SayIfLong(task.plan);
+    begun_ns_[task.plan] = made_ns;
     lock.unlock();
     auto record = recorder.Record(task.plan);
     if (task.alone) recorder.EndSystem();
     if (record) record->made_ns = made_ns;
     model::Trial trial = record ? Judge(*record) : model::Trial();
     lock.lock();
+    begun_ns_.erase(task.plan);
+    agenda_.Withdraw(task.plan, *sites_.Now());
     if (!record) return std::unexpected(record.error());
     // A load with a fixed count ends sooner at a higher rate, which says nothing about the soak as configured.
     if (record->ended_well && record->fresh && !trial.unasked && model::IsAsConfigured(trial))
@@ -300,8 +297,8 @@ class Session {
     const Table& table = agenda_.SearchIn(setup).table();
     for (const auto& [key, row] : table.rows())
       for (const model::Trial* trial : key.first == setup.condition && !key.second.IsNothing() ? row : Trials()) {
-        if (trial->IsOlder() || Review(*trial, table.Ordinary(key.first)) == trial->outcome ||
-            !excused_.insert(trial).second)
+        if (trial->IsOlder() || agenda_.IsUnderWay(*trial) ||
+            Review(*trial, table.Ordinary(key.first)) == trial->outcome || !excused_.insert(trial).second)
           continue;
         auto again = JudgeWithControls(*trial, healthy_, table.Ordinary(key.first), campaign_);
         if (!again) {
@@ -367,9 +364,11 @@ class Session {
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));
       if (ended_ || !options_.until_found) continue;
       const auto level = ShrinkStress(search.table(), outage.scenario()).vulnerability.value_or(model::Vulnerability());
+      const Sized size = search.SizeOf(outage);
       // A finding in a held test needs a line, but no search for the level: its headroom has given the tipping point.
-      found_ = found_ || (model::IsHeldTest(setup) ? !outage.search.prevented_by.empty()
-                                                   : !level.rough && !level.IsNearCapacity());
+      found_ = found_ || (model::IsHeldTest(setup)
+                              ? !outage.search.prevented_by.empty()
+                              : !level.rough && !level.IsNearCapacity() && !size.next && !size.check.needs_rare_device);
     }
     if (whole <= std::exchange(announced_[setup], whole)) return;
     ended_ = ended_ || (options_.is_decided && options_.is_decided());
@@ -442,6 +441,7 @@ class Session {
   Jobs jobs_;  // Of one machine.
   Spare spare_{config::UsableProcessors().count};
   int machines_;
+  std::map<model::TrialPlan, int64_t> begun_ns_;  // Of the trials under way: their `made_ns`.
   std::map<model::TrialPlan, int> voids_;
   std::map<SoakSetup, int> announced_;
   std::set<SoakSetup> unusable_;

@@ -55,6 +55,10 @@ const char* PurposeOf(TrialRole role) {
       return " (ablation)";
     case TrialRole::kBisect:
       return " (threshold)";
+    case TrialRole::kLarger:
+      return " (larger system)";
+    case TrialRole::kLogWatch:
+      return " (waiting for log lines)";
     case TrialRole::kSweep:
     case TrialRole::kCapacity:
     case TrialRole::kForce:

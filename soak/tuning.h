@@ -84,6 +84,8 @@ inline constexpr double kWideGap = 6;     // Between two lengths that are so man
 inline constexpr int64_t kPatientNs = 16 * kSecond;
 inline constexpr int64_t kSimulatedPatientNs = 160 * kSecond;  // It outlasts a time-out of two minutes.
 inline constexpr int64_t kLongestStallNs = 600 * kSecond;
+// While something grows, an absence or a slowed recovery is lengthened up to this, in simulated time.
+inline constexpr int64_t kLongestAbsenceNs = 1800 * kSecond;
 // Nothing tells the time-outs of a server without hooks. Pauses and recoveries of these lengths outlast the usual ones.
 inline constexpr std::array<int64_t, 2> kBlindNs = {16 * kSecond, 96 * kSecond};
 inline constexpr double kSameRole = 0.75;  // Two threads have one role when they share this part of their loops.
@@ -104,7 +106,7 @@ inline constexpr int kKnockOutsMax = 30;         // Trials for one explanation.
 inline constexpr double kByChance =
     0.02;  // A suspect without effect may pass for a line so often. About eight are tried.
 
-// Exploration is likely to find something (search/wanted.h) in so many rounds, or for so many steps from its first case.
+// A cost is likely to find something (search/wanted.h) for so many steps from its first case.
 inline constexpr int kLikelyRounds = 3;
 
 // --- margins (margins.h) ---

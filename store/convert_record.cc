@@ -26,6 +26,7 @@ void Put(const model::TrialLook& look, schema::Look& out) {
   out.set_reports(look.reports);
   out.set_server_restarts(look.server_restarts);
   out.set_complaints(look.complaints);
+  out.set_folder_bytes(look.folder_bytes);
   out.set_load_restarted(look.load_restarted);
   for (const std::optional<double>& one : look.headroom) out.add_headroom(one.value_or(NAN));
 }
@@ -44,7 +45,8 @@ bool Take(const schema::Look& stored, model::TrialLook& out) {
          .reports = stored.reports(),
          .load_restarted = stored.load_restarted(),
          .server_restarts = stored.server_restarts(),
-         .complaints = stored.complaints()};
+         .complaints = stored.complaints(),
+         .folder_bytes = stored.folder_bytes()};
   for (const double one : stored.headroom())
     out.headroom.push_back(std::isnan(one) ? std::nullopt : std::optional(one));
   return out.length_ns >= 0;
@@ -172,6 +174,7 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   out.set_health_deviation(record.health_deviation);
   out.set_absent_share(record.absent_share);
   out.set_taken_away(record.taken_away);
+  out.set_unready(record.unready);
   out.set_lost_with_age(record.lost_with_age);
   out.set_rate_today(record.rate_today);
   out.set_processors(record.processors);
@@ -218,6 +221,7 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.health_deviation = stored.health_deviation();
   record.absent_share = stored.absent_share();
   record.taken_away = stored.taken_away();
+  record.unready = stored.unready();
   record.lost_with_age = stored.lost_with_age();
   record.rate_today = stored.rate_today();
   record.processors = stored.processors();

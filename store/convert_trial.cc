@@ -133,6 +133,8 @@ void PutWindow(const model::Trial& trial, schema::Trial& out) {
   out.set_is_slow(trial.is_slow);
   out.set_caveat(static_cast<uint32_t>(trial.caveat));
   out.set_stress(trial.stress);
+  out.set_grows(trial.grows);
+  out.set_unready(trial.unready);
 }
 
 bool TakeWindow(const schema::Trial& stored, model::Trial& out) {
@@ -140,6 +142,8 @@ bool TakeWindow(const schema::Trial& stored, model::Trial& out) {
   out.is_slow = stored.is_slow();
   out.caveat = static_cast<model::Caveat>(stored.caveat());
   out.stress = stored.stress();
+  out.grows = stored.grows();
+  out.unready = stored.unready();
   if (!stored.has_window() && out.caveat == model::Caveat::kNone) out.caveat = CaveatIn(out.note);
   return Take(stored.window(), out.window) && (!stored.has_dips() || Take(stored.dips(), out.dips.emplace()));
 }

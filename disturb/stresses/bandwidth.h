@@ -11,6 +11,7 @@ inline constexpr Stress kBandwidth{
     .unit = Stress::Unit::kSpeed,
     .way = Stress::Way::kRelay,
     .most_ns = 10'240'000'000,  // 100 B/s.
+    .throttled_ns = kThrottledKibNs,
     .is_shared = true,
     .words = {.name = "the links of",
               .verb = "sends and receives",

@@ -11,6 +11,7 @@ inline constexpr Stress kDelay{
     .unit = Stress::Unit::kTime,
     .way = Stress::Way::kRelay,
     .most_ns = 60'000'000'000,
+    .throttled_ns = 200'000'000,
     .adds_up = false,
     .words = {.name = "the packets of",
               .verb = "sends or receives",

@@ -10,6 +10,7 @@ inline constexpr Stress kRead{
     .condition = kCost,
     .unit = Stress::Unit::kSpeed,
     .way = Stress::Way::kLibraryOrRelay,
+    .throttled_ns = kThrottledKibNs,
     .is_shared = true,
     .words = {.name = "the disk reads of",
               .verb = "reads",

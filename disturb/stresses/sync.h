@@ -10,6 +10,7 @@ inline constexpr Stress kSync{
     .condition = kCost,
     .unit = Stress::Unit::kTime,
     .way = Stress::Way::kLibraryOrRelay,
+    .throttled_ns = 50'000'000,
     .words = {.name = "the syncs of",
               .verb = "syncs",
               .premise = "each sync of {} takes {} more",

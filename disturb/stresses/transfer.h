@@ -17,6 +17,7 @@ inline constexpr Stress kTransfer{
     .unit = Stress::Unit::kSpeed,
     .way = Stress::Way::kRelay,
     .most_ns = kBandwidth.most_ns,
+    .throttled_ns = kThrottledKibNs,
     .words = {.name = "the disk and the links of",
               .verb = "moves",
               .premise = "the disk and the links of {} each move only {}",

@@ -10,6 +10,7 @@ inline constexpr Stress kWrite{
     .condition = kCost,
     .unit = Stress::Unit::kSpeed,
     .way = Stress::Way::kLibraryOrRelay,
+    .throttled_ns = kThrottledKibNs,
     .is_shared = true,
     .words = {.name = "the disk writes of",
               .verb = "writes",

@@ -657,7 +657,7 @@ components:
         recovery_ms: {type: number}
         watched_ms: {type: number}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
-        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity, long watch, force], description: "The outcome of `capacity` and `force` says nothing about an outage. The trigger of `capacity` is the loop with a rising cost."}
+        role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity, long watch, force, larger, log watch], description: "The outcome of `capacity` and `force` says nothing about an outage. The trigger of `capacity` is the loop with a rising cost."}
         condition: {$ref: "#/components/schemas/Condition"}
         clock_factor: {type: integer}
         clock: {$ref: "#/components/schemas/Clock"}

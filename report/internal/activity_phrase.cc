@@ -109,8 +109,8 @@ std::string RebuildAdvice(const model::Catalogue& catalogue, const model::Confir
                           ? "the program of " + Code(server)
                           : Code(program));
   if (programs.empty()) return "";
-  return fmt::format("To learn the line to fix, rebuild {} with the wrappers: {}.", fmt::join(programs, " and "),
-                     Code("csnake build -- CMD"));
+  return fmt::format("To learn the line to fix in C or C++ code, rebuild {} with the wrappers: {}.",
+                     fmt::join(programs, " and "), Code("csnake build -- CMD"));
 }
 
 }  // namespace csnake::report

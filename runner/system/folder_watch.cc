@@ -44,8 +44,12 @@ model::Result<void> FolderWatch::Look() {
   if (!full && (commands_.NowNs() < next_ns_ || begin_ns < next_real_ns_)) return {};
   const config::Soak& soak = commands_.soak();
   std::pair<int64_t, std::string> largest{BytesIn(shared), "the load"};
-  for (const config::Server& server : soak.servers)
-    largest = std::max(largest, {BytesIn(commands_.FolderOf(&server)), "server " + server.name});
+  bytes_ = largest.first;
+  for (const config::Server& server : soak.servers) {
+    const int64_t own = BytesIn(commands_.FolderOf(&server));
+    bytes_ += own;
+    largest = std::max(largest, {own, "server " + server.name});
+  }
   next_ns_ = commands_.NowNs() + kEveryNs;
   next_real_ns_ = begin_ns + kRestPerWork * (NowNsOn(nullptr) - begin_ns);
   if (!full && largest.first <= DirLimitOf(soak)) return {};

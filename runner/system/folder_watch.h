@@ -18,11 +18,13 @@ class FolderWatch {
 
   // Errors: kInvalidArgument  names the folder and the remedy. Another try or another clock would not help.
   model::Result<void> Look();
+  int64_t bytes() const { return bytes_; }  // In all folders, when they were last added up.
 
  private:
   const SoakCommands& commands_;
   int64_t next_ns_ = 0;
   int64_t next_real_ns_ = 0;
+  int64_t bytes_ = 0;
 };
 
 }  // namespace csnake::runner

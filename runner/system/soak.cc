@@ -211,6 +211,7 @@ class RunningSoak : public Soak {
 
   Result<SoakState> WithTheRest(SoakState state) {
     if (const auto fits = folders_.Look(); !fits) return std::unexpected(fits.error());
+    state.folder_bytes = folders_.bytes();
     state.processes = counts_.processes();
     LookAtMachine(state);
     kept_.Look(state.at_ns);

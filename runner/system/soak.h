@@ -80,6 +80,7 @@ struct SoakState {
   std::string spoiled = {};                          // As model::TrialRecord. It stays.
   std::vector<std::string> down_servers = {};        // Of `starting_servers`: their new process does not run yet.
   std::string verify_note = {};                      // What the newest `verify` has reported, although it passed.
+  int64_t folder_bytes = 0;                          // As model::TrialLook.
 };
 
 // What a fault has done since it last began.

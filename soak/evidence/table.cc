@@ -25,6 +25,7 @@ Table::Table(model::SoakSetup configured, std::span<const Trial> trials) : setup
 }
 
 void Table::Add(const Trial* trial) {
+  if (trial->role == model::TrialRole::kLarger) return larger_.push_back(trial);
   const Condition& condition = trial->setup.condition;
   Trials& row = (model::IsProbe(trial->role) ? probes_ : rows_)[{condition, WithLength(trial->trigger, 0)}];
   row.insert(std::ranges::upper_bound(row, trial->made_ns, {}, &Trial::made_ns), trial);
@@ -33,6 +34,12 @@ void Table::Add(const Trial* trial) {
   if (trial->outcome == model::Outcome::kNotMade && trial->borne) ++unhealthy_[condition].yes;
   if (trial->outcome != model::Outcome::kNotMade && trial->role == model::TrialRole::kControl)
     ++(IsUnhealthy(*trial) ? unhealthy_[condition].yes : unhealthy_[condition].no);
+}
+
+void Table::Remove(const Trial* trial) {
+  const Key key{trial->setup.condition, WithLength(trial->trigger, 0)};
+  std::erase(rows_.at(key), trial);
+  if (rows_.at(key).empty()) rows_.erase(key);
 }
 
 const Trials& Table::Row(const Condition& condition, const Trigger& trigger) const {

@@ -35,6 +35,7 @@ class Table {
   // It takes those of `trials` that belong to the soak.
   explicit Table(model::SoakSetup configured = {}, std::span<const model::Trial> trials = {});
   void Add(const model::Trial* trial);
+  void Remove(const model::Trial* trial);  // It was added, and has a trigger and the role kSweep.
 
   model::SoakSetup With(const model::Condition& condition) const { return {setup_.name, setup_.settings, condition}; }
   const Trials& Row(const model::Condition& condition, const model::Trigger& trigger) const;
@@ -50,6 +51,8 @@ class Table {
   // Probes stand apart, because their outcome says nothing about an outage.
   const Trials& Probes(const model::Condition& condition, const model::Trigger& ramp = {}) const;
   const Rows& probes() const { return probes_; }
+  // So do the trials of larger systems, which only check an outage that is known.
+  const Trials& larger() const { return larger_; }
 
   // BackgroundOf() its controls.
   const Background& Ordinary(const model::Condition& condition) const;
@@ -68,6 +71,7 @@ class Table {
   model::SoakSetup setup_;
   Rows rows_;
   Rows probes_;
+  Trials larger_;
   std::map<model::Condition, Votes> unhealthy_;
   std::map<model::Condition, Background> ordinary_;
 };

@@ -14,6 +14,7 @@
 #include "soak/findings/outages.h"
 #include "soak/findings/work.h"
 #include "soak/follow/shrink.h"
+#include "soak/follow/size.h"
 #include "soak/judge/signs.h"
 
 namespace csnake::soak {
@@ -22,8 +23,9 @@ namespace {
 using model::Fault;
 using model::Trial;
 
-// Lines that each system with the trigger repeats, and those without it hardly write.
-std::vector<model::LogLine> LogOf(const Series& series) {
+// Lines that each system with the trigger repeats, and those without it hardly write. A line may come only after minutes,
+// so a much shorter observation need not have it.
+std::vector<model::LogLine> LogOf(const Outage& found) {
   const auto mean = [](const Trials& trials, const std::string& text, bool in_all) {
     double sum = 0;
     for (const Trial* trial : trials) {
@@ -33,11 +35,20 @@ std::vector<model::LogLine> LogOf(const Series& series) {
     }
     return sum / static_cast<double>(trials.size());
   };
+  Trials all = found.series.stayed;
+  std::ranges::copy_if(found.seen, std::back_inserter(all),
+                       [](const Trial* one) { return one->role == model::TrialRole::kLogWatch; });
+  Trials longest = all;
+  const int64_t longest_ns = std::ranges::max(all, {}, &Trial::watched_ns)->watched_ns;
+  std::erase_if(longest, [&](const Trial* one) { return 2 * one->watched_ns < longest_ns; });
   std::vector<model::LogLine> lines;
-  for (const model::LogLine& line : series.stayed.front()->log) {
-    const model::LogLine told{line.text, mean(series.stayed, line.text, true), mean(series.controls, line.text, false)};
-    if (told.per_second > kMoved * told.usual) lines.push_back(told);
-  }
+  for (const Trials& trials : {found.series.stayed, longest})
+    for (const model::LogLine& line : trials.front()->log) {
+      const model::LogLine told{line.text, mean(trials, line.text, true),
+                                mean(found.series.controls, line.text, false)};
+      if (told.per_second > kMoved * told.usual && std::ranges::count(lines, line.text, &model::LogLine::text) == 0)
+        lines.push_back(told);
+    }
   return lines;
 }
 
@@ -98,7 +109,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .persists = PersistsOf(catalogue, series),
                              .others = {},
                              .course = {},
-                             .log = LogOf(series),
+                             .log = LogOf(found),
                              .explanation = cascade                  ? model::Explanation::kCascade
                                             : search.missing.empty() ? model::Explanation::kUnexplained
                                                                      : model::Explanation::kOpen,
@@ -107,7 +118,9 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .clock = series.stayed.front()->clock,
                              .unasked = found.seen.front()->unasked,
                              .watched_ns = WatchedNs(found),
-                             .stress = series.stayed.front()->stress};
+                             .stress = series.stayed.front()->stress,
+                             .stopped = InMost(series.stayed, &Trial::stopped),
+                             .unready = series.stayed.front()->unready};
   // The gate compares its triggers, and its work makes its id.
   const auto has_no_say = [&](const Trial* trial) { return trial->unasked && !outage.unasked; };
   if (IsOfUsedSystems(series)) {
@@ -137,6 +150,8 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
            static_cast<double>(std::max<int64_t>(1, condition.cost_ns));
   });
   outage.vulnerability = ShrinkStress(table, found.scenario()).vulnerability;
+  if (found.condition.slowed && !model::IsHeldTest(outage.setup) && !outage.IsNearCapacity())
+    outage.size = CheckSize(table, found.scenario()).check;
   Trials cured = one.cured;
   std::erase_if(cured, has_no_say);
   AddRates(catalogue, series, cured, outage);
@@ -155,7 +170,9 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
                        .persists = first.persists,
                        .prevented_by = found.search.prevented_by,
                        .unasked = first.unasked,
-                       .watched_ns = WatchedNs(found)};
+                       .watched_ns = WatchedNs(found),
+                       .stopped = first.outcome == model::Outcome::kStayed ? first.stopped : std::vector<Fault>(),
+                       .unready = first.unready};
   for (const Trial* trial : trials) {
     if (trial->trigger != found.trigger || trial->role == model::TrialRole::kKnockOut) continue;
     damage.with += static_cast<int>(std::ranges::count(found.seen, trial));

@@ -76,6 +76,8 @@ class FollowUp {
     outage_.missing = std::move(end.missing);
     // Amplifiers take about as long as one ablation, and tell which to try first.
     if (IsLive(outage_) && !outage_.amplifiers.missing.empty()) outage_.missing = outage_.amplifiers.missing;
+    if (outage_.state == State::kConfirmed && LacksClue())
+      outage_.log_watch = {first_.setup, outage_.trigger, TrialRole::kLogWatch, {}, 0, stayed().front()->clock};
     outage_.is_note = outage_.state == State::kConfirmed && HasSteadyCost() && Threshold().IsNearCapacity();
     Invariant(outage_.state != State::kUnconfirmed || !outage_.missing.empty(), "an open outage asks for a trial");
     return std::move(outage_);
@@ -114,8 +116,7 @@ class FollowUp {
     rule.clock = Clock::kReal;
     rule.allowance = table_.allowance;
     const Series& series = outage_.series =
-        has_crashed ? soak::Confirm(first_.setup, outage_.trigger, trials_, rule)
-                    : ConfirmOnBothClocks(first_.setup, outage_.trigger, trials_, rule, fastest_);
+        has_crashed ? soak::Confirm(first_.setup, outage_.trigger, trials_, rule) : ConfirmAsConfigured(rule);
     FindSlowRecovery();
     // A lost process is never excused by an instance that keeps it. Anything else may have come with the system's age, and
     // needs its control. Older releases did not wait for that.
@@ -327,8 +328,22 @@ class FollowUp {
         length_ns > first_.trigger.length_ns && outage_.slow == nullptr &&
         !Has([&](const Trial& one) { return model::Repeats(one.role) && one.trigger.length_ns < length_ns; });
     const Rule rule{.has_collapsed = stands_in && HasLostHealth(first_), .allowance = table_.allowance};
-    outage_.series = ConfirmOnBothClocks(first_.setup, outage_.trigger, trials_, rule, fastest_);
+    outage_.series = ConfirmAsConfigured(rule);
     return outage_.series.answer;
+  }
+
+  // Real time takes a quarter of an hour for each instance of an absence of minutes. If no gate rests on the outage,
+  // simulated time confirms it, and real time follows when the budget allows.
+  Series ConfirmAsConfigured(Rule rule) {
+    Series both = ConfirmOnBothClocks(first_.setup, outage_.trigger, trials_, rule, fastest_);
+    if (both.answer != Answer::kOpen || !first_.unasked || outage_.trigger.length_ns <= kSimulatedPatientNs)
+      return both;
+    rule.clock = Clock::kSimulated;
+    rule.needs_horizon = true;
+    Series simulated = soak::Confirm(first_.setup, outage_.trigger, trials_, rule);
+    if (simulated.answer != Answer::kConfirmed) return both;
+    outage_.further = std::move(both.missing);
+    return simulated;
   }
 
   // Two instances and a control confirm it, and the others follow when there is time: a search meets many outages under
@@ -379,6 +394,17 @@ class FollowUp {
   }
   TrialPlan Bisecting(const Scenario& scenario, Clock clock) const {
     return table_.Next({table_.With(scenario.condition), scenario.trigger, TrialRole::kBisect, {}, 0, clock});
+  }
+
+  // Without hooks only the logs can name the loop, and a timeout of minutes may not have fired in the trials so far.
+  bool LacksClue() const {
+    return std::ranges::all_of(stayed().front()->persists, model::IsActivity) && !Has([](const Trial& one) {
+             return one.role == TrialRole::kLogWatch ||
+                    (model::Repeats(one.role) && !IsBrief(one) && one.watched_ns >= one.window.horizon_ns) ||
+                    std::ranges::any_of(one.persists, [](const model::Fault& fault) {
+                      return model::ActivityOf(fault.site) == model::Activity::kLogLine;
+                    });
+           });
   }
 
   // The system may have healed only after the brief window in which it seemed to stay down.

@@ -6,6 +6,7 @@
 // All follows from the trials alone, so it is the same after a restart, after a merge and in every command. Pure.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -40,6 +41,7 @@ struct Outage {
   std::vector<model::TrialPlan> further = {};  // They add evidence, and no verdict waits for them.
   // They look for further lines, or for a first one at the tipping point. No verdict waits for them either.
   std::vector<model::TrialPlan> explaining = {};
+  std::optional<model::TrialPlan> log_watch = {};  // It waits for log lines that repeat only after minutes.
   Amplifiers amplifiers = {};
   bool is_note = false;   // It needs a cost near the capacity. A longer stall or another loop may need less.
   bool is_begun = false;  // Its trigger has been repeated.

@@ -10,6 +10,7 @@
 
 #include "disturb/stress.h"
 #include "soak/judge/borne.h"
+#include "soak/judge/growth.h"
 #include "soak/judge/load_check.h"
 #include "soak/judge/margins.h"
 #include "soak/judge/signs.h"
@@ -149,6 +150,12 @@ model::Course CourseOf(const Measures& measures, const Some& some) {
   return course;
 }
 
+// A server that CSnake has removed is silent too, and is not stuck.
+bool HasFallenSilent(const Measures& measures, const Series& series, Span late) {
+  return model::ActivityOf(series.fault.site) == model::Activity::kMessage && measures.record().taken_away.empty() &&
+         measures.IsBelow(series, late, kLacks);
+}
+
 void AddPersisting(const Measures& measures, const Some& persisting, Span late, model::Trial& trial) {
   for (const Series* series : persisting) {
     trial.persists.push_back(series->fault);
@@ -164,6 +171,9 @@ void AddPersisting(const Measures& measures, const Some& persisting, Span late, 
     const bool runs = Measures::Count(series, late) > 0;
     if (trial.outcome == Outcome::kDown && IsWork(series.fault) && !runs && measures.IsBelow(series, late, kMoved))
       trial.stopped.push_back(series.fault);
+    if (trial.outcome == Outcome::kStayed && HasFallenSilent(measures, series, late))
+      trial.stopped.push_back(series.fault);
+
     const std::optional<model::Fault>& slowed = trial.setup.condition.slowed;
     if (!model::Persists(trial.outcome) || !runs || !slowed || std::ranges::count(persisting, &series) > 0) continue;
     // A loop with a cost may have no time to do more, while all that it does is done in vain. It also holds back the loops
@@ -218,7 +228,8 @@ std::vector<model::ExtraWork> ExtraIn(const Measures& measures, Outcome outcome)
   const TrialRecord& record = measures.record();
   const model::TrialPlan& plan = record.plan;
   if (plan.role == model::TrialRole::kControl) return AllIn(measures);
-  if (outcome != Outcome::kRecovered || (plan.role != model::TrialRole::kSweep && !model::Repeats(plan.role)))
+  if (outcome != Outcome::kRecovered ||
+      (plan.role != model::TrialRole::kSweep && plan.role != model::TrialRole::kLarger && !model::Repeats(plan.role)))
     return {};
   std::vector<model::ExtraWork> extra = ExtraWorkIn(measures, {record.trigger_begin, record.looks.size()});
   if (const auto& slowed = plan.setup.condition.slowed)
@@ -261,7 +272,9 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
                      .effect = record.effect,
                      .unasked = record.unasked,
                      .fixed_length = record.fixed_length,
-                     .stress = StressIn(measures)};
+                     .stress = StressIn(measures),
+                     .grows = !record.plan.trigger.event.empty() && GrowsDuringTrigger(measures),
+                     .unready = outcome == Outcome::kStayed ? record.unready : ""};
   const int64_t length_ns = measures.Length({record.trigger_begin, record.looks.size()});
   trial.simulated_ns = trial.clock == model::Clock::kSimulated ? length_ns : 0;
   trial.real_ns = trial.clock == model::Clock::kSimulated ? record.real_ns : length_ns;

@@ -396,6 +396,19 @@ model::Trial Judge(const TrialRecord& record) {
   return trial;
 }
 
+std::optional<model::Trial> OutageSoFar(const TrialRecord& record) {
+  const Measures measures(record);
+  const int64_t down_ns = measures.Length(measures.watch()) - kQuietNs;
+  if (down_ns < std::max(kLeastDrainNs, record.window.calm_ns) + record.plan.setup.condition.recovery_ns)
+    return std::nullopt;
+  TrialRecord cut = record;
+  cut.window.patience_ns = down_ns;
+  cut.window.is_brief = true;
+  model::Trial trial = Judge(cut);
+  return trial.outcome == Outcome::kStayed && trial.health && !trial.health->back ? std::optional(std::move(trial))
+                                                                                  : std::nullopt;
+}
+
 bool MayRelease(const TrialRecord& record) {
   const Measures measures(record);
   return Observation(measures).MayRelease();

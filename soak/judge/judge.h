@@ -33,6 +33,10 @@ std::optional<Verdict> Decide(const model::TrialRecord& record);
 // A record that is too short to say is undecided, and void, so that it is made again.
 model::Trial Judge(const model::TrialRecord& record);
 
+// Of a record that is too short for a verdict: the trial that it would give if it ended now. Absent unless the system has
+// been down for longer than its calm time and its slowed recovery, and does not improve.
+std::optional<model::Trial> OutageSoFar(const model::TrialRecord& record);
+
 // Of an ablation that is still held: whether it can be released. Either the system is at rest, since a backlog that is
 // left would start the outage then, or under a cost the outage has outlasted any backlog.
 bool MayRelease(const model::TrialRecord& record);

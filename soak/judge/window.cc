@@ -31,7 +31,8 @@ bool IsFirstAsConfigured(const TrialPlan& plan) {
 }
 
 bool IsFull(const TrialPlan& plan) {
-  return plan.role == TrialRole::kLongWatch || (IsFirstAsConfigured(plan) && plan.is_required);
+  return plan.role == TrialRole::kLongWatch || plan.role == TrialRole::kLogWatch ||
+         (IsFirstAsConfigured(plan) && plan.is_required);
 }
 
 // A third of the calm time will do for a trial in real time that only explores.
@@ -46,7 +47,8 @@ Window FullWindow(const TrialPlan& plan, int64_t pace_ns, int64_t timeout_ns, in
   const int64_t backlog_ns = plan.setup.condition.IsNone() ? 0 : std::min(DrainNs(pace_ns), kRounds * horizon_ns);
   horizon_ns = std::max(horizon_ns, backlog_ns);
   const int64_t real_ns = std::min(horizon_ns, std::max(kRounds * timeout_ns, backlog_ns));
-  return {CalmNs(plan, timeout_ns), plan.clock == Clock::kSimulated ? horizon_ns : real_ns, horizon_ns};
+  const bool is_patient = plan.clock == Clock::kSimulated || plan.role == TrialRole::kLogWatch;
+  return {CalmNs(plan, timeout_ns), is_patient ? horizon_ns : real_ns, horizon_ns};
 }
 
 // A system gets the whole calm time wherever a recovery could refute an outage or move its edge. Hooks show the timers
@@ -55,9 +57,13 @@ Window BriefWindow(const TrialPlan& plan, int64_t pace_ns, const Window& full) {
   const bool is_stressed = !plan.setup.condition.IsNone(), is_real = plan.clock == Clock::kReal;
   int64_t calm_ns = full.calm_ns, patience_ns = std::max(kSweepWatchNs, kSweepWatchTriggers * pace_ns);
   if (plan.role == TrialRole::kKnockOut || plan.trigger.IsNothing() ||
-      (plan.trigger.fault && plan.role != TrialRole::kConfirm && (is_stressed || is_real)))
+      (plan.trigger.fault && plan.role != TrialRole::kConfirm && plan.role != TrialRole::kLarger &&
+       (is_stressed || is_real)))
     calm_ns = kQuietNs;
-  if (is_stressed && plan.role != TrialRole::kKnockOut)
+  if (plan.role ==
+      TrialRole::kLarger)  // Its backlog takes as long as that of the outage, whose full window has ruled it out.
+    patience_ns = DrainNs(SlowsRecovery(plan.setup.condition) ? pace_ns / 2 : pace_ns);
+  else if (is_stressed && plan.role != TrialRole::kKnockOut)
     patience_ns = plan.role == TrialRole::kConfirm
                       ? DrainNs(pace_ns)
                       : std::max(kLeastDrainNs,

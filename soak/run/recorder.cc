@@ -49,11 +49,18 @@ runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t proce
   return armed;
 }
 
+// Such a line repeats in every outage, and says nothing about its cause.
+bool ReportsHealth(const config::Soak& soak, const std::string& line) {
+  const std::string& pattern = soak.health.empty() ? soak.health_counter : soak.health;
+  const std::string label = pattern.substr(0, pattern.find('{'));
+  return label.size() > 1 && line.contains(label + '#');
+}
+
 // One trial while it is made.
 class Recording {
  public:
-  Recording(Started& started, TrialRecord record, const Healthy& healthy)
-      : started_(started), system_(*started.system), healthy_(healthy), record_(std::move(record)) {}
+  Recording(Started& started, TrialRecord record, const Healthy& healthy, const World& world)
+      : started_(started), system_(*started.system), healthy_(healthy), world_(world), record_(std::move(record)) {}
 
   Result<TrialRecord> Run() {
     const model::TrialPlan& plan = record_.plan;
@@ -93,7 +100,10 @@ class Recording {
       if (good) good = hold();
     }
     if (good && !plan.knocked_out.empty()) good = HoldUntil(hold_end_ns);
-    while (good && !Decide(record_)) good = Watch();
+    while (good && !Decide(record_)) {
+      TellIfStillDown();
+      good = Watch();
+    }
     if (good) good = Verify(begin_ns);
     if (!record_.needs_real_time.empty()) return std::move(record_);
     if (!good) return std::unexpected(good.error());
@@ -170,6 +180,7 @@ class Recording {
     if (record_.series.size() > known) healthy_.Fill(record_);
     record_.missing = system_.MissingProgram();
     record_.taken_away = system_.TakenAway();
+    record_.unready = system_.state().starting_servers.empty() ? "" : system_.state().starting_servers.front();
     if (Spins()) record_.not_made = "the ablation made the system spin, which says nothing about the outage";
     return {};
   }
@@ -186,6 +197,17 @@ class Recording {
     if (good && looks < kLooksEachVerdict) good = Look();
     if (now_ns() >= logs_due_ns_) record_.looks.back().complaints += ReadLogs();
     return good;
+  }
+
+  // Real time leaves room for the repeats and controls of an outage while its first trial is still observed.
+  void TellIfStillDown() {
+    const model::TrialPlan& plan = record_.plan;
+    if (!world_.still_down || plan.clock != model::Clock::kReal || plan.role != TrialRole::kSweep ||
+        plan.trigger.IsNothing() || !record_.fresh || now_ns() < tell_due_ns_)
+      return;
+    std::optional<model::Trial> outage = OutageSoFar(record_);
+    tell_due_ns_ = outage ? INT64_MAX : now_ns() + kSweepWatchNs;
+    if (outage) world_.still_down(*std::move(outage));
   }
 
   // Returns how many of the new lines tell of trouble.
@@ -359,7 +381,7 @@ class Recording {
   void AddLog(double seconds) {
     ReadLogs();  // The verdict has been given without the last lines, so their complaints do not count.
     for (const auto& [text, count] : lines_)
-      if (count.times >= kRepeatedLine && seconds > 0)
+      if (count.times >= kRepeatedLine && seconds > 0 && !ReportsHealth(*started_.soak, text))
         record_.log.push_back({.text = text, .per_second = count.times / seconds});
     std::ranges::stable_sort(record_.log, {}, [&](const model::LogLine& line) { return lines_.at(line.text).order; });
     record_.log = model::MostTelling(std::move(record_.log), kLogLines);
@@ -368,11 +390,13 @@ class Recording {
   Started& started_;
   System& system_;
   const Healthy& healthy_;
+  const World& world_;
   TrialRecord record_;
   EventResult event_;
   std::vector<Sample> samples_;  // Of the looks that this trial added.
   runner::LogCounts lines_;      // Since the end of the trigger.
   int64_t logs_due_ns_ = 0;
+  int64_t tell_due_ns_ = 0;
   int64_t rising_ns_ = 0;  // The present step of a rising cost.
 };
 
@@ -403,6 +427,19 @@ bool KeepsVictims(const config::Soak& soak, const TrialRecord& record) {
            return model::ActivityOf(one.fault.site) == model::Activity::kMessage &&
                   (measures.IsAbove(one, late, kMoreWork) || measures.IsBelow(one, late, kMoreWork));
          });
+}
+
+// Without a higher rate or scale, only time gives a larger system more data.
+bool GrowsByItsLoad(const config::Soak& soak, const model::TrialPlan& plan) {
+  const model::Condition& condition = plan.setup.condition;
+  return plan.role == TrialRole::kLarger && condition.scales.empty() &&
+         static_cast<double>(condition.rate) <= soak.rate;
+}
+
+bool IsLargerThanItsFile(const config::Soak& soak, const model::TrialPlan& plan) {
+  const config::SoakEvent* event = config::FindEvent(soak, plan.trigger.event);
+  return !plan.setup.condition.scales.empty() || plan.role == TrialRole::kLarger ||
+         (event != nullptr && config::IsLengthened(soak, *event, plan.trigger.length_ns));
 }
 
 model::Error Advised(model::Error error) {
@@ -482,8 +519,8 @@ Result<void> Recorder::Prepare(const config::Soak& soak, const model::TrialPlan&
       continue;
     }
     unfinished_ = "a trial of " + NameOf(plan.setup);
-    auto good =
-        started_->setup == plan.setup && !started_->used ? Result<void>() : ChangeCost(*started_, plan.setup.condition);
+    auto good = GrowsByItsLoad(soak, plan) ? Age(*started_, model::kLargerTimes) : Result<void>();
+    if (good && (started_->setup != plan.setup || started_->used)) good = ChangeCost(*started_, plan.setup.condition);
     if (!good) started_.reset();
     // A load that has run for a while may have come to its end.
     if (good || is_new || good.error().code != Code::kUnavailable) return good;
@@ -492,8 +529,8 @@ Result<void> Recorder::Prepare(const config::Soak& soak, const model::TrialPlan&
 
 Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
   auto record = RecordOnItsClock(plan);
-  // A limit of csnake.yml, such as `dir_limit`, was chosen for today's scales.
-  if (!record && record.error().code == Code::kInvalidArgument && !plan.setup.condition.scales.empty())
+  // A limit of csnake.yml, such as `dir_limit`, was chosen for today's amount of data.
+  if (!record && record.error().code == Code::kInvalidArgument && IsLargerThanItsFile(**SoakOf(plan.setup), plan))
     return TrialRecord{.plan = plan, .fresh = true, .not_made = record.error().message};
   if (plan.clock == model::Clock::kReal) return record;
   if (record && !record->needs_real_time.empty()) record = Fail(Code::kUnavailable, record->needs_real_time);
@@ -534,7 +571,7 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   begun.processors = world_.processors;
   begun.unasked = unasked;
   const bool is_reused = std::exchange(started->used, true) && !SharesSystem(plan);
-  Recording recording(*started, std::move(begun), healthy_);
+  Recording recording(*started, std::move(begun), healthy_, world_);
   auto record = recording.Run();
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);
   const bool has_recovered = record && HasRecovered(*record);

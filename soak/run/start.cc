@@ -239,9 +239,12 @@ Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey
 }
 
 Result<void> StartOnce(const World& world, const Healthy& healthy, const std::atomic<int>& stop, Started& started,
-                       Survey* survey) {
+                       Survey* survey, int attempt) {
   started = {.setup = started.setup, .soak = started.soak, .clock = started.clock, .relaying = started.relaying};
-  auto soak = world.start(*started.soak, started.setup, started.clock, started.relaying);
+  // A busy machine may delay a server, so each further attempt waits twice as long.
+  config::Soak patient = *started.soak;
+  patient.timeouts.ready_ns <<= attempt - 1;
+  auto soak = world.start(patient, started.setup, started.clock, started.relaying);
   if (!soak) return std::unexpected(soak.error());
   started.system = std::make_unique<System>(*std::move(soak), world, stop);
   if (auto good = AwaitLoad(started, survey != nullptr ? world.note : nullptr); !good) return good;
@@ -306,8 +309,8 @@ Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>&
   model::TrialRecord known{.plan = {.setup = AsConfigured(started.setup), .clock = started.clock}};
   healthy.Fill(known);
   for (int attempt = 1;; ++attempt) {
-    auto good = StartOnce(world, healthy, stop, started, survey);
-    // A soak that has run before may have met a taken port: hours of trials should not end for that.
+    auto good = StartOnce(world, healthy, stop, started, survey, attempt);
+    // A soak that has run before may have met a taken port or a busy machine: hours of trials should not end for that.
     if (!good && good.error().code == Code::kUnavailable && known.healthy_ns > 0 && attempt < kAttempts) continue;
     if (!good) return good;
     const model::TrialRecord record = BeginRecord(started, {started.setup}, healthy);
@@ -315,6 +318,14 @@ Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>&
     if (as_before) healthy.Add(record, {0, record.looks.size()});
     if (as_before || attempt == kAttempts) return {};
   }
+}
+
+Result<void> Age(Started& started, int64_t times) {
+  const runner::SoakState& state = started.system->state();
+  const int64_t usual_ns = started.soak->warmup_ns + kBaselineNs + kSecond + (2 * kBaselineNs);  // With ChangeCost().
+  while (state.at_ns - started.begun_ns < times * usual_ns)
+    if (auto good = Look(started); !good) return std::unexpected(good.error());
+  return {};
 }
 
 Result<void> ChangeCost(Started& started, const model::Condition& condition) {

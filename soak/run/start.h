@@ -47,6 +47,9 @@ model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, co
 model::Result<void> Start(const World& world, Healthy& healthy, const std::atomic<int>& stop, Started& started,
                           Survey* survey);
 
+// Lets the load run for so many times as long as it usually does before a trigger. Errors: as Start().
+model::Result<void> Age(Started& started, int64_t times);
+
 // Gives a running system the cost of `condition`, or none, and watches it at rest anew. Errors: as Start().
 model::Result<void> ChangeCost(Started& started, const model::Condition& condition);
 

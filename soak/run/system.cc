@@ -166,6 +166,7 @@ Sample System::Since(const runner::SoakState& next) {
                          .longest_wait_ns = next.pressure.longest_ns - state_.pressure.longest_ns,
                          .machine_busy_ns = next.pressure.busy_ns - state_.pressure.busy_ns}};
   sample.look.headroom = next.headroom;
+  sample.look.folder_bytes = next.folder_bytes;
   sample.look.paid = Gain(soak_->Paid(), paid_);
   sample.look.reports = sample.look.health ? next.health_reports : 0;
   sample.look.load_restarted = next.load_restarts != state_.load_restarts;

@@ -37,6 +37,8 @@ struct World {
   double processors = 1;  // On which systems may run.
   // Tells the user why a first start takes long. It may be empty. Threads: any, at once.
   std::function<void(const std::string&)> note = {};
+  // Gets OutageSoFar() of a first trial in real time, at most once. It may be empty. Threads: any, at once.
+  std::function<void(model::Trial)> still_down = {};
 };
 
 // One look, with an element for each fault that was known then.

@@ -159,6 +159,22 @@ void Agenda::Surveyed(const model::SoakSetup& setup, Survey survey, const model:
   entry.search.Plan(catalogue);
 }
 
+void Agenda::StillDown(model::Trial so_far, const model::Catalogue& catalogue) {
+  const model::TrialPlan plan = model::PlanOf(so_far);
+  SoakSearch& search = entries_.at(AsConfigured(plan.setup)).search;
+  const auto [added, is_new] = so_far_.try_emplace(plan, std::move(so_far));
+  if (is_new) search.Add(&added->second);
+  search.Plan(catalogue);
+}
+
+void Agenda::Withdraw(const model::TrialPlan& plan, const model::Catalogue& catalogue) {
+  const auto so_far = so_far_.extract(plan);
+  if (!so_far) return;
+  SoakSearch& search = entries_.at(AsConfigured(plan.setup)).search;
+  search.Remove(&so_far.mapped());
+  search.Plan(catalogue);
+}
+
 void Agenda::Made(model::Trial trial, const model::Catalogue& catalogue) {
   SoakSearch& search = entries_.at(AsConfigured(trial.setup)).search;
   taken_.erase(model::PlanOf(trial));

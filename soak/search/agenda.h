@@ -52,10 +52,15 @@ class Agenda {
   void Require(std::span<const model::TrialPlan> again);
   // Unless they are required, such trials come after all others and never count as left.
   void PutLast(std::function<bool(const model::TrialPlan&)> is_last) { is_last_ = std::move(is_last); }
+  // The search counts such a trial as an outage until Withdraw(), so that its follow-up begins beside it.
+  void StillDown(model::Trial so_far, const model::Catalogue& catalogue);
+  bool IsUnderWay(const model::Trial& trial) const { return so_far_.contains(model::PlanOf(trial)); }
   void Made(model::Trial trial, const model::Catalogue& catalogue);
   // Gives a trial with a trigger a new verdict, so that the search goes on as a resumed search would.
   void Replace(const model::Trial& made, model::Trial again, const model::Catalogue& catalogue);
   void Dropped(const Task& task);  // It has no result, and counts as left.
+  void Withdraw(const model::TrialPlan& plan,
+                const model::Catalogue& catalogue);  // It comes before Made() or Dropped().
   void KeepRealTime(const model::SoakSetup& setup, const model::Catalogue& catalogue);  // From now on.
   void LeaveOut(const model::SoakSetup& setup);
 
@@ -94,6 +99,8 @@ class Agenda {
   std::deque<model::Trial> trials_;
   std::map<model::SoakSetup, Entry> entries_;
   std::set<model::TrialPlan> taken_;
+  std::map<model::TrialPlan, model::Trial> so_far_;
+
   std::optional<model::TrialPlan> alone_;  // Of `taken_`: it has the machine for itself.
   int surveys_ = 0;                        // Under way.
 };

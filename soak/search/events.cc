@@ -1,7 +1,6 @@
 #include "soak/search/events.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string>
 
@@ -30,26 +29,44 @@ bool MayTryUnasked(const Subject& subject, const SweepOptions& options, const Tr
   return options.events.contains(trigger.event) || (!subject.conditions.empty() && !options.as_configured);
 }
 
-// Each kind is tried on one member before any kind on a second member, and its second length comes two rounds later.
-// With hooks, stalls and costs tell more.
+// Each kind is tried once on each role, and first the absence, which shows the largest recovery and what grows. Identical replicas and the second length come last, and with hooks all of them do,
+// because stalls and costs tell more.
 void WantUnaskedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
-  std::map<std::string, int> members;  // By kind.
-  std::multimap<int, Trigger> by_round;
-  for (const config::SoakEvent& event : soak.subject.unasked_events) {
-    const Trigger first = FirstTrigger(event);
-    if (!IsChosen(first, soak.options) || !MayTryUnasked(soak.subject, soak.options, first)) continue;
-    // Simulated time takes hardly longer for the long event. In real time the short event ends minutes sooner.
-    std::array lengths = {LongTrigger(event, soak.subject.longest_timeout_ns), first};
-    if (soak.clock() == model::Clock::kReal) std::ranges::reverse(lengths);
-    const int round = members[event.kind]++;
-    by_round.emplace(round, lengths.front());
-    by_round.emplace(round + 2, lengths.back());
+  for (const bool is_first_length : {true, false})
+    for (const config::SoakEvent& event : soak.subject.unasked_events) {
+      // Simulated time takes hardly longer for the long event. In real time the short event ends minutes sooner.
+      const bool is_long = is_first_length == (soak.clock() == model::Clock::kSimulated);
+      const Trigger trigger = is_long ? LongTrigger(event, soak.subject.longest_timeout_ns) : FirstTrigger(event);
+      if (!IsChosen(trigger, soak.options) || !MayTryUnasked(soak.subject, soak.options, trigger) ||
+          SweepIn(soak.table.Row({}, trigger), trigger.length_ns) != nullptr)
+        continue;
+      const bool is_first = is_first_length && soak.subject.LacksHooks(model::kAllServers) && soak.IsOfRole(trigger);
+      wanted.push_back(soak.Explore({soak.subject.setup, trigger}, !is_first ? Priority::kRest
+                                                                   : trigger.length_ns > kSimulatedPatientNs
+                                                                       ? Priority::kNext
+                                                                       : Priority::kLikely));
+    }
+}
+
+void WantLongerAbsences(const Searched& soak, std::vector<Wanted>& wanted) {
+  if (soak.clock() != model::Clock::kSimulated) return;
+  std::map<std::vector<std::string>, const model::Trial*> longest;  // By its victims.
+  for (const auto& [key, row] : soak.table.rows())
+    if (const config::SoakEvent* event = soak.subject.FindEvent(key.second.event);
+        key.first.IsNone() && event != nullptr && event->of_server && event->length_ns == 0)
+      for (const model::Trial* trial : row)
+        if (const model::Trial*& known = longest[event->victims];
+            known == nullptr || trial->trigger.length_ns > known->trigger.length_ns)
+          known = trial;
+  for (const auto& [victims, trial] : longest) {
+    const int64_t length_ns = trial->trigger.length_ns;
+    if (trial->outcome != model::Outcome::kRecovered || !trial->grows || length_ns <= kSimulatedPatientNs ||
+        length_ns >= kLongestAbsenceNs || !IsChosen(trial->trigger, soak.options))
+      continue;
+    const int64_t longer_ns = std::min(kLongestAbsenceNs, static_cast<int64_t>(kLeap) * length_ns);
+    wanted.push_back(soak.Explore({soak.subject.setup, WithLength(trial->trigger, longer_ns)},
+                                  soak.IsOfRole(trial->trigger) ? Priority::kLikely : Priority::kRest));
   }
-  const int likely_rounds = soak.subject.LacksHooks(model::kAllServers) ? kLikelyRounds : 0;
-  for (const auto& [round, trigger] : by_round)
-    if (SweepIn(soak.table.Row({}, trigger), trigger.length_ns) == nullptr)
-      wanted.push_back(
-          soak.Explore({soak.subject.setup, trigger}, round < likely_rounds ? Priority::kLikely : Priority::kRest));
 }
 
 }  // namespace csnake::soak

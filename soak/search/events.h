@@ -16,4 +16,7 @@ model::Trigger LongTrigger(const config::SoakEvent& event, int64_t timeout_ns);
 bool MayTryUnasked(const Subject& subject, const SweepOptions& options, const model::Trigger& trigger);
 void WantUnaskedEvents(const Searched& soak, std::vector<Wanted>& wanted);
 
+// Adds a longer absence of each victim during whose longest one a queue, a lag or a folder kept growing.
+void WantLongerAbsences(const Searched& soak, std::vector<Wanted>& wanted);
+
 }  // namespace csnake::soak

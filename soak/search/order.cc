@@ -27,6 +27,7 @@ std::vector<Wanted> InOrder(const Table& table, std::vector<Wanted> wanted) {
     for (const auto& [key, row] : *rows)
       for (const model::Trial* trial : row)
         spent_ns[ExplorationOf(trial->role, key.first, key.second)] += kBaselineNs + trial->real_ns;  // With its start.
+  spent_ns[Exploration::kFollowUps] = 0;  // What was begun is finished first.
   std::ranges::stable_sort(wanted, {}, [&](const Wanted& one) {
     const Exploration kind = ExplorationOf(one.plan.role, one.plan.setup.condition, one.plan.trigger);
     return std::pair(one.priority, one.priority < Priority::kLikely ? 0 : spent_ns[kind]);
@@ -39,6 +40,29 @@ std::vector<Wanted> InOrder(const Table& table, std::vector<Wanted> wanted) {
     once[place->second].plan.is_required |= one.plan.is_required;
   }
   return once;
+}
+
+std::string_view ReasonFor(const Wanted& wanted) {
+  const model::TrialPlan& plan = wanted.plan;
+  if (plan.is_required) return "the gate requires it";
+  switch (ExplorationOf(plan.role, plan.setup.condition, plan.trigger)) {
+    case Exploration::kFollowUps:
+      break;
+    case Exploration::kTriggers:
+      if (wanted.priority > Priority::kLikely) return "another replica or length";
+      return plan.trigger.length_ns > kLongestStallNs ? "something kept growing during a shorter absence"
+                                                      : "each kind of fault on each role";
+    case Exploration::kSlowRecoveries:
+      return wanted.priority <= Priority::kNext ? "the hardest case of a recovery" : "another stress during a recovery";
+    case Exploration::kSlowCode:
+      return "slower code";
+    case Exploration::kSlowDevices:
+      return "a device near its capacity";
+    case Exploration::kLoads:
+      return "more load or data";
+  }
+  if (plan.role == model::TrialRole::kForce) return "it shows which work a timeout or limit brings";
+  return plan.trigger.IsNothing() ? "other trials are compared with it" : "it follows up an outage";
 }
 
 }  // namespace csnake::soak

@@ -4,6 +4,7 @@
 // kind keeps the order in which it has listed its trials. Pure.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "soak/search/wanted.h"
@@ -12,5 +13,8 @@ namespace csnake::soak {
 
 // The result has each plan once, at its best place.
 std::vector<Wanted> InOrder(const Table& table, std::vector<Wanted> wanted);
+
+// The class of a trial in that order, in words.
+std::string_view ReasonFor(const Wanted& wanted);
 
 }  // namespace csnake::soak

@@ -1,9 +1,10 @@
-// soak/search/recoveries.h — explores recoveries that outlast a time-out or a buffer, the hardest case first.
+// soak/search/recoveries.h — explores recoveries that outlast a timeout or a buffer, the hardest case first.
 //
 //   what each recovery of the soak as configured moves through a disk, link or processor
-//     => the same trigger, with that device so slow that the recovery outlasts the time-outs and the steady load still fits
+//     => the same trigger, with that device so slow that the recovery outlasts the timeouts and the steady load still fits
+//     => while the recovery merely takes longer: a still slower device, and a second strike during the recovery
 //
-// It needs no capacity and no ladder: shrink.h takes the stress away again where the system stays down. Pure.
+// It needs no capacity: follow/ takes the stress away again where the system stays down. Pure.
 #pragma once
 
 #include <vector>

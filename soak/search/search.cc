@@ -63,6 +63,26 @@ bool AwaitsRecovery(const Subject& subject, const SweepOptions& options) {
   });
 }
 
+// The search watches systems for minutes. What they do by themselves at that age must not pass for a failure. A rare chore,
+// such as a periodic save, would raise a suspicion under every stress, so simulated time then adds one control of a horizon.
+void WantControlsOfAge(const Searched& soak, std::vector<Wanted>& wanted) {
+  const Trials& made = soak.table.Controls({});
+  const auto want = [&](int64_t length_ns, int number) {
+    number -= static_cast<int>(
+        std::ranges::count_if(made, [&](const Trial* one) { return one->trigger.length_ns >= length_ns; }));
+    std::vector<TrialPlan> controls;
+    AddPlans({soak.subject.setup, {.length_ns = length_ns}, TrialRole::kControl}, number, made, controls);
+    for (const TrialPlan& control : controls) wanted.push_back(soak.Explore(control, Priority::kNext));
+  };
+  want(kPatientNs / 2, kFewFresh);
+  const auto has_chore = [](const auto& row) {
+    return !row.first.first.IsNone() && row.first.second.IsNothing() &&
+           std::ranges::count(row.second, Outcome::kSuspected, &Trial::outcome) > 0;
+  };
+  if (soak.clock() == model::Clock::kSimulated && std::ranges::any_of(soak.table.rows(), has_chore))
+    want(ControlLasting(kHorizonNs), 1);
+}
+
 }  // namespace
 
 SoakSearch::SoakSearch(Subject subject, const SweepOptions& options)
@@ -83,6 +103,11 @@ void SoakSearch::Add(const Trial* trial) {
     ChooseFirstLoops();
   else
     has_swept_ = has_swept_ || IsChosen(trial->trigger, options_);
+}
+
+void SoakSearch::Remove(const Trial* trial) {
+  table_.Remove(trial);
+  outages_.Forget();
 }
 
 void SoakSearch::Surveyed(Survey survey) {
@@ -125,13 +150,10 @@ void SoakSearch::WantUnexplained(const model::Catalogue& catalogue) {
   const auto is_known = [&](const std::optional<model::Fault>& fault) { return !fault || catalogue.Find(fault->site); };
   for (TrialPlan plan : options_.unexplained) {
     const model::Condition& condition = plan.setup.condition;
-    const auto is_in = [&](auto events) {
-      return std::ranges::count(events, plan.trigger.event, &config::SoakEvent::name) > 0;
-    };
     if (model::AsConfigured(plan.setup) != subject_.setup || !table_.Row(condition, plan.trigger).empty() ||
         !is_known(condition.slowed) || !is_known(plan.trigger.fault) || !IsChosen(SubjectOf(plan), options_) ||
         !(condition.IsNone() || Searches()) ||
-        !(plan.trigger.fault || is_in(subject_.events) || is_in(subject_.unasked_events)))
+        !(plan.trigger.fault || subject_.FindEvent(plan.trigger.event) != nullptr))
       continue;
     plan.clock = subject_.survey.clock;
     wanted_.push_back({.plan = plan, .priority = Priority::kExplain, .is_conditional = true});
@@ -186,6 +208,13 @@ void SoakSearch::WantShrunk(const Outage& outage) {
   }
 }
 
+Sized SoakSearch::SizeOf(const Outage& outage) const {
+  if (!outage.condition.slowed || outage.is_note || model::IsHeldTest(subject_.setup)) return {};
+  Size today{.rate = subject_.May("rate") ? subject_.rate : 0};
+  if (subject_.May("scales")) today.scales = subject_.scales;
+  return CheckSize(table_, outage.scenario(), today);
+}
+
 void SoakSearch::WantFollowUps(const Distinct& one) {
   const Outage& outage = *one.outage;
   const bool as_configured = outage.condition.IsNone();
@@ -215,6 +244,9 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
   for (const TrialPlan& plan : outage.further) wanted_.push_back({plan, Priority::kLast, !as_configured});
   if (!outage.missing.empty()) return;
   WantShrunk(outage);
+  if (const auto larger = SizeOf(outage).next) wanted_.push_back({*larger, Priority::kNext, true});
+  if (outage.log_watch && !options_.required_first) wanted_.push_back({*outage.log_watch, Priority::kNext, true});
+
   for (const TrialPlan& plan : outage.explaining)
     wanted_.push_back({plan, as_configured ? Priority::kNext : Priority::kLikely, !as_configured});
 }
@@ -234,14 +266,7 @@ void SoakSearch::WantConditions(const Searched& soak, std::span<const Required> 
   if (subject_.May("scales")) WantScales(soak, for_scales, explored);
   if (VariesRate()) WantRates(soak, felt, explored);
   if (explored.empty()) return;
-  // The search watches systems for minutes. What they do by themselves at that age must not pass for a failure.
-  const Trigger wait{.length_ns = kPatientNs / 2};
-  const auto waits = std::ranges::count_if(table_.Controls({}),
-                                           [&](const Trial* one) { return one->trigger.length_ns >= wait.length_ns; });
-  std::vector<TrialPlan> controls;
-  AddPlans({subject_.setup, wait, TrialRole::kControl}, kFewFresh - static_cast<int>(waits), table_.Controls({}),
-           controls);
-  for (const TrialPlan& control : controls) wanted_.push_back(soak.Explore(control, Priority::kNext));
+  WantControlsOfAge(soak, wanted_);
   const std::set<std::optional<model::Fault>> known = SlowedInOutages(distinct_);
   for (Wanted& one : explored) {
     // Most stresses would only lead to an outage that the soak has without a cost.
@@ -290,6 +315,7 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
   const Searched soak{catalogue, subject_, table_, options_};
   std::vector<Wanted> stalls;
   WantStalls(subject_, table_, options_, first_, stalls);
+  if (Searches() && !options_.required_first) WantLongerAbsences(soak, stalls);
   WantUnaskedEvents(soak, stalls);
   for (Wanted& one : stalls) {
     if (settled.contains(WithLength(one.plan.trigger, 0))) continue;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "soak/findings/outages.h"
+#include "soak/follow/size.h"
 #include "soak/search/required.h"
 #include "soak/search/stalls.h"
 
@@ -16,7 +17,8 @@ namespace csnake::soak {
 class SoakSearch {
  public:
   SoakSearch(Subject subject, const SweepOptions& options);
-  void Add(const model::Trial* trial);  // It must outlive the search.
+  void Add(const model::Trial* trial);     // It must outlive the search.
+  void Remove(const model::Trial* trial);  // As Table::Remove().
   void Changed(const model::Trial& trial) { outages_.Add(trial); }
   void Require(model::TrialPlan scenario) { demands_.scenarios.push_back(std::move(scenario)); }
   void Surveyed(Survey survey);
@@ -28,6 +30,8 @@ class SoakSearch {
   const std::vector<model::Trigger>& stalls() const { return demands_.stalls; }  // Of the required set.
   size_t left_out() const { return left_out_; }                                  // By `required_only`.
   bool waits_for_stalls() const { return waits_; }  // The search for a vulnerable state has not begun.
+
+  Sized SizeOf(const Outage& outage) const;  // It stays open for an outage that needs no such check.
 
   const Subject& subject() const { return subject_; }
   const Table& table() const { return table_; }

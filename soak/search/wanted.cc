@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/activity.h"
+#include "model/peers.h"
 #include "soak/obstacles.h"
 
 namespace csnake::soak {
@@ -16,6 +17,17 @@ bool IsChosen(const model::Trigger& trigger, const SweepOptions& options) {
 
 model::Trigger SubjectOf(const model::TrialPlan& plan) {
   return plan.setup.condition.slowed ? model::Trigger{.fault = plan.setup.condition.slowed} : plan.trigger;
+}
+
+Subject SubjectOf(const config::Soak& soak, model::SoakSetup setup) {
+  return {std::move(setup),        soak.events,         {},          soak.conditions, soak.rate,
+          soak.longest_timeout_ns, soak.unasked_events, soak.scales, soak.horizon_ns, soak.double_events};
+}
+
+const config::SoakEvent* Subject::FindEvent(std::string_view name) const {
+  for (const auto some : {events, unasked_events, double_events})
+    if (const auto event = std::ranges::find(some, name, &config::SoakEvent::name); event != some.end()) return &*event;
+  return nullptr;
 }
 
 bool Subject::LacksHooks(std::string_view server) const {
@@ -35,6 +47,8 @@ bool Searched::MaySlow(const model::Fault& device) const {
          WhyNoStress(*stress, model::OwnerOf(catalogue, device.site).name, subject.conditions, subject.survey.obstacles)
              .empty();
 }
+
+bool Searched::IsOfRole(const model::Trigger& trigger) const { return InFirstPeer(catalogue, trigger) == trigger; }
 
 Wanted Searched::Explore(model::TrialPlan plan, Priority priority) const {
   plan.clock = clock();

@@ -59,11 +59,16 @@ struct Subject {
   std::span<const config::SoakEvent> unasked_events = {};
   std::map<std::string, int64_t> scales = {};  // As config::Soak.
   int64_t horizon_ns = 0;                      // The same.
+  std::span<const config::SoakEvent> double_events = {};
 
+  const config::SoakEvent* FindEvent(std::string_view name) const;  // Null when there is none.
   Allowance allowance() const { return {longest_timeout_ns, horizon_ns}; }
   bool May(std::string_view condition) const;
   bool LacksHooks(std::string_view server) const;
 };
+
+// It points into `soak`, and has no survey yet.
+Subject SubjectOf(const config::Soak& soak, model::SoakSetup setup);
 
 enum class Priority : uint8_t {
   kConfirm,   // An outage of the soak as configured, which decides a gate.
@@ -91,7 +96,8 @@ struct Searched {
   const SweepOptions& options;
 
   model::Clock clock() const { return subject.survey.clock; }
-  bool MaySlow(const model::Fault& device) const;                  // False for code.
+  bool MaySlow(const model::Fault& device) const;      // False for code.
+  bool IsOfRole(const model::Trigger& trigger) const;  // False if its victim is only a further one of equal members.
   Wanted Explore(model::TrialPlan plan, Priority priority) const;  // As a part of the search for a vulnerable state.
 };
 

@@ -70,7 +70,7 @@ bool Take(const schema::Trigger& stored, model::Trigger& out) {
 }
 
 bool Take(uint32_t stored, model::TrialRole& out) {
-  if (stored < 1 || stored > static_cast<uint32_t>(model::TrialRole::kForce)) return false;
+  if (stored < 1 || stored > static_cast<uint32_t>(model::TrialRole::kLogWatch)) return false;
   out = static_cast<model::TrialRole>(stored);
   return true;
 }

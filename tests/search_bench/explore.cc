@@ -33,8 +33,7 @@ class Session {
         explorer_(call.explorer),
         budget_ns_(call.budget_ns),
         dice_(target.seed),
-        agenda_({{setup_, soak_.events, {}, soak_.conditions, soak_.rate, 0, soak_.unasked_events, soak_.scales}},
-                call.stored, call.options) {
+        agenda_({soak::SubjectOf(soak_, setup_)}, call.stored, call.options) {
     for (const model::Trial& trial : call.stored) began_ns_ = std::max(began_ns_, trial.made_ns);
     healthy_.Learn(setup_, search().table().Controls({}));
     world_.start = [&](const config::Soak& soak, const model::SoakSetup& setup, Clock clock,
@@ -43,25 +42,34 @@ class Session {
     };
     world_.sites = [this](const auto&) { return catalogue_; };
     world_.processors = kCores;
+    world_.still_down = [this](model::Trial trial) { so_far_ = {spent_ns_, std::move(trial)}; };
   }
 
   Explored Run() {
     Survey();
     for (;;) {
       while (now_ns_ < budget_ns_ && Begin(IdleWorker())) continue;
-      Worker& next = *std::ranges::min_element(workers_, {}, &Worker::end_ns);
-      if (next.end_ns > budget_ns_ + GraceNs()) return std::move(explored_);
-      End(next);
+      Worker& next = *std::ranges::min_element(workers_, {}, &Worker::NextNs);
+      if (next.NextNs() > budget_ns_ + GraceNs()) return std::move(explored_);
+      next.so_far ? TellStillDown(next) : End(next);
     }
   }
 
  private:
+  struct SoFar {
+    int64_t at_ns = 0;
+    model::Trial trial;
+  };
+
   struct Worker {
     std::unique_ptr<soak::Recorder> recorder;
     std::optional<Task> task = {};
     model::Trial trial = {};
     double share = 0;  // Of the machine.
     int64_t end_ns = INT64_MAX;
+    std::optional<SoFar> so_far = {};
+
+    int64_t NextNs() const { return so_far ? so_far->at_ns : end_ns; }
   };
 
   int64_t GraceNs() const { return runner::GraceOf(budget_ns_).count(); }
@@ -144,7 +152,16 @@ class Session {
     worker.trial.made_ns = began_ns_ + ++now_ns_;
     worker.share = ShareOf(*worker.task);
     worker.end_ns = now_ns_ + std::max(soak::kLookNs, spent_ns_ - before_ns);
+    worker.so_far = std::exchange(so_far_, {});
+    if (worker.so_far) worker.so_far->at_ns += now_ns_ - before_ns;
     return true;
+  }
+
+  void TellStillDown(Worker& worker) {
+    SoFar so_far = std::exchange(worker.so_far, {}).value_or(SoFar());
+    now_ns_ = std::max(now_ns_, so_far.at_ns);
+    so_far.trial.made_ns = worker.trial.made_ns;
+    agenda_.StillDown(std::move(so_far.trial), *catalogue_);
   }
 
   void End(Worker& worker) {
@@ -153,6 +170,7 @@ class Session {
     if (const soak::Usage usage = worker.recorder->TakeUsage(); !worker.task->alone) jobs_.Add(plan, usage);
     explored_.trials.push_back(worker.trial);
     explored_.ended_s.push_back(static_cast<double>(now_ns_) / soak::kSecond);
+    agenda_.Withdraw(plan, *catalogue_);
     agenda_.Made(std::move(worker.trial), *catalogue_);
     healthy_.Learn(plan.setup, search().table().Controls(plan.setup.condition));
     worker = {std::move(worker.recorder)};
@@ -160,12 +178,12 @@ class Session {
   }
 
   void NoteConfirmed() {
-    std::vector<std::pair<const model::Trial*, size_t>> confirmed;
+    std::vector<std::pair<model::TrialPlan, size_t>> confirmed;
     for (const soak::Distinct& one : search().outages())
       if (one.outage->state == soak::State::kConfirmed && !one.outage->is_note)
-        confirmed.emplace_back(one.outage->seen.front(), one.lines.size());
+        confirmed.emplace_back(model::PlanOf(*one.outage->seen.front()), one.lines.size());
     explored_.confirmed.clear();
-    for (const auto& [first, lines] : confirmed) explored_.confirmed.push_back(model::PlanOf(*first));
+    for (const auto& [first, lines] : confirmed) explored_.confirmed.push_back(first);
     if (confirmed != std::exchange(confirmed_, confirmed)) explored_.milestones.push_back(explored_.trials.size());
   }
 
@@ -182,9 +200,10 @@ class Session {
   soak::Jobs jobs_{kCores};
   int64_t began_ns_ = 0;  // After all stored trials.
   int64_t now_ns_ = 0;
-  int64_t spent_ns_ = 0;  // By all instances together.
+  int64_t spent_ns_ = 0;         // By all instances together.
+  std::optional<SoFar> so_far_;  // Of the trial that is being recorded.
   std::list<Worker> workers_;
-  std::vector<std::pair<const model::Trial*, size_t>> confirmed_;
+  std::vector<std::pair<model::TrialPlan, size_t>> confirmed_;
   Explored explored_;
 };
 

@@ -54,7 +54,7 @@ class Instance final : public runner::Soak {
   void CountAllServers();
 
   const Blueprint& blueprint_;
-  const config::Soak& soak_;
+  config::Soak soak_;
   model::Clock clock_;
   int64_t& spent_ns_;
   Service service_;

@@ -55,6 +55,15 @@ TEST_F(EventsTest, AGateRequiresOnlyTheNewKindsThatTheFileNames) {
   EXPECT_TRUE(named.unasked_events.empty());
 }
 
+TEST_F(EventsTest, EachRestartCanBeStruckAgainDuringItsRecovery) {
+  const Soak soak = SoakOf("auto_events: [pause, stop]", "{name: a, run: db}");
+  ASSERT_EQ(NamesOf(soak.double_events), Words{"double stop a"});
+  const SoakEvent& twice = *FindEvent(soak, "double stop a");
+  EXPECT_FALSE(Asks(soak, {}, {.event = twice.name}));
+  EXPECT_EQ(StepsOf(twice).at(2), (Step{200'000'000'000, 1, true}));
+  EXPECT_TRUE(twice.faults.at(1).strikes_recovery);
+}
+
 TEST_F(EventsTest, OnlyWhatTheClusterCanSpareIsTakenAwayForGood) {
   const auto events = [&](const std::string& servers) { return NamesOf(SoakOf("auto_events: kill", servers).events); };
   EXPECT_EQ(events(kThree), Words());

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "simulated_system.h"
+#include "soak/judge/judge.h"
 #include "soak/judge/levels.h"
 #include "soak/search/order.h"
 
@@ -60,6 +61,30 @@ TEST(Agenda, ATrialThatIsJudgedAgainChangesThePlan) {
   const Trial& stayed = *agenda.SearchIn({}).table().Row({}, Simulation::Stall(2.5)).front();
   agenda.Replace(stayed, {.setup = {}, .trigger = stayed.trigger, .outcome = model::Outcome::kRecovered}, {});
   EXPECT_EQ(agenda.LeftInAll().as_configured, 0U);
+}
+
+TEST(Agenda, RepeatsAndControlsBeginWhileTheFirstTrialIsStillDown) {
+  std::vector<Trial> stored = StayedAfter(2.5);
+  const Trial so_far = stored.front();
+  stored.erase(stored.begin());
+  Agenda agenda({{.setup = {}}}, stored, {});
+  ASSERT_TRUE(agenda.Take(nullptr));
+  agenda.Surveyed({}, {}, {});
+  agenda.StillDown(so_far, {});
+  EXPECT_EQ(agenda.LeftInAll().as_configured, 6U) << "three repeats beside three controls";
+  agenda.Withdraw(model::PlanOf(so_far), {});
+  EXPECT_EQ(agenda.LeftInAll().as_configured, 0U) << "it has recovered after all";
+}
+
+TEST(Agenda, AFirstTrialIsStillDownOnlyAfterItsCalmTime) {
+  const auto so_far = [](int attempts, size_t looks) {
+    model::TrialRecord record = Simulation({.attempts = attempts}).Record(Simulation::Stall(2), TrialRole::kLongWatch);
+    record.looks.resize(std::min(record.looks.size(), record.trigger_end + looks));
+    return OutageSoFar(record).has_value();
+  };
+  EXPECT_FALSE(so_far(4, 250));
+  EXPECT_TRUE(so_far(4, 350));
+  EXPECT_FALSE(so_far(1, 350));
 }
 
 TEST(Agenda, AConfirmationOfSeveralMinutesWaitsForABudgetThatItFits) {

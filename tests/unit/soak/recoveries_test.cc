@@ -46,6 +46,7 @@ class Recoveries : public testing::Test {
   std::vector<Wanted> Sorted(uint64_t seed = 1) const {
     std::vector<Wanted> wanted;
     WantSlowRecoveries({catalogue_, subject_, table_, {.seed = seed}}, wanted);
+    std::ranges::stable_sort(wanted, {}, &Wanted::priority);
     return wanted;
   }
 
@@ -59,8 +60,8 @@ class Recoveries : public testing::Test {
   Table table_{subject_.setup};
 };
 
-TEST_F(Recoveries, WhatAServerDoesForAnotherComesFirstAndOutlastsTheTimeOuts) {
-  EXPECT_EQ(First().slowed, FaultOf(Activity::kRead, "a"));
+TEST_F(Recoveries, AllServersAreSlowedFirstAndOutlastTheTimeOuts) {
+  EXPECT_EQ(First().slowed, FaultOf(Activity::kRead, model::kAllServers));
   EXPECT_EQ(First().cost_ns, 10 * kMillisecond);
   subject_.longest_timeout_ns = 120 * kSecond;
   EXPECT_EQ(First().recovery_ns, 192 * kSecond);
@@ -83,9 +84,27 @@ TEST_F(Recoveries, CodeIsSlowedAfterAnUnaskedEventUntilAnAskedOneRunsItToo) {
   EXPECT_EQ(event_after("stop b", true, 4000), "restart b");
 }
 
-TEST_F(Recoveries, EqualMembersAreSlowedAtOnce) {
+TEST_F(Recoveries, EqualMembersAreSlowedAtOnceThoughOnlyOneHadTheWork) {
   model::AddPeer("b", "a", catalogue_);
+  trials_.front().extra.pop_back();
   EXPECT_EQ(First().slowed, FaultOf(Activity::kRead, model::kAllServers));
+}
+
+TEST_F(Recoveries, OneThatMerelyTookLongerIsSlowedFurtherAndStruckTwice) {
+  const std::vector<config::SoakEvent> twice = {{.name = "double restart b", .length_ns = 20 * kSecond}};
+  subject_.double_events = twice;
+  std::vector<std::pair<std::string, int64_t>> made;
+  while (!Sorted().empty()) {
+    const model::TrialPlan plan = Sorted().front().plan;
+    const int64_t length_ns = plan.setup.condition.recovery_ns;
+    if (plan.setup.condition.slowed == FaultOf(Activity::kRead, model::kAllServers))
+      made.emplace_back(plan.trigger.event, length_ns / kSecond);
+    table_.Add(&trials_.emplace_back(
+        Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = Outcome::kRecovered, .recovery_ns = length_ns}));
+  }
+  const decltype(made) expected = {
+      {"restart b", 96}, {"restart b", 288}, {"double restart b", 96}, {"restart b", 864}, {"restart b", 40}};
+  EXPECT_EQ(made, expected);
 }
 
 TEST_F(Recoveries, AllServersAreNotSlowedForTheWorkOfOne) {
@@ -100,7 +119,8 @@ TEST_F(Recoveries, EachIsTriedOnceAtEachLength) {
   for (; made < 100 && !Sorted().empty(); ++made) {
     const model::TrialPlan plan = Sorted().front().plan;
     EXPECT_EQ(plan.trigger.event, "restart b");
-    table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger}));
+    table_.Add(
+        &trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = Outcome::kRecovered}));
   }
   EXPECT_EQ(made, 9);
 }
@@ -153,7 +173,7 @@ TEST_F(Recoveries, TheirSizeIsMeasuredWhateverTimeAGuardAllows) {
       9600);
 }
 
-TEST_F(Recoveries, TheSeedOrdersThoseWithEquallyManyDoubts) {
+TEST_F(Recoveries, TheSeedOrdersThoseOfOneClass) {
   std::set<std::optional<model::Fault>> firsts, seconds;
   for (uint64_t seed = 0; seed < 20; ++seed) {
     firsts.insert(Sorted(seed).at(0).plan.setup.condition.slowed);

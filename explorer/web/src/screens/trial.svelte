@@ -25,6 +25,8 @@
     capacity: 'it measures what the system sustains without a trigger',
     force: 'it forces a timeout or limit in a healthy instance, and counts the extra work',
     'long watch': 'it repeats the trigger of an outage, and waits until its timers have run out',
+    larger: 'it repeats an outage with more data or load, and with less stress',
+    'log watch': 'it repeats the trigger of an outage, and waits for log lines that come only after minutes',
   };
   useKeys('This trial', [{ keys: ['u', 'Escape'], text: 'Back to the list', run: () => route.go(href('runs', { of: 'soaks' })) }]);
 </script>

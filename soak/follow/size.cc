@@ -1,0 +1,132 @@
+#include "soak/follow/size.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "disturb/stress.h"
+#include "soak/follow/shrink.h"
+#include "soak/judge/levels.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::kLargerTimes;
+using model::Trial;
+using SizeResult = model::SizeCheck::Result;
+
+class SizeTest {
+ public:
+  SizeTest(const Table& table, const Scenario& outage)
+      : table_(table), outage_(outage), edge_(ShrinkStress(table, outage)), signature_(table.OutageOf(outage)) {
+    for (const Trial* trial : table.Row(outage.condition, outage.trigger))
+      if (trial->trigger == outage.trigger && trial->knocked_out.empty() && model::Persists(trial->outcome))
+        stayed_ = trial;
+    for (const Trial* trial : table.larger())
+      if (const model::Condition& larger = trial->setup.condition;
+          larger.slowed == outage.condition.slowed && larger.slowed_in == outage.condition.slowed_in &&
+          SameTrigger(trial->trigger, outage.trigger) && IsFair(larger.cost_ns))
+        (HasMoreLoad(*trial) ? loaded_ : aged_).push_back(trial);
+  }
+
+  Sized Run(const std::optional<Size>& today) const {
+    if (stayed_ == nullptr || !IsFair(CostNs())) return {{edge_.next ? SizeResult::kOpen : SizeResult::kNotPossible}};
+    const bool has_rate = !loaded_.empty() || (today && today->rate > 0 && aged_.empty());
+    for (const Trials* trials : {&loaded_, &aged_}) {
+      if (trials == &loaded_ && !has_rate) continue;
+      const model::SizeCheck check = Judge(*trials);
+      if (check.result == SizeResult::kOpen && today) return {check, Plan(*today, trials == &loaded_, *trials)};
+      if (check.result != SizeResult::kNotPossible) return {check};
+    }
+    return {{SizeResult::kNotPossible}};
+  }
+
+ private:
+  int64_t ThresholdNs() const { return edge_.levels.fails() > 0 ? edge_.levels.fails() : outage_.condition.cost_ns; }
+
+  // The soak itself has to survive the cost, and the larger system has to be at least as busy as at the threshold.
+  bool IsFair(int64_t cost_ns) const {
+    return cost_ns <= edge_.levels.holds() &&
+           static_cast<double>(kLargerTimes * cost_ns) >= kKeepsUp * static_cast<double>(ThresholdNs());
+  }
+
+  // Chance decides at the threshold, so a recovery is slowed somewhat more. A steady cost could then overload the system.
+  int64_t CostNs() const {
+    const double beyond_ns = outage_.condition.recovery_ns > 0 ? kOutlasts * static_cast<double>(ThresholdNs()) : 0;
+    const double cost_ns = std::max(beyond_ns, static_cast<double>(outage_.condition.cost_ns)) / kLargerTimes;
+    return std::min(edge_.levels.holds(), RoundLevel(cost_ns));
+  }
+
+  bool HasMoreLoad(const Trial& trial) const { return trial.setup.condition.rate > outage_.condition.rate; }
+
+  // A system that cannot carry the higher rate would stay down for that reason, or recover without more work.
+  Match Shows(const Trial& trial) const {
+    if (HasMoreLoad(trial) && trial.health && stayed_->health &&
+        trial.health->before < kHealthBack * kLargerTimes * stayed_->health->before)
+      return Match::kUnknown;
+    const Match match = table_.Shows(signature_, trial);
+    return match == Match::kSame && FeedsSlowedLoop(*stayed_) && !FeedsSlowedLoop(trial) ? Match::kUnknown : match;
+  }
+
+  // A recovery refutes the outage only if the system was larger where it counts. A scale is the user's word for that.
+  bool HasMoreWork(const Trial& trial) const {
+    if (!trial.setup.condition.scales.empty()) return true;
+    if (outage_.condition.recovery_ns == 0) return HasMoreLoad(trial);
+    const auto work = std::ranges::find(trial.extra, outage_.condition.slowed, &model::ExtraWork::fault);
+    const double usual = edge_.vulnerability.value_or(model::Vulnerability()).iterations;
+    return work != trial.extra.end() && usual > 0 && work->iterations >= kMoved * usual;
+  }
+
+  // Chance decides which of equal members serves a recovery, so it takes two recoveries, and an idle stress is repeated.
+  model::SizeCheck Judge(const Trials& trials) const {
+    const auto ends = [&](SizeResult result, const Trial& trial) {
+      const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(outage_.condition, {}));
+      return model::SizeCheck{
+          result, trial.setup.condition, HasMoreLoad(trial),
+          result == SizeResult::kDisappears && stress != nullptr && ThresholdNs() > stress->throttled_ns};
+    };
+    int recovered = 0, unknown = 0;
+    for (const Trial* trial : trials)
+      if (Shows(*trial) == Match::kSame) return ends(SizeResult::kHolds, *trial);
+    for (const Trial* trial : trials) {
+      if (Shows(*trial) != Match::kGone)
+        unknown += trial->caveat == model::Caveat::kIdleStress || trial->is_void ? 1 : kFresh;
+      else if (!HasMoreWork(*trial))
+        return ends(SizeResult::kNoMoreWork, *trial);
+      else if (++recovered == kFewFresh)
+        return ends(SizeResult::kDisappears, *trial);
+    }
+    return {unknown >= kFresh ? SizeResult::kNotPossible : SizeResult::kOpen};
+  }
+
+  model::TrialPlan Plan(const Size& today, bool has_more_load, const Trials& made) const {
+    model::Condition larger = outage_.condition;
+    model::Trigger trigger = outage_.trigger;
+    larger.cost_ns = CostNs();
+    for (const auto& [name, value] : today.scales) larger.scales[name] = kLargerTimes * value;
+    if (has_more_load)
+      larger.rate = larger.rate > 0 ? kLargerTimes * larger.rate : std::llround(kLargerTimes * today.rate);
+    else if (!stayed_->fixed_length && !trigger.fault && larger.recovery_ns > 0)
+      trigger.length_ns = std::max(trigger.length_ns, std::min(kLongestAbsenceNs, kLargerTimes * trigger.length_ns));
+    std::vector<model::TrialPlan> plans;
+    AddPlans({table_.With(larger), trigger, model::TrialRole::kLarger, {}, 0, stayed_->clock}, 1, made, plans);
+    return plans.front();
+  }
+
+  const Table& table_;
+  const Scenario& outage_;
+  Edge edge_;
+  Signature signature_;
+  const Trial* stayed_ = nullptr;
+  Trials loaded_;  // With a higher rate,
+  Trials aged_;    // and without.
+};
+
+}  // namespace
+
+Sized CheckSize(const Table& table, const Scenario& outage, const std::optional<Size>& today) {
+  return SizeTest(table, outage).Run(today);
+}
+
+}  // namespace csnake::soak

@@ -1,0 +1,143 @@
+// Whether an outage under a slow device or loop also occurs in a larger system.
+#include "soak/follow/size.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <tuple>
+
+#include "disturb/production.h"
+#include "model/activity.h"
+#include "report/account.h"
+#include "report/json_parts.h"
+#include "simulated_system.h"
+#include "soak/findings/conclusions.h"
+#include "soak/tuning.h"
+
+namespace csnake::soak {
+namespace {
+
+using model::Confirmation;
+using model::Outcome;
+using model::Trial;
+using model::TrialRole;
+using testing::HasSubstr;
+using testing::Not;
+using SizeResult = model::SizeCheck::Result;
+
+constexpr SimulatedOptions kCopies{.requests = 100, .served = 5000, .copy_keys = 1000};
+
+Confirmation FoundIn(const SimulatedOptions& options, Asking asking) {
+  asking.options.only = options.copy_keys > 0 ? std::set{kSyncLoop, kSyncTimeout} : std::set{kServeLoop};
+  asking.options.events = {"pause"};
+  return Conclude(SimulatedCatalogue(), Simulation(options).Search(std::move(asking))).confirmed.at(0);
+}
+
+model::SizeCheck SizeOf(const Confirmation& outage) { return outage.size.value_or(model::SizeCheck()); }
+std::string WordsOn(const Confirmation& outage) { return report::AccountOf(SimulatedCatalogue(), outage).condition; }
+
+TEST(LargerSize, ARetryStormHoldsWithMoreLoadOnFasterCode) {
+  const Confirmation outage = FoundIn(kIdle, {.conditions = {"cost", "rate"}});
+  ASSERT_EQ(SizeOf(outage).result, SizeResult::kHolds);
+  EXPECT_GE(SizeOf(outage).larger.rate, 4 * outage.setup.condition.rate);
+  EXPECT_LE(3 * SizeOf(outage).larger.cost_ns, outage.setup.condition.cost_ns);
+  EXPECT_THAT(WordsOn(outage), testing::AllOf(HasSubstr("It holds at a larger size"), HasSubstr("(extrapolated)")));
+}
+
+TEST(LargerSize, ACopyHoldsWithMoreRowsAndDisappearsWithAScaleThatItIgnores) {
+  const Confirmation holds = FoundIn(kCopies, {.conditions = {"cost", "scales"}, .scales = {{"rows", 1000}}});
+  EXPECT_EQ(SizeOf(holds).result, SizeResult::kHolds);
+  EXPECT_EQ(SizeOf(holds).larger.scales.at("rows"), 4000);
+  const Confirmation gone = FoundIn(kCopies, {.conditions = {"cost", "scales"}, .scales = {{"clients", 100}}});
+  EXPECT_EQ(SizeOf(gone).result, SizeResult::kDisappears);
+  EXPECT_FALSE(gone.IsNote()) << "only a device can be too slow for production";
+  EXPECT_THAT(WordsOn(gone), testing::AllOf(HasSubstr("It disappears"), Not(HasSubstr("extrapolated"))));
+  const auto json = report::SoakJson(SimulatedCatalogue(), gone);
+  EXPECT_EQ(json["larger_size"]["result"], "disappears");
+  EXPECT_FALSE(json["production"].contains("extrapolated"));
+  EXPECT_LT(disturb::RankInProduction(holds), disturb::RankInProduction(gone));
+}
+
+TEST(LargerSize, ASoakWhoseDataCannotGrowIsToldWhatToAdd) {
+  const Confirmation outage = FoundIn(kCopies, {.conditions = {"cost", "rate"}});
+  EXPECT_EQ(SizeOf(outage).result, SizeResult::kNoMoreWork);
+  EXPECT_THAT(WordsOn(outage), testing::AllOf(HasSubstr("an entry in `scales`"), Not(HasSubstr("extrapolated"))));
+}
+
+// A recovery stays down with a disk that takes `cost_ns` for a KiB, and finishes with two thirds of that.
+class SlowDisk {
+ public:
+  explicit SlowDisk(int64_t cost_ns)
+      : outage_{{.slowed = kDisk, .cost_ns = cost_ns, .recovery_ns = 96 * kSecond}, kStop} {
+    Add({table_.With(outage_.condition), kStop}, Outcome::kStayed);
+  }
+  void FindThreshold() {
+    model::Condition lower = outage_.condition;
+    lower.cost_ns = 2 * lower.cost_ns / 3;
+    Add({table_.With(lower), kStop, TrialRole::kBisect}, Outcome::kRecovered);
+  }
+  Sized Check(const Size& today = {.rate = 50, .scales = {{"rows", 10}}}) const {
+    return CheckSize(table_, outage_, today);
+  }
+  model::TrialPlan Make(Outcome outcome, double health = 200) {
+    const model::TrialPlan plan = Check().next.value_or(model::TrialPlan());
+    Add(plan, outcome, health);
+    return plan;
+  }
+
+ private:
+  void Add(const model::TrialPlan& plan, Outcome outcome, double health = 50) {
+    const bool is_back = outcome == Outcome::kRecovered;
+    table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup,
+                                           .trigger = plan.trigger,
+                                           .repeat = plan.repeat,
+                                           .outcome = outcome,
+                                           .persists = {kDisk},
+                                           .role = plan.role,
+                                           .health = model::HealthChange{health, is_back ? health : 0, is_back}}));
+  }
+
+  inline static const model::Fault kDisk = model::FaultOf(model::Activity::kRead, "db");
+  inline static const model::Trigger kStop{.event = "stop db", .length_ns = 100 * kSecond};
+  Scenario outage_;
+  std::deque<Trial> trials_;
+  Table table_;
+};
+
+TEST(LargerSize, ItWaitsForADiskWithWhichTheSoakItselfRecovers) {
+  SlowDisk disk(3 * kMillisecond);
+  EXPECT_FALSE(disk.Check().next);
+  EXPECT_EQ(disk.Check().check.result, SizeResult::kOpen);
+  disk.FindThreshold();
+  const model::Condition larger = disk.Make(Outcome::kStayed).setup.condition;
+  EXPECT_EQ(std::tuple(larger.rate, larger.scales.at("rows"), larger.cost_ns), std::tuple(200, 40, 980'000));
+  EXPECT_TRUE(disk.Check().check.Holds());
+}
+
+TEST(LargerSize, TwoRecoveriesMakeANoteOnlyOfADiskUnderTenMegabytesASecond) {
+  for (const int64_t cost_ns : {90'000, 120'000}) {
+    SlowDisk disk(cost_ns);
+    disk.FindThreshold();
+    disk.Make(Outcome::kRecovered);
+    EXPECT_EQ(disk.Check().check.result, SizeResult::kOpen);
+    EXPECT_EQ(disk.Make(Outcome::kRecovered).repeat, 1);
+    EXPECT_TRUE(disk.Check().check.Disappears());
+    EXPECT_EQ(disk.Check().check.needs_rare_device, cost_ns == 120'000);
+  }
+}
+
+TEST(LargerSize, ALoadThatDoesNotFollowItsRateShowsNothingAndALongerAbsenceStandsIn) {
+  SlowDisk disk(3 * kMillisecond);
+  disk.FindThreshold();
+  disk.Make(Outcome::kStayed, 90);
+  const model::TrialPlan second = disk.Make(Outcome::kNotMade);
+  EXPECT_EQ(std::pair(second.setup.condition.rate, second.trigger.length_ns), std::pair(int64_t{0}, 400 * kSecond));
+  EXPECT_EQ(disk.Check().check.result, SizeResult::kNotPossible);
+  EXPECT_FALSE(disk.Check().next);
+}
+
+}  // namespace
+}  // namespace csnake::soak
