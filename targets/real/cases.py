@@ -22,6 +22,9 @@ class Case:
         return (self.folder / "held-back").exists()
 
     def is_shown_by(self, log: list[str]) -> bool:
+        """A case without a repeated log line has no `expect`, and only the guard of a finding can tell."""
+        if not (self.folder / "expect").exists():
+            return True
         expect = re.compile((self.folder / "expect").read_text().strip())
         return any(expect.search(line) for line in log)
 

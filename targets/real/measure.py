@@ -25,6 +25,7 @@ class Finding:
     shows_loop: bool = False
     seconds: float = 0
     with_cure: str = ""  # The answer of its guard, if that ran.
+    size: str = ""  # The result of the check at a larger size, if the finding needs that check.
 
 
 @dataclass
@@ -36,10 +37,15 @@ class Result:
     outside: float = 0
     watched_s: float = 0
     error: str = ""
+    first_down_s: float | None = None  # When the first trial ended that stayed down.
 
     @property
     def counted(self) -> Finding | None:
         return next((one for one in self.findings if one.shows_loop and one.with_cure == RECOVERS), None)
+
+
+def size_of(check: dict[str, Any] | None) -> str:
+    return "" if check is None else "open" if check["open"] else check["result"] + ", a note" * check["note"]
 
 
 @dataclass(frozen=True)
@@ -76,27 +82,33 @@ class CSnake:
 
     def findings(self) -> list[Finding]:
         return [Finding(one["id"], one["verdict"], one["story"],
-                        self.case.is_shown_by([line["text"] for line in one["soak"]["log"]]))
+                        self.case.is_shown_by([line["text"] for line in one["soak"]["log"]]),
+                        size=size_of(one["soak"].get("larger_size")))
                 for one in json.loads(self.ask("cycles", "--json"))["clusters"]
                 if one["verdict"] in ("confirmed", "conditional")]
+
+    def trials(self) -> list[dict[str, Any]]:
+        return [json.loads(line) for line in self.ask("runs", "--json").splitlines()]
 
     def stored_bytes(self) -> int:
         return sum(path.stat().st_size for path in self.case.folder.glob(".csnake/campaign/*"))
 
 
 def follow(csnake: CSnake, process: subprocess.Popen[bytes], stop: bool) -> tuple[dict[str, float], float]:
-    """Returns when each finding first showed the loop, and how long the search ran."""
-    begin, known_bytes = time.monotonic(), 0
+    """Returns when each trial ended and each finding first showed the loop, by id, and how long the search ran."""
+    begin, known_bytes, is_done = time.monotonic(), 0, False
     seen: dict[str, float] = {}
-    while process.returncode is None and not (stop and seen):
+    while process.returncode is None and not (stop and is_done):
         with suppress(subprocess.TimeoutExpired):
             process.wait(POLL_S)
         seconds = time.monotonic() - begin
         # A campaign may be unreadable while it is made. An error that lasts shows in the reading after the search.
         with suppress(BenchError, FileNotFoundError):
             if (size := csnake.stored_bytes()) != known_bytes:
-                seen = {one.id: seconds for one in csnake.findings() if one.shows_loop} | seen
-                known_bytes = size
+                showing = [one for one in csnake.findings() if one.shows_loop]
+                ids = [one.id for one in showing] + [trial["id"] for trial in csnake.trials()]
+                seen = dict.fromkeys(ids, seconds) | seen
+                is_done, known_bytes = any(one.size != "open" for one in showing), size
     return seen, seconds
 
 
@@ -115,10 +127,12 @@ def search(csnake: CSnake, flags: list[str], stop: bool, jobs: int | None) -> Re
                  for one in json.loads((folder / "soak.out").read_text())["damage"]]
     for one in findings:
         one.seconds = seen.get(one.id, seconds)
-    trials = [json.loads(line) for line in csnake.ask("runs", "--json").splitlines()]
+    trials = csnake.trials()
     result = Result(csnake.case, sorted(findings, key=lambda one: one.seconds), seconds, len(trials),
                     share_outside(trials, seconds, jobs or len(os.sched_getaffinity(0))),
                     sum(trial.get("simulated_ms") or trial["real_ms"] for trial in trials) / 1000)
+    result.first_down_s = min((seen.get(trial["id"], seconds) for trial in trials if trial["outcome"] == "stayed"),
+                              default=None)
     for one in result.findings:
         if one.shows_loop and not result.counted:
             csnake.ask("guard", one.id)

@@ -21,7 +21,7 @@ case $1 in
         while [ -e endless ]; do sleep 0.05; done
         [ ! -e broken ] || exit 2;;
   cycles) cat findings;;
-  runs) echo '{"real_ms": 1, "simulated_ms": 50}';;
+  runs) echo '{"id": "t1", "real_ms": 1, "simulated_ms": 50, "outcome": "stayed"}';;
   --config) exit "$(cat "$2")";;
 esac
 """
@@ -63,6 +63,13 @@ class RunTest(unittest.TestCase):
         for text in "good | conditional", "found 1 of 4", "- other, conditional c-1: a story", "- good, damage":
             self.assertIn(text, held_back)
 
+    def test_a_case_without_a_log_line_counts_by_its_cure_and_its_size_is_told(self) -> None:
+        soak = {"log": [], "larger_size": {"result": "disappears", "open": False, "note": True}}
+        findings = json.dumps({"clusters": [{"id": "c-1", "verdict": "conditional", "story": "", "soak": soak}]})
+        for name, cured in ("cured", "0"), ("uncured", "1"):
+            (self.case(name, {"findings": findings, "cured.yml": cured}).folder / "expect").unlink()
+        self.assertRegex(self.bench(1), r"cured \| conditional \| disappears, a note .*\n\| uncured \| missed")
+
     def test_a_broken_search_is_not_measured_and_the_next_one_runs(self) -> None:
         self.case("a", {"broken": ""})
         self.case("b", {})
@@ -97,7 +104,8 @@ class RunTest(unittest.TestCase):
         for case in choose(HERE, []):
             for file in "README.md", "guard.yml", "needs":
                 self.assertTrue((case.folder / file).is_file(), case.folder / file)
-            self.assertFalse(case.is_shown_by([""]), case.name)
+            has_line = "No log line repeats" not in (case.folder / "README.md").read_text()
+            self.assertNotEqual(case.is_shown_by([""]), has_line, case.name)
             plain, cured = (set((case.folder / file).read_text().splitlines()) for file in ("csnake.yml", "cured.yml"))
             self.assertEqual(len(cured - plain), 1, case.name)
             self.assertLessEqual(len(plain - cured), 1, case.name)

@@ -4,8 +4,8 @@ import statistics
 
 from measure import Result
 
-COLUMNS = ("case", "result", "minutes to the finding", "minutes searched", "trials", "time outside trials",
-           "watched seconds a minute", "other findings")
+COLUMNS = ("case", "result", "at a larger size", "minutes to the first outage", "minutes to the finding",
+           "minutes searched", "trials", "time outside trials", "watched seconds a minute", "other findings")
 
 
 def line(*cells: object) -> str:
@@ -27,7 +27,9 @@ def row(result: Result) -> str:
     if result.error:
         return line(result.case.name, "not measured", *"-" * (len(COLUMNS) - 2))
     counted, minutes = result.counted, result.seconds / 60
-    return line(result.case.name, outcome(result), f"{counted.seconds / 60:.1f}" if counted else "-", f"{minutes:.1f}",
+    return line(result.case.name, outcome(result), (counted.size if counted else "") or "-",
+                "-" if result.first_down_s is None else f"{result.first_down_s / 60:.1f}",
+                f"{counted.seconds / 60:.1f}" if counted else "-", f"{minutes:.1f}",
                 result.trials, f"{100 * result.outside:.0f} %", f"{result.watched_s / minutes:,.0f}",
                 len(result.findings) - bool(counted))
 

@@ -1,4 +1,4 @@
-"""load.py fill|RATE ACTIVE_PORT BACKUP_PORT: makes 2,000 rows of 1 kB, or updates them at a fixed rate."""
+"""load.py fill|RATE ROWS ACTIVE_PORT BACKUP_PORT: makes rows of 1 kB, or updates them at a fixed rate."""
 import json
 import os
 import socket
@@ -10,7 +10,7 @@ from typing import Any
 
 from steady import keep_writing, watch_lag
 
-ROWS = 2000
+ROWS = int(sys.argv[2])
 
 
 class Server:
@@ -47,18 +47,18 @@ def write(n: int) -> None:
 def newest() -> Iterator[float]:
     """The backup is empty during a download, so the last time that it showed stays in force."""
     global last_seen
-    backup = Server(sys.argv[3])
+    backup = Server(sys.argv[4])
     while True:
         for row in backup.transact(item("select", 0, columns=["at"]))[0]["rows"]:
             last_seen = row["at"]
         yield last_seen
 
 
-active, last_seen = Server(sys.argv[2]), time.time()
+active, last_seen = Server(sys.argv[3]), time.time()
 if sys.argv[1] == "fill":
     for first in range(0, ROWS, 100):
         active.transact(*(item("insert", n, row={"at": time.time(), "value": os.urandom(500).hex()})
-                          for n in range(first, first + 100)))
+                          for n in range(first, min(ROWS, first + 100))))
 else:
     watch_lag(newest, OSError)
     keep_writing(float(sys.argv[1]), write)
