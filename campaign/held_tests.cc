@@ -67,6 +67,7 @@ Result<std::vector<Closing>> ChosenClosings(const Analysis& analysis, const Test
   const ClosingIn of_any = [&](const std::string& test, model::SiteId loop) -> std::optional<Closing> {
     const runner::WorkloadProfile* profile = ProfileOf(tests.profiles, test);
     if (profile == nullptr || !profile->sites.contains(loop)) return std::nullopt;
+    if (options.only_simulated && profile->clock == model::Clock::kReal) return std::nullopt;
     const runner::SiteProfile& seen = profile->sites.at(loop);
     if (seen.entries == 0 || seen.iterations == 0) return std::nullopt;
     const model::Site& site = *analysis.catalogue.Find(loop);

@@ -27,9 +27,11 @@ std::string_view ToName(HeldResult::State state);  // "closed", "not closed", "n
 std::string ToText(const HeldResult& result);      // One sentence.
 
 struct HeldOptions {
-  SoakOptions soak = {};      // Its budget, jobs, seed and cluster apply.
-  std::string finding = {};   // A prefix of the id of the only finding to try; empty: all, the best first.
-  bool only_growing = false;  // Only loops that grow with the data, for which a dose stands in for more data.
+  SoakOptions soak = {};        // Its budget, jobs, seed and cluster apply.
+  std::string finding = {};     // A prefix of the id of the only finding to try; empty: all, the best first.
+  bool only_growing = false;    // Only loops that grow with the data, for which a dose stands in for more data.
+  bool only_simulated = false;  // No test that runs in real time, where each trial takes minutes.
+
   std::function<void(const HeldResult&)> attempted = {};  // Called as each attempt ends.
 };
 

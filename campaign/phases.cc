@@ -77,7 +77,7 @@ class Phases {
                                                   : left_ns() / (tested_ ? 2 : 3);
       if (auto good = Tests(time_ns, false); !good) return std::unexpected(good.error());
       if (report_.interrupted || !HasTimeLeft()) break;
-      if (auto good = HoldTests(); !good) return std::unexpected(good.error());
+      if (auto good = HoldTests(is_last || report_.tests.complete); !good) return std::unexpected(good.error());
       is_last = is_last || report_.interrupted || report_.tests.complete || !HasTimeLeft();
     }
     return std::move(report_);
@@ -87,9 +87,11 @@ class Phases {
     return budget_.time_ns == 0 || left_ns() >= kWorthBeginningNs + report_.tests.runs.listing_ns;
   }
 
-  Result<void> HoldTests() {
+  // A test in real time waits for the last round, because its trials could take all the time of the experiments.
+  Result<void> HoldTests(bool is_last) {
     HeldOptions options{.soak = {.seed = options_.tests.run.seed, .cluster = options_.tests.cluster},
-                        .only_growing = true};
+                        .only_growing = true,
+                        .only_simulated = !is_last};
     options.soak.session.budget_ns = budget_.time_ns > 0 ? left_ns() : 0;
     if (options_.tests.aim.shard.of > 1) return {};  // A shard knows only a part of each cycle.
     options.attempted = [this](const HeldResult& result) {
