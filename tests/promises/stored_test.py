@@ -120,6 +120,10 @@ class Servers(Recorded):
         self.project = servers_project(self.project, "rebuilt")
         self.test_the_finding_the_table_and_the_trials_are_the_same()
 
+    def test_a_cycle_that_closed_in_a_held_test_is_the_same(self):
+        self.project = servers_project(self.project, "held")
+        self.test_the_finding_the_table_and_the_trials_are_the_same()
+
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):
         for compiler, program in ("clang-19", "mirror"), (BIN / "csnake-cc", "hooked"):
             subprocess.run([compiler, "-O1", "mirror.c", "-o", program], cwd=self.project, check=True)
