@@ -10,9 +10,12 @@
 #include "cli/colour.h"
 #include "disturb/production.h"
 #include "model/configured.h"
+#include "model/log_lines.h"
+#include "report/account.h"
 #include "report/brief.h"
 #include "report/condition.h"
 #include "report/json_parts.h"
+#include "report/log_text.h"
 #include "report/margins.h"
 #include "report/outage.h"
 #include "report/story.h"
@@ -51,11 +54,16 @@ std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial>
 }
 
 std::string Damage(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
+  constexpr size_t kLogLinesListed = 3;
   std::string text = all.empty() ? "" : "permanent failures (damage), which nothing sustains:\n";
   for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
     text +=
         fmt::format("  after {}, {} of {}: {}; observed for {}\n", TriggerIn(catalogue, damage.setup, damage.trigger),
                     damage.with, damage.with_of, damage.why, report::FormatSpan(damage.watched_ns));
+    if (const std::string stuck = report::StuckServer(catalogue, damage.unready, damage.stopped); !stuck.empty())
+      text += "    " + report::OneLine(stuck) + "\n";
+    for (const model::LogLine& line : model::MostTelling(damage.log, kLogLinesListed))
+      text += "    its log repeats: " + report::OneLine(line.text) + "\n";
     if (!damage.prevented_by.empty())
       text += "    does not happen without: " + report::Describe(catalogue, damage.prevented_by.front().fault) + "\n";
     if (!damage.persists.empty() && model::IsError(damage.persists.front().kind))
@@ -148,15 +156,6 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
   Json confirmed = Json::array(), conditional = Json::array();
   for (const model::Confirmation& outage : Ranked(report.conclusions.confirmed))
     (outage.IsConditional() ? conditional : confirmed).push_back(report::SoakJson(catalogue, outage));
-  Json damage = Json::array();
-  for (const model::Damage& one : report.conclusions.damage) {
-    damage.push_back({{"name", one.setup.name},
-                      {"settings", one.setup.settings},
-                      {"trigger", report::TriggerJson(report::OnSystemClocks(one.setup, one.trigger))},
-                      {"why", one.why},
-                      {"watched_ms", one.watched_ns / 1'000'000}});
-    damage.back().update(report::ConditionFields(catalogue, one.setup.condition));
-  }
   const auto unconfirmed = std::ranges::count_if(report.conclusions.unconfirmed, model::IsAsConfigured);
   const Json json = {{"verdict", VerdictOf(report)},
                      {"interrupted", report.interrupted},
@@ -172,7 +171,7 @@ std::string SoakJson(const model::Catalogue& catalogue, const soak::Report& repo
                      {"notes", report.notes},
                      {"margins", report::MarginsJson(catalogue, report.margins)},
                      {"survival", report::SurvivalJson(catalogue, report.survival, overruns)},
-                     {"damage", std::move(damage)},
+                     {"damage", report::DamageJson(catalogue, report.conclusions.damage)},
                      {"confirmed", std::move(confirmed)},
                      {"conditional", std::move(conditional)}};
   return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";

@@ -389,6 +389,7 @@ struct Damage {
   int64_t watched_ns = 0;                     // As in Confirmation.
   std::vector<Fault> stopped = {};            // These two are as in its first trial.
   std::string unready = {};
+  std::vector<LogLine> log = {};  // As in Confirmation.
 
   bool operator==(const Damage&) const = default;
 };

@@ -197,18 +197,6 @@ std::vector<std::string> FunctionsOf(const Catalogue& catalogue, const std::vect
   return names;
 }
 
-// "`m2` runs, but does not become ready." Empty if the trials have shown no such server.
-std::string Stuck(const Catalogue& catalogue, const std::string& unready, const std::vector<model::Fault>& stopped) {
-  if (!unready.empty()) return Code(unready) + " is stuck: it runs, but does not become ready.";
-  std::vector<std::string> silent;
-  for (const model::Fault& messages : stopped)
-    if (const std::string_view name = model::OwnerOf(catalogue, messages.site).name; !name.empty())
-      silent.push_back(Code(std::string(name)));
-  if (silent.empty()) return "";
-  return fmt::format("{} hardly {} any more.", fmt::join(silent, " and "),
-                     silent.size() == 1 ? "sends or receives" : "send or receive");
-}
-
 std::string Persisting(const Catalogue& catalogue, const Account& account) {
   const auto failing = FunctionsOf(catalogue, account.failures), working = FunctionsOf(catalogue, account.work);
   std::string failures = failing.empty() ? "" : "The failures are in " + Enumerate(failing) + ".";
@@ -274,6 +262,18 @@ void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& a
 
 }  // namespace
 
+std::string StuckServer(const Catalogue& catalogue, const std::string& unready,
+                        const std::vector<model::Fault>& stopped) {
+  if (!unready.empty()) return Code(unready) + " is stuck: it runs, but does not become ready.";
+  std::vector<std::string> silent;
+  for (const model::Fault& messages : stopped)
+    if (const std::string_view name = model::OwnerOf(catalogue, messages.site).name; !name.empty())
+      silent.push_back(Code(std::string(name)));
+  if (silent.empty()) return "";
+  return fmt::format("{} hardly {} any more.", fmt::join(silent, " and "),
+                     silent.size() == 1 ? "sends or receives" : "send or receive");
+}
+
 std::string Account::Paragraph() const {
   return symptom + " " + cause + (round.empty() ? "" : " " + round) + (healing.empty() ? "" : " " + healing);
 }
@@ -294,14 +294,14 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
   (outage.IsConditional() ? account.condition : account.healing) = VulnerabilityOf(catalogue, outage);
   AddLists(catalogue, outage, account);
   account.round = outage.prevented_by.empty() ? Persisting(catalogue, account) : Round(catalogue, outage);
-  if (const std::string stuck = Stuck(catalogue, outage.unready, outage.stopped); !stuck.empty())
+  if (const std::string stuck = StuckServer(catalogue, outage.unready, outage.stopped); !stuck.empty())
     account.symptom += " " + stuck;
   if (outage.amplifier) account.cause += " " + Amplification(catalogue, outage, *outage.amplifier);
   return account;
 }
 
 std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {
-  const std::string stuck = Stuck(catalogue, damage.unready, damage.stopped);
+  const std::string stuck = StuckServer(catalogue, damage.unready, damage.stopped);
   return Capital(fmt::format("{}{} does not recover after {}{}, in {} of {}{}{}{}", PhraseOf(catalogue, damage.setup),
                              damage.setup.condition.IsNone() ? "" : ",",
                              TriggerPhrase(catalogue, OnSystemClocks(damage.setup, damage.trigger), true),

@@ -58,4 +58,8 @@ std::vector<model::Fault> LeadingFaults(const model::Confirmation& outage);
 // The course with the health and at most `most` rates, all of them of those faults, on the system's clocks.
 model::Course LeadingCourse(const model::Confirmation& outage, size_t most);
 
+// "`m2` is stuck: it runs, but does not become ready." The arguments are as in model::Trial. Empty: they name no server.
+std::string StuckServer(const model::Catalogue& catalogue, const std::string& unready,
+                        const std::vector<model::Fault>& stopped);
+
 }  // namespace csnake::report

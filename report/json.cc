@@ -101,6 +101,7 @@ std::string ToJson(const model::Catalogue& catalogue, const model::Findings& fin
                               {"campaign", campaign},
                               {"complete", findings.complete},
                               {"survival", SurvivalJson(catalogue, findings.survival, overruns)},
+                              {"damage", DamageJson(catalogue, findings.damage)},
                               {"clusters", Json::array()}});
   const size_t empty = text.size() - std::string_view("]}").size();
   text.resize(empty);

@@ -145,6 +145,14 @@ Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirm
   return json;
 }
 
+Json LogJson(const std::vector<model::LogLine>& lines) {
+  Json log = Json::array();
+  for (const model::LogLine& line : lines)
+    log.push_back(
+        {{"text", CleanText(line.text)}, {"before", Rounded(line.usual)}, {"after", Rounded(line.per_second)}});
+  return log;
+}
+
 Json BorneJson(const model::Borne& borne) {
   return {{"load", borne.load},
           {"cost_ns", borne.cost_ns},
@@ -236,13 +244,10 @@ Json TestFields(const model::Catalogue& catalogue, const model::Findings& findin
 }
 
 Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage) {
-  Json persists = Json::array(), others = Json::array(), log = Json::array();
+  Json persists = Json::array(), others = Json::array();
   for (const model::Fault& fault : outage.persists) persists.push_back(model::ToHex(fault.site.value));
   for (const model::Trigger& trigger : outage.others)
     others.push_back(TriggerJson(OnSystemClocks(outage.setup, trigger)));
-  for (const model::LogLine& line : outage.log)
-    log.push_back(
-        {{"text", CleanText(line.text)}, {"before", Rounded(line.usual)}, {"after", Rounded(line.per_second)}});
   Json json = {{"name", outage.setup.name},
                {"settings", outage.setup.settings},
                {"trigger", TriggerJson(OnSystemClocks(outage.setup, outage.trigger))},
@@ -257,7 +262,7 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
                {"persists", std::move(persists)},
                {"other_triggers", std::move(others)},
                {"timeline", TimelineJson(outage.course)},
-               {"log", std::move(log)},
+               {"log", LogJson(outage.log)},
                {"explanation", model::ToName(outage.explanation)},
                {"knock_outs", outage.knock_outs},
                {"prevented_by", PreventionsJson(catalogue, outage.prevented_by)},
@@ -272,6 +277,20 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
     json["amplifier"]["extra_iterations"] = amplifier->work.iterations;
   }
   return WithHealth(outage.health, std::move(json));
+}
+
+Json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
+  Json damage = Json::array();
+  for (const model::Damage& one : all) {
+    damage.push_back({{"name", one.setup.name},
+                      {"settings", one.setup.settings},
+                      {"trigger", TriggerJson(OnSystemClocks(one.setup, one.trigger))},
+                      {"why", one.why},
+                      {"watched_ms", one.watched_ns / 1'000'000},
+                      {"log", LogJson(one.log)}});
+    damage.back().update(ConditionFields(catalogue, one.setup.condition));
+  }
+  return damage;
 }
 
 Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& trial) {

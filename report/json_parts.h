@@ -3,6 +3,7 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
+#include <span>
 
 #include "model/cycle.h"
 #include "model/site.h"
@@ -26,6 +27,7 @@ nlohmann::ordered_json TestFields(const model::Catalogue& catalogue, const model
                                   const model::Cluster& cluster);
 // What soak trials confirmed, as configured or under a condition.
 nlohmann::ordered_json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage);
+nlohmann::ordered_json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage> all);
 // What a reader needs to check the verdict of a trial: `id`, `role`, `knocked_out`, `health`, `settled`, `void`,
 // `failures`, `note`, `output`, its condition, and what it has `borne`.
 nlohmann::ordered_json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& trial);

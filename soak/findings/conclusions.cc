@@ -23,9 +23,8 @@ namespace {
 using model::Fault;
 using model::Trial;
 
-// Lines that each system with the trigger repeats, and those without it hardly write. A line may come only after minutes,
-// so a much shorter observation need not have it.
-std::vector<model::LogLine> LogOf(const Outage& found) {
+// Adds the lines that each of `stayed` repeats, and `controls` hardly write.
+void AddLines(const Trials& stayed, const Trials& controls, std::vector<model::LogLine>& lines) {
   const auto mean = [](const Trials& trials, const std::string& text, bool in_all) {
     double sum = 0;
     for (const Trial* trial : trials) {
@@ -33,23 +32,38 @@ std::vector<model::LogLine> LogOf(const Outage& found) {
       if (line == trial->log.end() && in_all) return 0.0;
       if (line != trial->log.end()) sum += line->per_second;
     }
-    return sum / static_cast<double>(trials.size());
+    return trials.empty() ? 0 : sum / static_cast<double>(trials.size());
   };
-  Trials all = found.series.stayed;
-  std::ranges::copy_if(found.seen, std::back_inserter(all),
-                       [](const Trial* one) { return one->role == model::TrialRole::kLogWatch; });
-  Trials longest = all;
-  const int64_t longest_ns = std::ranges::max(all, {}, &Trial::watched_ns)->watched_ns;
-  std::erase_if(longest, [&](const Trial* one) { return 2 * one->watched_ns < longest_ns; });
+  for (const model::LogLine& line : stayed.empty() ? std::vector<model::LogLine>() : stayed.front()->log) {
+    const model::LogLine told{line.text, mean(stayed, line.text, true), mean(controls, line.text, false)};
+    if (told.per_second > kMoved * told.usual && std::ranges::count(lines, line.text, &model::LogLine::text) == 0)
+      lines.push_back(told);
+  }
+}
+
+Trials LongestOf(Trials trials) {
+  int64_t longest_ns = 0;
+  for (const Trial* one : trials) longest_ns = std::max(longest_ns, one->watched_ns);
+  std::erase_if(trials, [&](const Trial* one) { return 2 * one->watched_ns < longest_ns; });
+  return trials;
+}
+
+// A line may come only after minutes, so the longest observations on either clock add theirs. Their controls have to be long
+// too, because a chore may be as rare.
+std::vector<model::LogLine> LogOf(const Table& table, const Outage& found) {
   std::vector<model::LogLine> lines;
-  for (const Trials& trials : {found.series.stayed, longest})
-    for (const model::LogLine& line : trials.front()->log) {
-      const model::LogLine told{line.text, mean(trials, line.text, true),
-                                mean(found.series.controls, line.text, false)};
-      if (told.per_second > kMoved * told.usual && std::ranges::count(lines, line.text, &model::LogLine::text) == 0)
-        lines.push_back(told);
-    }
+  AddLines(found.series.stayed, found.series.controls, lines);
+  if (!found.first().IsOlder()) AddLines(LongestOf(found.seen), LongestOf(table.Controls(found.condition)), lines);
   return lines;
+}
+
+// A silent server that begins nothing anew repeats no work, so what its disk does is only a chore.
+bool IsChoreOfSilentServer(const model::Confirmation& outage, const Fault& fault) {
+  const auto activity = model::ActivityOf(fault.site);
+  return (activity == model::Activity::kRead || activity == model::Activity::kWrite ||
+          activity == model::Activity::kSync) &&
+         !outage.setup.condition.slowed && std::ranges::none_of(outage.persists, BeginsWork) &&
+         std::ranges::count(outage.stopped, model::SiblingOf(fault.site, model::Activity::kMessage)) > 0;
 }
 
 // What most controls show as well comes with time, not with the trigger.
@@ -109,7 +123,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .persists = PersistsOf(catalogue, series),
                              .others = {},
                              .course = {},
-                             .log = LogOf(found),
+                             .log = LogOf(table, found),
                              .explanation = cascade                  ? model::Explanation::kCascade
                                             : search.missing.empty() ? model::Explanation::kUnexplained
                                                                      : model::Explanation::kOpen,
@@ -121,6 +135,8 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .stress = series.stayed.front()->stress,
                              .stopped = InMost(series.stayed, &Trial::stopped),
                              .unready = series.stayed.front()->unready};
+  const model::Confirmation measured = outage;
+  std::erase_if(outage.persists, [&](const Fault& fault) { return IsChoreOfSilentServer(measured, fault); });
   // The gate compares its triggers, and its work makes its id.
   const auto has_no_say = [&](const Trial* trial) { return trial->unasked && !outage.unasked; };
   if (IsOfUsedSystems(series)) {
@@ -162,7 +178,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
   return outage;
 }
 
-void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Damage>& all) {
+void AddDamage(const Table& table, const Outage& found, std::vector<model::Damage>& all) {
   const Trial& first = *found.seen.front();
   model::Damage damage{.setup = first.setup,
                        .trigger = found.trigger,
@@ -172,8 +188,9 @@ void AddDamage(const Outage& found, const Trials& trials, std::vector<model::Dam
                        .unasked = first.unasked,
                        .watched_ns = WatchedNs(found),
                        .stopped = first.outcome == model::Outcome::kStayed ? first.stopped : std::vector<Fault>(),
-                       .unready = first.unready};
-  for (const Trial* trial : trials) {
+                       .unready = first.unready,
+                       .log = LogOf(table, found)};
+  for (const Trial* trial : table.Row({}, found.trigger)) {
     if (trial->trigger != found.trigger || trial->role == model::TrialRole::kKnockOut) continue;
     damage.with += static_cast<int>(std::ranges::count(found.seen, trial));
     damage.with_of += trial->outcome == model::Outcome::kNotMade ? 0 : 1;
@@ -233,7 +250,7 @@ void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions&
     if (outage.state == State::kConfirmed)
       conclusions.confirmed.push_back(ConfirmationOf(catalogue, table, one));
     else if (outage.state == State::kDamage)
-      AddDamage(outage, table.Row({}, outage.trigger), conclusions.damage);
+      AddDamage(table, outage, conclusions.damage);
     else if (outage.state == State::kRefuted)
       ++conclusions.refuted;
     else if (Trial& open = conclusions.unconfirmed.emplace_back(*outage.seen.front()); !outage.why.empty())

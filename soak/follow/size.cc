@@ -104,7 +104,8 @@ class SizeTest {
     model::Condition larger = outage_.condition;
     model::Trigger trigger = outage_.trigger;
     larger.cost_ns = CostNs();
-    for (const auto& [name, value] : today.scales) larger.scales[name] = kLargerTimes * value;
+    larger.scales.insert(today.scales.begin(), today.scales.end());
+    for (auto& [name, value] : larger.scales) value *= kLargerTimes;
     if (has_more_load)
       larger.rate = larger.rate > 0 ? kLargerTimes * larger.rate : std::llround(kLargerTimes * today.rate);
     else if (!stayed_->fixed_length && !trigger.fault && larger.recovery_ns > 0)

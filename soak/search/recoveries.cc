@@ -116,6 +116,16 @@ void WantSecondStrike(const Searched& soak, const Trial& slow, Priority priority
   if (MadeOf(soak, plan) == nullptr) wanted.push_back(soak.Explore(plan, priority));
 }
 
+// Where a device cannot be slowed any further, only more data lengthens the recovery.
+void WantMoreData(const Searched& soak, const Trial& slowest, Priority priority, std::vector<Wanted>& wanted) {
+  if (!soak.subject.May("scales") || soak.subject.scales.empty()) return;
+  model::TrialPlan plan{slowest.setup, slowest.trigger};
+  model::Condition& condition = plan.setup.condition;
+  for (const auto& [name, today] : soak.subject.scales) condition.scales[name] = kRounds * today;
+  condition.recovery_ns *= kRounds;
+  if (MadeOf(soak, plan) == nullptr) wanted.push_back(soak.Explore(plan, priority));
+}
+
 // The step with the timeout may be a small part of a recovery, so one that merely took longer is slowed further. A shorter
 // length comes last, or at once after a crash, which is no finding under stress.
 void WantFurther(const Searched& soak, const Recovery& one, int64_t first_ns, Priority priority,
@@ -139,6 +149,8 @@ void WantFurther(const Searched& soak, const Recovery& one, int64_t first_ns, Pr
   for (int64_t length_ns = kRounds * kRounds * first_ns; took_longer(made) && length_ns <= most_ns;
        length_ns *= kRounds)
     made = made_or_wanted(length_ns, Priority::kRest);
+  if (took_longer(first) && one.Lasting(kRounds * first_ns) == first->setup.condition)
+    WantMoreData(soak, *first, later, wanted);
   WantSecondStrike(soak, *first, later, wanted);
   if (kBriefRecoveryNs < first_ns)
     made_or_wanted(kBriefRecoveryNs, first->outcome == model::Outcome::kDown ? priority : Priority::kRest);

@@ -26,6 +26,7 @@ class Finding:
     seconds: float = 0
     with_cure: str = ""  # The answer of its guard, if that ran.
     size: str = ""  # The result of the check at a larger size, if the finding needs that check.
+    guard: str = ""  # Of damage: the text of its guard file.
 
 
 @dataclass
@@ -81,11 +82,24 @@ class CSnake:
         return GUARD_ANSWERS[code]
 
     def findings(self) -> list[Finding]:
-        return [Finding(one["id"], one["verdict"], one["story"],
-                        self.case.is_shown_by([line["text"] for line in one["soak"]["log"]]),
+        listed = json.loads(self.ask("cycles", "--json"))
+        return [Finding(one["id"], one["verdict"], one["story"], self.shows_loop(one["soak"]),
                         size=size_of(one["soak"].get("larger_size")))
-                for one in json.loads(self.ask("cycles", "--json"))["clusters"]
-                if one["verdict"] in ("confirmed", "conditional")]
+                for one in listed["clusters"] if one["verdict"] in ("confirmed", "conditional")] + self.damage(listed)
+
+    def shows_loop(self, outage: dict[str, Any]) -> bool:
+        return self.case.is_shown_by([line["text"] for line in outage.get("log", [])])
+
+    def damage(self, listed: dict[str, Any]) -> list[Finding]:
+        """A hang has no id, so `csnake guard` cannot write its guard."""
+        found = []
+        for one in listed.get("damage", []):
+            event, length_ms = one["trigger"].get("event"), int(one["trigger"].get("ms", 0))
+            guard = {"version": 1, "finding": "c-000000000000", "soak": one.get("name"), "event": event,
+                     "length_ms": length_ms}
+            found.append(Finding(f"after-{event}".replace(" ", "-"), "damage", f"After `{event}`: {one['why']}",
+                                 "log" in one and self.shows_loop(one), guard=json.dumps(guard)))
+        return found
 
     def trials(self) -> list[dict[str, Any]]:
         return [json.loads(line) for line in self.ask("runs", "--json").splitlines()]
@@ -123,8 +137,9 @@ def search(csnake: CSnake, flags: list[str], stop: bool, jobs: int | None) -> Re
     if process.returncode not in SEARCH_EXITS:
         raise BenchError(f"the search ended with {process.returncode}; see {folder / 'soak.log'}")
     findings = csnake.findings()
-    findings += [Finding("", "damage", f"After `{one['trigger'].get('event')}`: {one['why']}")
-                 for one in json.loads((folder / "soak.out").read_text())["damage"]]
+    # Older releases list damage only at the end of a search.
+    if all(one.verdict != "damage" for one in findings):
+        findings += csnake.damage(json.loads((folder / "soak.out").read_text()))
     for one in findings:
         one.seconds = seen.get(one.id, seconds)
     trials = csnake.trials()
@@ -135,6 +150,10 @@ def search(csnake: CSnake, flags: list[str], stop: bool, jobs: int | None) -> Re
                               default=None)
     for one in result.findings:
         if one.shows_loop and not result.counted:
-            csnake.ask("guard", one.id)
-            one.with_cure = csnake.guard(f"csnake-guards/{one.id}.yml", "cured.yml")
+            file = f"{one.id}.yml" if one.guard else f"csnake-guards/{one.id}.yml"
+            if one.guard:
+                (folder / file).write_text(one.guard)
+            else:
+                csnake.ask("guard", one.id)
+            one.with_cure = csnake.guard(file, "cured.yml")
     return result

@@ -70,6 +70,12 @@ class RunTest(unittest.TestCase):
             (self.case(name, {"findings": findings, "cured.yml": cured}).folder / "expect").unlink()
         self.assertRegex(self.bench(1), r"cured \| conditional \| disappears, a note .*\n\| uncured \| missed")
 
+    def test_a_hang_counts_by_its_log_line_and_its_cure(self) -> None:
+        hang = {"name": "s", "trigger": {"event": "stop a", "ms": 5.0}, "why": "", "log": [{"text": "try # again"}]}
+        self.case("hang", {"findings": json.dumps({"clusters": [], "damage": [hang]})})
+        self.assertIn("hang | damage", self.bench(0))
+        self.assertIn('"length_ms": 5', (self.root / "out/hang/after-stop-a.yml").read_text())
+
     def test_a_broken_search_is_not_measured_and_the_next_one_runs(self) -> None:
         self.case("a", {"broken": ""})
         self.case("b", {})

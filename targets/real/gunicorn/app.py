@@ -1,9 +1,10 @@
 """A web application that lists products with similar names, from an index that it builds when it is imported."""
 import collections
+import os
 import uuid
 from collections.abc import Callable
 
-PRODUCTS = 30000
+PRODUCTS = int(os.environ["PRODUCTS"])
 PIECE = 3
 
 names = [uuid.uuid4().hex for _ in range(PRODUCTS)]
