@@ -8,10 +8,12 @@
 namespace csnake::soak {
 namespace {
 
-enum class Exploration : uint8_t { kFollowUps, kSlowRecoveries, kTriggers, kSlowCode, kSlowDevices, kLoads };
+enum class Exploration : uint8_t { kFollowUps, kGrowth, kSlowRecoveries, kTriggers, kSlowCode, kSlowDevices, kLoads };
 
 Exploration ExplorationOf(model::TrialRole role, const model::Condition& condition, const model::Trigger& trigger) {
   if (role != model::TrialRole::kSweep && role != model::TrialRole::kCapacity) return Exploration::kFollowUps;
+  if (trigger.length_ns > kLongestStallNs || (SlowsRecovery(condition) && condition.recovery_ns > kSimulatedPatientNs))
+    return Exploration::kGrowth;
   if (role == model::TrialRole::kSweep && condition.IsNone()) return Exploration::kTriggers;
   if (SlowsRecovery(condition)) return Exploration::kSlowRecoveries;
   if (!condition.slowed && (role == model::TrialRole::kSweep || !trigger.fault)) return Exploration::kLoads;
@@ -26,8 +28,9 @@ std::vector<Wanted> InOrder(const Table& table, std::vector<Wanted> wanted) {
   for (const Table::Rows* rows : {&table.rows(), &table.probes()})
     for (const auto& [key, row] : *rows)
       for (const model::Trial* trial : row)
-        spent_ns[ExplorationOf(trial->role, key.first, key.second)] += kBaselineNs + trial->real_ns;  // With its start.
-  spent_ns[Exploration::kFollowUps] = 0;  // What was begun is finished first.
+        spent_ns[ExplorationOf(trial->role, key.first, trial->trigger)] +=
+            kBaselineNs + trial->real_ns;  // With its start.
+  spent_ns[Exploration::kFollowUps] = 0;   // What was begun is finished first.
   std::ranges::stable_sort(wanted, {}, [&](const Wanted& one) {
     const Exploration kind = ExplorationOf(one.plan.role, one.plan.setup.condition, one.plan.trigger);
     return std::pair(one.priority, one.priority < Priority::kLikely ? 0 : spent_ns[kind]);
@@ -48,10 +51,10 @@ std::string_view ReasonFor(const Wanted& wanted) {
   switch (ExplorationOf(plan.role, plan.setup.condition, plan.trigger)) {
     case Exploration::kFollowUps:
       break;
+    case Exploration::kGrowth:
+      return "a shorter absence or recovery only piled up more work";
     case Exploration::kTriggers:
-      if (wanted.priority > Priority::kLikely) return "another replica or length";
-      return plan.trigger.length_ns > kLongestStallNs ? "something kept growing during a shorter absence"
-                                                      : "each kind of fault on each role";
+      return wanted.priority > Priority::kLikely ? "another replica or length" : "each kind of fault on each role";
     case Exploration::kSlowRecoveries:
       return wanted.priority <= Priority::kNext ? "the hardest case of a recovery" : "another stress during a recovery";
     case Exploration::kSlowCode:

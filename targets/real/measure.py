@@ -95,8 +95,8 @@ class CSnake:
         found = []
         for one in listed.get("damage", []):
             event, length_ms = one["trigger"].get("event"), int(one["trigger"].get("ms", 0))
-            guard = {"version": 1, "finding": "c-000000000000", "soak": one.get("name"), "event": event,
-                     "length_ms": length_ms}
+            guard = {"version": 1, "finding": "c-000000000000", "story": one["why"], "soak": one.get("name"),
+                     "event": event, "length_ms": length_ms}
             found.append(Finding(f"after-{event}".replace(" ", "-"), "damage", f"After `{event}`: {one['why']}",
                                  "log" in one and self.shows_loop(one), guard=json.dumps(guard)))
         return found
