@@ -241,9 +241,10 @@ Result<void> TakeSurvey(Started& started, const Healthy& healthy, Survey& survey
 Result<void> StartOnce(const World& world, const Healthy& healthy, const std::atomic<int>& stop, Started& started,
                        Survey* survey, int attempt) {
   started = {.setup = started.setup, .soak = started.soak, .clock = started.clock, .relaying = started.relaying};
-  // A busy machine may delay a server, so each further attempt waits twice as long.
+  // A busy machine may delay a server, so each further attempt waits twice as long. At a raised scale the data is the likelier
+  // cause, and the server may never get ready.
   config::Soak patient = *started.soak;
-  patient.timeouts.ready_ns <<= attempt - 1;
+  if (started.setup.condition.scales.empty()) patient.timeouts.ready_ns <<= attempt - 1;
   auto soak = world.start(patient, started.setup, started.clock, started.relaying);
   if (!soak) return std::unexpected(soak.error());
   started.system = std::make_unique<System>(*std::move(soak), world, stop);

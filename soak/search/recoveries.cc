@@ -103,8 +103,13 @@ std::vector<Recovery> RecoveriesOf(const Searched& soak, int64_t length_ns) {
   return all;
 }
 
+// A repeat that has recovered stands for a first trial that only seemed to stay down.
 const Trial* MadeOf(const Searched& soak, const model::TrialPlan& plan) {
-  return SweepIn(soak.table.Row(plan.setup.condition, plan.trigger), plan.trigger.length_ns);
+  const Trials& row = soak.table.Row(plan.setup.condition, plan.trigger);
+  const Trial* const first = SweepIn(row, plan.trigger.length_ns);
+  const auto repeat =
+      std::ranges::find_if(row, [&](const Trial* one) { return first != nullptr && Overrules(*one, *first); });
+  return repeat != row.end() ? *repeat : first;
 }
 
 // A second fault during a recovery meets a system that has little room left.
@@ -149,7 +154,7 @@ void WantFurther(const Searched& soak, const Recovery& one, int64_t first_ns, Pr
   for (int64_t length_ns = kRounds * kRounds * first_ns; took_longer(made) && length_ns <= most_ns;
        length_ns *= kRounds)
     made = made_or_wanted(length_ns, Priority::kRest);
-  if (took_longer(first) && one.Lasting(kRounds * first_ns) == first->setup.condition)
+  if (took_longer(first) && one.Lasting(kRounds * first_ns).recovery_ns < 2 * first_ns)
     WantMoreData(soak, *first, later, wanted);
   WantSecondStrike(soak, *first, later, wanted);
   if (kBriefRecoveryNs < first_ns)
@@ -167,7 +172,6 @@ void WantSlowRecoveries(const Searched& soak, std::vector<Wanted>& wanted) {
   std::vector<Wanted> further;
   for (const Recovery& one : RecoveriesOf(soak, first_ns)) {
     const bool is_hardest = (!one.IsBacklog() || one.stress->unit == disturb::Stress::Unit::kSpeed) &&
-
                             served.emplace(one.victims, one.restarts, one.stress).second;
     const bool is_blind = soak.subject.LacksHooks(model::OwnerOf(soak.catalogue, one.work.fault.site).name);
     const Priority priority = is_blind ? (is_hardest ? Priority::kNext : Priority::kLikely)

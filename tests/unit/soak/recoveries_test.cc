@@ -107,6 +107,25 @@ TEST_F(Recoveries, OneThatMerelyTookLongerIsSlowedFurtherAndStruckTwice) {
   EXPECT_EQ(made, expected);
 }
 
+TEST_F(Recoveries, ADeviceAtItsLimitGetsMoreDataOnceARepeatHasRecovered) {
+  conditions_.emplace_back("scales");
+  subject_.conditions = conditions_;
+  subject_.scales = {{"rows", 10}};
+  for (model::ExtraWork& work : trials_.front().extra) work.usual = 100;
+  const model::TrialPlan plan = Sorted().front().plan;
+  const auto has_more_data = [&] {
+    return std::ranges::any_of(Sorted(), [](const Wanted& one) { return !one.plan.setup.condition.scales.empty(); });
+  };
+  table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = Outcome::kStayed}));
+  EXPECT_FALSE(has_more_data());
+  table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup,
+                                         .trigger = plan.trigger,
+                                         .outcome = Outcome::kRecovered,
+                                         .recovery_ns = 40 * kSecond,
+                                         .role = TrialRole::kLongWatch}));
+  EXPECT_TRUE(has_more_data());
+}
+
 TEST_F(Recoveries, AllServersAreNotSlowedForTheWorkOfOne) {
   trials_.front().extra.pop_back();
   ASSERT_EQ(Sorted().size(), 1U);
