@@ -29,8 +29,8 @@ bool MayTryUnasked(const Subject& subject, const SweepOptions& options, const Tr
   return options.events.contains(trigger.event) || (!subject.conditions.empty() && !options.as_configured);
 }
 
-// Each kind is tried once on each role, and first the absence, which shows the largest recovery and what grows. Identical replicas and the second length come last, and with hooks all of them do,
-// because stalls and costs tell more.
+// Each kind is tried once on each role, and first the absence, which shows the largest recovery and what grows. Identical
+// replicas and the second length come last, and with hooks all of them do, because stalls and costs tell more.
 void WantUnaskedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
   for (const bool is_first_length : {true, false})
     for (const config::SoakEvent& event : soak.subject.unasked_events) {
@@ -41,10 +41,10 @@ void WantUnaskedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
           SweepIn(soak.table.Row({}, trigger), trigger.length_ns) != nullptr)
         continue;
       const bool is_first = is_first_length && soak.subject.LacksHooks(model::kAllServers) && soak.IsOfRole(trigger);
-      wanted.push_back(soak.Explore({soak.subject.setup, trigger}, !is_first ? Priority::kRest
-                                                                   : trigger.length_ns > kSimulatedPatientNs
-                                                                       ? Priority::kNext
-                                                                       : Priority::kLikely));
+      // In real time an absence of minutes would keep the hardest cases waiting.
+      const bool leads = soak.clock() == model::Clock::kSimulated && trigger.length_ns > kSimulatedPatientNs;
+      const Priority first = leads ? Priority::kNext : Priority::kLikely;
+      wanted.push_back(soak.Explore({soak.subject.setup, trigger}, is_first ? first : Priority::kRest));
     }
 }
 

@@ -127,7 +127,7 @@ TEST(Conditional, FailsOnlyTheGatesThatAskForIt) {
 TEST(Conditional, ANoteOnSpareCapacityFailsNoGate) {
   Confirmation near = Outage(kSlowAppend, 0.9);
   EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({near})), Ending::kPass);
-  EXPECT_EQ(First({}, StoriesWith({near})).note, "it is only a note on spare capacity");
+  EXPECT_EQ(First({}, StoriesWith({near})).note, "it is only a note, because production would hardly meet its stress");
   EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({Outage(kSlowAppend, 0.804)})), Ending::kFail);
   near.vulnerability = {.capacity = 10 * kMs, .stays_from = 9 * kMs, .rough = true};
   EXPECT_EQ(EndingFor("new-conditional", {}, StoriesWith({near})), Ending::kFail) << "it may need less";
