@@ -60,7 +60,6 @@ std::vector<model::Rate> RatesOfCourse(const Confirmation& outage, bool errors) 
 }
 
 std::string TriggerOf(const Catalogue& catalogue, const Confirmation& outage, bool with_length) {
-  if (model::IsHeldTest(outage.setup)) return "the start of the test's own recovery";
   return TriggerPhrase(catalogue, OnSystemClocks(outage.setup, outage.trigger), with_length);
 }
 
@@ -108,8 +107,8 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
       return fmt::format("{}, {}, with goodput at {} ({} before).", after, ActivityRate(catalogue, rate),
                          FormatRate(outage.health->after), FormatRate(outage.health->before));
   if (outage.health)
-    return outage.health->back ? fmt::format("{}, failures keep occurring, though goodput is back at {} ({} before).",
-                                             after, FormatRate(outage.health->after), FormatRate(outage.health->before))
+    return outage.health->back ? fmt::format("{}, failures keep occurring, though goodput is {} ({} before).", after,
+                                             FormatRate(outage.health->after), FormatRate(outage.health->before))
                                : fmt::format("{}, goodput stays at {} ({} before).", after,
                                              FormatRate(outage.health->after), FormatRate(outage.health->before));
   if (model::IsHeldTest(outage.setup)) return after + ", the recovery fails and starts over, again and again.";

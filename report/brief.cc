@@ -2,8 +2,10 @@
 
 #include <fmt/format.h>
 
+#include "disturb/production.h"
 #include "model/activity.h"
 #include "model/cause.h"
+#include "model/held_test.h"
 #include "report/condition.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
@@ -40,14 +42,41 @@ std::string When(const Catalogue& catalogue, const Confirmation& outage) {
                               : ".");
 }
 
+// The usual remedies depend on whether the outage repeats one long recovery, or many small requests.
+std::string Remedy(const Confirmation& outage, const Condition& check) {
+  if (outage.setup.condition.recovery_ns == 0 && !model::IsHeldTest(outage.setup))
+    return "limit the work that follows it, for example with a retry budget, a backoff or a bounded queue";
+  return fmt::format("{}, or let the recovery resume where it stopped",
+                     check.noun == "timeout" ? "restart its timer whenever the recovery makes progress"
+                                             : "make sure that a slow recovery does not run into it");
+}
+
+// The step with the timeout may be only a part of the recovery, so the recovery's length is an upper bound for the timeout.
+std::string SettingToLookFor(const Confirmation& outage) {
+  const disturb::Production terms = disturb::ProductionOf(outage).value_or(disturb::Production());
+  if (terms.recovery_ns == 0 || !outage.vulnerability) return "";
+  const model::Vulnerability& levels = *outage.vulnerability;
+  const double finished_ns = terms.recovery_ns - (terms.iterations * (levels.stays_from - levels.heals_below));
+  return fmt::format(
+      "A recovery of {0} fails{1}. So look in the settings for a timeout of at most {0}, or for a buffer that fills in "
+      "that time, and raise it above the longest recovery in production.",
+      FormatCost(terms.recovery_ns),
+      levels.heals_below > 0 ? ", and a recovery of " + FormatCost(finished_ns) + " succeeds" : "");
+}
+
 // Only an ablation names a cause, so without one this says where to look.
 std::string Change(const Catalogue& catalogue, const Confirmation& outage) {
-  if (const auto cause = model::CauseOf(outage))
-    return fmt::format("{} the {}, or the work that follows it.",
+  if (const auto cause = model::CauseOf(outage)) {
+    const Condition check = ConditionOf(catalogue, *cause);
+    return fmt::format("{} the {}: {}.",
                        outage.prevented_by.empty() || outage.prevented_by.front().jointly ? "Begin with" : "Fix",
-                       ConditionOf(catalogue, *cause).Name());
-  return outage.log.empty() ? "No line is known yet. Look at the server and the work that this finding names."
-                            : "No line is known yet. Look for a timeout or limit in the log lines that repeat.";
+                       check.Name(), Remedy(outage, check));
+  }
+  const std::string unknown = "No line is known yet. ";
+  if (const std::string setting = SettingToLookFor(outage); !setting.empty())
+    return unknown + setting + (outage.log.empty() ? "" : " The log lines that repeat may name it.");
+  return unknown + (outage.log.empty() ? "Look at the server and the work that this finding names."
+                                       : "Look for a timeout or limit in the log lines that repeat.");
 }
 
 }  // namespace

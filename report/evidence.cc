@@ -18,6 +18,11 @@ bool IsControlIn(const model::SoakSetup& setup, const Trial& trial) {
          trial.outcome != model::Outcome::kNotMade;
 }
 
+bool HasTriggerOf(const model::Confirmation& outage, const Trial& trial) {
+  return trial.trigger.fault == outage.trigger.fault && trial.trigger.event == outage.trigger.event &&
+         !model::IsProbe(trial.role);
+}
+
 double SumAfter(const std::string& label, const std::string& output) {
   std::istringstream words(output);
   double sum = 0;
@@ -31,14 +36,22 @@ double SumAfter(const std::string& label, const std::string& output) {
 std::vector<const Trial*> TrialsOf(const model::Confirmation& outage, std::span<const Trial> trials) {
   std::vector<const Trial*> some;
   for (const Trial& trial : trials)
-    if (IsControlIn(outage.setup, trial) ||
-        (trial.setup == outage.setup && trial.trigger.fault == outage.trigger.fault &&
-         trial.trigger.event == outage.trigger.event && !model::IsProbe(trial.role)))
+    if (IsControlIn(outage.setup, trial) || (trial.setup == outage.setup && HasTriggerOf(outage, trial)))
       some.push_back(&trial);
   std::ranges::stable_sort(some, {}, [](const Trial* one) {
     return std::tuple(one->trigger.IsNothing(), !one->knocked_out.empty(), !model::Persists(one->outcome),
                       -one->watched_ns);
   });
+  return some;
+}
+
+std::vector<const Trial*> TrialsAtOtherStress(const model::Confirmation& outage, std::span<const Trial> trials) {
+  std::vector<const Trial*> some;
+  const std::optional<model::Fault>& slowed = outage.setup.condition.slowed;
+  for (const Trial& trial : trials)
+    if (slowed && trial.setup.condition.slowed == slowed && trial.setup != outage.setup &&
+        AsConfigured(trial.setup) == AsConfigured(outage.setup) && HasTriggerOf(outage, trial))
+      some.push_back(&trial);
   return some;
 }
 

@@ -11,6 +11,9 @@ namespace csnake::report {
 
 // Those with its trigger that stayed down come first, then the others with its trigger, then its controls.
 std::vector<const model::Trial*> TrialsOf(const model::Confirmation& outage, std::span<const model::Trial> trials);
+// The trials that gave its recovery threshold, and those that checked it at a larger size.
+std::vector<const model::Trial*> TrialsAtOtherStress(const model::Confirmation& outage,
+                                                     std::span<const model::Trial> trials);
 
 // The longest trial without a trigger under the same stress. Null when there is none, or `trial` is one itself.
 const model::Trial* ControlOf(const model::Trial& trial, std::span<const model::Trial> trials);

@@ -211,6 +211,7 @@ Json TimelineJson(const model::Course& course) {
     rates.push_back({{"site", rate.fault ? Json(model::ToHex(rate.fault->site.value)) : Json(nullptr)},
                      {"usual", {rate.usual_low, rate.usual_high}},
                      {"per_second", std::move(values)}});
+    if (rate.fault && model::HasOutcomes(rate.fault->kind)) rates.back()["value"] = rate.fault->value != 0;
   }
   return {{"window_ms", Milliseconds(course.window_ns)},
           {"trigger", {course.trigger_begin, course.trigger_end}},

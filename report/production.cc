@@ -108,8 +108,9 @@ std::string SizeSentences(const model::Catalogue& catalogue, const model::Confir
   const char* const unchecked = "It could not be checked at a larger size";
   switch (size.result) {
     case kHolds:
-      return fmt::format("It holds at a larger size: {} stayed down too, although {}.", LargerSystem(size),
-                         LessStress(catalogue, size.larger));
+      return fmt::format(
+          "It holds at a larger size: {} had the same outage, although {}, with which the soak itself recovers.",
+          LargerSystem(size), LessStress(catalogue, size.larger));
     case kDisappears:
       return fmt::format(
           "It disappears at a larger size: {} recovered when {}. So more data or load does not replace "

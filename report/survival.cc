@@ -50,7 +50,8 @@ std::string Longest(const Tolerance& one) {
   const auto length = [](const Aftermath& some, const char* more) {
     return FormatSpan(some.trigger.length_ns) + more + Chance(some);
   };
-  if (one.failed) return (one.survived ? length(*one.survived, "") : "none") + ", but NOT " + length(*one.failed, "");
+  if (one.failed)
+    return (one.survived ? length(*one.survived, "") + ", but NOT " : "not even ") + length(*one.failed, "");
   return one.survived ? length(*one.survived, " or more") : kUntried;
 }
 
@@ -189,7 +190,7 @@ std::string RestOf(const Survival& survival) {
     return !left ? std::string("not planned") : *left == 0 ? "complete" : Counted(*left, "trial");
   };
   const std::string text =
-      fmt::format("as configured: {}; under a condition: {}", part(survival.left), part(survival.left_conditional));
+      fmt::format("without stress: {}; with stress: {}", part(survival.left), part(survival.left_conditional));
   return survival.left_ns == 0
              ? text
              : text + "; that takes " + FormatSpan(std::max(kSecondNs, survival.left_ns)) + " or more";
@@ -201,7 +202,9 @@ std::string UntriedInOneLine(std::span<const model::Untried> all) {
   for (const model::Untried& untried : all)
     for (const std::string& what : untried.what)
       if (std::ranges::count(kinds, what) == 0) kinds.push_back(what);
-  return Listed(kinds, kShown) + "; `csnake status` says where and why";
+  const bool is_per_server = std::ranges::any_of(all, [](const model::Untried& one) { return !one.servers.empty(); });
+  return Listed(kinds, kShown) + (is_per_server ? ", on some or all servers" : "") +
+         "; `csnake status` says where and why";
 }
 
 void AddLines(const model::Catalogue& catalogue, const Survival& survival, bool has_reasons, SurvivalTable& table) {
@@ -226,7 +229,7 @@ void AddLines(const model::Catalogue& catalogue, const Survival& survival, bool 
     add("not tried", UntriedInOneLine(survival.untried));
   if (survival.made > 0) add("measured in", ClockOf(survival));
   add("trials", ProgressOf(survival));
-  add("left", RestOf(survival));
+  if (survival.left || survival.left_conditional) add("left", RestOf(survival));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <utility>
 
 #include "model/activity.h"
@@ -23,6 +24,19 @@
 
 namespace csnake::report {
 namespace {
+
+// A long log line mostly lists fields, which would hide its message in a small box.
+std::string WithoutFields(const std::string& line) {
+  constexpr size_t kLongLine = 120;
+  if (line.size() <= kLongLine) return line;
+  std::istringstream words(line);
+  std::string text;
+  for (std::string word; words >> word;) {
+    if (word.find_first_of("#=") != std::string::npos) word = "...";
+    if (word != "..." || !text.ends_with("...")) text += (text.empty() ? "" : " ") + word;
+  }
+  return text;
+}
 
 class LoopFinder {
  public:
@@ -102,6 +116,11 @@ class LoopFinder {
     if (!retries) retries = FirstOf(failures_, IsNewAttempt);
     if (slowed) return {slowed, retries ? retries : FirstOf(work_, [&](const auto& fault) { return fault != main; })};
     if (retries && main && work_.front().more_time > 0) return {main, retries};
+    // The trigger has shown that the stalled work fires the check, so that work is no bystander if it stays busier.
+    const MaybeFault stalled = outage_.trigger.fault;
+    if (main && stalled && stalled != main && Surrounds(*main, failure) && !model::IsError(stalled->kind) &&
+        HasMoreWork(*stalled))
+      return {stalled, main};
     return {{}, main ? main : retries};
   }
 
@@ -140,6 +159,8 @@ class LoopFinder {
   Node TriggerNode() const {
     const model::Trigger trigger = OnSystemClocks(outage_.setup, outage_.trigger);
     const std::string length = trigger.length_ns > 0 ? "for " + FormatSpan(trigger.length_ns) : "once";
+    if (const auto held = model::HeldTestOf(outage_.setup))
+      return {Role::kTrigger, "trigger", "a recovery in a test", "", "the test " + OneLine(held->test) + " starts it"};
     if (!trigger.fault) return {Role::kTrigger, "trigger", OneLine(trigger.event), "", "is applied " + length};
     const bool stalls = trigger.fault->kind == model::Kind::kDelay;
     return NodeOf(Role::kTrigger, "trigger", *trigger.fault,
@@ -163,7 +184,7 @@ class LoopFinder {
   }
 
   static Node LogNode(const model::LogLine& line) {
-    return {Role::kLogLine, "repeated log line", OneLine(CleanText(line.text)), "",
+    return {Role::kLogLine, "repeated log line", OneLine(WithoutFields(CleanText(line.text))), "",
             HowOften({.fault = {}, .per_second = line.per_second, .usual = line.usual})};
   }
 

@@ -185,8 +185,9 @@ std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks,
     json["brief"] = {{"what", brief.what}, {"when", brief.when}, {"change", brief.change}};
     json["client_retries"] = report::ClientRetriesIn(outage, snapshot.trials);
     json["trials"] = Value::array();
-    for (const model::Trial* trial : report::TrialsOf(outage, snapshot.trials))
-      json["trials"].push_back(report::IdOf(*trial));
+    for (const auto& trials :
+         {report::TrialsOf(outage, snapshot.trials), report::TrialsAtOtherStress(outage, snapshot.trials)})
+      for (const model::Trial* trial : trials) json["trials"].push_back(report::IdOf(*trial));
   }
   json["tests"] = report::TestsOf(snapshot.catalogue, findings, *cluster);
   json["other_outages"] = OtherOutages(snapshot, *cluster);

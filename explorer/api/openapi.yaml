@@ -526,6 +526,7 @@ components:
               site: {type: [string, "null"], description: "null: the soak's sign of health"}
               usual: {type: array, items: {type: number}, minItems: 2, maxItems: 2}
               per_second: {type: array, items: {type: number}}
+              value: {type: boolean, description: "Of a condition: the answer that is counted"}
     Source:
       type: object
       required: [first_line, lines]

@@ -68,7 +68,10 @@ void DrawAxes(Node svg, const Frame& frame, const model::Vulnerability& found) {
   for (const double level : frame.levels().Ticks()) {
     DrawPath(svg, "cs-axis", fmt::format("M{} {:.1f}h-{}", kLeft, frame.Y(level), kMark));
     DrawText(svg, kLeft - (2 * kMark), frame.Y(level) + kBaseline, "cs-tick",
-             level > 0 ? FormatLevel(found, level) : "0", "end");
+             level > 0            ? FormatLevel(found, level)
+             : found.is_bandwidth ? "no limit"
+                                  : "0",
+             "end");
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include "model/activity.h"
 #include "model/asynchronous.h"
+#include "model/held_test.h"
 #include "model/process_name.h"
 #include "model/work.h"
 #include "report/internal/activity_phrase.h"
@@ -78,6 +79,7 @@ std::string FunctionPhrase(const model::Catalogue& catalogue, model::FunctionId 
 std::string TriggerPhrase(const model::Catalogue& catalogue, const model::Trigger& trigger, bool with_length) {
   const std::string length = with_length && trigger.length_ns > 0 ? FormatSpan(trigger.length_ns) : "";
   const std::string of_length = length.empty() ? "" : " of " + length;
+  if (trigger.event == model::kOwnRecovery) return "the start of the test's own recovery";
   if (!trigger.fault) return trigger.event.empty() ? "nothing" : "the event " + Code(trigger.event) + of_length;
   const model::Site* site = catalogue.Find(trigger.fault->site);
   if (trigger.fault->kind == model::Kind::kDelay && (site == nullptr || !model::IsSlowCall(*site)))

@@ -25,7 +25,7 @@ table() { sed -n '/^What soak mirrored survives:$/,/^$/p'; }
 describe 30
 expect 0 "it runs without hooks" csnake doctor
 csnake soak --until-found --budget 10m >said
-for part in "If the disk of copy reads only" "kB/s" "never recovers from the event restart copy" "copy connects" \
+for part in "If the disk of copy reads only" "kB/s" "does not recover from the event restart copy" "copy connects" \
   "at risk when a recovery spends" "GB at 100 MB/s" "rebuild mirror with the wrappers" "1 conditional outage found"; do
   grep -qF "$part" <(tr -d '`' <said) || die "the finding lacks '$part': $(cat said)"
 done

@@ -15,6 +15,7 @@
 #include "disturb/production.h"
 #include "model/activity.h"
 #include "report/account.h"
+#include "report/brief.h"
 #include "report/condition.h"
 #include "report/drawing.h"
 #include "report/formats.h"
@@ -97,7 +98,7 @@ TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
             "The system is at risk when the utilisation of `NameNode::Replicate` reaches 17 %: the soak's load at "
             "340 µs an iteration, or (extrapolated) 85 times the soak's load at today's 4 µs. "
             "As configured, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
-            "iteration (today 4 µs), the system still sustains the load, but never recovers from a stall of 8.0 s in "
+            "iteration (today 4 µs), the system still sustains the load, but does not recover from a stall of 8.0 s in "
             "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it sustains 2 "
             "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
   const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
@@ -182,6 +183,17 @@ TEST(ProductionTest, ARecoveryIsToldByItsLengthAndItsSize) {
                   "2 s of work at 20 % of today's speed, or (extrapolated) 10 s of work at today's speed"));
 }
 
+TEST(ProductionTest, TheChangeFitsTheLoopAndWithoutALineBoundsTheSetting) {
+  const auto change_in = [](Sample sample) { return BriefOf(sample.catalogue, OutageIn(sample)).change; };
+  EXPECT_TRUE(Has(change_in(UnderCost()), "a retry budget"));
+  Sample disk = Stressed(model::Activity::kRead, 3e6, 20'000);
+  EXPECT_TRUE(Has(change_in(disk), "restart its timer"));
+  OutageIn(disk).prevented_by.clear();
+  OutageIn(disk).amplifier.reset();
+  EXPECT_TRUE(Has(change_in(disk), "A recovery of 60 s fails, and a recovery of 42 s succeeds."));
+  EXPECT_TRUE(Has(change_in(disk), "a timeout of at most 60 s"));
+}
+
 TEST(ProductionTest, ASteadyCostIsToldByItsUtilisationAndItsLoad) {
   using enum model::Activity;
   Sample disk = Stressed(kWrite, 1'024'000, 0, 4'096'000);
@@ -228,7 +240,7 @@ TEST(ConditionalTest, TheJsonOfACostHasNoFigureInTheUnitOfARate) {
 
 TEST(ConditionalTest, FasterClocksGiveTheDurationsThatTheSystemSaw) {
   const Sample sample = UnderFasterClocks();
-  EXPECT_TRUE(Has(WordsIn(sample), "never recovers from a stall of 8.0 s"));
+  EXPECT_TRUE(Has(WordsIn(sample), "does not recover from a stall of 8.0 s"));
   EXPECT_TRUE(Has(WordsIn(sample), "a machine 8 times slower, so the finding is conditional until it is repeated"));
   const json soak = SoakIn(sample);
   EXPECT_EQ(soak["clock_factor"], 8);

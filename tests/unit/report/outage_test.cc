@@ -113,7 +113,7 @@ TEST_F(OutageTest, TheWordsOfABaselineOutlastMovedLinesAndOtherLengths) {
 
 TEST_F(OutageTest, FailuresAloneAreAnOutageToo) {
   outage().health = {.before = 500, .after = 498, .back = true};
-  EXPECT_TRUE(Has(account().symptom, "failures keep occurring, though goodput is back at 498 (500 before)."));
+  EXPECT_TRUE(Has(account().symptom, "failures keep occurring, though goodput is 498 (500 before)."));
   outage().health.reset();
   EXPECT_TRUE(Has(account().symptom, "failures keep occurring; the soak reports no goodput."));
 }

@@ -32,6 +32,14 @@ TEST(SustainingLoop, ControlsAndAnAblationProveTheirArrows) {
   EXPECT_EQ(Shape(WithoutCause(model::Explanation::kOpen)), "trigger => timeout -> repeated work -> back");
 }
 
+TEST(SustainingLoop, StalledWorkThatStaysBusierIsTheSlowWorkOfARetryLoop) {
+  Sample sample = Cascade(false);
+  model::Confirmation& outage = OutageIn(sample);
+  EXPECT_EQ(Shape(sample), "trigger => timeout => repeated work -> back");
+  outage.work.push_back({.fault = *outage.trigger.fault, .per_second = 900, .usual = 250});
+  EXPECT_EQ(Shape(sample), "trigger => slow work => timeout => repeated work -> back");
+}
+
 TEST(SustainingLoop, ALineThatOnlyStartsTheOutageIsLeftOut) {
   Sample sample = Cascade(false);
   OutageIn(sample).prevented_by.front().keeps_firing = false;
@@ -69,6 +77,8 @@ TEST(SustainingLoop, WithoutHooksItHasAServersActivitiesAndALogLine) {
   EXPECT_EQ(loop.nodes.at(1).name, "the disk reads of replica");
   EXPECT_EQ(loop.nodes.at(2).name, "sync failed");
   EXPECT_EQ(loop.nodes.at(3).name, "new connections from replica");
+  outage.log = {{.text = "# client id=# name=" + std::string(100, 'x') + " is over its limit", .per_second = 2}};
+  EXPECT_EQ(SustainingLoopOf(sample.catalogue, outage).nodes.at(2).name, "... client ... is over its limit");
 }
 
 TEST(SustainingLoop, TheDrawingAndDotNameAStressThatStays) {

@@ -106,7 +106,7 @@ TEST(Survival, ABriefWatchIsNoFailureOnceALongerPauseWasSurvivedInAFullOne) {
   EXPECT_THAT(Text(Of(trials)), HasSubstr("2.0 s or more (1 of 2 stayed down)"));
   trials.push_back(Pause(1, Outcome::kStayed, 120));
   trials.back().role = model::TrialRole::kLongWatch;
-  EXPECT_THAT(Text(Of(trials)), HasSubstr("none, but NOT 1.0 s"));
+  EXPECT_THAT(Text(Of(trials)), HasSubstr("not even 1.0 s"));
 }
 
 TEST(Survival, ABisectionThatEndsInGoodHealthCountsAsItDoesForItsFinding) {
@@ -120,7 +120,7 @@ TEST(Survival, ABisectionThatEndsInGoodHealthCountsAsItDoesForItsFinding) {
   EXPECT_THAT(Text(Of({collapse, shorter})), ContainsRegex("6.0 s, but NOT 16 s.*recovery from it +20 s"));
   EXPECT_THAT(Text(Of({shorter})), HasSubstr("6.0 s or more")) << "a suspicion is no outage until it is upheld";
   shorter.health = collapse.health;
-  EXPECT_THAT(Text(Of({collapse, shorter})), HasSubstr("none, but NOT 6.0 s"));
+  EXPECT_THAT(Text(Of({collapse, shorter})), HasSubstr("not even 6.0 s"));
 }
 
 TEST(Survival, SkippedTrialsAreNotMadeAndTheRestTakesTime) {
@@ -139,7 +139,7 @@ TEST(Survival, TwoCollapsesAreNeverSurvived) {
   trials.push_back(Pause(6, Outcome::kStayed, 60));
   EXPECT_THAT(Text(Of(trials)), HasSubstr("6.0 s or more (1 of 10 stayed down)"));
   trials.push_back(trials.back());
-  EXPECT_THAT(Text(Of(trials)), HasSubstr("NOT 6.0 s (2 of 11 stayed down)"));
+  EXPECT_THAT(Text(Of(trials)), HasSubstr("not even 6.0 s (2 of 11 stayed down)"));
 }
 
 TEST(Survival, EachEventHasItsTimesFromItsBeginning) {

@@ -3,11 +3,12 @@
 //   a stored timeline, the lanes of a trial => Group[] => time_axis.svelte
 //
 // Times are seconds from the trigger, on the system's own clocks.
-import type { Fault, Lanes, Timeline } from '../api/answers';
+import type { Fault, Lanes, Soak, Timeline } from '../api/answers';
 import { capital, nameOf, phraseOf, placeOf, riseOf, type Phrase } from '../words/phrases';
-import { rate } from '../words/units';
+import { rise } from '../words/units';
 
 export type Points = number[][];
+export type Measured = NonNullable<Soak['work']>;
 export interface Span { from: number; to: number }
 export interface Row {
   unit: string;
@@ -26,6 +27,7 @@ export interface Group {
 }
 
 const mostPoints = 300;
+const kilobytesPerCount = 1.024;
 const goodput = 'Goodput';
 
 export function spansOfTimeline(timeline: Timeline, clockFactor: number): { whole: Span; trigger: Span } {
@@ -48,17 +50,17 @@ function pointsOf(timeline: Timeline, values: number[], clockFactor: number): Po
 const nameOfRate = (fault: Fault): Phrase =>
   (fault.kind === 'delay' && !fault.activity ? ['Work in ', { code: nameOf(fault) }] : capital(phraseOf(fault)));
 
-export function groupsOfTimeline(timeline: Timeline, clockFactor: number, faultOf: (site: string) => Fault | undefined): Group[] {
-  return timeline.rates.map(({ site, per_second: values }) => {
-    const fault = site ? faultOf(site) : undefined, { before, after } = riseOf(timeline, values);
-    const per = ['read', 'write', 'bandwidth', 'transfer'].includes(fault?.activity ?? '') ? 'KiB per' : 'per';
-    // A rate below 1 gets a longer unit, or a timeout that fires each minute would read as 0.
-    const [scale, period] = Math.max(before, after) < 1 ? [60, 'minute'] : [1, 'second'];
-    const summary = `${rate(scale * before)} → ${rate(scale * after)} ${per} ${period}`;
+// A finding's text quotes the `measured` rates, which rest on longer observation than a timeline. So the summaries use them too.
+export function groupsOfTimeline(timeline: Timeline, clockFactor: number, faultOf: (site: string) => Fault | undefined, measured: Measured = []): Group[] {
+  return timeline.rates.map(({ site, value, per_second: counts }) => {
+    const known = site ? faultOf(site) : undefined, fault = known && { ...known, value: value ?? known.value };
+    const inBytes = ['read', 'write', 'bandwidth', 'transfer'].includes(fault?.activity ?? ''), unit = inBytes ? 'kB ' : '';
+    const scale = inBytes ? kilobytesPerCount : 1, values = counts.map((count) => scale * count);
+    const { before, after } = measured.find((one) => one.site === site && one.value === value) ?? riseOf(timeline, counts);
     return {
       name: site === null ? [goodput] : fault ? nameOfRate(fault) : [`Site ${site}`],
       detail: fault && placeOf(fault),
-      rows: [{ unit: `${per} second`, trial: pointsOf(timeline, values, clockFactor), control: [], lasting: site !== null, summary }],
+      rows: [{ unit: `${unit}per second`, trial: pointsOf(timeline, values, clockFactor), control: [], lasting: site !== null, summary: rise(scale * before, scale * after, unit) }],
     };
   });
 }

@@ -7,7 +7,7 @@
   import Source from '../parts/source.svelte';
   import { href } from '../state/route.svelte';
   import { hopPhrase, isStructural, nouns, phraseOf } from '../words/phrases';
-  import { count, span } from '../words/units';
+  import { count, percent, span } from '../words/units';
   import type { Hop } from './ring';
   import Situations from './situations.svelte';
 
@@ -16,6 +16,7 @@
 
   const edge = $derived(hop.edge);
   const structural = $derived(isStructural(edge.type));
+  const onlyNearer = $derived(Boolean(edge.tipping) && !edge.injected_mean);  // The check lost headroom, and did not fire.
   const grows = $derived(edge.type.startsWith('S+'));
   const done: Record<Kind, string> = {
     delay: 'made slow', throw: 'made to throw', error_return: 'made to return this', library_error: 'made to fail', negation: 'flipped', detector: 'made to fire',
@@ -34,7 +35,7 @@
 <li class="hop" class:chosen id="hop-{hop.index}">
   <header>
     <span class="number">{number}</span>
-    <h3><Phrase phrase={hopPhrase(edge.type, hop.cause, hop.effect)} /></h3>
+    <h3><Phrase phrase={hopPhrase(edge.type, hop.cause, hop.effect, onlyNearer)} /></h3>
     {#if !structural}<Command text="csnake repro {fingerprint.slice(0, 8)}/{hop.index}" />{/if}
   </header>
   {#if structural}
@@ -57,8 +58,8 @@
     </p>
     {#if edge.tipping}
       <p class="evidence">
-        A delay of {span(edge.tipping.dose_ms)} cut its headroom from {mean(edge.tipping.usual_headroom)} to {mean(edge.tipping.least_headroom)},
-        so it fires at about {span(edge.tipping.fires_at_ms)} (extrapolated).
+        A delay of {span(edge.tipping.dose_ms)} cut its headroom by {percent(1 - edge.tipping.least_headroom / edge.tipping.usual_headroom)},
+        so with the settings of this test it fires at about {span(edge.tipping.fires_at_ms)} (extrapolated).
       </p>
     {/if}
     {#if edge.mediators?.length}
@@ -69,12 +70,12 @@
     {:else}
       <div class="pair">
         <Source site={siteOf(hop.cause)} mark={done[hop.cause.kind]} />
-        <Source site={siteOf(hop.effect)} mark={edge.tipping && !edge.injected_mean ? 'loses headroom' : followed[hop.effect.kind]} accent />
+        <Source site={siteOf(hop.effect)} mark={onlyNearer ? 'loses headroom' : followed[hop.effect.kind]} accent />
       </div>
     {/if}
   {/if}
   {#if meeting && (meeting.occurred || meeting.injected)}
-    <details><summary>Is it the same situation in both tests?</summary><Situations {meeting} /></details>
+    <details><summary>Does the next edge begin in the situation in which this edge ends?</summary><Situations {meeting} /></details>
   {/if}
 </li>
 

@@ -1,20 +1,30 @@
 <!-- Links to the trials behind an outage. -->
 <script lang="ts">
-  import { api } from '../api/answers';
+  import { api, type Trial } from '../api/answers';
+  import Phrase from '../marks/phrase.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { href } from '../state/route.svelte';
+  import { marked } from '../words/phrases';
   import { outcomeText, phaseText } from '../words/runs';
 
-  let { ids }: { ids: string[] } = $props();
+  // `line` is the site of the line to fix.
+  let { ids, line }: { ids: string[]; line: string | undefined } = $props();
   const answer = answerOf(api.trials);
   const trials = $derived(ids.flatMap((id) => answer.value?.trials.find((one) => one.id === id) ?? []));
+  const disablesOther = (trial: Trial) => line !== undefined && (trial.knocked_out?.length ?? 0) > 0 && !trial.knocked_out?.some(({ site }) => site === line);
 </script>
 
 <ul>
-  {#each trials as trial, i (i)}<li><a href={href(`trials/${trial.id}`)}><code>{trial.id}</code> {phaseText(trial)}, {outcomeText(trial)}</a></li>{/each}
+  {#each trials as trial, i (i)}
+    <li>
+      <a href={href(`trials/${trial.id}`)}><code>{trial.id}</code> {phaseText(trial)}{disablesOther(trial) ? ' of another check' : ''}, {outcomeText(trial)}</a>
+      {#if trial.under !== trials[0]?.under}<span class="muted"><Phrase phrase={marked(`with ${trial.under ?? 'no stress'}`)} /></span>{/if}
+    </li>
+  {/each}
 </ul>
 
 <style>
-  ul { max-height: 260px; overflow: auto; }
+  ul { max-height: 560px; overflow: auto; }
   li { padding: 3px 0; }
+  span { display: block; }
 </style>

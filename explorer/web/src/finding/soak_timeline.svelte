@@ -1,17 +1,17 @@
 <!-- The trial of an outage over time: the goodput, the short trigger, and the rates that never came back. -->
 <script lang="ts">
   import type { Fault, Soak, Timeline } from '../api/answers';
-  import { groupsOfTimeline, spansOfTimeline } from '../chart/rows';
+  import { groupsOfTimeline, spansOfTimeline, type Measured } from '../chart/rows';
   import TimeAxis from '../chart/time_axis.svelte';
   import Phrase from '../marks/phrase.svelte';
   import { triggerPhrase } from '../words/phrases';
 
-  interface Props { timeline: Timeline; trigger: Soak['trigger']; clockFactor?: number; faultOf: (site: string) => Fault | undefined }
-  let { timeline, trigger, clockFactor = 1, faultOf }: Props = $props();
+  interface Props { timeline: Timeline; trigger: Soak['trigger']; clockFactor?: number; faultOf: (site: string) => Fault | undefined; measured: Measured }
+  let { timeline, trigger, clockFactor = 1, faultOf, measured }: Props = $props();
   const spans = $derived(spansOfTimeline(timeline, clockFactor));
 </script>
 
-<TimeAxis groups={groupsOfTimeline(timeline, clockFactor, faultOf)} whole={spans.whole} faults={[spans.trigger]} />
+<TimeAxis groups={groupsOfTimeline(timeline, clockFactor, faultOf, measured)} whole={spans.whole} faults={[spans.trigger]} />
 <p class="muted">Shaded: <Phrase phrase={triggerPhrase(trigger, trigger.site ? faultOf(trigger.site) : undefined)} />. The observation window follows.</p>
 
 <style>

@@ -27,9 +27,11 @@
     {/each}
   </tbody>
 </table>
+{#if starts.length > 0}<p class="muted">A row “with a trigger” has the most stress with which the system recovered from a fault. With the stress after NOT, it did not.</p>{/if}
 
 <style>
   h2 { margin-bottom: 8px; }
+  p { margin-top: 8px; }
   table { width: 100%; border-collapse: collapse; }
   th, td { padding: 7px 18px 7px 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: anywhere; }
   th[scope='row'] { width: 200px; color: var(--muted); font-weight: normal; }

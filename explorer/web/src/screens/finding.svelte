@@ -25,6 +25,7 @@
   import { href, route } from '../state/route.svelte';
   import { copy } from '../state/toast.svelte';
   import { capital, headline, phraseOf, inOrder, marked, plain, queryOfRow, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
+  import { settingsText } from '../words/runs';
   import { plural, share } from '../words/units';
 
   let { id }: { id: string } = $props();
@@ -46,9 +47,12 @@
   const siteOf = (fault: Fault): Site => ({ ...finding?.sites[fault.site], ...fault });
   const soak = $derived(finding?.soak);
   const title = $derived(finding && cycle ? headline(cycle.faults, finding.verdict, finding.account?.headline ?? finding.account?.title) : []);
-  // Beside a line to fix, only the health and the main work are drawn: the other rates may be bystanders.
-  const drawn = $derived(soak?.timeline.rates.filter(({ site }) => !soak.prevented_by?.length || [null, soak.prevented_by[0]?.site, soak.work?.[0]?.site].includes(site)) ?? []);
-  const settings = $derived(Object.entries(soak?.settings ?? {}).map(([name, value]) => `${name} ${value}`).join(', '));
+  // Beside a line to fix, only the health and the steps of the loop are drawn: the other rates may be bystanders.
+  const drawn = $derived.by(() => {
+    const line = soak?.prevented_by?.[0], steps = [null, soak?.work?.[0]?.site, ...(soak?.sustaining_loop?.nodes.slice(1).map(({ site }) => site) ?? [])];
+    return soak?.timeline.rates.filter(({ site, value }) => !line || (site === line.site ? (value ?? line.value) === line.value : steps.includes(site))) ?? [];
+  });
+  const settings = $derived(settingsText(soak?.settings ?? {}));
 
   const hop = $derived(route.query.get('hop'));
   const all = $derived(inOrder(list.value?.findings ?? []));
@@ -97,7 +101,8 @@
         {#if soak}
           {#if soak.sustaining_loop}<div class="timeline"><SustainingLoop loop={soak.sustaining_loop} /></div>{/if}
           <div class="timeline">
-            <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor} />
+            <SoakTimeline timeline={{ ...soak.timeline, rates: drawn }} trigger={soak.trigger} clockFactor={soak.clock_factor} faultOf={siteFor}
+              measured={[...soak.failures ?? [], ...soak.work ?? []]} />
           </div>
         {/if}
         {#if soak && finding.account}
@@ -122,7 +127,7 @@
           <h2>See it happen</h2>
           <Command text="csnake repro {cycle.fingerprint.slice(0, 8)}" />
         </section>
-        {#if finding.trials?.length}<section><h2>Its trials</h2><ItsTrials ids={finding.trials} /></section>{/if}
+        {#if finding.trials?.length}<section><h2>Its trials</h2><ItsTrials ids={finding.trials} line={soak?.prevented_by?.[0]?.site} /></section>{/if}
       </aside>
     </div>
 
@@ -164,7 +169,7 @@
           {#if cycle.decided === false}<p class="muted">The solver gave up on a link; it was kept.</p>{/if}
         </div>
         <div>
-          <h2>What was refused</h2>
+          <h2>Links that the solver rejected</h2>
           {#each finding.refused ?? [] as one, i (i)}
             <p><Phrase phrase={capital(phraseOf(one.fault))} />: what <code>{one.occurred_in}</code> showed cannot lead to what <code>{one.injected_in}</code> showed, because {#each one.because as because, k (k)}{k > 0 ? ' contradicts ' : ''}<code>{because}</code>{/each}.</p>
           {:else}<p class="muted">No link between these faults contradicts another.</p>{/each}

@@ -59,7 +59,7 @@
         <FindingCard rows={group.rows.map((finding) => ({ finding }))} />
       </section>
     {/each}
-    {#if groups.length > 0}<p class="all"><a href={href('findings')}>All {plural(list.value?.findings.length ?? 0, 'finding')}</a></p>{/if}
+    {#if groups.length > 0}<p class="all"><a href={href('findings')}>Open the list of {plural(list.value?.findings.length ?? 0, 'finding')}</a></p>{/if}
     {#if damage.length > 0}
       <section>
         <header><h2>Permanent failures</h2><span class="muted">the system does not recover, although no loop sustains the outage</span></header>

@@ -43,8 +43,8 @@ export const effects: Record<EdgeType, string> = {
 export const isStructural = (type: EdgeType): boolean => type === 'ICFG' || type === 'CFG' || type === 'PRED';
 
 // "A delay in X causes an exception in Y"; "an exception in Y makes more work for X".
-export function hopPhrase(type: EdgeType, cause: Fault, effect: Fault): Phrase {
-  const verb = isStructural(type) ? `${effects[type]}: ` : `${effects[type]} `;
+export function hopPhrase(type: EdgeType, cause: Fault, effect: Fault, onlyNearer = false): Phrase {
+  const verb = isStructural(type) ? `${effects[type]}: ` : `${onlyNearer ? 'leaves less headroom before' : effects[type]} `;
   return capital([...named(cause), ` ${verb}`, ...(type === 'E(D)' || type === 'E(I)' ? named(effect) : [code(effect)])]);
 }
 

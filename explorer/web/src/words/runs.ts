@@ -23,7 +23,9 @@ export function triggerOf(trial: Trial, sites: Record<string, Fault>): Phrase {
 
 export const conditionOf = (trial: Trial): Phrase => (trial.under ? marked(`, with ${trial.under}`) : []);
 
-export const settingsText = (settings: Record<string, string>): string => Object.entries(settings).map(([name, value]) => `${name} ${value}`).join(', ');
+// A held test keeps its plan in its settings, and only the test's name tells a reader something.
+export const settingsText = (settings: Record<string, string>): string =>
+  settings['the test'] ?? Object.entries(settings).map(([name, value]) => `${name} ${value}`).join(', ');
 
 // Such a trial only measures, and has no outage and no recovery.
 export const isProbe = (trial: Trial): boolean => trial.role === 'capacity' || trial.role === 'force';
@@ -34,8 +36,11 @@ export const outcomeOf = (trial: Trial): string =>
 
 // The values of the JSON in the words of the manual. Other values are their own words.
 const outcomeWords: Record<string, string> = { stayed: 'did not recover', 'does not come back': 'crashed or hung', 'not made': 'skipped', void: 'invalid' };
-const phaseWords: Record<string, string> = { 'knock-out': 'ablation', 'long watch': 'long window' };
-export const outcomeText = (trial: Trial): string => outcomeWords[outcomeOf(trial)] ?? outcomeOf(trial);
+const phaseWords: Record<string, string> = {
+  sweep: 'exploration', bisect: 'search for the threshold', larger: 'larger size', 'knock-out': 'ablation', 'long watch': 'long observation',
+};
+export const outcomeText = (trial: Trial): string =>
+  (trial.suspicion && outcomeOf(trial) === 'recovered' ? 'goodput is back, but errors continue' : outcomeWords[outcomeOf(trial)] ?? outcomeOf(trial));
 export const phaseText = (trial: Trial): string => phaseWords[trial.role] ?? trial.role;
 
 export const healthText = ({ health }: Trial): string => (health ? `${rate(health.before)} → ${rate(health.after)}` : '');

@@ -26,6 +26,12 @@ export const count = (value: number): string => value.toLocaleString('en');
 // 0, 0.4, 48, 6,006: how often something happens, a second or a run.
 export const rate = (times: number): string => (times < 0.05 ? '0' : round(times));
 
+// "250 → 1,500 per second". A rate below 1 gets a longer unit, or a timeout that fires each minute would read as 0.
+export function rise(before: number, after: number, unit = ''): string {
+  const [scale, period] = Math.max(before, after) < 1 ? [60, 'minute'] : [1, 'second'];
+  return `${rate(scale * before)} → ${rate(scale * after)} ${unit}per ${period}`;
+}
+
 // 0.17 => "17 %".
 export const percent = (part: number): string => `${round(100 * part)} %`;
 
