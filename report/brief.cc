@@ -59,7 +59,7 @@ std::string SettingToLookFor(const Confirmation& outage) {
   const double finished_ns = terms.recovery_ns - (terms.iterations * (levels.stays_from - levels.heals_below));
   return fmt::format(
       "A recovery of {0} fails{1}. So look in the settings for a timeout of at most {0}, or for a buffer that fills in "
-      "that time, and raise it above the longest recovery in production.",
+      "that time, and raise it so that the longest recovery in production fits.",
       FormatCost(terms.recovery_ns),
       levels.heals_below > 0 ? ", and a recovery of " + FormatCost(finished_ns) + " succeeds" : "");
 }

@@ -94,13 +94,14 @@ TEST(ConditionalTest, TheRateOfAnAmplifierInTheLineToRepairIsToldOnce) {
 TEST(ConditionalTest, ACostIsToldWithItsDistanceFromToday) {
   Sample sample = UnderCost();
   const std::string words = WordsIn(sample);
-  EXPECT_EQ(words,
-            "The system is at risk when the utilisation of `NameNode::Replicate` reaches 17 %: the soak's load at "
-            "340 µs an iteration, or (extrapolated) 85 times the soak's load at today's 4 µs. "
-            "As configured, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
-            "iteration (today 4 µs), the system still sustains the load, but does not recover from a stall of 8.0 s in "
-            "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it sustains 2 "
-            "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
+  EXPECT_EQ(
+      words,
+      "The system is at risk when the utilisation of `NameNode::Replicate` reaches 17 %: the soak's load at "
+      "340 µs an iteration, or (extrapolated) 85 times the soak's load at today's 4 µs. "
+      "Without that stress, the system recovered from a trigger of 8.0 s. If `NameNode::Replicate` takes 1.6 ms an "
+      "iteration (today 4 µs), the system still sustains the load, but does not recover from a stall of 8.0 s in "
+      "`NameNode::ApplyReport`. It is vulnerable from 17 % of its capacity: without a trigger it sustains 2 "
+      "ms, and after one it recovered at 290 µs and stayed down at 340 µs.");
   const std::string told = Tell(sample.catalogue, OutageIn(sample), 100);
   EXPECT_TRUE(told.starts_with(words + "\n\n  The timeout at src/name_node_monitor.cc:13")) << told;
   EXPECT_TRUE(Has(told, "the same errors with:\n    `NameNode::ApplyReport` (src/name_node.cc:168) 3 ms slower"));
@@ -116,8 +117,9 @@ TEST(ConditionalTest, WhatNeedsOverFourFifthsOfTheCapacityIsOnlyANote) {
 
 TEST(ConditionalTest, NothingIsSaidOfTodayThatNoTrialShowed) {
   const auto untried = [](model::Vulnerability& found) { found.points.erase(found.points.begin()); };
-  EXPECT_FALSE(Has(WordsIn(Changed(UnderCost(), untried)), "As configured"));
-  EXPECT_FALSE(Has(WordsIn(Changed(UnderCost(), [](auto& found) { found.points[0].stayed = 1; })), "As configured"));
+  EXPECT_FALSE(Has(WordsIn(Changed(UnderCost(), untried)), "Without that stress"));
+  EXPECT_FALSE(
+      Has(WordsIn(Changed(UnderCost(), [](auto& found) { found.points[0].stayed = 1; })), "Without that stress"));
   const std::string words = WordsIn(Changed(UnderCost(), [&](model::Vulnerability& found) {
     untried(found);
     found.heals_below = 0;

@@ -11,13 +11,16 @@
   let { ids, line }: { ids: string[]; line: string | undefined } = $props();
   const answer = answerOf(api.trials);
   const trials = $derived(ids.flatMap((id) => answer.value?.trials.find((one) => one.id === id) ?? []));
-  const disablesOther = (trial: Trial) => line !== undefined && (trial.knocked_out?.length ?? 0) > 0 && !trial.knocked_out?.some(({ site }) => site === line);
+  function disabledIn({ knocked_out: checks = [] }: Trial): string {
+    if (checks.length > 1) return ' of several checks';
+    return line !== undefined && checks.some(({ site }) => site !== line) ? ' of another check' : '';
+  }
 </script>
 
 <ul>
   {#each trials as trial, i (i)}
     <li>
-      <a href={href(`trials/${trial.id}`)}><code>{trial.id}</code> {phaseText(trial)}{disablesOther(trial) ? ' of another check' : ''}, {outcomeText(trial)}</a>
+      <a href={href(`trials/${trial.id}`)}><code>{trial.id}</code> {phaseText(trial)}{disabledIn(trial)}, {outcomeText(trial)}</a>
       {#if trial.under !== trials[0]?.under}<span class="muted"><Phrase phrase={marked(`with ${trial.under ?? 'no stress'}`)} /></span>{/if}
     </li>
   {/each}
