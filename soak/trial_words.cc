@@ -28,20 +28,20 @@ std::string ServerOf(const model::Catalogue& catalogue, const model::Fault& acti
   return name.empty() ? "a server" : name == model::kAllServers ? "all servers" : std::string(name);
 }
 
+std::string StressOf(const model::Catalogue& catalogue, const model::Fault& slowed) {
+  const auto activity = model::ActivityOf(slowed.site);
+  if (!activity) return "latency" + AtLine(catalogue, slowed);
+  return fmt::format("{} stress on {}", model::ToName(*activity), ServerOf(catalogue, slowed));
+}
+
 std::string TriggerOf(const model::Catalogue& catalogue, const model::TrialPlan& plan) {
   const model::Trigger& trigger = plan.trigger;
   if (plan.role == TrialRole::kCapacity)
-    return trigger.fault ? "rising latency" + AtLine(catalogue, *trigger.fault) : "steady load";
+    return trigger.fault ? "rising " + StressOf(catalogue, *trigger.fault) : "steady load";
   if (trigger.IsNothing()) return "no fault";
   const auto& fault = trigger.fault;
   const std::string text = fault ? (IsWork(*fault) ? "stall" : "error") + AtLine(catalogue, *fault) : trigger.event;
   return trigger.length_ns > 0 ? text + " for " + config::FormatDuration(trigger.length_ns) : text;
-}
-
-std::string StressOf(const model::Catalogue& catalogue, const model::Fault& slowed) {
-  const auto activity = model::ActivityOf(slowed.site);
-  if (!activity) return ", latency" + AtLine(catalogue, slowed);
-  return fmt::format(", {} stress on {}", model::ToName(*activity), ServerOf(catalogue, slowed));
 }
 
 const char* PurposeOf(TrialRole role) {
@@ -75,7 +75,7 @@ std::string WordsFor(const model::Catalogue& catalogue, const model::TrialPlan& 
       (names_soak || model::IsHeldTest(plan.setup) ? NameOf(plan.setup) + ", " : "") + TriggerOf(catalogue, plan);
   if (condition.rate > 0) text += fmt::format(", rate {}", condition.rate);
   for (const auto& [name, value] : condition.scales) text += fmt::format(", {} = {}", name, value);
-  return text + (condition.slowed ? StressOf(catalogue, *condition.slowed) : "") + PurposeOf(plan.role);
+  return text + (condition.slowed ? ", " + StressOf(catalogue, *condition.slowed) : "") + PurposeOf(plan.role);
 }
 
 std::string ResultInWords(const model::Trial& trial) {

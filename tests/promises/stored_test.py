@@ -32,6 +32,11 @@ class Recorded(unittest.TestCase):
         recorded = documents((self.project / file).read_text())
         self.assertEqual(list(differences(recorded, documents(output(self.project, *command, "--json")))), [])
 
+    def correct(self, was, now):
+        recorded = self.project / "csnake-findings.json"
+        self.assertIn(was, recorded.read_text())
+        recorded.write_text(recorded.read_text().replace(was, now))
+
     def assert_baseline_knows(self, *ids):
         compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
         self.assertEqual({one["id"]: one["status"] for one in compared["findings"]}, dict.fromkeys(ids, "known"))
@@ -110,18 +115,20 @@ class Servers(Recorded):
 
     def test_a_campaign_with_links_and_logs_is_the_same(self):
         self.project = servers_project(self.project, "links")
-        recorded = self.project / "csnake-findings.json"  # That release named a search which did not exist.
-        recorded.write_text(recorded.read_text().replace("faster clocks", "long stalls"))
+        self.correct("faster clocks", "long stalls")  # That release named a search which did not exist.
         self.test_the_finding_the_table_and_the_trials_are_the_same()
         self.assert_baseline_knows("c-82a2e09e9511")
         self.assertIn("soak halved: the guard c-82a2e09e9511", output(self.project, "report", "--md=-"))
 
     def test_a_campaign_after_a_rebuild_is_the_same(self):
         self.project = servers_project(self.project, "rebuilt")
+        self.correct(", or (extrapolated) 3.4 GB at 100 MB/s", "")  # No trial had checked a larger size.
         self.test_the_finding_the_table_and_the_trials_are_the_same()
 
     def test_a_cycle_that_closed_in_a_held_test_is_the_same(self):
         self.project = servers_project(self.project, "held")
+        self.correct('"name":"own recovery","place":"","measured":"is applied once"',
+                     '"name":"a recovery in a test","place":"","measured":"the test many starts it"')
         self.test_the_finding_the_table_and_the_trials_are_the_same()
 
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):

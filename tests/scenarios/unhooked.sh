@@ -13,10 +13,11 @@ soaks:
       - {name: primary, run: [./mirror, primary, "{port:primary}", "$1"], ready: {port: primary}, auto_events: []}
       - name: copy
         after: primary
-        setup: [dd, if=/dev/zero, "of={dir}/data", bs=1024, count=500]
+        setup: [dd, if=/dev/zero, "of={dir}/data", bs=1024, "count={blocks}"]
         run: [./mirror, follow, "{port:primary}", "{dir}/data"]
         auto_events: [restart]
     run: [./mirror, load]
+    scales: {blocks: 500}
     health: "ops/s: {number}"
 END
 }
@@ -24,9 +25,11 @@ table() { sed -n '/^What soak mirrored survives:$/,/^$/p'; }
 
 describe 30
 expect 0 "it runs without hooks" csnake doctor
+expect 0 "soak mirrored: restart copy: the gate requires it" csnake plan
 csnake soak --until-found --budget 10m >said
 for part in "If the disk of copy reads only" "kB/s" "does not recover from the event restart copy" "copy connects" \
-  "at risk when a recovery spends" "GB at 100 MB/s" "rebuild mirror with the wrappers" "1 conditional outage found"; do
+  "at risk when a recovery spends" "It holds at a larger size" "GB at 100 MB/s" \
+  "rebuild mirror with the wrappers" "1 conditional outage found"; do
   grep -qF "$part" <(tr -d '`' <said) || die "the finding lacks '$part': $(cat said)"
 done
 

@@ -34,7 +34,7 @@ test('its answers keep the contract', { skip }, () => withServer(async (url) => 
 test('a conditional outage with the id of a confirmed one has its condition and its picture', { skip }, () => withServer(async (url) => {
   const { page, wrong, context } = await open(browser, url);
   await page.getByRole('link', { name: 'When the utilisation of' }).click();
-  await see(page, 'As configured, the system recovered');
+  await see(page, 'Without that stress, the system recovered');
   const picture = page.getByAltText('At 1.6 ms the system stayed down after 300 ms');
   assert.equal(await picture.evaluate(async (image) => { await image.decode(); return image.naturalWidth; }), 760);
   assert.match(await page.locator('article').innerText(), /Conditional.*The injected latency.*The line to fix.*under other stress settings/s);
