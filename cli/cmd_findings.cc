@@ -13,6 +13,7 @@
 #include "cli/command.h"
 #include "cli/finding_counts.h"
 #include "cli/known.h"
+#include "cli/soaks.h"
 #include "model/cause.h"
 #include "model/cycle.h"
 #include "report/account.h"
@@ -54,7 +55,10 @@ std::string Summary(const campaign::Analysis& analysis) {
   const std::string found = report::Counted(findings.ReportedClusters() - notes, "finding") +
                             (notes > 0 ? " and " + report::Counted(notes, "note") : "");
   if (analysis.experiments == 0 && analysis.trials > 0)
-    return fmt::format("{} from {}\n", found, report::Counted(analysis.trials, "soak trial"));
+    return fmt::format(
+        "{}{} from {}\n", found,
+        findings.damage.empty() ? "" : " and " + report::Counted(findings.damage.size(), "permanent failure"),
+        report::Counted(analysis.trials, "soak trial"));
   return fmt::format(
       "{}, and {} more that are doubtful, damped or recover; {} among {}, from {} experiments ({} "
       "statistical tests){}\n",
@@ -229,7 +233,8 @@ class CyclesCommand final : public Command {
       if (const auto good = KeepChosen(analysis); !good) return Report(good.error());
       if (!globals.json())
         Print(report::SurvivalText(analysis.catalogue, analysis.findings.survival, overruns,
-                                   {.has_colours = HasColours()}));
+                                   {.has_colours = HasColours()}) +
+              (statuses_.empty() && baseline_.empty() ? DamageText(analysis.catalogue, analysis.findings.damage) : ""));
       if (globals.json())
         Print(report::ToJson(analysis.catalogue, analysis.findings, analysis.campaign, overruns));
       else if (analysis.findings.clusters.empty())

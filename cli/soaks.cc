@@ -53,25 +53,6 @@ std::string Slowest(const model::Catalogue& catalogue, std::vector<model::Trial>
   return text;
 }
 
-std::string Damage(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
-  constexpr size_t kLogLinesListed = 3;
-  std::string text = all.empty() ? "" : "permanent failures (damage), which nothing sustains:\n";
-  for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
-    text +=
-        fmt::format("  after {}, {} of {}: {}; observed for {}\n", TriggerIn(catalogue, damage.setup, damage.trigger),
-                    damage.with, damage.with_of, damage.why, report::FormatSpan(damage.watched_ns));
-    if (const std::string stuck = report::StuckServer(catalogue, damage.unready, damage.stopped); !stuck.empty())
-      text += "    " + report::OneLine(stuck) + "\n";
-    for (const model::LogLine& line : model::MostTelling(damage.log, kLogLinesListed))
-      text += "    its log repeats: " + report::OneLine(line.text) + "\n";
-    if (!damage.prevented_by.empty())
-      text += "    does not happen without: " + report::Describe(catalogue, damage.prevented_by.front().fault) + "\n";
-    if (!damage.persists.empty() && model::IsError(damage.persists.front().kind))
-      text += "    keeps occurring: " + report::Describe(catalogue, damage.persists.front()) + "\n";
-  }
-  return all.size() > kListed ? text + fmt::format("  and {} more\n", all.size() - kListed) : text;
-}
-
 std::string VerdictWithoutOutage(const soak::Report& report) {
   size_t made = 0, recovered = 0, skipped = 0;
   const size_t left = report.left + report.left_conditional;
@@ -131,6 +112,25 @@ std::string CountsOf(const soak::Report& report) {
 
 }  // namespace
 
+std::string DamageText(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
+  constexpr size_t kLogLinesListed = 3;
+  std::string text = all.empty() ? "" : "permanent failures (damage), without a sustaining loop:\n";
+  for (const model::Damage& damage : all.first(std::min(kListed, all.size()))) {
+    text +=
+        fmt::format("  after {}, {} of {}: {}; observed for {}\n", TriggerIn(catalogue, damage.setup, damage.trigger),
+                    damage.with, damage.with_of, damage.why, report::FormatSpan(damage.watched_ns));
+    if (const std::string stuck = report::StuckServer(catalogue, damage.unready, damage.stopped); !stuck.empty())
+      text += "    " + report::OneLine(stuck) + "\n";
+    for (const model::LogLine& line : model::MostTelling(damage.log, kLogLinesListed))
+      text += "    its log repeats: " + report::OneLine(line.text) + "\n";
+    if (!damage.prevented_by.empty())
+      text += "    does not happen without: " + report::Describe(catalogue, damage.prevented_by.front().fault) + "\n";
+    if (!damage.persists.empty() && model::IsError(damage.persists.front().kind))
+      text += "    keeps occurring: " + report::Describe(catalogue, damage.persists.front()) + "\n";
+  }
+  return all.size() > kListed ? text + fmt::format("  and {} more\n", all.size() - kListed) : text;
+}
+
 std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns,
                      size_t width) {
   std::string text;
@@ -144,7 +144,7 @@ std::string SoakText(const model::Catalogue& catalogue, const soak::Report& repo
         "{}, not {} yet: after {}: {}\n", model::HasSuspicion(outage) ? "recovered with a suspicion" : "stayed down",
         model::IsAsConfigured(outage) ? "confirmed" : "repeated", TriggerIn(catalogue, outage.setup, outage.trigger),
         outage.note.substr(0, outage.note.find('\n')));
-  text += Damage(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
+  text += DamageText(catalogue, report.conclusions.damage) + Slowest(catalogue, report.trials);
   text += report::MarginsText(catalogue, report.margins);
   text += (text.empty() ? "" : "\n") +
           report::SurvivalText(catalogue, report.survival, overruns, {.has_colours = HasColours()});

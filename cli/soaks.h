@@ -1,6 +1,7 @@
 // cli/soaks.h — soak trials in words, for `soak` and `run`.
 #pragma once
 
+#include <span>
 #include <string>
 
 #include "model/site.h"
@@ -8,6 +9,9 @@
 #include "soak/stored.h"
 
 namespace csnake::cli {
+
+// A heading and the permanent failures, or nothing if there are none.
+std::string DamageText(const model::Catalogue& catalogue, std::span<const model::Damage> all);
 
 // What the trials showed, the verdict in the last line. `width`: of the terminal.
 std::string SoakText(const model::Catalogue& catalogue, const soak::Report& report, const report::Overruns& overruns,

@@ -160,7 +160,7 @@ std::string ProductionPhrase(const model::Catalogue& catalogue, const model::Con
   const auto work = [&](double times) {
     return terms.iterations > 0 ? Amount(stress, times * terms.iterations) : Load(condition, times);
   };
-  const std::string tried = fmt::format("{}: {} at {}", premise, work(1), Speed(stress, terms.each_ns));
+  std::string tried = fmt::format("{}: {} at {}", premise, work(1), Speed(stress, terms.each_ns));
   if (terms.Times() == 0) return tried + " more than today";
   if (outage.size && !outage.size->Holds()) return tried;
   return fmt::format("{}, or (extrapolated) {} at {}", tried, work(terms.Times()),

@@ -81,12 +81,16 @@ std::string ActivityRate(const model::Catalogue& catalogue, const model::Rate& r
     return fmt::format("{} {} for {} of the time", ActivityName(catalogue, fault),
                        Words(model::OwnerOf(catalogue, fault.site).detail),
                        FormatShare(std::min(1.0, rate.per_second * model::kSignalTickNs / 1e9)));
+  const std::string owner = disturb::IsOfAllServers(fault.site) ? "the busiest server" : Owner(catalogue, fault);
+  if (KindOf(fault) == Activity::kProcessor)
+    return fmt::format("{} uses {} of a CPU ({} before)", owner,
+                       FormatShare(rate.per_second * model::kProcessorTickNs / 1e9),
+                       FormatShare(rate.usual * model::kProcessorTickNs / 1e9));
   const std::string figures =
       IsBandwidth(fault) ? fmt::format("{} ({} before)", BytesASecond(rate.per_second * model::kActivityBytes),
                                        rate.usual > 0 ? BytesASecond(rate.usual * model::kActivityBytes) : "none")
                          : HowOften(rate);
-  return fmt::format("{} {} {}", disturb::IsOfAllServers(fault.site) ? "the busiest server" : Owner(catalogue, fault),
-                     WordingOf(fault).verb, figures);
+  return fmt::format("{} {} {}", owner, WordingOf(fault).verb, figures);
 }
 
 // The wrappers cannot instrument what such a program runs.

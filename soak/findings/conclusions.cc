@@ -229,6 +229,10 @@ void AddSuspicions(const Table& table, const Distinct& one, Suspicions& suspicio
       if (!HasLostHealth(*trial) && table.Shows(signature, *trial) == Match::kSame)
         (is_own && is_decided ? suspicions.upheld : suspicions.open).insert(model::PlanOf(*trial));
   }
+  for (const Trial* trial : table.larger())
+    if (is_decided && SameTrigger(outage.trigger, trial->trigger) &&
+        outage.condition.slowed == trial->setup.condition.slowed && table.Shows(signature, *trial) == Match::kSame)
+      suspicions.upheld.insert(model::PlanOf(*trial));
 }
 
 void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {

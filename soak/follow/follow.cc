@@ -42,7 +42,10 @@ Step StopOf(const Series& series) {
 }
 
 std::string FirstLine(const Trial& trial) { return trial.note.substr(0, trial.note.find('\n')); }
-std::string WithoutWork(const Trial& trial) { return FirstLine(trial) + ", and no loop has more to do than before"; }
+// The remarks on a trial follow its verdict after a semicolon, and are no part of the reason.
+std::string WithoutWork(const Trial& trial) {
+  return trial.note.substr(0, trial.note.find_first_of(";\n")) + ", and no loop has more to do than before";
+}
 bool Works(const Trial* trial) { return MayWork(*trial); }
 
 // The last third of a window decides its verdict, so a backlog has to be gone before that begins.

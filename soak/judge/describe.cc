@@ -122,6 +122,18 @@ Some Persisting(const Measures& measures, Some risen, Span late) {
   return risen;
 }
 
+// Requests may also become dearer instead of more frequent, for example if each scans the backlog. Only the processor time of a
+// server shows that work.
+void AddBusyServers(const Measures& measures, Span late, Some& persisting) {
+  constexpr double kLeastCores = 0.1;  // Logging the errors of a hang takes less.
+  if (std::ranges::any_of(persisting, [](const Series* series) { return IsWork(series->fault); })) return;
+  for (const Series& series : measures.record().series)
+    if (model::ActivityOf(series.fault.site) == model::Activity::kProcessor &&
+        !disturb::IsOfAllServers(series.fault.site) && measures.IsAbove(series, late, kMoved) &&
+        (measures.Rate(series, late) - measures.Usual(series)) * model::kProcessorTickNs > kLeastCores * kSecond)
+      persisting.push_back(&series);
+}
+
 template <typename Value>
 model::RateLine LineOf(std::optional<model::Fault> fault, Span shown, size_t trigger_begin, const Value& value) {
   model::RateLine line{.fault = fault, .per_second = {}};
@@ -298,7 +310,9 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
   trial.extra = ExtraIn(measures, outcome);
   const Some risen = outcome == Outcome::kNotMade ? Some() : Risen(measures);
   for (const Series* series : risen) trial.rose.push_back(series->fault);
-  const Some persisting = outcome == Outcome::kRecovered ? Some() : Persisting(measures, risen, late);
+  Some persisting = outcome == Outcome::kRecovered ? Some() : Persisting(measures, risen, late);
+  if (outcome == Outcome::kStayed && !trial.trigger.IsNothing() && !trial.setup.condition.slowed)
+    AddBusyServers(measures, late, persisting);
   AddPersisting(measures, persisting, late, trial);
   trial.course = CourseOf(measures, persisting.empty() ? risen : persisting);
   if (outcome != Outcome::kNotMade) trial.margins = MarginsOf(measures);

@@ -162,7 +162,7 @@ void Agenda::Surveyed(const model::SoakSetup& setup, Survey survey, const model:
 void Agenda::StillDown(model::Trial so_far, const model::Catalogue& catalogue) {
   const model::TrialPlan plan = model::PlanOf(so_far);
   SoakSearch& search = entries_.at(AsConfigured(plan.setup)).search;
-  const auto [added, is_new] = so_far_.try_emplace(plan, std::move(so_far));
+  const auto [added, is_new] = so_far_.emplace(plan, std::move(so_far));
   if (is_new) search.Add(&added->second);
   search.Plan(catalogue);
 }

@@ -28,9 +28,9 @@ std::vector<Wanted> InOrder(const Table& table, std::vector<Wanted> wanted) {
   for (const Table::Rows* rows : {&table.rows(), &table.probes()})
     for (const auto& [key, row] : *rows)
       for (const model::Trial* trial : row)
-        spent_ns[ExplorationOf(trial->role, key.first, trial->trigger)] +=
-            kBaselineNs + trial->real_ns;  // With its start.
-  spent_ns[Exploration::kFollowUps] = 0;   // What was begun is finished first.
+        // The baseline stands for the start of the instance.
+        spent_ns[ExplorationOf(trial->role, key.first, trial->trigger)] += kBaselineNs + trial->real_ns;
+  spent_ns[Exploration::kFollowUps] = 0;  // What was begun is finished first.
   std::ranges::stable_sort(wanted, {}, [&](const Wanted& one) {
     const Exploration kind = ExplorationOf(one.plan.role, one.plan.setup.condition, one.plan.trigger);
     return std::pair(one.priority, one.priority < Priority::kLikely ? 0 : spent_ns[kind]);

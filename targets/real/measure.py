@@ -46,7 +46,9 @@ class Result:
 
 
 def size_of(check: dict[str, Any] | None) -> str:
-    return "" if check is None else "open" if check["open"] else check["result"] + ", a note" * check["note"]
+    if check is None:
+        return ""
+    return "open" if check["open"] else str(check["result"]) + (", a note" if check["note"] else "")
 
 
 @dataclass(frozen=True)
