@@ -45,6 +45,9 @@ void CheckSettings(Entry& entry, const Soak& soak) {
       if (!entry.End() || std::ranges::find(known, name) != known.end()) continue;
       if (name == "dir" || (name == "rate" && soak.rate > 0)) continue;
       if (name == "rate") return entry.Complain(key, "{rate} needs the number at which it begins, such as rate: 1000");
+      if (name == "port" && std::string_view(key) == "servers")
+        return entry.Complain(key,
+                              "{port} needs a server with `count`; elsewhere give the port a name, as in {port:db}");
       const std::string missing = "{" + name + "} is no setting of vary";
       entry.Complain(
           key, missing + (known.empty() ? "; define it: vary: {" + name + ": [VALUE, ...]}" : Suggestion(name, known)) +

@@ -106,6 +106,9 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
     if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal && outage.health)
       return fmt::format("{}, {}, with goodput at {} ({} before).", after, ActivityRate(catalogue, rate),
                          FormatRate(outage.health->after), FormatRate(outage.health->before));
+  if (HasUnsteadyGoodput(outage))
+    return fmt::format("{}, goodput keeps collapsing and catching up, with a mean of {} ({} before).", after,
+                       FormatRate(outage.health->after), FormatRate(outage.health->before));
   if (outage.health)
     return outage.health->back ? fmt::format("{}, failures keep occurring, though goodput is {} ({} before).", after,
                                              FormatRate(outage.health->after), FormatRate(outage.health->before))

@@ -26,6 +26,7 @@ std::string What(const Catalogue& catalogue, const Confirmation& outage) {
     if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal)
       return fmt::format("The signal {} stays out of its bounds.",
                          Code(std::string(model::OwnerOf(catalogue, rate.fault.site).name)));
+  if (HasUnsteadyGoodput(outage)) return "Goodput keeps collapsing and catching up.";
   if (outage.health && !outage.health->back) return "A part of the goodput does not come back.";
   return "Work keeps failing, and is begun again.";
 }

@@ -62,12 +62,15 @@ std::string Slowed(const model::Catalogue& catalogue, const model::Condition& co
                                               : Code(StepOf(catalogue, *condition.slowed).who) + WhereSlowed(condition);
 }
 
-// "a system with 4 times the load and `keys`".
+// "a system with 4 times the load", or "a system with `keys` = 1000 and a rate of 200".
 std::string LargerSystem(const model::SizeCheck& size) {
-  std::vector<std::string> raised = {size.has_more_load ? "load" : "time under load"};
-  for (const auto& [name, value] : size.larger.scales) raised.push_back(Code(name));
-  if (!size.has_more_load && raised.size() > 1) raised.erase(raised.begin());
-  return fmt::format("a system with {} times the {}", model::kLargerTimes, fmt::join(raised, " and "));
+  if (size.larger.scales.empty())
+    return fmt::format("a system with {} times the {}", model::kLargerTimes,
+                       size.has_more_load ? "load" : "time under load");
+  std::vector<std::string> raised;
+  for (const auto& [name, value] : size.larger.scales) raised.push_back(fmt::format("{} = {}", Code(name), value));
+  if (size.has_more_load) raised.push_back(fmt::format("a rate of {}", size.larger.rate));
+  return fmt::format("a system with {}", fmt::join(raised, " and "));
 }
 
 std::string LessStress(const model::Catalogue& catalogue, const model::Condition& larger) {
@@ -76,9 +79,9 @@ std::string LessStress(const model::Catalogue& catalogue, const model::Condition
   const Stress* stress = disturb::StressOf(slowed.site);
   if (stress == nullptr) return fmt::format("{} took only {} more", Slowed(catalogue, larger), FormatCost(cost_ns));
   const std::string level = FormatStress(*stress, cost_ns);
-  return stress->unit == kSpeed
-             ? fmt::format("its {} had {}", stress->words.device, level)
-             : fmt::format("its stress was only {}{}", level, stress->unit == kFactor ? " slower" : "");
+  if (stress->unit == kSpeed) return fmt::format("its {} had {}", stress->words.device, level);
+  return stress->unit == kFactor ? fmt::format("its {} was only {} slower", stress->words.device, level)
+                                 : fmt::format("its added latency was only {}", level);
 }
 
 }  // namespace

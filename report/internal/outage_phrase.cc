@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cmath>
 #include <cstddef>
 
 #include "model/activity.h"
@@ -91,6 +93,15 @@ std::string TriggerPlace(const model::Catalogue& catalogue, const model::Trigger
   std::string text = trigger.fault ? StepOf(catalogue, *trigger.fault).place : "";
   if (!trigger.program.empty()) text += (text.empty() ? "" : ", ") + ProcessPhrase(trigger);
   return text.empty() ? "" : " (" + Words(text) + ")";
+}
+
+bool HasUnsteadyGoodput(const model::Confirmation& outage) {
+  constexpr double kSameMean = 0.05;
+  const auto is_signal = [](const model::Rate& rate) {
+    return model::ActivityOf(rate.fault.site) == model::Activity::kSignal;
+  };
+  return outage.health && !outage.health->back && std::ranges::none_of(outage.failures, is_signal) &&
+         std::abs(outage.health->after - outage.health->before) < kSameMean * outage.health->before;
 }
 
 std::string HowOften(const model::Rate& rate) { return Figures(rate, "times", " (") + ")"; }

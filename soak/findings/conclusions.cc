@@ -230,7 +230,7 @@ void AddSuspicions(const Table& table, const Distinct& one, Suspicions& suspicio
         (is_own && is_decided ? suspicions.upheld : suspicions.open).insert(model::PlanOf(*trial));
   }
   for (const Trial* trial : table.larger())
-    if (is_decided && SameTrigger(outage.trigger, trial->trigger) &&
+    if (is_decided && !signature.loss && SameTrigger(outage.trigger, trial->trigger) &&
         outage.condition.slowed == trial->setup.condition.slowed && table.Shows(signature, *trial) == Match::kSame)
       suspicions.upheld.insert(model::PlanOf(*trial));
 }

@@ -16,6 +16,11 @@ using model::kLargerTimes;
 using model::Trial;
 using SizeResult = model::SizeCheck::Result;
 
+// A transfer that fits into socket buffers looks finished to its sender at once, and so may fire timeouts that a large transfer
+// does not. Linux buffers up to 10 MB on a connection.
+constexpr double kBufferedBytes = 10e6;
+constexpr int64_t kBeyondBuffersTimes = kLargerTimes * kLargerTimes;
+
 class SizeTest {
  public:
   SizeTest(const Table& table, const Scenario& outage)
@@ -23,49 +28,80 @@ class SizeTest {
     for (const Trial* trial : table.Row(outage.condition, outage.trigger))
       if (trial->trigger == outage.trigger && trial->knocked_out.empty() && model::Persists(trial->outcome))
         stayed_ = trial;
-    for (const Trial* trial : table.larger())
-      if (const model::Condition& larger = trial->setup.condition;
-          larger.slowed == outage.condition.slowed && larger.slowed_in == outage.condition.slowed_in &&
-          SameTrigger(trial->trigger, outage.trigger) && IsFair(larger.cost_ns))
-        (HasMoreLoad(*trial) ? loaded_ : aged_).push_back(trial);
+    for (const Trial* trial : table.larger()) {
+      const model::Condition& larger = trial->setup.condition;
+      if (larger.slowed != outage.condition.slowed || larger.slowed_in != outage.condition.slowed_in ||
+          !SameTrigger(trial->trigger, outage.trigger))
+        continue;
+      if (IsFair(larger.cost_ns, kLargerTimes)) (HasMoreLoad(*trial) ? loaded_ : aged_).push_back(trial);
+      if (IsOfSecondSize(larger.cost_ns)) beyond_buffers_.push_back(trial);
+    }
   }
 
   Sized Run(const std::optional<Size>& today) const {
-    if (stayed_ == nullptr || !IsFair(CostNs())) return {{edge_.next ? SizeResult::kOpen : SizeResult::kNotPossible}};
+    Sized first = AtFirstSize(today);
+    if (!first.check.Holds() || first.check.larger.scales.empty() || !FitsIntoBuffers(first.check.larger) ||
+        !IsOfSecondSize(CostNs(kBeyondBuffersTimes)))
+      return first;
+    const model::SizeCheck second = Judge(beyond_buffers_, kBeyondBuffersTimes);
+    if (second.result == SizeResult::kNotPossible) return first;
+    if (second.result != SizeResult::kOpen || !today) return {second};
+    return {second, Plan(*today, kBeyondBuffersTimes, first.check.has_more_load, beyond_buffers_)};
+  }
+
+ private:
+  Sized AtFirstSize(const std::optional<Size>& today) const {
+    if (stayed_ == nullptr || !IsFair(CostNs(kLargerTimes), kLargerTimes))
+      return {{edge_.next ? SizeResult::kOpen : SizeResult::kNotPossible}};
     const bool has_rate = !loaded_.empty() || (today && today->rate > 0 && aged_.empty());
     for (const Trials* trials : {&loaded_, &aged_}) {
       if (trials == &loaded_ && !has_rate) continue;
-      const model::SizeCheck check = Judge(*trials);
-      if (check.result == SizeResult::kOpen && today) return {check, Plan(*today, trials == &loaded_, *trials)};
+      const model::SizeCheck check = Judge(*trials, kLargerTimes);
+      if (check.result == SizeResult::kOpen && today)
+        return {check, Plan(*today, kLargerTimes, trials == &loaded_, *trials)};
       if (check.result != SizeResult::kNotPossible) return {check};
     }
     return {{SizeResult::kNotPossible}};
   }
 
- private:
+  bool FitsIntoBuffers(const model::Condition& larger) const {
+    const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(larger, {}));
+    return stress != nullptr && stress->unit == disturb::Stress::Unit::kSpeed && larger.recovery_ns > 0 &&
+           static_cast<double>(larger.recovery_ns) / static_cast<double>(larger.cost_ns) * model::kActivityBytes <
+               kBufferedBytes;
+  }
+
   int64_t ThresholdNs() const { return edge_.levels.fails() > 0 ? edge_.levels.fails() : outage_.condition.cost_ns; }
 
   // The soak itself has to survive the cost, and the larger system has to be at least as busy as at the threshold.
-  bool IsFair(int64_t cost_ns) const {
+  bool IsFair(int64_t cost_ns, int64_t times) const {
     return cost_ns <= edge_.levels.holds() &&
-           static_cast<double>(kLargerTimes * cost_ns) >= kKeepsUp * static_cast<double>(ThresholdNs());
+           static_cast<double>(times * cost_ns) >= kKeepsUp * static_cast<double>(ThresholdNs());
+  }
+
+  bool IsOfSecondSize(int64_t cost_ns) const {
+    return IsFair(cost_ns, kBeyondBuffersTimes) && !IsFair(cost_ns, kLargerTimes);
   }
 
   // Chance decides at the threshold, so a recovery is slowed somewhat more. A steady cost could then overload the system.
-  int64_t CostNs() const {
+  int64_t CostNs(int64_t times) const {
     const double beyond_ns = outage_.condition.recovery_ns > 0 ? kOutlasts * static_cast<double>(ThresholdNs()) : 0;
-    const double cost_ns = std::max(beyond_ns, static_cast<double>(outage_.condition.cost_ns)) / kLargerTimes;
-    return std::min(edge_.levels.holds(), RoundLevel(cost_ns));
+    const double cost_ns =
+        std::max(beyond_ns, static_cast<double>(outage_.condition.cost_ns)) / static_cast<double>(times);
+    return std::min(edge_.levels.holds() * kLargerTimes / times, RoundLevel(cost_ns));
   }
 
   bool HasMoreLoad(const Trial& trial) const { return trial.setup.condition.rate > outage_.condition.rate; }
 
   // A system that cannot carry the higher rate would stay down for that reason, or recover without more work.
-  Match Shows(const Trial& trial) const {
+  Match Shows(const Trial& trial, int64_t times) const {
     if (HasMoreLoad(trial) && trial.health && stayed_->health &&
-        trial.health->before < kHealthBack * kLargerTimes * stayed_->health->before)
+        trial.health->before < kHealthBack * static_cast<double>(times) * stayed_->health->before)
       return Match::kUnknown;
     const Match match = table_.Shows(signature_, trial);
+    // A larger system has chores of its own, such as periodic saves, and no control. So its extra work alone does not repeat an
+    // outage that cost the service level.
+    if (match == Match::kSame && HasLostHealth(*stayed_) && !HasLostHealth(trial)) return Match::kGone;
     return match == Match::kSame && FeedsSlowedLoop(*stayed_) && !FeedsSlowedLoop(trial) ? Match::kUnknown : match;
   }
 
@@ -79,7 +115,7 @@ class SizeTest {
   }
 
   // Chance decides which of equal members serves a recovery, so it takes two recoveries, and an idle stress is repeated.
-  model::SizeCheck Judge(const Trials& trials) const {
+  model::SizeCheck Judge(const Trials& trials, int64_t times) const {
     const auto ends = [&](SizeResult result, const Trial& trial) {
       const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(outage_.condition, {}));
       return model::SizeCheck{
@@ -88,9 +124,9 @@ class SizeTest {
     };
     int recovered = 0, unknown = 0;
     for (const Trial* trial : trials)
-      if (Shows(*trial) == Match::kSame) return ends(SizeResult::kHolds, *trial);
+      if (Shows(*trial, times) == Match::kSame) return ends(SizeResult::kHolds, *trial);
     for (const Trial* trial : trials) {
-      if (Shows(*trial) != Match::kGone)
+      if (Shows(*trial, times) != Match::kGone)
         unknown += trial->caveat == model::Caveat::kIdleStress || trial->is_void ? 1 : kFresh;
       else if (!HasMoreWork(*trial))
         return ends(SizeResult::kNoMoreWork, *trial);
@@ -100,16 +136,16 @@ class SizeTest {
     return {unknown >= kFresh ? SizeResult::kNotPossible : SizeResult::kOpen};
   }
 
-  model::TrialPlan Plan(const Size& today, bool has_more_load, const Trials& made) const {
+  model::TrialPlan Plan(const Size& today, int64_t times, bool has_more_load, const Trials& made) const {
     model::Condition larger = outage_.condition;
     model::Trigger trigger = outage_.trigger;
-    larger.cost_ns = CostNs();
+    larger.cost_ns = CostNs(times);
     larger.scales.insert(today.scales.begin(), today.scales.end());
-    for (auto& [name, value] : larger.scales) value *= kLargerTimes;
+    for (auto& [name, value] : larger.scales) value *= times;
     if (has_more_load)
-      larger.rate = larger.rate > 0 ? kLargerTimes * larger.rate : std::llround(kLargerTimes * today.rate);
+      larger.rate = larger.rate > 0 ? times * larger.rate : std::llround(static_cast<double>(times) * today.rate);
     else if (!stayed_->fixed_length && !trigger.fault && larger.recovery_ns > 0)
-      trigger.length_ns = std::max(trigger.length_ns, std::min(kLongestAbsenceNs, kLargerTimes * trigger.length_ns));
+      trigger.length_ns = std::max(trigger.length_ns, std::min(kLongestAbsenceNs, times * trigger.length_ns));
     std::vector<model::TrialPlan> plans;
     AddPlans({table_.With(larger), trigger, model::TrialRole::kLarger, {}, 0, stayed_->clock}, 1, made, plans);
     return plans.front();
@@ -122,6 +158,7 @@ class SizeTest {
   const Trial* stayed_ = nullptr;
   Trials loaded_;  // With a higher rate,
   Trials aged_;    // and without.
+  Trials beyond_buffers_;
 };
 
 }  // namespace

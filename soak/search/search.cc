@@ -242,11 +242,12 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
     else if (Searches())
       wanted_.push_back({plan, as_configured ? Priority::kLast : Priority::kNext, true});
   for (const TrialPlan& plan : outage.further) wanted_.push_back({plan, Priority::kLast, !as_configured});
+  // Ablations with little hope come after most exploration, and the check at a larger size must not wait for them.
+  if (!outage.missing.empty() && !ResistsKnockOuts(outage)) return;
+  if (const auto larger = SizeOf(outage).next) wanted_.push_back({*larger, Priority::kNext, true});
   if (!outage.missing.empty()) return;
   WantShrunk(outage);
-  if (const auto larger = SizeOf(outage).next) wanted_.push_back({*larger, Priority::kNext, true});
   if (outage.log_watch && !options_.required_first) wanted_.push_back({*outage.log_watch, Priority::kNext, true});
-
   for (const TrialPlan& plan : outage.explaining)
     wanted_.push_back({plan, as_configured ? Priority::kNext : Priority::kLikely, !as_configured});
 }

@@ -138,6 +138,7 @@ TEST_F(ServersTest, MistakesAreNamed) {
       {File("{name: a, run: db, ready: {port: 70000}}"), "expected a name, or 1 to 65535"},
       {File("{name: a, run: db, ready: {port: 1, log: up}}"), "takes one of port, log and run"},
       {File("{name: a, run: [db, '{size}']}"), "{size} is no setting of vary"},
+      {File("{name: a, run: [db, '{port}']}"), "{port} needs a server with `count`"},
       {File(one, "run: [l, '{rate}']"), "{rate} needs the number at which it begins"},
       {File(one, "run: [l]\n  rate: 5"), "rate: nothing uses it"},
       {File(one, "run: [l, '{rate}']\n  rate: nan"), "expected a number above 0"},

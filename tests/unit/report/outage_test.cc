@@ -52,6 +52,11 @@ TEST_F(OutageTest, TheLineToRepairLeadsToTheExtraWork) {
             "before), called by `NameNode::MarkDead`.");
 }
 
+TEST_F(OutageTest, GoodputThatComesInBurstsDoesNotReadLikeARecovery) {
+  outage().health = {.before = 500, .after = 499, .back = false};
+  EXPECT_TRUE(Has(account().Paragraph(), "goodput keeps collapsing and catching up, with a mean of 500 (500 before)"));
+}
+
 TEST_F(OutageTest, TheTitleOfATimedWaitLeadsWithItsCaller) {
   outage().failures.front().callers = outage().work.front().callers;
   EXPECT_TRUE(account().title.starts_with(kLine));

@@ -8,8 +8,10 @@
 #include <fstream>
 #include <sstream>
 
+#include "model/activity.h"
 #include "simulated_system.h"
 #include "soak/evidence/confirm.h"
+#include "soak/judge/describe.h"
 #include "soak/tuning.h"
 #include "store/convert.h"
 
@@ -176,6 +178,21 @@ TEST(Judge, AStoredRecordGivesTheSameTrialAndAnyBeginningOfItCanBeJudged) {
     const Trial trial = Judge(record);
     EXPECT_EQ(trial.outcome, trial.watched_ns < record.window.patience_ns ? Outcome::kUndecided : Outcome::kStayed);
   }
+}
+
+TEST(Judge, ProcessorTimeIsTheWorkOfAnOutageThatShowsNoOtherWork) {
+  const model::Fault processor = model::FaultOf(model::Activity::kProcessor, "db");
+  const auto persists = [&](uint64_t usual_ms, uint64_t later_ms) {
+    model::TrialRecord record{.plan = {.trigger = {.event = "stop db"}}, .trigger_begin = 50, .trigger_end = 60};
+    record.looks.resize(200, {.length_ns = kLookNs});
+    std::vector<uint64_t> counts(record.looks.size(), later_ms);
+    std::ranges::fill_n(counts.begin(), 60, usual_ms);
+    record.series.push_back({.fault = processor, .counts = counts});
+    return Describe(Measures(record), Outcome::kStayed).persists;
+  };
+  EXPECT_THAT(persists(10, 80), ElementsAre(processor));
+  EXPECT_THAT(persists(1, 8), testing::IsEmpty()) << "a hang may log its errors";
+  EXPECT_THAT(persists(100, 150), testing::IsEmpty());
 }
 
 // The name of a file begins with the outcome that it must have (tests/unit/soak/records/README.md).

@@ -90,12 +90,13 @@ class SlowDisk {
 
  private:
   void Add(const model::TrialPlan& plan, Outcome outcome, double health = 50) {
-    const bool is_back = outcome == Outcome::kRecovered;
+    const bool is_back = model::IsBack(outcome);
     table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup,
                                            .trigger = plan.trigger,
                                            .repeat = plan.repeat,
                                            .outcome = outcome,
                                            .persists = {kDisk},
+                                           .rates = {{.fault = kDisk, .per_second = 100}},
                                            .role = plan.role,
                                            .health = model::HealthChange{health, is_back ? health : 0, is_back}}));
   }
@@ -117,6 +118,21 @@ TEST(LargerSize, ItWaitsForADiskWithWhichTheSoakItselfRecovers) {
   EXPECT_TRUE(disk.Check().check.Holds());
 }
 
+TEST(LargerSize, ATransferThatStillFitsIntoSocketBuffersIsEnlargedAgain) {
+  for (const auto& [outcome, result] :
+       {std::pair(Outcome::kStayed, SizeResult::kHolds), std::pair(Outcome::kRecovered, SizeResult::kDisappears),
+        std::pair(Outcome::kNotMade, SizeResult::kHolds)}) {
+    SlowDisk disk(96 * kMillisecond);  // It moves 1 MB.
+    disk.FindThreshold();
+    disk.Make(Outcome::kStayed);
+    EXPECT_EQ(disk.Check().check.result, SizeResult::kOpen);
+    const model::Condition larger = disk.Make(outcome, 800).setup.condition;
+    EXPECT_EQ(std::pair(larger.rate, larger.scales.at("rows")), std::pair(int64_t{800}, int64_t{160}));
+    if (disk.Check().next) disk.Make(outcome, 800);
+    EXPECT_EQ(disk.Check().check.result, result);
+  }
+}
+
 TEST(LargerSize, TwoRecoveriesMakeANoteOnlyOfADiskUnderTenMegabytesASecond) {
   for (const int64_t cost_ns : {90'000, 120'000}) {
     SlowDisk disk(cost_ns);
@@ -127,6 +143,14 @@ TEST(LargerSize, TwoRecoveriesMakeANoteOnlyOfADiskUnderTenMegabytesASecond) {
     EXPECT_TRUE(disk.Check().check.Disappears());
     EXPECT_EQ(disk.Check().check.needs_rare_device, cost_ns == 120'000);
   }
+}
+
+TEST(LargerSize, ExtraWorkWithTheServiceLevelBackDoesNotRepeatACollapse) {
+  SlowDisk disk(3 * kMillisecond);
+  disk.FindThreshold();
+  disk.Make(Outcome::kSuspected);
+  disk.Make(Outcome::kSuspected);
+  EXPECT_TRUE(disk.Check().check.Disappears());
 }
 
 TEST(LargerSize, ALoadThatDoesNotFollowItsRateShowsNothingAndALongerAbsenceStandsIn) {
