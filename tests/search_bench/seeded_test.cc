@@ -44,12 +44,14 @@ TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
 
 TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
   int kept = 0;
+  // The search of a repaired system follows up no outage, and so gets to the events that may share an instance.
   for (uint64_t seed = 0; seed < kSightNames.size() * 2; ++seed)
-    for (const model::Trial& trial : Explore(TargetOf(Draw(seed)), {.budget_ns = 1800 * soak::kSecond}).trials) {
-      if (trial.fresh || model::IsProbe(trial.role)) continue;
-      ++kept;
-      EXPECT_TRUE(trial.unasked && trial.outcome == model::Outcome::kRecovered) << seed;
-    }
+    for (const Blueprint& system : {Draw(seed), Repaired(Draw(seed))})
+      for (const model::Trial& trial : Explore(TargetOf(system), {.budget_ns = 1800 * soak::kSecond}).trials) {
+        if (trial.fresh || model::IsProbe(trial.role)) continue;
+        ++kept;
+        EXPECT_TRUE(trial.unasked && trial.outcome == model::Outcome::kRecovered) << seed;
+      }
   EXPECT_GT(kept, 0);
 }
 

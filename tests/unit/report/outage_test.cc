@@ -54,7 +54,7 @@ TEST_F(OutageTest, TheLineToRepairLeadsToTheExtraWork) {
 
 TEST_F(OutageTest, GoodputThatComesInBurstsDoesNotReadLikeARecovery) {
   outage().health = {.before = 500, .after = 499, .back = false};
-  EXPECT_TRUE(Has(account().Paragraph(), "goodput keeps collapsing and catching up, with a mean of 500 (500 before)"));
+  EXPECT_TRUE(Has(account().Paragraph(), "goodput keeps collapsing and catching up, with a mean of 499 (500 before)"));
 }
 
 TEST_F(OutageTest, TheTitleOfATimedWaitLeadsWithItsCaller) {

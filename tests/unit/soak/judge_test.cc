@@ -183,7 +183,8 @@ TEST(Judge, AStoredRecordGivesTheSameTrialAndAnyBeginningOfItCanBeJudged) {
 TEST(Judge, ProcessorTimeIsTheWorkOfAnOutageThatShowsNoOtherWork) {
   const model::Fault processor = model::FaultOf(model::Activity::kProcessor, "db");
   const auto persists = [&](uint64_t usual_ms, uint64_t later_ms) {
-    model::TrialRecord record{.plan = {.trigger = {.event = "stop db"}}, .trigger_begin = 50, .trigger_end = 60};
+    model::TrialRecord record{
+        .plan = {.setup = {}, .trigger = {.event = "stop db"}}, .trigger_begin = 50, .trigger_end = 60};
     record.looks.resize(200, {.length_ns = kLookNs});
     std::vector<uint64_t> counts(record.looks.size(), later_ms);
     std::ranges::fill_n(counts.begin(), 60, usual_ms);

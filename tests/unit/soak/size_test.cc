@@ -96,8 +96,8 @@ class SlowDisk {
                                            .repeat = plan.repeat,
                                            .outcome = outcome,
                                            .persists = {kDisk},
-                                           .rates = {{.fault = kDisk, .per_second = 100}},
                                            .role = plan.role,
+                                           .rates = {{.fault = kDisk, .per_second = 100}},
                                            .health = model::HealthChange{health, is_back ? health : 0, is_back}}));
   }
 
