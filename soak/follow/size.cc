@@ -40,7 +40,7 @@ class SizeTest {
 
   Sized Run(const std::optional<Size>& today) const {
     Sized first = AtFirstSize(today);
-    if (!first.check.Holds() || first.check.larger.scales.empty() || !FitsIntoBuffers(first.check.larger) ||
+    if (!first.check.Holds() || first.check.larger.scales.empty() || !FitsIntoBuffers() ||
         !IsOfSecondSize(CostNs(kBeyondBuffersTimes)))
       return first;
     const model::SizeCheck second = Judge(beyond_buffers_, kBeyondBuffersTimes);
@@ -64,11 +64,12 @@ class SizeTest {
     return {{SizeResult::kNotPossible}};
   }
 
-  bool FitsIntoBuffers(const model::Condition& larger) const {
-    const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(larger, {}));
-    return stress != nullptr && stress->unit == disturb::Stress::Unit::kSpeed && larger.recovery_ns > 0 &&
-           static_cast<double>(larger.recovery_ns) / static_cast<double>(larger.cost_ns) * model::kActivityBytes <
-               kBufferedBytes;
+  bool FitsIntoBuffers() const {
+    const model::Condition& slowed = outage_.condition;
+    const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(slowed, {}));
+    const double pieces = static_cast<double>(slowed.recovery_ns) / static_cast<double>(slowed.cost_ns);
+    return stress != nullptr && stress->unit == disturb::Stress::Unit::kSpeed && pieces > 0 &&
+           kLargerTimes * pieces * model::kActivityBytes < kBufferedBytes;
   }
 
   int64_t ThresholdNs() const { return edge_.levels.fails() > 0 ? edge_.levels.fails() : outage_.condition.cost_ns; }

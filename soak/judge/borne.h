@@ -34,7 +34,7 @@ inline constexpr std::string_view kNotBorne =
     "the system is overloaded under this stress setting even without a trigger";
 // The note of a trial in which no iteration was slowed.
 inline constexpr std::string_view kCostNotPaid =
-    "the cost changed nothing: its loop did not run, or an older csnake-cc built it";
+    "the cost changed nothing: the slowed device or loop was not used, or an older csnake-cc built that loop";
 
 // The loops that turned significantly more often in `span` than in health, the most iterations first.
 std::vector<model::ExtraWork> ExtraWorkIn(const Measures& measures, Span span);
