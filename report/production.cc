@@ -68,6 +68,7 @@ std::string LargerSystem(const model::SizeCheck& size) {
     return fmt::format("a system with {} times the {}", model::kLargerTimes,
                        size.has_more_load ? "load" : "time under load");
   std::vector<std::string> raised;
+  raised.reserve(size.larger.scales.size() + 1);
   for (const auto& [name, value] : size.larger.scales) raised.push_back(fmt::format("{} = {}", Code(name), value));
   if (size.has_more_load) raised.push_back(fmt::format("a rate of {}", size.larger.rate));
   return fmt::format("a system with {}", fmt::join(raised, " and "));
