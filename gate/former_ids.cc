@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <set>
 
+#include "model/activity.h"
 #include "model/cause.h"
 #include "model/ids.h"
 
@@ -43,6 +44,16 @@ std::vector<std::string> IdsOfOtherLoops(const model::Catalogue& catalogue, cons
 
 }  // namespace
 
+model::Confirmation WithoutProcessorTime(model::Confirmation outage) {
+  if (outage.setup.condition.slowed) return outage;  // A slowed processor has always counted.
+  const auto is_processor = [](const model::Fault& fault) {
+    return model::ActivityOf(fault.site) == model::Activity::kProcessor;
+  };
+  std::erase_if(outage.persists, is_processor);
+  std::erase_if(outage.work, [&](const model::Rate& rate) { return is_processor(rate.fault); });
+  return outage;
+}
+
 std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const model::Findings& findings,
                                      const model::Confirmation& outage, size_t loops) {
   std::vector<std::string> ids = {IdOfWhatPersists(outage)};
@@ -63,11 +74,13 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
     return first == findings.confirmations.end() || *first == outage;
   };
   if (outage.prevented_by.empty()) {
-    const std::string signs = model::FingerprintOfSigns(outage), id = "c-" + signs.substr(0, 12);
+    const model::Confirmation before = WithoutProcessorTime(outage);
+    const std::string signs = model::FingerprintOfSigns(before), id = "c-" + signs.substr(0, 12);
     const auto has_signs = [&](const model::Confirmation& other) {
-      return other.prevented_by.empty() && model::FingerprintOfSigns(other) == signs;
+      return other.prevented_by.empty() && model::FingerprintOfSigns(WithoutProcessorTime(other)) == signs;
     };
-    if (outage.amplifier && std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 && is_first(has_signs))
+    if ((outage.amplifier || before.work != outage.work) &&
+        std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 && is_first(has_signs))
       ids.push_back(id);
     return ids;
   }

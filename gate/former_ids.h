@@ -8,6 +8,9 @@
 
 namespace csnake::gate {
 
+// The outage as a release saw it that did not count a server's processor time as work.
+model::Confirmation WithoutProcessorTime(model::Confirmation outage);
+
 // That of the loops which persist, then that of each finding without an outage whose cycle persists as a whole, then
 // those with another of its first `loops` loops in the lead, then that of its line to repair.
 std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const model::Findings& findings,

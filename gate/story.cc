@@ -95,7 +95,7 @@ void AddExtent(const model::Catalogue& catalogue, const model::Confirmation& out
   story.health = ShareOf(outage.health);
   story.by_chance = outage.with < outage.with_of;
   story.only_signs = !model::CauseOf(outage) && std::ranges::all_of(outage.persists, model::IsActivity);
-  story.shows_no_work = model::ShowsNoWork(outage);
+  story.shows_no_work = model::ShowsNoWork(WithoutProcessorTime(outage));
 }
 
 Story StoryOf(const model::Catalogue& catalogue, const model::Damage& damage) {

@@ -138,6 +138,19 @@ TEST(Collapse, IsCoveredByItsFormerDamage) {
   EXPECT_FALSE(Fails(known, now));
 }
 
+TEST(Collapse, KeepsItsIdsWhenProcessorTimeShowsItsWork) {
+  Confirmation busy = Collapse("restart");
+  busy.persists = {model::FaultOf(model::Activity::kProcessor, "a")};
+  busy.work = {{.fault = busy.persists[0]}};
+  for (const auto& before : {Damaged("restart", "health is not back, and no loop has more to do than before"),
+                             Stories({Collapse("restart")})}) {
+    Known known = Accepted(before);
+    EXPECT_FALSE(Fails(known, {busy})) << before[0].id;
+    known.baseline = {};
+    EXPECT_TRUE(Judged(known, {busy}).findings.at(0).decision) << before[0].id;
+  }
+}
+
 TEST(Collapse, IsNotCoveredByACrash) {
   const std::string why = "a ended and was not started again";
   EXPECT_TRUE(Fails(Accepted(Damaged("restart", why)), {Collapse("restart")}));
