@@ -97,10 +97,7 @@ std::string TriggerPlace(const model::Catalogue& catalogue, const model::Trigger
 
 bool HasUnsteadyGoodput(const model::Confirmation& outage) {
   constexpr double kSameMean = 0.05;
-  const auto is_signal = [](const model::Rate& rate) {
-    return model::ActivityOf(rate.fault.site) == model::Activity::kSignal;
-  };
-  return outage.health && !outage.health->back && std::ranges::none_of(outage.failures, is_signal) &&
+  return outage.health && !outage.health->back &&
          std::abs(outage.health->after - outage.health->before) < kSameMean * outage.health->before;
 }
 
