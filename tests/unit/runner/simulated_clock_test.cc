@@ -176,8 +176,12 @@ TEST_F(Simulated, ItKeepsItsBoundBesideBusySessions) {
     alarm(kRealLimitNs / kSecond);  // In case that this test is killed.
     for (setsid();;) getppid();
   }
-  int beyond = 0;  // On a crowded core a single run may exceed it.
-  for (int i = 0; i < 3; ++i) beyond += Numbers({"./cases", "session"}, 2)[0] > kBoundMs + 2 ? 1 : 0;
+  int beyond = 0;  // On a crowded core a single run may reach the tenfold bound of kJumpErrorMaxNs.
+  for (int i = 0; i < 3; ++i) {
+    const double late_ms = Numbers({"./cases", "session"}, 2)[0];
+    EXPECT_LE(late_ms, 10 * kBoundMs);
+    beyond += late_ms > kBoundMs + 2 ? 1 : 0;
+  }
   EXPECT_LE(beyond, 1);
   for (const pid_t one : busy) EXPECT_TRUE(one > 0 && kill(one, SIGKILL) == 0 && waitpid(one, nullptr, 0) == one);
 }

@@ -132,12 +132,13 @@ TEST_P(Stressed, ByASlowProcessorWhichEndsNoPause) {
 }
 
 TEST_P(Stressed, ByASlowProcessorInNewProcessesToo) {
-  if (GetParam() == Clock::kReal) GTEST_SKIP() << "on a busy machine so short a process may end before it is stopped";
-  Start("run: [sleep, 600]", "run: [sh, -c, 'while :; do ./work compute | head -n 3; done']");
+  // In real time on a busy machine, a process of three rounds may end before it is stopped.
+  const std::string rounds = GetParam() == Clock::kReal ? "15" : "3";
+  Start("run: [sleep, 600]", "run: [sh, -c, 'while :; do ./work compute | head -n " + rounds + "; done']");
   system_->SetCost(model::FaultOf(Activity::kProcessor, "b").site, 19 * kMs, 0);
   const uint64_t before = Rounds("b");
   const int64_t begin_ns = state_.at_ns;
-  AwaitRounds("b", 60);  // A busy machine lets a few processes in a row escape.
+  AwaitRounds("b", 60);  // At least half of the rounds are slowed. A busy machine lets a few processes in a row escape.
   EXPECT_LE(Rounds("b") - before, 30 + ((state_.at_ns - begin_ns) / (150 * kMs)));
 }
 
