@@ -436,13 +436,25 @@ class FollowUp {
     return false;
   }
 
+  // A comparison of sizes that has never had its other answer is no limit that the system has crossed. It may tell the
+  // version of a message, and then its ablation changes the protocol.
+  bool HasOneAnswer(const model::Fault& check) const {
+    const model::Site* site = catalogue_.Find(check.site);
+    if (site == nullptr || !model::HasOutcomes(check.kind) || !ChecksLimit(site->role)) return false;
+    const auto is_other = [&](const model::Fault& one) { return one.site == check.site && one != check; };
+    return std::ranges::none_of(trials_, [&](const Trial* one) {
+      return one->knocked_out.empty() &&
+             (one->IsOlder() || IsReversed(*one, check) || std::ranges::any_of(one->rose, is_other));
+    });
+  }
+
   // The line has to be a failure that keeps firing. A limit that only cuts work into batches prevents any backlog when it
   // is ablated, and throws nothing away. Without a cost no backlog lasts, so a predicate whose answer is reversed will do:
   // a virtual call may hide a limit behind it.
   bool ThrowsWorkAway(const model::Prevention& line) const {
     const bool refuses =
         IsAsConfigured() && line.fault.kind == model::Kind::kNegation && IsReversed(*stayed().front(), line.fault);
-    return line.keeps_firing &&
+    return line.keeps_firing && !HasOneAnswer(line.fault) &&
            (!HasFullWindow() || refuses || std::ranges::count(InMost(stayed(), &Trial::failures), line.fault) > 0);
   }
 

@@ -197,6 +197,19 @@ TEST(VulnerableState, AnOutageInGoodHealthIsNoFindingUntilALineKeepsItGoing) {
   EXPECT_THAT(Conclude(SimulatedCatalogue(), trials).unconfirmed, testing::Not(IsEmpty()));
 }
 
+TEST(VulnerableState, ALimitThatNeverHadItsOtherAnswerIsNoLineOfAnOutageInGoodHealth) {
+  auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
+  const model::Fault line = Found(trials).at(0).prevented_by.at(0).fault;
+  model::Catalogue catalogue = SimulatedCatalogue();
+  catalogue.sites.at(line.site).role.checks = model::Checks::kLimit;
+  ASSERT_EQ(Conclude(catalogue, trials).confirmed.size(), 1U);
+  for (Trial& trial : trials) {
+    std::erase_if(trial.rose, [&](const model::Fault& one) { return one.site == line.site && one != line; });
+    for (model::Rate& rate : trial.rates) rate.reversed = false;
+  }
+  EXPECT_THAT(Conclude(catalogue, trials).confirmed, IsEmpty());
+}
+
 TEST(VulnerableState, HealthUnderAKnockOutIsNoCureOfAnOutageInGoodHealth) {
   auto trials = Simulation({.requests = 100, .served = 5000, .copy_keys = 1000}).Search({.conditions = {"cost"}});
   ASSERT_EQ(Found(trials).size(), 1U);
