@@ -7,6 +7,7 @@
 
 #include "disturb/stress.h"
 #include "model/activity.h"
+#include "model/failures.h"
 #include "model/held_test.h"
 #include "soak/evidence/peers.h"
 #include "soak/follow/shrink.h"
