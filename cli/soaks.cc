@@ -106,7 +106,7 @@ std::string CountsOf(const soak::Report& report) {
                                  static_cast<double>(report.elapsed_ns) / 60e9, report.left);
   if (report.left_conditional > 0) text += fmt::format(", and {} under stress settings", report.left_conditional);
   if (const auto refuted = static_cast<size_t>(report.conclusions.refuted); refuted > 0)
-    text += ". Further trials ruled out " + report::Counted(refuted, "suspected outage");
+    text += ". Further trials did not confirm " + report::Counted(refuted, "suspected outage");
   return text + ".\n";
 }
 

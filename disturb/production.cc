@@ -65,6 +65,11 @@ std::optional<Production> ProductionOf(const model::Confirmation& outage) {
   return terms;
 }
 
+bool IgnoresPageCache(const model::Condition& condition) {
+  const auto activity = model::ActivityOf(SlowedSite(condition, {}));
+  return condition.recovery_ns == 0 && (activity == model::Activity::kRead || activity == model::Activity::kWrite);
+}
+
 std::pair<int, double> RankInProduction(const model::Confirmation& outage) {
   const std::optional<Production> terms = ProductionOf(outage);
   if (!terms) return {};

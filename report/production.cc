@@ -127,6 +127,11 @@ std::string SizeSentences(const model::Catalogue& catalogue, const model::Confir
                              ? "an entry in `scales` for its amount of data"
                              : "a `rate` that its load can raise, and pass it as {rate}");
     case kNotPossible:
+      if (disturb::IgnoresPageCache(outage.setup.condition))
+        return fmt::format(
+            "{}: CSnake slows every read and write of the load, although a page cache would serve most of them. It "
+            "applies only if your server bypasses that cache, syncs each write, or has more data than memory.",
+            unchecked);
       return fmt::format(
           "{}: no larger system gave a verdict, as `csnake runs` shows. Give the soak less data or load "
           "today, and raise them with `scales` or {{rate}}.",

@@ -209,7 +209,7 @@ void AddChance(const Table& table, const Outage& refuted, std::vector<std::strin
   }
   if (tally.down == 0) return;
   notes.push_back(fmt::format(
-      "it collapsed after {} in {} of {} instances, which may be chance; `csnake runs` shows them",
+      "it collapsed after {} in {} of {} instances, which may be chance or a race; `csnake runs --failed` shows them",
       refuted.trigger.fault ? "a stall or an error" : "the event " + refuted.trigger.event, tally.down, tally.of));
 }
 
@@ -229,10 +229,9 @@ void AddSuspicions(const Table& table, const Distinct& one, Suspicions& suspicio
       if (!HasLostHealth(*trial) && table.Shows(signature, *trial) == Match::kSame)
         (is_own && is_decided ? suspicions.upheld : suspicions.open).insert(model::PlanOf(*trial));
   }
-  for (const Trial* trial : table.larger())
-    if (is_decided && !signature.loss && SameTrigger(outage.trigger, trial->trigger) &&
-        outage.condition.slowed == trial->setup.condition.slowed && table.Shows(signature, *trial) == Match::kSame)
-      suspicions.upheld.insert(model::PlanOf(*trial));
+  if (!is_decided || !outage.condition.slowed || table.larger().empty()) return;
+  for (const Trial* trial : CheckSize(table, outage.scenario()).stayed)
+    if (!HasLostHealth(*trial)) suspicions.upheld.insert(model::PlanOf(*trial));
 }
 
 void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions& conclusions) {

@@ -4,7 +4,9 @@
 #include <cmath>
 #include <utility>
 
+#include "disturb/production.h"
 #include "disturb/stress.h"
+#include "soak/evidence/confirm.h"
 #include "soak/follow/shrink.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
@@ -20,6 +22,8 @@ using SizeResult = model::SizeCheck::Result;
 // does not. Linux buffers up to 10 MB on a connection.
 constexpr double kBufferedBytes = 10e6;
 constexpr int64_t kBeyondBuffersTimes = kLargerTimes * kLargerTimes;
+
+bool LacksTrial(const Sized& sized) { return sized.check.result == SizeResult::kOpen && !sized.next; }
 
 class SizeTest {
  public:
@@ -43,10 +47,12 @@ class SizeTest {
     if (!first.check.Holds() || first.check.larger.scales.empty() || !FitsIntoBuffers() ||
         !IsOfSecondSize(CostNs(kBeyondBuffersTimes)))
       return first;
-    const model::SizeCheck second = Judge(beyond_buffers_, kBeyondBuffersTimes);
-    if (second.result == SizeResult::kNotPossible) return first;
-    if (second.result != SizeResult::kOpen || !today) return {second};
-    return {second, Plan(*today, kBeyondBuffersTimes, first.check.has_more_load, beyond_buffers_)};
+    Sized second = Judge(beyond_buffers_, kBeyondBuffersTimes);
+    if (second.check.result == SizeResult::kNotPossible) return first;
+    if (LacksTrial(second) && today)
+      second.next = Plan(*today, kBeyondBuffersTimes, first.check.has_more_load, beyond_buffers_);
+    second.stayed.insert(second.stayed.end(), first.stayed.begin(), first.stayed.end());
+    return second;
   }
 
  private:
@@ -56,10 +62,9 @@ class SizeTest {
     const bool has_rate = !loaded_.empty() || (today && today->rate > 0 && aged_.empty());
     for (const Trials* trials : {&loaded_, &aged_}) {
       if (trials == &loaded_ && !has_rate) continue;
-      const model::SizeCheck check = Judge(*trials, kLargerTimes);
-      if (check.result == SizeResult::kOpen && today)
-        return {check, Plan(*today, kLargerTimes, trials == &loaded_, *trials)};
-      if (check.result != SizeResult::kNotPossible) return {check};
+      Sized sized = Judge(*trials, kLargerTimes);
+      if (LacksTrial(sized) && today) sized.next = Plan(*today, kLargerTimes, trials == &loaded_, *trials);
+      if (sized.check.result != SizeResult::kNotPossible) return sized;
     }
     return {{SizeResult::kNotPossible}};
   }
@@ -100,8 +105,7 @@ class SizeTest {
         trial.health->before < kHealthBack * static_cast<double>(times) * stayed_->health->before)
       return Match::kUnknown;
     const Match match = table_.Shows(signature_, trial);
-    // A larger system has chores of its own, such as periodic saves, and no control. So its extra work alone does not repeat an
-    // outage that cost the service level.
+    // A larger system does more work anyway, so extra work alone does not repeat an outage that cost the service level.
     if (match == Match::kSame && HasLostHealth(*stayed_) && !HasLostHealth(trial)) return Match::kGone;
     return match == Match::kSame && FeedsSlowedLoop(*stayed_) && !FeedsSlowedLoop(trial) ? Match::kUnknown : match;
   }
@@ -115,26 +119,46 @@ class SizeTest {
     return work != trial.extra.end() && usual > 0 && work->iterations >= kMoved * usual;
   }
 
+  // A larger system may fail by itself, for example once its periodic saves fill the device. So `stayed` counts only beside a
+  // healthy control of its size and age. Absent: it has that control.
+  std::optional<Sized> DoubtOn(const Trial& stayed) const {
+    const Trials& controls = table_.Controls(stayed.setup.condition);
+    const auto spoils = [&](const Trial* one) {
+      return table_.Shows({}, *one) == Match::kUnknown || ShowsToo(*one, stayed);
+    };
+    if (std::ranges::any_of(controls, spoils)) return Sized{{SizeResult::kNotPossible}};
+    const auto is_as_old = [&](const Trial* one) {
+      return ControlNs(one->trigger.length_ns, {&stayed}) == one->trigger.length_ns;
+    };
+    if (std::ranges::any_of(controls, is_as_old)) return std::nullopt;
+    const model::Trigger wait{.length_ns = ControlNs(0, {&stayed})};
+    return Sized{.next = table_.Next({stayed.setup, wait, model::TrialRole::kControl, {}, 0, stayed.clock})};
+  }
+
   // Chance decides which of equal members serves a recovery, so it takes two recoveries, and an idle stress is repeated.
-  model::SizeCheck Judge(const Trials& trials, int64_t times) const {
+  Sized Judge(const Trials& trials, int64_t times) const {
     const auto ends = [&](SizeResult result, const Trial& trial) {
       const disturb::Stress* stress = disturb::StressOf(disturb::SlowedSite(outage_.condition, {}));
-      return model::SizeCheck{
-          result, trial.setup.condition, HasMoreLoad(trial),
-          result == SizeResult::kDisappears && stress != nullptr && ThresholdNs() > stress->throttled_ns};
+      return Sized{{result, trial.setup.condition, HasMoreLoad(trial),
+                    result == SizeResult::kDisappears && stress != nullptr && ThresholdNs() > stress->throttled_ns}};
     };
     int recovered = 0, unknown = 0;
-    for (const Trial* trial : trials)
-      if (Shows(*trial, times) == Match::kSame) return ends(SizeResult::kHolds, *trial);
     for (const Trial* trial : trials) {
-      if (Shows(*trial, times) != Match::kGone)
+      if (Shows(*trial, times) != Match::kSame || IsBrief(*trial)) continue;
+      if (const std::optional<Sized> doubt = DoubtOn(*trial)) return *doubt;
+      return {.check = ends(SizeResult::kHolds, *trial).check, .stayed = {trial}};
+    }
+    for (const Trial* trial : trials) {
+      const Match match = Shows(*trial, times);
+      if (match == Match::kSame) continue;  // An earlier release observed it too briefly.
+      if (match != Match::kGone)
         unknown += trial->caveat == model::Caveat::kIdleStress || trial->is_void ? 1 : kFresh;
       else if (!HasMoreWork(*trial))
         return ends(SizeResult::kNoMoreWork, *trial);
       else if (++recovered == kFewFresh)
         return ends(SizeResult::kDisappears, *trial);
     }
-    return {unknown >= kFresh ? SizeResult::kNotPossible : SizeResult::kOpen};
+    return {{unknown >= kFresh ? SizeResult::kNotPossible : SizeResult::kOpen}};
   }
 
   model::TrialPlan Plan(const Size& today, int64_t times, bool has_more_load, const Trials& made) const {
@@ -165,6 +189,7 @@ class SizeTest {
 }  // namespace
 
 Sized CheckSize(const Table& table, const Scenario& outage, const std::optional<Size>& today) {
+  if (disturb::IgnoresPageCache(outage.condition)) return {{SizeResult::kNotPossible}};
   return SizeTest(table, outage).Run(today);
 }
 

@@ -4,7 +4,8 @@
 //
 // The larger system has kLargerTimes the soak's scales and its rate. If it has no rate, or cannot carry the higher one, its
 // load runs for longer first and its absence lasts longer. Its device is so fast that the soak itself recovers. If a slowed
-// transfer still fits into socket buffers at that size, the system grows once more. Pure.
+// transfer still fits into socket buffers at that size, the system grows once more. A larger system that stays down needs a
+// healthy control. Pure.
 #pragma once
 
 #include <cstdint>
@@ -26,9 +27,10 @@ struct Sized {
   model::SizeCheck check = {};
   // Absent: the check has its result, or waits for the recovery threshold.
   std::optional<model::TrialPlan> next = {};
+  Trials stayed = {};  // The larger systems in which the outage holds.
 };
 
-// `outage` has a cost. `today` is needed only to ask for a trial.
+// `outage` has a cost. `today` is needed only to ask for a trial with the trigger.
 Sized CheckSize(const Table& table, const Scenario& outage, const std::optional<Size>& today = {});
 
 }  // namespace csnake::soak

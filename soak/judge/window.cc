@@ -30,8 +30,9 @@ bool IsFirstAsConfigured(const TrialPlan& plan) {
   return plan.role == TrialRole::kSweep && plan.setup.condition.IsNone() && plan.trigger.IsFromOutside();
 }
 
+// A larger system may drain its backlog more slowly than the soak does, so only a full window shows that it stays down.
 bool IsFull(const TrialPlan& plan) {
-  return plan.role == TrialRole::kLongWatch || plan.role == TrialRole::kLogWatch ||
+  return plan.role == TrialRole::kLongWatch || plan.role == TrialRole::kLogWatch || plan.role == TrialRole::kLarger ||
          (IsFirstAsConfigured(plan) && plan.is_required);
 }
 
@@ -57,13 +58,9 @@ Window BriefWindow(const TrialPlan& plan, int64_t pace_ns, const Window& full) {
   const bool is_stressed = !plan.setup.condition.IsNone(), is_real = plan.clock == Clock::kReal;
   int64_t calm_ns = full.calm_ns, patience_ns = std::max(kSweepWatchNs, kSweepWatchTriggers * pace_ns);
   if (plan.role == TrialRole::kKnockOut || plan.trigger.IsNothing() ||
-      (plan.trigger.fault && plan.role != TrialRole::kConfirm && plan.role != TrialRole::kLarger &&
-       (is_stressed || is_real)))
+      (plan.trigger.fault && plan.role != TrialRole::kConfirm && (is_stressed || is_real)))
     calm_ns = kQuietNs;
-  if (plan.role ==
-      TrialRole::kLarger)  // Its backlog takes as long as that of the outage, whose full window has ruled it out.
-    patience_ns = DrainNs(SlowsRecovery(plan.setup.condition) ? pace_ns / 2 : pace_ns);
-  else if (is_stressed && plan.role != TrialRole::kKnockOut)
+  if (is_stressed && plan.role != TrialRole::kKnockOut)
     patience_ns = plan.role == TrialRole::kConfirm
                       ? DrainNs(pace_ns)
                       : std::max(kLeastDrainNs,

@@ -41,6 +41,7 @@ Blueprint Draw(uint64_t seed) {
   made.keeps_backlog = dice.OneIn(2);
   made.start_s = dice.Between(0.5, 8);
   made.speed = dice.Between(5, 30);
+  made.outgrows_s = dice.OneIn(6) ? dice.Between(20, 90) : 0;
   return made;
 }
 

@@ -72,8 +72,10 @@ struct Blueprint {
   double onset_s = 0;          // A member waits so long before it copies the data.
   double ages_s = 0;           // From this age on it has checkpoints and a harmless limit; 0: never.
   bool keeps_backlog = false;  // It serves requests that were given up, so it recovers slowly even without retries.
-  double start_s = 0;          // Of real time.
-  double speed = 1;            // Of simulated time.
+  // At twice its rate, its saves fill the disk from this age on, and it serves nothing any more; 0: never.
+  double outgrows_s = 0;
+  double start_s = 0;  // Of real time.
+  double speed = 1;    // Of simulated time.
 };
 
 // Any twelve seeds in a row have each loop with each sight.

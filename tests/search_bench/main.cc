@@ -43,15 +43,16 @@ void Print(const std::vector<Run>& runs) {
     rows[{1, kSightNames[system.sight], explorer}] += marks;
   }
   fmt::print(
-      "systems    explorer   found  median  false: confirmed conditional  duplicates  lines: right wrong  work  "
+      "systems    explorer   found  median  false: confirmed conditional  holds: true  duplicates  lines: right wrong  "
+      "work  "
       "trials\n");
   for (auto& [key, sum] : rows) {
     std::ranges::sort(sum.found_s);
-    fmt::print("{:10} {:8} {:3}/{:<3} {:>7} {:17} {:11} {:11} {:9}/{:<3} {:5} {:5} {:7}\n", std::get<1>(key),
+    fmt::print("{:10} {:8} {:3}/{:<3} {:>7} {:17} {:11} {:8}/{:<3} {:11} {:9}/{:<3} {:5} {:5} {:7}\n", std::get<1>(key),
                std::get<2>(key) == Explorer::kSearch ? "search" : "random", sum.found_s.size(), sum.planted,
                sum.found_s.empty() ? "-" : fmt::format("{:.0f} s", sum.found_s[sum.found_s.size() / 2]),
-               sum.false_confirmed, sum.false_conditional, sum.duplicates, sum.right_lines, sum.with_hooks,
-               sum.wrong_lines, sum.right_work, sum.trials);
+               sum.false_confirmed, sum.false_conditional, sum.holds - sum.false_holds, sum.holds, sum.duplicates,
+               sum.right_lines, sum.with_hooks, sum.wrong_lines, sum.right_work, sum.trials);
   }
 }
 

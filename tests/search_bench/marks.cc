@@ -103,10 +103,18 @@ class Marker {
     return condition.rate > 0 ? fmt::format("{}, rate {}", text, condition.rate) : text;
   }
 
-  Loops Truth(const Confirmation& finding) {
-    const auto [at, is_new] = truths_.try_emplace({finding.setup.condition, finding.trigger});
-    if (is_new) at->second = TruthOf(blueprint_, config_.soaks.front(), finding.setup.condition, finding.trigger);
+  Loops Truth(const model::Condition& condition, const model::Trigger& trigger) {
+    const auto [at, is_new] = truths_.try_emplace({condition, trigger});
+    if (is_new) at->second = TruthOf(blueprint_, config_.soaks.front(), condition, trigger);
     return at->second;
+  }
+  Loops Truth(const Confirmation& finding) { return Truth(finding.setup.condition, finding.trigger); }
+
+  // Whether a trigger that was tried in this larger system sets off a planted loop there.
+  bool IsTrue(const model::Condition& larger, size_t trials) {
+    return std::ranges::any_of(std::span(explored_.trials).first(trials), [&](const model::Trial& one) {
+      return one.role == model::TrialRole::kLarger && one.setup.condition == larger && Truth(larger, one.trigger).any();
+    });
   }
 
   // The last member alone fills the cache, and nobody takes that over.
@@ -122,6 +130,10 @@ class Marker {
     Loops found, lines, work;
     for (const Confirmation& one : all.confirmed) {
       if (one.IsNote()) continue;
+      if (one.size && one.size->Holds()) {
+        ++marks.holds;
+        marks.false_holds += IsTrue(one.size->larger, trials) ? 0 : 1;
+      }
       const Loops truth = Truth(one);
       if (truth.none()) {
         ++(one.IsConditional() ? marks.false_conditional : marks.false_confirmed);
@@ -155,9 +167,9 @@ class Marker {
 }  // namespace
 
 Marks& Marks::operator+=(const Marks& more) {
-  for (const auto count :
-       {&Marks::planted, &Marks::false_confirmed, &Marks::false_conditional, &Marks::duplicates, &Marks::with_hooks,
-        &Marks::right_lines, &Marks::right_work, &Marks::wrong_lines, &Marks::trials})
+  for (const auto count : {&Marks::planted, &Marks::false_confirmed, &Marks::false_conditional, &Marks::holds,
+                           &Marks::false_holds, &Marks::duplicates, &Marks::with_hooks, &Marks::right_lines,
+                           &Marks::right_work, &Marks::wrong_lines, &Marks::trials})
     this->*count += more.*count;
   found_s.insert(found_s.end(), more.found_s.begin(), more.found_s.end());
   return *this;

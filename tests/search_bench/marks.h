@@ -14,6 +14,8 @@ struct Marks {
   std::vector<double> found_s = {};  // For each loop that has a finding in the end: when it got its first.
   size_t false_confirmed = 0;        // With damage that the system does not have.
   size_t false_conditional = 0;
+  size_t holds = 0;        // The findings that are said to hold at a larger size,
+  size_t false_holds = 0;  // and those whose larger system fails without the trigger, or recovers with it.
   size_t duplicates = 0;
   size_t with_hooks = 0;   // Of the loops that were found.
   size_t right_lines = 0;  // Of these: the first line to repair is one of the loop.

@@ -40,6 +40,7 @@ TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
   EXPECT_GE(sum.right_lines, 2U);
   EXPECT_EQ(sum.false_confirmed, 0U);
   EXPECT_LE(sum.false_conditional, 2U);
+  EXPECT_EQ(sum.false_holds, 0U);
 }
 
 TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
@@ -53,6 +54,16 @@ TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
         EXPECT_TRUE(trial.unasked && trial.outcome == model::Outcome::kRecovered) << seed;
       }
   EXPECT_GT(kept, 0);
+}
+
+TEST(SearchBench, ALargerSystemThatFailsByItselfDoesNotHold) {
+  Blueprint system = Draw(50004);
+  system.outgrows_s = 0;
+  EXPECT_GT(Mark(system, Explorer::kSearch).holds, 0U);
+  system.outgrows_s = 40;
+  const Marks outgrown = Mark(system, Explorer::kSearch);
+  EXPECT_FALSE(outgrown.found_s.empty());
+  EXPECT_EQ(outgrown.false_holds, 0U);
 }
 
 TEST(SearchBench, RetriesAtTwoLayersAreNoDamage) {

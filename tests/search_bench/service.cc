@@ -127,7 +127,8 @@ double Service::Serve(Part part, size_t member, Queue& queue, const Job& job, do
     if (blueprint_.loops[part] || (part == kRetry && blueprint_.keeps_backlog)) queue.given_up += waiting[0].second;
     if (part == kRetry && blueprint_.loops[part]) queue.again += waiting[0].second * (1 - 1 / blueprint_.attempts);
   }
-  if (!Runs(member, part) || election_.left > 0) return 0;
+  const bool is_outgrown = blueprint_.outgrows_s > 0 && age_s > blueprint_.outgrows_s && rate_ > 2 * blueprint_.rate;
+  if (!Runs(member, part) || election_.left > 0 || is_outgrown) return 0;
   double all = queue.given_up;
   for (const auto& [since_s, number] : waiting) all += number;
   const double done = Do(job, all), good = std::max(0.0, done - queue.given_up);

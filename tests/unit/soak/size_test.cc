@@ -70,8 +70,8 @@ TEST(LargerSize, ASoakWhoseDataCannotGrowIsToldWhatToAdd) {
 // A recovery stays down with a disk that takes `cost_ns` for a KiB, and finishes with two thirds of that.
 class SlowDisk {
  public:
-  explicit SlowDisk(int64_t cost_ns)
-      : outage_{{.slowed = kDisk, .cost_ns = cost_ns, .recovery_ns = 96 * kSecond}, kStop} {
+  explicit SlowDisk(int64_t cost_ns, int64_t recovery_ns = 96 * kSecond)
+      : outage_{{.slowed = kDisk, .cost_ns = cost_ns, .recovery_ns = recovery_ns}, kStop} {
     Add({table_.With(outage_.condition), kStop}, Outcome::kStayed);
   }
   void FindThreshold() {
@@ -87,6 +87,14 @@ class SlowDisk {
     Add(plan, outcome, health);
     return plan;
   }
+  // The same, and a healthy control for a system that has stayed down.
+  model::TrialPlan MakeWithControl(Outcome outcome, double health = 200) {
+    const model::TrialPlan plan = Make(outcome, health);
+    if (outcome == Outcome::kStayed) EXPECT_EQ(Make(Outcome::kRecovered, health).role, TrialRole::kControl);
+    return plan;
+  }
+
+  bool watches_briefly = false;
 
  private:
   void Add(const model::TrialPlan& plan, Outcome outcome, double health = 50) {
@@ -95,10 +103,12 @@ class SlowDisk {
                                            .trigger = plan.trigger,
                                            .repeat = plan.repeat,
                                            .outcome = outcome,
-                                           .persists = {kDisk},
+                                           .watched_ns = 600 * kSecond,
+                                           .persists = is_back ? std::vector<model::Fault>() : std::vector{kDisk},
                                            .role = plan.role,
                                            .rates = {{.fault = kDisk, .per_second = 100}},
-                                           .health = model::HealthChange{health, is_back ? health : 0, is_back}}));
+                                           .health = model::HealthChange{health, is_back ? health : 0, is_back},
+                                           .window = {60 * kSecond, 600 * kSecond, 600 * kSecond, watches_briefly}}));
   }
 
   inline static const model::Fault kDisk = model::FaultOf(model::Activity::kRead, "db");
@@ -113,9 +123,43 @@ TEST(LargerSize, ItWaitsForADiskWithWhichTheSoakItselfRecovers) {
   EXPECT_FALSE(disk.Check().next);
   EXPECT_EQ(disk.Check().check.result, SizeResult::kOpen);
   disk.FindThreshold();
-  const model::Condition larger = disk.Make(Outcome::kStayed).setup.condition;
+  const model::Condition larger = disk.MakeWithControl(Outcome::kStayed).setup.condition;
   EXPECT_EQ(std::tuple(larger.rate, larger.scales.at("rows"), larger.cost_ns), std::tuple(200, 40, 980'000));
   EXPECT_TRUE(disk.Check().check.Holds());
+}
+
+TEST(LargerSize, ASystemThatFailsWithoutTheTriggerShowsNothing) {
+  SlowDisk disk(3 * kMillisecond);
+  disk.FindThreshold();
+  const model::TrialPlan stayed = disk.Make(Outcome::kStayed);
+  EXPECT_EQ(disk.Check().check.result, SizeResult::kOpen);
+  const model::TrialPlan control = disk.Make(Outcome::kStayed);
+  EXPECT_EQ(std::pair(control.role, control.setup), std::pair(TrialRole::kControl, stayed.setup));
+  EXPECT_EQ(disk.Make(Outcome::kNotMade).setup.condition.rate, 0) << "the next system has more data and no more load";
+  EXPECT_EQ(disk.Check().check.result, SizeResult::kNotPossible);
+}
+
+TEST(LargerSize, ABriefObservationOfAnEarlierReleaseIsRepeated) {
+  SlowDisk disk(3 * kMillisecond);
+  disk.FindThreshold();
+  disk.watches_briefly = true;
+  disk.Make(Outcome::kStayed);
+  EXPECT_EQ(disk.Check().check.result, SizeResult::kOpen);
+  disk.watches_briefly = false;
+  const model::TrialPlan again = disk.MakeWithControl(Outcome::kStayed);
+  EXPECT_FALSE(WindowOf(again, again.trigger.length_ns, {}).is_brief);
+  EXPECT_TRUE(disk.Check().check.Holds());
+}
+
+TEST(LargerSize, SlowReadsOfTheSteadyLoadNeverHoldBecauseOfThePageCache) {
+  SlowDisk disk(3 * kMillisecond, 0);
+  disk.FindThreshold();
+  EXPECT_FALSE(disk.Check().next);
+  EXPECT_EQ(disk.Check().check.result, SizeResult::kNotPossible);
+  Confirmation outage;
+  outage.setup.condition = {.slowed = model::FaultOf(model::Activity::kRead, "db"), .cost_ns = kMillisecond};
+  outage.size = disk.Check().check;
+  EXPECT_THAT(WordsOn(outage), testing::AllOf(HasSubstr("page cache"), Not(HasSubstr("extrapolated"))));
 }
 
 TEST(LargerSize, ATransferThatStillFitsIntoSocketBuffersIsEnlargedAgain) {
@@ -124,9 +168,9 @@ TEST(LargerSize, ATransferThatStillFitsIntoSocketBuffersIsEnlargedAgain) {
         std::pair(Outcome::kNotMade, SizeResult::kHolds)}) {
     SlowDisk disk(96 * kMillisecond);  // It moves 1 MB.
     disk.FindThreshold();
-    disk.Make(Outcome::kStayed);
+    disk.MakeWithControl(Outcome::kStayed);
     EXPECT_EQ(disk.Check().check.result, SizeResult::kOpen);
-    const model::Condition larger = disk.Make(outcome, 800).setup.condition;
+    const model::Condition larger = disk.MakeWithControl(outcome, 800).setup.condition;
     EXPECT_EQ(std::pair(larger.rate, larger.scales.at("rows")), std::pair(int64_t{800}, int64_t{160}));
     if (disk.Check().next) disk.Make(outcome, 800);
     EXPECT_EQ(disk.Check().check.result, result);
