@@ -14,7 +14,10 @@ if [[ $1 == pgbouncer ]]; then
   cp -r "$here/../../build/postgresql/usr" "$work/usr"
   sed -i "s|PATH: \"|&$work/usr/lib/postgresql/15/bin:$work/usr/sbin:|; s/user: postgres/user: nobody/" csnake.yml
 fi
-expect 0 ": csnake soak" csnake doctor
+csnake doctor >said
+# A brief try may leave out some of Redis's events, and warns about that. Nothing else may be wrong.
+[[ $1 != redis ]] || sed -i '/^WARN soak .*; this try left out/d; s/^ready, but see the lines marked WARN/all is well/' said
+if ! grep -q '^all is well' said || grep -qE '^(WARN|SKIP|BAD)' said; then die "doctor said: $(cat said)"; fi
 
 if [[ $1 == redis ]]; then
   csnake soak --until-found --budget 20m >said
@@ -27,7 +30,7 @@ fi
 csnake soak --budget 10m --format json | /usr/bin/python3 -c '
 import json, sys
 answer = json.load(sys.stdin)
-assert answer["confirmed"] == [], answer["confirmed"]
+assert answer["confirmed"] == answer["conditional"] == answer["damage"] == [], answer
 assert [table["name"] for table in answer["survival"]] == ["pgbouncer"]
 for table in answer["survival"]:
     servers = {server["name"]: server for server in table["servers"]}
