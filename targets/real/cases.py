@@ -9,6 +9,11 @@ class BenchError(Exception):
     """Something could not be measured."""
 
 
+def install_command(package: str) -> str:
+    channel, _, name = package.rpartition("::")
+    return f"micromamba install -c {channel} {name}" if channel else f"apt-get install {name}"
+
+
 @dataclass(frozen=True)
 class Case:
     folder: Path
@@ -30,7 +35,7 @@ class Case:
 
     def missing(self) -> list[str]:
         needs = [line.split() for line in (self.folder / "needs").read_text().splitlines()]
-        return [f"{self.name} needs {file}: apt-get install {package}" for package, file in needs
+        return [f"{self.name} needs {file}: {install_command(package)}" for package, file in needs
                 if not (Path(file).exists() if file.startswith("/") else shutil.which(file))]
 
     def copy_into(self, out: Path) -> "Case":

@@ -93,9 +93,9 @@ class RunTest(unittest.TestCase):
         self.assertRegex(self.bench(1, "--prove"), "good.*yes.*\n.*healthy.*NO.*\n.*uncured.*NO")
 
     def test_bad_input_is_named(self) -> None:
-        self.case("a", {"needs": "its-package no-such-server\n", "held-back": ""})
+        self.case("a", {"needs": "its-package no-such-server\nconda-forge::newer no-such-tool\n", "held-back": ""})
         self.case("b", {})
-        self.assertIn("apt-get install its-package", self.bench(2))
+        self.assertRegex(self.bench(2), r"(?s)apt-get install its-package.*micromamba install -c conda-forge newer")
         self.assertIn("known: a b", self.bench(2, "c"))
         self.assertIn("found 1 of 1", self.bench(0, "--skip-held-back"))
         self.assertIn("already has b", self.bench(2, "b"))
