@@ -16,7 +16,7 @@ soaks:
       - name: filer
         count: 2
         run: [weed, filer, -ip=127.0.0.1, "-port={port}", "-port.grpc={port:grpc{index}}", "-defaultStoreDir={dir}", "-localSocket={dir}/socket", *master]
-        after: volume
+        after: [volume, filer1]
         ready: {port: "{port}"}
     setup: [/usr/bin/python3, load.py, --prepare, --fill, "10", "{each:filer:{port}}"]
     run: [/usr/bin/python3, load.py, --rate, "{rate}", --retries, "2", --spread, "10", "{each:filer:{port}}"]
