@@ -57,7 +57,8 @@ Increase LoopTimes::SecondsOf(model::SiteId loop) const {
     const auto found = times->find(loop);
     if (found == times->end() || found->second.timed == 0) continue;
     const double mean_s = found->second.timed_ns / found->second.timed * kNs;
-    return {found->second.least_ns * kNs, mean_s, mean_s};
+    // The mean includes last iterations, which may leave before their work. The shortest iteration does not.
+    return {std::min(found->second.least_ns * kNs, mean_s), mean_s, mean_s};
   }
   for (const auto* times : {&plain_, &injected_}) {
     const auto found = times->find(loop);

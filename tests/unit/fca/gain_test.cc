@@ -47,6 +47,13 @@ TEST(Gain, TheTimeOfAnIterationIsMeasuredInProfileRunsFirst) {
   EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).low, 0.001);
 }
 
+TEST(Gain, ShortLastIterationsDoNotReverseTheRange) {
+  LoopTimes times;
+  Add(RunWith(4, 4, 4'000'000, 2'000'000, 500'000'000), times);
+  EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).low, 0.001);
+  EXPECT_DOUBLE_EQ(times.SecondsOf(kLoop).high, 0.001);
+}
+
 TEST(Gain, RunsThatDelayTheLoopSayNothingOfIt) {
   LoopTimes times;
   Add(Injected(kLoop, RunWith(10, 9, 900'000'000, 50'000'000, 1'000'000'000)), times);
