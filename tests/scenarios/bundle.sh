@@ -35,6 +35,7 @@ soaks:
     roles: {leader: [echo, web-1]}
     auto_events: []
     longest_timeout: 1s
+    horizon: 2m  # The accept queue is full after four minutes, and then slows the clock to real time.
     events: [{name: nap, pause: leader, length: 2s}]
 END
 csnake soak --as-configured --until-confirmed --budget 8m >said
