@@ -5,7 +5,7 @@
 # defined twice or ambiguous, rename it, or add its file to the FILEs, which compile alone.
 #
 # CMake's own unity builds include by absolute paths, which would keep clones from sharing ccache.
-option(CSNAKE_BATCHES "Compile several files as one (the presets for releases do it)" OFF)
+option(CSNAKE_BATCHES "Compile several files as one (the presets for releases and tsan do it)" OFF)
 
 function(csnake_batch target count)
   if(NOT CSNAKE_BATCHES)
