@@ -65,9 +65,13 @@ std::optional<Production> ProductionOf(const model::Confirmation& outage) {
   return terms;
 }
 
-bool IgnoresPageCache(const model::Condition& condition) {
+bool SlowsCachedCalls(const model::Condition& condition) {
   const auto activity = model::ActivityOf(SlowedSite(condition, {}));
-  return condition.recovery_ns == 0 && (activity == model::Activity::kRead || activity == model::Activity::kWrite);
+  return activity == model::Activity::kRead || activity == model::Activity::kWrite;
+}
+
+bool IgnoresPageCache(const model::Condition& condition) {
+  return condition.recovery_ns == 0 && SlowsCachedCalls(condition);
 }
 
 std::pair<int, double> RankInProduction(const model::Confirmation& outage) {

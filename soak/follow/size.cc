@@ -23,6 +23,8 @@ using SizeResult = model::SizeCheck::Result;
 constexpr double kBufferedBytes = 10e6;
 constexpr int64_t kBeyondBuffersTimes = kLargerTimes * kLargerTimes;
 
+constexpr double kBusyShare = 0.05;  // Of a disk. A load that needs less cannot fill it with retries.
+
 bool LacksTrial(const Sized& sized) { return sized.check.result == SizeResult::kOpen && !sized.next; }
 
 class SizeTest {
@@ -59,7 +61,7 @@ class SizeTest {
   Sized AtFirstSize(const std::optional<Size>& today) const {
     if (stayed_ == nullptr || !IsFair(CostNs(kLargerTimes), kLargerTimes))
       return {{edge_.next ? SizeResult::kOpen : SizeResult::kNotPossible}};
-    const bool has_rate = !loaded_.empty() || (today && today->rate > 0 && aged_.empty());
+    const bool has_rate = !IsLoadCached() && (!loaded_.empty() || (today && today->rate > 0 && aged_.empty()));
     for (const Trials* trials : {&loaded_, &aged_}) {
       if (trials == &loaded_ && !has_rate) continue;
       Sized sized = Judge(*trials, kLargerTimes);
@@ -67,6 +69,15 @@ class SizeTest {
       if (sized.check.result != SizeResult::kNotPossible) return sized;
     }
     return {{SizeResult::kNotPossible}};
+  }
+
+  // The load itself keeps the slowed disk busy, although a page cache would serve its calls. More load would repeat the
+  // outage through these calls, so only the data may grow.
+  bool IsLoadCached() const {
+    const model::Condition& slowed = outage_.condition;
+    const auto rate = std::ranges::find(stayed_->rates, slowed.slowed, &model::Rate::fault);
+    return disturb::SlowsCachedCalls(slowed) && rate != stayed_->rates.end() &&
+           rate->usual * static_cast<double>(slowed.cost_ns) >= kBusyShare * kSecond;
   }
 
   bool FitsIntoBuffers() const {
@@ -113,7 +124,7 @@ class SizeTest {
   // A recovery refutes the outage only if the system was larger where it counts. A scale is the user's word for that.
   bool HasMoreWork(const Trial& trial) const {
     if (!trial.setup.condition.scales.empty()) return true;
-    if (outage_.condition.recovery_ns == 0) return HasMoreLoad(trial);
+    if (outage_.condition.recovery_ns == 0 || IsLoadCached()) return HasMoreLoad(trial);
     const auto work = std::ranges::find(trial.extra, outage_.condition.slowed, &model::ExtraWork::fault);
     const double usual = edge_.vulnerability.value_or(model::Vulnerability()).iterations;
     return work != trial.extra.end() && usual > 0 && work->iterations >= kMoved * usual;

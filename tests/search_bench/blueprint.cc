@@ -32,7 +32,7 @@ Blueprint Draw(uint64_t seed) {
                                               Activity::kProcessor}[dice.Below(4)],
                         .has_buffer = part == kResync && dice.OneIn(2),
                         .has_second_line = dice.OneIn(5),
-                        .bystanders = dice.Below(kPoints - kBystander + 1)};
+                        .bystanders = dice.Below(kVersion - kBystander + 1)};
   made.rate = std::round(dice.Between(30, 300));
   made.attempts = dice.Between(2.5, 6);
   made.data_kb = dice.Between(20'000, 200'000);
@@ -42,7 +42,13 @@ Blueprint Draw(uint64_t seed) {
   made.start_s = dice.Between(0.5, 8);
   made.speed = dice.Between(5, 30);
   made.outgrows_s = dice.OneIn(6) ? dice.Between(20, 90) : 0;
+  made.gossips = dice.OneIn(6);
   return made;
+}
+
+Blueprint InProduction(Blueprint blueprint) {
+  blueprint.has_page_cache = true;
+  return blueprint;
 }
 
 Blueprint Repaired(Blueprint blueprint) {
@@ -94,13 +100,16 @@ model::Catalogue CatalogueOf(const Blueprint& blueprint, const config::Soak& soa
   }
   for (size_t part = 0; blueprint.sight == kHooks && part <= kChores; ++part)
     for (size_t point = 0; point < kPoints; ++point) {
+      if (point == kVersion && (part != kChores || !blueprint.gossips)) continue;
       model::Site& site = catalogue.sites[SiteOf(part, point)];
       site.id = SiteOf(part, point);
       site.function = {site.id.value};
       site.kind = point <= kHelper ? model::Kind::kDelay : model::Kind::kDetector;
       if (point <= kHelper) continue;
       site.role = {point == kPassesOn ? Checks::kWait : Checks::kTime, model::Reaction::kHandles};
-      if (point >= kBystander)
+      if (point == kVersion)
+        site.role.checks = Checks::kLimit;
+      else if (point >= kBystander)
         site.role.checks = std::array{Checks::kState, Checks::kTime, Checks::kLimit}[point % 3];
       else if (point != kSilence && (part == kChores || blueprint.parts[part].has_buffer))
         site.role.checks = Checks::kLimit;

@@ -43,8 +43,10 @@ enum Point : uint8_t {
   kLine,        // The time-out or limit that throws work away.
   kSecondLine,  // It does the same in another layer.
   kPassesOn,    // The caller of kLine, which acts on it.
-  kBystander,   // From here on they fire with kLine, and change nothing.
-  kPoints = kBystander + 9,
+  kBystander,   // Up to kVersion they fire with kLine, and change nothing.
+  // Of the chores. It compares a message's version, and looks like a limit that always fires. Its ablation drops the message.
+  kVersion = kBystander + 9,
+  kPoints,
 };
 
 struct Design {
@@ -74,6 +76,10 @@ struct Blueprint {
   bool keeps_backlog = false;  // It serves requests that were given up, so it recovers slowly even without retries.
   // At twice its rate, its saves fill the disk from this age on, and it serves nothing any more; 0: never.
   double outgrows_s = 0;
+  bool gossips = false;  // After a restart its members exchange messages for good, which harms nothing.
+  // The reads and writes of requests cost nothing, but copies and cache misses are of cold data. A soak never has a page
+  // cache, because CSnake slows each call.
+  bool has_page_cache = false;
   double start_s = 0;  // Of real time.
   double speed = 1;    // Of simulated time.
 };
@@ -81,6 +87,7 @@ struct Blueprint {
 // Any twelve seeds in a row have each loop with each sight.
 Blueprint Draw(uint64_t seed);
 Blueprint Repaired(Blueprint blueprint);
+Blueprint InProduction(Blueprint blueprint);
 
 config::Config LoadConfig(const std::string& text);  // Of a csnake.yml.
 config::Config ConfigOf(const Blueprint& blueprint);

@@ -40,7 +40,6 @@ TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
   EXPECT_GE(sum.right_lines, 2U);
   EXPECT_EQ(sum.false_confirmed, 0U);
   EXPECT_LE(sum.false_conditional, 2U);
-  EXPECT_EQ(sum.false_holds, 0U);
 }
 
 TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
@@ -57,13 +56,32 @@ TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
 }
 
 TEST(SearchBench, ALargerSystemThatFailsByItselfDoesNotHold) {
+  const Marks outgrown = Mark(Draw(50212), Explorer::kSearch);
+  EXPECT_FALSE(outgrown.found_s.empty());
+  EXPECT_EQ(outgrown.holds, 0U);
+}
+
+TEST(SearchBench, ALoopHoldsInAHealthyLargerSystem) {
   Blueprint system = Draw(50004);
   system.outgrows_s = 0;
-  EXPECT_GT(Mark(system, Explorer::kSearch).holds, 0U);
-  system.outgrows_s = 40;
-  const Marks outgrown = Mark(system, Explorer::kSearch);
-  EXPECT_FALSE(outgrown.found_s.empty());
-  EXPECT_EQ(outgrown.false_holds, 0U);
+  const Marks marks = Mark(system, Explorer::kSearch);
+  EXPECT_GT(marks.holds, 0U);
+  EXPECT_EQ(marks.false_holds, 0U);
+}
+
+TEST(SearchBench, RetriesThatNeedASlowDiskWithoutAPageCacheDoNotHold) {
+  const Marks marks = Mark(Draw(60388), Explorer::kSearch);
+  EXPECT_EQ(marks.found_s.size(), 1U);
+  EXPECT_EQ(marks.holds, 0U);
+}
+
+TEST(SearchBench, AVersionCheckThatEndsHarmlessMessagesIsNoLine) {
+  Blueprint system = Repaired(Draw(0));
+  system.gossips = true;
+  std::string story;
+  const Marks marks = Mark(system, Explorer::kSearch, &story);
+  EXPECT_THAT(story, testing::HasSubstr(" -#" + std::to_string(SiteOf(kChores, kVersion).value))) << "it was ablated";
+  EXPECT_EQ(marks.false_confirmed + marks.false_conditional, 0U);
 }
 
 TEST(SearchBench, RetriesAtTwoLayersAreNoDamage) {

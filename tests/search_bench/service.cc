@@ -13,6 +13,7 @@ constexpr double kCachedS = 30;  // How long an entry lives.
 constexpr double kHitsEachMiss = 9;
 constexpr double kRecoveryItems = 5000;
 constexpr double kCheckpointS = 15;
+constexpr double kGossipS = 3;
 
 }  // namespace
 
@@ -25,7 +26,8 @@ Service::Service(const Blueprint& blueprint, double rate, uint64_t instance)
       followers_(blueprint.members) {
   miss_ = JobOf(kCache, machines.size() - 1, 1 / (blueprint.rate * blueprint.parts[kCache].room), 1, 16);
   for (Machine& own : machines) {
-    applies_.push_back({1e-5, {{&own[kWrite], kRequestKb}, {&own[kBandwidth], kRequestKb}, {&own[kMessage], 1}}});
+    applies_.push_back(
+        {1e-5, {{&Steady(own, kWrite), kRequestKb}, {&own[kBandwidth], kRequestKb}, {&own[kMessage], 1}}});
     ticks_.push_back({1e-5, {{&own[kProcessor], 0.2}, {&own[kMessage], 1}}});
   }
   Lead(blueprint.parts[kElection].exists ? instance % machines.size() : 0);
@@ -36,15 +38,20 @@ bool Service::Runs(size_t member, Part part) const {
   return age_s > std::max({own.away_s, own.starting_s, own.stalled_s[part]});
 }
 
+Meter& Service::Steady(Machine& own, model::Activity device) {
+  return blueprint_.has_page_cache && (device == kRead || device == kWrite) ? page_cache_ : own[device];
+}
+
 Service::Job Service::JobOf(Part part, size_t member, double own_s, double items, double kb) {
   Machine& own = machines[member];
   const model::Activity through = blueprint_.parts[part].through;
+  Meter& device = part == kRetry ? Steady(own, through) : own[through];
   return {own_s,
           {{&own.code[part][kDispatch], std::sqrt(items), own_s},
            {&own.code[part][kWork], items, own_s * 0.9},
            {&own.code[part][kHelper], 4 * items, own_s / 50},
            {&own[kMessage], 2 * std::sqrt(items)},
-           {&own[through], through == kProcessor ? 1000 * own_s : kb}}};
+           {&device, through == kProcessor ? 1000 * own_s : kb}}};
 }
 
 void Service::Lead(size_t member) {
@@ -54,7 +61,7 @@ void Service::Lead(size_t member) {
   request_ = JobOf(kRetry, member, 1 / (blueprint_.rate * blueprint_.attempts * retry.room), 1, kRequestKb);
   request_.uses.insert(
       request_.uses.end(),
-      {{&own[kWrite], kRequestKb}, {&own[kBandwidth], kRequestKb}, {&own[kSync], 0.1}, {&own[kDelay], 0.1}});
+      {{&Steady(own, kWrite), kRequestKb}, {&own[kBandwidth], kRequestKb}, {&own[kSync], 0.1}, {&own[kDelay], 0.1}});
   takeover_ = JobOf(kElection, member, election.timeout_s / election.room, kRecoveryItems, blueprint_.data_kb / 4);
   copies_.clear();
   for (size_t other = 0; other < machines.size(); ++other) {
@@ -185,6 +192,10 @@ void Service::DoChores(size_t member) {
   }
   if (!Runs(member, kChores)) return;
   Do(ticks_[member], 1);
+  if (is_gossiping_ && std::fmod(age_s + kStepS / 2, kGossipS) < kStepS) {
+    is_gossiping_ = Check(own.code[kChores][kVersion], true);  // Nobody answers a dropped message.
+    own.code[kChores][kWork].counts[0] += 200;
+  }
   const bool is_old = blueprint_.ages_s > 0 && age_s > blueprint_.ages_s;
   if (!Check(own.code[kChores][kLine], is_old && std::fmod(age_s + kStepS / 2, kCheckpointS) < kStepS)) return;
   Log(kChores, member, 1);
@@ -216,6 +227,7 @@ void Service::Restart(size_t member) {
   machines[member].starting_s = age_s + blueprint_.start_s;
   machines[member][kLogLine].counts[0] += 10;
   if (member == leader_) cached_ = requests_.given_up = 0;
+  is_gossiping_ = blueprint_.gossips;
   followers_[member].left = 1;
   followers_[member].lasted_s = -blueprint_.onset_s;
 }

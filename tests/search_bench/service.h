@@ -52,6 +52,7 @@ class Service {
   };
 
   bool Runs(size_t member, Part part) const;
+  Meter& Steady(Machine& own, model::Activity device);  // What the steady load uses for that device.
   Job JobOf(Part part, size_t member, double own_s, double items, double kb);
   void Lead(size_t member);
   double Do(const Job& job, double most, bool yields = false);
@@ -68,10 +69,12 @@ class Service {
   double rate_;
   Dice dice_;
   size_t leader_ = 0;
+  Meter page_cache_;
   Job request_, miss_, takeover_;
   std::vector<Job> applies_, copies_, ticks_;
   Queue requests_, misses_;
   double cached_ = 1;
+  bool is_gossiping_ = false;
   std::vector<Recovery> followers_;
   Recovery election_;
   std::array<double, kLoops.size()> turned_s_ = {};
