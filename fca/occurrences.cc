@@ -68,7 +68,7 @@ bool GoesOn(const RunSummary& run, UnitId unit, std::span<const RunSummary> prof
   const Sample* sample = run.Find(unit);
   if (!sample || sample->count == 0 || sample->timeline.window_ns <= 0) return false;
   const int64_t window_ns = sample->timeline.window_ns;
-  const int64_t begin = run.injected_ns / window_ns + 1;
+  const int64_t begin = run.last_injected_ns / window_ns + 1;
   const int64_t end = std::min<int64_t>(run.end_ns / window_ns, model::Timeline::kWindows - 1);
   const int64_t middle = (begin + end) / 2;
   if (end - begin + 1 < kFewestWindows) return false;

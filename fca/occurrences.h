@@ -44,9 +44,9 @@ struct Verdict {
 
 // An occurrence before the injection is not its effect. Hot loops do not read the clock each time, so loops are exempt.
 bool ShowsAfterInjection(const RunSummary& run, UnitId unit, model::Kind kind);
-// Whether it kept occurring from the injection to the end of the run: in at least half of the windows of
+// Whether it kept occurring from the last injection to the end of the run: in at least half of the windows of
 // that time, which are at least four, and in the last quarter of them; and where the profile shows it
-// too, more often in the second half.
+// too, more often in the second half. Earlier occurrences may only echo the injections, as a peer's failed read does.
 bool GoesOn(const RunSummary& run, UnitId unit, std::span<const RunSummary> profile);
 
 // False: the effect is too small or goes down, whatever its p.

@@ -91,6 +91,7 @@ model::Result<void> Summarizer::Summarize(const model::Run& run, RunSummary& sum
                                           const std::function<void(const LoopSeen&)>& on_loop) {
   Clear(summary);
   summary.injected_ns = run.injection.first_ns;
+  summary.last_injected_ns = std::max(run.injection.first_ns, run.injection.last_ns);
   summary.first_ns = run.start_ns;
   model::SiteId was_false;  // Observations are sorted by site and outcome.
   for (const auto& [key, observation] : run.observations) {

@@ -39,6 +39,7 @@ struct RunSummary {
   int64_t first_ns = 0;  // Of all that was seen, set-up and tear-down too: counts are of all of it.
   int64_t last_ns = 0;
   int64_t injected_ns = 0;  // When the fault was first made.
+  int64_t last_injected_ns = 0;
 
   // Null when the unit was not seen.
   const Sample* Find(UnitId unit) const {

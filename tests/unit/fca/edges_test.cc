@@ -128,6 +128,17 @@ TEST_F(EdgesTest, AnErrorGoesOnWhenItLastsToTheEnd) {
   EXPECT_TRUE(goes_on("more to the end", {20, 30, 40, 50, 60, 70, 80, 90, 100, 110, 120, 130, 140, 150}, true));
 }
 
+TEST_F(EdgesTest, AnErrorThatOnlyEchoesEachInjectionDoesNotGoOn) {
+  for (int i = 0; i < 5; ++i) world.Profile("w").Reaches("A");
+  for (int i = 0; i < 3; ++i) {
+    RunTeller& run = world.Inject("w", "A").InjectedAt(10).LastInjectedAt(140);
+    for (const int64_t ms : {15, 25, 45, 65, 85, 105, 125, 145}) run.FailsAt("A", ms);
+  }
+  const EdgeReport report = Find();
+  ASSERT_EQ(Story(report), "A -E(I)-> A in w\n");
+  EXPECT_FALSE(report.edges[0].goes_on);
+}
+
 TEST_F(EdgesTest, OccurrenceBeforeTheInjectionIsNotItsEffect) {
   for (int i = 0; i < 5; ++i) world.Profile("w").Reaches("B");
   for (int i = 0; i < 3; ++i) world.Inject("w", "A").InjectedAt(50).FailsAt("B", 20);

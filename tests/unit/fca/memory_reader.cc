@@ -66,6 +66,11 @@ RunTeller& RunTeller::InjectedAt(int64_t ms) {
   return *this;
 }
 
+RunTeller& RunTeller::LastInjectedAt(int64_t ms) {
+  run_.injection.last_ns = ms * kMs;
+  return *this;
+}
+
 RunTeller& RunTeller::InjectedIn(const model::LocalState& state) {
   run_.injection.states.push_back(state);
   return *this;

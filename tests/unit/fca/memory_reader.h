@@ -49,6 +49,7 @@ class RunTeller {
   RunTeller& Ends(model::Ending ending);
   RunTeller& Fires(uint64_t times);
   RunTeller& InjectedAt(int64_t ms);
+  RunTeller& LastInjectedAt(int64_t ms);
   RunTeller& InjectedIn(const model::LocalState& state);
   RunTeller& Fails(const std::string& site, uint64_t times = 1, const std::string& caller = "main");
   RunTeller& FailsAt(const std::string& site, int64_t ms);
