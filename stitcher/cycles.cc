@@ -9,6 +9,7 @@
 #include "stitcher/internal/edge_order.h"
 #include "stitcher/internal/search.h"
 #include "stitcher/internal/structure.h"
+#include "stitcher/no_check.h"
 #include "stitcher/single_run.h"
 
 namespace csnake::stitcher {
@@ -71,7 +72,8 @@ std::string DoubtOf(const std::vector<const Edge*>& chain, solver::Compatibility
   return "";
 }
 
-Cycle ToCycle(const Candidate& candidate, const std::vector<Edge>& edges, solver::Compatibility& compatible) {
+Cycle ToCycle(const model::Catalogue& catalogue, const Candidate& candidate, const std::vector<Edge>& edges,
+              solver::Compatibility& compatible) {
   Cycle cycle;
   cycle.gain = {1, 1, 1};
   cycle.edges = FromADelay(candidate.edges, edges);
@@ -87,7 +89,12 @@ Cycle ToCycle(const Candidate& candidate, const std::vector<Edge>& edges, solver
   cycle.verdict = model::VerdictOf(candidate.reason);
   cycle.reason = candidate.reason;
   cycle.needs = compatible.Chain(chain).needs;
-  cycle.doubt = candidate.doubtful ? DoubtOf(chain, compatible) : SingleRunDoubt(edges, cycle);
+  if (candidate.doubtful)
+    cycle.doubt = DoubtOf(chain, compatible);
+  else if (cycle.verdict == model::Verdict::kPlausible && LacksCheck(catalogue, edges, cycle))
+    cycle.doubt = kNoCheckDoubt;
+  else
+    cycle.doubt = SingleRunDoubt(edges, cycle);
   return cycle;
 }
 
@@ -103,7 +110,8 @@ Result<model::Findings> FindCycles(const model::Catalogue& catalogue, std::vecto
   const LinkGraph graph = BuildLinkGraph(catalogue, edges, compatible);
   const SearchResult found = FindCandidates(catalogue, edges, graph, compatible, options);
   findings.complete = found.complete;
-  for (const Candidate& candidate : found.candidates) findings.cycles.push_back(ToCycle(candidate, edges, compatible));
+  for (const Candidate& candidate : found.candidates)
+    findings.cycles.push_back(ToCycle(catalogue, candidate, edges, compatible));
   findings.clusters = FindClusters(catalogue, edges, findings.cycles);
   findings.edges = std::move(edges);
   return findings;

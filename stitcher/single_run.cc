@@ -2,6 +2,8 @@
 
 #include <set>
 
+#include "stitcher/no_check.h"
+
 namespace csnake::stitcher {
 
 bool RestsOnOneRun(const model::Edge& edge) { return !model::IsStructural(edge.type) && edge.injected_runs == 1; }
@@ -24,6 +26,7 @@ std::string SingleRunDoubt(const std::vector<model::Edge>& edges, const model::C
 
 Doubt DoubtAbout(const std::vector<model::Edge>& edges, const model::Cycle& cycle) {
   if (cycle.doubt.empty()) return Doubt::kNone;
+  if (cycle.doubt == kNoCheckDoubt) return Doubt::kNoCheck;
   return cycle.doubt == SingleRunDoubt(edges, cycle) ? Doubt::kSingleRun : Doubt::kLink;
 }
 

@@ -21,6 +21,7 @@ std::string SingleRunDoubt(const std::vector<model::Edge>& edges, const model::C
 enum class Doubt : uint8_t {
   kNone,
   kSingleRun,  // A repeat settles it.
+  kNoCheck,    // No timeout or limit explains its error (no_check.h).
   kLink,       // Only a soak trial, or a run that comes by another way, settles it.
 };
 Doubt DoubtAbout(const std::vector<model::Edge>& edges, const model::Cycle& cycle);

@@ -220,7 +220,7 @@ components:
         fingerprint: {type: string, description: Of its best cycle; what the commands take}
         verdict: {$ref: "#/components/schemas/Verdict"}
         explanation: {type: string, description: Why it has its verdict}
-        doubtful: {type: boolean, description: "Plausible, but an edge rests on a single run, or one link joins different callers."}
+        doubtful: {type: boolean, description: "Plausible, but an edge rests on a single run, one link joins different callers, or no timeout or limit explains the error."}
         rank: {type: integer}
         story: {type: string}
         faults: {type: array, description: "Of its best cycle, in order. Empty: an outage that no cycle explains.", items: {$ref: "#/components/schemas/Fault"}}

@@ -48,9 +48,10 @@ class RunMaker {
     const bool other_caller = point.origin == Origin::kOrdinary && Draw({test_, number}) % 16 == 0;
     const size_t caller = (point.function + 1 + Draw({point.function, other_caller}) % 30) % system_.functions.size();
     const size_t outer = (caller + 31) % system_.functions.size();
-    const bool option = point.origin == Origin::kDecoy ? injected && model::IsError(point.fault.kind)
-                                                       : Share({test_, point.function / 40, point.function % 3}) < 0.85;
-    const uint64_t seen = point.origin == Origin::kPlanted ? 0b110 : 0b111;
+    const bool option = point.origin == Origin::kOppositeOptions
+                            ? injected && model::IsError(point.fault.kind)
+                            : Share({test_, point.function / 40, point.function % 3}) < 0.85;
+    const uint64_t seen = point.origin == Origin::kPlanted || point.origin == Origin::kRace ? 0b110 : 0b111;
     return {{{{system_.functions[point.function], seen, ((option ? 0b101 : 0b100) | variant << 1) & seen},
               {system_.functions[caller], 0b010, 0b010},
               {system_.functions[outer], 0b100, 0}}}};

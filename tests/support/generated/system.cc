@@ -43,7 +43,9 @@ class Maker {
     for (size_t test = 0; test < system_.tests.size(); ++test)
       FillTest(test, test == 0 ? 0 : ends[test - 1], ends[test]);
     const size_t planted = std::max<size_t>(ordinary_ / 500, 5);
-    for (size_t cycle = 0; cycle < planted + planted / 4; ++cycle) Plant(cycle, cycle >= planted);
+    size_t cycle = 0;
+    for (const Origin origin : {Origin::kPlanted, Origin::kOppositeOptions, Origin::kRace})
+      for (size_t left = origin == Origin::kPlanted ? planted : planted / 4; left > 0; --left) Plant(cycle++, origin);
     for (size_t test = 0; test < system_.tests.size(); ++test) FinishTest(test);
     return std::move(system_);
   }
@@ -88,7 +90,8 @@ class Maker {
     site.column = 3;
     site.function = function.id;
     site.text = kind == Kind::kDelay ? "for (const Request& request : pending_)" : "now - sent_at > timeout_";
-    if (kind == Kind::kDetector) site.role = {model::Checks::kTime, model::Reaction::kGivesUp};
+    if (kind == Kind::kDetector)
+      site.role = {origin == Origin::kRace ? model::Checks::kState : model::Checks::kTime, model::Reaction::kGivesUp};
     system_.catalogue.sites.emplace(site.id, site);
     return system_.points.emplace_back(
         Point{.fault = {site.id, kind, kind == Kind::kDetector ? uint8_t{1} : uint8_t{0}},
@@ -149,15 +152,16 @@ class Maker {
   }
 
   // One loop and up to five errors; every fifth has two loops.
-  void Plant(size_t cycle, bool decoy) {
+  void Plant(size_t cycle, Origin origin) {
+    const bool decoy = origin != Origin::kPlanted;
+    const Kind error = origin == Origin::kRace ? Kind::kDetector : Kind::kThrow;
     const size_t length = decoy ? 2 : cycle % 5 == 4 ? 4 : 2 + Number(kPlant, 0, cycle) % 5;
     const size_t first = system_.points.size();
     Planted& planted = system_.planted.emplace_back(Planted{.faults = {}, .decoy = decoy});
     for (size_t hop = 0; hop < length; ++hop) {
       AddFunction();
       const bool loop = hop == 0 || (!decoy && cycle % 5 == 4 && hop == 2);
-      planted.faults.push_back(
-          AddPoint(loop ? Kind::kDelay : Kind::kThrow, decoy ? Origin::kDecoy : Origin::kPlanted).fault);
+      planted.faults.push_back(AddPoint(loop ? Kind::kDelay : error, origin).fault);
     }
     size_t number = 0;
     for (size_t hop = 0; hop < length; ++hop) {

@@ -8,7 +8,7 @@
 //   - Faults spread in one direction, but one effect in 50 goes back. That makes cycles which nobody planted.
 //   - Loops lie within each other. Options differ between tests, so the solver refuses some links.
 // A planted cycle has each hop in another test, and its errors have other causes and effects too. A decoy is a cycle
-// whose hops need opposite options.
+// whose hops need opposite options, or a race: its slow loop only makes a reader find an empty queue.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ uint64_t Draw(std::initializer_list<uint64_t> words);
 double Share(std::initializer_list<uint64_t> words);  // In (0, 1).
 
 struct Point {
-  enum class Origin : uint8_t { kOrdinary, kPlanted, kDecoy };
+  enum class Origin : uint8_t { kOrdinary, kPlanted, kOppositeOptions, kRace };
 
   model::Fault fault;
   size_t function = 0;

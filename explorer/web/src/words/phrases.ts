@@ -28,7 +28,7 @@ export const verdictMeanings: Record<Standing, string> = {
   confirmed: 'an outage: soak trials reproduced it, and the system did not recover',
   conditional: 'soak trials reproduced it with a higher rate, injected latency or a slower machine',
   plausible: 'tests showed each edge of its cycle; no soak trial has reproduced it yet',
-  doubtful: 'an edge rests on a single run, or two edges were never seen one after the other',
+  doubtful: 'an edge rests on a single run, two edges were never seen one after the other, or no timeout or limit explains the error',
   damped: 'each round is weaker than the one before',
   recovers: 'soak trials met its conditions, and the system recovered',
   expected: 'marked as expected',
