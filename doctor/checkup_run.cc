@@ -491,8 +491,10 @@ Result<Tried> TryOn(model::Clock clock, const config::Config& config, const conf
                           config::FormatDuration(soak.timeouts.ready_ns));
   if (!system) {
     const bool late = system.error().code == Code::kInterrupted;
-    return Tried{Tried::End::kFailed,
+    Tried failed{Tried::End::kFailed,
                  (late ? "it did not start in time (--wait): " + longer + "\n" : "") + system.error().message};
+    failed.ends_campaign = EndsCampaign(system.error());
+    return failed;
   }
   Tried tried{.start_ns = nanoseconds(Clock::now() - begin).count()};
   if (clock == model::Clock::kSimulated) tried.speed.emplace();
