@@ -107,9 +107,7 @@ model::Catalogue CatalogueOf(const Blueprint& blueprint, const config::Soak& soa
       site.kind = point <= kHelper ? model::Kind::kDelay : model::Kind::kDetector;
       if (point <= kHelper) continue;
       site.role = {point == kPassesOn ? Checks::kWait : Checks::kTime, model::Reaction::kHandles};
-      if (point == kVersion)
-        site.role.checks = Checks::kLimit;
-      else if (point >= kBystander)
+      if (point >= kBystander && point != kVersion)
         site.role.checks = std::array{Checks::kState, Checks::kTime, Checks::kLimit}[point % 3];
       else if (point != kSilence && (part == kChores || blueprint.parts[part].has_buffer))
         site.role.checks = Checks::kLimit;
