@@ -61,7 +61,8 @@ class RefusedRelay(unittest.TestCase):
 class FullFolder(unittest.TestCase):
     def test_doctor_fails_when_only_the_try_in_simulated_time_fills_it(self):
         fill = "mkdir filled && head -c 2000000 /dev/zero >{dir}/big"
-        for fills_once in f'{fill} && sleep 20; exec "$@"', f'(sleep 2; {fill}) & exec "$@"':  # In the start, and later.
+        # The folder fills during the start, or later.
+        for fills_once in f'{fill} && sleep 20; exec "$@"', f'(sleep 2; {fill}) & exec "$@"':
             with self.subTest(fills_once):
                 project = small({}, "auto", ["sh", "-c", fills_once, "sh", *alone("a")], dir_limit="1MiB", events=None)
                 self.assertRegex(project.csnake("doctor", code=3), "BAD +soak peers.*dir_limit")
