@@ -1,5 +1,5 @@
 #!/usr/bin/env -S python3 -B
-"""Prints the tables of tests/bench/README.md#simulated-time.
+"""Compares simulated time with real time on the targets, and prints a table for each part.
 
 Usage: tests/bench/simulated_time.py BIN [PART...] [SYSTEM...], where BIN is the folder of the programs.
 
