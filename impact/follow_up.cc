@@ -8,12 +8,19 @@ namespace {
 
 using model::SiteId;
 
+std::set<SiteId> EffectsOf(SiteId cause, const Links& links) {
+  std::set<SiteId> effects;
+  for (auto link = links.lower_bound({cause, {}}); link != links.end() && link->first == cause; ++link)
+    effects.insert(link->second);
+  return effects;
+}
+
 // For each site that `start` leads to, the site before it on a shortest way.
 std::map<SiteId, SiteId> WaysFrom(SiteId start, const Links& links) {
   std::map<SiteId, SiteId> before = {{start, start}};
   for (std::deque<SiteId> open = {start}; !open.empty(); open.pop_front())
-    for (auto link = links.lower_bound({open.front(), {}}); link != links.end() && link->first == open.front(); ++link)
-      if (before.emplace(link->second, link->first).second) open.push_back(link->second);
+    for (const SiteId effect : EffectsOf(open.front(), links))
+      if (before.emplace(effect, open.front()).second) open.push_back(effect);
   return before;
 }
 
@@ -33,9 +40,10 @@ std::set<SiteId> FollowUp(const Links& before, const Links& now) {
   std::set<SiteId> sites;
   for (const auto& [effect, starts] : causes) {
     const std::map<SiteId, SiteId> ways = WaysFrom(effect, all);
-    sites.insert(effect);
-    for (const SiteId cause : starts)
+    for (const SiteId cause : starts) {
+      sites.merge(EffectsOf(cause, all));
       for (SiteId at = cause; ways.contains(cause) && at != effect; at = ways.at(at)) sites.insert(at);
+    }
   }
   return sites;
 }

@@ -18,8 +18,9 @@ using Links = std::set<std::pair<model::SiteId, model::SiteId>>;  // Cause and e
 
 Links LinksOf(std::span<const model::Edge> edges);
 
-// Of each link that is new: its effect, and the sites of a shortest way from there back to its cause, over old and new
-// links.
+// Of each link that is new: all effects of its cause, and the sites of a shortest way from its effect back to its
+// cause, over old and new links. Any effect of the cause may be the step through which the new effect came, and only
+// an experiment on that step shows the edge that closes a cycle.
 std::set<model::SiteId> FollowUp(const Links& before, const Links& now);
 
 }  // namespace csnake::impact

@@ -89,7 +89,7 @@ csnake_scenario(cachedb cachedb.sh SLOW TIMED)
 csnake_scenario(history history.sh SLOW TIMED TIMEOUT 3600)
 
 # The gate with a stored campaign against the gate without one: a few kinds of change, and all of them.
-csnake_scenario(incremental incremental/run.py "blank in its name" "a comment" TIMEOUT 3600)
+csnake_scenario(incremental incremental/run.py "blank in its name" "another function reads" "a comment" TIMEOUT 3600)
 csnake_scenario(incremental.all incremental/run.py SLOW TIMED TIMEOUT 3600)
 # The verdict in every report, and the recipes of `csnake help ci`.
 csnake_scenario(verdict verdict/verdict_test.py)

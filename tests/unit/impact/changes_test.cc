@@ -232,6 +232,12 @@ TEST(FollowUp, ANewEdgeBringsTheWayBackToItsCause) {
   EXPECT_TRUE(FollowUp(before, before).empty());
 }
 
+// A slow loop has always caused a timeout, and after the change that timeout brings the loop more work.
+TEST(FollowUp, ANewEdgeBringsTheOtherEffectsOfItsCause) {
+  const Links before = {{{1}, {2}}, {{3}, {4}}};
+  EXPECT_EQ(FollowUp(before, {{{1}, {1}}}), (std::set<model::SiteId>{{1}, {2}}));
+}
+
 // Another option of the compiler may do that.
 TEST(Changes, FaultPointsThatAreNewCountAsChanged) {
   model::Catalogue now = Code();
