@@ -19,6 +19,7 @@
 #include "fca/evidence.h"
 #include "fca/prospects.h"
 #include "model/cause.h"
+#include "model/cycle_id.h"
 #include "model/held_test.h"
 #include "runner/session.h"
 #include "soak/asked.h"
@@ -269,6 +270,7 @@ Result<size_t> FindFinding(const Analysis& analysis, const std::string& prefix) 
       if (fits(model::FingerprintOfVariant(analysis.catalogue, variant))) return i;
     if (one.prevented_by.empty()) continue;
     if (fits(model::FingerprintOfLine(one))) return i;
+    if (std::ranges::any_of(model::IdsByOtherCycles(analysis.catalogue, findings, one), fits)) return i;
     for (size_t work = 1; work < one.work.size(); ++work)
       if (fits(model::FingerprintOfCause(analysis.catalogue, one, work))) return i;
   }

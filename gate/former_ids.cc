@@ -6,6 +6,7 @@
 
 #include "model/activity.h"
 #include "model/cause.h"
+#include "model/cycle_id.h"
 #include "model/ids.h"
 
 namespace csnake::gate {
@@ -34,9 +35,9 @@ bool Persists(const model::Findings& findings, const model::Cycle& cycle, const 
   return has_error;
 }
 
-std::vector<std::string> IdsOfOtherLoops(const model::Catalogue& catalogue, const model::Confirmation& outage,
-                                         size_t loops) {
-  std::vector<std::string> ids;
+std::vector<std::string> IdsOfOtherLoops(const model::Catalogue& catalogue, const model::Findings& findings,
+                                         const model::Confirmation& outage, size_t loops) {
+  std::vector<std::string> ids = model::IdsByOtherCycles(catalogue, findings, outage);
   for (size_t work = 1; !outage.prevented_by.empty() && work < std::min(loops, outage.work.size()); ++work)
     ids.push_back("c-" + model::FingerprintOfCause(catalogue, outage, work).substr(0, 12));
   return ids;
@@ -84,9 +85,9 @@ std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const mo
       ids.push_back(id);
     return ids;
   }
-  for (const std::string& id : IdsOfOtherLoops(catalogue, outage, loops)) {
+  for (const std::string& id : IdsOfOtherLoops(catalogue, findings, outage, loops)) {
     const auto has_loop = [&](const model::Confirmation& other) {
-      return std::ranges::count(IdsOfOtherLoops(catalogue, other, loops), id) > 0;
+      return std::ranges::count(IdsOfOtherLoops(catalogue, findings, other, loops), id) > 0;
     };
     if (std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0 && is_first(has_loop)) ids.push_back(id);
   }

@@ -12,7 +12,7 @@ namespace csnake::gate {
 model::Confirmation WithoutProcessorTime(model::Confirmation outage);
 
 // That of the loops which persist, then that of each finding without an outage whose cycle persists as a whole, then
-// those with another of its first `loops` loops in the lead, then that of its line to repair.
+// those by another cycle or with another of its first `loops` loops in the lead, then that of its line to repair.
 std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const model::Findings& findings,
                                      const model::Confirmation& outage, size_t loops);
 

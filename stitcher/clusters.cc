@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <numeric>
 #include <set>
-#include <string>
 #include <tuple>
 #include <utility>
 
+#include "model/cycle_id.h"
 #include "stitcher/clarity.h"
 #include "stitcher/internal/core.h"
 #include "stitcher/internal/leaders.h"
@@ -27,12 +27,6 @@ struct Story {
   Doubt doubt = Doubt::kNone;
   Clarity clarity;
 };
-
-std::string IdOf(const Core& core) {
-  uint64_t hash = model::Hash("csnake-finding-1");
-  for (const uint64_t function : core) hash = model::HashMix(hash, function);
-  return "c-" + model::ToHex(hash).substr(0, 12);
-}
 
 }  // namespace
 
@@ -58,7 +52,7 @@ std::vector<Cluster> FindClusters(const model::Catalogue& catalogue, const std::
       clusters[*leader].cycles.push_back(cycle);
       continue;
     }
-    clusters.push_back({.id = IdOf(core), .cycles = {cycle}});
+    clusters.push_back({.id = model::IdOfParts(core), .cycles = {cycle}});
     leaders.Add(core);
   }
   for (Cluster& cluster : clusters) {

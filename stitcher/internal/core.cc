@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "model/cycle_id.h"
 #include "stitcher/internal/structure.h"
 
 namespace csnake::stitcher {
@@ -20,12 +21,7 @@ std::vector<Fault> Cores::FaultsOf(const std::vector<size_t>& cycle) const {
 
 Core Cores::Of(const std::vector<Fault>& faults) const {
   std::set<uint64_t> core;
-  for (const Fault& fault : faults) {
-    const model::Site* site = catalogue_.Find(fault.site);
-    const model::Function* function = site ? catalogue_.Find(site->function) : nullptr;
-    const uint64_t place = function ? model::Hash(function->name) : fault.site.value;
-    core.insert(model::HashMix(place, fault.kind == model::Kind::kDelay ? 1 : 0));
-  }
+  for (const Fault& fault : faults) core.insert(model::IdPartOf(catalogue_, fault));
   return {core.begin(), core.end()};
 }
 

@@ -7,6 +7,8 @@
 #include "campaign/analysis.h"
 #include "campaign/put_to_test.h"
 #include "model/cause.h"
+#include "stitcher/clusters.h"
+#include "stitcher/join.h"
 
 namespace csnake::campaign {
 namespace {
@@ -325,6 +327,27 @@ TEST(SoakStory, AnIdResolvesWhenAnotherOfItsLoopsLeads) {
   EXPECT_TRUE(FindFinding(analysis, former));
   analysis.findings.confirmations[0].work.pop_back();
   EXPECT_FALSE(FindFinding(analysis, former));
+}
+
+TEST(SoakStory, AnIdResolvesWhenTheOutageConfirmsTheCycleOfAnotherLoop) {
+  const auto confirmed_by = [](std::vector<model::Fault> persists) {
+    Analysis analysis;
+    model::Findings& findings = analysis.findings;
+    for (const model::Fault& loop : {kApply, kOther}) {
+      findings.cycles.push_back({.edges = {findings.edges.size(), findings.edges.size() + 1}});
+      findings.edges.push_back(EdgeOf(loop, kTimeout, model::EdgeType::kErrorByDelay));
+      findings.edges.push_back(EdgeOf(kTimeout, loop, model::EdgeType::kGrowthByError));
+    }
+    findings.clusters = stitcher::FindClusters({}, findings.edges, findings.cycles);
+    AddSoaks({}, {Explained(kTimeout, std::move(persists))}, {}, findings);
+    stitcher::JoinFindings({}, findings);
+    return analysis;
+  };
+  const std::string former = confirmed_by({kTimeout, kApply, kOther}).findings.clusters.at(0).id;
+  const Analysis now = confirmed_by({kTimeout, kOther, kApply});
+  ASSERT_EQ(std::ranges::count(now.findings.clusters, former, &model::Cluster::id), 0);
+  EXPECT_TRUE(now.findings.clusters.at(FindFinding(now, former).value()).confirmation);
+  EXPECT_FALSE(FindFinding(confirmed_by({kTimeout, kOther}), former));
 }
 
 TEST(SoakStory, TheIdOfAnOutageResolvesWhenItHasJoinedAnotherFinding) {
