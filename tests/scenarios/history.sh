@@ -7,6 +7,8 @@
 command -v git >/dev/null || { echo "git is not installed"; exit 1; }
 export GIT_AUTHOR_NAME=Ann GIT_AUTHOR_EMAIL=ann@example.org GIT_COMMITTER_NAME=Ann GIT_COMMITTER_EMAIL=ann@example.org GIT_CONFIG_GLOBAL=/dev/null
 cp -r "$here/history" "$work/shop" && cd "$work/shop"
+# The shop's timeout is 100 ms. With the default windows, each gate would need four minutes to confirm its outage.
+sed -i 's/warmup: 1s,/& longest_timeout: 5s, horizon: 1m,/' csnake.yml
 printf '%s\n' .csnake/ shop '*.log' '*.xml' >.gitignore
 git init -q -b main .
 number=0
