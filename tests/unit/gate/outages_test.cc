@@ -1,6 +1,7 @@
 // Outages with a line to repair, and damage: which are known in the next campaign, and which fail a build.
 #include <gtest/gtest.h>
 
+#include <array>
 #include <cstdint>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -9,6 +10,7 @@
 #include "gate/update.h"
 #include "gate/verdict.h"
 #include "model/cause.h"
+#include "model/cycle_id.h"
 #include "report/formats.h"
 
 namespace csnake::gate {
@@ -190,6 +192,29 @@ TEST(Outages, ADecisionHoldsWhenAnotherOfItsLoopsLeads) {
   both.clusters = {{.id = "c-b0", .cycles = {0}, .confirmation = 0}, {.id = id, .cycles = {0}, .confirmation = 1}};
   EXPECT_EQ(std::ranges::count_if(Judge(known, StoriesOf(Code(), both), CodeOf(Code()), {}).findings, &Finding::fatal),
             1);
+}
+
+TEST(Outages, ADecisionHoldsWhenTheOutageConfirmsAnotherCycleThroughItsLine) {
+  const std::string id = model::IdOfParts(std::array{model::IdPartOf(Code(), kAppend)});
+  const Known known{.decisions = {{.id = id, .reason = "until 2.4"}}};
+  const auto count_failures = [&](const std::vector<model::Confirmation>& outages) {
+    model::Findings findings;
+    findings.edges.resize(2);
+    findings.edges[0].cause = findings.edges[1].effect = kAppend;
+    findings.edges[1].cause = findings.edges[0].effect = kTimeout;
+    findings.cycles = {{.edges = {0, 1}}, {.verdict = model::Verdict::kConfirmed}};
+    findings.confirmations = outages;
+    for (size_t i = 0; i < outages.size(); ++i)
+      findings.clusters.push_back({.id = "c-b" + std::to_string(i), .cycles = {1}, .confirmation = i});
+    return std::ranges::count_if(Judge(known, StoriesOf(Code(), findings), CodeOf(Code()), {}).findings,
+                                 &Finding::fatal);
+  };
+  const model::Confirmation same = Outage({kTimeout}, {kTimeout, kCopy, kAppend});
+  EXPECT_EQ(count_failures({same}), 0);
+  EXPECT_EQ(count_failures({Outage({kTimeout}, {kTimeout, kCopy})}), 1) << "the cycle's loop does not persist";
+  EXPECT_EQ(count_failures({Outage({kLag}, {kLag, kCopy, kAppend})}), 1) << "the cycle lacks the line to fix";
+  EXPECT_EQ(count_failures({same, Outage({kTimeout}, {kTimeout, kBystander, kAppend})}), 1)
+      << "a decision excuses one outage only";
 }
 
 TEST(Outages, ADecisionHoldsForOneFindingOfEachSoakWhenItGetsAnAmplifier) {
