@@ -126,9 +126,9 @@ int64_t NowNs(void) {
   return csnake_charge(the_clock, slot, RealNs(CLOCK_THREAD_CPUTIME_ID));
 }
 
-void NoteWaited(void) {
-  if (self.read_ns != kUnknownNs) self.read_ns = RealNs(CLOCK_MONOTONIC);
-}
+/* The next reading asks the kernel. Real time does not tell what a wait has cost, so the cost of many waits would
+ * otherwise add up and be charged to whatever work the program times next. */
+void NoteWaited(void) { self.read_ns = kUnknownNs; }
 
 int64_t DeadlineNs(clockid_t clock, struct timespec end) {
   const int64_t end_ns = ToNs(end) - (BaseOf(clock) == CLOCK_REALTIME ? the_clock->wall_lead_ns : 0);

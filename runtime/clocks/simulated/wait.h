@@ -29,7 +29,7 @@ int ProcessId(void);
 int Slot(void);
 /* CLOCK_MONOTONIC, with the processor time of this thread up to now. There must be a Clock(). */
 int64_t NowNs(void);
-/* The thread did not run since it read the time last. */
+/* The thread has waited since it read the time last. */
 void NoteWaited(void);
 /* The time of CLOCK_MONOTONIC for a deadline on either clock; above 0. */
 int64_t DeadlineNs(clockid_t clock, struct timespec end);

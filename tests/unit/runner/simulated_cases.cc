@@ -23,6 +23,7 @@
 #include <condition_variable>
 #include <csignal>
 #include <cstdio>
+#include <ctime>
 #include <functional>
 #include <future>
 #include <map>
@@ -351,6 +352,27 @@ void CopyInTheKernel() {
   pause();
 }
 
+// Prints the median of the time that a short piece of work takes beyond its own processor time.
+void WorkAfterSleeps() {
+  const auto processor_ms = [] {
+    timespec used{};
+    Check(clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used) == 0);
+    return (static_cast<double>(used.tv_sec) * 1e3) + (static_cast<double>(used.tv_nsec) / 1e6);
+  };
+  std::vector<double> excess;
+  for (int round = 0; round < 41; ++round) {
+    for (int i = 0; i < 20; ++i) std::this_thread::sleep_for(200ms);
+    const double begin_ms = processor_ms();
+    const double timed_ms = Timed([&] {
+      while (processor_ms() < begin_ms + 0.2) {
+      }
+    });
+    excess.push_back(timed_ms - (processor_ms() - begin_ms));
+  }
+  std::ranges::sort(excess);
+  Say(excess[excess.size() / 2]);
+}
+
 void HaveOwnClocks() {
   Say(dlsym(RTLD_DEFAULT, "__vdso_clock_gettime") != nullptr ? 1 : 0);
 #ifdef __x86_64__
@@ -370,6 +392,7 @@ int main(int count, char** arguments) {
       {"nagle", WriteWriteRead},
       {"spin", SpinBesideSleeper},
       {"compute", [] { Awaited(Compute); }},
+      {"rested", WorkAfterSleeps},
       {"sync", [] { Awaited(Sync); }},
       {"queue", FillAcceptQueue},
       {"window", FillWindow},

@@ -199,6 +199,13 @@ TEST_F(Simulated, WorkCostsItsProcessorTimeBesideBusyLoopsToo) {
   EXPECT_NEAR(times[1], 200, 50);
 }
 
+TEST_F(Simulated, WorkIsNotChargedForTheWakeUpsBeforeIt) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
+  EXPECT_LT(Number("rested"), 0.02);
+}
+
 TEST_F(Simulated, ItGoesOnWhileWokenThreadsWaitForTheirMutex) {
 #if __has_feature(thread_sanitizer)
   GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
