@@ -131,14 +131,17 @@ void TestStrategy::Confirm(const Known& known, int64_t most, Wanted& wanted) {
   }
 }
 
-// What showed something comes first; of the others the first run says whether there is anything to repeat.
+// An experiment with an effect comes first, and is repeated even if its first run looked ordinary to the runner. The
+// runner does not compare headroom, so one noisy run would otherwise stay an edge. For the others, the first run decides.
 TestStrategy::Wanted TestStrategy::Complete(const Known& known) const {
   Wanted wanted;
   for (const auto& [experiment, runs] : runs_)
     if (runs < repeat_min_)
-      wanted.push_back({.experiment = experiment, .runs = repeat_min_, .why = "its first run showed something new"});
-  std::ranges::stable_partition(wanted,
-                                [&](const runner::Wanted& one) { return !known.outcomes.Of(one.experiment).empty(); });
+      wanted.push_back({.experiment = experiment,
+                        .runs = repeat_min_,
+                        .always = !known.outcomes.Of(experiment).empty(),
+                        .why = "its first run showed something new"});
+  std::ranges::stable_partition(wanted, &runner::Wanted::always);
   return wanted;
 }
 

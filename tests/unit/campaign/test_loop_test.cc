@@ -196,6 +196,23 @@ TEST(TestLoop, TheNextCallFirstRepeatsWhatRestsOnASingleRun) {
   EXPECT_EQ(Learn(tests.runs(), config).value().findings.ReportedClusters(), 1U);
 }
 
+TEST(TestLoop, AnExperimentWithAnEdgeIsRepeatedEvenIfItsFirstRunLookedOrdinary) {
+  const SimulatedTests tests(kUnlimited);
+  TestStrategy strategy(tests.plan(), Simple(), 1);
+  for (const Experiment& experiment : tests.plan().experiments) strategy.Has(experiment, 1);
+  const Experiment& with_edge = tests.plan().experiments.back();
+  model::Edge edge;
+  edge.cause = with_edge.fault;
+  edge.dose = with_edge.dose;
+  edge.workload = with_edge.workload;
+  Known known;
+  known.outcomes.Add(edge);
+  const Step step = strategy.Next(known, {.spent = 0, .left = kUnlimited});
+  ASSERT_GT(step.wanted.size(), 1U);
+  EXPECT_EQ(step.wanted.front().experiment, with_edge);
+  for (const runner::Wanted& wanted : step.wanted) EXPECT_EQ(wanted.always, wanted.experiment == with_edge);
+}
+
 TEST(TestLoop, SameSeedSameRuns) {
   const auto made = [](uint64_t seed) {
     SimulatedTests tests(100);
