@@ -90,10 +90,14 @@ std::string Evidence(const model::Edge& edge) {
 
 namespace {
 
-double Milliseconds(int64_t ns) { return static_cast<double>(ns) / 1e6; }
+// FormatSpan() would round a short delay to 0 ms.
+std::string FormatDelay(int64_t ns) {
+  const double ms = static_cast<double>(ns) / 1e6;
+  return ms < 1000 ? fmt::format("{:.4g} ms", ms) : FormatSpan(ns);
+}
 
 std::string DoseText(const model::Dose& dose) {
-  return fmt::format("{:.3g} ms each time, {:.4g} ms in all", Milliseconds(dose.delay_ns), Milliseconds(dose.total_ns));
+  return fmt::format("{} each time, {} in all", FormatDelay(dose.delay_ns), FormatDelay(dose.total_ns));
 }
 
 std::string DoseOf(const model::Findings& findings, size_t index) {

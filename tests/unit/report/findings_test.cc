@@ -222,6 +222,14 @@ TEST_F(FindingsTest, WhatOccursAnywayIsToldByHowOften) {
       << shown;
 }
 
+TEST_F(FindingsTest, ALongDelayIsToldInSeconds) {
+  AddCycle("00000000000000aa", {AddEdge(Loop(), Late(), EdgeType::kErrorByDelay, "T.Slow"),
+                                AddEdge(Late(), Loop(), EdgeType::kGrowthByError, "T.Many")});
+  findings_.edges[0].dose = {.delay_ns = 250'000, .total_ns = 48'000'000'000};
+  const std::string shown = Show(catalogue_, findings_, findings_.cycles[0], "", 0);
+  EXPECT_NE(shown.find("0.25 ms each time, 48 s in all"), std::string::npos) << shown;
+}
+
 TEST_F(FindingsTest, APlantedCycleIsFoundFromAnyRotation) {
   AddCycle("00000000000000aa", {AddEdge(Late(), Loop(), EdgeType::kGrowthByError, "T.Many"),
                                 AddEdge(Loop(), Late(), EdgeType::kErrorByDelay, "T.Slow")});
