@@ -22,7 +22,6 @@
 #include "model/cycle_id.h"
 #include "model/held_test.h"
 #include "runner/session.h"
-#include "soak/asked.h"
 #include "soak/survival.h"
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
@@ -141,7 +140,7 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
     store::WriteAnalysis(config.root, key, *known);
   }
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(known);
-  auto trials = soak::ReadTrials(config, campaign);
+  auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   analysis->trials = static_cast<size_t>(std::ssize(*trials) -
                                          std::ranges::count(*trials, model::Outcome::kNotMade, &model::Trial::outcome));
@@ -265,7 +264,7 @@ Result<size_t> FindFinding(const Analysis& analysis, const std::string& prefix) 
     if (!outage) continue;
     const model::Confirmation& one = findings.confirmations[*outage];
     const auto fits = [&](const std::string& id) { return id.starts_with(prefix) || ("c-" + id).starts_with(prefix); };
-    if (fits(model::FingerprintIfUnasked(findings.cycles[findings.clusters[i].cycles.front()].fingerprint))) return i;
+    if (fits(model::FormerFingerprintOf(model::FingerprintOfVariant(analysis.catalogue, one)))) return i;
     for (const model::Confirmation& variant : one.variants)
       if (fits(model::FingerprintOfVariant(analysis.catalogue, variant))) return i;
     if (one.prevented_by.empty()) continue;

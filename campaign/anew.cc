@@ -62,7 +62,7 @@ Result<void> BeginAnew(const config::Config& config, const model::Shard& shard, 
   if (!stored) return std::unexpected(stored.error());
   const auto catalogue = campaign.ReadCatalogue();
   if (!catalogue) return std::unexpected(catalogue.error());
-  std::erase_if(*trials, [](const Trial& trial) { return trial.unasked || !IsAsConfigured(trial); });
+  std::erase_if(*trials, std::not_fn(model::IsAsConfigured));
   std::map<model::SoakSetup, std::set<Trigger>> again, simulated;
   for (const store::Sweep& sweep : *stored) {
     again[sweep.setup].insert(sweep.again.begin(), sweep.again.end());

@@ -15,7 +15,6 @@
 #include "model/shard.h"
 #include "runner/clock/own_clocks.h"
 #include "runner/system/soak.h"
-#include "soak/asked.h"
 #include "soak/evidence/confirm.h"
 #include "soak/findings/conclusions.h"
 #include "soak/judge/load_check.h"
@@ -91,7 +90,7 @@ void AddTrials(const model::Catalogue& catalogue, std::span<const Trial> trials,
     for (const std::string& remark : trial.remarks)
       if (remark.ends_with(runner::kOwnClockAdvice) && std::ranges::count(soak.notes, remark) == 0)
         soak.notes.push_back(remark);
-    if (trial.unasked || trial.trigger.IsNothing() || !trial.knocked_out.empty()) continue;
+    if (trial.trigger.IsNothing() || !trial.knocked_out.empty()) continue;
     if (trial.outcome == Outcome::kNotMade)
       ++soak.not_made;
     else
@@ -110,7 +109,7 @@ void AddTrials(const model::Catalogue& catalogue, std::span<const Trial> trials,
 void AddConditional(const model::Catalogue& catalogue, std::span<const Trial> trials, model::SoakBasis& soak) {
   size_t voids = 0;
   for (const Trial& trial : trials) {
-    if (trial.unasked || IsAsConfigured(trial)) continue;
+    if (IsAsConfigured(trial)) continue;
     if (trial.is_void) ++voids;
     const bool decided = trial.outcome != Outcome::kNotMade && trial.outcome != Outcome::kUndecided;
     if (decided && !model::IsProbe(trial.role) && !trial.trigger.IsNothing() && trial.knocked_out.empty())
@@ -169,8 +168,12 @@ void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenari
   for (const soak::Required& one : required) {
     if (one.state == soak::Required::State::kOpen) ++set.open;
     const std::string event = "event " + one.plan.trigger.event;
-    if (one.state == soak::Required::State::kOpen && one.trial != nullptr)
+    if (one.state == soak::Required::State::kOpen && one.trial != nullptr) {
       set.why = (one.plan.trigger.fault ? "" : event + " was not made: ") + one.trial->note;
+      const auto entry = std::ranges::find(demands.events, one.plan.trigger.event, &config::SoakEvent::name);
+      if (entry != demands.events.end() && entry->by_default)
+        set.why += "; to do without it, give the soak `auto_events` without " + entry->kind;
+    }
     if (one.state == soak::Required::State::kImpossible && !one.is_scenario) {
       if (std::ranges::count(scenarios, one.plan, &model::Scenario::plan) == 0) --set.trials;
       const std::string note = event + " was not tried: " + one.trial->note;
@@ -181,9 +184,7 @@ void AddRequired(soak::Demands demands, std::span<const model::Scenario> scenari
         set.unmade.push_back({scenario.id, one.trial->note});
   }
   set.beyond_reach = soak::BeyondReach(required);
-  std::vector<Trial> unconfirmed = soak.unconfirmed;
-  std::erase_if(unconfirmed, std::mem_fn(&Trial::unasked));
-  set.enough_ns = soak::EnoughNs(required, unconfirmed, start_ns, systems, allowance);
+  set.enough_ns = soak::EnoughNs(required, soak.unconfirmed, start_ns, systems, allowance);
 }
 
 // In whole minutes. The tests may take half of a budget.
@@ -237,7 +238,7 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
   model::Basis basis;
   if (auto good = AddTests(campaign, basis); !good) return std::unexpected(good.error());
   if (auto good = AddExperiments(config, campaign, basis); !good) return std::unexpected(good.error());
-  const auto trials = soak::ReadTrials(config, campaign);
+  const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());

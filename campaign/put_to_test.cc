@@ -26,9 +26,6 @@ bool IsTest(const Trial& trial) {
          !trial.trigger.IsNothing() && trial.outcome != Outcome::kNotMade;
 }
 
-// An event that csnake.yml does not ask for is told, but changes no verdict that a gate reads.
-bool Counts(const Trial& trial) { return !trial.unasked && IsTest(trial); }
-
 bool HadErrors(const Trial& trial, const std::vector<Fault>& faults) {
   return std::ranges::all_of(faults, [&](const Fault& fault) {
     return !model::IsError(fault.kind) || fault == trial.trigger.fault || std::ranges::count(trial.rose, fault) > 0;
@@ -42,7 +39,7 @@ bool CameBack(const Trial& trial, std::span<const Trial> trials) {
 
 // A sweep knows only what its own trials reached, and not those of a release that kept no such list.
 std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const Trial> trials,
-                             std::span<const store::Sweep> sweeps, bool (*counts)(const Trial&)) {
+                             std::span<const store::Sweep> sweeps) {
   std::vector<Fault> unreached;
   if (std::ranges::all_of(sweeps, [](const store::Sweep& sweep) { return sweep.reached.empty(); })) return unreached;
   std::ranges::copy_if(faults, std::back_inserter(unreached), [&](const Fault& fault) {
@@ -50,7 +47,7 @@ std::vector<Fault> Unreached(const std::vector<Fault>& faults, std::span<const T
                sweeps,
                [&](const store::Sweep& sweep) { return std::ranges::binary_search(sweep.reached, fault.site); }) &&
            std::ranges::none_of(trials, [&](const Trial& trial) {
-             return counts(trial) && (trial.trigger.fault == fault || std::ranges::count(trial.rose, fault) > 0);
+             return IsTest(trial) && (trial.trigger.fault == fault || std::ranges::count(trial.rose, fault) > 0);
            });
   });
   return unreached;
@@ -65,7 +62,7 @@ std::vector<Survived> Hardest(std::span<const Trial> trials, const std::vector<F
                       one.trigger.length_ns * one.setup.condition.clock_factor);
   };
   for (const Trial& trial : trials) {
-    if (!Counts(trial) || !is_meant(trial)) continue;
+    if (!IsTest(trial) || !is_meant(trial)) continue;
     if (!CameBack(trial, trials)) return {};
     const Survived one{trial.setup, trial.trigger, HadErrors(trial, faults)};
     Survived& best = hardest.try_emplace(AsConfigured(trial.setup), one).first->second;
@@ -104,7 +101,7 @@ bool HasCostIn(const Trial& trial, const std::vector<Fault>& faults) {
 std::vector<Survived> WithoutCost(std::span<const Trial> trials, const std::vector<Fault>& faults) {
   const auto is_its = [&](const Trial& trial) { return IsTriggeredBy(trial, faults); };
   const bool met = std::ranges::any_of(trials, [&](const Trial& trial) {
-    return Counts(trial) && is_its(trial) && std::ranges::all_of(faults, [&](const Fault& fault) {
+    return IsTest(trial) && is_its(trial) && std::ranges::all_of(faults, [&](const Fault& fault) {
              return fault == trial.trigger.fault || std::ranges::count(trial.rose, fault) > 0;
            });
   });
@@ -145,13 +142,13 @@ void AddRecoveries(std::span<const Trial> trials, std::span<const store::Sweep> 
   for (model::Cluster& cluster : findings.clusters) {
     model::Cycle& first = findings.cycles[cluster.cycles.front()];
     const std::vector<Fault> faults = MeasuredFaults(findings, first);
-    if (first.verdict != model::Verdict::kPlausible || !Unreached(faults, trials, sweeps, Counts).empty()) continue;
+    if (first.verdict != model::Verdict::kPlausible || !Unreached(faults, trials, sweeps).empty()) continue;
     if (std::ranges::any_of(trials, [&](const Trial& trial) {
-          return Counts(trial) && IsTriggeredBy(trial, faults) && !CameBack(trial, trials);
+          return IsTest(trial) && IsTriggeredBy(trial, faults) && !CameBack(trial, trials);
         }))
       continue;
     const bool had_cost =
-        std::ranges::any_of(trials, [&](const Trial& trial) { return Counts(trial) && HasCostIn(trial, faults); });
+        std::ranges::any_of(trials, [&](const Trial& trial) { return IsTest(trial) && HasCostIn(trial, faults); });
     cluster.survived = had_cost ? WithCost(trials, faults) : WithoutCost(trials, faults);
     if (!cluster.survived.empty()) first.verdict = model::Verdict::kRecovers;
   }
@@ -162,7 +159,7 @@ void AddWhyPlausible(std::span<const Trial> trials, std::span<const store::Sweep
     const model::Cycle& first = findings.cycles[cluster.cycles.front()];
     if (first.verdict != model::Verdict::kPlausible) continue;
     const std::vector<Fault> faults = MeasuredFaults(findings, first);
-    cluster.unreached = Unreached(faults, trials, sweeps, IsTest);
+    cluster.unreached = Unreached(faults, trials, sweeps);
     cluster.stayed = StayedIn(trials, faults, cluster.loops, findings);
   }
 }

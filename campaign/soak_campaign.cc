@@ -89,8 +89,12 @@ namespace {
 template <typename Value, typename Work>
 Result<Value> WithSoaks(const config::Config& config, SoakOptions& options, store::Campaign& campaign,
                         runner::ProgressSink& sink, const Work& work) {
-  const auto setups = ChosenSetups(config, options.soaks);
+  auto setups = ChosenSetups(config, options.soaks);
   if (!setups) return std::unexpected(setups.error());
+  if (const auto& repeats = options.session.sweep.repeats; !repeats.empty())
+    std::erase_if(*setups, [&](const model::SoakSetup& setup) {
+      return std::ranges::count(repeats, setup, &model::TrialPlan::setup) == 0;
+    });
   if (auto good = options.fresh ? store::WriteUnexplained({}, campaign) : NoteUnexplained(campaign); !good)
     return std::unexpected(good.error());
   const auto recording = impact::Recording::Begin(config, impact::User::kSoaks, campaign, sink);

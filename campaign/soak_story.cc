@@ -34,7 +34,7 @@ bool PassesThrough(const model::Findings& findings, const model::Cycle& cycle, c
 // takes most time there, and then the clearest.
 std::optional<Place> CycleOf(const model::Catalogue& catalogue, const model::Findings& findings,
                              const model::Confirmation& outage) {
-  if (outage.prevented_by.empty() || outage.unasked) return std::nullopt;
+  if (outage.prevented_by.empty()) return std::nullopt;
   const Fault& lead = outage.prevented_by.front().fault;
   std::vector<Fault> persists = outage.persists;  // A slowed loop is saturated, so it need not show more work.
   if (outage.setup.condition.slowed) persists.insert(persists.begin(), *outage.setup.condition.slowed);
@@ -132,8 +132,7 @@ void AddSoaks(const model::Catalogue& catalogue, soak::Conclusions conclusions, 
       findings.cycles[cluster.cycles[0]].verdict = verdict;
       continue;
     }
-    std::string fingerprint = FingerprintOf(catalogue, InFirstPeer(catalogue, outage));
-    if (outage.unasked) fingerprint = model::FingerprintIfUnasked(fingerprint);
+    const std::string fingerprint = FingerprintOf(catalogue, InFirstPeer(catalogue, outage));
     findings.clusters.push_back(
         {.id = "c-" + fingerprint.substr(0, 12), .cycles = {findings.cycles.size()}, .confirmation = i});
     findings.cycles.push_back({.fingerprint = fingerprint, .verdict = verdict});

@@ -9,7 +9,9 @@
 #include "cli/committed.h"
 #include "cli/kinds.h"
 #include "gate/gaps.h"
+#include "gate/times.h"
 #include "impact/stale.h"
+#include "model/held_test.h"
 
 namespace csnake::cli {
 namespace {
@@ -57,7 +59,10 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
   for (const model::SoakBasis& soak : basis->soaks)
     unmade.insert(unmade.end(), soak.required.unmade.begin(), soak.required.unmade.end());
   scenarios.impossible.insert(scenarios.impossible.end(), unmade.begin(), unmade.end());
-  const gate::Rules rules{.fail_on = config.gate.fail_on, .today = Today(), .one_shard = shard.of > 1};
+  const gate::Rules rules{.fail_on = config.gate.fail_on,
+                          .today = Today(),
+                          .one_shard = shard.of > 1,
+                          .names_rules = config.origins.contains("gate.fail_on")};
   auto now = ReadNow(campaign, config);
   if (!now) return std::unexpected(belongs ? WhyNothing(now.error(), *basis, rules) : belongs.error());
   gate::AddBasis(now->analysis.catalogue, *std::move(basis), now->tried);
@@ -66,9 +71,14 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
   gate::AddUncheckedGuards(committed->guards, scenarios.impossible, assessment.judgement);
   assessment.guards = gate::DueGuards(*committed, *catalogue, unmade, known, rules, assessment.judgement);
   CheckBounds(config, assessment.now.analysis.soak_trials, rules, assessment.judgement);
-  if (std::ranges::count(rules.fail_on, gate::kSlowerRecovery) > 0 && !rules.one_shard)
-    gate::CheckTimes(known.baseline.times, gate::TimesOf(assessment.now.analysis.findings.survival),
-                     assessment.judgement);
+  gate::CheckTimes(known.baseline, assessment.now.cells, assessment.now.tried.code, rules, assessment.judgement);
+  const gate::Means means{.has_soaks = !config.soaks.empty(),
+                          .has_bounds_or_guards = HasBounds(config) || !committed->guards.empty(),
+                          .has_tests = !config.tests.empty(),
+                          .has_held_tests = std::ranges::any_of(assessment.now.analysis.soak_trials, model::IsHeldTest,
+                                                                &model::Trial::setup)};
+  if (const std::string why = gate::WhyNothingCanFail(means, rules); !why.empty())
+    gate::AddGap(why, assessment.judgement);
   for (const std::string& gap : StressGaps(config, *assessment.judgement.basis))
     gate::AddGap(gap, assessment.judgement);
   if (!assessment.now.analysis.findings.complete)

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "config/find_event.h"
 #include "config/recovery.h"
 #include "config/schedule.h"
 #include "config/victims.h"
@@ -15,9 +16,15 @@
 namespace csnake::cli {
 namespace {
 
-std::vector<gate::Bound> BoundsOf(const config::Soak& soak, const model::SoakSetup& setup) {
+// An event beyond the required set has its bounds once it has been tried.
+std::vector<gate::Bound> BoundsOf(const config::Soak& soak, const model::SoakSetup& setup,
+                                  std::span<const model::Trial> trials) {
   std::vector<gate::Bound> bounds;
-  for (const config::SoakEvent& event : soak.events) {
+  for (const config::SoakEvent& event : config::AllEventsOf(soak)) {
+    const auto has_result = [&](const model::Trial& trial) {
+      return trial.setup == setup && trial.trigger.event == event.name && model::IsBack(trial.outcome);
+    };
+    if (config::IsSearched(soak, {.event = event.name}) && std::ranges::none_of(trials, has_result)) continue;
     const auto add = [&](gate::Bound::Kind kind, int64_t own_ns, int64_t soaks_ns) {
       bounds.push_back({setup, event.name, kind, own_ns > 0 ? own_ns : soaks_ns});
     };
@@ -31,6 +38,12 @@ std::vector<gate::Bound> BoundsOf(const config::Soak& soak, const model::SoakSet
 
 }  // namespace
 
+bool HasBounds(const config::Config& config) {
+  return std::ranges::any_of(config.soaks, [](const config::Soak& soak) {
+    return std::ranges::any_of(BoundsOf(soak, {}, {}), &gate::Bound::most_ns);
+  });
+}
+
 void CheckBounds(const config::Config& config, std::span<const model::Trial> trials, const gate::Rules& rules,
                  gate::Judgement& judgement) {
   for (const config::Soak& soak : config.soaks) {
@@ -39,7 +52,7 @@ void CheckBounds(const config::Config& config, std::span<const model::Trial> tri
       if (soak.recovery.back_ns > 0 && !config::MeasuresBack(soak, event) && !config::Kills(event))
         unmeasured += (unmeasured.empty() ? "" : ", ") + event.name;
     for (const model::SoakSetup& setup : runner::SetupsOf(soak)) {
-      for (const gate::Bound& bound : BoundsOf(soak, setup)) gate::CheckBound(bound, trials, rules, judgement);
+      for (const gate::Bound& bound : BoundsOf(soak, setup, trials)) gate::CheckBound(bound, trials, rules, judgement);
       if (!unmeasured.empty())
         gate::AddLimit(setup, "without `signals`, recovery.back does not apply to these events: " + unmeasured,
                        judgement);
@@ -51,7 +64,7 @@ report::Overruns OverrunsOf(const config::Config& config, std::span<const model:
   report::Overruns overruns;
   for (const config::Soak& soak : config.soaks)
     for (const model::SoakSetup& setup : runner::SetupsOf(soak))
-      for (const gate::Bound& bound : BoundsOf(soak, setup))
+      for (const gate::Bound& bound : BoundsOf(soak, setup, trials))
         std::ranges::move(gate::OverrunsOf(bound, trials), std::back_inserter(overruns));
   return overruns;
 }

@@ -10,6 +10,8 @@
 
 namespace csnake::cli {
 
+bool HasBounds(const config::Config& config);
+
 void CheckBounds(const config::Config& config, std::span<const model::Trial> trials, const gate::Rules& rules,
                  gate::Judgement& judgement);
 

@@ -4,15 +4,18 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <optional>
 
 #include "campaign/basis.h"
 #include "cli/bounds.h"
 #include "cli/colour.h"
 #include "cli/command.h"
+#include "cli/committed.h"
 #include "cli/known.h"
 #include "cli/log.h"
 #include "gate/gaps.h"
+#include "gate/times.h"
 #include "gate/update.h"
 #include "report/log_text.h"
 #include "report/matrix.h"
@@ -98,6 +101,28 @@ Result<void> TellLimits(const config::Config& config) {
   return {};
 }
 
+// Says which measurements the file keeps although the campaign lacks them, which it loses, and which get clearly worse.
+void UpdateOutcomes(const Project& project, gate::Baseline& baseline) {
+  const gate::Places& code = project.now.tried.code;
+  const gate::Outcomes before = baseline.outcomes;
+  const std::vector<gate::SoakOutline> soaks = OutlinesOf(project.config);
+  const auto can_recur = [&](const gate::CellKey& key) { return gate::CanRecur(key, soaks, code); };
+  baseline.outcomes = gate::UpdateOutcomes(before, project.now.cells, baseline.stories, code, can_recur);
+  std::map<std::string, std::vector<gate::CellKey>> lists;  // By the words that introduce them.
+  const auto tell = [&](const gate::CellKey& key) {
+    const auto is_measured = [&](const gate::Cell& cell) { return gate::IsSame(key, cell.key, code); };
+    if (std::ranges::any_of(project.now.cells, is_measured)) return;
+    lists[key.soak + (can_recur(key) ? ": kept, because this campaign has no such trial: "
+                                     : ": removed, because no campaign can repeat the trial: ")]
+        .push_back(key);
+  };
+  std::ranges::for_each(before.times, tell, &gate::CellTimes::key);
+  std::ranges::for_each(before.failures, tell, &gate::CellFailure::key);
+  for (const auto& [words, keys] : lists) PrintToLog("note: " + report::OneLine(words + gate::ListOf(keys)) + "\n");
+  for (const std::string& slower : gate::SlowerCells(before, project.now.cells, code))
+    PrintToLog("note: " + report::OneLine(slower) + "\n");
+}
+
 int Finish(const Result<std::string>& said) {
   if (!said) return Report(said.error());
   Print(*said + "\n");
@@ -138,9 +163,7 @@ class BaselineCommand final : public Command {
     std::vector<std::pair<std::string, std::string>> ids;  // Renamed code changes them, and decisions follow.
     if (action_ == "init" || action_ == "update") {
       if (auto good = TellLimits(project.config); !good) return std::unexpected(good.error());
-      after->recoveries = project.now.slowest;
-      if (std::ranges::count(project.config.gate.fail_on, gate::kSlowerRecovery) > 0)
-        after->times = gate::TimesOf(project.now.analysis.findings.survival);
+      UpdateOutcomes(project, *after);
       ids = gate::ChangedIds(before, project.now.stories, project.now.tried);
     }
     const auto rename = [&](const std::string& text) {
@@ -289,11 +312,10 @@ class DiffCommand final : public Command {
     gate::Judgement judgement = gate::Judge({.baseline = before->baseline, .decisions = {}}, after->now.stories,
                                             after->now.tried, {.fail_on = {}, .today = Today()});
     const std::vector<model::Survival>& survival = after->now.analysis.findings.survival;
-    if (!before->baseline.times.empty()) {
-      gate::Judgement of_times;
-      gate::CheckTimes(before->baseline.times, gate::TimesOf(survival), of_times);
-      for (const report::Violation& slower : of_times.violations) judgement.notes.push_back(slower.words);
-    }
+    const gate::Outcomes& outcomes = before->baseline.outcomes;
+    for (const auto& notes : {gate::SlowerCells(outcomes, after->now.cells, after->now.tried.code),
+                              gate::OneSidedTimes(outcomes, after->now.cells, after->now.tried.code, before_, after_)})
+      judgement.notes.insert(judgement.notes.end(), notes.begin(), notes.end());
     std::string text;
     const report::MatrixSide later{after_, survival, OverrunsOf(after->config, after->now.analysis.soak_trials)};
     for (const report::Matrix& matrix : report::SideBySide({before_, before->survival, before->overruns}, later))
@@ -325,11 +347,9 @@ class DiffCommand final : public Command {
     const auto project = Open(In(globals, before_));
     if (!project) return std::unexpected(project.error());
     const std::vector<model::Survival>& survival = project->now.analysis.findings.survival;
-    return Earlier{{.stories = gate::Update({}, project->now.stories, project->now.tried).stories,
-                    .recoveries = project->now.slowest,
-                    .times = gate::TimesOf(survival)},
-                   survival,
-                   OverrunsOf(project->config, project->now.analysis.soak_trials)};
+    gate::Baseline baseline = gate::Update({}, project->now.stories, project->now.tried);
+    baseline.outcomes = gate::UpdateOutcomes({}, project->now.cells, baseline.stories, project->now.tried.code, {});
+    return Earlier{std::move(baseline), survival, OverrunsOf(project->config, project->now.analysis.soak_trials)};
   }
 
   std::string before_, after_;

@@ -71,7 +71,6 @@ Result<void> CompareWithBaseline(const config::Config& config, const store::Camp
   if (text->empty()) return {};
   auto baseline = gate::BaselineFromText(*text, config.gate.baseline);
   if (!baseline) return std::unexpected(baseline.error());
-  gate::MarkUnasked(UnaskedOf(config), baseline->stories);
   const auto tried = gate::ReadTried(campaign, analysis.soak_trials);
   if (!tried) return std::unexpected(tried.error());
   const auto stories = gate::StoriesOf(analysis.catalogue, analysis.findings);

@@ -51,7 +51,7 @@ class GateCommand final : public Command {
  public:
   const char* name() const override { return "gate"; }
   const char* help() const override {
-    return "Judge a build in CI: fail for a new confirmed metastable failure that can be reproduced now";
+    return "Judge a build in CI: fail for a new outage, a crash, a lost write or a clearly slower recovery";
   }
   const char* example() const override { return "csnake gate --changed-since auto --budget 15m"; }
   void AddFlags(CLI::App& app) override {
@@ -135,6 +135,7 @@ class GateCommand final : public Command {
     auto assessment = Assess(config, *known, **campaign, *shard);
     if (!assessment) return std::unexpected(tried->failed.value_or(assessment.error()));
     if (assessment->other_build) return std::unexpected(*assessment->other_build);
+    if (auto good = RepeatSlowCells(place, *known, *shard, *assessment); !good) return std::unexpected(good.error());
     // What the tests and the other soaks showed stands, and may fail the build.
     if (tried->failed) gate::AddGap(tried->failed->message, assessment->judgement);
     // A damaged record of the last gate is written anew.

@@ -16,7 +16,7 @@
 #include "cli/progress.h"
 #include "cli/soaks.h"
 #include "cli/tests.h"
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "report/story.h"
 #include "report/trials.h"
 

@@ -6,24 +6,30 @@
 
 #include "campaign/basis.h"
 #include "cli/known.h"
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "runner/system/soak.h"
 
 namespace csnake::cli {
 
 namespace fs = std::filesystem;
 
-model::Result<gate::Committed> ReadCommitted(const config::Config& config, const gate::Baseline& baseline) {
-  gate::Committed committed{.stories = baseline.stories, .conditional = campaign::GatesConditions(config)};
+std::vector<gate::SoakOutline> OutlinesOf(const config::Config& config) {
+  std::vector<gate::SoakOutline> soaks;
   for (const config::Soak& soak : config.soaks)
     for (model::SoakSetup& setup : runner::SetupsOf(soak)) {
-      committed.soaks.push_back({.setup = std::move(setup), .has_rate = soak.rate > 0, .scales = soak.scales});
+      soaks.push_back({.setup = std::move(setup), .has_rate = soak.rate > 0, .scales = soak.scales});
       for (const auto& events : {config::AllEventsOf(soak), soak.double_events})
         for (const config::SoakEvent& event : events) {
-          committed.soaks.back().events.insert(event.name);
-          if (event.length_ns > 0) committed.soaks.back().fixed.insert(event.name);
+          soaks.back().events.insert(event.name);
+          if (event.length_ns > 0) soaks.back().fixed.insert(event.name);
         }
     }
+  return soaks;
+}
+
+model::Result<gate::Committed> ReadCommitted(const config::Config& config, const gate::Baseline& baseline) {
+  gate::Committed committed{
+      .stories = baseline.stories, .soaks = OutlinesOf(config), .conditional = campaign::GatesConditions(config)};
   std::set<fs::path> files;
   std::error_code error;
   for (fs::directory_iterator at(fs::path(config.root) / "csnake-guards", error); !error && at != fs::end(at);

@@ -8,6 +8,8 @@
 
 namespace csnake::cli {
 
+std::vector<gate::SoakOutline> OutlinesOf(const config::Config& config);
+
 // With the guards of csnake-guards/. Errors: kInvalidArgument  a guard cannot be read; the message has the place.
 model::Result<gate::Committed> ReadCommitted(const config::Config& config, const gate::Baseline& baseline);
 

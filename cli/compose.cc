@@ -5,7 +5,6 @@
 #include <cctype>
 #include <ranges>
 
-#include "cli/kinds.h"
 #include "cli/project_scan.h"
 
 namespace csnake::cli {
@@ -60,12 +59,6 @@ std::string Checks(const std::string& indent, const std::vector<std::string>& ch
   return text;
 }
 
-// A draft does not know how its servers depend on each other, so none of them is safe to empty.
-constexpr const char* kWhatJoinNeeds =
-    "    # One more kind, join, restarts a server with an empty {dir}, so that server must get its data back.\n"
-    "    # Add join to auto_events once a server has `replace` (commands that prepare a new member), or a {dir}\n"
-    "    # and `after` (the server that it copies from). Without such a server, join would empty each one.\n";
-
 std::string SoakEntry(const SoakDraft& soak) {
   std::string text = "soaks:\n  - name: steady\n";
   if (!soak.servers.empty()) text += "    servers:\n";
@@ -73,9 +66,6 @@ std::string SoakEntry(const SoakDraft& soak) {
     text += Checks("      ", server.checks) +
             fmt::format("      - name: {0}\n        run: {1}\n        ready: {{port: {0}}}\n", Word(server.name),
                         List(server.run));
-  if (!soak.servers.empty())
-    text += Comment("    ", "The kinds of trigger and stress that CSnake tries, and that count for `csnake gate`:") +
-            fmt::format("    {}\n    {}\n", AllEventsLine(), AllConditionsLine()) + kWhatJoinNeeds;
   text += Checks("    ", soak.load.checks);
   if (!soak.load.setup.empty()) text += "    setup: [" + List(soak.load.setup) + "]\n";
   text += "    run: " + List(soak.load.run) + "\n";
@@ -103,9 +93,6 @@ std::string SoakSection(const SoakDraft& soak) {
 }
 
 constexpr std::string_view kRest = R"(
-# `csnake gate` fails for a new outage, and for new damage such as a crash.
-gate: {fail_on: [new-confirmed, new-damage]}
-
 # Options for `--profile pr`:
 # profiles:
 #   pr: {budget: 15m, changed_since: auto}

@@ -10,7 +10,8 @@ namespace {
 constexpr auto kMeanings = std::to_array<ExitMeaning>({
     {kPass, "The command finished, whatever it found. For `csnake gate`: nothing new fails the build."},
     {kFindings,
-     "`csnake gate`: a finding or a permanent failure fails the build. `csnake guard --run FILE`: the metastable "
+     "`csnake gate`: an outage, a permanent failure, a slower recovery, a bound or a guard fails the build. `csnake "
+     "guard --run FILE`: the metastable "
      "failure is "
      "back."},
     {kUsage, "The command line or an input file is wrong, or the programs are not those of the stored campaign."},

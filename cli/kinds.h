@@ -5,16 +5,9 @@
 #include <vector>
 
 #include "config/config.h"
-#include "gate/unasked.h"
 #include "model/basis.h"
 
 namespace csnake::cli {
-
-// The two lines of a soak that name all kinds.
-std::string AllEventsLine();
-std::string AllConditionsLine();
-
-gate::Unasked UnaskedOf(const config::Config& config);
 
 // One for each named stress that needs the relay, where the kernel that ran the soak has refused that.
 std::vector<std::string> StressGaps(const config::Config& config, const model::Basis& basis);

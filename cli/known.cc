@@ -6,7 +6,6 @@
 #include <filesystem>
 #include <span>
 
-#include "cli/kinds.h"
 #include "cli/log.h"
 #include "cli/output.h"
 #include "config/schedule.h"
@@ -107,9 +106,8 @@ Result<Now> ReadNow(const store::Campaign& campaign, const config::Config& confi
   if (!tried) return std::unexpected(tried.error());
   now.tried = *std::move(tried);
   if (auto good = CheckTried(campaign, now.tried); !good) return std::unexpected(good.error());
-  now.slowest = gate::SlowestRecoveries(now.analysis.catalogue, trials);
+  now.cells = gate::CellsOf(now.analysis.catalogue, now.analysis.findings.survival);
   now.stories = gate::StoriesOf(now.analysis.catalogue, now.analysis.findings);
-  gate::MarkUnasked(UnaskedOf(config), now.stories);
   gate::RelateToDamage(now.tried.stayed, KillsOf(config), now.stories);
   return now;
 }
@@ -134,7 +132,6 @@ Result<gate::Known> ReadKnown(const config::Config& config, Use use) {
   }
   auto baseline = ReadProjectBaseline(config);
   if (!baseline) return std::unexpected(baseline.error());
-  gate::MarkUnasked(UnaskedOf(config), baseline->stories);
   const auto triage = ReadText(TriagePath(config));
   if (!triage) return std::unexpected(triage.error());
   auto decisions = DecisionsFor(*baseline, *triage, config.gate.triage);

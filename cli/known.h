@@ -19,7 +19,7 @@ struct Now {
   campaign::Analysis analysis;
   std::vector<gate::Story> stories;  // Of analysis.findings.clusters, each at the same index; then of its damage.
   gate::Tried tried;
-  std::vector<gate::Recovery> slowest;
+  std::vector<gate::Cell> cells;
 };
 
 // Errors: kRedTests       no test takes part, because all fail without a fault;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <iterator>
 #include <system_error>
 #include <utility>
 
@@ -46,6 +47,7 @@ model::Result<report::Subject> JudgedSubject(const config::Config& config, const
   auto subject = SubjectOf(config, assessment.now.analysis, finding);
   if (!subject) return subject;
   Locate(config, *subject);
+  std::ranges::copy(assessment.judgement.overruns, std::back_inserter(subject->overruns));
   subject->judged = gate::JudgedOf(assessment.judgement);
   subject->verdict = gate::VerdictOf(assessment.judgement);
   return subject;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "campaign/experiments.h"
+#include "campaign/soak_campaign.h"
 #include "cli/interrupt.h"
 #include "cli/kinds.h"
 #include "soak/run/real_world.h"
@@ -105,6 +106,26 @@ Result<void> RetryFatal(const Workplace& place, Assessment& assessment, bool has
     Apply(retries.back(), finding);
   }
   return store::WriteRetries(retries, place.campaign);
+}
+
+Result<void> RepeatSlowCells(const Workplace& place, const gate::Known& known, const model::Shard& shard,
+                             Assessment& assessment) {
+  campaign::SoakOptions options{.cluster = place.cluster};
+  options.session.sweep.shard = shard;
+  std::vector<model::TrialPlan>& repeats = options.session.sweep.repeats;
+  // If the same repeats are asked for twice, they had no result, and their cell stays a gap.
+  while (!assessment.judgement.repeats.empty() && assessment.judgement.repeats != repeats &&
+         std::ranges::none_of(assessment.judgement.findings, &gate::Finding::fatal)) {
+    repeats = assessment.judgement.repeats;
+    place.sink.OnMessage(runner::Severity::kNote, "repeating a trial that fared worse than in the baseline file");
+    const auto made = campaign::RunSoaks(place.config, options, place.campaign, place.sink, Interrupted());
+    if (!made) return std::unexpected(made.error());
+    if (made->interrupted) return model::Fail(model::Code::kInterrupted, "interrupted before the verdict");
+    auto again = Assess(place.config, known, place.campaign, shard);
+    if (!again) return std::unexpected(again.error());
+    assessment = *std::move(again);
+  }
+  return {};
 }
 
 Result<void> RecallRetries(const store::Campaign& campaign, Assessment& assessment) {

@@ -26,4 +26,9 @@ model::Result<void> RetryFatal(const Workplace& place, Assessment& assessment, b
 // Errors: those of the store.
 model::Result<void> RecallRetries(const store::Campaign& campaign, Assessment& assessment);
 
+// Makes and stores the repeats that the judgement asks for (gate/times.h), and assesses the campaign again, until no cell is
+// undecided or the build fails anyway. Errors: kInterrupted; those of the soaks and of Assess().
+model::Result<void> RepeatSlowCells(const Workplace& place, const gate::Known& known, const model::Shard& shard,
+                                    Assessment& assessment);
+
 }  // namespace csnake::cli

@@ -3,8 +3,8 @@
 #include <ranges>
 #include <utility>
 
-#include "config/asked.h"
 #include "config/events.h"
+#include "config/find_event.h"
 #include "config/victims.h"
 #include "disturb/triggers/crash.h"
 #include "input/limits.h"
@@ -30,7 +30,8 @@ void Add(const Trigger& kind, const std::string& victim, const Kinds& named, Soa
   };
   if (std::ranges::any_of(soak.events, replaces)) return;
   event.automatic = true;
-  (named || kind.automatic == Automatic::kRequired ? soak.events : soak.unasked_events).push_back(std::move(event));
+  event.by_default = !named;
+  (named || kind.automatic == Automatic::kRequired ? soak.events : soak.searched_events).push_back(std::move(event));
 }
 
 // Roles say how equal members differ, so one more member stands for the rest. The first often begins as the leader.

@@ -67,6 +67,7 @@ struct SoakEvent {
   int64_t length_ns = 0;              // 0: the search chooses it, or the kind has none.
   RecoveryBounds recovery = {};       // Each that is set goes before the soak's.
   bool automatic = false;
+  bool by_default = false;  // It is automatic, and no `auto_events` names its kind.
   std::string stress = {};  // Of `slow`: its name in disturb/, and the cost of an iteration.
   int64_t cost_ns = 0;
 
@@ -179,8 +180,8 @@ struct Soak {
   int64_t longest_timeout_ns = 0;  // Of the system and its clients; 0: the file does not say.
   RecoveryBounds recovery = {};
   int64_t dir_limit_bytes = 0;  // Of each {dir}; 0: the default.
-  // Automatic events of the kinds that the file neither names nor rules out. The search tries them, and no gate needs them.
-  std::vector<SoakEvent> unasked_events = {};
+  // Automatic events of the kinds that the file neither names nor rules out. Only the search tries them.
+  std::vector<SoakEvent> searched_events = {};
   bool names_conditions = false;                               // The file has `conditions`.
   std::map<std::string, std::vector<std::string>> roles = {};  // Each command prints the servers that hold its role.
   std::map<std::string, int64_t> scales = {};  // Placeholders that the search raises, at today's values.
@@ -208,7 +209,7 @@ struct Exclusion {
 
 // `gate`: what fails a build. The two files are committed; their paths are relative to root.
 struct Gate {
-  std::vector<std::string> fail_on = {"new-confirmed"};  // "new-" and a verdict.
+  std::vector<std::string> fail_on = {"new-confirmed", "new-damage", "slower-recovery"};
   std::string baseline = "csnake-baseline.json";
   std::string triage = "csnake-triage.yml";
 

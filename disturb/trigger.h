@@ -32,7 +32,7 @@ enum class Fate : uint8_t {
 // Whether servers get it without an entry in `events`.
 enum class Automatic : uint8_t {
   kNever,
-  kSearched,  // A gate requires it only if `auto_events` names it. Every new kind is of this sort.
+  kSearched,  // It is in the required set only if `auto_events` names it.
   kRequired,
 };
 

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <span>
 
 #include "input/fields.h"
@@ -70,7 +71,6 @@ Json StoryJson(const Story& story) {
   if (!story.triggers.empty()) json["triggers"] = story.triggers;
   if (story.health) json["health"] = *story.health;
   if (story.by_chance) json["by_chance"] = true;
-  if (story.unasked) json["unasked"] = true;
   if (story.crash) json["crash"] = *story.crash;
   if (!story.margin) return json;
   Json& margin = json["margin"] = {{"soak", story.margin->soak}, {"trigger", story.margin->trigger}};
@@ -120,6 +120,7 @@ Result<Condition> ConditionFrom(const input::Node& node, const std::string& name
   return fields.End(condition);
 }
 
+// Release 0.1.0 wrote `unasked`, which has no effect.
 Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
   input::Fields fields(name, node,
                        {"id", "verdict", "story", "prevented_by", "amplifier", "callers", "work", "loops", "keeps",
@@ -136,8 +137,7 @@ Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
               .work = PlacesFrom(fields, "work"),
               .callers = fields.Texts("callers"),
               .amplifier = PlaceFrom(fields, "amplifier"),
-              .by_chance = fields.Flag("by_chance"),
-              .unasked = fields.Flag("unasked")};
+              .by_chance = fields.Flag("by_chance")};
   for (const std::string& trigger : fields.Texts("triggers")) story.triggers.insert(trigger);
   if (fields.Has("health")) story.health = fields.Number("health");
   if (story.health > 1) fields.Expected("health", "a share from 0 to 1");
@@ -152,26 +152,49 @@ Result<Story> StoryFrom(const input::Node& node, const std::string& name) {
   return fields.End(std::move(story));
 }
 
-Result<Recovery> RecoveryFrom(const input::Node& node, const std::string& name) {
+// A cell has an `event`, or the place of a stall as its `trigger`.
+CellKey KeyFrom(input::Fields& fields) {
+  fields.Require({"soak", fields.Has("trigger") ? "trigger" : "event", "length_ms"});
+  return {fields.Text("soak"),
+          fields.Has("trigger") ? fields.Text("trigger") : std::string(kEventTrigger) + fields.Text("event"),
+          fields.Text("process"), fields.Whole("length_ms", 0, kTimeMaxMs)};
+}
+
+Result<CellTimes> TimesFrom(const input::Node& node, const std::string& name) {
+  input::Fields fields(
+      name, node, {"soak", "event", "trigger", "process", "length_ms", "downtime_ms", "recovery_ms", "of_service"});
+  CellKey key = KeyFrom(fields);
+  fields.Require({"recovery_ms"});
+  return fields.End(
+      CellTimes{std::move(key),
+                fields.Has("downtime_ms") ? std::optional(fields.Whole("downtime_ms", 0, kTimeMaxMs)) : std::nullopt,
+                fields.Whole("recovery_ms", 0, kTimeMaxMs), fields.Flag("of_service")});
+}
+
+Result<CellFailure> FailureFrom(const input::Node& node, const std::string& name) {
+  input::Fields fields(name, node, {"soak", "event", "trigger", "process", "length_ms", "permanent", "unconfirmed"});
+  return fields.End(CellFailure{KeyFrom(fields), fields.Flag("permanent"), fields.Flag("unconfirmed")});
+}
+
+// An entry of `recoveries`, which files up to release 0.1.0 have. Only its `took_ms` waited for the servers.
+Result<CellTimes> RecoveryFrom(const input::Node& node, const std::string& name) {
   input::Fields fields(name, node, {"soak", "trigger", "process", "trigger_ms", "recovered_ms", "took_ms"});
   fields.Require({"soak", "trigger", "trigger_ms", "recovered_ms"});
   return fields.End(
-      Recovery{fields.Text("soak"), fields.Text("trigger"), fields.Text("process"),
-               fields.Whole("trigger_ms", 0, kTimeMaxMs), fields.Whole("recovered_ms", -kTimeMaxMs, kTimeMaxMs),
-               fields.Has("took_ms") ? std::optional(fields.Whole("took_ms", 0, kTimeMaxMs)) : std::nullopt});
+      CellTimes{.key = {fields.Text("soak"), fields.Text("trigger"), fields.Text("process"),
+                        fields.Whole("trigger_ms", 0, kTimeMaxMs)},
+                .recovery_ms = std::max({int64_t{0}, fields.Whole("recovered_ms", -kTimeMaxMs, kTimeMaxMs),
+                                         fields.Whole("took_ms", 0, kTimeMaxMs)}),
+                .is_of_service = !fields.Has("took_ms")});
 }
 
-Result<EventTimes> TimesFrom(const input::Node& node, const std::string& name) {
-  input::Fields fields(name, node, {"soak", "event", "length_ms", "downtime_ms", "recovery_ms"});
-  fields.Require({"soak", "event", "length_ms", "recovery_ms"});
-  return fields.End(
-      EventTimes{fields.Text("soak"), fields.Text("event"), fields.Whole("length_ms", 0, kTimeMaxMs),
-                 fields.Has("downtime_ms") ? std::optional(fields.Whole("downtime_ms", 0, kTimeMaxMs)) : std::nullopt,
-                 fields.Whole("recovery_ms", 0, kTimeMaxMs)});
+// A merge may leave a cell twice, and `recoveries` repeats the cells of `times`. The first stays.
+void AddTimes(CellTimes times, std::set<CellKey>& keys, Outcomes& outcomes) {
+  if (keys.insert(times.key).second) outcomes.times.push_back(std::move(times));
 }
 
 Result<Baseline> BaselineFrom(const input::Node& root, const std::string& name) {
-  input::Fields fields(name, root, {"schema", "findings", "recoveries", "times"});
+  input::Fields fields(name, root, {"schema", "findings", "times", "failures", "recoveries"});
   const input::Node schema = root["schema"];
   if (std::strtol(schema.Scalar().c_str(), nullptr, 10) > 1)
     return input::At(name, schema.Mark(),
@@ -188,26 +211,39 @@ Result<Baseline> BaselineFrom(const input::Node& root, const std::string& name) 
   }
   Baseline baseline;
   for (auto& [id, story] : stories) baseline.stories.push_back(std::move(story));
-  for (const input::Node& node : fields.List("recoveries"))
-    if (fields.good()) baseline.recoveries.push_back(fields.Take(RecoveryFrom(node, name)));
+  std::set<CellKey> keys;
   for (const input::Node& node : fields.List("times"))
-    if (fields.good()) baseline.times.push_back(fields.Take(TimesFrom(node, name)));
+    if (fields.good()) AddTimes(fields.Take(TimesFrom(node, name)), keys, baseline.outcomes);
+  for (const input::Node& node : fields.List("recoveries"))
+    if (fields.good()) AddTimes(fields.Take(RecoveryFrom(node, name)), keys, baseline.outcomes);
+  for (const input::Node& node : fields.List("failures"))
+    if (fields.good()) baseline.outcomes.failures.push_back(fields.Take(FailureFrom(node, name)));
   return fields.End(std::move(baseline));
 }
 
-Json RecoveryJson(const Recovery& recovery) {
-  Json json = {{"soak", recovery.soak}, {"trigger", recovery.trigger}};
-  if (!recovery.process.empty()) json["process"] = recovery.process;
-  json["trigger_ms"] = recovery.trigger_ms;
-  json["recovered_ms"] = recovery.recovered_ms;
-  if (recovery.took_ms) json["took_ms"] = *recovery.took_ms;
+Json KeyJson(const CellKey& key) {
+  Json json = {{"soak", key.soak}};
+  if (key.trigger.starts_with(kEventTrigger))
+    json["event"] = key.trigger.substr(kEventTrigger.size());
+  else
+    json["trigger"] = key.trigger;
+  if (!key.process.empty()) json["process"] = key.process;
+  json["length_ms"] = key.length_ms;
   return json;
 }
 
-Json TimesJson(const EventTimes& times) {
-  Json json = {{"soak", times.soak}, {"event", times.event}, {"length_ms", times.length_ms}};
+Json TimesJson(const CellTimes& times) {
+  Json json = KeyJson(times.key);
   if (times.downtime_ms) json["downtime_ms"] = *times.downtime_ms;
   json["recovery_ms"] = times.recovery_ms;
+  if (times.is_of_service) json["of_service"] = true;
+  return json;
+}
+
+Json FailureJson(const CellFailure& failure) {
+  Json json = KeyJson(failure.key);
+  if (failure.is_permanent) json["permanent"] = true;
+  if (failure.is_unconfirmed) json["unconfirmed"] = true;
   return json;
 }
 
@@ -230,9 +266,9 @@ std::vector<std::string> FormerIdsOutside(const Baseline& baseline, const Story&
 std::string ToText(const Baseline& baseline) {
   std::vector<Story> stories = baseline.stories;
   std::ranges::sort(stories, {}, &Story::id);
-  return "{\"schema\": 1, \"findings\": [" + Lines(stories, StoryJson) + "\n], \"recoveries\": [" +
-         Lines(baseline.recoveries, RecoveryJson) +
-         (baseline.times.empty() ? "" : "\n], \"times\": [" + Lines(baseline.times, TimesJson)) + "\n]}\n";
+  return "{\"schema\": 1, \"findings\": [" + Lines(stories, StoryJson) + "\n], \"times\": [" +
+         Lines(baseline.outcomes.times, TimesJson) + "\n], \"failures\": [" +
+         Lines(baseline.outcomes.failures, FailureJson) + "\n]}\n";
 }
 
 Result<Baseline> BaselineFromText(std::string_view text, const std::string& name) {

@@ -10,16 +10,15 @@
 #include <string_view>
 #include <vector>
 
+#include "gate/cells.h"
 #include "gate/story.h"
-#include "gate/times.h"
 #include "model/status.h"
 
 namespace csnake::gate {
 
 struct Baseline {
-  std::vector<Story> stories = {};        // Sorted by id.
-  std::vector<Recovery> recoveries = {};  // SlowestRecoveries().
-  std::vector<EventTimes> times = {};     // Only for the rule kSlowerRecovery.
+  std::vector<Story> stories = {};  // Sorted by id.
+  Outcomes outcomes = {};
 
   bool operator==(const Baseline&) const = default;
 };

@@ -58,13 +58,14 @@ model::Confirmation WithoutProcessorTime(model::Confirmation outage) {
 std::vector<std::string> FormerIdsOf(const model::Catalogue& catalogue, const model::Findings& findings,
                                      const model::Confirmation& outage, size_t loops) {
   std::vector<std::string> ids = {IdOfWhatPersists(outage)};
+  ids.push_back("c-" + model::FormerFingerprintOf(model::FingerprintOfVariant(catalogue, outage)).substr(0, 12));
   const auto persists = [&](size_t cycle) { return Persists(findings, findings.cycles[cycle], outage); };
   for (const model::Cluster& cluster : findings.clusters)
     if (!cluster.confirmation && std::ranges::any_of(cluster.cycles, persists)) ids.push_back(cluster.id);
-  // A decision about a variant that needs stress, or that nobody asked for, excuses no outage that counts more.
+  // A decision about a variant that needs stress excuses no outage that counts more.
   for (const model::Confirmation& variant : outage.variants)
     if (const std::string id = "c-" + model::FingerprintOfVariant(catalogue, variant).substr(0, 12);
-        !variant.unasked && variant.IsConditional() == outage.IsConditional() &&
+        variant.IsConditional() == outage.IsConditional() &&
         std::ranges::count(findings.clusters, id, &model::Cluster::id) == 0)
       ids.push_back(id);
   // An id goes to the first finding of a soak that may have had it, so that a decision on it hides no second one.

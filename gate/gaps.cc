@@ -55,6 +55,7 @@ std::string GapOf(const model::SoakBasis& soak, const model::Basis& basis, const
 
 // Whether the project lives with this outage, so that it would not fail the build if it were confirmed.
 bool IsKnown(const Story& outage, const Known& known, const Tried& tried, const Rules& rules) {
+  if (UnconfirmedFailureOf(outage, known.baseline.outcomes, tried.code) != nullptr) return true;
   return std::ranges::any_of(known.baseline.stories, [&](const Story& story) {
     if ((story.condition && !outage.condition) || !IsSame(story, outage, tried.code)) return false;
     if (!WhyWorse(story, outage, tried).empty()) return false;
@@ -92,6 +93,19 @@ std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules) {
   return gaps;
 }
 
+std::string WhyNothingCanFail(const Means& means, const Rules& rules) {
+  const bool judges_soaks = means.has_bounds_or_guards || rules.Has(kNewConfirmed) || rules.Has(kNewDamage) ||
+                            rules.Has(kNewConditional) || rules.Has(kSlowerRecovery);
+  if ((means.has_soaks && judges_soaks) || (means.has_tests && rules.Has(kNewPlausible)) ||
+      (means.has_held_tests && rules.Has(kNewConditional)))
+    return "";
+  return means.has_soaks
+             ? "this gate could not have failed: gate.fail_on has no rule for soaks, and there is no bound "
+               "and no guard; remove gate.fail_on from csnake.yml"
+             : "this gate could not have failed: only a soak can confirm an outage, and csnake.yml has "
+               "none; add a soak, or gate the findings of the tests with `gate: {fail_on: [new-plausible]}`";
+}
+
 std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, const Known& known, const Tried& tried,
                                          const Rules& rules) {
   std::vector<std::string> gaps;
@@ -100,7 +114,7 @@ std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, co
     const auto is_open = [&](const Story& outage) {
       const Margin margin = outage.margin.value_or(Margin{});
       return margin.soak == down.soak && margin.trigger == down.trigger && margin.process == down.process &&
-             !outage.unasked && !IsKnown(outage, known, tried, rules);
+             !IsKnown(outage, known, tried, rules);
     };
     if (const auto open = std::ranges::find_if(tried.unconfirmed, is_open); open != tried.unconfirmed.end())
       gaps.push_back(fmt::format(
@@ -124,15 +138,14 @@ std::vector<std::string> ConditionalGaps(std::span<const Finding> findings, cons
           "leaves the soak out",
           report::NameOf(soak.setup), gap));
   for (const Story& outage : tried.unconfirmed_conditional)
-    if (outage.margin && outage.condition && !outage.unasked && !IsKnown(outage, known, tried, rules))
+    if (outage.margin && outage.condition && !IsKnown(outage, known, tried, rules))
       gaps.push_back(
           fmt::format("{} stayed down with {}, and new instances have neither confirmed nor refuted that; `csnake "
                       "soak` or a larger "
                       "budget goes on with it. The trigger was {}",
                       outage.margin->soak, KindText(*outage.condition), TriggerText(*outage.margin)));
   for (const Finding& one : findings)
-    if (one.status == Status::kNotChecked && one.story.condition && !one.story.unasked && !rules.one_shard &&
-        (!one.decision || one.expired))
+    if (one.status == Status::kNotChecked && one.story.condition && !rules.one_shard && (!one.decision || one.expired))
       gaps.push_back(fmt::format("the conditional finding {} was not checked: {}", one.story.id, one.note));
   return gaps;
 }

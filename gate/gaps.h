@@ -16,6 +16,16 @@ namespace csnake::gate {
 // One sentence for each gap, with what to do about it.
 std::vector<std::string> GapsOf(const model::Basis& basis, const Rules& rules);
 
+// What a project has that could fail its build.
+struct Means {
+  bool has_soaks = false;
+  bool has_bounds_or_guards = false;
+  bool has_tests = false;
+  bool has_held_tests = false;  // The campaign has trials of them.
+};
+// A gate that no result could fail has checked nothing. Empty: some result could.
+std::string WhyNothingCanFail(const Means& means, const Rules& rules);
+
 // The same of outages that may be new cascades. `stayed_down` are the triggers that no finding explains.
 std::vector<std::string> UnconfirmedGaps(std::span<const Margin> stayed_down, const Known& known, const Tried& tried,
                                          const Rules& rules);

@@ -118,7 +118,6 @@ bool ShareTrigger(const Story& before, const Story& now, const Places& code) {
 
 double Likeness(const Story& before, const Story& now, const Places& code) {
   const bool same_id = before.id == now.id && !now.id.empty();
-  if (before.unasked != now.unasked && !same_id) return 0;
   if (before.damage || now.damage) return same_id ? kById : LikenessOfDamage(before, now, code);
   // The id of a stitched finding is that of its loops, which two outages may share.
   const bool have_lines = !before.prevented_by.empty() && !now.prevented_by.empty();

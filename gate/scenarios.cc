@@ -52,9 +52,10 @@ Result<Guard> AsGuard(const Story& story, const Margin& margin, const Committed&
   }
   guard.trigger.length_ns =
       (margin.stayed_ms < kDoubledBelowMs ? 2 : 1) * margin.stayed_ms * kMillisecond / condition.clock_factor;
+  if (!story.condition && margin.stayed_ms > kRealTimeMaxMs) guard.clock = model::Clock::kSimulated;
   ReadProcess(margin.process, guard.trigger);
-  if (constexpr std::string_view kEvent = "event "; margin.trigger.starts_with(kEvent)) {
-    guard.trigger.event = margin.trigger.substr(kEvent.size());
+  if (margin.trigger.starts_with(kEventTrigger)) {
+    guard.trigger.event = margin.trigger.substr(kEventTrigger.size());
     if (soak->fixed.contains(guard.trigger.event))
       guard.trigger.length_ns = margin.stayed_ms * kMillisecond / condition.clock_factor;
     return guard;
@@ -101,10 +102,19 @@ Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalo
     if (committed.conditional || !IsConditional(guard)) add(guard.id, guard);
   // A gate holds no tests.
   for (const Story& story : committed.stories)
-    if (story.margin && !story.margin->soak.starts_with(model::kHeldTest) && !story.damage && !story.unasked &&
+    if (story.margin && !story.margin->soak.starts_with(model::kHeldTest) && !story.damage &&
         (committed.conditional || !story.condition))
       add(story.id, AsGuard(story, *story.margin, committed, catalogue));
   return scenarios;
+}
+
+bool CanRecur(const CellKey& key, std::span<const SoakOutline> soaks, const Places& code) {
+  const auto soak =
+      std::ranges::find(soaks, key.soak, [](const SoakOutline& one) { return report::NameOf(one.setup); });
+  if (soak == soaks.end()) return false;
+  if (key.trigger.starts_with(kEventTrigger)) return soak->events.contains(key.trigger.substr(kEventTrigger.size()));
+  const std::optional<Place> place = PlaceFromText(key.trigger);
+  return place && !Find(*place, code).empty();
 }
 
 void AddUncheckedGuards(std::span<const Guard> guards, std::span<const model::Unmade> unmade, Judgement& judgement) {

@@ -40,6 +40,9 @@ struct Scenarios {
 
 Scenarios ScenariosOf(const Committed& committed, const model::Catalogue& catalogue);
 
+// Whether a campaign could still make the trial of a stored cell: its soak and its event or fault point are there.
+bool CanRecur(const CellKey& key, std::span<const SoakOutline> soaks, const Places& code);
+
 // Lists each guard among `unmade` as not checked, unless the judgement speaks of its finding already.
 void AddUncheckedGuards(std::span<const Guard> guards, std::span<const model::Unmade> unmade, Judgement& judgement);
 

@@ -2,9 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
-#include <iterator>
-#include <map>
 #include <ranges>
 #include <set>
 
@@ -108,7 +105,6 @@ Story StoryOf(const model::Catalogue& catalogue, const model::Damage& damage) {
           .prevented_by = LinesOf(catalogue, damage.prevented_by),
           .damage = true,
           .triggers = AsOfFirstPeer(catalogue, damage.trigger),
-          .unasked = damage.unasked,
           .watched_ms = damage.watched_ns / kMillisecond};
 }
 
@@ -117,7 +113,7 @@ Story StoryOf(const model::Catalogue& catalogue, const model::Damage& damage) {
 std::string Span(int64_t ms) { return report::FormatSpan(ms * kMillisecond); }
 
 std::string NameOf(const model::Catalogue& catalogue, const model::Trigger& trigger) {
-  if (!trigger.event.empty()) return "event " + trigger.event;
+  if (!trigger.event.empty()) return std::string(kEventTrigger) + trigger.event;
   return trigger.fault ? ToText(PlaceOf(catalogue, trigger.fault->site)) : "nothing";
 }
 
@@ -138,7 +134,6 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     story.verdict = outage.IsConditional() ? model::Verdict::kConditional : model::Verdict::kConfirmed;
     if (outage.IsConditional()) story.condition = ConditionOf(catalogue, outage);
     story.production = report::ProductionPhrase(catalogue, outage);
-    story.unasked = outage.unasked;
     story.is_metastable = outage.is_metastable;
     story.watched_ms = report::OnSystemClocks(outage.setup, outage.watched_ns) / kMillisecond;
     story.is_note = outage.IsNote();
@@ -153,7 +148,7 @@ std::vector<Story> StoriesOf(const model::Catalogue& catalogue, const model::Fin
     story.callers = model::CallersOf(catalogue, outage);
     if (outage.prevented_by.empty() && outage.amplifier)
       story.amplifier = PlaceOf(catalogue, outage.amplifier->fault.site);
-    if (!outage.unasked) story.former_ids = FormerIdsOf(catalogue, findings, outage, kWork);
+    story.former_ids = FormerIdsOf(catalogue, findings, outage, kWork);
   }
   for (const model::Damage& damage : DamageOf(findings)) stories.push_back(StoryOf(catalogue, damage));
   return stories;
@@ -173,39 +168,14 @@ Story StoryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
           .crash = trial.outcome == model::Outcome::kDown,
           .only_signs = std::ranges::all_of(trial.persists, model::IsActivity),
           .open = true,
-          .unasked = trial.unasked,
           .is_suspicion = model::HasSuspicion(trial)};
 }
 
 Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial) {
-  const std::optional<int64_t> took_ns = std::max(trial.unavailable_ns, trial.back_ns);
-  const bool is_instant = !trial.trigger.event.empty() && trial.trigger.length_ns == 0;
   return {.soak = report::NameOf(trial.setup),
           .trigger = NameOf(catalogue, trial.trigger),
           .process = report::ProcessOf(trial.trigger),
-          .trigger_ms = trial.trigger.length_ns / kMillisecond,
-          .recovered_ms = trial.recovery_ns / kMillisecond,
-          .took_ms = took_ns && is_instant ? std::optional(*took_ns / kMillisecond) : std::nullopt};
-}
-
-std::vector<Recovery> SlowestRecoveries(const model::Catalogue& catalogue, std::span<const model::Trial> trials) {
-  std::map<std::string, std::vector<Recovery>> by_soak;
-  for (const model::Trial& trial : trials)
-    if (trial.outcome == model::Outcome::kRecovered && !trial.trigger.IsNothing() && trial.knocked_out.empty() &&
-        IsAsConfigured(trial))
-      by_soak[report::NameOf(trial.setup)].push_back(RecoveryOf(catalogue, trial));
-  std::vector<Recovery> slowest;
-  for (auto& [soak, recoveries] : by_soak) {
-    std::ranges::stable_sort(recoveries, std::greater(), &Recovery::recovered_ms);
-    std::map<std::string, Recovery> events;
-    for (const Recovery& one : recoveries)
-      if (one.took_ms && events[one.trigger].took_ms < one.took_ms) events[one.trigger] = one;
-    if (recoveries.size() > kSlowest) recoveries.resize(kSlowest);
-    for (const auto& [event, one] : events)
-      if (std::ranges::count(recoveries, one) == 0) recoveries.push_back(one);
-    std::ranges::move(recoveries, std::back_inserter(slowest));
-  }
-  return slowest;
+          .trigger_ms = trial.trigger.length_ns / kMillisecond};
 }
 
 }  // namespace csnake::gate

@@ -58,17 +58,15 @@ struct Story {
   std::optional<double> health = {};    // The share of its health that the system kept.
   bool by_chance = false;               // Some instances recovered from its trigger.
   std::optional<bool> crash = {};       // Of damage or a trial: a process is gone, or the system stands still.
-  // The baseline file holds only `unasked` of the rest.
+  // The baseline file holds none of the rest.
   bool only_signs = false;  // Nothing in code tells it from other outages of its servers.
   bool shows_no_work = false;
   std::set<std::string> kills = {};          // Of `triggers`: those that take a server away.
   bool open = false;                         // An outage that knock-outs may still show to be damage.
   bool is_note = false;                      // model::Confirmation::IsNote()
   std::vector<std::string> former_ids = {};  // former_ids.h
-  bool unasked = false;          // Its trigger or stress is of a kind that csnake.yml does not name (unasked.h),
-  std::string counts_with = {};  // and this line would name it.
-  std::string production = {};   // report::ProductionPhrase()
-  int64_t watched_ms = 0;        // These two are as in model::Confirmation.
+  std::string production = {};               // report::ProductionPhrase()
+  int64_t watched_ms = 0;                    // These two are as in model::Confirmation.
   bool is_metastable = true;
   bool is_suspicion = false;  // Of a trial: its service level was back.
 
@@ -106,27 +104,26 @@ inline bool MayFeedItself(const Story& story) {
 // happens each time, and only then, is not known yet.
 Story StoryOf(const model::Catalogue& catalogue, const model::Trial& trial);
 
-// A trigger that a system survived, and how long that took.
+// A trigger that a system survived.
 struct Recovery {
   std::string soak = {};
   std::string trigger = {};  // As in Margin.
   std::string process = {};
   int64_t trigger_ms = 0;
-  int64_t recovered_ms = 0;
-  // Of an event without a length, such as a restart: from its start until the service and its servers were back.
-  std::optional<int64_t> took_ms = {};
 
   bool operator==(const Recovery&) const = default;
 };
 
-// The slowest of each soak, at most kSlowest, slowest first, and then the slowest of each event that has `took_ms`;
-// sorted by soak.
-std::vector<Recovery> SlowestRecoveries(const model::Catalogue& catalogue, std::span<const model::Trial> trials);
-inline constexpr size_t kSlowest = 3;
-
 Recovery RecoveryOf(const model::Catalogue& catalogue, const model::Trial& trial);
 
+inline constexpr std::string_view kEventTrigger = "event ";  // An event's name follows.
 std::string NameOf(const model::Catalogue& catalogue, const model::Trigger& trigger);
+
+// Simulated time confirms the outage of a longer trigger (soak/follow/follow.cc), and so it may show its repair too.
+inline constexpr int64_t kRealTimeMaxMs = 160'000;
+
+// Tipping points are known to this factor (soak/tuning.h), so less is no change.
+inline constexpr double kTippingFactor = 1.5;
 
 // A time of a margin or a recovery in words: "600 ms", "2.0 s".
 std::string Span(int64_t ms);

@@ -3,78 +3,294 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
+#include <iterator>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "gate/verdict.h"
-#include "report/outage.h"
 
 namespace csnake::gate {
 namespace {
 
-constexpr int64_t kNsInMs = 1'000'000;
+using model::RecoveryTimes;
 
-// A randomised election timeout varies by a factor of two, and health is reported once a second.
-bool IsBeyondNoise(int64_t before_ms, int64_t now_ms) { return now_ms > (2 * before_ms) + 2000; }
+constexpr int64_t kNanosInMs = 1'000'000;
+constexpr int64_t kNoiseMs = 2'000;        // Health is reported once a second, and a time has two ends.
+constexpr int64_t kAnyDowntimeMs = 1'000;  // Less is one late value of health.
+// So many instances have to be slow. If one in five meets a split vote, that happens in 1 % of the gates.
+constexpr int kSlowInstances = 3;
+// A server that an event names is the leader in one instance of three. So many in a row are 1 % of the gates of 21 cells.
+constexpr int kSlowOfAnyRole = 7;
+constexpr int kInstancesMax = 15;  // With one leader among three servers, 92 % of such series strike it three times.
+constexpr int kRepeatsAtOnce = 2;  // Most slow instances are chance, which the first repeats show.
 
-// Absent if neither time is clearly longer.
-std::optional<report::Violation> SlowdownOf(const EventTimes& before, const EventTimes& now) {
-  const int64_t down_before_ms = before.downtime_ms.value_or(0), down_now_ms = now.downtime_ms.value_or(0);
-  const bool is_down_longer = before.downtime_ms && IsBeyondNoise(down_before_ms, down_now_ms);
-  if (!is_down_longer && !IsBeyondNoise(before.recovery_ms, now.recovery_ms)) return std::nullopt;
-  const auto [before_ms, now_ms] =
-      is_down_longer ? std::pair(down_before_ms, down_now_ms) : std::pair(before.recovery_ms, now.recovery_ms);
-  const auto seconds = [](int64_t ms) { return fmt::format("{:g} s", std::round(static_cast<double>(ms) / 100) / 10); };
-  const std::string event = "event " + now.event + (now.length_ms > 0 ? " of " + seconds(now.length_ms) : "");
-  return report::Violation{
-      .kind = "slower",
-      .subject = now.soak + ", " + event,
-      .words = fmt::format("{}: the {} with {} rose from {} to {}", now.soak,
-                           is_down_longer ? "downtime" : "recovery time", event, seconds(before_ms), seconds(now_ms))};
+// A randomised election timeout varies by a factor of two.
+int64_t LimitMs(int64_t before_ms) { return (2 * before_ms) + kNoiseMs; }
+
+struct Slowdown {
+  std::string words = {};
+  bool is_downtime = false;
+  int64_t limit_ms = 0;
+  int64_t measured_ms = 0;
+};
+
+// The one rule for a slower recovery. Absent: neither time of this instance is clearly longer.
+std::optional<Slowdown> SlowdownOf(const CellTimes& before, const Cell& cell, const RecoveryTimes& now) {
+  const auto rose = [&](bool is_downtime, int64_t before_ms, int64_t now_ms, int64_t limit_ms) {
+    return Slowdown{
+        fmt::format("{}: the {} with {} rose from {} to {}", cell.key.soak, is_downtime ? "downtime" : "recovery time",
+                    ToText(cell.key), SecondsText(before_ms), SecondsText(now_ms)),
+        is_downtime, limit_ms, now_ms};
+  };
+  if (before.downtime_ms && now.downtime_ns) {
+    const int64_t before_ms = *before.downtime_ms, now_ms = *now.downtime_ns / kNanosInMs;
+    const int64_t length_ns = cell.result.trigger.length_ns;
+    const bool lost_failover = cell.result.no_failover && model::LastsThrough(*now.downtime_ns, length_ns) &&
+                               !model::LastsThrough((before_ms + kNoiseMs) * kNanosInMs, length_ns);
+    if (lost_failover || now_ms > LimitMs(before_ms)) {
+      Slowdown slowdown = rose(true, before_ms, now_ms, lost_failover ? before_ms : LimitMs(before_ms));
+      if (lost_failover) slowdown.words += ", so its failover is lost";
+      return slowdown;
+    }
+  }
+  const int64_t now_ms = now.recovery_ns / kNanosInMs;
+  if (before.is_of_service || now_ms <= LimitMs(before.recovery_ms)) return std::nullopt;
+  return rose(false, before.recovery_ms, now_ms, LimitMs(before.recovery_ms));
 }
 
-struct Comparison {
-  int cells = 0;
-  std::vector<report::Violation> slower = {};
+const CellTimes* StoredFor(const Cell& cell, const Outcomes& before, const Places& code) {
+  const auto found =
+      std::ranges::find_if(before.times, [&](const CellTimes& one) { return IsSame(one.key, cell.key, code); });
+  return found == before.times.end() ? nullptr : &*found;
+}
+
+// What the instances of a cell say against its stored times.
+struct Votes {
+  Slowdown worst = {};
+  int slow = 0;
+  int quick = 0;
+  int needed = kSlowInstances;
+  bool has_downtime = false;  // In a slow instance.
 };
+
+// With `skips_bystanders`, an instance without downtime has no vote: its victim did not hold the role that matters.
+Votes VotesOn(const CellTimes& before, const Cell& cell, bool skips_bystanders = false) {
+  Votes votes;
+  for (const RecoveryTimes& instance : cell.result.instances) {
+    const bool has_downtime = instance.downtime_ns >= kAnyDowntimeMs * kNanosInMs;
+    const std::optional<Slowdown> slowdown = SlowdownOf(before, cell, instance);
+    if (!slowdown) {
+      votes.quick += has_downtime || !skips_bystanders ? 1 : 0;
+      continue;
+    }
+    ++votes.slow;
+    votes.has_downtime = votes.has_downtime || has_downtime;
+    if (slowdown->measured_ms > votes.worst.measured_ms) votes.worst = *slowdown;
+  }
+  if (votes.slow > 0) votes.slow += cell.result.stayed_down + cell.result.failed_permanently;
+  return votes;
+}
+
+class TimesCheck {
+ public:
+  TimesCheck(const Baseline& before, std::span<const Cell> now, const Places& code, Judgement& judgement)
+      : before_(before), now_(now), code_(code), judgement_(judgement) {}
+
+  void Run(const Rules& rules) {
+    for (const Cell& cell : now_) {
+      const CellTimes* stored = StoredFor(cell, before_.outcomes, code_);
+      if (stored == nullptr) continue;
+      if (rules.Has(kNewConfirmed) && HasSpread(cell))
+        Decide(cell, SpreadVotes(cell), true);
+      else if (const Votes votes = SlowVotes(*stored, cell); votes.slow > 0 && rules.Has(kSlowerRecovery))
+        Decide(cell, votes, false);
+      else if (votes.slow > 0)
+        judgement_.notes.push_back(votes.worst.words);
+    }
+    if (!judgement_.violations.empty()) {
+      std::ranges::move(undecided_, std::back_inserter(judgement_.notes));
+      judgement_.repeats.clear();
+      return;
+    }
+    for (const std::string& words : undecided_)
+      AddGap(words + "; `csnake gate` repeats it to rule out a split vote", judgement_);
+  }
+
+ private:
+  // The worst stored times of the same fault on any server that an event names. Absent: it has only this victim.
+  std::optional<CellTimes> OnAnyServer(const Cell& cell) const {
+    CellTimes worst;
+    int victims = 0;
+    for (const Cell& other : now_) {
+      if (!other.result.strikes_by_name || other.result.kind != cell.result.kind || other.key.soak != cell.key.soak ||
+          other.key.length_ms != cell.key.length_ms)
+        continue;
+      ++victims;
+      if (const CellTimes* stored = StoredFor(other, before_.outcomes, code_)) {
+        worst.downtime_ms = std::max(worst.downtime_ms, stored->downtime_ms);
+        worst.recovery_ms = std::max(worst.recovery_ms, stored->recovery_ms);
+        worst.is_of_service = worst.is_of_service || stored->is_of_service;
+      }
+    }
+    return victims > 1 || cell.result.has_equals ? std::optional(worst) : std::nullopt;
+  }
+
+  // A server that an event names may have been a follower in the baseline's instance, and the leader now. That is ruled
+  // out if it is slower than the baseline's leader too, and otherwise takes many instances.
+  Votes SlowVotes(const CellTimes& stored, const Cell& cell) const {
+    Votes own = VotesOn(stored, cell);
+    const auto any = own.slow > 0 && cell.result.strikes_by_name ? OnAnyServer(cell) : std::nullopt;
+    if (!any) return own;
+    if (const Votes wide = VotesOn(*any, cell, own.has_downtime); wide.slow > 0 && any->downtime_ms >= kAnyDowntimeMs)
+      return wide;
+    own.needed = kSlowOfAnyRole;
+    return own;
+  }
+
+  // Whether a known outage follows this cell, which no entry accounts for. Where chance decides, each campaign sees
+  // an outage in other cells, and so it does near the tipping point.
+  bool HasSpread(const Cell& cell) const {
+    if (cell.result.stayed_down + cell.result.failed_permanently == 0) return false;
+    const CellKey key{cell.key.soak, cell.first_peer, cell.key.process, cell.key.length_ms};
+    const auto is_known = [&](const Finding& one) {
+      return one.now && one.status == Status::kKnown && !one.story.by_chance && ListsTrigger(one.story, key, code_);
+    };
+    const auto accounts = [&](const Story& entry) {
+      if (!entry.margin || entry.condition || entry.margin->soak != key.soak) return false;
+      const bool was_survived =
+          IsSameTrigger(entry.margin->trigger, cell.key.trigger, code_) && key.length_ms > 0 &&
+          kTippingFactor * static_cast<double>(key.length_ms) <= static_cast<double>(entry.margin->survived_ms);
+      return entry.by_chance || (ListsTrigger(entry, key, code_) && !was_survived);
+    };
+    const auto failed = [&](const CellFailure& one) { return IsSame(one.key, key, code_); };
+    return std::ranges::any_of(judgement_.findings, is_known) && std::ranges::none_of(before_.stories, accounts) &&
+           std::ranges::none_of(before_.outcomes.failures, failed);
+  }
+
+  static Votes SpreadVotes(const Cell& cell) {
+    return {.worst = {fmt::format("{}: a known outage now also follows {}, from which the baseline's build recovered",
+                                  cell.key.soak, ToText(cell.key))},
+            .slow = cell.result.stayed_down + cell.result.failed_permanently,
+            .quick = cell.result.recovered};
+  }
+
+  void Decide(const Cell& cell, const Votes& votes, bool has_spread) {
+    const int instances = static_cast<int>(cell.result.trials.size());
+    const std::string words = fmt::format("{} (in {} of {})", votes.worst.words, votes.slow,
+                                          report::Counted(cell.result.trials.size(), "instance"));
+    if (votes.slow >= votes.needed && votes.slow > 2 * votes.quick) {
+      judgement_.violations.push_back({.kind = has_spread ? "spread" : "slower",
+                                       .subject = cell.key.soak + ", " + ToText(cell.key),
+                                       .words = words,
+                                       .with = votes.slow,
+                                       .with_of = instances,
+                                       .bound_ms = votes.worst.limit_ms,
+                                       .measured_ms = votes.worst.measured_ms});
+      if (!has_spread)
+        judgement_.overruns.push_back({cell.setup, cell.result.trigger.event, cell.result.trigger.length_ns,
+                                       votes.worst.is_downtime, votes.worst.limit_ms * kNanosInMs});
+    } else if (votes.quick > 0 || instances >= kInstancesMax) {
+      judgement_.notes.push_back(words + "; the other instances were as before, so it may be chance");
+    } else {
+      undecided_.push_back(words);
+      AskForRepeats(cell, votes.needed - votes.slow);
+    }
+  }
+
+  void AskForRepeats(const Cell& cell, int missing) {
+    const std::pair effort(missing, cell.key.length_ms);
+    if (!judgement_.repeats.empty() && effort >= least_effort_) return;
+    least_effort_ = effort;
+    model::TrialPlan plan = std::ranges::max(cell.result.trials, {}, &model::TrialPlan::repeat);
+    plan.role = model::TrialRole::kSweep;
+    plan.is_required = true;
+    judgement_.repeats.clear();
+    for (int i = 0; i < std::min(missing, kRepeatsAtOnce); ++i) {
+      ++plan.repeat;
+      judgement_.repeats.push_back(plan);
+    }
+  }
+
+  const Baseline& before_;
+  std::span<const Cell> now_;
+  const Places& code_;
+  Judgement& judgement_;
+  std::vector<std::string> undecided_;
+  std::pair<int, int64_t> least_effort_;  // Of the cell whose repeats the judgement has.
+};
+
+// A rule that has nothing to compare cannot fail. That is a gap if the project counts on the rule: it has named it, or
+// its baseline file has times of this soak. Otherwise the last line says so.
+void AddUncompared(const Outcomes& before, std::span<const Cell> now, const Places& code, const Rules& rules,
+                   Judgement& judgement) {
+  std::map<std::string, bool> is_compared;
+  for (const Cell& cell : now) {
+    const CellTimes* stored = StoredFor(cell, before, code);
+    if (!cell.result.instances.empty()) is_compared[cell.key.soak] |= stored != nullptr && !stored->is_of_service;
+  }
+  if (is_compared.empty() && rules.names_rules)
+    AddGap("gate.fail_on has slower-recovery, and no trial recovered from a trigger", judgement);
+  for (const auto& [soak, compared] : is_compared) {
+    if (compared) continue;
+    const bool has_events = std::ranges::any_of(before.times, [&](const CellTimes& one) {
+      return one.key.soak == soak && one.downtime_ms && one.key.trigger.starts_with(kEventTrigger);
+    });
+    if (rules.names_rules || has_events)
+      AddGap(
+          fmt::format("the baseline file has no times of the trials of {}; `csnake baseline update` adds them", soak),
+          judgement);
+    else
+      judgement.uncompared.push_back(soak);
+  }
+}
 
 }  // namespace
 
-std::vector<EventTimes> TimesOf(std::span<const model::Survival> soaks) {
-  std::vector<EventTimes> times;
-  for (const model::Survival& soak : soaks)
-    for (const model::EventResult& result : soak.results)
-      if (result.recovered > 0)
-        times.push_back({report::NameOf(soak.setup), result.trigger.event, result.trigger.length_ns / kNsInMs,
-                         result.downtime_ns.transform([](int64_t ns) { return ns / kNsInMs; }),
-                         result.recovery_ns / kNsInMs});
-  return times;
+void CheckTimes(const Baseline& before, std::span<const Cell> now, const Places& code, const Rules& rules,
+                Judgement& judgement) {
+  TimesCheck(before, now, code, judgement).Run(rules);
+  for (const Cell& cell : now)
+    if (const CellKey key{cell.key.soak, cell.key.trigger};
+        cell.result.no_failover && std::ranges::count(judgement.no_failover, key) == 0)
+      judgement.no_failover.push_back(key);
+  if (rules.one_shard) return;
+  if (rules.Has(kSlowerRecovery)) AddUncompared(before.outcomes, now, code, rules, judgement);
+  if (before != Baseline())
+    std::ranges::move(OneSidedTimes(before.outcomes, now, code, "the baseline file", "this campaign"),
+                      std::back_inserter(judgement.notes));
 }
 
-// A cell mostly has one trial, which may have met a split vote. A regression shows in other lengths and faults too.
-void CheckTimes(std::span<const EventTimes> before, std::span<const EventTimes> now, Judgement& judgement) {
-  std::map<std::string, Comparison> soaks;
-  for (const EventTimes& cell : now) {
-    Comparison& soak = soaks[cell.soak];
-    const auto known = std::ranges::find_if(before, [&](const EventTimes& one) {
-      return one.soak == cell.soak && one.event == cell.event && one.length_ms == cell.length_ms;
-    });
-    if (known == before.end()) continue;
-    ++soak.cells;
-    if (auto slowdown = SlowdownOf(*known, cell)) soak.slower.push_back(*std::move(slowdown));
+std::vector<std::string> SlowerCells(const Outcomes& before, std::span<const Cell> now, const Places& code) {
+  std::vector<std::string> lines;
+  for (const Cell& cell : now)
+    if (const CellTimes* stored = StoredFor(cell, before, code))
+      if (const Votes votes = VotesOn(*stored, cell); votes.slow > 0) lines.push_back(votes.worst.words);
+  return lines;
+}
+
+std::vector<std::string> OneSidedTimes(const Outcomes& before, std::span<const Cell> now, const Places& code,
+                                       const std::string& old_side, const std::string& new_side) {
+  std::map<std::string, std::vector<CellKey>> lists;  // By the words that introduce them.
+  const auto add = [&](const CellKey& key, const std::string& side, std::string_view what) {
+    lists[fmt::format("{}: only {} has the {} of", key.soak, side, what)].push_back(key);
+  };
+  std::set<const CellTimes*> measured;
+  for (const Cell& cell : now) {
+    if (cell.result.instances.empty()) continue;
+    const CellTimes* stored = StoredFor(cell, before, code);
+    measured.insert(stored);
+    if (stored == nullptr || stored->is_of_service)
+      add(cell.key, new_side, "times");
+    else if (stored->downtime_ms.has_value() != cell.result.downtime_ns.has_value())
+      add(cell.key, stored->downtime_ms ? old_side : new_side, "downtime");
   }
-  if (soaks.empty()) AddGap("gate.fail_on has slower-recovery, and no trial recovered from an event", judgement);
-  for (const auto& [name, soak] : soaks)
-    if (soak.cells == 0)
-      AddGap(fmt::format("gate.fail_on has slower-recovery, and the baseline file has no times of {}; `csnake baseline "
-                         "update` adds them",
-                         name),
-             judgement);
-    else if (std::ssize(soak.slower) >= std::min(2, soak.cells))
-      judgement.violations.insert(judgement.violations.end(), soak.slower.begin(), soak.slower.end());
-    else if (!soak.slower.empty())
-      judgement.notes.push_back(soak.slower.front().words + "; no other trial was slower, so it may be chance");
+  for (const CellTimes& stored : before.times)
+    if (!measured.contains(&stored)) add(stored.key, old_side, "times");
+  std::vector<std::string> lines;
+  lines.reserve(lists.size());
+  for (const auto& [words, keys] : lists) lines.push_back(words + " " + ListOf(keys));
+  return lines;
 }
 
 }  // namespace csnake::gate

@@ -1,38 +1,34 @@
-// gate/times.h — has a recovery become clearly slower than in the baseline file?
+// gate/times.h — has a cell become clearly worse than in the baseline file?
 //
-//   the resilience matrix => TimesOf() => the baseline file => CheckTimes() => a violation, a note, a gap, or nothing
+//   the baseline's outcomes + cells.h => CheckTimes() => a violation, the trials that would decide, or a note
 //
-// Pure.
+// A time is clearly longer if it exceeds twice the stored time by more than 2 s. Losing a failover counts too, and so
+// does a known outage that has spread to a cell which recovered before. One instance may have met a split vote, so such a
+// cell fails the build only when its repeats agree. Pure.
 #pragma once
 
-#include <cstdint>
-#include <optional>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "model/survival.h"
+#include "gate/cells.h"
 
 namespace csnake::gate {
 
+struct Baseline;
 struct Judgement;
+struct Rules;
 
-inline constexpr std::string_view kSlowerRecovery = "slower-recovery";  // The rule in gate.fail_on.
+// `judgement` has its findings already. It gets the repeats of one undecided cell, the quickest to decide, and a gap for
+// each such cell.
+void CheckTimes(const Baseline& before, std::span<const Cell> now, const Places& code, const Rules& rules,
+                Judgement& judgement);
 
-// One cell of the matrix in which instances recovered.
-struct EventTimes {
-  std::string soak = {};
-  std::string event = {};
-  int64_t length_ms = 0;
-  std::optional<int64_t> downtime_ms = {};
-  int64_t recovery_ms = 0;
+// One sentence for each cell with a clearly longer time in any instance.
+std::vector<std::string> SlowerCells(const Outcomes& before, std::span<const Cell> now, const Places& code);
 
-  bool operator==(const EventTimes&) const = default;
-};
-
-std::vector<EventTimes> TimesOf(std::span<const model::Survival> soaks);
-
-void CheckTimes(std::span<const EventTimes> before, std::span<const EventTimes> now, Judgement& judgement);
+// For each soak, the measurements that only one side has. `old_side` and `new_side` name the sides.
+std::vector<std::string> OneSidedTimes(const Outcomes& before, std::span<const Cell> now, const Places& code,
+                                       const std::string& old_side, const std::string& new_side);
 
 }  // namespace csnake::gate

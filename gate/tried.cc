@@ -51,7 +51,7 @@ bool IsMuchLonger(int64_t length_ms, const Margin& margin) {
 
 // Of an outage that soak trials confirmed. Real time has the last word on a metastable failure.
 std::string WhyNotSurvived(const Margin& margin, bool is_damage, const Tried& tried) {
-  const std::set<int64_t> lengths = SurvivedMs(margin, tried, !is_damage);
+  const std::set<int64_t> lengths = SurvivedMs(margin, tried, !is_damage && margin.stayed_ms <= kRealTimeMaxMs);
   if (const auto place = PlaceFromText(margin.trigger); lengths.empty() && place && IsGone(*place, tried))
     return "its trigger cannot be repeated";
   if (lengths.empty() && !SurvivedMs(margin, tried, false).empty())

@@ -77,7 +77,7 @@ Baseline Remove(Baseline baseline, const std::string& id) {
 }
 
 Baseline Update(const Baseline& before, std::span<const Story> now, const Tried& tried) {
-  Baseline after{.stories = {}, .recoveries = before.recoveries, .times = before.times};
+  Baseline after{.stories = {}, .outcomes = before.outcomes};
   std::map<std::string, Story> stories;
   const auto compared = Compare(before.stories, now, tried);
   // One outage under several loads: the first is the best, unless it needs a condition and a later one does not.

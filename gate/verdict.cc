@@ -8,23 +8,18 @@
 #include <set>
 
 #include "gate/gaps.h"
-#include "gate/unasked.h"
 #include "gate/worse.h"
 #include "report/outage.h"
 
 namespace csnake::gate {
 namespace {
 
-constexpr double kClearly = 1.5;      // Tipping points are known to this factor (campaign/tuning.h): less is no change.
-constexpr double kClearlySlower = 2;  // Recovery times of single trials vary more than that seldom,
-constexpr int64_t kClearlySlowerMs = 2'000;  // and short ones always.
-
 // What was survived before is not any more.
 std::string ShrunkMargin(const Story& before, const Story& now) {
   if (!before.margin || !now.margin || before.condition || now.condition || before.margin->soak != now.margin->soak ||
       before.margin->trigger != now.margin->trigger || now.margin->stayed_ms == 0)
     return "";
-  if (kClearly * static_cast<double>(now.margin->stayed_ms) > static_cast<double>(before.margin->survived_ms))
+  if (kTippingFactor * static_cast<double>(now.margin->stayed_ms) > static_cast<double>(before.margin->survived_ms))
     return "";
   return fmt::format("its tipping point fell: {} of {} was survived before, now {} is not",
                      Span(before.margin->survived_ms), before.margin->trigger, Span(now.margin->stayed_ms));
@@ -57,52 +52,6 @@ std::string ChangeOf(const Story& before, const Story& now, std::span<const Stor
   const std::string why = WhyNotChecked(before, tried);
   return fmt::format("it {} better: the baseline file lists it as {}, and it is only conditional now{}",
                      why.empty() ? "is" : "may be", VerdictName(before), why.empty() ? "" : ", but " + why);
-}
-
-// The time in which the system came back before from this trigger, or from a longer one that took longest.
-std::optional<Recovery> UsualFor(const Recovery& now, std::span<const Recovery> before) {
-  std::optional<Recovery> slowest;
-  for (const Recovery& one : before) {
-    if (one.soak != now.soak || one.trigger_ms < now.trigger_ms) continue;
-    if (one.trigger == now.trigger) return one;
-    if (!slowest || slowest->recovered_ms < one.recovered_ms) slowest = one;
-  }
-  return slowest;
-}
-
-bool IsClearlySlower(int64_t before_ms, int64_t now_ms) {
-  return now_ms >= before_ms + kClearlySlowerMs &&
-         static_cast<double>(now_ms) >= kClearlySlower * static_cast<double>(before_ms);
-}
-
-std::vector<std::string> SlowerEvents(std::span<const Recovery> before, std::span<const Recovery> now) {
-  std::map<std::pair<std::string, std::string>, std::optional<int64_t>> usual, slowest;
-  for (const auto& [all, most] : {std::pair(before, &usual), {now, &slowest}})
-    for (const Recovery& one : all) {
-      std::optional<int64_t>& ms = (*most)[{one.soak, one.trigger}];
-      ms = std::max(ms, one.took_ms);
-    }
-  std::vector<std::string> notes;
-  for (const auto& [event, ms] : slowest)
-    if (const auto usual_ms = usual[event]; ms && usual_ms && IsClearlySlower(*usual_ms, *ms))
-      notes.push_back(fmt::format("{} takes longer to be back: {} from the start of {}; in the baseline file {}",
-                                  event.first, Span(*ms), event.second, Span(*usual_ms)));
-  return notes;
-}
-
-std::vector<std::string> SlowerRecoveries(std::span<const Recovery> before, std::vector<Recovery> now) {
-  std::ranges::stable_sort(now, std::greater(), &Recovery::recovered_ms);
-  std::vector<std::string> notes = SlowerEvents(before, now);
-  std::set<std::string> told;  // One for each soak: the slowest.
-  for (const Recovery& one : now) {
-    const auto usual = UsualFor(one, before);
-    if (!usual || told.contains(one.soak) || !IsClearlySlower(usual->recovered_ms, one.recovered_ms)) continue;
-    told.insert(one.soak);
-    notes.push_back(fmt::format(
-        "{} takes longer to recover: {} after {}; in the baseline file {} at most", one.soak, Span(one.recovered_ms),
-        TriggerText({.trigger = one.trigger, .stayed_ms = one.trigger_ms}), Span(usual->recovered_ms)));
-  }
-  return notes;
 }
 
 // Each trigger once.
@@ -156,6 +105,21 @@ bool FailsAsCycle(const Finding& finding, const Known& known, const Tried& tried
          std::ranges::none_of(known.baseline.stories, [&](const Story& old) { return IsSame(old, cycle, tried.code); });
 }
 
+// An outage without an entry is no fault of this build if the baseline's campaign has seen it and not got to confirm it.
+// If that campaign never tried its trigger, nobody knows.
+void CompareWithOutcomes(const Baseline& baseline, const Places& code, Finding& finding) {
+  const Story& story = finding.story;
+  if (!story.margin || story.condition || baseline == Baseline()) return;
+  if (const CellFailure* seen = UnconfirmedFailureOf(story, baseline.outcomes, code)) {
+    finding.status = Status::kKnown;
+    finding.note = "the baseline's build did not recover from " + ToText(seen->key) + " either";
+    return;
+  }
+  const auto has_failed = [&](const CellFailure& one) { return ListsTrigger(story, one.key, code); };
+  finding.may_be_old =
+      !WasSurvived(story, baseline.outcomes, code) && std::ranges::none_of(baseline.outcomes.failures, has_failed);
+}
+
 Finding Judged(const Compared& one, const Known& known, const DecisionsById& decisions, std::span<const Story> stories,
                const Tried& tried, const Rules& rules) {
   Finding finding{.story = one.now ? stories[*one.now] : known.baseline.stories[*one.before],
@@ -181,13 +145,13 @@ Finding Judged(const Compared& one, const Known& known, const DecisionsById& dec
       finding.note = ChangeOf(known.baseline.stories[*one.before], finding.story, stories, tried);
     finding.is_new_again = finding.status == Status::kNew;
   }
+  if (!one.before) CompareWithOutcomes(known.baseline, tried.code, finding);
   // A decision counts for more than the baseline.
   const bool open = decision == nullptr ? finding.status == Status::kNew : finding.expired;
   const bool is_forbidden = rules.Has("new-" + std::string(VerdictName(finding.story))) && !finding.story.is_note;
-  finding.fatal = open && !finding.story.unasked && (is_forbidden || FailsAsCycle(finding, known, tried, rules));
+  finding.fatal = open && (is_forbidden || FailsAsCycle(finding, known, tried, rules));
   if (finding.story.is_note && finding.note.empty())
     finding.note = "it is only a note, because production would hardly meet its stress";
-  if (finding.story.unasked) finding.note += (finding.note.empty() ? "" : "; ") + HowItCounts(finding.story);
   return finding;
 }
 
@@ -257,7 +221,6 @@ Judgement Judge(const Known& known, std::span<const Story> stories, const Tried&
   std::ranges::stable_partition(compared, [&](const Compared& one) {
     return one.now && stories[*one.now].margin && !stories[*one.now].condition && !stories[*one.now].damage;
   });
-  std::ranges::stable_partition(compared, [&](const Compared& one) { return one.now && !stories[*one.now].unasked; });
   for (const Compared& one : compared) {
     Finding finding = Judged(one, known, decisions, stories, tried, rules);
     if (const auto gone = one.before ? GoneNote(known.baseline.stories[*one.before], tried) : ""; !gone.empty())
@@ -269,15 +232,9 @@ Judgement Judge(const Known& known, std::span<const Story> stories, const Tried&
   judgement.stayed_down = StayedDown(stories, tried);
   judgement.basis = tried.basis;
   if (tried.basis) judgement.gaps = GapsOf(*tried.basis, rules);
-  // Every report shows the notes of a soak.
-  for (model::SoakBasis& soak : judgement.basis ? std::span(judgement.basis->soaks) : std::span<model::SoakBasis>())
-    for (const Finding& one : judgement.findings)
-      if (one.story.unasked && one.now && !one.damage && one.story.margin->soak == report::NameOf(soak.setup))
-        soak.notes.push_back(fmt::format("the outage {} was found, but {}", one.story.id, HowItCounts(one.story)));
   std::ranges::move(UnconfirmedGaps(judgement.stayed_down, known, tried, rules), std::back_inserter(judgement.gaps));
   std::ranges::move(ConditionalGaps(judgement.findings, known, tried, rules), std::back_inserter(judgement.gaps));
-  judgement.notes = SlowerRecoveries(known.baseline.recoveries, tried.survived);
-  std::ranges::move(Unused(known, judgement.findings), std::back_inserter(judgement.notes));
+  judgement.notes = Unused(known, judgement.findings);
   return judgement;
 }
 

@@ -21,6 +21,7 @@
 #include "gate/compare.h"
 #include "gate/triage.h"
 #include "report/judged.h"
+#include "report/overrun.h"
 #include "report/verdict.h"
 
 namespace csnake::gate {
@@ -35,6 +36,7 @@ struct Finding {
   std::optional<size_t> damage = {};      // Index into DamageOf(). `now` is beyond the clusters then.
   std::optional<Decision> decision = {};  // From the triage, also one that expired.
   bool expired = false;
+  bool may_be_old = false;    // It is new, and the baseline's campaign has not survived its trigger either.
   bool is_new_again = false;  // The baseline has it only in a milder form.
   bool fatal = false;         // It fails the build, unless it does not happen again.
   Again again = Again::kNotTried;
@@ -53,6 +55,11 @@ struct Judgement {
   std::optional<model::Basis> basis = {};
   std::vector<report::Violation> violations = {};
   std::vector<std::string> unchecked_guards = {};  // The ids of their findings.
+  // These come from times.h.
+  std::vector<model::TrialPlan> repeats = {};  // They would decide a cell that is a gap so far.
+  report::Overruns overruns = {};              // The slower cells among `violations`.
+  std::vector<CellKey> no_failover = {};       // Without their lengths.
+  std::vector<std::string> uncompared = {};    // Soaks of which the baseline file has no times.
 };
 
 // What is known from before. Nothing of it need exist.
@@ -62,12 +69,14 @@ struct Known {
 };
 
 inline constexpr std::string_view kNewConfirmed = "new-confirmed", kNewDamage = "new-damage",
-                                  kNewPlausible = "new-plausible", kNewConditional = "new-conditional";
+                                  kNewPlausible = "new-plausible", kNewConditional = "new-conditional",
+                                  kSlowerRecovery = "slower-recovery";
 
 struct Rules {
-  std::vector<std::string> fail_on = {std::string(kNewConfirmed)};  // "new-" and a VerdictName().
+  std::vector<std::string> fail_on = {std::string(kNewConfirmed)};  // "new-" and a VerdictName(), or kSlowerRecovery.
   std::string today = {};                                           // "2027-01-31".
-  bool one_shard = false;  // The campaign is one shard: no trigger of a soak need fall into it.
+  bool one_shard = false;    // The campaign is one shard: no trigger of a soak need fall into it.
+  bool names_rules = false;  // The project has set `fail_on`.
 
   bool Has(std::string_view rule) const { return std::ranges::count(fail_on, rule) > 0; }
 };

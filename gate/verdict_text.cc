@@ -3,10 +3,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <ranges>
 
-#include "gate/unasked.h"
 #include "gate/verdict.h"
 #include "report/log_text.h"
 #include "report/verdict_json.h"
@@ -15,6 +15,8 @@ namespace csnake::gate {
 namespace {
 
 constexpr size_t kListed = 10;  // Findings of a status, but new ones: a build log is read by people.
+
+constexpr std::string_view kMayBeOld = "it may be old, because the baseline's campaign never tried this scenario";
 
 using Json = nlohmann::ordered_json;
 using report::OneLine;
@@ -67,6 +69,7 @@ std::string Lines(const Finding& finding) {
   if (finding.story.watched_ms > 0) add("observed for " + Span(finding.story.watched_ms) + " after the trigger");
   if (finding.decision) add(DecisionText(finding));
   add(finding.note);
+  if (finding.may_be_old) add(kMayBeOld);
   add(Explain(finding.again));
   return text;
 }
@@ -125,7 +128,6 @@ std::vector<report::StayedDown> StayedDownOf(const Judgement& judgement) {
     if (!one.damage || !one.story.margin) continue;
     report::StayedDown& down = add(*one.story.margin);
     down.words = fmt::format("{} ({} damage {})", one.story.words, ToName(one.status), one.story.id);
-    if (one.story.unasked) down.words += "; " + HowItCounts(one.story);
     down.damage = one.story.id;
     down.fails = one.fails();
     down.is_new = one.decision ? one.expired : one.status == Status::kNew;
@@ -146,14 +148,18 @@ std::string Caveat(const Judgement& judgement) {
       count, count == 1 ? "" : "s");
 }
 
-// The new outages of kinds that csnake.yml does not name.
-std::string NotCounted(const Judgement& judgement) {
-  std::vector<std::string> all;
-  for (const Finding& one : judgement.findings)
-    if (one.story.unasked && one.now && !one.damage && !one.story.is_note &&
-        (one.decision ? one.expired : one.status == Status::kNew))
-      all.push_back(all.empty() ? fmt::format("{} ({})", one.story.id, HowItCounts(one.story)) : one.story.id);
-  return all.empty() ? "" : fmt::format(". NEW, BUT NOT COUNTED: {}", fmt::join(all, ", "));
+// A build that passes may lack a failover, or the times to compare with.
+std::string UncheckedTimes(const Judgement& judgement) {
+  std::string text;
+  std::map<std::string, std::vector<CellKey>> no_failover;
+  for (const CellKey& cell : judgement.no_failover) no_failover[cell.soak].push_back(cell);
+  for (const auto& [soak, cells] : no_failover)
+    text += fmt::format(". There was no failover in {} during {}", soak, ListOf(cells));
+  if (!judgement.uncompared.empty())
+    text += fmt::format(
+        ". Recovery times were not compared: no baseline file has those of {}; `csnake baseline update` stores them",
+        fmt::join(judgement.uncompared, ", "));
+  return text;
 }
 
 // What the last line names whatever the verdict is, unless it has `said` so.
@@ -162,11 +168,10 @@ std::string Besides(const Judgement& judgement, const std::string& said) {
   for (const report::StayedDown& one : StayedDownOf(judgement))
     if (one.is_new && !said.contains(one.damage)) damage.push_back(damage.empty() ? one.words : one.damage);
   std::string text = damage.empty() ? "" : fmt::format(". NEW DAMAGE: {}", fmt::join(damage, "; "));
-  text += NotCounted(judgement);
   if (const auto& all = judgement.violations; !all.empty() && !said.contains(OneLine(all.front().words)))
     text += ". Also: " + all.front().words;
-  if (judgement.violations.size() > 1)
-    text += fmt::format(" (and {} more of the bounds and guards)", judgement.violations.size() - 1);
+  if (judgement.violations.size() > 1) text += fmt::format(" (and {} more)", judgement.violations.size() - 1);
+  if (Conclude(judgement) == Ending::kPass) text += UncheckedTimes(judgement);
   if (!judgement.unchecked_guards.empty())
     text += fmt::format(". Guards that were not checked: {}", fmt::join(judgement.unchecked_guards, ", "));
   return OneLine(text);
@@ -203,10 +208,9 @@ std::string Answer(const Judgement& judgement, const std::string& pictures) {
                        gaps.size() > 1 ? fmt::format(" (and {} more not checked)", gaps.size() - 1) : "");
   }
   if (const auto bad = std::ranges::find_if(judgement.findings, &Finding::fails); bad != judgement.findings.end())
-    return Failure(*bad, pictures);
+    return Failure(*bad, pictures) + (bad->may_be_old ? fmt::format(". But {}", kMayBeOld) : "");
   if (!judgement.violations.empty()) return "FAILED: " + OneLine(judgement.violations.front().words);
-  return fmt::format("PASSED: no new confirmed metastable failure{}; {}{}{}",
-                     NotCounted(judgement).empty() ? "" : " that counts", Counts(judgement),
+  return fmt::format("PASSED: no new confirmed metastable failure; {}{}{}", Counts(judgement),
                      judgement.basis ? "; checked with " + report::Totals(*judgement.basis) : "", Caveat(judgement));
 }
 
@@ -272,7 +276,7 @@ std::string ToJson(const Judgement& judgement) {
         {"story", one.story.words}, {"fatal", one.fatal},           {"happened_again", one.again == Again::kHappened}};
     if (one.story.condition) json["condition"] = ConditionText(*one.story.condition);
     if (!one.story.production.empty()) json["production"] = one.story.production;
-    if (one.story.unasked) json.update({{"unasked", true}, {"counts_with", one.story.counts_with}});
+    if (one.may_be_old) json["may_be_old"] = true;
     if (!one.note.empty()) json["note"] = one.note;
     if (one.decision)
       json["decision"] = {{"state", ToName(one.decision->state)},

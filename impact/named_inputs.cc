@@ -85,7 +85,12 @@ uint64_t HashOf(const config::Scrape& scrape, uint64_t hash) {
 uint64_t HashOf(const config::Soak& soak) {
   uint64_t hash = HashOf(Words{soak.dir, soak.health, std::to_string(soak.warmup_ns)}, model::kHashSeed);
   hash = HashOf(soak.env, HashOf(soak.health_run, HashOf(soak.run, hash)));
-  hash = HashOf(soak.events, hash);
+  // The hashes of stored campaigns lack the crashes and partitions that a soak gets by default.
+  std::vector<config::SoakEvent> events = soak.events;
+  std::erase_if(events, [](const config::SoakEvent& event) {
+    return event.by_default && (event.kind == "crash" || event.kind == "isolate");
+  });
+  hash = HashOf(events, hash);
   for (const auto& [role, command] : soak.roles) hash = HashOf(command, HashOf(Words{"role", role}, hash));
   if (!soak.verify.empty()) hash = HashOf(soak.verify, model::Hash("verify", hash));
   for (const config::Server& server : soak.servers) hash = HashOf(server, hash);

@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "impact/lookups.h"
 #include "impact/named_inputs.h"
 #include "impact/own_output.h"
 #include "impact/snapshot.h"
@@ -179,6 +180,8 @@ Result<void> Recording::End() {
 Result<void> Recording::NoteWorkTree() {
   const auto stored = store::ReadWorkTree(campaign_);
   if (!stored) return std::unexpected(stored.error());
+  if (user_ == User::kSoaks)
+    if (auto good = store::WriteLookups(LookupsOf(config_), campaign_); !good) return good;
   if (config_.soaks.empty() || (user_ == User::kTests && !*stored)) return {};
   const std::optional<store::WorkTree> now = ReadWorkTree(config_);
   if (!now) return {};

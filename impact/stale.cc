@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "impact/infer_inputs.h"
+#include "impact/lookups.h"
 #include "impact/named_inputs.h"
 #include "impact/snapshot.h"
 #include "impact/work_tree.h"
@@ -113,7 +114,9 @@ Result<void> ForgetTrials(const std::string& all, const Stale& stale, store::Cam
   for (const std::string& soak : soaks)
     sink.OnMessage(runner::Severity::kNote, fmt::format("soak {}: {}, so its trials are forgotten", soak,
                                                         all.empty() ? "its settings changed" : all));
-  return all.empty() ? Result<void>() : store::WriteWorkTree(std::nullopt, campaign);
+  if (all.empty()) return {};
+  if (auto good = store::WriteLookups({}, campaign); !good) return good;
+  return store::WriteWorkTree(std::nullopt, campaign);
 }
 
 // `no_runs`, `no_trials`: none is left, so what they used need not be remembered.
@@ -200,6 +203,9 @@ Result<Stale> FindStale(const config::Config& config, const store::Campaign& cam
   const auto tree = store::ReadWorkTree(campaign);
   if (!tree) return std::unexpected(tree.error());
   if (*tree && !config.soaks.empty()) stale.work_tree = DifferenceFrom(**tree, config);
+  const auto lookups = store::ReadLookups(campaign);
+  if (!lookups) return std::unexpected(lookups.error());
+  if (stale.work_tree.empty() && !lookups->empty()) stale.work_tree = ChangedLookup(*lookups, LookupsOf(config));
   return stale;
 }
 
@@ -291,6 +297,12 @@ Result<std::string> MergeInputs(const store::Campaign& from, store::Campaign& to
     return "their work trees: " + Difference(**tree_to, **tree_from);
   if (*tree_from)
     if (auto good = store::WriteWorkTree(*tree_from, to); !good) return std::unexpected(good.error());
+  const auto lookups_from = store::ReadLookups(from), lookups_to = store::ReadLookups(to);
+  if (!lookups_from || !lookups_to) return std::unexpected(lookups_from ? lookups_to.error() : lookups_from.error());
+  if (const std::string change = ChangedLookup(*lookups_to, *lookups_from); !change.empty())
+    return "their surroundings: " + change;
+  if (!lookups_from->empty())
+    if (auto good = store::WriteLookups(*lookups_from, to); !good) return std::unexpected(good.error());
   if (builds_to->empty())
     if (auto good = CopySnapshot(from, to); !good) return std::unexpected(good.error());
   if (auto good = store::WriteInputs(all, to); !good) return std::unexpected(good.error());

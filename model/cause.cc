@@ -103,11 +103,10 @@ std::string FingerprintOfSigns(const Confirmation& outage) {
 
 std::string FingerprintOfVariant(const Catalogue& catalogue, const Confirmation& variant) {
   const Confirmation outage = InFirstPeer(catalogue, variant);
-  const std::string own = CauseOf(outage) ? FingerprintOfCause(catalogue, outage) : FingerprintOfSigns(outage);
-  return outage.unasked && !own.empty() ? FingerprintIfUnasked(own) : own;
+  return CauseOf(outage) ? FingerprintOfCause(catalogue, outage) : FingerprintOfSigns(outage);
 }
 
-std::string FingerprintIfUnasked(const std::string& fingerprint) {
+std::string FormerFingerprintOf(const std::string& fingerprint) {
   return ToHex(Hash(fingerprint, Hash("csnake-unasked-1")));
 }
 

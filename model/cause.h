@@ -44,7 +44,7 @@ std::string FingerprintOfSigns(const Confirmation& outage);
 // What one of Confirmation::variants has as a finding of its own. It is empty where FingerprintOfSigns() is.
 std::string FingerprintOfVariant(const Catalogue& catalogue, const Confirmation& variant);
 
-// An unasked outage has an id of its own, so that a decision about it excuses none that counts.
-std::string FingerprintIfUnasked(const std::string& fingerprint);
+// Frozen: release 0.1.0 gave an outage this fingerprint if csnake.yml did not name its fault, and committed files hold it.
+std::string FormerFingerprintOf(const std::string& fingerprint);
 
 }  // namespace csnake::model

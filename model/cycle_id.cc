@@ -22,7 +22,7 @@ std::string IdOfParts(std::span<const uint64_t> parts) {
 
 std::vector<std::string> IdsByOtherCycles(const Catalogue& catalogue, const Findings& findings,
                                           const Confirmation& outage) {
-  if (outage.prevented_by.empty() || outage.unasked) return {};
+  if (outage.prevented_by.empty()) return {};
   const auto cause_of = [&](size_t edge) { return findings.edges[edge].cause; };
   std::set<std::string> ids;
   for (const Cycle& cycle : findings.cycles) {

@@ -235,7 +235,6 @@ struct Trial {
   // Of an event: the members that it struck, and the count that proves its effect.
   std::vector<std::string> struck = {};
   std::optional<uint64_t> effect = {};
-  bool unasked = false;       // Its trigger or stress is of a kind that csnake.yml did not name (config/asked.h).
   bool fixed_length = false;  // Its event has a `length`, so no other one is tried.
   Window window = {};
   // It took longer than the calm time to recover. If it still improved at the horizon, `recovery_ns` is extrapolated.
@@ -354,7 +353,6 @@ struct Confirmation {
   std::vector<Condition> other_conditions = {};
   Clock clock = Clock::kReal;  // Of the fresh soaks with the trigger. It is real for an outage that can fail a gate.
   std::optional<Amplifier> amplifier = {};  // The strongest. It is sought only under a cost.
-  bool unasked = false;                     // As its trials.
   int64_t watched_ns = 0;                   // The longest that one of its instances was observed after the trigger.
   double stress = 0;                        // As its first trial.
   bool is_metastable = true;                // Repeated work was measured. Otherwise it is only called an outage.
@@ -385,7 +383,6 @@ struct Damage {
   int with = 0, with_of = 0;                  // Trials with this trigger: did not come back, of so many.
   std::vector<Fault> persists = {};           // As Trial::persists.
   std::vector<Prevention> prevented_by = {};  // None of them keeps firing.
-  bool unasked = false;                       // As its trials.
   int64_t watched_ns = 0;                     // As in Confirmation.
   std::vector<Fault> stopped = {};            // These two are as in its first trial.
   std::string unready = {};

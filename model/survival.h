@@ -66,6 +66,20 @@ struct EventSurvival {
   bool operator==(const EventSurvival&) const = default;
 };
 
+// The two times of one instance that recovered, as EventResult describes them.
+struct RecoveryTimes {
+  std::optional<int64_t> downtime_ns = {};
+  int64_t recovery_ns = 0;
+
+  bool operator==(const RecoveryTimes&) const = default;
+};
+
+// Whether the service was down for all of a fault. Health comes once a second, so a fault below 3 s tells nothing.
+inline bool LastsThrough(int64_t downtime_ns, int64_t length_ns) {
+  constexpr int64_t kSecondNs = 1'000'000'000;
+  return length_ns >= 3 * kSecondNs && downtime_ns >= length_ns - kSecondNs - (length_ns / 20);
+}
+
 // One cell of the resilience matrix: the trials of one event at one length, as the soak is configured.
 struct EventResult {
   Trigger trigger = {};
@@ -78,6 +92,12 @@ struct EventResult {
   std::optional<int64_t> downtime_ns = {};
   int64_t recovery_ns = 0;
   std::vector<TrialPlan> trials = {};  // Those that did not recover come first.
+  std::vector<RecoveryTimes> instances = {};
+  // Each instance served again only when its victim was back, and no longer fault has shown a failover.
+  bool no_failover = false;
+  std::string kind = {};         // Of its event.
+  bool strikes_by_name = false;  // Its victim is one server, whatever role that has in an instance,
+  bool has_equals = false;       // and the server is one of a `count`.
 
   bool operator==(const EventResult&) const = default;
 };
@@ -120,6 +140,7 @@ struct Survival {
   std::vector<Untried> untried = {};
   std::vector<ScaleSurvival> scales = {};
   std::vector<EventResult> results = {};  // In the order of the soak's events, and then by length.
+  std::vector<EventResult> stalls = {};   // The same of the triggers in code, which the matrix does not show.
 
   int64_t rate = 0;      // Of the soak; 0: it has no `{rate}`.
   int64_t capacity = 0;  // The highest rate that it has carried; 0: not measured.

@@ -129,9 +129,8 @@ struct TrialRecord {
   std::string taken_away = {};       // The server or program that the trigger has killed, while it is absent.
   double lost_with_age = 0;          // Only older releases wrote it: the share of their health that controls lose.
   std::vector<ServerLog> logs = {};
-  std::vector<std::string> struck = {};  // These four are as in Trial.
+  std::vector<std::string> struck = {};  // These three are as in Trial.
   std::optional<uint64_t> effect = {};
-  bool unasked = false;
   bool fixed_length = false;
   std::string spoiled = {};  // Says which part of CSnake failed during the trial, so that it is void.
   Window window = {};

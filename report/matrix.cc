@@ -32,8 +32,8 @@ std::pair<Verdict, std::string> VerdictOn(const EventResult& result) {
     return {Verdict::kFailed, fmt::format("FAILED for good in {} of {}", result.failed_permanently, trials)};
   if (result.stayed_down > 1) return {Verdict::kFailed, fmt::format("DOWN in {} of {}", result.stayed_down, trials)};
   if (result.stayed_down == 1) return {Verdict::kUnconfirmed, fmt::format("down in 1 of {}, unconfirmed", trials)};
-  return result.suspicions > 0 ? std::pair(Verdict::kUnconfirmed, "ok, but errors continue")
-                               : std::pair(Verdict::kRecovered, "ok");
+  if (result.suspicions > 0) return {Verdict::kUnconfirmed, "ok, but errors continue"};
+  return {Verdict::kRecovered, result.no_failover ? "no failover" : "ok"};
 }
 
 // "downtime OVER 10 s"; empty if the trials kept their bounds.

@@ -254,8 +254,7 @@ std::string ToSarif(const Subject& subject) {
             "system below the level at which it heals. The property 'repeat' is the command that reproduces it."),
        Rule(kDamage, "PermanentFailure", "warning",
             "A short trigger leaves lasting damage, such as a crash or a deadlock.",
-            "Fix it, or accept its id with 'csnake baseline accept'. It fails the build if gate.fail_on has "
-            "new-damage."),
+            "Fix it, or accept its id with 'csnake baseline accept'. It fails the build by default."),
        Rule(kViolation, "BoundOrGuard", "error",
             "An event exceeds a bound on its recovery, or the outage of a guard is back.",
             "The message names the bound in csnake.yml, or the guard in csnake-guards.")});

@@ -1,6 +1,6 @@
 find_package(fmt REQUIRED)
 find_package(Threads REQUIRED)
-csnake_library(soak SOURCES asked.cc margin_summary.cc obstacles.cc preview.cc session.cc stored.cc survival.cc sweep_log.cc
+csnake_library(soak SOURCES margin_summary.cc obstacles.cc preview.cc session.cc stored.cc survival.cc sweep_log.cc
                             thresholds.cc
                             tolerance.cc trial_words.cc untried.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "config/find_soak.h"
-#include "soak/asked.h"
 #include "soak/run/recorder.h"
 #include "soak/search/order.h"
 #include "soak/search/search.h"
@@ -15,7 +14,7 @@ model::Result<std::vector<NextTrial>> NextTrials(const config::Config& config,
                                                  const std::vector<model::SoakSetup>& setups,
                                                  const SweepOptions& options, Sites& sites,
                                                  const store::Campaign& campaign, const std::atomic<int>& stop) {
-  const auto stored = ReadTrials(config, campaign);
+  const auto stored = campaign.ReadTrials();
   if (!stored) return std::unexpected(stored.error());
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());

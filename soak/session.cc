@@ -19,11 +19,11 @@
 #include "runner/deadline.h"
 #include "runner/names.h"
 #include "runner/process/process.h"
-#include "soak/asked.h"
 #include "soak/follow/shrink.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/measures.h"
 #include "soak/run/recorder.h"
+#include "soak/run/relaying.h"
 #include "soak/run/spare.h"
 #include "soak/search/agenda.h"
 #include "soak/sweep_log.h"
@@ -90,9 +90,6 @@ class Session {
       for (const auto& [key, row] : agenda_.SearchIn(setup).table().rows())
         if (key.second.IsNothing()) healthy_.Learn({setup.name, setup.settings, key.first}, row);
     for (const model::Trial& trial : stored) newest_ns_ = std::max(newest_ns_, trial.made_ns);
-    // Such a gate requires the whole search, as far as the file asks for it.
-    if (std::ranges::count(config.gate.fail_on, "new-conditional") > 0)
-      agenda_.PutLast([this](const model::TrialPlan& plan) { return IsUnasked(plan); });
   }
 
   Result<Report> Run(runner::RunDirectories& directories) {
@@ -104,6 +101,7 @@ class Session {
     world.still_down = [&](model::Trial so_far) {
       const Lock lock(mutex_);
       so_far.made_ns = begun_ns_.at(model::PlanOf(so_far));
+      stayed_down_.insert(model::PlanOf(so_far));
       agenda_.StillDown(std::move(so_far), *sites_.Now());
     };
     {
@@ -152,12 +150,12 @@ class Session {
     sink_.OnMessage(Severity::kNote, why);
   }
 
-  bool IsUnasked(const model::TrialPlan& plan) const {
-    return soak::IsUnasked(config_, plan, log_.SweepOf(AsConfigured(plan.setup)).obstacles);
-  }
+  bool Explores(const model::TrialPlan& plan) const { return soak::Explores(SoakOf(config_, plan.setup), plan); }
 
-  // If it is cut off, it joins the required set.
-  bool IsOwed(const Task& task) const { return !task.is_survey && Probes(task.plan) && !IsUnasked(task.plan); }
+  // If it is cut off, the gate cannot pass without it. A trial that only explores is owed once its system has stayed down.
+  bool IsOwed(const Task& task) const {
+    return !task.is_survey && Probes(task.plan) && (!Explores(task.plan) || stayed_down_.contains(task.plan));
+  }
 
   int64_t ElapsedNs() const { return std::chrono::nanoseconds(SteadyClock::now() - begin_).count(); }
   bool Stopped() const { return stop_.load() >= runner::kStopStarting; }
@@ -266,12 +264,12 @@ class Session {
     agenda_.Withdraw(task.plan, *sites_.Now());
     if (!record) return std::unexpected(record.error());
     // A load with a fixed count ends sooner at a higher rate, which says nothing about the soak as configured.
-    if (record->ended_well && record->fresh && !trial.unasked && model::IsAsConfigured(trial))
+    if (record->ended_well && record->fresh && !Explores(task.plan) && model::IsAsConfigured(trial))
       return model::Fail(Code::kUnavailable, NameOf(task.plan.setup) +
                                                  " ended by itself (exit 0) before one trial was over. Let its load "
                                                  "run without an end, or name its `servers`: then CSnake starts the "
                                                  "load again");
-    if (!trial.unasked && SayIfReal(task.plan.setup, record->needs_real_time))
+    if (!Explores(task.plan) && SayIfReal(task.plan.setup, record->needs_real_time))
       agenda_.KeepRealTime(task.plan.setup, *sites_.Now());
     if (!record->shared.empty()) RunAlone("one system runs at a time from now on: " + record->shared);
     if (trial.is_void && Measures(*record).IsStarved({record->trigger_begin, record->looks.size()}))
@@ -285,7 +283,7 @@ class Session {
     sink_.OnTrial(WordsFor(*sites_.Now(), task.plan, setups_.size() > 1) + ": " + ResultInWords(trial));
     system_ns_ += trial.clock == model::Clock::kSimulated ? trial.simulated_ns : trial.real_ns;
     real_ns_ += trial.real_ns;
-    if (!record->unasked) log_.Reached(*record);
+    log_.Reached(*record);
     agenda_.Made(std::move(trial), *sites_.Now());
     Learn(task.plan.setup);
     return JudgeExcusedAgain(task.plan.setup);
@@ -360,7 +358,6 @@ class Session {
       if (as_configured && !outage.missing.empty()) SayIfLong(outage.missing.front());  // The budget may not allow it.
       if (outage.state != State::kConfirmed || !outage.search.missing.empty()) continue;
       whole += outage.condition == setup.condition ? 1 : 0;
-      if (outage.seen.front()->unasked && !options_.sweep.only && !options_.until_found) continue;
       ended_ = ended_ || (as_configured && (options_.until_confirmed || options_.until_found));
       if (ended_ || !options_.until_found) continue;
       const auto level = ShrinkStress(search.table(), outage.scenario()).vulnerability.value_or(model::Vulnerability());
@@ -442,6 +439,7 @@ class Session {
   Spare spare_{config::UsableProcessors().count};
   int machines_;
   std::map<model::TrialPlan, int64_t> begun_ns_;  // Of the trials under way: their `made_ns`.
+  std::set<model::TrialPlan> stayed_down_;        // While they were under way.
   std::map<model::TrialPlan, int> voids_;
   std::map<SoakSetup, int> announced_;
   std::set<SoakSetup> unusable_;
@@ -475,7 +473,7 @@ Result<Report> RunSession(const config::Config& config, const std::vector<SoakSe
                           runner::ProgressSink& sink, const std::atomic<int>& stop) {
   auto log = SweepLog::Begin(setups, options.sweep, campaign);
   if (!log) return std::unexpected(log.error());
-  const auto stored = ReadTrials(config, campaign);
+  const auto stored = campaign.ReadTrials();
   if (!stored) return std::unexpected(stored.error());
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());

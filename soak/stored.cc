@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "model/activity.h"
-#include "soak/asked.h"
 #include "soak/evidence/confirm.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/describe.h"
@@ -67,7 +66,7 @@ std::vector<std::string> SearchNotes(const Table& table) {
 
 Result<Report> ReportOf(const config::Config& config, const model::Catalogue& catalogue,
                         const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign) {
-  auto trials = OnlyOf(setups, ReadTrials(config, campaign));
+  auto trials = OnlyOf(setups, campaign.ReadTrials());
   if (!trials) return std::unexpected(trials.error());
   Report report{.conclusions = Conclude(catalogue, *trials)};
   for (const model::SoakSetup& setup : setups) {

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <set>
 #include <string>
 #include <utility>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "config/victims.h"
 #include "model/activity.h"
 #include "runner/system/soak.h"
@@ -129,12 +130,20 @@ void AddResults(const config::Soak& soak, const Table& table, model::Survival& s
       return other.kind == event.kind && config::SoleVictimOf(soak, other) == victim;
     };
     const bool has_kind = !victim.empty() && std::ranges::count_if(events, is_alike) == 1;
-    for (model::EventResult& result : ResultsOf(table, event.name)) {
+    const auto server = std::ranges::find(soak.servers, victim, &config::Server::name);
+    for (model::EventResult& result : ResultsOf(table, {.event = event.name})) {
       result.fault = has_kind ? std::string(config::KindOf(event).noun) : event.name;
       result.victim = victim;
+      result.no_failover = result.no_failover && !victim.empty() && victim != config::kLoad;
+      result.kind = event.kind;
+      result.strikes_by_name = server != soak.servers.end();
+      result.has_equals = result.strikes_by_name && !server->group.empty();
       survival.results.push_back(std::move(result));
     }
   }
+  for (const auto& [key, row] : table.rows())
+    if (key.first.IsNone() && key.second.fault && key.second.IsFromOutside())
+      std::ranges::move(ResultsOf(table, key.second), std::back_inserter(survival.stalls));
 }
 
 Seen SeenIn(std::span<const store::Sweep> sweeps, const model::SoakSetup& setup) {
@@ -169,9 +178,9 @@ std::vector<model::Survival> SurvivalOf(std::span<const config::Soak> soaks, con
       one.stall = ToleranceOf(table, {}, [](const model::Trigger& trigger) {
         return trigger.fault && trigger.fault->kind == model::Kind::kDelay;
       });
-      for (const config::SoakEvent& event : soak.events) one.by_event.push_back(OfEvent(soak, table, event));
-      for (const config::SoakEvent& event : soak.unasked_events)
-        if (!table.Row({}, {.event = event.name}).empty()) one.by_event.push_back(OfEvent(soak, table, event));
+      for (const config::SoakEvent& event : config::AllEventsOf(soak))
+        if (!config::IsSearched(soak, {.event = event.name}) || !table.Row({}, {.event = event.name}).empty())
+          one.by_event.push_back(OfEvent(soak, table, event));
       AddResults(soak, table, one);
       const Capacity capacity = CapacityOf(table);
       one.capacity = capacity.rate;

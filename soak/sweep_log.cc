@@ -17,7 +17,7 @@ model::Result<SweepLog> SweepLog::Begin(std::span<const model::SoakSetup> setups
   const auto trials = campaign.ReadTrials();
   if (!trials) return std::unexpected(trials.error());
   SweepLog log;
-  log.triggers_ = options.untriggered == 0;
+  log.triggers_ = options.untriggered == 0 && options.repeats.empty();
   for (const model::SoakSetup& setup : setups)
     log.entries_[setup].sweep = {.setup = setup, .shard = options.shard.number, .shards = options.shard.of};
   for (const store::Sweep& sweep : *stored)

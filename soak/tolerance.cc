@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
+#include <span>
 #include <utility>
 
 #include "soak/axes/axis.h"
@@ -46,11 +48,33 @@ bool EndedTooSoon(const Trial& trial, int64_t recovery_ns) {
          trial.watched_ns < (trial.role == model::TrialRole::kSweep ? 2 : 1) * recovery_ns;
 }
 
+bool HasRecovered(const Table& table, const Trial& trial) {
+  return trial.outcome == Outcome::kRecovered || (model::Persists(trial.outcome) && !IsDown(table, trial));
+}
+
+model::RecoveryTimes TimesOf(const Trial& trial) {
+  const int64_t length_ns = trial.trigger.length_ns;
+  return {trial.unavailable_ns,
+          length_ns > 0 ? std::max({trial.recovery_ns, HealedNs(trial), trial.back_ns.value_or(0) - length_ns})
+                        : WholeNs(trial)};
+}
+
+// A shorter fault may just have ended before the failover began, so the longest one decides.
+void MarkNoFailover(std::span<model::EventResult> results) {
+  for (model::EventResult& result : results | std::views::reverse) {
+    if (result.instances.empty()) continue;
+    result.no_failover = std::ranges::all_of(result.instances, [&](const model::RecoveryTimes& times) {
+      return model::LastsThrough(times.downtime_ns.value_or(0), result.trigger.length_ns);
+    });
+    if (!result.no_failover) return;
+  }
+}
+
 // The recoveries and the collapses of one trigger at one length.
 std::pair<Aftermath, Aftermath> OfOneLength(const Table& table, const Trials& trials) {
   Aftermath up{trials.front()->trigger}, down = up;
   for (const Trial* trial : trials)
-    if (trial->outcome == Outcome::kRecovered || (model::Persists(trial->outcome) && !IsDown(table, *trial))) {
+    if (HasRecovered(table, *trial)) {
       ++up.of;
       up.suspicions += table.suspicions.open.contains(model::PlanOf(*trial)) ? 1 : 0;
       KeepSlowest({.trigger = trial->trigger,
@@ -106,26 +130,30 @@ model::Tolerance ToleranceOf(const Table& table, const model::Condition& conditi
   return {survived};
 }
 
-std::vector<model::EventResult> ResultsOf(const Table& table, const std::string& event) {
+std::vector<model::EventResult> ResultsOf(const Table& table, const model::Trigger& trigger) {
   std::map<int64_t, Trials> by_length;
-  for (const Trial* trial : table.Row({}, {.event = event}))
+  for (const Trial* trial : table.Row({}, trigger))
     if (trial->knocked_out.empty() && trial->outcome != Outcome::kNotMade && trial->outcome != Outcome::kUndecided)
       by_length[trial->trigger.length_ns].push_back(trial);
   std::vector<model::EventResult> results;
   for (auto& [length_ns, trials] : by_length) {
     const auto [up, down] = OfOneLength(table, trials);
     const auto permanent = static_cast<int>(std::ranges::count(trials, Outcome::kDown, &Trial::outcome));
-    model::EventResult& result = results.emplace_back(model::EventResult{
-        .trigger = up.trigger,
-        .recovered = up.of,
-        .suspicions = up.suspicions,
-        .stayed_down = down.stayed - permanent,
-        .failed_permanently = permanent,
-        .downtime_ns = up.unavailable_ns,
-        .recovery_ns = length_ns > 0 ? std::max(up.lasted_ns, up.back_ns.value_or(0) - length_ns) : up.whole_ns});
+    model::EventResult& result = results.emplace_back(model::EventResult{.trigger = up.trigger,
+                                                                         .recovered = up.of,
+                                                                         .suspicions = up.suspicions,
+                                                                         .stayed_down = down.stayed - permanent,
+                                                                         .failed_permanently = permanent});
+    for (const Trial* trial : trials) {
+      if (!HasRecovered(table, *trial)) continue;
+      const model::RecoveryTimes& times = result.instances.emplace_back(TimesOf(*trial));
+      result.downtime_ns = std::max(result.downtime_ns, times.downtime_ns);
+      result.recovery_ns = std::max(result.recovery_ns, times.recovery_ns);
+    }
     std::ranges::stable_partition(trials, [&](const Trial* trial) { return IsDown(table, *trial); });
     for (const Trial* trial : trials) result.trials.push_back(model::PlanOf(*trial));
   }
+  if (!trigger.fault) MarkNoFailover(results);
   return results;
 }
 

@@ -14,7 +14,7 @@ namespace csnake::soak {
 model::Tolerance ToleranceOf(const Table& table, const model::Condition& condition,
                              const std::function<bool(const model::Trigger&)>& is_meant);
 
-// The results of one event as configured, the shortest first. They lack `fault` and `victim`.
-std::vector<model::EventResult> ResultsOf(const Table& table, const std::string& event);
+// The results of one trigger as configured, the shortest first. They lack what only csnake.yml can tell.
+std::vector<model::EventResult> ResultsOf(const Table& table, const model::Trigger& trigger);
 
 }  // namespace csnake::soak

@@ -16,6 +16,7 @@ using disturb::Stress;
 using model::Untried;
 
 constexpr const char* kNotYet = "the search has not got that far; `csnake soak` goes on";
+constexpr const char* kNoFailover = "the soak has shown no failover, so a kill would only keep it down";
 
 std::string NameOf(const Stress& stress) { return "slow " + std::string(stress.words.plural); }
 bool May(const config::Soak& soak, std::string_view condition) {
@@ -49,12 +50,12 @@ std::string WhyNoEvent(const config::Soak& soak, const Seen& seen, const config:
     return event.kind == kind.name && (!config::RolesIn(soak, event).empty() ||
                                        std::ranges::count(config::MembersOf(soak, event.victims), server.name) > 0);
   };
-  const bool is_asked = std::ranges::any_of(soak.events, strikes);
-  if (!is_asked && std::ranges::none_of(soak.unasked_events, strikes)) {
+  const bool is_required = std::ranges::any_of(soak.events, strikes);
+  if (!is_required && std::ranges::none_of(soak.searched_events, strikes)) {
     const std::string why = config::WhyNotAutomatic(soak, server, kind);
     return why.empty() ? "`auto_events` has no such event" : soak.servers.size() > 1 ? why : "";
   }
-  if (!is_asked && soak.conditions.empty()) return kSwitchedOff;
+  if (!is_required && soak.conditions.empty()) return kSwitchedOff;
   return kind.needs_links ? seen.obstacles.no_relay : "";
 }
 
@@ -133,12 +134,13 @@ std::vector<Untried> NotTried(const config::Soak& soak, const Seen& seen, const 
   for (const model::EventSurvival& event : survival.by_event)
     if (event.tolerance == model::Tolerance())
       all.push_back({{"event " + event.name}, {}, WhyNoResult(table.Row({}, {.event = event.name}))});
+  const bool lacks_failover = std::ranges::any_of(survival.results, &model::EventResult::no_failover);
   const auto is_refused = [&](const SoakEvent& event) {
     return config::NeedsLinks(event) && !seen.obstacles.no_relay.empty();
   };
-  for (const SoakEvent& event : soak.unasked_events)
+  for (const SoakEvent& event : soak.searched_events)
     if (!soak.conditions.empty() && table.Row({}, {.event = event.name}).empty() && !is_refused(event))
-      all.push_back({{event.kind}, event.victims, kNotYet});
+      all.push_back({{event.kind}, event.victims, config::Kills(event) && lacks_failover ? kNoFailover : kNotYet});
   for (const model::ScaleSurvival& scale : survival.scales) {
     if (!May(soak, "scales") || scale.tolerance != model::Tolerance()) continue;
     const std::string why = WhyNotRaised(table, scale.name);

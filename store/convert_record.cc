@@ -164,7 +164,6 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   out.set_least_watch_ns(record.least_watch_ns);
   out.mutable_struck()->Assign(record.struck.begin(), record.struck.end());
   if (record.effect) out.set_effect(*record.effect);
-  out.set_unasked(record.unasked);
   out.set_fixed_length(record.fixed_length);
   out.set_spoiled(record.spoiled);
   out.set_control_of(record.plan.control_of);
@@ -213,7 +212,6 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.least_watch_ns = stored.least_watch_ns();
   record.struck.assign(stored.struck().begin(), stored.struck().end());
   if (stored.has_effect()) record.effect = stored.effect();
-  record.unasked = stored.unasked();
   record.fixed_length = stored.fixed_length();
   record.spoiled = stored.spoiled();
   record.plan.control_of = stored.control_of();

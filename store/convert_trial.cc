@@ -122,7 +122,6 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   if (trial.back_ns) out.set_back_ns(*trial.back_ns);
   out.mutable_struck()->Assign(trial.struck.begin(), trial.struck.end());
   if (trial.effect) out.set_effect(*trial.effect);
-  out.set_unasked(trial.unasked);
   out.set_fixed_length(trial.fixed_length);
   out.set_hides_work(trial.hides_work);
 }
@@ -168,7 +167,6 @@ bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
   if (stored.has_back_ns()) out.back_ns = stored.back_ns();
   out.struck.assign(stored.struck().begin(), stored.struck().end());
   if (stored.has_effect()) out.effect = stored.effect();
-  out.unasked = stored.unasked();
   out.fixed_length = stored.fixed_length();
   out.hides_work = stored.hides_work();
   return Take(stored.role(), out.role) && Take(stored.clock(), out.clock) &&

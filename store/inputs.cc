@@ -16,7 +16,7 @@ namespace {
 namespace fs = std::filesystem;
 using model::Result;
 
-constexpr std::string_view kInputs = "inputs", kBuilds = "builds", kWorkTree = "work-tree";
+constexpr std::string_view kInputs = "inputs", kBuilds = "builds", kWorkTree = "work-tree", kLookups = "lookups";
 constexpr size_t kFields = 4;
 
 // These records are lines of four fields: kind, name, value, users.
@@ -34,6 +34,28 @@ Result<void> ForEachLine(std::string_view text, const auto& read) {
                          "the campaign's record of its inputs cannot be read; start anew with `csnake run --fresh`");
   }
   return {};
+}
+
+using Hashes = std::map<std::string, uint64_t>;
+
+Result<std::optional<Hashes>> ReadHashes(const Campaign& campaign, std::string_view record) {
+  const auto text = campaign.ReadRecord(record);
+  if (!text) return std::unexpected(text.error());
+  if (!*text) return std::nullopt;
+  Hashes hashes;
+  const auto read = [&](std::string_view, const std::string& name, const std::string& value, std::string_view) {
+    const std::optional<uint64_t> hash = model::FromHex(value);
+    return hash && hashes.emplace(name, *hash).second;
+  };
+  if (auto good = ForEachLine(**text, read); !good) return std::unexpected(good.error());
+  return hashes;
+}
+
+// An empty line keeps an empty list apart from a deleted record.
+std::string HashesText(std::string_view kind, const Hashes& hashes) {
+  std::string text = "\n";
+  for (const auto& [name, hash] : hashes) text += Line(kind, name, model::ToHex(hash));
+  return text;
 }
 
 std::string SourceName(uint64_t content) { return "source/" + model::ToHex(content); }
@@ -77,25 +99,20 @@ Result<void> WriteInputs(const Inputs& inputs, Campaign& campaign) {
   return campaign.WriteRecord(kInputs, text);
 }
 
-Result<std::optional<WorkTree>> ReadWorkTree(const Campaign& campaign) {
-  const auto text = campaign.ReadRecord(kWorkTree);
-  if (!text) return std::unexpected(text.error());
-  if (!*text) return std::nullopt;
-  WorkTree tree;
-  const auto read = [&](std::string_view, const std::string& name, const std::string& value, std::string_view) {
-    const std::optional<uint64_t> content = model::FromHex(value);
-    return content && tree.emplace(name, *content).second;
-  };
-  if (auto good = ForEachLine(**text, read); !good) return std::unexpected(good.error());
-  return tree;
+Result<std::optional<WorkTree>> ReadWorkTree(const Campaign& campaign) { return ReadHashes(campaign, kWorkTree); }
+
+Result<void> WriteWorkTree(const std::optional<WorkTree>& tree, Campaign& campaign) {
+  return campaign.WriteRecord(kWorkTree, tree ? HashesText("file", *tree) : "");
 }
 
-// An empty line keeps an empty tree apart from a deleted record.
-Result<void> WriteWorkTree(const std::optional<WorkTree>& tree, Campaign& campaign) {
-  std::string text = tree ? "\n" : "";
-  if (tree)
-    for (const auto& [name, content] : *tree) text += Line("file", name, model::ToHex(content));
-  return campaign.WriteRecord(kWorkTree, text);
+Result<Lookups> ReadLookups(const Campaign& campaign) {
+  const auto lookups = ReadHashes(campaign, kLookups);
+  if (!lookups) return std::unexpected(lookups.error());
+  return lookups->value_or(Lookups());
+}
+
+Result<void> WriteLookups(const Lookups& lookups, Campaign& campaign) {
+  return campaign.WriteRecord(kLookups, HashesText("lookup", lookups));
 }
 
 Result<Builds> ReadBuilds(const Campaign& campaign) {

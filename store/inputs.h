@@ -52,6 +52,11 @@ using WorkTree = std::map<std::string, uint64_t>;
 model::Result<std::optional<WorkTree>> ReadWorkTree(const Campaign& campaign);
 model::Result<void> WriteWorkTree(const std::optional<WorkTree>& tree, Campaign& campaign);
 
+// The hash of each answer that the soaks' scripts got (impact/lookups.h). It is empty for trials without this record.
+using Lookups = std::map<std::string, uint64_t>;
+model::Result<Lookups> ReadLookups(const Campaign& campaign);
+model::Result<void> WriteLookups(const Lookups& lookups, Campaign& campaign);
+
 // Of the programs and libraries with a record, by path.
 using Builds = std::map<std::string, model::BuildRecord>;
 model::Result<Builds> ReadBuilds(const Campaign& campaign);

@@ -12,7 +12,7 @@
 
 #include "cli/bundle/script.h"
 #include "cli/files.h"
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "impact/named_inputs.h"
 #include "report/brief.h"
 #include "report/condition.h"

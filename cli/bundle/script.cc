@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "config/placeholders.h"
 #include "config/schedule.h"
 #include "config/soak_texts.h"

@@ -13,6 +13,7 @@ inline constexpr Trigger kCrash{
     .name = "crash",
     .noun = "crash",
     .fate = Fate::kRestarts,
+    .automatic = Automatic::kRequired,
     .length = kBrief,
     .apply = ApplyCrash,
 };

@@ -17,6 +17,7 @@ inline constexpr Trigger kIsolate{
     .name = "isolate",
     .noun = "isolation",
     .takes = Takes::kMembers,
+    .automatic = Automatic::kRequired,
     .length = kBrief,
     .needs_links = true,
     .apply = ApplyIsolate,

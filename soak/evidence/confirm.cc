@@ -118,7 +118,7 @@ class Test {
   // A control that fails counts at any age and length. A healthy one has to last as long as `alike`, and in real time it
   // must not be older than the outage, because the machine may have become busy since. A cost matters far more than that.
   void CountControl(const Trial& control, const Trials& alike) {
-    if (own_.empty() || (control.unasked && !own_.front()->unasked)) return;  // It may have had the relay.
+    if (own_.empty()) return;
     const bool is_stale =
         (control.made_ns < own_.front()->made_ns && control.clock == Clock::kReal && !control.setup.condition.slowed) ||
         (control.earlier && control.trigger.length_ns < plan_.trigger.length_ns);
@@ -309,7 +309,7 @@ Series ConfirmOnBothClocks(const model::SoakSetup& setup, const model::Trigger& 
 bool FailsByItself(const Trials& trials) {
   Votes unhealthy;
   for (const Trial* trial : trials)
-    if (trial->role == TrialRole::kControl && HasSay(*trial) && !trial->unasked && trial->outcome != Outcome::kNotMade)
+    if (trial->role == TrialRole::kControl && HasSay(*trial) && trial->outcome != Outcome::kNotMade)
       ++(IsUnhealthy(*trial) ? unhealthy.yes : unhealthy.no);
   return unhealthy.yes >= kFewFresh && unhealthy.yes >= unhealthy.no;
 }

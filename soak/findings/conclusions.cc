@@ -130,15 +130,12 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .knock_outs = search.trials,
                              .earlier = series.stayed.front()->earlier && search.trials == 0,
                              .clock = series.stayed.front()->clock,
-                             .unasked = found.seen.front()->unasked,
                              .watched_ns = WatchedNs(found),
                              .stress = series.stayed.front()->stress,
                              .stopped = InMost(series.stayed, &Trial::stopped),
                              .unready = series.stayed.front()->unready};
   const model::Confirmation measured = outage;
   std::erase_if(outage.persists, [&](const Fault& fault) { return IsChoreOfSilentServer(measured, fault); });
-  // The gate compares its triggers, and its work makes its id.
-  const auto has_no_say = [&](const Trial* trial) { return trial->unasked && !outage.unasked; };
   if (IsOfUsedSystems(series)) {
     outage.with = static_cast<int>(series.stayed.size());
     outage.with_of = static_cast<int>(series.with.size());
@@ -154,7 +151,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
     const model::Condition& condition = other->condition;
     if (other->state == State::kConfirmed)
       outage.variants.push_back(ConfirmationOf(catalogue, table, {other, other->search.prevented_by}));
-    if (condition == found.condition && !has_no_say(&other->first()))
+    if (condition == found.condition)
       outage.others.push_back(other->first().trigger);
     else if (!found.condition.IsNone() && condition.slowed && condition.slowed != found.condition.slowed &&
              std::ranges::count(outage.other_conditions, condition.slowed, &model::Condition::slowed) == 0)
@@ -168,9 +165,7 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
   outage.vulnerability = ShrinkStress(table, found.scenario()).vulnerability;
   if (found.condition.slowed && !model::IsHeldTest(outage.setup) && !outage.IsNearCapacity())
     outage.size = CheckSize(table, found.scenario()).check;
-  Trials cured = one.cured;
-  std::erase_if(cured, has_no_say);
-  AddRates(catalogue, series, cured, outage);
+  AddRates(catalogue, series, one.cured, outage);
   AddTipping(table, found, outage);
   // Work that may only be hidden does not count here. Work at full health is known to start over (judge/suspicion.h).
   outage.is_metastable = cascade || outage.earlier || !outage.work.empty() || !HasLostHealth(*series.stayed.front()) ||
@@ -185,7 +180,6 @@ void AddDamage(const Table& table, const Outage& found, std::vector<model::Damag
                        .why = found.why,
                        .persists = first.persists,
                        .prevented_by = found.search.prevented_by,
-                       .unasked = first.unasked,
                        .watched_ns = WatchedNs(found),
                        .stopped = first.outcome == model::Outcome::kStayed ? first.stopped : std::vector<Fault>(),
                        .unready = first.unready,
@@ -281,7 +275,7 @@ Conclusions Conclude(const model::Catalogue& catalogue, std::span<const Trial> t
   // The lower the share of its capacity from which a system is vulnerable, the more the finding matters.
   std::ranges::stable_sort(conclusions.confirmed, {}, [](const model::Confirmation& outage) {
     const double share = outage.vulnerability ? outage.vulnerability->Share() : 0;
-    return std::pair(outage.unasked, outage.IsConditional() ? share : -1);
+    return outage.IsConditional() ? share : -1;
   });
   return conclusions;
 }

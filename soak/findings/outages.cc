@@ -49,7 +49,7 @@ Progress ProgressOf(const Outage& outage) {
   return lines.front().jointly ? Progress::kJointLines : Progress::kLine;
 }
 
-// The first outage in this order leads its group. What csnake.yml asks for comes first, so that nothing hides it from a
+// The first outage in this order leads its group. The soak as configured comes first, so that nothing hides it from a
 // gate. Of outages with a line the oldest leads, so that a finding keeps its id while the search goes on. Then come the
 // most likely and the quickest to confirm. Of two trials that ran at once the first to end leads, because its follow-up
 // may be under way.
@@ -57,7 +57,7 @@ auto PlaceOf(const Outage* outage) {
   const Trial& trial = outage->first();
   const bool is_stressed = !outage->condition.IsNone();
   const Progress progress = ProgressOf(*outage);
-  return std::tuple(trial.unasked, is_stressed, !trial.trigger.IsFromOutside(), progress,
+  return std::tuple(is_stressed, !trial.trigger.IsFromOutside(), progress,
                     progress < Progress::kConfirmed ? outage->series.stayed.front()->made_ns : 0,
                     is_stressed ? -static_cast<int>(SignsOf(trial)) : 0,
                     is_stressed ? std::max(trial.trigger.length_ns, outage->condition.recovery_ns) : 0,

@@ -336,12 +336,11 @@ class FollowUp {
     return outage_.series.answer;
   }
 
-  // Real time takes a quarter of an hour for each instance of an absence of minutes. If no gate rests on the outage,
-  // simulated time confirms it, and real time follows when the budget allows.
+  // Real time takes a quarter of an hour for each instance of an absence of minutes. So simulated time confirms
+  // such an outage, and real time follows when the budget allows.
   Series ConfirmAsConfigured(Rule rule) {
     Series both = ConfirmOnBothClocks(first_.setup, outage_.trigger, trials_, rule, fastest_);
-    if (both.answer != Answer::kOpen || !first_.unasked || outage_.trigger.length_ns <= kSimulatedPatientNs)
-      return both;
+    if (both.answer != Answer::kOpen || outage_.trigger.length_ns <= kSimulatedPatientNs) return both;
     rule.clock = Clock::kSimulated;
     rule.needs_horizon = true;
     Series simulated = soak::Confirm(first_.setup, outage_.trigger, trials_, rule);

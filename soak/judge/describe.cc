@@ -282,7 +282,6 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
                      .clock = record.plan.clock,
                      .struck = record.struck,
                      .effect = record.effect,
-                     .unasked = record.unasked,
                      .fixed_length = record.fixed_length,
                      .stress = StressIn(measures),
                      .grows = !record.plan.trigger.event.empty() && GrowsDuringTrigger(measures),

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "config/find_soak.h"
 #include "config/timeouts.h"
 #include "config/victims.h"
@@ -407,7 +407,7 @@ bool SharesSystem(const model::TrialPlan& plan) { return model::IsProbe(plan.rol
 bool IsPassingEvent(const config::Soak& soak, const model::TrialPlan& plan) {
   const config::SoakEvent* event = config::FindEvent(soak, plan.trigger.event);
   return event != nullptr && plan.role == TrialRole::kSweep && plan.setup.condition.IsNone() &&
-         !config::Asks(soak, {}, plan.trigger) && !config::KindOf(*event).Restarts() &&
+         config::IsSearched(soak, plan.trigger) && !config::KindOf(*event).Restarts() &&
          config::KindOf(*event).fate != disturb::Fate::kStaysAway;
 }
 
@@ -422,7 +422,7 @@ bool KeepsVictims(const config::Soak& soak, const TrialRecord& record) {
   };
   const Measures measures(record);
   const Span late = measures.watch().Part(2, 3);
-  return std::ranges::all_of(soak.unasked_events, has_role) ||
+  return std::ranges::all_of(soak.searched_events, has_role) ||
          std::ranges::none_of(record.series, [&](const model::Series& one) {
            return model::ActivityOf(one.fault.site) == model::Activity::kMessage &&
                   (measures.IsAbove(one, late, kMoreWork) || measures.IsBelow(one, late, kMoreWork));
@@ -548,16 +548,11 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   const auto soak = SoakOf(plan.setup);
   if (!soak) return std::unexpected(soak.error());
   const auto prepared = Prepare(**soak, plan);
-  const bool is_unseen = std::ranges::any_of(unseen_[plan.setup.name], [&](const std::string& server) {
-    return disturb::Covers(disturb::SlowedSite(plan.setup.condition, plan.trigger), server);
-  });
-  const bool unasked = !config::Asks(**soak, plan.setup.condition, plan.trigger, is_unseen) ||
-                       !config::Asks(**soak, {}, {.event = plan.control_of});
-  // What only a stress, the relay or an unasked event has brought about does not end the search.
+  // What only a stress, the relay or an event beyond the required set has brought about does not end the search.
   const auto skip = [&](const model::Error& error, bool is_excused) -> Result<TrialRecord> {
     const bool is_refusal = plan.clock == model::Clock::kSimulated && runner::TellsOfRealTime(error.message);
     if (error.code != Code::kUnavailable || !is_excused || is_refusal) return std::unexpected(error);
-    return TrialRecord{.plan = plan, .fresh = true, .not_made = error.message, .unasked = unasked};
+    return TrialRecord{.plan = plan, .fresh = true, .not_made = error.message};
   };
   if (!prepared) {
     if (RelayingFor(**soak, plan, unseen_[plan.setup.name]) == runner::Relaying())
@@ -569,7 +564,6 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   std::unique_ptr<Started> started = std::move(started_);
   TrialRecord begun = BeginRecord(*started, plan, healthy_);
   begun.processors = world_.processors;
-  begun.unasked = unasked;
   const bool is_reused = std::exchange(started->used, true) && !SharesSystem(plan);
   Recording recording(*started, std::move(begun), healthy_, world_);
   auto record = recording.Run();
@@ -579,7 +573,7 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
     started.reset();
     return RecordOnItsClock(plan);
   }
-  if (!record) return skip(record.error(), unasked);
+  if (!record) return skip(record.error(), Explores(**soak, plan));
   // In real time a start is a small part of a trial, and a repeat in a fresh system would take minutes.
   started->is_kept = plan.clock == model::Clock::kSimulated && IsPassingEvent(**soak, plan) && has_recovered &&
                      KeepsVictims(**soak, *record);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "config/schedule.h"
 #include "config/victims.h"
 #include "disturb/stress.h"
@@ -33,6 +33,11 @@ runner::Relaying RelayingFor(const config::Soak& soak, const model::TrialPlan& p
         relaying.disks.insert(server);
   }
   return relaying;
+}
+
+bool Explores(const config::Soak& soak, const model::TrialPlan& plan) {
+  return !plan.setup.condition.IsNone() || config::IsSearched(soak, plan.trigger) ||
+         config::IsSearched(soak, {.event = plan.control_of});
 }
 
 }  // namespace csnake::soak

@@ -62,7 +62,7 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
   if (alone_ && taken_.contains(*alone_)) return std::nullopt;
   Entry* best = nullptr;
   Task task;
-  std::tuple<bool, bool, Priority, size_t, bool, size_t> least;
+  std::tuple<bool, Priority, size_t, bool, size_t> least;
   for (auto& [setup, entry] : entries_) {
     const Subject& subject = entry.search.subject();
     const bool is_survey = entry.progress == Progress::kNew;
@@ -74,7 +74,7 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
     const size_t turns =
         next->priority == Priority::kConfirm || next->priority == Priority::kExplain ? 0 : entry.sweeps / kTurn;
     const bool is_quick = (is_survey ? options_.clock : subject.survey.clock) == model::Clock::kSimulated;
-    const std::tuple place(IsLast(*next), !(is_quick && IsDue(*next)), next->priority, turns,
+    const std::tuple place(!(is_quick && IsDue(*next)), next->priority, turns,
                            running == nullptr || AsConfigured(*running) != setup, entry.place);
     if (best != nullptr && place >= least) continue;
     best = &entry;
@@ -105,18 +105,16 @@ std::optional<Task> Agenda::Take(const model::SoakSetup* running, int64_t left_n
 
 const Wanted* Agenda::NextOf(const Entry& entry, int64_t left_ns, int64_t grace_ns) const {
   if (entry.progress != Progress::kSurveyed) return nullptr;
-  const Wanted* next = nullptr;
   for (const Wanted& one : entry.search.wanted()) {
-    if ((next != nullptr && (!IsLast(*next) || IsLast(one))) || taken_.contains(one.plan)) continue;
-    if (options_.required_only && IsLast(one)) continue;
+    if (taken_.contains(one.plan)) continue;
     const bool is_optional =
         one.priority > Priority::kFirst && (one.is_conditional || (!options_.only && Probes(one.plan)));
     if (one.plan.is_required || !(is_optional || FollowsLong(one.plan)) ||
         NeededNs(one, entry.start_ns, entry.search.subject()) - grace_ns <=
             OnItsClock(entry.search.subject().survey, one.plan, left_ns))
-      next = &one;
+      return &one;
   }
-  return next;
+  return nullptr;
 }
 
 void Agenda::Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const {
@@ -210,8 +208,7 @@ void Agenda::LeaveOut(const model::SoakSetup& setup) { entries_.at(setup).progre
 Agenda::Left Agenda::LeftIn(const model::SoakSetup& setup) const {
   const SoakSearch& search = SearchIn(setup);
   Left left{.as_configured = search.left_out()};
-  for (const Wanted& one : search.wanted())
-    if (!IsLast(one)) ++(one.is_conditional ? left.conditional : left.as_configured);
+  for (const Wanted& one : search.wanted()) ++(one.is_conditional ? left.conditional : left.as_configured);
   if (left.conditional == 0 && search.Searches() && search.waits_for_stalls()) left.conditional = 1;
   return left;
 }

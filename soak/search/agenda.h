@@ -21,7 +21,7 @@ struct Task {
   model::TrialPlan plan;  // Of a survey: only its setup. Its clock is set.
   bool is_survey = false;
   bool alone = false;     // No other system may run beside it.
-  bool explores = false;  // No verdict waits for it, and no gate.
+  bool explores = false;  // No verdict waits for it.
 };
 
 // Whether it is a trigger's first try in the soak as configured, and could show an outage that fails a gate.
@@ -50,8 +50,6 @@ class Agenda {
   void Surveyed(const model::SoakSetup& setup, Survey survey, const model::Catalogue& catalogue, int64_t start_ns = 0);
   // Before the survey: these join the required set.
   void Require(std::span<const model::TrialPlan> again);
-  // Unless they are required, such trials come after all others and never count as left.
-  void PutLast(std::function<bool(const model::TrialPlan&)> is_last) { is_last_ = std::move(is_last); }
   // The search counts such a trial as an outage until Withdraw(), so that its follow-up begins beside it.
   void StillDown(model::Trial so_far, const model::Catalogue& catalogue);
   bool IsUnderWay(const model::Trial& trial) const { return so_far_.contains(model::PlanOf(trial)); }
@@ -89,13 +87,11 @@ class Agenda {
     int64_t start_ns = 0;
   };
 
-  bool IsLast(const Wanted& one) const { return is_last_ && !one.plan.is_required && is_last_(one.plan); }
   const Wanted* NextOf(const Entry& entry, int64_t left_ns, int64_t grace_ns) const;
   void Shorten(const Entry& entry, int64_t left_ns, model::TrialPlan& plan) const;
 
   SweepOptions options_;
   bool has_machines_;
-  std::function<bool(const model::TrialPlan&)> is_last_;
   std::deque<model::Trial> trials_;
   std::map<model::SoakSetup, Entry> entries_;
   std::set<model::TrialPlan> taken_;

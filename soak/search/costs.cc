@@ -24,6 +24,7 @@ using model::Trigger;
 struct Feeder {
   const Trial* trial = nullptr;
   model::ExtraWork work;
+  bool is_required = true;  // Its trigger belongs to the required set.
 
   // The loop hardly runs in health, so no ramp could tell a capacity. Few iterations do not grow with the data.
   bool IsOfRecovery() const { return work.usual < 1 && work.iterations >= kLacks; }
@@ -32,8 +33,8 @@ struct Feeder {
     const double seconds = static_cast<double>(std::max(kQuietNs, trial->trigger.length_ns)) / kSecond;
     return std::log2(1 + (work.iterations / std::max(kTellingIterations, work.usual * seconds)));
   }
-  // A gate counts only the triggers that csnake.yml asks for, and an event needs no timing.
-  auto Merit() const { return std::tuple(!trial->unasked, IsOfRecovery() && !trial->trigger.fault, Gain()); }
+  // Every campaign has the triggers of the required set, and an event needs no timing.
+  auto Merit() const { return std::tuple(is_required, IsOfRecovery() && !trial->trigger.fault, Gain()); }
 };
 
 // The ramp of the slowed work comes first. Work in bursts misleads a ramp, so the rungs go on beyond its capacity.
@@ -60,7 +61,8 @@ class CostExplorer {
       : soak_(soak), table_(soak.table), margins_(MarginsOfFirst(first, soak.table)) {
     for (const Trial* trial : RecoveriesAsConfigured(table_))
       for (const model::ExtraWork& work : trial->extra)
-        if (const Feeder feeder{trial, work}; !trial->unasked || feeder.IsOfRecovery())
+        if (const Feeder feeder{trial, work, !soak.subject.IsSearched(trial->trigger)};
+            feeder.is_required || feeder.IsOfRecovery())
           if (Feeder& best = feeders_[work.fault]; best.trial == nullptr || feeder.Merit() > best.Merit())
             best = feeder;
     for (const Reached* loop : first) {
@@ -160,7 +162,7 @@ class CostExplorer {
       cases.push_back({{.slowed_in = model::ShortNameOf(stall.program, stall.instance)}, cases.front().trigger});
     const std::optional<double> feedback = FeedbackOf(loop, reached.roles);
     double gain = feedback.value_or(0);
-    if (const auto feeder = feeders_.find(loop); feeder != feeders_.end() && !feeder->second.trial->unasked) {
+    if (const auto feeder = feeders_.find(loop); feeder != feeders_.end() && feeder->second.is_required) {
       cases.push_back({{}, feeder->second.trial->trigger});
       gain += std::min(1.0, feeder->second.Gain());
     }

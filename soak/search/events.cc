@@ -7,11 +7,34 @@
 #include "config/victims.h"
 #include "model/activity.h"
 #include "soak/judge/levels.h"
+#include "soak/tolerance.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
 
 using model::Trigger;
+
+namespace {
+
+// A system without a failover stays down as long as a server is away, so a kill would tell the same again as an outage.
+// A kill therefore waits until the automatic events of the required set have shown a failover.
+bool MayKill(const Searched& soak) {
+  return std::ranges::all_of(soak.subject.events, [&](const config::SoakEvent& event) {
+    const Trigger trigger{.event = event.name};
+    return !event.automatic || !event.of_server ||
+           (!soak.table.Row({}, trigger).empty() &&
+            std::ranges::none_of(ResultsOf(soak.table, trigger), &model::EventResult::no_failover));
+  });
+}
+
+bool MayTry(const Searched& soak, const config::SoakEvent& event) {
+  if (!IsChosen({.event = event.name}, soak.options)) return false;
+  if (soak.options.events.contains(event.name)) return true;
+  return !soak.subject.conditions.empty() && !soak.options.as_configured &&
+         (config::KindOf(event).fate != disturb::Fate::kStaysAway || MayKill(soak));
+}
+
+}  // namespace
 
 Trigger FirstTrigger(const config::SoakEvent& event) {
   return {.event = event.name,
@@ -25,21 +48,15 @@ Trigger LongTrigger(const config::SoakEvent& event, int64_t timeout_ns) {
   return trigger;
 }
 
-bool MayTryUnasked(const Subject& subject, const SweepOptions& options, const Trigger& trigger) {
-  return options.events.contains(trigger.event) || (!subject.conditions.empty() && !options.as_configured);
-}
-
 // Each kind is tried once on each role, and first the absence, which shows the largest recovery and what grows. Identical
 // replicas and the second length come last, and with hooks all of them do, because stalls and costs tell more.
-void WantUnaskedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
+void WantSearchedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
   for (const bool is_first_length : {true, false})
-    for (const config::SoakEvent& event : soak.subject.unasked_events) {
+    for (const config::SoakEvent& event : soak.subject.searched_events) {
       // Simulated time takes hardly longer for the long event. In real time the short event ends minutes sooner.
       const bool is_long = is_first_length == (soak.clock() == model::Clock::kSimulated);
       const Trigger trigger = is_long ? LongTrigger(event, soak.subject.longest_timeout_ns) : FirstTrigger(event);
-      if (!IsChosen(trigger, soak.options) || !MayTryUnasked(soak.subject, soak.options, trigger) ||
-          SweepIn(soak.table.Row({}, trigger), trigger.length_ns) != nullptr)
-        continue;
+      if (SweepIn(soak.table.Row({}, trigger), trigger.length_ns) != nullptr || !MayTry(soak, event)) continue;
       const bool is_first = is_first_length && soak.subject.LacksHooks(model::kAllServers) && soak.IsOfRole(trigger);
       // In real time an absence of minutes would keep the hardest cases waiting.
       const bool leads = soak.clock() == model::Clock::kSimulated && trigger.length_ns > kSimulatedPatientNs;

@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "config/victims.h"
 #include "disturb/stress.h"
 #include "model/peers.h"
@@ -72,10 +72,12 @@ bool IsNeedlesslyWide(const Recovery& wide, bool has_peers) {
 }
 
 // Each once. The first trigger that has shown a recovery stands for the others, so that a further trial changes no plan.
-// But a gate counts only what csnake.yml asks for.
+// The required set comes first, because every campaign has its triggers.
 std::vector<Recovery> RecoveriesOf(const Searched& soak, int64_t length_ns) {
   Trials trials = RecoveriesAsConfigured(soak.table);
-  std::ranges::sort(trials, {}, [](const Trial* one) { return std::pair(one->unasked, one->made_ns + one->real_ns); });
+  std::ranges::sort(trials, {}, [&](const Trial* one) {
+    return std::pair(soak.subject.IsSearched(one->trigger), one->made_ns + one->real_ns);
+  });
   const bool has_peers = std::ranges::any_of(soak.subject.survey.reached, [&](const Reached& reached) {
     return InFirstPeer(soak.catalogue, reached.trigger.fault) != reached.trigger.fault;
   });

@@ -28,8 +28,7 @@ namespace {
 // failure in good health mostly comes from a background task that stress makes worse.
 Priority PriorityOf(const Outage& outage) {
   const Trial& seen = outage.first();
-  if (outage.condition.IsNone() && !seen.unasked)
-    return outage.state == State::kUnconfirmed ? Priority::kConfirm : Priority::kExplain;
+  if (outage.condition.IsNone()) return outage.state == State::kUnconfirmed ? Priority::kConfirm : Priority::kExplain;
   if (outage.state == State::kConfirmed && !outage.search.is_hopeful) return Priority::kRest;
   if (!outage.series.stayed.empty() || SignsOf(seen) == 2) return Priority::kFirst;
   // At a higher rate simulated time gains little, so a full window would take minutes.
@@ -115,7 +114,7 @@ void SoakSearch::Surveyed(Survey survey) {
   if (options_.aims_at_finding && AwaitsRecovery(subject_, options_)) {
     for (const config::SoakEvent& event : subject_.events) options_.events.insert(event.name);
     if (Searches())
-      for (const config::SoakEvent& event : subject_.unasked_events) options_.events.insert(event.name);
+      for (const config::SoakEvent& event : subject_.searched_events) options_.events.insert(event.name);
   }
   outages_.Forget();
   ChooseFirstLoops();
@@ -144,6 +143,14 @@ void SoakSearch::WantUntriggered() {
            options_.untriggered - static_cast<int>(std::ranges::count(made, TrialRole::kSweep, &Trial::role)), made,
            plans);
   for (TrialPlan& plan : plans) wanted_.push_back({std::move(plan), Priority::kFirst});
+}
+
+void SoakSearch::WantRepeats() {
+  for (const TrialPlan& plan : options_.repeats) {
+    const auto is_made = [&](const Trial* trial) { return model::PlanOf(*trial) == plan; };
+    if (plan.setup == subject_.setup && std::ranges::none_of(table_.Row({}, plan.trigger), is_made))
+      wanted_.push_back({plan, Priority::kRequired});
+  }
 }
 
 void SoakSearch::WantUnexplained(const model::Catalogue& catalogue) {
@@ -222,7 +229,6 @@ void SoakSearch::WantFollowUps(const Distinct& one) {
     return IsChosen(SubjectOf(model::PlanOf(member->first())), options_);
   };
   if ((!as_configured && !Searches()) || (!is_chosen(&outage) && std::ranges::none_of(one.others, is_chosen))) return;
-  if (outage.first().unasked && !MayTryUnasked(subject_, options_, outage.trigger)) return;
   const Priority priority = std::min(PriorityOf(outage), WasUnexplained(outage) ? Priority::kExplain : Priority::kLast);
   // Errors in good health mostly come from a background task, and watching them must not hold up the search for a
   // collapse. Only the first control cannot wait, because all later trials are judged against it.
@@ -288,6 +294,7 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
   distinct_.clear();
   waits_ = false;
   if (options_.untriggered > 0) return WantUntriggered();
+  if (!options_.repeats.empty()) return WantRepeats();
   if (FailsByItself(table_.Controls({}))) return;
 
   distinct_ = outages_.All(catalogue, table_, subject_.survey.clock);
@@ -298,10 +305,8 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
     const size_t before = wanted_.size();
     WantFollowUps(one);
     const Outage& outage = *one.outage;
-    for (Wanted& follows : std::span(wanted_).subspan(before)) {
-      follows.is_conditional |= outage.seen.front()->unasked;
+    for (Wanted& follows : std::span(wanted_).subspan(before))
       if (follows.plan.trigger.IsNothing()) follows.plan.control_of = outage.trigger.event;
-    }
     if (!outage.condition.IsNone() || !IsLive(outage)) continue;
     settled.insert(WithLength(outage.trigger, 0));
     for (const Outage* other : one.others)
@@ -317,7 +322,7 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
   std::vector<Wanted> stalls;
   WantStalls(subject_, table_, options_, first_, stalls);
   if (Searches() && !options_.required_first) WantLongerAbsences(soak, stalls);
-  WantUnaskedEvents(soak, stalls);
+  WantSearchedEvents(soak, stalls);
   for (Wanted& one : stalls) {
     if (settled.contains(WithLength(one.plan.trigger, 0))) continue;
     waits_ = waits_ || one.priority == Priority::kFirst;

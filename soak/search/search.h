@@ -41,6 +41,7 @@ class SoakSearch {
  private:
   void ChooseFirstLoops();
   void WantUntriggered();
+  void WantRepeats();
   void WantUnexplained(const model::Catalogue& catalogue);
   bool WasUnexplained(const Outage& outage) const;
   void WantRequired(std::vector<Required> required);

@@ -20,12 +20,12 @@ model::Trigger SubjectOf(const model::TrialPlan& plan) {
 }
 
 Subject SubjectOf(const config::Soak& soak, model::SoakSetup setup) {
-  return {std::move(setup),        soak.events,         {},          soak.conditions, soak.rate,
-          soak.longest_timeout_ns, soak.unasked_events, soak.scales, soak.horizon_ns, soak.double_events};
+  return {std::move(setup),        soak.events,          {},          soak.conditions, soak.rate,
+          soak.longest_timeout_ns, soak.searched_events, soak.scales, soak.horizon_ns, soak.double_events};
 }
 
 const config::SoakEvent* Subject::FindEvent(std::string_view name) const {
-  for (const auto some : {events, unasked_events, double_events})
+  for (const auto some : {events, searched_events, double_events})
     if (const auto event = std::ranges::find(some, name, &config::SoakEvent::name); event != some.end()) return &*event;
   return nullptr;
 }

@@ -40,6 +40,7 @@ struct SweepOptions {
   uint64_t seed = 1;                         // It orders trials that are about as likely.
   // They led to outages without a line in an earlier build. They and their ablations go before the search.
   std::vector<model::TrialPlan> unexplained = {};
+  std::vector<model::TrialPlan> repeats = {};  // These trials are made, and nothing else.
 
   bool IsFirst(const std::optional<model::Fault>& fault) const { return std::ranges::count(first, fault) > 0; }
 };
@@ -56,12 +57,16 @@ struct Subject {
   std::span<const std::string> conditions = {};  // As config::Soak.
   double rate = 0;                               // 0: it has no `{rate}`.
   int64_t longest_timeout_ns = 0;                // As config::Soak.
-  std::span<const config::SoakEvent> unasked_events = {};
+  std::span<const config::SoakEvent> searched_events = {};
   std::map<std::string, int64_t> scales = {};  // As config::Soak.
   int64_t horizon_ns = 0;                      // The same.
   std::span<const config::SoakEvent> double_events = {};
 
   const config::SoakEvent* FindEvent(std::string_view name) const;  // Null when there is none.
+  // Whether it is an event beyond the required set.
+  bool IsSearched(const model::Trigger& trigger) const {
+    return !trigger.event.empty() && std::ranges::count(events, trigger.event, &config::SoakEvent::name) == 0;
+  }
   Allowance allowance() const { return {longest_timeout_ns, horizon_ns}; }
   bool May(std::string_view condition) const;
   bool LacksHooks(std::string_view server) const;

@@ -35,8 +35,10 @@ restore in_a_table
 overwrite .csnake/campaign/*.sst
 is_named
 
-expect 0 "is put aside as $PWD/.csnake/campaign.damaged" csnake gate --budget 5m
+echo 'gate: {fail_on: [new-plausible]}' >>csnake.yml
+expect 1 "is put aside as $PWD/.csnake/campaign.damaged" csnake gate --budget 5m
 diff -r .csnake/campaign.damaged "$work/damaged" || die "what was put aside differs"
+csnake baseline init >/dev/null 2>&1
 expect 0 "PASSED" csnake gate
 csnake clean --all >/dev/null
 [[ ! -e .csnake/campaign.damaged ]] || die "clean --all has left what was put aside"

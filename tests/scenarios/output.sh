@@ -4,7 +4,9 @@
 . "$(dirname "$0")/lib.sh"
 relay r
 cd "$work/r"
+echo 'gate: {fail_on: [new-plausible]}' >>csnake.yml
 csnake run -q >/dev/null
+csnake baseline init >/dev/null 2>&1
 csnake report --md=- >report.md
 finding=$(csnake cycles --json | grep -o '"c-[0-9a-f]\{12\}"' | sed -n '1s/"//gp')
 
@@ -61,7 +63,7 @@ same gate.md shared/target.md
 
 echo mine | tee csnake-baseline.json.new >csnake-triage.yml.new
 touch shared/baseline.json shared/triage.yml
-ln -s shared/baseline.json csnake-baseline.json
+ln -sf shared/baseline.json csnake-baseline.json
 ln -s shared/triage.yml csnake-triage.yml
 csnake triage set "$finding" accepted --reason known >/dev/null
 for file in shared/baseline.json shared/triage.yml; do grep -q "$finding" "$file" || die "$file lacks $finding"; done

@@ -105,7 +105,7 @@ class Session {
     const soak::Survey& survey = search().subject().survey;
     const auto any = [&](const auto& some) { return some[dice_.Below(some.size())]; };
     std::vector<model::Trigger> triggers;
-    for (const auto* events : {&soak_.events, &soak_.unasked_events})
+    for (const auto* events : {&soak_.events, &soak_.searched_events})
       std::ranges::transform(*events, std::back_inserter(triggers), soak::FirstTrigger);
     for (const soak::Reached& loop : survey.reached)
       if (!loop.roles.empty()) triggers.push_back(soak::WithLength(loop.trigger, 1));

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "config/find_event.h"
 #include "instance.h"
 #include "marks.h"
 #include "soak/findings/outages.h"
@@ -42,15 +43,16 @@ TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
   EXPECT_LE(sum.false_conditional, 2U);
 }
 
-TEST(SearchBench, AKeptInstanceShowsNoOutageAndDecidesNoGate) {
+TEST(SearchBench, AKeptInstanceShowsNoOutageAndMakesNoRequiredTrial) {
   int kept = 0;
   // The search of a repaired system follows up no outage, and so gets to the events that may share an instance.
   for (uint64_t seed = 0; seed < kSightNames.size() * 2; ++seed)
-    for (const Blueprint& system : {Draw(seed), Repaired(Draw(seed))})
-      for (const model::Trial& trial : Explore(TargetOf(system), {.budget_ns = 1800 * soak::kSecond}).trials) {
+    for (const Target& target : {TargetOf(Draw(seed)), TargetOf(Repaired(Draw(seed)))})
+      for (const model::Trial& trial : Explore(target, {.budget_ns = 1800 * soak::kSecond}).trials) {
         if (trial.fresh || model::IsProbe(trial.role)) continue;
         ++kept;
-        EXPECT_TRUE(trial.unasked && trial.outcome == model::Outcome::kRecovered) << seed;
+        EXPECT_TRUE(config::IsSearched(target.config.soaks.at(0), trial.trigger)) << seed;
+        EXPECT_EQ(trial.outcome, model::Outcome::kRecovered) << seed;
       }
   EXPECT_GT(kept, 0);
 }

@@ -1,6 +1,6 @@
 #include "truth.h"
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "config/victims.h"
 #include "instance.h"
 #include "soak/tuning.h"

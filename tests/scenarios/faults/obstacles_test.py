@@ -46,10 +46,14 @@ class RefusedRelay(unittest.TestCase):
         self.assertRegex(project.csnake(*GATE, code=3), f"INCONCLUSIVE.*{REFUSED}")
         self.assert_table_tells(project, "slow links")
 
-    def test_a_gate_that_names_neither_passes(self):
+    def test_the_default_gate_needs_its_partition(self):
         project = sandboxed({"restart": "a"}, auto_events=None, conditions=["rate"])
-        self.assertIn("PASSED", project.csnake(*GATE))
+        self.assertRegex(project.csnake(*GATE, code=3), f"INCONCLUSIVE.*{REFUSED}.*`auto_events` without isolate")
         self.assert_table_tells(project, "isolate")
+
+    def test_a_gate_without_network_faults_passes(self):
+        project = sandboxed({"restart": "a"}, auto_events=["crash"], conditions=["rate"])
+        self.assertIn("PASSED", project.csnake(*GATE))
 
     def test_the_machine_of_the_reader_does_not_count(self):
         project = small({"isolate": "a", "length": "2s"})

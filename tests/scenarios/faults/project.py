@@ -38,7 +38,7 @@ class Project:
         soak = {"name": "peers", "servers": servers, "run": peer("load"), "health": "alive: {number}", "warmup": "1s",
                 "longest_timeout": "1s", "auto_events": [], "conditions": [], "events": [{"name": "it", **event}]}
         soak = {key: value for key, value in {**soak, **keys}.items() if value is not None}
-        file = {"version": 1, "run": {"clock": clock}, "gate": {"fail_on": ["new-confirmed", "new-damage"]}}
+        file = {"version": 1, "run": {"clock": clock}}
         (self.folder / "csnake.yml").write_text(json.dumps({**file, "soaks": [soak]}))
 
     def start(self, *arguments):

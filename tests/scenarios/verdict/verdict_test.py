@@ -30,6 +30,11 @@ class VerdictTest(unittest.TestCase):
     def configure(self, text):
         (self.project / "csnake.yml").write_text((self.made / "csnake.yml").read_text() + text)
 
+    def know_findings(self, text=""):
+        """Without a soak, a gate can pass only if it judges the findings of the tests."""
+        self.configure(text + FAIL_ON_PLAUSIBLE)
+        self.csnake("baseline", "init")
+
     def read(self, kind):
         return (self.project / f"out.{kind}").read_text()
 
@@ -51,7 +56,12 @@ class VerdictTest(unittest.TestCase):
         for kind in KINDS:
             (self.project / f"out.{kind}").unlink()
 
+    def test_a_gate_that_could_not_have_failed_is_inconclusive(self):
+        self.csnake("gate", *TO_GATE, code=3)
+        self.assert_all_inconclusive("could not have failed")
+
     def test_a_pass_says_what_it_rests_on(self):
+        self.know_findings()
         self.assertRegex(self.csnake("gate").stdout, r"PASSED.*1 test, [1-9] injected faults? and 0 soak trials\n$")
         basis = json.loads(self.csnake("gate", "--json").stdout)["basis"]
         self.assertEqual((basis["tests"], basis["experiments_left"], basis["soaks"]), (1, 0, []))
@@ -75,6 +85,7 @@ class VerdictTest(unittest.TestCase):
         self.assertEqual(self.junit(), (1, 1))
 
     def test_a_gate_that_ends_early_leaves_no_green_report(self):
+        self.know_findings()
         self.csnake("gate", *TO_GATE)
         self.assertEqual(self.junit(), (0, 0))
         self.configure("nonsense: 1\n")
@@ -90,6 +101,7 @@ class VerdictTest(unittest.TestCase):
         self.assert_all_inconclusive("nothing was tried")
 
     def test_a_gate_that_is_killed_leaves_no_green_report(self):
+        self.know_findings()
         self.csnake("gate", *TO_GATE)
         self.configure('soaks:\n  - {name: slow, run: [build-csnake/mailer, idle], warmup: 1m}\n')
         run(self.project, "timeout", "--foreground", "-s", "KILL", "2", "csnake", "gate", "--budget", "5m", *TO_GATE,
@@ -117,6 +129,7 @@ class VerdictTest(unittest.TestCase):
         self.assert_all_inconclusive("mailer")
 
     def test_a_change_that_concerns_no_injectable_fault_still_gets_a_verdict(self):
+        self.know_findings()
         source = self.project / "src" / "mailer.cc"
         run(self.project, "sh", "-ec", "git init -q; git add src csnake.yml; git commit -q -m mailer")
         source.write_text(source.read_text().replace("usleep(2000)", "usleep(3000)"))  # The test never gets there.
@@ -127,19 +140,19 @@ class VerdictTest(unittest.TestCase):
 
     def test_paths_start_at_the_top_of_the_repository_and_json_is_alone_on_stdout(self):
         run(self.top, "git", "init", "-q")
-        done = self.csnake("gate", "--json", *TO_GATE, env={"GITHUB_ACTIONS": "true"})
-        self.assertEqual(json.loads(done.stdout)["verdict"], "pass")
+        done = self.csnake("gate", "--json", *TO_GATE, env={"GITHUB_ACTIONS": "true"}, code=3)
+        self.assertEqual(json.loads(done.stdout)["verdict"], "inconclusive")
         result = json.loads(self.read("sarif"))["runs"][0]["results"][0]
         paths = {result["locations"][0]["physicalLocation"]["artifactLocation"]["uri"],
                  json.loads(self.read("gitlab"))[0]["location"]["path"],
                  re.search(r"(?m)^::warning file=([^,]*)", done.stderr)[1]}
         self.assertEqual(paths, {"services/mailer/src/mailer.cc"})
-        json.loads(self.csnake("gate", "--report", "sarif=-", env={"GITHUB_ACTIONS": "true"}).stdout)
+        json.loads(self.csnake("gate", "--report", "sarif=-", env={"GITHUB_ACTIONS": "true"}, code=3).stdout)
         json.loads(self.csnake("report", "--sarif=-", "--md=out.md").stdout)
         self.csnake("gate", "--json", "--report", "sarif=-", code=2)
 
     def test_no_name_becomes_a_command_in_the_log(self):
-        self.configure('  - {adapter: command, name: "red\\n::error::a\\r  ::warning::b ##[error]c", run: ["false"]}\n')
+        self.know_findings('  - {adapter: command, name: "red\\n::error::a\\r  ::warning::b ##[error]c", run: ["false"]}\n')
         for words in (["run"], ["gate"], ["runs"], ["status"], ["profile"]):
             done = self.csnake(*words)
             self.assertNotRegex(done.stdout + "\n" + done.stderr, r"(?m)^\s*::|##\[", words)

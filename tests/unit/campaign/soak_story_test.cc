@@ -277,13 +277,12 @@ TEST(SoakStoryTest, AFindingNamesTheFaultsThatNoSoakReaches) {
   EXPECT_EQ(findings.clusters.at(1).unreached, std::vector{kTimeout});
 }
 
-TEST(SoakStoryTest, AFindingTellsOfAnUnaskedEventWithACostInAnyOfItsLoops) {
+TEST(SoakStoryTest, AFindingTellsOfAnEventWithACostInAnyOfItsLoops) {
   model::Findings findings = TwoFindings();
   findings.clusters[1].loops = {kApply, kOther};
   model::Trial trial{.setup = kSetup, .trigger = {.event = "isolate"}, .outcome = Outcome::kStayed};
   trial.setup.condition = {.slowed = kOther, .cost_ns = 1000};
   trial.rose = {kTimeout};
-  trial.unasked = true;
   AddWhyPlausible(std::vector{trial}, std::vector<store::Sweep>{{.setup = kSetup, .reached = {kApply.site}}}, findings);
   EXPECT_THAT(findings.clusters[1].unreached, testing::IsEmpty());
   EXPECT_EQ(findings.clusters[1].stayed.size(), 1U);

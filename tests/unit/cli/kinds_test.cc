@@ -1,4 +1,4 @@
-// From stored trials to the verdict: kinds that csnake.yml does not name, and equal members.
+// From stored trials to the verdict: the default gate, and equal members.
 #include "cli/kinds.h"
 
 #include <gtest/gtest.h>
@@ -13,16 +13,19 @@
 #include "cli/progress.h"
 #include "cli/project_scan.h"
 #include "gate/bounds.h"
+#include "gate/gaps.h"
+#include "gate/times.h"
 #include "gate/update.h"
 #include "model/activity.h"
-#include "report/formats.h"
+#include "model/cause.h"
 #include "report/json_parts.h"
+#include "report/matrix.h"
 #include "report/trials.h"
 #include "runner/project.h"
 #include "soak/evidence/confirm.h"
 #include "soak/findings/conclusions.h"
 #include "soak/obstacles.h"
-#include "soak/search/agenda.h"
+#include "soak/search/events.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::cli {
@@ -82,7 +85,7 @@ class Cluster : public testing::Test {
       server.run = {"true"};
       server.group = "m";
       soak().events.push_back({.name = "restart " + name, .kind = "restart", .automatic = true});
-      soak().unasked_events.push_back({.name = "reset " + name, .kind = "reset", .automatic = true});
+      soak().searched_events.push_back({.name = "reset " + name, .kind = "reset", .automatic = true});
     }
   }
 
@@ -114,7 +117,9 @@ class Cluster : public testing::Test {
     const gate::Known known = ReadKnown(config_).value();
     const auto scenarios = gate::ScenariosOf(ReadCommitted(config_, known.baseline).value(), Code());
     gate::AddBasis(Code(), campaign::ReadBasis(config_, *campaign_, scenarios.possible).value(), now_.tried);
-    judgement_ = gate::Judge(known, now_.stories, now_.tried, {.fail_on = {"new-confirmed", "new-damage"}});
+    const gate::Rules rules{.fail_on = config_.gate.fail_on};
+    judgement_ = gate::Judge(known, now_.stories, now_.tried, rules);
+    gate::CheckTimes(known.baseline, now_.cells, now_.tried.code, rules, judgement_);
     for (gate::Finding& one : judgement_.findings) one.again = gate::Again::kStored;
     return gate::Conclude(judgement_);
   }
@@ -124,6 +129,12 @@ class Cluster : public testing::Test {
     baseline_ = gate::Update({}, now_.stories, now_.tried);
     EXPECT_EQ(now_.stories.size(), 1U);
     return now_.stories.at(0).id;
+  }
+
+  void WriteBaselineOf(const Trials& trials) {
+    Store(trials);
+    baseline_ = gate::Update({}, now_.stories, now_.tried);
+    baseline_.outcomes = gate::UpdateOutcomes({}, now_.cells, baseline_.stories, now_.tried.code, {});
   }
 
   support::Scratch scratch_;
@@ -136,64 +147,90 @@ class Cluster : public testing::Test {
   gate::Judgement judgement_;
 };
 
-using Unasked = Cluster;
+using DefaultGate = Cluster;
 using Peers = Cluster;
 
-TEST_F(Unasked, AnOutageOrDamageIsToldWithTheLineThatMakesItCount) {
-  for (const Trials& trials : {Confirmed(Stayed("reset m1")), {Made("reset m1", Outcome::kDown)}}) {
-    EXPECT_EQ(Gate(trials), Ending::kPass);
-    for (const std::string& text : {ToText(judgement_), Sentence(judgement_, ""), ToJson(judgement_)})
-      EXPECT_TRUE(text.contains("auto_events: [restart, reset]")) << text;
-    const report::Subject subject{
-        .catalogue = now_.analysis.catalogue, .findings = now_.analysis.findings, .verdict = VerdictOf(judgement_)};
-    for (const char* format : {"junit", "sarif", "gitlab", "github", "md", "html", "json"})
-      EXPECT_TRUE(report::FindFormat(format)->render(subject).contains("names its kind")) << format;
-  }
+TEST_F(DefaultGate, FailsForAnOutageOrACrashAfterAnyFaultThatWasTried) {
+  EXPECT_EQ(Gate({}), Ending::kPass) << "it requires no reset";
+  EXPECT_EQ(Gate(Confirmed(Stayed("reset m1"))), Ending::kFail);
+  EXPECT_EQ(Gate({Made("reset m1", Outcome::kDown)}), Ending::kFail);
+  EXPECT_EQ(Gate(Slowed("m1", 900)), Ending::kPass) << "an outage under stress is only reported";
+  config_.gate.fail_on = {"new-confirmed"};
+  EXPECT_EQ(Gate({Made("reset m1", Outcome::kDown)}), Ending::kPass);
 }
 
-TEST_F(Unasked, LeavesNoGapAndIsNotRequiredNextTime) {
-  EXPECT_EQ(Gate({Stayed("restart m1")}), Ending::kInconclusive);
-  Trial stayed = Stayed("reset m1");
-  stayed.unasked = true;
-  EXPECT_EQ(Gate({stayed, Made("reset m2", Outcome::kNotMade)}), Ending::kPass);
-  EXPECT_EQ(judgement_.stayed_down.size(), 1U);
+TEST_F(DefaultGate, CannotPassWithAnUndecidedOutageAndRequiresItsTriggerNextTime) {
+  EXPECT_EQ(Gate({Made("reset m2", Outcome::kNotMade)}), Ending::kPass);
+  EXPECT_EQ(Gate({Stayed("reset m1")}), Ending::kInconclusive);
   ASSERT_TRUE(campaign::BeginAnew(config_, {}, *campaign_));
-  EXPECT_TRUE(store::ReadSweeps(*campaign_).value().at(0).again.empty());
+  EXPECT_EQ(store::ReadSweeps(*campaign_).value().at(0).again.at(0).event, "reset m1");
 }
 
-TEST_F(Unasked, ItsControlsDoNotSpoilTheSoak) {
-  Trials controls(2, Made("", Outcome::kDown));
-  controls[0].role = controls[1].role = model::TrialRole::kControl;
-  controls[1].repeat = 1;
-  EXPECT_EQ(Gate(controls), Ending::kInconclusive);
-  controls[0].unasked = controls[1].unasked = true;
-  EXPECT_EQ(Gate(controls), Ending::kPass);
-  EXPECT_EQ(Gate(With(controls, Confirmed(Stayed("restart m1")))), Ending::kFail);
+TEST_F(DefaultGate, SaysThatAnOutageMayBeOldIfTheBaselineNeverTriedItsTrigger) {
+  WriteBaselineOf({});
+  EXPECT_EQ(Gate(Confirmed(Stayed("reset m1"))), Ending::kFail);
+  EXPECT_TRUE(Sentence(judgement_, "").contains("it may be old"));
+  WriteBaselineOf({Made("reset m1")});
+  EXPECT_EQ(Gate(Confirmed(Stayed("reset m1"))), Ending::kFail);
+  EXPECT_FALSE(Sentence(judgement_, "").contains("it may be old"));
 }
 
-TEST_F(Unasked, HidesNoOutageThatCounts) {
-  const Trials unasked = Confirmed(Stayed("reset m1")), asked = Confirmed(Stayed("restart m1"));
-  EXPECT_EQ(Gate(With(unasked, {asked.front()})), Ending::kInconclusive);
-  EXPECT_EQ(Gate(With(unasked, asked)), Ending::kFail);
-  EXPECT_EQ(now_.stories.at(0).triggers, std::set<std::string>{"event restart m1"});
-  const std::string id = Accept(unasked);
-  EXPECT_EQ(Gate({}), Ending::kPass) << "its entry requires no trial";
-  EXPECT_EQ(Gate(asked), Ending::kFail);
-  EXPECT_NE(now_.stories.at(0).id, id);
+TEST_F(DefaultGate, DoesNotBlameABuildForAnOutageThatTheBaselineLeftUnconfirmed) {
+  WriteBaselineOf({Stayed("restart m1")});
+  ASSERT_TRUE(baseline_.stories.empty());
+  EXPECT_EQ(Gate({Stayed("restart m1")}), Ending::kPass);
+  EXPECT_EQ(Gate(Confirmed(Stayed("restart m1"))), Ending::kPass);
+  EXPECT_EQ(Gate({Made("restart m1", Outcome::kDown)}), Ending::kFail) << "a crash is another failure";
+  WriteBaselineOf(Confirmed(Stayed("restart m1")));
+  baseline_.stories.clear();
+  EXPECT_EQ(Gate(Confirmed(Stayed("restart m1"))), Ending::kFail) << "its entry was removed on purpose";
 }
 
-TEST_F(Unasked, CountsOnceItIsNamedAndKeepsItsEntry) {
-  const Trials trials = Confirmed(Stayed("reset m1"));
-  const std::string id = Accept(trials);
-  soak().unasked_events.clear();
-  soak().events.push_back({.name = "reset m1"});
-  EXPECT_EQ(Gate(trials), Ending::kPass);
-  EXPECT_TRUE(campaign::FindFinding(now_.analysis, id));
-  baseline_ = {};
+TEST_F(DefaultGate, FailsWhenAKnownOutageSpreadsToATriggerThatWasSurvived) {
+  const Trials known = Confirmed(Stayed("restart m1"));
+  WriteBaselineOf(With(known, {Made("reset m1")}));
+  EXPECT_EQ(Gate(known), Ending::kPass);
+  Trials trials = With(known, {Stayed("reset m1")});
+  EXPECT_EQ(Gate(trials), Ending::kInconclusive);
+  for (const model::TrialPlan& plan : judgement_.repeats) trials.emplace_back(Stayed("reset m1")).repeat = plan.repeat;
   EXPECT_EQ(Gate(trials), Ending::kFail);
+  EXPECT_EQ(judgement_.violations.at(0).kind, "spread");
 }
 
-TEST_F(Unasked, AGuardMayNameItAndItsControlsKnowIt) {
+TEST_F(DefaultGate, KnowsAnOutageByTheIdThatItHadWhileItsKindWasNotNamed) {
+  Store(Confirmed(Stayed("reset m1")));
+  const std::string id =
+      "c-" + model::FormerFingerprintOf(now_.analysis.findings.cycles.at(0).fingerprint).substr(0, 12);
+  EXPECT_TRUE(campaign::FindFinding(now_.analysis, id));
+  const gate::Known decided{.decisions = {{.id = id, .state = gate::State::kAccepted}}};
+  EXPECT_FALSE(gate::Judge(decided, now_.stories, now_.tried, {}).findings.at(0).fatal);
+}
+
+TEST_F(DefaultGate, ShowsNoFailoverUnlessALongerFaultHasOne) {
+  soak().events = {{.name = "crash m1", .kind = "crash", .victims = {"m1"}, .of_server = true}};
+  const auto cells = [&](int64_t downtime_s) {
+    Trials trials(2, Made("crash m1"));
+    trials[0].unavailable_ns = trials[0].trigger.length_ns = 6 * soak::kSecond;
+    trials[1].trigger.length_ns = 96 * soak::kSecond;
+    trials[1].unavailable_ns = downtime_s * soak::kSecond;
+    Store(trials);
+    const auto rows = report::MatrixOf(now_.analysis.findings.survival.at(0), {}).rows;
+    return rows.at(1).cells.at(0).value().words + ", " + rows.at(2).cells.at(0).value().words;
+  };
+  EXPECT_EQ(cells(96), "no failover, no failover");
+  EXPECT_EQ(cells(30), "ok, ok");
+}
+
+TEST(Gate, ThatCouldNotHaveFailedDoesNotPass) {
+  const gate::Rules usual{.fail_on = config::Gate().fail_on};
+  EXPECT_EQ(gate::WhyNothingCanFail({.has_soaks = true}, usual), "");
+  EXPECT_NE(gate::WhyNothingCanFail({.has_tests = true}, usual), "");
+  EXPECT_EQ(gate::WhyNothingCanFail({.has_tests = true}, {.fail_on = {"new-plausible"}}), "");
+  EXPECT_NE(gate::WhyNothingCanFail({.has_soaks = true}, {.fail_on = {"new-plausible"}}), "");
+  EXPECT_EQ(gate::WhyNothingCanFail({.has_soaks = true, .has_bounds_or_guards = true}, {.fail_on = {}}), "");
+}
+
+TEST_F(Cluster, AGuardMayNameASearchedEventAndItsControlsKnowIt) {
   Store({});
   gate::Committed committed = ReadCommitted(config_, {}).value();
   committed.guards = {{.id = "c-1", .setup = {"raft", {}}, .trigger = {.event = "reset m2"}}};
@@ -230,34 +267,28 @@ TEST_F(Cluster, ANamedStressThatTheKernelRefusesIsAGap) {
   EXPECT_TRUE(StressGaps(config_, {.soaks = {{.setup = {"raft", {}}}}}).empty());
 }
 
-TEST_F(Unasked, AStressCountsAsSoonAsTheFileNamesIt) {
+TEST_F(Cluster, EveryStressThatWasTriedCountsForNewConditional) {
   obstacles_.unseen["m1"] = "it is static";
-  soak().conditions = {"bandwidth", "relayed_disk"};
-  for (const Activity activity : {Activity::kBandwidth, Activity::kWrite})
-    for (const bool named : {false, true}) {
-      soak().names_conditions = named;
-      Gate(Slowed("m1", 900, activity));
-      const gate::Finding finding = gate::Judge({}, now_.stories, now_.tried, {{"new-conditional"}}).findings.at(0);
-      EXPECT_EQ(finding.fatal, named);
-      EXPECT_NE(finding.note.contains("conditions: ["), named);
-      Accept(Slowed("m1", 900, activity));
-      Gate({});
-      EXPECT_NE(judgement_.findings.at(0).story.unasked, named);
-    }
+  for (const Activity activity : {Activity::kBandwidth, Activity::kWrite}) {
+    Store(Slowed("m1", 900, activity));
+    EXPECT_TRUE(gate::Judge({}, now_.stories, now_.tried, {{"new-conditional"}}).findings.at(0).fatal);
+  }
 }
 
-TEST_F(Unasked, ComesLastAndIsNeverLeftWhereTheWholeSearchIsRequired) {
-  const model::SoakSetup setup{"raft", {}};
-  soak::Agenda agenda({{.setup = setup, .conditions = soak().conditions, .unasked_events = soak().unasked_events}}, {},
-                      {});
-  agenda.PutLast([](const model::TrialPlan& plan) {
-    return plan.trigger.event.starts_with("reset") && plan.trigger.event != "reset m3";
-  });
-  ASSERT_TRUE(agenda.Take(nullptr));
-  agenda.Surveyed(setup, {}, {});
-  EXPECT_EQ(agenda.LeftIn(setup).conditional, 2U) << "its short and its long length";
-  EXPECT_EQ(agenda.Take(nullptr).value().plan.trigger.event, "reset m3");
-  EXPECT_TRUE(agenda.Take(nullptr));
+TEST_F(Cluster, OnlyASystemWithAFailoverLosesAServerForGood) {
+  soak().events = {{.name = "crash m1", .kind = "crash", .victims = {"m1"}, .of_server = true, .automatic = true}};
+  soak().searched_events = {{.name = "kill m1", .kind = "kill", .victims = {"m1"}, .of_server = true}};
+  const auto kills = [&](int64_t downtime_s) {
+    Trial crash = Made("crash m1");
+    crash.trigger.length_ns = 96 * soak::kSecond;
+    crash.unavailable_ns = downtime_s * soak::kSecond;
+    std::vector<soak::Wanted> wanted;
+    soak::WantSearchedEvents({{}, soak::SubjectOf(soak(), crash.setup), soak::Table(crash.setup, {&crash, 1}), {}},
+                             wanted);
+    return !wanted.empty();
+  };
+  EXPECT_TRUE(kills(4));
+  EXPECT_FALSE(kills(96));
 }
 
 TEST_F(Cluster, AFixedLengthIsRepeatedAsItIs) {
@@ -319,13 +350,10 @@ TEST(Guard, EndsWhenSystemsStayDownAfterOneSlowRecovery) {
   EXPECT_EQ(asked.value().answer, soak::Answer::kConfirmed) << asked->why;
 }
 
-TEST(Init, NamesAllKindsForServers) {
+TEST(Init, LeavesTheGateItsDefaults) {
   Scan scan;
-  EXPECT_FALSE(Compose(scan).contains("auto_events"));
   scan.soak.servers = {{"db", {"db"}}};
-  for (const char* word : {"auto_events: [pause", "crash", "isolate", "conditions: [rate", "bandwidth",
-                           "Add join to auto_events once a server has `replace`"})
-    EXPECT_TRUE(Compose(scan).contains(word)) << word;
+  for (const char* key : {"auto_events", "conditions", "gate:"}) EXPECT_FALSE(Compose(scan).contains(key)) << key;
 }
 
 TEST(Runs, ShowWhatAnEventStruck) {

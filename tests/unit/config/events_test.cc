@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "config/schedule.h"
 #include "config/schema.h"
 #include "config/victims.h"
@@ -46,20 +46,20 @@ TEST_F(EventsTest, EditorsKnowEveryKind) {
   }
 }
 
-TEST_F(EventsTest, AGateRequiresOnlyTheNewKindsThatTheFileNames) {
-  const Soak plain = SoakOf("");
-  EXPECT_EQ(NamesOf(plain.events), (Words{"pause a", "pause b", "pause c", "restart a", "restart b", "restart c"}));
-  for (const char* name : {"crash a", "isolate c", "spike"}) EXPECT_FALSE(Asks(plain, {}, {.event = name})) << name;
+TEST_F(EventsTest, AGateRequiresCrashesAndPartitionsOrTheKindsThatTheFileNames) {
+  const Soak plain = SoakOf("", "{name: a, run: db}");
+  EXPECT_EQ(NamesOf(plain.events), (Words{"pause a", "restart a", "crash a", "isolate a"}));
+  for (const char* name : {"reset a", "spike"}) EXPECT_TRUE(IsSearched(plain, {.event = name})) << name;
   const Soak named = SoakOf("auto_events: [crash, spike]");
   EXPECT_EQ(NamesOf(named.events), (Words{"crash a", "crash b", "crash c", "spike"}));
-  EXPECT_TRUE(named.unasked_events.empty());
+  EXPECT_TRUE(named.searched_events.empty());
 }
 
 TEST_F(EventsTest, EachRestartCanBeStruckAgainDuringItsRecovery) {
   const Soak soak = SoakOf("auto_events: [pause, stop]", "{name: a, run: db}");
   ASSERT_EQ(NamesOf(soak.double_events), Words{"double stop a"});
   const SoakEvent& twice = *FindEvent(soak, "double stop a");
-  EXPECT_FALSE(Asks(soak, {}, {.event = twice.name}));
+  EXPECT_TRUE(IsSearched(soak, {.event = twice.name}));
   EXPECT_EQ(StepsOf(twice).at(2), (Step{200'000'000'000, 1, true}));
   EXPECT_TRUE(twice.faults.at(1).strikes_recovery);
 }

@@ -42,8 +42,7 @@ inline Tried AllTried(const std::vector<Story>& stories) {
     tried.code.insert(story.loops.begin(), story.loops.end());
     tried.code.insert(story.keeps.begin(), story.keeps.end());
     if (story.margin)
-      tried.survived.push_back(
-          {.soak = story.margin->soak, .trigger = story.margin->trigger, .trigger_ms = 600, .recovered_ms = 100});
+      tried.survived.push_back({.soak = story.margin->soak, .trigger = story.margin->trigger, .trigger_ms = 600});
   }
   return tried;
 }

@@ -192,17 +192,6 @@ TEST(Passing, NamesNewDamageAndTheNotesOfSoaks) {
   }
 }
 
-TEST(Passing, NamesARestartThatTakesLonger) {
-  std::vector trials(kSlowest, Made("pause"));
-  for (Trial& trial : trials) trial.recovery_ns = trial.trigger.length_ns = 60 * kSecond;
-  trials.emplace_back(Made("restart")).back_ns = 2 * kSecond;
-  const Known known{
-      .baseline = BaselineFromText(ToText(Baseline{.recoveries = SlowestRecoveries(Code(), trials)}), "b").value()};
-  EXPECT_TRUE(Judged(known, {}, trials).notes.empty());
-  trials.back().back_ns = 14 * kSecond;
-  EXPECT_TRUE(Judged(known, {}, trials).notes.at(0).contains("14 s from the start of event restart"));
-}
-
 Trial Paused(int64_t unavailable_s, int64_t back_s) {
   Trial trial = Made("pause");
   trial.trigger.length_ns = 96 * kSecond;

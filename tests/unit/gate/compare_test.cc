@@ -69,7 +69,7 @@ TEST(Compare, WhatIsAddedIsNewAndWhatIsTakenAwayIsFixed) {
 
 TEST(Compare, TheCommittedFormSaysTheSame) {
   ForManyProjects([](const auto& stories, auto&) {
-    const auto read = BaselineFromText(ToText(Baseline{.stories = stories, .recoveries = {}}), "b.json");
+    const auto read = BaselineFromText(ToText(Baseline{.stories = stories}), "b.json");
     ASSERT_TRUE(read) << read.error().message;
     for (const Status status : After(read->stories, stories)) EXPECT_EQ(status, Status::kKnown);
   });
@@ -169,7 +169,7 @@ TEST(Compare, WhatNowDiesOutIsFixed) {
 
 TEST(Baseline, AfterAnUpdateEverythingIsKnown) {
   ForManyProjects([](const auto& stories, std::mt19937& random) {
-    const Baseline before{.stories = SomeStories(random), .recoveries = {}};
+    const Baseline before{.stories = SomeStories(random)};
     const Tried tried = AllTried(stories);
     for (const Compared& one : Compare(Update(before, stories, tried).stories, stories, tried))
       EXPECT_TRUE(one.status == Status::kKnown || one.status == Status::kNotChecked) << ToName(one.status);
@@ -185,7 +185,7 @@ TEST(Baseline, OneOutageUnderTwoLoadsStandsThereOnce) {
 TEST(Baseline, AnUpdateWithoutSoakTrialsKeepsWhatTheyConfirmed) {
   const Story outage = Confirmed({Loop("Resend")}, {Loop("Call", "return kTimeout;")});
   const Story now = Plausible({Loop("Resend")});
-  const Baseline before{.stories = {outage}, .recoveries = {}};
+  const Baseline before{.stories = {outage}};
   EXPECT_EQ(Update(before, std::vector{now}, AllTried({now})).stories, std::vector{outage});
 }
 
@@ -194,8 +194,7 @@ TEST(Baseline, APruneOnlyRemovesWhatIsFixed) {
               added = Plausible({Loop("Scan")});
   Tried tried = AllTried({fixed, unseen, added});
   tried.made.erase(Loop("Rebalance"));
-  EXPECT_EQ(Prune({.stories = {fixed, unseen}, .recoveries = {}}, std::vector{added}, tried).stories,
-            std::vector{unseen});
+  EXPECT_EQ(Prune({.stories = {fixed, unseen}}, std::vector{added}, tried).stories, std::vector{unseen});
 }
 
 TEST(Places, TextAndBack) {

@@ -250,7 +250,6 @@ TEST(Conditional, IsPrunedWhenItsLoopIsGone) {
 TEST(Conditional, TrialsSayNothingOfTheSoakAsConfigured) {
   const std::vector<Trial> trials = {Capacity(kMs), Stall(kSlowAppend), Stall({.rate = 9}, Outcome::kStayed)};
   EXPECT_TRUE(TriedWith(trials).nothing());
-  EXPECT_TRUE(SlowestRecoveries(Code(), trials).empty());
   model::Findings findings;
   findings.damage = {{.setup = trials[1].setup, .trigger = trials[1].trigger}};
   EXPECT_TRUE(StoriesOf(Code(), findings).empty());

@@ -95,7 +95,7 @@ TEST(Tried, KnowsTestsThatTookPartAndFaultsThatWereMade) {
   ASSERT_TRUE(tried) << tried.error().message;
   EXPECT_EQ(tried->tests, std::set<std::string>{"T.Slow"});
   EXPECT_EQ(tried->made, (std::map<Place, std::set<std::string>>{{{"relay::Drain", "src/a.cc", "Drain"}, {"T.Slow"}}}));
-  EXPECT_EQ(tried->survived, (std::vector<Recovery>{{"soak writers", "event restart", "", 0, 5}}));
+  EXPECT_EQ(tried->survived, (std::vector<Recovery>{{"soak writers", "event restart", "", 0}}));
   EXPECT_EQ(tried->code.size(), 3U);
 }
 

@@ -110,19 +110,6 @@ TEST(Verdict, AShrunkMarginIsTold) {
             std::string::npos);
 }
 
-TEST(Verdict, ASlowerRecoveryIsTold) {
-  const Recovery usual{.soak = "soak writers", .trigger = "event restart", .trigger_ms = 600, .recovered_ms = 1'000};
-  Tried tried;
-  tried.survived = {usual};
-  tried.survived[0].recovered_ms = 2'900;
-  const Known known{.baseline = {.recoveries = {usual}}};
-  EXPECT_TRUE(Judge(known, {}, tried, kRules).notes.empty());
-  tried.survived[0].recovered_ms = 9'000;
-  EXPECT_EQ(Judge(known, {}, tried, kRules).notes.size(), 1U);
-  tried.survived[0].trigger_ms = 6'000;  // A longer trigger: nothing to compare with.
-  EXPECT_TRUE(Judge(known, {}, tried, kRules).notes.empty());
-}
-
 TEST(Verdict, ReportsShowIt) {
   Judgement judgement = JudgeAll({}, {kStorm});
   judgement.findings.front().again = Again::kHappened;

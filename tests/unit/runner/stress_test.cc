@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "model/activity.h"
 #include "runner/system/links.h"
 #include "runner/system/soak.h"

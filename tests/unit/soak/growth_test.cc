@@ -7,7 +7,7 @@
 #include <deque>
 #include <functional>
 
-#include "config/asked.h"
+#include "config/find_event.h"
 #include "soak/search/events.h"
 #include "soak/tuning.h"
 
@@ -46,7 +46,7 @@ std::vector<int64_t> LengthsAfter(int64_t growing_s, model::Clock clock = model:
     if (wanted.empty()) return lengths;
     trigger = wanted.front().plan.trigger;
     lengths.push_back(trigger.length_ns / kSecond);
-    EXPECT_FALSE(config::Asks(soak, {}, trigger)) << "no gate may wait for it";
+    EXPECT_TRUE(config::IsSearched(soak, trigger)) << "no gate requires it";
   }
 }
 

@@ -69,19 +69,20 @@ TEST_F(Recoveries, AllServersAreSlowedFirstAndOutlastTheTimeOuts) {
   EXPECT_EQ(First().recovery_ns, 40 * kSecond);
 }
 
-TEST_F(Recoveries, CodeIsSlowedAfterAnUnaskedEventUntilAnAskedOneRunsItToo) {
-  const auto event_after = [&](const std::string& event, bool unasked, double iterations) {
+TEST_F(Recoveries, CodeIsSlowedAfterASearchedEventUntilARequiredOneRunsItToo) {
+  const std::vector<config::SoakEvent> required = {{.name = "restart b"}};
+  subject_.events = required;
+  const auto event_after = [&](const std::string& event, double iterations) {
     Trial trial{.setup = subject_.setup, .trigger = {.event = event}, .outcome = Outcome::kRecovered};
     trial.extra = {{{{7}, model::Kind::kDelay}, iterations}};
-    trial.unasked = unasked;
     table_.Add(&trials_.emplace_back(trial));
     std::vector<Wanted> wanted;
     WantCosts({catalogue_, subject_, table_, {}}, {}, wanted);
     return wanted.at(0).plan.trigger.event;
   };
-  EXPECT_EQ(event_after("isolate b", true, 2000), "isolate b");
-  EXPECT_EQ(event_after("restart b", false, 200), "restart b");
-  EXPECT_EQ(event_after("stop b", true, 4000), "restart b");
+  EXPECT_EQ(event_after("isolate b", 2000), "isolate b");
+  EXPECT_EQ(event_after("restart b", 200), "restart b");
+  EXPECT_EQ(event_after("stop b", 4000), "restart b");
 }
 
 TEST_F(Recoveries, EqualMembersAreSlowedAtOnceThoughOnlyOneHadTheWork) {

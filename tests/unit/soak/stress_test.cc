@@ -5,7 +5,6 @@
 
 #include <map>
 
-#include "config/asked.h"
 #include "soak/judge/measures.h"
 #include "soak/obstacles.h"
 #include "soak/search/recoveries.h"
@@ -63,18 +62,6 @@ TEST(Stress, CostAloneAllowsNeitherAllServersNorARelayedDisk) {
   EXPECT_EQ(WantedWith({"cost", "all_servers"}).size(), 1U) << "it would repeat the trial of the only reader";
   EXPECT_EQ(WantedWith({"cost"}, {.unseen = {{"a", "Go"}}}).size(), 0U);
   EXPECT_EQ(WantedWith({"relayed_disk"}, {.unseen = {{"a", "Go"}}}).size(), 1U);
-}
-
-TEST(Stress, ANewKindIsAskedForOnlyByItsName) {
-  config::Soak soak{.name = "s", .run = {"load"}, .conditions = {"cost", "delay"}};
-  const model::Fault delay = FaultOf(Activity::kDelay, "a"), sync = FaultOf(Activity::kSync, "a");
-  EXPECT_TRUE(config::Asks(soak, {.slowed = sync}, {}));
-  EXPECT_FALSE(config::Asks(soak, {.slowed = sync}, {}, true));
-  EXPECT_FALSE(config::Asks(soak, {.slowed = delay}, {}));
-  EXPECT_FALSE(config::Asks(soak, {}, {.fault = delay}));
-  soak.names_conditions = true;
-  EXPECT_TRUE(config::Asks(soak, {.slowed = delay}, {}));
-  EXPECT_FALSE(config::Asks(soak, {.slowed = FaultOf(Activity::kDelay, model::kAllServers)}, {}));
 }
 
 TEST(Stress, AGaugeIsExtraWorkOnlyWhereItIsSlowed) {

@@ -1,6 +1,4 @@
-// config/asked.h — what a soak's entry asks for, and what the search tries beside that.
-//
-// A release may bring new kinds of trigger and stress. They must not change the gate of a file that does not name them.
+// config/find_event.h — the events of a soak: those that every gate requires, and those that only the search tries.
 #pragma once
 
 #include <string>
@@ -13,7 +11,7 @@
 namespace csnake::config {
 
 const SoakEvent* FindEvent(const Soak& soak, std::string_view name);  // Null when there is none.
-std::vector<SoakEvent> AllEventsOf(const Soak& soak);                 // The unasked ones come last.
+std::vector<SoakEvent> AllEventsOf(const Soak& soak);  // Those of the file come first, and then each kind.
 
 // The name of the double event whose first fault is `event`. Its second fault comes so long after the recovery has begun.
 inline std::string DoubleOf(const std::string& event) { return "double " + event; }
@@ -22,7 +20,7 @@ inline constexpr int64_t kSecondStrikeNs = 20'000'000'000;
 // Whether the search has made the event much longer than any timeout, because something kept growing during it.
 bool IsLengthened(const Soak& soak, const SoakEvent& event, int64_t length_ns);
 
-// `is_unseen`: a server that has the stress bypasses the C library, so its disk needs the relay.
-bool Asks(const Soak& soak, const model::Condition& condition, const model::Trigger& trigger, bool is_unseen = false);
+// Whether only the search tries this trigger: it is an event beyond the required set, or a lengthened one.
+bool IsSearched(const Soak& soak, const model::Trigger& trigger);
 
 }  // namespace csnake::config
