@@ -27,6 +27,7 @@
 #include "stitcher/cycles.h"
 #include "stitcher/join.h"
 #include "store/usual.h"
+#include "soak/valid_trials.h"
 
 namespace csnake::campaign {
 
@@ -140,7 +141,7 @@ Result<Analysis> Analyze(const store::Campaign& campaign, const config::Config& 
     store::WriteAnalysis(config.root, key, *known);
   }
   static_cast<store::StoredAnalysis&>(*analysis) = *std::move(known);
-  auto trials = campaign.ReadTrials();
+  auto trials = soak::ValidTrials(config, campaign);
   if (!trials) return std::unexpected(trials.error());
   analysis->trials = static_cast<size_t>(std::ssize(*trials) -
                                          std::ranges::count(*trials, model::Outcome::kNotMade, &model::Trial::outcome));

@@ -21,6 +21,7 @@
 #include "soak/search/required.h"
 #include "soak/tuning.h"
 #include "store/losses.h"
+#include "soak/valid_trials.h"
 
 namespace csnake::campaign {
 namespace {
@@ -238,7 +239,7 @@ Result<model::Basis> ReadBasis(const config::Config& config, const store::Campai
   model::Basis basis;
   if (auto good = AddTests(campaign, basis); !good) return std::unexpected(good.error());
   if (auto good = AddExperiments(config, campaign, basis); !good) return std::unexpected(good.error());
-  const auto trials = campaign.ReadTrials();
+  const auto trials = soak::ValidTrials(config, campaign);
   if (!trials) return std::unexpected(trials.error());
   const auto sweeps = store::ReadSweeps(campaign);
   if (!sweeps) return std::unexpected(sweeps.error());

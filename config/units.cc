@@ -1,5 +1,6 @@
 #include "config/units.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
@@ -30,6 +31,9 @@ constexpr std::array kSizes = {Unit{"B", 1},
                                Unit{"MiB", int64_t{1} << 20},
                                Unit{"GiB", int64_t{1} << 30},
                                Unit{"TiB", int64_t{1} << 40}};
+
+// A century is as good as any longer budget, and leaves room to add a grace and the time of a clock.
+constexpr int64_t kBudgetMaxNs = 36'500 * kTimes.front().factor;
 
 // Takes "1.5h" off the front of `text`.
 std::optional<int64_t> TakeQuantity(std::string_view& text, std::span<const Unit> units) {
@@ -85,7 +89,7 @@ std::optional<Budget> ParseBudget(std::string_view text) {
     } else {
       const auto time = ParseDuration(part);
       if (!time || *time == 0 || budget.time_ns != 0) return std::nullopt;
-      budget.time_ns = *time;
+      budget.time_ns = std::min(*time, kBudgetMaxNs);
     }
     if (slash == std::string_view::npos) return budget;
     text.remove_prefix(slash + 1);

@@ -6,6 +6,7 @@
 
 #include "runner/clock/simulated_clock.h"
 #include "runner/process/process.h"
+#include "runner/process/suspensions.h"
 #include "runner/recording.h"
 #include "runner/run_command.h"
 #include "runner/run_headroom.h"
@@ -198,7 +199,11 @@ std::vector<std::pair<std::string, std::string>> RuntimeVariables(const RunReque
 model::Result<RunOutcome> ExecuteRun(const RunRequest& request, const std::string& root, RunDirectories& directories,
                                      const std::atomic<int>& stop) {
   if (request.tries_both) return ExecuteOnBoth(request, root, directories, stop);
+  const int64_t suspended_ns = SuspendedNs();
   auto outcome = ExecuteOnce(request, root, directories, stop);
+  // The time-outs of a test say nothing after a suspension.
+  if (outcome && SuspendedNs() > suspended_ns && stop.load() < kStopNow)
+    outcome = ExecuteOnce(request, root, directories, stop);
   if (!outcome || outcome->misbehaviour.empty() || outcome->run.ending == model::Ending::kTimedOut) return outcome;
   return ExecuteOnce(request, root, directories, stop);
 }

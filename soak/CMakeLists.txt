@@ -2,7 +2,7 @@ find_package(fmt REQUIRED)
 find_package(Threads REQUIRED)
 csnake_library(soak SOURCES margin_summary.cc obstacles.cc preview.cc session.cc stored.cc survival.cc sweep_log.cc
                             thresholds.cc
-                            tolerance.cc trial_words.cc untried.cc
+                            tolerance.cc trial_words.cc untried.cc valid_trials.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE run/event_run.cc run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc
                                    run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/survey.cc run/system.cc)
@@ -18,4 +18,5 @@ target_sources(csnake_soak PRIVATE follow/ablations.cc follow/amplifiers.cc foll
 target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/grouping.cc findings/outages.cc findings/work.cc)
 target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/loads.cc search/order.cc
                                    search/recoveries.cc search/required.cc search/search.cc search/stalls.cc search/wanted.cc)
+target_sources(csnake_soak PRIVATE run/repeated_lines.cc search/clock_check.cc)
 csnake_batch(csnake_soak 6 ${judge})

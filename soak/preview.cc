@@ -7,6 +7,7 @@
 #include "soak/search/order.h"
 #include "soak/search/search.h"
 #include "soak/trial_words.h"
+#include "soak/valid_trials.h"
 
 namespace csnake::soak {
 
@@ -14,7 +15,7 @@ model::Result<std::vector<NextTrial>> NextTrials(const config::Config& config,
                                                  const std::vector<model::SoakSetup>& setups,
                                                  const SweepOptions& options, Sites& sites,
                                                  const store::Campaign& campaign, const std::atomic<int>& stop) {
-  const auto stored = campaign.ReadTrials();
+  const auto stored = ValidTrials(config, campaign);
   if (!stored) return std::unexpected(stored.error());
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());

@@ -26,8 +26,10 @@
 #include "soak/run/relaying.h"
 #include "soak/run/spare.h"
 #include "soak/search/agenda.h"
+#include "soak/search/clock_check.h"
 #include "soak/sweep_log.h"
 #include "soak/trial_words.h"
+#include "soak/valid_trials.h"
 
 namespace csnake::soak {
 namespace {
@@ -83,6 +85,7 @@ class Session {
         log_(std::move(log)),
         jobs_(JobsFor(config, setups, options)),
         machines_(options.machines ? options.machines->count : 1) {
+    if (config.clock != "simulated") own_clocks_ = OwnClocksIn(stored);
     for (const SoakSetup& setup : setups)
       if (!model::IsHeldTest(setup)) RunAloneIfNeeded(SoakOf(config, setup));
     for (const SoakSetup& setup : setups) agenda_.Require(PlansToTryAgain(log_.SweepOf(setup)));
@@ -135,6 +138,9 @@ class Session {
     report->interrupted = Stopped();
     return report;
   }
+
+  // It has ended early, because a soak has a clock of its own and the simulated trials of that soak do not count.
+  bool begins_anew() const { return begins_anew_; }
 
  private:
   // With one thread, each system has ended before the next starts.
@@ -236,12 +242,13 @@ class Session {
     const SoakSetup& setup = plan.setup;
     lock.unlock();
     const int64_t begin_ns = ElapsedNs();
-    auto survey = recorder.TakeSurvey(setup, plan.clock);
+    const bool has_own_clock = own_clocks_.contains(setup);
+    auto survey = recorder.TakeSurvey(setup, has_own_clock ? model::Clock::kReal : plan.clock);
     const int64_t start_ns = ElapsedNs() - begin_ns;
     lock.lock();
     if (!survey) return std::unexpected(survey.error());
     for (const std::string& note : survey->notes) notes_.push_back(setup.name + ": " + note);
-    SayIfReal(setup, survey->needs_real_time);
+    SayIfReal(setup, has_own_clock ? own_clocks_.at(setup) : survey->needs_real_time);
     agenda_.Surveyed(setup, *survey, *sites_.Now(), start_ns);
     if (const auto good = log_.Started(setup, *survey, start_ns, agenda_, campaign_); !good) Fails(good.error());
     Learn(setup);
@@ -271,6 +278,12 @@ class Session {
                                                  "load again");
     if (!Explores(task.plan) && SayIfReal(task.plan.setup, record->needs_real_time))
       agenda_.KeepRealTime(task.plan.setup, *sites_.Now());
+    if (std::string how = HowClocksDiffer(trial, agenda_.SearchIn(task.plan.setup).table());
+        !how.empty() && config_.clock != "simulated") {
+      record->needs_real_time = std::move(how);
+      trial = Judge(*record);
+      ended_ = begins_anew_ = true;
+    }
     if (!record->shared.empty()) RunAlone("one system runs at a time from now on: " + record->shared);
     if (trial.is_void && Measures(*record).IsStarved({record->trigger_begin, record->looks.size()}))
       jobs_.Starved(record->plan, allowed, static_cast<int>(std::lround(taken_ * allowed)));
@@ -443,7 +456,8 @@ class Session {
   std::map<model::TrialPlan, int> voids_;
   std::map<SoakSetup, int> announced_;
   std::set<SoakSetup> unusable_;
-  std::set<SoakSetup> in_real_time_;  // Although simulated time was tried.
+  std::set<SoakSetup> in_real_time_;             // Although simulated time was tried.
+  std::map<SoakSetup, std::string> own_clocks_;  // As OwnClocksIn() the stored trials. It never changes.
   std::set<std::string> warned_;
   std::set<const model::Trial*> excused_;  // They have been judged again.
   std::vector<std::string> notes_;
@@ -461,6 +475,7 @@ class Session {
   int64_t real_ns_ = 0;    // and on the machine's.
   std::string doing_;
   bool ended_ = false;  // Nothing is left to do.
+  bool begins_anew_ = false;
   // A conditional finding ends the search. It decides no gate, so the trials that a gate would miss may finish.
   bool found_ = false;
   int owed_ = 0;  // So many of them are under way.
@@ -473,11 +488,21 @@ Result<Report> RunSession(const config::Config& config, const std::vector<SoakSe
                           runner::ProgressSink& sink, const std::atomic<int>& stop) {
   auto log = SweepLog::Begin(setups, options.sweep, campaign);
   if (!log) return std::unexpected(log.error());
-  const auto stored = campaign.ReadTrials();
+  const auto stored = ValidTrials(config, campaign);
   if (!stored) return std::unexpected(stored.error());
   auto directories = runner::RunDirectories::Make();
   if (!directories) return std::unexpected(directories.error());
-  return Session(config, setups, options, *stored, *std::move(log), sites, campaign, sink, stop).Run(**directories);
+  Session session(config, setups, options, *stored, *std::move(log), sites, campaign, sink, stop);
+  auto first = session.Run(**directories);
+  if (!first || first->interrupted || !session.begins_anew()) return first;
+  SessionOptions rest = options;
+  if (rest.budget_ns > 0) rest.budget_ns = std::max<int64_t>(1, rest.budget_ns - first->elapsed_ns);
+  auto all = RunSession(config, setups, rest, sites, campaign, sink, stop);
+  if (!all) return all;
+  all->made += first->made;
+  all->skipped += first->skipped;
+  all->elapsed_ns += first->elapsed_ns;
+  return all;
 }
 
 }  // namespace csnake::soak

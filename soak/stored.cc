@@ -14,6 +14,7 @@
 #include "soak/judge/load_check.h"
 #include "soak/margin_summary.h"
 #include "soak/survival.h"
+#include "soak/valid_trials.h"
 
 namespace csnake::soak {
 namespace {
@@ -66,7 +67,7 @@ std::vector<std::string> SearchNotes(const Table& table) {
 
 Result<Report> ReportOf(const config::Config& config, const model::Catalogue& catalogue,
                         const std::vector<model::SoakSetup>& setups, const store::Campaign& campaign) {
-  auto trials = OnlyOf(setups, campaign.ReadTrials());
+  auto trials = OnlyOf(setups, ValidTrials(config, campaign));
   if (!trials) return std::unexpected(trials.error());
   Report report{.conclusions = Conclude(catalogue, *trials)};
   for (const model::SoakSetup& setup : setups) {

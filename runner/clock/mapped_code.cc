@@ -60,7 +60,6 @@ bool MappedCode::Lasts(const std::string& path) const {
   return changed < begin_ || changed > std::chrono::system_clock::now();
 }
 
-// Nearly every server has a library beside the C library that reads the cycle counter, for random numbers or statistics.
 void MappedCode::Look(std::span<const pid_t> processes) {
   for (const pid_t process : processes) {
     const std::set<fs::path> files = CodeOf(process);
@@ -75,9 +74,9 @@ void MappedCode::Look(std::span<const pid_t> processes) {
         const std::scoped_lock lock(TheUntaken().mutex);
         TheUntaken().paths.insert(file);
       }
-      if (!is_simulated_ || file.parent_path() == libc->parent_path()) continue;
+      if (!is_simulated_) continue;
       const std::string name = config::PathBelow(root_, file).value_or(file.filename());
-      if (std::string remark = RemarkOnOwnClock(file, name); !remark.empty()) remarks_.push_back(std::move(remark));
+      if (std::string clock = OwnClockOf(file, name); !clock.empty()) own_clocks_.push_back(std::move(clock));
     }
   }
 }

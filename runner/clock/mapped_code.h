@@ -1,7 +1,7 @@
 // runner/clock/mapped_code.h — the programs and libraries that the processes of a soak really run.
 //
 //   /proc/PID/maps => Look() => TakeMappedCode() => the inputs of the trials (impact/recording.h)
-//                            => remarks(): those that may have a clock of their own (own_clocks.h)
+//                            => own_clocks(): those that may have a clock of their own (own_clocks.h)
 //
 // A command does not name the program behind its script, or a plug-in. A process between two looks is missed.
 #pragma once
@@ -23,7 +23,7 @@ class MappedCode {
   MappedCode(std::string root, const std::string& own, bool is_simulated);
 
   void Look(std::span<const pid_t> processes);
-  const std::vector<std::string>& remarks() const { return remarks_; }  // All so far.
+  const std::vector<std::string>& own_clocks() const { return own_clocks_; }  // All so far.
 
  private:
   bool Lasts(const std::string& path) const;
@@ -33,7 +33,7 @@ class MappedCode {
   const std::chrono::system_clock::time_point begin_ = std::chrono::system_clock::now();
   std::string own_;
   std::set<std::string> seen_;
-  std::vector<std::string> remarks_;
+  std::vector<std::string> own_clocks_;
 };
 
 // The absolute paths that any system of this process has shown since the last call. Threads: any, at once.

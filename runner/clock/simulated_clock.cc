@@ -26,6 +26,7 @@
 #include "runner/clock/keeper/core.h"
 #include "runner/clock/keeper/packets.h"
 #include "runner/clock/keeper/paused_listeners.h"
+#include "runner/clock/keeper/raw_waits.h"
 #include "runner/clock/keeper/refusals.h"
 #include "runner/clock/keeper/threads.h"
 #include "runner/clock/preload.h"
@@ -55,6 +56,7 @@ constexpr int64_t kLostSliceNs = 1'000'000;  // Real time: a yield that loses so
 constexpr int64_t kRestTimes = 20;           // and the next one comes after so many times that loss.
 constexpr int64_t kCreditNs = 400'000'000;   // So much of that rest is waived where losses are rare.
 constexpr int kChecksWhenPreempted = 3;      // In a row. A check of very many threads is always preempted.
+constexpr int64_t kRawWaitsNs = 50'000'000;  // Between two looks for waits that bypass the library.
 constexpr int64_t kNever = INT64_MAX / 2;
 constexpr off_t kTicksAt = offsetof(csnake_simulated, tick_ns);
 
@@ -159,6 +161,13 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
                                                            : refusal_;
   }
 
+  std::vector<std::string> RealTimers() const override {
+    std::vector<std::string> timers;
+    if (Load(page_->has_user_timeout) != 0) timers.emplace_back("the system sets TCP_USER_TIMEOUT");
+    if (Load(page_->has_timestamps) != 0) timers.emplace_back("the system reads the time of each packet");
+    return timers;
+  }
+
   ClockUse Use() const override {
     ClockUse use = use_;
     use.simulated_ns = NowNs() - begin_ns_;
@@ -186,6 +195,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     csnake_clear_bit(page_->active, slot);
     Store(page_->slot[slot].charged_ns, 0);
     Store(page_->slot[slot].interval_ns, 0);
+    Store(page_->slot[slot].waits, 0);
     Store(page_->slot[slot].thread, 0);
   }
 
@@ -276,7 +286,6 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       const uint32_t slot = turn_ = (turn_ + 1) % SlotsUsed();
       SystemThread* const thread = csnake_has_bit(page_->active, slot) != 0 ? OwnerOf(slot) : nullptr;
       if (thread == nullptr) continue;
-      const int64_t before_ns = NowNs();
       const Doing doing = SystemThreads::Ask(*thread);
       if (doing == Doing::kRuns) return Charge(*thread);
       if (doing == Doing::kAwaitsDisk) {
@@ -289,14 +298,38 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
         Signal(slot, *thread, state, CSNAKE_WOKEN_TWICE);
         continue;
       }
-      if (doing == Doing::kSleeps && state == 0 && refusal_.empty() && !thread->IsSupervisor() &&
-          SystemThreads::SleepsInRealTime(*thread) && NowNs() == before_ns) {
-        refusal_ = RefusalOf(thread->process, true, file_, root_);
-        Refuse(*thread, "it waits for a time by a system call of its own, or for a name server");
-      }
+      if (doing == Doing::kSleeps && Load(page_->slot[slot].waits) == 0) RefuseIfReal(*thread);
       csnake_clear_bit(page_->active, slot);
     }
     return hold;
+  }
+
+  // The thread is outside the library's waits. One that has moved the clock meanwhile may have begun such a wait, and
+  // one that stands may be at the end of a call that did not sleep.
+  void RefuseIfReal(SystemThread& thread) {
+    if (!refusal_.empty() || thread.IsSupervisor()) return;
+    const int64_t now_ns = NowNs();
+    const RawWait wait = RawWaitOf(thread);
+    if (SystemThread* const process = threads_.Find(thread.process); process && wait == RawWait::kDescriptors)
+      process->check_ns = std::min(process->check_ns, now_ns + kSecond);
+    if (WhyReal(wait).empty() || SystemThreads::Ask(thread) != Doing::kSleeps) return;
+    if (const int slot = csnake_find_slot(page_.get(), thread.id);
+        NowNs() != now_ns || (slot >= 0 && Load(page_->slot[slot].waits) != 0))
+      return;
+    refusal_ = RefusalOf(thread.process, true, file_, root_);
+    Refuse(thread, std::string(WhyReal(wait)));
+  }
+
+  // AskActive() sees only the first sleep after a wait of the library, and no thread that has never called it.
+  void LookForRawWaits(int64_t to_ns) {
+    if (to_ns - raw_waits_ns_ < kRawWaitsNs) return;
+    raw_waits_ns_ = NowNs();
+    std::vector<pid_t> in_library;
+    for (const csnake_clock_slot& slot : std::span(page_->slot, SlotsUsed()))
+      if (Load(slot.waits) != 0) in_library.push_back(Load(slot.thread));
+    std::ranges::sort(in_library);
+    for (auto& [id, thread] : threads_.all())
+      if (!std::ranges::binary_search(in_library, id)) RefuseIfReal(thread);
   }
 
   Hold Charge(SystemThread& thread) {
@@ -327,14 +360,14 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
 
   // No scheduler leaves a core idle while a thread can run there, and the keeper preempts none when it wakes up. So all
   // threads wait if it is back at once. That costs the same for any number of them. But it does not show a thread that
-  // has woken up without a word and then waits for the disk.
+  // has woken up without a word and then waits for the disk, so the kernel is asked whether there is any.
   bool NapsAlone(int64_t now_ns) {
     CallObservers();
     loopback_.Flush();
     const int64_t begin_ns = RealNs();
     std::this_thread::sleep_for(std::chrono::nanoseconds(kNapNs));
     if (NowNs() != now_ns) clean_checks_ = 0;
-    return RealNs() - begin_ns < kLateNapNs;
+    return RealNs() - begin_ns < kLateNapNs && !SystemThreads::MayAwaitDisk();
   }
 
   // To ask hundreds of threads takes longer than their work. Where yields have proved to let them run, each short step
@@ -361,6 +394,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       if (NowNs() < to_ns) Sleep(false);
       return;
     }
+    if (asks) LookForRawWaits(to_ns);
     if (!Replace(page_->now_ns, now_ns, to_ns)) return;  // A thread has run.
     unchecked_ns_ = checks ? 0 : unchecked_ns_ + (to_ns - now_ns);
     jumped_ns_ += to_ns - now_ns;
@@ -485,6 +519,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   int64_t clean_checks_ = 0;
   int64_t asked_ns_ = 0;  // When each thread was asked last.
   int64_t naps_from_ns_ = 0;
+  int64_t raw_waits_ns_ = 0;  // When they were looked for last.
   int64_t observed_ns_ = 0;
   TablePacer pacer_;
   std::set<pid_t> standing_;  // Processes, as of the last AskAll().

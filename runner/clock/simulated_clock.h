@@ -15,6 +15,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "model/status.h"
 #include "runner/process/process.h"
@@ -58,6 +59,8 @@ class SimulatedClock {
   // The first process that cannot follow, as "bin/server keeps real time, because it is linked statically". Nothing that
   // such a system does can be judged. Empty is the rule.
   virtual std::string Refusal() const = 0;
+  // The real timers of the kernel that the system has asked for, as "the system sets TCP_USER_TIMEOUT".
+  virtual std::vector<std::string> RealTimers() const = 0;
   virtual ClockUse Use() const = 0;
 };
 

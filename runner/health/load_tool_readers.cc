@@ -99,11 +99,10 @@ class LineReader : public HealthReader {
   explicit LineReader(RateOf rate_of, ErrorReplies replies = {}) : rate_of_(std::move(rate_of)), replies_(replies) {}
 
   model::Result<Rate> Take(std::span<const std::string> lines, int64_t /*at_ns*/) override {
-    const double weight = std::exchange(weight_, 1);
     double sum = 0;
     size_t count = 0;
     for (const std::string& line : lines) {
-      if (!replies_.text.empty() && line.contains(replies_.text)) errors_ += weight;
+      if (!replies_.text.empty() && line.contains(replies_.text)) ++errors_;
       auto read = rate_of_(line);
       if (!read) return read;
       const Rate rate = *read;
@@ -114,12 +113,10 @@ class LineReader : public HealthReader {
     CountReports(count);
     return count == 0 ? std::nullopt : Rate(sum / static_cast<double>(count));
   }
-  void Weigh(double lines) override { weight_ = lines; }
 
  private:
   RateOf rate_of_;
   ErrorReplies replies_;
-  double weight_ = 1;
   double errors_ = 0;  // Since the last report.
 };
 
@@ -182,7 +179,6 @@ class K6Reader : public HealthReader {
     }
     return complete > 0 ? Rate(sum / complete) : std::nullopt;
   }
-  bool CountsLines() const override { return true; }
   bool IsWhole() const override { return true; }
   std::string Doubt() const override {
     return reported_ == 0 ? "" : "k6 has made no HTTP request and no check(), so nothing tells what has succeeded.";

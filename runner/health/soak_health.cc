@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <chrono>
 #include <filesystem>
@@ -15,15 +16,14 @@
 #include "runner/health/health_pattern.h"
 #include "runner/health/signal_reader.h"
 #include "runner/health/terminal.h"
+#include "runner/process/output.h"
 #include "runner/system/soak_commands.h"
 
 namespace csnake::runner {
 namespace {
 
-constexpr int64_t kReadMax = 256 << 10;       // Of output that came since the last look; health is in its end.
-constexpr int64_t kCountedMax = 64 << 20;     // The same where no line may be skipped.
 constexpr int64_t kAskEvery = 2'000'000'000;  // A health command is a process, and takes time from the system.
-constexpr size_t kAnswerMax = 1 << 20;        // A page of metrics has its rows anywhere.
+constexpr size_t kQuotedMax = 1 << 20;        // Of the output in which a message looks for the nearest line.
 constexpr std::string_view kLineEnds = "\r\n\b";
 
 const std::string& PatternIn(const config::Soak& soak) {
@@ -77,6 +77,22 @@ std::string WhyNoMatch(const std::string& pattern, const std::vector<std::string
       QuotedLine(pattern), QuotedLine(NearestLine(lines, pattern)), buffers);
 }
 
+// A signal has its worst value, and a rate its mean.
+Health Combined(const Health& a, const Health& b, const config::Signal* signal) {
+  if (signal != nullptr) return HeadroomOf(*signal, a.value) < HeadroomOf(*signal, b.value) ? a : b;
+  return {((a.value * a.reports) + (b.value * b.reports)) / (a.reports + b.reports), b.at_ns, a.reports + b.reports};
+}
+
+// A page of metrics has its rows anywhere.
+std::string AllOf(const std::string& file) { return TailOf(file, kOutputMax); }
+
+bool HasPrintedTooMuch(const Command& command, const Exit& exit) {
+  std::error_code missing;
+  return exit.lost_output || std::ranges::any_of(std::array{command.printed, command.output}, [&](const auto& file) {
+           return std::cmp_greater(std::filesystem::file_size(file, missing), kOutputMax) && !missing;
+         });
+}
+
 }  // namespace
 
 void UnbufferLoad(const config::Soak& soak, Command& load) {
@@ -102,6 +118,7 @@ SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command com
                        const config::Signal* signal)
     : soak_(soak),
       of_signal_(signal != nullptr),
+      signal_(signal),
       reader_(signal != nullptr ? MakeSignalReader(*signal) : MakeHealthReader(soak)),
       real_rate_per_health_(soak.health_counter.empty() ? 1 : clock_factor),
       output_(std::move(output)),
@@ -131,16 +148,20 @@ model::Result<void> SoakHealth::Take(std::string_view text, const std::string& f
   return {};
 }
 
+// Much output comes in several pieces. Their values are combined as those of one piece are.
 model::Result<void> SoakHealth::ReadOutput(int64_t now_ns) {
-  const int64_t before = read_to_;
-  std::string text = NewLinesOf(output_, read_to_, reader_->CountsLines() ? kCountedMax : kReadMax, kLineEnds);
-  // Where output was skipped, the first line may begin within its number.
-  if (const int64_t begin = read_to_ - std::ssize(text); begin != before && begin != 0) {
-    reader_->Weigh(static_cast<double>(read_to_ - (begin > before ? before : 0)) / static_cast<double>(text.size()));
-    text.erase(0, text.find_first_of(kLineEnds));
-  }
-  if (!of_signal_) warnings_.Read(text);
-  return Take(text, output_, now_ns);
+  const bool has_health = soak_.ReportsHealth() && command_.arguments.empty();
+  const std::optional<Health> before = std::exchange(newest_, {});
+  model::Result<void> good;
+  has_read_all_ &= ReadNewLines(output_, read_to_, kLineEnds, [&](const NewLines& lines) {
+    if (!of_signal_) warnings_.Read(lines.text);
+    if (!has_health || !good) return;
+    const std::optional<Health> earlier = std::exchange(newest_, {});
+    good = Take(lines.text, output_, now_ns);
+    if (earlier) newest_ = newest_ ? Combined(*earlier, *newest_, signal_) : earlier;
+  });
+  if (!newest_) newest_ = before;
+  return good;
 }
 
 // A warning on stderr may hold a number too, so that is read only of a command that has never answered on stdout.
@@ -151,7 +172,7 @@ model::Result<void> SoakHealth::ReadAnswer(const Exit& exit, int64_t now_ns) {
     return std::ranges::count_if(PlainLines(text),
                                  [&](const auto& line) { return pattern.Read(line).value.has_value(); });
   };
-  const std::string printed = TailOf(command_.printed, kAnswerMax), errors = TailOf(command_.output, kAnswerMax);
+  const std::string printed = AllOf(command_.printed), errors = AllOf(command_.output);
   const std::vector<std::string> lines = PlainLines(printed + "\n" + errors);
   const std::string ending = EndingOf(exit, soak_.timeouts, &config::Timeouts::health_command_ns);
   answer_ = fmt::format("ended with {} and printed {}", ending,
@@ -168,11 +189,10 @@ model::Result<void> SoakHealth::ReadAnswer(const Exit& exit, int64_t now_ns) {
 
 // A member may open its port for metrics a little after it is ready.
 model::Result<void> SoakHealth::ReadMetric(MetricReader& metric, const Exit& exit, int64_t now_ns) {
-  constexpr size_t kPagesMax = 64 << 20;
   constexpr auto kLimit = &config::Timeouts::health_command_ns;
   if (exit.ending != model::Ending::kPassed)
     remark_ = "csnake-scrape ended with " + EndingOf(exit, soak_.timeouts, kLimit);
-  else if (const auto value = metric.Take(PlainLines(TailOf(command_.printed, kPagesMax)), killed_))
+  else if (const auto value = metric.Take(PlainLines(AllOf(command_.printed)), killed_))
     newest_ = Health{*value, now_ns};
   if (!of_signal_ && !metric.is_counter() && newest_ && newest_->at_ns == now_ns &&
       gauge_watch_.IsTotal(newest_->value, now_ns))
@@ -192,6 +212,11 @@ model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
     const auto exit = asked_->End();
     asked_.reset();
     if (!exit) return std::unexpected(exit.error());
+    if (HasPrintedTooMuch(command_, *exit))
+      return model::Fail(
+          model::Code::kInvalidArgument,
+          fmt::format("{} printed more than {} MiB, so CSnake cannot read its whole answer; ask for less",
+                      QuotedLine(command_.arguments[0]), kOutputMax >> 20));
     if (auto read = metric_ ? ReadMetric(*metric_, *exit, now_ns) : ReadAnswer(*exit, now_ns); !read) return read;
   }
   if (asked_ns_ != 0 && now_ns - asked_ns_ < kAskEvery) return {};
@@ -203,10 +228,9 @@ model::Result<void> SoakHealth::AskCommand(int64_t now_ns) {
 }
 
 model::Result<void> SoakHealth::Look(int64_t now_ns) {
-  const bool reads_output = soak_.ReportsHealth() && command_.arguments.empty();
-  if (!reads_output && !of_signal_) warnings_.Read(NewLinesOf(output_, read_to_, kReadMax, kLineEnds));
-  if (!soak_.ReportsHealth()) return {};
-  auto looked = reads_output ? ReadOutput(now_ns) : AskCommand(now_ns);
+  const bool asks = soak_.ReportsHealth() && !command_.arguments.empty();
+  auto looked = asks && of_signal_ ? model::Result<void>() : ReadOutput(now_ns);
+  if (looked && asks) looked = AskCommand(now_ns);
   looked_ns_ = now_ns;
   return looked;
 }
@@ -226,7 +250,7 @@ std::string SoakHealth::WhyNone() const {
     return fmt::format("The {} command {} {}. It must print {} and end with 0.", of_signal_ ? "signal's" : "health",
                        QuotedLine(command_.arguments[0]), answer_.empty() ? "has not ended yet" : answer_,
                        PatternIn(soak_).empty() ? "a number" : "a line like " + QuotedLine(PatternIn(soak_)));
-  const std::vector<std::string> lines = PlainLines(TailOf(output_, kAnswerMax));
+  const std::vector<std::string> lines = PlainLines(TailOf(output_, kQuotedMax));
   if (const config::LoadTool* tool = config::FindLoadTool(soak_.health_tool)) return WhyNoProgress(*tool, lines);
   return WhyNoMatch(PatternIn(soak_), lines, output_);
 }

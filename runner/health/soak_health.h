@@ -36,7 +36,7 @@ struct Health {
   uint32_t reports = 1;  // It is the mean of so many.
 };
 
-// Threads: one at a time. Cost of Look(): reads at most 256 KiB of new output.
+// Threads: one at a time. Cost of Look(): reads all new output.
 class SoakHealth {
  public:
   // `output` is the file that the load prints into; `command` is asked instead when it has arguments.
@@ -55,6 +55,7 @@ class SoakHealth {
   void NoteRestarts(int64_t restarts);
   void NoteKilled(size_t servers) { killed_ += servers; }  // They are gone for good, and so are their metrics.
   const std::optional<Health>& newest() const { return newest_; }
+  bool has_read_all() const { return has_read_all_; }  // Of `output`, so far.
   // Whether each value is known to cover all of the load.
   bool IsWhole() const { return !command_.arguments.empty() || reader_->IsWhole(); }
   // What was wrong with an answer of the command since the last call, as model::Trial::remarks.
@@ -72,10 +73,12 @@ class SoakHealth {
 
   config::Soak soak_;
   bool of_signal_;
+  const config::Signal* signal_;
   std::unique_ptr<HealthReader> reader_;
   int real_rate_per_health_;
   std::string output_;
   int64_t read_to_ = 0;
+  bool has_read_all_ = true;
   int64_t looked_ns_ = 0;
   int64_t restarts_ = 0;
   Command command_;

@@ -169,6 +169,7 @@ Result<SoakState> HeldRun::Now(bool with_counts) {
   }
   state.cpu_ns = clock_ ? state.clock.work_ns : tree_.CpuNs();
   if (!clock_) state.pressure = meter_.Look(tree_.known());
+  logs_.Look(OutputFile());
   kept_.Look(state.at_ns);
   driver_->Look();
   state.lost_program = process_->LostProgram();

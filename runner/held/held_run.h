@@ -48,7 +48,7 @@ class HeldRun {
   RunPage& page() { return *page_; }
   std::vector<store::LiveSlot> Slots() const { return counts_.Slots(); }
   std::vector<std::string> Modules() const;
-  LogCounts TakeLogs() { return logs_.Take(tree_.Find(), OutputFile()); }
+  LogTally& ReadLogs() { return logs_.Read(tree_.Find()); }
   KeptLogs& kept_logs() { return kept_; }
   std::string Output() const;
 

@@ -117,13 +117,13 @@ class HeldTestSoak final : public Soak {
     if (!first) return std::unexpected(first.error());
     NoteOffsets(*last, *first);
     offsets_.paid = paid - run_->page().Paid();
-    run_->TakeLogs();
+    run_->ReadLogs() = {};
     run_->kept_logs().Mark("the trigger begins: the test's driver is held during its recovery", first->at_ns);
     return ablated_.empty() ? Result<void>() : run_->page().Hold(ablated_, ablation_end_ns_ - offsets_.at_ns);
   }
   Result<void> Finish(const config::SoakEvent& /*event*/) override { return {}; }
 
-  LogCounts TakeLogs() override { return run_->TakeLogs(); }
+  LogTally& ReadLogs() override { return run_->ReadLogs(); }
   void MarkKeptLogs(const std::string& text) override { run_->kept_logs().Mark(text, run_->NowNs()); }
   std::vector<model::ServerLog> TakeKeptLogs() override { return run_->kept_logs().Take(run_->NowNs()); }
   std::string Output() const override { return run_->Output(); }

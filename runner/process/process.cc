@@ -144,6 +144,7 @@ int StartSupervisor(const Command& command, int report, const Terminal* pipe, pi
 
 Exit ToExit(const Report& report) {
   Exit exit{.wall_ns = report.wall_ns, .lost = report.lost, .lost_program = report.lost_program};
+  exit.lost_output = report.lost_output;
   if (report.timed_out) {
     exit.ending = model::Ending::kTimedOut;
   } else if (WIFSIGNALED(report.wait_status)) {
@@ -391,21 +392,6 @@ std::string TailOf(const std::string& path, size_t bytes_max) {
   text.resize(got > 0 ? static_cast<size_t>(got) : 0);
   const size_t line = text.find('\n');
   if (begin > 0 && line != std::string::npos && line + 1 < text.size()) text.erase(0, line + 1);
-  return text;
-}
-
-std::string NewLinesOf(const std::string& path, int64_t& read_to, int64_t most, std::string_view ends) {
-  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return "";
-  const int64_t size = lseek(file, 0, SEEK_END);
-  if (size < read_to) read_to = 0;
-  const int64_t begin = std::max(read_to, size - most);
-  std::string text(static_cast<size_t>(size - begin), '\0');
-  const ssize_t got = pread(file, text.data(), text.size(), begin);
-  close(file);
-  text.resize(got > 0 ? static_cast<size_t>(got) : 0);
-  text.resize(text.find_last_of(ends) + 1);  // A line that is being written is read next time.
-  if (!text.empty()) read_to = begin + std::ssize(text);
   return text;
 }
 

@@ -14,7 +14,6 @@
 #include <cstdint>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "model/run.h"
@@ -63,6 +62,7 @@ struct Exit {
   std::string lost_program;  // and the program of the first.
   // Why the run was aborted, as a clause: "it sent SIGTERM to its parent process". Empty is the rule.
   std::string misbehaviour = {};
+  bool lost_output = false;  // It printed so much that its file was emptied (output.h).
 };
 std::string ToText(const Exit& exit);  // "exit 1", "signal 11", "time limit"; then the misbehaviour.
 
@@ -118,9 +118,6 @@ const std::string& SupervisorPath();
 
 // The last `bytes_max` bytes of a file, from the beginning of a line; empty when it cannot be read.
 std::string TailOf(const std::string& path, size_t bytes_max);
-// Whole lines that a growing file got since the offset `read_to`, which moves behind them; of much only the newest
-// `most` bytes. A line ends with one of `ends`. A file that is shorter than `read_to` was begun anew.
-std::string NewLinesOf(const std::string& path, int64_t& read_to, int64_t most, std::string_view ends);
 
 // Sets "NAME=value" in an environment; "NAME" alone removes it.
 void SetVariable(std::vector<std::string>& environment, const std::string& entry);

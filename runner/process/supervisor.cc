@@ -23,8 +23,10 @@
 #include "relay/join.h"
 #include "runner/clock/system_time.h"
 #include "runner/process/descendants.h"
+#include "runner/process/descriptor.h"
 #include "runner/process/followers.h"
 #include "runner/process/namespaces.h"
+#include "runner/process/output.h"
 #include "runtime/clocks/simulated.h"
 #include "runtime/spool.h"
 
@@ -36,10 +38,9 @@ using descendants::kSecond;
 using system_time::AwaitSignal;
 using system_time::Now;
 
-constexpr int64_t kLook = kSecond / 2;         // How often the output's size and stopped processes are looked at,
-constexpr int64_t kFirstLook = kSecond / 16;   // how soon all processes are at first, since most tests are short,
-constexpr int64_t kLateLook = 8 * kSecond;     // and how seldom later: that reads a file for each thread.
-constexpr off_t kOutputMax = off_t{32} << 20;  // Run directories may be in memory: output beyond it starts anew.
+constexpr int64_t kLook = kSecond / 2;        // How often the output's size and stopped processes are looked at,
+constexpr int64_t kFirstLook = kSecond / 16;  // how soon all processes are at first, since most tests are short,
+constexpr int64_t kLateLook = 8 * kSecond;    // and how seldom later: that reads a file for each thread.
 
 struct Launch {
   char* const* arguments;
@@ -100,9 +101,15 @@ bool BecomeUser(const Report& report) {
   _exit(127);
 }
 
-void BoundOutput(const char* path) {
+// A reader of output that comes through a pipe may be in the middle of the file. Some file systems have no holes.
+void BoundOutput(const char* path, Report& report) {
+  const int64_t most = report.piped ? kUnreadOutputMax : kOutputMax;
   struct stat status{};
-  if (stat(path, &status) == 0 && status.st_size > kOutputMax && truncate(path, 0) != 0) errno = 0;
+  if (stat(path, &status) != 0 || status.st_size <= most) return;
+  const Descriptor file(open(path, O_WRONLY | O_CLOEXEC));
+  if (report.piped && fallocate(*file, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, 0, status.st_size - most) == 0)
+    return;
+  if (ftruncate(*file, 0) == 0) report.lost_output = true;
 }
 
 // Waits for the end of a child or a signal, and notes a signal from the target. Those of others are dropped: a worker
@@ -168,8 +175,8 @@ void Await(const Launch& launch, pid_t keeper, int64_t begin, pid_t target, Repo
     TakeSignal(target, std::min({end, watch.next(), stopped.empty() ? end : next_look}),
                std::min(kLook, real_end - descendants::Now()), report);
     if (getppid() != keeper || report.must_end || report.parent_signal != 0) return;
-    BoundOutput(launch.output);
-    BoundOutput(report.printed);
+    BoundOutput(launch.output, report);
+    BoundOutput(report.printed, report);
     watch.Look(report);
   }
 }

@@ -37,6 +37,7 @@ struct Report {
   std::atomic<bool> must_end;      // The first process tells the second to end the run.
   std::atomic<int> parent_signal;  // That the target's parent got, which ends the run; 0 for none.
   std::atomic<bool> frozen;        // A signal has stopped every process of the run, and some seconds have passed.
+  std::atomic<bool> lost_output;   // A file for its output had grown too large, and was emptied.
   bool timed_out;
   bool outlasted_grace;  // A process still ran at the end of the grace period.
   bool finished;         // The supervisor came to its end: the other fields hold.

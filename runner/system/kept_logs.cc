@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "runner/health/health_pattern.h"
+#include "runner/process/output.h"
 #include "runner/process/process.h"
 #include "runner/system/soak_logs.h"
 
 namespace csnake::runner {
 namespace {
 
-constexpr int64_t kReadMax = 256 << 10;
 constexpr size_t kPartMax = 64 << 10;       // Of the beginning, the middle and the end of a section in one log,
 constexpr size_t kAllPartsMax = 512 << 10;  // and in all logs together.
 constexpr size_t kLineMax = 4 << 10;
@@ -45,12 +45,13 @@ void KeptLogs::Append(Log& log, Line line) const {
 
 void KeptLogs::Look(int64_t now_ns) {
   for (Log& log : logs_) {
-    const int64_t before = log.read_to;
-    const std::string text = NewLinesOf(log.file, log.read_to, kReadMax, "\r\n");
-    // A file that has grown too long is begun anew, with what was not read of it.
-    int64_t gap = log.read_to - std::ssize(text) - (log.read_to < before ? 0 : before);
-    if (log.read_to < before) Append(log, {now_ns, "--- csnake: lines may be missing here"});
-    for (std::string& line : PlainLines(text)) Append(log, {now_ns, std::move(line), std::exchange(gap, 0)});
+    const auto keep = [&](const NewLines& lines) {
+      if (lines.was_emptied) Append(log, {now_ns, "--- csnake: lines may be missing here"});
+      log.gap += lines.gap;
+      for (std::string& line : PlainLines(lines.text))
+        Append(log, {now_ns, std::move(line), std::exchange(log.gap, 0)});
+    };
+    ReadNewLines(log.file, log.read_to, "\r\n", keep, LogBytesEachLook(is_simulated_));
   }
 }
 

@@ -16,9 +16,11 @@
 
 namespace csnake::runner {
 
-// Threads: one at a time. Cost of Look(): reads at most 256 KiB of each file.
+// Threads: one at a time. Cost of Look(): reads at most LogBytesEachLook() of each file.
 class KeptLogs {
  public:
+  explicit KeptLogs(bool is_simulated = false) : is_simulated_(is_simulated) {}
+
   void Add(std::string name, std::string file);
   // The lines that came since the last call get this time.
   void Look(int64_t now_ns);
@@ -43,6 +45,7 @@ class KeptLogs {
     std::string name;
     std::string file;
     int64_t read_to = 0;
+    int64_t gap = 0;  // The bytes that were not read before the next line.
     std::vector<Line> kept = {};
     Section section = {};
   };
@@ -50,6 +53,7 @@ class KeptLogs {
   void Append(Log& log, Line line) const;
   void EndSections(int64_t now_ns);
 
+  bool is_simulated_;
   std::vector<Log> logs_;
   std::optional<int64_t> origin_ns_;
 };

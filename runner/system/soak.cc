@@ -6,6 +6,7 @@
 #include "config/schedule.h"
 #include "config/victims.h"
 #include "runner/clock/mapped_code.h"
+#include "runner/clock/own_clocks.h"
 #include "runner/clock/preload.h"
 #include "runner/clock/soak_clocks.h"
 #include "runner/health/soak_health.h"
@@ -73,6 +74,7 @@ class RunningSoak : public Soak {
         counts_(parts_.directory->path() + "/spool", store::LiveCounts::Ended::kDelete),
         starts_(parts_.directory->path() + "/spool"),
         code_(config.root, parts_.directory->path(), parts_.commands.simulated() != nullptr),
+        own_clock_ending_(config.clock == "simulated" ? kOwnClockAdvice : kOwnClockCheck),
         servers_(parts_.commands, parts_.activity, tree_),
         events_(config.root, parts_.commands.OfSystem({}, nullptr, "output"), soak.timeouts, tree_, starts_),
         load_(parts_.command, parts_.commands, tree_),
@@ -105,6 +107,7 @@ class RunningSoak : public Soak {
     auto counts = counts_.Read();
     if (!counts) return std::unexpected(counts.error());
     state.counts = *std::move(counts);
+    ReadOutput(state.at_ns);
     AddActivities(state.counts);
     state.times = counts_.times();
     state.margins = parts_.margins.Take();
@@ -112,7 +115,9 @@ class RunningSoak : public Soak {
   }
 
   Result<SoakState> NowWithoutCounts() override {
-    return WithTheRest({.at_ns = parts_.commands.NowNs(), .real_ns = NowNsOn(nullptr)});
+    SoakState state{.at_ns = parts_.commands.NowNs(), .real_ns = NowNsOn(nullptr)};
+    ReadOutput(state.at_ns);
+    return WithTheRest(std::move(state));
   }
 
   void RestUntil(int64_t end_ns) override { parts_.activity.RestUntil(parts_.commands.simulated(), end_ns); }
@@ -167,17 +172,7 @@ class RunningSoak : public Soak {
     return verified->failure;
   }
 
-  LogCounts TakeLogs() override {
-    LogCounts all;
-    const auto add = [&](const LogCounts& more) {
-      const size_t before = all.size();
-      for (const auto& [pattern, count] : more)
-        all.try_emplace(pattern, LogCount{.order = before + count.order}).first->second.times += count.times;
-    };
-    for (const SoakServer& server : servers_.all()) add(logs_.Take({}, server.output()));
-    add(logs_.Take(tree_.Find(), parts_.command.output));
-    return all;
-  }
+  LogTally& ReadLogs() override { return logs_.Read(tree_.Find()); }
   void MarkKeptLogs(const std::string& text) override { kept_.Mark(text, parts_.commands.NowNs()); }
   std::vector<model::ServerLog> TakeKeptLogs() override { return kept_.Take(parts_.commands.NowNs()); }
   std::string WhyUnseen(const std::string& server) override {
@@ -209,12 +204,28 @@ class RunningSoak : public Soak {
     std::ranges::inplace_merge(counts, counts.begin() + of_hooks);
   }
 
+  // The first step frees what the look before has read, so the readers of health and of ready lines miss nothing by it.
+  void ReadOutput(int64_t now_ns) {
+    for (const SoakServer& server : servers_.all()) logs_.Look(server.output());
+    logs_.Look(parts_.command.output);
+    kept_.Look(now_ns);
+    parts_.activity.CountLogLines();
+  }
+
+  // Why a line that decides the trial may have been missed. Empty is the rule.
+  std::string MissedOutput() const {
+    for (const SoakServer& server : servers_.all())
+      if (server.MayBeReadyUnseen()) return "server " + server.config().name + ": " + server.WhatIsAwaited();
+    return health_.has_read_all()
+               ? ""
+               : "the load printed faster than CSnake could read, so its reports may have been missed";
+  }
+
   Result<SoakState> WithTheRest(SoakState state) {
     if (const auto fits = folders_.Look(); !fits) return std::unexpected(fits.error());
     state.folder_bytes = folders_.bytes();
     state.processes = counts_.processes();
     LookAtMachine(state);
-    kept_.Look(state.at_ns);
     state.shared_file = files_.Shared();
     if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
     if (const auto& health = health_.newest()) {
@@ -242,6 +253,8 @@ class RunningSoak : public Soak {
     for (auto& [name, strike] : strikes_) strike.Look();
     state.verify_note = verify_note_;
     if (Links* links = parts_.commands.links()) state.spoiled = links->Failure();
+    if (missed_output_.empty()) missed_output_ = MissedOutput();
+    if (state.spoiled.empty()) state.spoiled = missed_output_;
     if (!state.event_failure.empty() && !state.server_failure.empty())
       state.event_failure += "\nBefore that, " + state.server_failure;
     if (const auto looked = load_.Look(state); !looked) return std::unexpected(looked.error());
@@ -265,7 +278,9 @@ class RunningSoak : public Soak {
       read_ns_ = readings_ < kFilesEvery ? state.at_ns : state.real_ns;
     }
     state.pressure = pressure_;
-    state.remarks.insert(state.remarks.end(), code_.remarks().begin(), code_.remarks().end());
+    if (simulated == nullptr) return;
+    for (const std::vector<std::string>& clocks : {code_.own_clocks(), simulated->RealTimers()})
+      for (const std::string& clock : clocks) state.remarks.push_back(clock + std::string(own_clock_ending_));
   }
 
   Parts parts_;  // The directory goes last.
@@ -273,6 +288,7 @@ class RunningSoak : public Soak {
   store::LiveCounts counts_;
   Starts starts_;
   MappedCode code_;
+  std::string_view own_clock_ending_;
   // The system ends from the last of these to the first.
   SoakServers servers_;
   SoakEvents events_;
@@ -283,8 +299,9 @@ class RunningSoak : public Soak {
   SoakHealth health_;
   SoakSignals signals_;
   ClockWatch clocks_;
-  SoakLogs logs_;
-  KeptLogs kept_;
+  SoakLogs logs_{parts_.commands.simulated() != nullptr};
+  KeptLogs kept_{parts_.commands.simulated() != nullptr};
+  std::string missed_output_;
   FileClaims files_;
   FolderWatch folders_{parts_.commands};
   const std::atomic<int>* stop_ = &kNeverStop;

@@ -130,8 +130,8 @@ class Soak {
   // `trigger_ns`; 0: there was none.
   // Errors: kUnavailable  it cannot be started, or does not end; kInterrupted.
   virtual model::Result<std::string> Verify(int64_t /*trigger_ns*/) { return ""; }
-  // What its processes have written into their logs since the last call (soak_logs.h).
-  virtual LogCounts TakeLogs() = 0;
+  // What its processes have written into their logs (soak_logs.h), since the caller last emptied this tally.
+  virtual LogTally& ReadLogs() = 0;
   // As KeptLogs::Mark() and KeptLogs::Take() (kept_logs.h).
   virtual void MarkKeptLogs(const std::string& /*text*/) {}
   virtual std::vector<model::ServerLog> TakeKeptLogs() { return {}; }

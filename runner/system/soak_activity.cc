@@ -10,6 +10,7 @@
 
 #include "model/activity.h"
 #include "runner/clock/preload.h"
+#include "runner/process/output.h"
 #include "runner/process/shared_page.h"
 #include "runtime/activity/page.h"
 
@@ -20,9 +21,6 @@ using model::Activity;
 
 static_assert(std::to_underlying(Activity::kLogLine) == CSNAKE_ACTIVITIES &&
               model::kActivityBytes == CSNAKE_ACTIVITY_BYTES);
-
-// Of new output, at one look. It bounds the work for a server that logs each request.
-constexpr int64_t kReadMax = 64 << 10;
 
 void Add(Activity activity, std::string_view name, uint64_t count, store::Counts& counts) {
   counts.push_back({{.process = 0, .site = model::FaultOf(activity, name).site, .value = 0}, count});
@@ -110,14 +108,20 @@ void SoakActivity::AddWork(store::Counts& counts) {
     for (const auto& [activity, more] : most) Add(activity, model::kAllServers, of_all_[activity] += more, counts);
 }
 
+void SoakActivity::CountLogLines() {
+  for (auto& [name, server] : servers_)
+    if (!server.has_hooks)
+      ReadNewLines(server.output, server.read_to, "", [&](const NewLines& news) {
+        server.lines += static_cast<uint64_t>(std::ranges::count(news.text, '\n'));
+      });
+}
+
 void SoakActivity::AddTo(store::Counts& counts) {
   AddWork(counts);
   for (auto& [name, server] : servers_) {
     if (server.has_hooks) continue;
     for (uint8_t number = CSNAKE_CONNECT; number < CSNAKE_ACTIVITIES; ++number)
       Add(static_cast<Activity>(number), name, std::atomic_ref(server.page->count[number]).load(), counts);
-    server.lines +=
-        static_cast<uint64_t>(std::ranges::count(NewLinesOf(server.output, server.read_to, kReadMax, "\n"), '\n'));
     Add(Activity::kLogLine, name, server.lines, counts);
   }
 }

@@ -48,6 +48,7 @@ class SoakActivity {
   // The calls that have met its stalled disk.
   uint64_t Stalled(const std::string& server) const { return servers_.at(server).devices->Stalled(); }
 
+  void CountLogLines();  // At each look, before the output is freed.
   // Appends what was counted since the system began, unsorted.
   void AddTo(store::Counts& counts);
 

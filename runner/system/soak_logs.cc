@@ -7,23 +7,41 @@
 #include <cctype>
 #include <filesystem>
 #include <fstream>
-#include <set>
 #include <system_error>
 
 #include "runner/health/health_pattern.h"
-#include "runner/process/process.h"
+#include "runner/process/output.h"
 
 namespace csnake::runner {
 namespace {
 
-constexpr int64_t kReadMax = 1 << 20;
+constexpr int64_t kLooksEachRead = 10;  // The files that only /proc names are read so much less often.
 constexpr size_t kPatternMax = 200;
 constexpr std::string_view kCut = " ... ";
 
+// Those of <cctype> ask the locale, which takes most of the time for a large log.
+bool IsDecimal(char c) { return c >= '0' && c <= '9'; }
+bool IsLetterUpTo(char c, char last) { return (c | ' ') >= 'a' && (c | ' ') <= last; }
+
 bool IsHexadecimal(std::string_view word) {
-  const bool has_digit = std::ranges::any_of(word, [](unsigned char c) { return std::isdigit(c) != 0; });
-  return has_digit && std::ranges::all_of(word.substr(word.starts_with("0x") ? 2 : 0),
-                                          [](unsigned char c) { return std::isxdigit(c) != 0; });
+  return std::ranges::all_of(word.substr(word.starts_with("0x") ? 2 : 0),
+                             [](char c) { return IsDecimal(c) || IsLetterUpTo(c, 'f'); });
+}
+
+// `word` has a digit.
+void AddWithoutNumbers(std::string_view word, std::string& pattern) {
+  if (!IsHexadecimal(word)) {
+    for (size_t i = 0; i < word.size(); ++i)
+      if (!IsDecimal(word[i]))
+        pattern += word[i];
+      else if (i == 0 || !IsDecimal(word[i - 1]))
+        pattern += '#';
+  } else if (const size_t size = pattern.size();
+             size >= 2 && pattern[size - 2] == '#' && std::string_view(".:,-/ ").contains(pattern[size - 1])) {
+    pattern.pop_back();  // "2026-12-22 21:32" and "127.0.0.1:80" are one number each.
+  } else {
+    pattern += '#';
+  }
 }
 
 // Where the message of a line in JSON or logfmt begins; npos for another line.
@@ -55,20 +73,6 @@ bool IsSpool(const std::filesystem::path& descriptor) {
   return std::filesystem::read_symlink(descriptor, error).extension() == ".spool";
 }
 
-// Adds the lines from `read_to` on, and moves it.
-void Count(const std::string& path, int64_t& read_to, LogCounts& counts) {
-  const int64_t before = read_to;
-  const std::string text = NewLinesOf(path, read_to, kReadMax, "\n");
-  if (text.empty()) return;
-  const int64_t written = read_to - (read_to < before ? 0 : before);
-  const double each = static_cast<double>(written) / static_cast<double>(text.size());
-  for (size_t line = 0, line_end = 0; line < text.size(); line = line_end + 1) {
-    line_end = text.find('\n', line);
-    if (std::string pattern = PatternOf(std::string_view(text).substr(line, line_end - line)); !pattern.empty())
-      counts.try_emplace(std::move(pattern), LogCount{.order = counts.size()}).first->second.times += each;
-  }
-}
-
 }  // namespace
 
 bool IsLog(const std::string& process, const std::string& number) {
@@ -80,53 +84,79 @@ bool IsLog(const std::string& process, const std::string& number) {
 }
 
 std::string PatternOf(std::string_view line) {
-  const std::string plain = WithoutEscapes(line);
-  line = plain;
+  const std::string plain = line.contains('\x1b') ? WithoutEscapes(line) : "";
+  if (line.contains('\x1b')) line = plain;
+  const auto is_in_word = [&](size_t at) { return IsDecimal(line[at]) || IsLetterUpTo(line[at], 'z'); };
   std::string pattern;
-  size_t at = 0;
-  while (at < line.size()) {
+  pattern.reserve(line.size());
+  size_t copied = 0;
+  for (size_t at = 0; at < line.size();) {
     if (static_cast<unsigned char>(line[at]) < ' ' && line[at] != '\t' && line[at] != '\r') return "";
-    size_t end = at;
-    while (end < line.size() && std::isalnum(static_cast<unsigned char>(line[end])) != 0) ++end;
-    if (end == at) {
-      pattern += line[at++];
-      continue;
-    }
-    if (const std::string_view word = line.substr(at, end - at); !IsHexadecimal(word)) {
-      for (size_t i = 0; i < word.size(); ++i)
-        if (std::isdigit(static_cast<unsigned char>(word[i])) == 0)
-          pattern += word[i];
-        else if (i == 0 || std::isdigit(static_cast<unsigned char>(word[i - 1])) == 0)
-          pattern += '#';
-    } else if (const size_t size = pattern.size();
-               size >= 2 && pattern[size - 2] == '#' && std::string_view(".:,-/ ").contains(pattern[size - 1])) {
-      pattern.pop_back();  // "2026-12-22 21:32" and "127.0.0.1:80" are one number each.
-    } else {
-      pattern += '#';
-    }
-    at = end;
+    if (!IsDecimal(line[at++])) continue;
+    size_t begin = at - 1;
+    while (begin > copied && is_in_word(begin - 1)) --begin;
+    while (at < line.size() && is_in_word(at)) ++at;
+    pattern += line.substr(copied, begin - copied);
+    AddWithoutNumbers(line.substr(begin, at - begin), pattern);
+    copied = at;
   }
+  pattern += line.substr(copied);
   return Shortened(std::move(pattern));
 }
 
-LogCounts SoakLogs::Take(std::span<const pid_t> processes, const std::string& output) {
-  LogCounts counts;
-  std::set<File> seen;
-  for (const pid_t pid : processes) {
-    const std::filesystem::path process = "/proc/" + std::to_string(pid);
-    std::error_code error;
-    for (std::filesystem::directory_iterator it(process / "fd", error), end; !error && it != end; it.increment(error)) {
-      struct stat status{};
-      if (stat(it->path().c_str(), &status) != 0 || !S_ISREG(status.st_mode) ||
-          !IsLog(process, it->path().filename().string()) || IsSpool(it->path()))
-        continue;
-      if (const File file{status.st_dev, status.st_ino}; seen.insert(file).second)
-        Count(it->path(), read_to_[file], counts);
+void SoakLogs::Count(const std::string& path, int64_t most, Log& log) {
+  double each = 1;
+  const auto count = [&](const NewLines& lines) {
+    each += static_cast<double>(lines.gap) / static_cast<double>(most);
+    if (!lines.text.empty()) log.is_text = !lines.text.contains('\0');
+    for (size_t begin = 0, end = 0; begin < lines.text.size(); begin = end + 1) {
+      end = std::min(lines.text.find('\n', begin), lines.text.size());
+      if (const std::string pattern = PatternOf(lines.text.substr(begin, end - begin)); !pattern.empty())
+        tally_.Add(pattern, each);
     }
+  };
+  if (!ReadNewLines(path, log.read_to, "\n", count, most) && (log.is_text || log.is_output)) tally_.NoteMissedLines();
+}
+
+void SoakLogs::Look(const std::string& output) {
+  struct stat status{};
+  if (stat(output.c_str(), &status) != 0) return;
+  Log& log = logs_[{status.st_dev, status.st_ino}];
+  log.is_output = true;
+  if (status.st_size == log.read_to) return;
+  if (status.st_size > log.read_to) FreeOutput(output, log.read_to);
+  Count(output, most_, log);
+}
+
+void SoakLogs::FindLogs(pid_t pid) {
+  const std::filesystem::path process = "/proc/" + std::to_string(pid);
+  std::error_code error;
+  for (std::filesystem::directory_iterator it(process / "fd", error), end; !error && it != end; it.increment(error)) {
+    struct stat status{};
+    if (stat(it->path().c_str(), &status) != 0 || !S_ISREG(status.st_mode) ||
+        !IsLog(process, it->path().filename().string()) || IsSpool(it->path()))
+      continue;
+    // The process may have given the descriptor to another file meanwhile.
+    Descriptor held(open(it->path().c_str(), O_PATH | O_CLOEXEC));
+    if (!held || fstat(*held, &status) != 0 || !S_ISREG(status.st_mode)) continue;
+    Log& log = logs_[{status.st_dev, status.st_ino}];
+    log.is_open = true;
+    if (!log.is_output) log.held = std::move(held);
   }
-  if (struct stat status{}; stat(output.c_str(), &status) == 0 && !seen.contains({status.st_dev, status.st_ino}))
-    Count(output, read_to_[{status.st_dev, status.st_ino}], counts);
-  return counts;
+}
+
+LogTally& SoakLogs::Read(std::span<const pid_t> processes) {
+  for (const pid_t pid : processes) FindLogs(pid);
+  for (auto at = logs_.begin(); at != logs_.end();) {
+    Log& log = at->second;
+    if (log.held) Count("/proc/self/fd/" + std::to_string(*log.held), kLooksEachRead * most_, log);
+    // A later file may get the inode of one that was deleted.
+    struct stat status{};
+    const bool is_gone = log.held && !log.is_open && fstat(*log.held, &status) == 0 && status.st_nlink == 0;
+    if (!std::exchange(log.is_open, false)) log.held = {};
+    at = is_gone ? logs_.erase(at) : std::next(at);
+  }
+  return tally_;
 }
 
 }  // namespace csnake::runner

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
-#include <fstream>
 #include <set>
 #include <system_error>
 #include <utility>
@@ -13,6 +12,7 @@
 #include "runner/clock/keeper/packets.h"
 #include "runner/health/health_pattern.h"
 #include "runner/process/listeners.h"
+#include "runner/process/output.h"
 #include "runner/shell.h"
 #include "runner/system/ports.h"
 #include "runner/system/shared_files.h"
@@ -28,7 +28,6 @@ using model::Result;
 // The command of `ready` rests for as long as it ran, or for a share of the wait so far, within these bounds.
 constexpr int64_t kShareOfWait = 8, kRestMinNs = 50'000'000, kRestMaxNs = 1'000'000'000;
 constexpr size_t kHeardMax = 4 << 10;  // Room for the escape sequences within an awaited text.
-constexpr int64_t kReadMax = 1 << 20;  // Of output, in one step.
 constexpr int kSignalRounds = 20;      // Of looking for processes that began while the others got the signal.
 constexpr int64_t kForGood = INT64_MAX;
 constexpr int64_t kRestartNs = 1'000'000'000;  // A service manager waits too, or a crash loop would take a whole core.
@@ -158,6 +157,7 @@ Result<void> SoakServer::Launch() {
   setup_.reset();
   read_to_ = SizeOf(command_.output);  // An earlier start may have printed that it is ready.
   heard_.clear();
+  has_heard_all_ = true;
   answer_.clear();
   auto process = Process::Start(command_);
   const auto begun = process ? process->AwaitStart() : std::unexpected(process.error());
@@ -218,14 +218,14 @@ Result<bool> SoakServer::AskReadyCommand() {
 
 // The text needs no line end, and may lie across two reads. On its terminal a server may colour a part of it.
 bool SoakServer::HasPrinted(const std::string& text) {
-  const int64_t size = SizeOf(command_.output);
-  if (size < read_to_) read_to_ = 0;
-  std::string news(static_cast<size_t>(std::min(size - read_to_, kReadMax)), '\0');
-  std::ifstream(command_.output, std::ios::binary).seekg(read_to_).read(news.data(), std::ssize(news));
-  read_to_ += std::ssize(news);
-  heard_.erase(0, heard_.size() - std::min(heard_.size(), text.size() + kHeardMax));
-  heard_ += news;
-  return heard_.contains(text) || WithoutEscapes(heard_).contains(text);
+  bool has_printed = false;
+  has_heard_all_ &= ReadNewLines(command_.output, read_to_, "", [&](const NewLines& news) {
+    heard_.erase(0, heard_.size() - std::min(heard_.size(), text.size() + kHeardMax));
+    heard_ += news.text;
+    has_printed = has_printed || heard_.contains(text) || WithoutEscapes(heard_).contains(text);
+  });
+  if (has_printed) heard_ = std::string();
+  return has_printed;
 }
 
 std::string SoakServer::WhatIsAwaited() const {
@@ -236,6 +236,7 @@ std::string SoakServer::WhatIsAwaited() const {
   if (!ready.port.empty()) return fmt::format("nothing listens on port {}", commands_.PortOf(ready.port));
   if (!ready.run.empty())
     return ShellWords(ready_command_.arguments) + (answer_.empty() ? " has not ended" : " ends with " + answer_);
+  if (MayBeReadyUnseen()) return "it printed faster than CSnake could read, so its ready line may have been missed";
   return "it has not printed \"" + commands_.Fill(ready.log, &server_) + "\"" +
          (starts_ > 1 ? " again; either this start is slow, or only the first start prints that text" : "");
 }

@@ -54,6 +54,8 @@ class SoakServer {
   const std::string& output() const { return command_.output; }
   const std::string& failure() const { return failure_; }  // In kEnded: why, with its command and output.
   std::string WhatIsAwaited() const;                       // Before kReady: what it has not done yet, as a clause.
+  // Whether it seems to be starting, but some of the output that `ready.log` may be in was missed.
+  bool MayBeReadyUnseen() const { return phase_ == Phase::kStarting && !has_heard_all_; }
   // "server NAME HOW: " and that clause, with its command and output.
   std::string ExplainWait(const std::string& how) const;
   // Says once that a restart or a join had to kill it, or that it was ended as frozen.
@@ -77,6 +79,7 @@ class SoakServer {
   Phase phase_ = Phase::kUnstarted;
   bool joins_ = false;  // Its next start is one with an empty folder.
   bool was_ready_ = false;
+  bool has_heard_all_ = true;  // Of its output since its last start.
   int starts_ = 0;
   uint32_t restarts_ = 0;
   int64_t away_until_ns_ = 0;

@@ -38,6 +38,7 @@
 
 typedef struct csnake_clock_slot {
   int32_t thread;      /* 0: a free place. Below 0: the alarm of the process with that id negated. */
+  uint32_t waits;      /* The thread is in a wait of the library. */
   int64_t charged_ns;  /* Of the thread's processor time, so much is in `now_ns`. */
   int64_t interval_ns; /* Of an alarm that repeats. */
 } csnake_clock_slot;
@@ -52,6 +53,8 @@ typedef struct csnake_simulated {
   uint32_t keeper_sleeps; /* A futex. */
   uint32_t slots_used;    /* No slot from here on was ever taken. */
   uint32_t has_socket_timeouts;
+  uint32_t has_user_timeout; /* A process has set TCP_USER_TIMEOUT, which the kernel measures in real time. */
+  uint32_t has_timestamps;   /* A process has asked for the times of packets, which are real. */
   uint64_t processors[16]; /* The affinity that the system would have in real time. */
 
   /* The first process that cannot follow. It takes `refuser`, and sets `refusal` last. */

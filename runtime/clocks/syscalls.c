@@ -63,6 +63,8 @@ static long DispatchTimers(long number, Argument* a) {
       return timer_settime(TimerOf(first), (int)a[1].number, a[2].pointer, a[3].pointer);
     case SYS_timer_gettime:
       return timer_gettime(TimerOf(first), a[1].pointer);
+    case SYS_timer_getoverrun:
+      return timer_getoverrun(TimerOf(first));
     case SYS_timer_delete:
       return timer_delete(TimerOf(first));
     case SYS_setitimer:

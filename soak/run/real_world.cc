@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "runner/held/held_test.h"
+#include "runner/process/suspensions.h"
 #include "soak/judge/judge.h"
 #include "soak/run/recorder.h"
 
@@ -65,7 +66,8 @@ World RealWorld(const config::Config& config, Sites& sites, runner::RunDirectori
                 return runner::StartSoak(config, soak, setup, directories, stop, clock, relaying);
               },
           .sites = [&](const std::vector<std::string>& modules) { return sites.With(modules); },
-          .processors = AffinityCount()};
+          .processors = AffinityCount(),
+          .suspended_ns = runner::SuspendedNs};
 }
 
 Result<void> LearnPrograms(const config::Config& config, const model::SoakSetup& setup, Sites& sites,

@@ -15,7 +15,6 @@
 #include "config/victims.h"
 #include "disturb/stress.h"
 #include "model/held_test.h"
-#include "model/log_lines.h"
 #include "runner/clock/preload.h"
 #include "runner/system/links.h"
 #include "soak/judge/borne.h"
@@ -23,6 +22,7 @@
 #include "soak/judge/window.h"
 #include "soak/run/event_run.h"
 #include "soak/run/relaying.h"
+#include "soak/run/repeated_lines.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -47,13 +47,6 @@ runner::Armed ToArm(const model::Fault& fault, int64_t length_ns, uint32_t proce
   else
     armed.dose.hits = std::numeric_limits<int64_t>::max();
   return armed;
-}
-
-// Such a line repeats in every outage, and says nothing about its cause.
-bool ReportsHealth(const config::Soak& soak, const std::string& line) {
-  const std::string& pattern = soak.health.empty() ? soak.health_counter : soak.health;
-  const std::string label = pattern.substr(0, pattern.find('{'));
-  return label.size() > 1 && line.contains(label + '#');
 }
 
 // One trial while it is made.
@@ -92,7 +85,7 @@ class Recording {
     system_.soak().MarkKeptLogs("the observation window begins");
     record_.trigger_end = record_.looks.size();
     SetWindow();
-    system_.soak().TakeLogs();
+    system_.soak().ReadLogs() = {};
     const int64_t logs_ns = now_ns();
     // The time-out that repeats a recovery may also be the one that begins it, so the first round goes by untouched.
     if (good && !plan.knocked_out.empty() && recovery_ns > 0) {
@@ -109,7 +102,7 @@ class Recording {
     if (!good) return std::unexpected(good.error());
     if (plan.clock == model::Clock::kSimulated) record_.real_ns = system_.state().real_ns - real_ns;
     AddCalls(before);
-    AddLog(static_cast<double>(now_ns() - logs_ns) / kSecond);
+    AddRepeatedLines(system_.soak().ReadLogs(), *started_.soak, now_ns() - logs_ns, record_);
     KeepOutput();
     return std::move(record_);
   }
@@ -212,14 +205,8 @@ class Recording {
 
   // Returns how many of the new lines tell of trouble.
   uint32_t ReadLogs() {
-    uint32_t complaints = 0;
     logs_due_ns_ = now_ns() + kQuietNs;
-    const size_t known = lines_.size();
-    for (const auto& [text, count] : system_.soak().TakeLogs()) {
-      lines_.try_emplace(text, runner::LogCount{.order = known + count.order}).first->second.times += count.times;
-      if (model::TellsOfTrouble(text)) complaints += static_cast<uint32_t>(count.times);
-    }
-    return complaints;
+    return system_.soak().ReadLogs().TakeComplaints();
   }
 
   Result<void> LookUntil(int64_t until_ns) {
@@ -378,15 +365,6 @@ class Recording {
         if (std::ranges::count(names, log.name) > 0) log.roles.push_back(role);
   }
 
-  void AddLog(double seconds) {
-    ReadLogs();  // The verdict has been given without the last lines, so their complaints do not count.
-    for (const auto& [text, count] : lines_)
-      if (count.times >= kRepeatedLine && seconds > 0 && !ReportsHealth(*started_.soak, text))
-        record_.log.push_back({.text = text, .per_second = count.times / seconds});
-    std::ranges::stable_sort(record_.log, {}, [&](const model::LogLine& line) { return lines_.at(line.text).order; });
-    record_.log = model::MostTelling(std::move(record_.log), kLogLines);
-  }
-
   Started& started_;
   System& system_;
   const Healthy& healthy_;
@@ -394,7 +372,6 @@ class Recording {
   TrialRecord record_;
   EventResult event_;
   std::vector<Sample> samples_;  // Of the looks that this trial added.
-  runner::LogCounts lines_;      // Since the end of the trigger.
   int64_t logs_due_ns_ = 0;
   int64_t tell_due_ns_ = 0;
   int64_t rising_ns_ = 0;  // The present step of a rising cost.
@@ -485,7 +462,13 @@ Result<void> Recorder::StartSystem(const model::SoakSetup& setup, model::Clock c
 
 Result<Survey> Recorder::TakeSurvey(const model::SoakSetup& setup, model::Clock clock) {
   Survey survey{};
-  const auto good = StartSystem(setup, clock, {}, &survey);
+  Result<void> good;
+  // A start that fails during a suspension says nothing about the system or its clock.
+  for (int attempt = 0; attempt < kAttempts; ++attempt) {
+    const SuspensionWatch suspensions(world_);
+    good = StartSystem(setup, clock, {}, &survey);
+    if (good || good.error().code == Code::kInterrupted || suspensions.Why().empty()) break;
+  }
   std::string why;
   if (clock == model::Clock::kSimulated && config_.clock != "simulated")
     why = good ? WhyNoGain(started_->speed) : WhyRealTime(good.error());
@@ -547,9 +530,12 @@ Result<TrialRecord> Recorder::Record(const model::TrialPlan& plan) {
 Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   const auto soak = SoakOf(plan.setup);
   if (!soak) return std::unexpected(soak.error());
+  const SuspensionWatch suspensions(world_);
   const auto prepared = Prepare(**soak, plan);
   // What only a stress, the relay or an event beyond the required set has brought about does not end the search.
   const auto skip = [&](const model::Error& error, bool is_excused) -> Result<TrialRecord> {
+    if (const std::string why = suspensions.Why(); !why.empty() && error.code != Code::kInterrupted)
+      return TrialRecord{.plan = plan, .fresh = true, .spoiled = why};
     const bool is_refusal = plan.clock == model::Clock::kSimulated && runner::TellsOfRealTime(error.message);
     if (error.code != Code::kUnavailable || !is_excused || is_refusal) return std::unexpected(error);
     return TrialRecord{.plan = plan, .fresh = true, .not_made = error.message};
@@ -558,7 +544,8 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
     if (RelayingFor(**soak, plan, unseen_[plan.setup.name]) == runner::Relaying())
       return skip(prepared.error(), !plan.setup.condition.IsNone());
     auto record = skip(prepared.error(), true);
-    if (record) record->spoiled = record->not_made;  // Another machine may have the relay, so it is tried again.
+    // Another machine may have the relay, so it is tried again.
+    if (record && record->spoiled.empty()) record->spoiled = record->not_made;
     return record;
   }
   std::unique_ptr<Started> started = std::move(started_);
@@ -567,6 +554,10 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   const bool is_reused = std::exchange(started->used, true) && !SharesSystem(plan);
   Recording recording(*started, std::move(begun), healthy_, world_);
   auto record = recording.Run();
+  // `verify` runs after the last look, and a load with a fixed length may have run out meanwhile.
+  if (const std::string why = started->system->suspensions().Why();
+      !why.empty() && (record || record.error().code != Code::kInterrupted))
+    return TrialRecord{.plan = plan, .fresh = true, .spoiled = why};
   for (const Sample& sample : recording.samples()) usage_.Add(sample.look);
   const bool has_recovered = record && HasRecovered(*record);
   if (is_reused && !has_recovered && (record || record.error().code != Code::kInterrupted)) {

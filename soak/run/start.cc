@@ -249,7 +249,7 @@ Result<void> StartOnce(const World& world, const Healthy& healthy, const std::at
   if (!soak) return std::unexpected(soak.error());
   started.system = std::make_unique<System>(*std::move(soak), world, stop);
   if (auto good = AwaitLoad(started, survey != nullptr ? world.note : nullptr); !good) return good;
-  started.system->soak().TakeLogs();
+  started.system->soak().ReadLogs() = {};
   const int64_t rate = started.setup.condition.rate;
   const bool is_light = rate > 0 && static_cast<double>(rate) < started.soak->rate;  // Few requests tell little.
   const runner::SoakState warm = started.system->state();

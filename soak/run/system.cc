@@ -58,6 +58,10 @@ Result<std::vector<std::optional<size_t>>> Carry(const Sums& before, const std::
 
 }  // namespace
 
+std::string SuspensionWatch::Why() const {
+  return world_.suspended_ns() > before_ns_ ? "CSnake or its machine was suspended meanwhile" : "";
+}
+
 void Spread(std::span<Sample> samples) {
   if (samples.size() < 2) return;
   for (const auto member : {&Sample::counts, &Sample::time_us}) {
@@ -202,6 +206,7 @@ Result<Sample> System::Look(bool counts) {
     next->processes = std::move(state_.processes);
   }
   state_ = *std::move(next);
+  if (state_.spoiled.empty()) state_.spoiled = suspensions_.Why();
   if (!killed_.empty() && killed_ns_ == 0) killed_ns_ = state_.at_ns;
   if (fixed_) Reseat();
   if (IsJustKilled()) NoteVictims();

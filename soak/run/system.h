@@ -39,6 +39,19 @@ struct World {
   std::function<void(const std::string&)> note = {};
   // Gets OutageSoFar() of a first trial in real time, at most once. It may be empty. Threads: any, at once.
   std::function<void(model::Trial)> still_down = {};
+  // As runner::SuspendedNs().
+  std::function<int64_t()> suspended_ns = [] { return int64_t{0}; };
+};
+
+// Tells whether CSnake has been suspended since this was made. `world` must outlive it.
+class SuspensionWatch {
+ public:
+  explicit SuspensionWatch(const World& world) : world_(world), before_ns_(world.suspended_ns()) {}
+  std::string Why() const;  // As model::TrialRecord::spoiled.
+
+ private:
+  const World& world_;
+  int64_t before_ns_;
 };
 
 // One look, with an element for each fault that was known then.
@@ -77,6 +90,7 @@ class System {
   std::optional<uint32_t> ProcessOf(const model::Trigger& trigger) const;
   std::optional<uint32_t> ProcessOf(const model::Condition& condition) const;  // The same of its cost.
 
+  const SuspensionWatch& suspensions() const { return suspensions_; }
   runner::Soak& soak() const { return *soak_; }
   const runner::SoakState& state() const { return state_; }            // As of the last look.
   const std::vector<model::Fault>& faults() const { return faults_; }  // Reached so far; new ones come at the end.
@@ -100,6 +114,7 @@ class System {
   std::unique_ptr<runner::Soak> soak_;
   const World& world_;
   const std::atomic<int>& stop_;
+  SuspensionWatch suspensions_{world_};
   std::shared_ptr<const model::Catalogue> catalogue_;
   runner::SoakState state_;
   uint64_t held_ = 0;

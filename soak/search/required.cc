@@ -6,6 +6,7 @@
 
 #include "model/process_name.h"
 #include "soak/judge/levels.h"
+#include "soak/search/clock_check.h"
 #include "soak/search/stalls.h"
 #include "soak/tuning.h"
 
@@ -93,6 +94,10 @@ std::vector<Required> RequiredOf(const Demands& demands, const Table& table) {
         !one.trial->fixed_length)
       if (const int64_t length_ns = OutlastingAll(NotFired(*one.trial), one.trial->clock); length_ns > 0)
         add({setup, WithLength(one.plan.trigger, length_ns)}, false);
+  if (const auto plan = PlanForBothClocks(demands, required)) {
+    add(*plan, false);
+    if (std::ranges::find(required, *plan, &Required::plan)->state == Status::kDone) add(*plan, true);
+  }
   for (const TrialPlan& plan : demands.scenarios)
     if (AsConfigured(plan.setup) == setup && IsChosen(SubjectOf(plan), share)) add(plan, true);
   return required;

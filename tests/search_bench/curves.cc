@@ -63,7 +63,7 @@ class Desk final : public runner::Soak {
     return {};
   }
   runner::Effect EffectOf(const config::SoakEvent& /*event*/) override { return {.struck = {"desk"}, .count = 1}; }
-  runner::LogCounts TakeLogs() override { return {{"info: wrote #", {.times = std::exchange(logged_, 0)}}}; }
+  runner::LogTally& ReadLogs() override { return log_; }
 
   // It has no hooks.
   Result<int> Arm(const runner::Armed&) override { return 0; }
@@ -106,7 +106,8 @@ class Desk final : public runner::Soak {
     }
     counts_[{0, FaultOf(Activity::kSignal, "lag").site}] +=
         Lag() > kLagBound ? soak::kLookNs / model::kSignalTickNs : 0;
-    if (shape_.logs_work && restarted_s_) Count(Activity::kWrite, 50), Count(Activity::kLogLine, 1), logged_ += 1;
+    if (shape_.logs_work && restarted_s_)
+      Count(Activity::kWrite, 50), Count(Activity::kLogLine, 1), log_.Add("info: wrote #");
     if (at_ns_ % kSecond != 0) return;
     health_ = std::exchange(answered_, 0);
     health_at_ns_ = at_ns_;
@@ -123,7 +124,7 @@ class Desk final : public runner::Soak {
   std::optional<double> health_;
   std::optional<double> restarted_s_;
   double answered_ = 0;
-  double logged_ = 0;
+  runner::LogTally log_;
   std::map<store::Monitor, uint64_t> counts_;
 };
 

@@ -197,12 +197,11 @@ Result<void> Instance::Finish(const config::SoakEvent&) {
   return {};
 }
 
-runner::LogCounts Instance::TakeLogs() {
+runner::LogTally& Instance::ReadLogs() {
   constexpr std::array kLines = {"request # timed out", "full copy for #", "election #", "query # timed out",
                                  "checkpoint #"};
-  runner::LogCounts lines;
-  for (size_t part = 0; part <= kChores; ++part) lines[kLines[part]] = {std::exchange(service_.logged[part], 0), part};
-  return lines;
+  for (size_t part = 0; part <= kChores; ++part) log_.Add(kLines[part], std::exchange(service_.logged[part], 0));
+  return log_;
 }
 
 Target TargetOf(const Blueprint& blueprint) {

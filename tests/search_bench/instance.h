@@ -33,7 +33,7 @@ class Instance final : public runner::Soak {
   model::Result<void> Begin(const config::SoakEvent& event) override;
   model::Result<void> Finish(const config::SoakEvent& event) override;
   runner::Effect EffectOf(const config::SoakEvent& /*event*/) override { return {.struck = struck_, .count = 1}; }
-  runner::LogCounts TakeLogs() override;
+  runner::LogTally& ReadLogs() override;
   std::string Output() const override { return ""; }
   std::string WhyUnseen(const std::string&) override {
     return blueprint_.sight == kOpaque ? "it is written in Go" : "";
@@ -65,6 +65,7 @@ class Instance final : public runner::Soak {
   int64_t health_at_ns_ = 0;
   std::optional<double> health_;
   runner::Made made_;
+  runner::LogTally log_;
   std::vector<std::string> struck_;
 };
 

@@ -3,15 +3,14 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/resource.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <charconv>
+#include <fstream>
 #include <span>
-#include <sstream>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -163,33 +162,12 @@ int64_t SystemThreads::ProcessorNs(SystemThread& thread) {
   return thread.time ? NumberIn(thread.time) : NumberIn(Open(thread, "schedstat"));
 }
 
-// "NUMBER 0xFIRST 0xSECOND ...". A futex is left out, since locks look again after a while without meaning a time.
-bool SystemThreads::SleepsInRealTime(const SystemThread& thread) {
-  std::array<char, 256> room{};
-  std::istringstream text{std::string(Read(Open(thread, "syscall"), room))};
-  int64_t number = -1;
-  std::array<uint64_t, 5> arguments{};
-  text >> number >> std::hex;
-  for (uint64_t& argument : arguments) text >> argument;
-  if (!text) return false;
-  switch (number) {
-    case SYS_nanosleep:
-    case SYS_clock_nanosleep:
-      return true;
-    case SYS_ppoll:
-      return arguments[2] != 0;
-    case SYS_pselect6:
-      return arguments[4] != 0;
-#ifdef SYS_poll
-    case SYS_poll:
-      return static_cast<int32_t>(arguments[2]) > 0;
-    case SYS_epoll_wait:
-#endif
-    case SYS_epoll_pwait:
-      return static_cast<int32_t>(arguments[3]) > 0;
-    default:
-      return false;
-  }
+// "procs_blocked 2".
+bool SystemThreads::MayAwaitDisk() {
+  std::ifstream in("/proc/stat");
+  for (std::string line; std::getline(in, line);)
+    if (line.starts_with("procs_blocked ")) return line != "procs_blocked 0";
+  return true;
 }
 
 }  // namespace csnake::runner

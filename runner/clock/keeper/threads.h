@@ -57,8 +57,7 @@ class SystemThreads {
 
   static Doing Ask(SystemThread& thread);
   static int64_t ProcessorNs(SystemThread& thread);
-  // Whether it sleeps in a system call with a time-out of the kernel. False where /proc does not tell.
-  static bool SleepsInRealTime(const SystemThread& thread);
+  static bool MayAwaitDisk();  // Whether any thread of the machine does. It costs as much as asking some dozen.
 
  private:
   explicit SystemThreads(Descriptor last_id);

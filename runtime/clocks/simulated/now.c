@@ -1,5 +1,6 @@
 /* runtime/clocks/simulated/now.c — finds the clock, gives each thread its slot, and charges its work. Everything here
  * may run before the constructors, inside malloc and in a signal handler. */
+#include <aio.h>
 #include <fcntl.h>
 #include <pthread.h>
 #include <stdlib.h>
@@ -67,6 +68,13 @@ static void LeaveThread(void* unused) {
   Leave();
 }
 
+/* The C library's threads for aio_read() and its kin end after an idle second, which they would wait for in real time.
+ * The two counts are its defaults. Before version 2.34 it has the function only if the program uses them. */
+static void KeepAioThreads(void) {
+  __typeof__(aio_init)* const configure = NEXT(aio_init);
+  if (configure) configure(&(struct aioinit){.aio_threads = 20, .aio_num = 64, .aio_idle_time = INT32_MAX});
+}
+
 /* Later the program may have emptied its environment. */
 __attribute__((constructor)) static void Start(void) {
   const int error = errno;
@@ -74,6 +82,7 @@ __attribute__((constructor)) static void Start(void) {
   if (Clock()) {
     has_key = pthread_key_create(&leaving, LeaveThread) == 0;
     InstallWakeHandler();
+    KeepAioThreads();
     NowNs();
   }
   errno = error;
@@ -98,6 +107,7 @@ static void TakeSlot(void) {
   self = (Thread){.process = ProcessId(), .slot = slot, .read_ns = kUnknownNs};
   if (slot >= 0) {
     csnake_set_deadline(the_clock, slot, 0);
+    __atomic_store_n(&the_clock->slot[slot].waits, 0, __ATOMIC_SEQ_CST); /* A signal handler may have called exec. */
     csnake_set_bit(the_clock->active, (uint32_t)slot);
   } else {
     Refuse(CSNAKE_HAS_TOO_MANY_WAITS, NULL);

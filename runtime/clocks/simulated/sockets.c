@@ -92,10 +92,19 @@ int socket(int domain, int type, int protocol) {
   return file;
 }
 
+static void NoteRealTimer(int level, int option, const void* value, socklen_t bytes) {
+  const int stamps =
+      level == SOL_SOCKET && (option == SO_TIMESTAMP || option == SO_TIMESTAMPNS || option == SO_TIMESTAMPING);
+  const int is_real = stamps || (level == IPPROTO_TCP && option == TCP_USER_TIMEOUT);
+  if (is_real && value && bytes >= sizeof(int) && *(const int*)value)
+    __atomic_store_n(stamps ? &Clock()->has_timestamps : &Clock()->has_user_timeout, 1, __ATOMIC_RELAXED);
+}
+
 int setsockopt(int file, int level, int option, const void* value, socklen_t bytes) {
   if (!Clock()) return NEXT(setsockopt)(file, level, option, value, bytes);
   if (level == SOL_SOCKET && (option == SO_RCVTIMEO || option == SO_SNDTIMEO))
     __atomic_store_n(&Clock()->has_socket_timeouts, 1, __ATOMIC_RELAXED);
+  NoteRealTimer(level, option, value, bytes);
   const int has_timer = option == TCP_NODELAY || option == TCP_CORK || option == TCP_DEFER_ACCEPT ||
                         option == TCP_CONGESTION || option == TCP_QUICKACK;
   return level == IPPROTO_TCP && has_timer && IsTcp(file) ? 0 : NEXT(setsockopt)(file, level, option, value, bytes);

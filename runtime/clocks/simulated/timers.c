@@ -23,7 +23,7 @@ typedef struct Timer {
   Argument id;
   int64_t deadline_ns; /* 0: it is disarmed. */
   int64_t interval_ns;
-  uint64_t ticks; /* What a descriptor was given last. */
+  uint64_t ticks; /* For how many periods it expired last. */
 } Timer;
 
 static const struct itimerspec kDisarmed = {{0, 0}, {0, 0}};
@@ -67,6 +67,7 @@ static Timer* Find(Kind kind, Argument id) {
 static void Expire(Timer* timer, uint64_t times) {
   struct itimerspec left;
   if (timer->kind == kPosix) {
+    timer->ticks = times;
     NEXT_TIMER(timer_settime)(timer->id.pointer, TIMER_ABSTIME, &kExpired, NULL);
     return;
   }
@@ -262,6 +263,17 @@ int timer_settime(timer_t timer, int flags, const struct itimerspec* setting, st
 int timer_gettime(timer_t timer, struct itimerspec* setting) {
   if (setting && Exchange(kPosix, (Argument){.pointer = timer}, NULL, 0, setting)) return 0;
   return NEXT_TIMER(timer_gettime)(timer, setting);
+}
+
+/* After a pause, a program that counts periods asks how many it has missed. */
+int timer_getoverrun(timer_t timer) {
+  const int overruns = NEXT_TIMER(timer_getoverrun)(timer);
+  if (overruns < 0 || !Clock()) return overruns;
+  const uint64_t mask = Lock();
+  const Timer* const known = Find(kPosix, (Argument){.pointer = timer});
+  const uint64_t missed = known && known->ticks > 0 ? known->ticks - 1 : (uint64_t)overruns;
+  Unlock(mask);
+  return missed < INT32_MAX ? (int)missed : INT32_MAX;
 }
 
 /* --- the alarm --- */

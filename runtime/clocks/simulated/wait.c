@@ -86,6 +86,7 @@ static Wait Begin(int64_t deadline_ns, Likely likely, const struct timespec* as_
   const int64_t outer_ns = Replace(wait.slot, 0);
   if ((uintptr_t)frame > (uintptr_t)here) wait.outer_ns = outer_ns, wait.outer_frame = frame;
   frame = here;
+  __atomic_store_n(&Clock()->slot[wait.slot].waits, 1, __ATOMIC_SEQ_CST);
   SetLimit(0);
   csnake_set_deadline(Clock(), wait.slot, deadline_ns);
   if (likely == kSleeps) GoIdle(wait.slot);
@@ -126,6 +127,7 @@ void EndWait(const Wait* wait) {
   SetLimit(wait->outer_ns < 0);
   if (wait->outer_ns) csnake_set_deadline(Clock(), wait->slot, wait->outer_ns);
   frame = wait->outer_frame;
+  __atomic_store_n(&Clock()->slot[wait->slot].waits, frame != NULL, __ATOMIC_SEQ_CST);
   NoteWaited();
   errno = error;
 }

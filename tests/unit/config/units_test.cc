@@ -35,6 +35,7 @@ TEST(Units, BudgetsHaveEitherOrBothParts) {
   EXPECT_EQ(FormatBudget({500, 1'800'000'000'000}), "500runs/30m");
   EXPECT_EQ(ParseBudget("all"), Budget{});
   EXPECT_EQ(FormatBudget({}), "all");
+  EXPECT_LT(ParseBudget("2500000h").value_or(Budget{0, INT64_MAX}).time_ns, INT64_MAX / 2) << "a grace is added to it";
   for (const char* bad : {"", "500", "0runs", "-5runs", "runs", "5runs/", "5m/6m", "5runs/6runs/x"})
     EXPECT_FALSE(ParseBudget(bad)) << bad;
 }

@@ -9,6 +9,7 @@ csnake_unit_test(runner SOURCES adapters_test.cc batch_test.cc process_test.cc p
 target_sources(runner_test PRIVATE metric_reader_test.cc setup_steps_test.cc signal_reader_test.cc soak_servers_test.cc)
 target_compile_definitions(runner_test PRIVATE FAKE_TARGET="$<TARGET_FILE:fake_target>" FAKE_SYSTEM="$<TARGET_FILE:fake_system>")
 target_sources(runner_test PRIVATE health_pattern_test.cc test_rules_test.cc time_limit_test.cc)
+target_sources(runner_test PRIVATE output_test.cc suspensions_test.cc)
 add_dependencies(runner_test fake_target fake_system)
 
 # Faster clocks and simulated time. A sanitizer permits no static program.

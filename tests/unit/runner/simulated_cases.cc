@@ -1,12 +1,15 @@
 // A program for simulated_clock_test.cc, which runs it in simulated time. Each case prints what it has measured on its
 // own clock, in milliseconds. main() lists them.
+#include <aio.h>
 #include <arpa/inet.h>
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <linux/futex.h>
 #include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <sched.h>
+#include <sys/epoll.h>
 #include <sys/sendfile.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
@@ -232,18 +235,85 @@ void TellProcessors() {
   Say(CPU_COUNT(&allowed));
 }
 
+// The C library's own syscall(), which the preloaded one hides.
+template <typename... Arguments>
+long PastTheLibrary(long number, Arguments... arguments) {
+  static const auto kCall = reinterpret_cast<long (*)(long, ...)>(dlsym(dlopen("libc.so.6", RTLD_LAZY), "syscall"));
+  return kCall(number, arguments...);
+}
+
 // The C library's resolver waits so, too.
 void SleepPastTheLibrary() {
   const timespec moment{0, 300'000'000};
-#ifdef __x86_64__
-  long number = SYS_nanosleep;
-  __asm__ volatile("syscall" : "+a"(number) : "D"(&moment), "S"(nullptr) : "rcx", "r11", "memory");
-#else
-  register long number __asm__("x8") = SYS_nanosleep;
-  register const timespec* length __asm__("x0") = &moment;
-  register timespec* rest __asm__("x1") = nullptr;
-  __asm__ volatile("svc 0" : "+r"(length) : "r"(number), "r"(rest) : "memory");
-#endif
+  PastTheLibrary(SYS_nanosleep, &moment, nullptr);
+}
+
+void ReadSocketThroughStdin() {
+  const timeval second{1, 0};
+  const int file = Connection()[0];
+  Check(setsockopt(file, SOL_SOCKET, SO_RCVTIMEO, &second, sizeof second) == 0 && dup2(file, STDIN_FILENO) == 0);
+  Check(getchar() == EOF);
+}
+
+void ReadAsynchronously() {
+  static char byte = 0;
+  static aiocb request{};
+  request.aio_fildes = open("/dev/zero", O_RDONLY);
+  request.aio_buf = &byte;
+  request.aio_nbytes = 1;
+  Check(aio_read(&request) == 0);
+}
+
+// A thread makes that wait while the process sleeps for 5 s. A known thread has called the library and slept before.
+void WaitPastTheLibrary(const std::string& call, bool is_known) {
+  static int word = 0;
+  static timespec length{1, 0}, end{time(nullptr) + 2, 0}, centuries{int64_t{1} << 33, 0};
+  static epoll_event event{};
+  static const uint64_t kSignals = 1 << (SIGUSR1 - 1);
+  static const std::map<std::string, std::function<void()>> kCalls = {
+      {"futex", [] { PastTheLibrary(SYS_futex, &word, FUTEX_WAIT_PRIVATE, 0L, &length); }},
+      {"deadline",
+       [] { PastTheLibrary(SYS_futex, &word, FUTEX_WAIT_BITSET | FUTEX_CLOCK_REALTIME, 0L, &end, 0L, -1L); }},
+      {"epoll", [] { PastTheLibrary(SYS_epoll_pwait2, epoll_create1(0), &event, 1L, &length, 0L, 8L); }},
+      {"select", [] { PastTheLibrary(SYS_pselect6, 0L, 0L, 0L, 0L, &length, 0L); }},
+      {"signal", [] { PastTheLibrary(SYS_rt_sigtimedwait, &kSignals, 0L, &length, 8L); }},
+      {"stdio", ReadSocketThroughStdin},
+      {"endless", [] { PastTheLibrary(SYS_futex, &word, FUTEX_WAIT_PRIVATE, 0L, 0L); }},
+      {"centuries", [] { PastTheLibrary(SYS_futex, &word, FUTEX_WAIT_PRIVATE, 0L, &centuries); }},
+      {"zero",
+       [] {
+         for (int i = 0; i < 500; ++i) usleep(0);
+       }},
+      {"aio", ReadAsynchronously},
+  };
+  static std::mutex start;
+  start.lock();
+  std::thread([call, is_known] {
+    if (is_known) std::this_thread::sleep_for(1ms);
+    const std::scoped_lock lock(start);
+    kCalls.at(call)();
+  }).detach();
+  std::this_thread::sleep_for(100ms);
+  start.unlock();
+  std::this_thread::sleep_for(5s);
+}
+
+// A child has a timer of a second, and is paused for a minute.
+void CountOverruns() {
+  const pid_t child = fork();
+  if (child != 0) {
+    Check(waitpid(child, nullptr, WUNTRACED) == child);
+    std::this_thread::sleep_for(60'500ms);
+    return Check(kill(child, SIGCONT) == 0 && waitpid(child, nullptr, 0) == child);
+  }
+  sigset_t alarms;
+  timer_t timer{};
+  const itimerspec second{{1, 0}, {1, 0}};
+  Check(sigemptyset(&alarms) == 0 && sigaddset(&alarms, SIGALRM) == 0 &&
+        pthread_sigmask(SIG_BLOCK, &alarms, nullptr) == 0 && timer_create(CLOCK_MONOTONIC, nullptr, &timer) == 0 &&
+        timer_settime(timer, 0, &second, nullptr) == 0 && raise(SIGSTOP) == 0);
+  while (sigwaitinfo(&alarms, nullptr) != SIGALRM) Check(errno == EINTR);
+  Say(timer_getoverrun(timer));
 }
 
 // On the wall clock this deadline is past. Prints how many of the waits have ended.
@@ -377,7 +447,11 @@ void HaveOwnClocks() {
   Say(dlsym(RTLD_DEFAULT, "__vdso_clock_gettime") != nullptr ? 1 : 0);
 #ifdef __x86_64__
   Say(static_cast<double>(__builtin_ia32_rdtsc()));
+  long seconds = SYS_time;
+  __asm__ volatile("syscall" : "+a"(seconds) : "D"(0L) : "rcx", "r11", "memory");
 #endif
+  const int limit_ms = 5000;
+  Check(setsockopt(socket(AF_INET, SOCK_STREAM, 0), IPPROTO_TCP, TCP_USER_TIMEOUT, &limit_ms, sizeof limit_ms) == 0);
   pause();
 }
 
@@ -400,6 +474,8 @@ int main(int count, char** arguments) {
       {"handler", WaitInsideHandler},
       {"processors", TellProcessors},
       {"own", SleepPastTheLibrary},
+      {"raw", [&] { WaitPastTheLibrary(words.at(1), words.at(2) == "known"); }},
+      {"overruns", CountOverruns},
       {"connect", [&] { Connect(std::stoi(words.at(1))); }},
       {"mutex", WakeBehindMutex},
       {"decades", WaitForDecades},

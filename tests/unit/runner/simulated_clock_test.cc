@@ -23,6 +23,7 @@
 #include "runner/clock/keeper/packets.h"
 #include "runner/clock/keeper/threads.h"
 #include "runner/clock/mapped_code.h"
+#include "runner/clock/own_clocks.h"
 #include "runner/process/descriptor.h"
 #include "runner/system/soak.h"
 
@@ -255,6 +256,42 @@ TEST_F(Simulated, WhoCannotFollowIsNamedWithTheReason) {
   EXPECT_EQ(clock_->Refusal().contains("io_uring"), ring.ending == model::Ending::kTimedOut);  // Or it is forbidden.
 }
 
+TEST_F(Simulated, EachTimeoutThatBypassesTheLibraryIsNamed) {
+  for (const char* call : {"futex", "deadline", "epoll", "select", "signal", "stdio"})
+    for (const char* thread : {"known", "unknown"})
+      EXPECT_TRUE(RefusalOf({"./cases", "raw", call, thread}).contains("by a system call of its own"))
+          << call << thread;
+}
+
+TEST_F(Simulated, AWaitThatBypassesTheLibraryAndMeansNoTimeIsHarmless) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
+  for (const char* call : {"endless", "centuries", "zero", "aio"})
+    EXPECT_EQ(RefusalOf({"./cases", "raw", call, "known"}), "") << call;
+}
+
+TEST_F(Simulated, ATimerCountsThePeriodsThatAPauseHasCost) {
+#if __has_feature(thread_sanitizer)
+  GTEST_SKIP() << "ThreadSanitizer adds a thread that sleeps by a raw system call";
+#endif
+  EXPECT_NEAR(Number("overruns"), 59, 1);
+}
+
+TEST_F(Simulated, AReadyLineIsSeenAtOnceBehindAnyAmountOfOutput) {
+  ASSERT_TRUE(Start(R"(
+    servers:
+      - name: a
+        run: [sh, -c, "test -e {dir}/was && head -c 34M /dev/zero >&2; touch {dir}/was; echo up; exec sleep 600"]
+        ready: {log: up}
+    run: [sleep, "600"]
+)"));
+  ASSERT_TRUE(system_->Begin(Event("restart a")) && system_->Finish(Event("restart a")));
+  Watch(2 * kSecond);
+  EXPECT_EQ(state_.starting_servers, Words());
+  EXPECT_EQ(state_.spoiled, "");
+}
+
 // The keeper seldom asks the threads of a large system that has long been quiet.
 TEST_F(Simulated, WhoCannotFollowIsNamedInAQuietCrowdToo) {
   const std::string refusal =
@@ -384,10 +421,14 @@ TEST_F(Simulated, TheProgramBehindAScriptIsNotedAndItsOwnClocksAreNamed) {
 )"));
   Watch(3 * kSecond);
   EXPECT_EQ(state_.keeps_real_time, "");
-  ASSERT_EQ(state_.remarks.size(), 1U);
+  ASSERT_EQ(state_.remarks.size(), 2U);
+  EXPECT_TRUE(state_.remarks[1].contains("TCP_USER_TIMEOUT") && state_.remarks[1].ends_with(kOwnClockCheck));
   EXPECT_TRUE(state_.remarks[0].starts_with("simulated_cases may read the clock of the vDSO")) << state_.remarks[0];
 #ifdef __x86_64__
   EXPECT_TRUE(state_.remarks[0].contains("rdtsc"));
+#if !__has_feature(address_sanitizer) && !__has_feature(thread_sanitizer)
+  EXPECT_TRUE(state_.remarks[0].contains("by a system call of its own"));
+#endif
 #endif
   const std::set<std::string> code = TakeMappedCode();
   EXPECT_TRUE(code.contains(fs::canonical(SIMULATED_CASES)));

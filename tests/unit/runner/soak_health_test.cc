@@ -233,11 +233,28 @@ TEST_F(SoakHealthTest, ACommandMayPrintATotal) {
   EXPECT_GT(health.newest().value_or(Health{}).value, 0);
 }
 
-TEST_F(SoakHealthTest, ALineThatWasCutIsNotRead) {
-  std::ofstream(output_) << "1234567 ops\n" << std::string((256 << 10) - 8, '-') << "\n";
-  SoakHealth health(Pattern("{number} ops"), output_, {});
-  ASSERT_TRUE(health.Look(kSecond));
-  EXPECT_FALSE(health.newest());
+TEST_F(SoakHealthTest, NoReportIsLostInMuchOutput) {
+  const std::string chatter = std::string(800'000, '-') + "\n";
+  std::ofstream(output_) << "ops 90\n" << chatter << chatter << "ops 10\nops 20\n" << chatter << chatter;
+  const config::Signal lag{.name = "lag", .line = "ops {number}", .at_most = 50};
+  SoakHealth health(Pattern("ops {number}"), output_, {}), signal(Pattern(lag.line), output_, {}, 1, &lag);
+  ASSERT_TRUE(health.Look(kSecond) && signal.Look(kSecond));
+  EXPECT_EQ(health.newest().value_or(Health{}).value, 40);
+  EXPECT_EQ(health.newest().value_or(Health{}).reports, 3U);
+  EXPECT_EQ(signal.newest().value_or(Health{}).value, 90) << "the worst";
+}
+
+TEST_F(SoakHealthTest, ALongAnswerIsReadWholeOrRefused) {
+  const auto asking = [&](const std::string& bytes) { return Shell("echo ops 7; head -c " + bytes + " /dev/zero"); };
+  const config::Soak soak{.name = "s", .run = {}, .health = "ops {number}"};
+  SoakHealth whole(soak, "", asking("1100K")), refused(soak, "", asking("33M"));
+  EXPECT_TRUE(Await(whole, [&] { return whole.newest().has_value(); }));
+  model::Result<void> looked;
+  for (int look = 0; look < 6000 && looked && !refused.newest(); ++look) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    looked = refused.Look(kSecond);
+  }
+  EXPECT_TRUE(!looked && looked.error().message.contains("printed more than 32 MiB"));
 }
 
 TEST_F(SoakHealthTest, EachLineOfARestartedLoadIsReadOnce) {
@@ -255,7 +272,7 @@ TEST_F(SoakHealthTest, EachLineOfARestartedLoadIsReadOnce) {
   EXPECT_FALSE(total.newest()) << "the totals of two starts make no rate";
 }
 
-TEST_F(SoakHealthTest, ErrorRepliesInOutputThatIsSkippedCountToo) {
+TEST_F(SoakHealthTest, ErrorRepliesCountHoweverManyThereAre) {
   std::ofstream out(output_);
   for (int i = 0; i < 20'000; ++i) out << "server 127.0.0.1:6379 handle error response: -LOADING\n";
   out << "[RUN #1 8%, 5 secs] 4 threads: 90000 ops, 20000 (avg: 20000) ops/sec\r" << std::flush;

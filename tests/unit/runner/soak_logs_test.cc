@@ -4,7 +4,10 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
+#include <filesystem>
+#include <utility>
 
 #include "runner/system/kept_logs.h"
 #include "store/convert.h"
@@ -41,46 +44,93 @@ class Log {
   int file_;
 };
 
+LogTally Take(SoakLogs& logs) { return std::exchange(logs.Read(std::array{getpid()}), {}); }
+
+double TimesOf(const LogTally& tally, const std::string& pattern) {
+  return tally.counts().contains(pattern) ? tally.counts().at(pattern).times : 0;
+}
+
 TEST(SoakLogs, TakeWhatIsNewAndWhole) {
   const support::Scratch scratch;
   const Log log(scratch.path() / "log");
   const Log table(scratch.path() / "table", 0);
   SoakLogs logs;
-  const std::array self{getpid()};
   log.Write("take 1\ntake 2\nlat");
   table.Write("take 3\n");
-  EXPECT_EQ(logs.Take(self)["take #"].times, 2) << "what is not appended to is no log";
-  EXPECT_EQ(logs.Take(self).count("take #"), 0U);
+  EXPECT_EQ(TimesOf(Take(logs), "take #"), 2) << "what is not appended to is no log";
+  EXPECT_EQ(TimesOf(Take(logs), "take #"), 0);
   log.Write("e 4\n");
-  EXPECT_EQ(logs.Take(self)["late #"].times, 1);
+  EXPECT_EQ(TimesOf(Take(logs), "late #"), 1);
   log.Truncate();
   log.Write("new 5\n");
-  EXPECT_EQ(logs.Take(self)["new #"].times, 1);
+  EXPECT_EQ(TimesOf(Take(logs), "new #"), 1);
 }
 
 TEST(SoakLogs, ASpoolIsNoLog) {
   const support::Scratch scratch;
   const Log spool(scratch.path() / "7-0.spool");
   spool.Write("bytes that pass for a line\n");
-  EXPECT_FALSE(SoakLogs().Take(std::array{getpid()}).contains("bytes that pass for a line"));
+  EXPECT_FALSE(SoakLogs().Read(std::array{getpid()}).counts().contains("bytes that pass for a line"));
 }
 
 TEST(SoakLogs, LinesKnowInWhichOrderTheyFirstCame) {
   const support::Scratch scratch;
   const Log log(scratch.path() / "log");
   log.Write("timed out 1\nloading 1\nloading 2\ntimed out 2\n");
-  const LogCounts counts = SoakLogs().Take(std::array{getpid()});
+  const auto counts = SoakLogs().Read(std::array{getpid()}).counts();
   EXPECT_LT(counts.at("timed out #").order, counts.at("loading #").order);
 }
 
-TEST(SoakLogs, OfTooMuchTheNewestStandsForAll) {
+std::string Chatter(size_t bytes) {
+  std::string text;
+  while (text.size() < bytes) text += std::string(999, 'z') + "\n";
+  return text;
+}
+
+TEST(SoakLogs, ALineBeforeABurstCounts) {
   const support::Scratch scratch;
   const Log log(scratch.path() / "log");
-  std::string text;
-  for (int i = 0; i < 400'000; ++i) text += "again 12\n";
-  log.Write(text);
+  log.Write("resync 1\n" + Chatter(2'000'000));
   SoakLogs logs;
-  EXPECT_NEAR(logs.Take(std::array{getpid()})["again #"].times, 400'000, 100);
+  const LogTally tally = Take(logs);
+  EXPECT_EQ(TimesOf(tally, "resync #"), 1);
+  EXPECT_FALSE(tally.lacks_lines());
+}
+
+TEST(SoakLogs, OfTooMuchTheNewestStandsForAllAndThatIsTold) {
+  const support::Scratch scratch;
+  Log(scratch.path() / "output").Write(Chatter(6'000'000));
+  SoakLogs logs;
+  logs.Look(scratch.path() / "output");
+  const LogTally tally = Take(logs);
+  EXPECT_NEAR(TimesOf(tally, PatternOf(std::string(999, 'z'))), 6000, 10);
+  EXPECT_TRUE(tally.lacks_lines());
+}
+
+TEST(SoakLogs, TheLastLinesOfARotatedLogCount) {
+  const support::Scratch scratch;
+  SoakLogs logs;
+  {
+    const Log log(scratch.path() / "log");
+    Take(logs);
+    log.Write("resync 1\n");
+  }
+  std::filesystem::remove(scratch.path() / "log");
+  EXPECT_EQ(TimesOf(Take(logs), "resync #"), 1);
+}
+
+TEST(LogTally, ARareLineIsCountedAmongMoreUniqueOnesThanItHasRoomFor) {
+  LogTally tally;
+  for (size_t round = 0; round < 6; ++round) {
+    tally.Add("the replica starts over");
+    for (size_t i = 0; i < 2 * LogTally::kPatternsMax; ++i)
+      tally.Add((i == 0 ? "failed " : "token ") + std::to_string(round) + "-" + std::to_string(i));
+  }
+  EXPECT_LE(tally.counts().size(), LogTally::kPatternsMax);
+  EXPECT_GE(TimesOf(tally, "the replica starts over"), 5);
+  EXPECT_EQ(std::ranges::count_if(tally.counts(), [](const auto& one) { return one.second.times > 1; }), 1);
+  EXPECT_EQ(tally.TakeComplaints(), 6U);
+  EXPECT_EQ(tally.TakeComplaints(), 0U);
 }
 
 TEST(PatternOf, AStructuredLineKeepsItsMessage) {

@@ -139,7 +139,7 @@ TEST_F(Servers, HealthIsTheLoadsAndLogsAreEverybodys) {
   EXPECT_TRUE(system_->Output().starts_with("--- server db\nops/s: ")) << system_->Output();
   EXPECT_TRUE(system_->Output().contains("\n--- load\nops/s: 0.5")) << system_->Output();
   EXPECT_TRUE(system_->TakeKeptLogs().at(0).text.contains("errors/s"));
-  EXPECT_TRUE(system_->TakeLogs().contains("ops/s: #  errors/s: #"));
+  EXPECT_TRUE(system_->ReadLogs().counts().contains("ops/s: #  errors/s: #"));
   EXPECT_TRUE(std::ranges::count(ProgramsOf(config_), "./fake", &NamedProgram::name));
 }
 

@@ -105,7 +105,7 @@ class SimulatedSoak final : public runner::Soak {
     return {};
   }
   runner::Effect EffectOf(const config::SoakEvent& /*event*/) override { return {.struck = {"server"}, .count = 1}; }
-  runner::LogCounts TakeLogs() override { return std::exchange(log_, {}); }
+  runner::LogTally& ReadLogs() override { return log_; }
   std::string Output() const override { return "simulated"; }
 
  private:
@@ -147,7 +147,7 @@ class SimulatedSoak final : public runner::Soak {
     if (options_.moves && slept_ns_ > 0)
       Count(kJobLoop, 100 * kStepS), Count(kStrayError, 100 * kStepS), Fires(kLateState);
     Count(kTickLoop, 10 * kStepS);
-    log_["tick #"].times += 10 * kStepS;
+    log_.Add("tick #", 10 * kStepS);
     Count(kStrayError, options_.stray_errors * kStepS);
     if (options_.bursts > 0 && std::bernoulli_distribution(options_.bursts * kStepS)(world_.random_))
       Count(kJobLoop, 200), Turns(kJobLoop, 1);
@@ -237,7 +237,7 @@ class SimulatedSoak final : public runner::Soak {
         return;
       }
       late.given_up = true;
-      ++log_["request # timed out"].times;
+      log_.Add("request # timed out");
       Fires(kLateState);
       if (late.attempt < options_.attempts) Ask(late.attempt + 1);
     }
@@ -268,7 +268,7 @@ class SimulatedSoak final : public runner::Soak {
   int64_t health_ns_ = 0;
   std::optional<double> health_;
   std::map<store::Monitor, uint64_t> counts_;
-  runner::LogCounts log_;
+  runner::LogTally log_;
   std::optional<runner::Armed> armed_;
   runner::Made made_;
   std::vector<model::Fault> holds_;
@@ -298,6 +298,10 @@ Simulation::Simulation(SimulatedOptions options, uint64_t seed) : options_(optio
               return std::make_unique<SimulatedSoak>(*this, setup.condition);
             },
             .sites = [](const auto&) { return std::make_shared<const model::Catalogue>(SimulatedCatalogue()); }};
+  if (options.suspended_s > 0)
+    world_.suspended_ns = [this, at_ns = now_ns_ + std::llround(options.suspended_s * 1e9)] {
+      return now_ns_ > at_ns ? kSecond : 0;
+    };
 }
 
 model::Trigger Simulation::Stall(double seconds, model::SiteId loop) {

@@ -54,6 +54,7 @@ struct SimulatedOptions {
   double backs_off_s = 0;       // After a slow-down it refuses all for so long, and then serves again.
   bool counts_reports = false;  // It tells how many reports each value of health has.
   bool can_be_forced = false;   // While its time-out is armed, a client makes all its attempts at once.
+  double suspended_s = 0;       // CSnake is suspended so long after the first start; 0: never.
 };
 
 // Sites of the simulated program.

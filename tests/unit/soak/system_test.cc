@@ -40,11 +40,12 @@ class Scripted final : public runner::Soak {
   std::vector<std::string> Modules() const override { return {}; }
   Result<void> Begin(const config::SoakEvent&) override { return {}; }
   Result<void> Finish(const config::SoakEvent&) override { return {}; }
-  runner::LogCounts TakeLogs() override { return {}; }
+  runner::LogTally& ReadLogs() override { return log_; }
   std::string Output() const override { return ""; }
 
  private:
   std::deque<runner::SoakState> states_;
+  runner::LogTally log_;
 };
 
 // All looks but the last are appended together, as those of a system at rest are.
