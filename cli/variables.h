@@ -47,7 +47,7 @@ inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_TRIGGER_NS", "csnake",
      "CSnake sets it for `verify`: the CLOCK_MONOTONIC at which the trigger began, or 0."},
     {"CSNAKE_KILLED", "csnake",
-     "CSnake sets it for a load. A `kill` event makes this file, with a line for each victim."},
+     "CSnake sets it for a load and for `verify`. A `kill` event makes this file, with a line for each victim."},
     {"CSNAKE_LOAD_COPY", "csnake", "CSnake sets it to 1, 2 and so on for the copies of a load that a spike adds."},
     {"CSNAKE_RELAY", "csnake", "CSnake sets it for the servers and loads whose links or disks it relays."},
     {"CSNAKE_ACTIVITY", "csnake", "CSnake sets it, with `LD_PRELOAD`, for servers whose files and sockets it watches."},

@@ -25,6 +25,7 @@
 #include "runner/process/process.h"
 #include "runner/system/links.h"
 #include "runner/system/soak.h"
+#include "soak/judge/levels.h"
 #include "soak/judge/signs.h"
 #include "soak/run/real_world.h"
 #include "soak/untried.h"
@@ -391,9 +392,10 @@ class Try {
 
   // Joining and restarting run most code, and nothing can follow a kill.
   Result<void> MakeEvents() {
-    const auto failure = watch_.system().Verify(0);
-    if (!failure) return std::unexpected(failure.error());
-    if (!failure->empty()) return Fail(Code::kUnavailable, "before any event, " + *failure);
+    const auto verified = watch_.system().Verify(0, soak::LongestTimeoutNs(soak_.longest_timeout_ns));
+    if (!verified) return std::unexpected(verified.error());
+    if (const std::string why = verified->failure + verified->unchecked; !why.empty())
+      return Fail(Code::kUnavailable, "before any event, " + why);
     std::vector<config::SoakEvent> events = config::FaultsIn(soak_);
     const auto keeps_data = [](const config::SoakEvent& event) {
       return config::KindOf(event).fate != Fate::kLosesData;

@@ -15,7 +15,7 @@ target_sources(csnake_runner PRIVATE health/health_pattern.cc health/health_read
 target_sources(csnake_runner PRIVATE clock/keeper/core.cc clock/keeper/packets.cc clock/keeper/refusals.cc clock/keeper/threads.cc clock/preload.cc
                                      clock/keeper/paused_listeners.cc clock/mapped_code.cc clock/own_clocks.cc clock/simulated_clock.cc)
 
-target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc system/strike.cc)
+target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc system/strike.cc system/verify.cc)
 target_sources(csnake_runner PRIVATE system/server_folder.cc system/shared_memory.cc system/soak_activity.cc health/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
 target_sources(csnake_runner PRIVATE clock/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc)
@@ -39,4 +39,4 @@ target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
 install(TARGETS csnake-scrape RUNTIME)
 
 add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_clocks csnake_simulated)
-csnake_batch(csnake_runner 8 clock/simulated_clock.cc held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc)
+csnake_batch(csnake_runner 8 clock/simulated_clock.cc held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc)

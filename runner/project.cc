@@ -101,7 +101,11 @@ bool AllAgree(const config::Config& config, const config::Server& server, const 
   });
 }
 
-std::string ProgramOf(const config::Server& server) { return fs::path(server.run.front()).filename().string(); }
+// Empty for a shell, which only starts the program that a finding would ask to rebuild.
+std::string ProgramOf(const config::Server& server) {
+  const std::string name = fs::path(server.run.front()).filename();
+  return name == "sh" || name == "bash" ? "" : name;
+}
 
 void AddServer(const config::Config& config, const config::Server& server, model::Catalogue& catalogue) {
   model::AddServer(server.name, AllAgree(config, server, ProgramOf) ? ProgramOf(server) : "", catalogue);

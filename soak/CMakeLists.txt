@@ -5,7 +5,7 @@ csnake_library(soak SOURCES margin_summary.cc obstacles.cc preview.cc session.cc
                             tolerance.cc trial_words.cc untried.cc valid_trials.cc
                PUBLIC csnake::model csnake::config csnake::runner csnake::store PRIVATE fmt::fmt Threads::Threads)
 target_sources(csnake_soak PRIVATE run/event_run.cc run/healthy.cc run/jobs.cc run/real_world.cc run/recorder.cc
-                                   run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/survey.cc run/system.cc)
+                                   run/relaying.cc run/spare.cc run/speed.cc run/start.cc run/stopped_load.cc run/survey.cc run/system.cc)
 set(judge judge/borne.cc judge/describe.cc judge/device_knee.cc judge/judge.cc judge/margins.cc judge/measures.cc
           judge/service_level.cc judge/sources.cc judge/suspicion.cc)
 target_sources(csnake_soak PRIVATE ${judge} judge/growth.cc judge/levels.cc judge/load_check.cc judge/window.cc)

@@ -1,6 +1,5 @@
 # etcd with three members, with its default timeouts.
 version: 1
-gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: cluster
     env: {PATH: "/usr/sbin:/usr/bin:/bin"}  # To test your own build, put its folder first.
@@ -22,7 +21,3 @@ soaks:
       leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]
       follower: [/usr/bin/python3, load.py, --follower, "{each:m:{name}={port}}"]
     longest_timeout: 15s  # A request times out after 7 s, and a silent peer's connection after 5 s.
-    # An election begins within 2 s. That leaves time for a split vote and for the client's three attempts of 2 s.
-    recovery: {unavailable: 12s, back: 30s}
-    # The gate requires these beside pauses and restarts.
-    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}, {name: crash follower, crash: follower}, {name: isolate follower, isolate: follower}]

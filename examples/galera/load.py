@@ -20,14 +20,15 @@ def status(port: int, name: str) -> str:
         return str(sql.fetchone()[1])
 
 
-def read(node: Any, key: str) -> object:
+def read_many(node: Any, keys: list[str]) -> list[object]:
     with node.cursor() as sql:
-        return sql.fetchone()[0] if sql.execute("select v from kv where k = %s", key) else None
+        sql.execute("select k, v from kv where k in %s", [keys])
+        return list(map(dict(sql.fetchall()).get, keys))
 
 
 load.main(connect=connect,
           request=lambda node, n: node.query(f"replace into kv values ('{load.key(n)}', '{load.value(n)}')"),
-          read=read,
+          read_many=read_many,
           prepare=lambda: connect(load.ports[0]).query("create table kv (k varchar(40) primary key, v text)"),
           is_leader=lambda port: status(port, "wsrep_local_index") == "0",
           position=lambda port: status(port, "wsrep_last_committed"))

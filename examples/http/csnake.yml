@@ -1,6 +1,5 @@
 # Three HTTP servers, and clients that take the next one after an error.
 version: 1
-gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: service
     servers:
@@ -15,6 +14,3 @@ soaks:
     rate: 10
     health: "answered/s: {number}"
     signals: [{name: p99, line: "p99: {number}ms", at_most: 1000}, {name: stalled, line: "stalled: {number}", at_most: 10}]
-    # A server has no timeouts of its own, so these come from the client's three attempts of 2 s and its --spread.
-    recovery: {back: 20s}
-    events: [{name: crash m1, crash: m1}, {name: isolate m1, isolate: m1}]  # The gate requires these too.

@@ -1,6 +1,5 @@
 # A MongoDB replica set of three, with its default timeouts.
 version: 1
-gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: cluster
     servers:
@@ -20,7 +19,3 @@ soaks:
       leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]
       follower: [/usr/bin/python3, load.py, --follower, "{each:m:{name}={port}}"]
     timeouts: {stop: 30s}  # mongod waits 15 s after SIGTERM.
-    # An election begins after electionTimeoutMillis (10 s), and the driver looks for a new primary every 10 s.
-    recovery: {unavailable: 35s, back: 60s}
-    # The gate requires these beside pauses and restarts.
-    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}, {name: crash follower, crash: follower}, {name: isolate follower, isolate: follower}]

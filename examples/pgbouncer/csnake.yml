@@ -15,7 +15,6 @@ soaks:
         files: {pgbouncer.ini: {template: pgbouncer.ini}}
         run: [pgbouncer, "{dir}/pgbouncer.ini"]
         ready: {port: pool}
-        auto_events: [pause, restart]
     setup: [pgbench, -i]
     run: [pgbench, -p, "{port:pool}", -S, -R, "{rate}", -c, "8", -P, "1", -T, "1000000"]
     rate: 200

@@ -1,6 +1,5 @@
 # PostgreSQL with a streaming standby, with its default settings.
 version: 1
-gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: standby
     env: {PATH: "/usr/lib/postgresql/17/bin:/usr/lib/postgresql/16/bin:/usr/lib/postgresql/15/bin:/usr/bin:/bin"}  # To test your own build, put its folder first.
@@ -19,11 +18,7 @@ soaks:
     scales: {keys: 250}
     setup: [/usr/bin/python3, load.py, --prepare, --fill, "{keys}", --size, "20000", "{port:primary}", "{port:standby}"]
     run: [/usr/bin/python3, load.py, --rate, "{rate}", --timeout, "2", --retries, "2", "{port:primary}", "{port:standby}"]
-    verify: [/usr/bin/python3, load.py, --verify, "{port:primary}", "{port:standby}"]
+    verify: [/usr/bin/python3, load.py, --verify, "{port:primary}"]
     rate: 50
     health: "answered/s: {number}"
     signals: [{name: stalled, line: "stalled: {number}", at_most: 10}]
-    # Nobody takes over from the primary. A standby gives a silent link up after wal_receiver_timeout (60 s).
-    recovery: {back: 70s}
-    # The gate requires these beside pauses and restarts.
-    events: [{name: crash primary, crash: primary}, {name: isolate primary, isolate: primary}, {name: crash standby, crash: standby, recovery: {unavailable: 2s}}, {name: isolate standby, isolate: standby, recovery: {unavailable: 2s}}]

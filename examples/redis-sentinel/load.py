@@ -5,21 +5,26 @@ import time
 from typing import Any
 
 import redis  # type: ignore
-from csnake_load import Load
+from csnake_load import MOST_CLIENTS, Load
+from redis.backoff import NoBackoff  # type: ignore
+from redis.retry import Retry  # type: ignore
 
 load = Load()
 sentinel_ports = [int(port) for port in os.environ["SENTINELS"].split(",")]
-sentinels = redis.Sentinel([("127.0.0.1", port) for port in sentinel_ports], socket_timeout=load.timeout)
+# The load makes and counts the retries, so the driver must make none.
+limits: Any = {"socket_timeout": load.timeout, "retry": Retry(NoBackoff(), 0)}
+sentinels = redis.Sentinel([("127.0.0.1", port) for port in sentinel_ports],
+                           sentinel_kwargs={"max_connections": MOST_CLIENTS, **limits})
 
 
 def connect(_: int) -> Any:
     """A client has a connection of its own, because a pool costs as much CPU time as the request."""
-    return redis.Redis(*sentinels.discover_master("main"), socket_timeout=load.timeout, single_connection_client=True)
+    return redis.Redis(*sentinels.discover_master("main"), single_connection_client=True, **limits)
 
 
 @functools.cache
 def server(port: int) -> Any:
-    return redis.Redis("127.0.0.1", port, socket_timeout=load.timeout)
+    return redis.Redis("127.0.0.1", port, **limits)
 
 
 def position(port: int) -> object:

@@ -1,6 +1,5 @@
 # ZooKeeper with three members, with the timeouts of its sample configuration.
 version: 1
-gate: {fail_on: [new-confirmed, new-damage]}
 soaks:
   - name: cluster
     env: {CLASSPATH: "/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar"}  # To test your own build, name its jars.
@@ -21,7 +20,3 @@ soaks:
       leader: [/usr/bin/python3, load.py, --leader, "{each:m:{name}={port}}"]
       follower: [/usr/bin/python3, load.py, --follower, "{each:m:{name}={port}}"]
     warmup: 10s
-    # Followers give their leader up after syncLimit (10 s), and have initLimit (20 s) to join the next leader.
-    recovery: {unavailable: 40s, back: 60s}
-    # The gate requires these beside pauses and restarts.
-    events: [{name: crash leader, crash: leader}, {name: isolate leader, isolate: leader}, {name: crash follower, crash: follower}, {name: isolate follower, isolate: follower}]

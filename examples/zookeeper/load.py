@@ -12,29 +12,32 @@ load, starting = Load(), threading.Lock()
 
 
 @functools.cache
+def start() -> tuple[Any, Any]:
+    """The client moves to another member by itself. Its delays stay short, because they would count as downtime."""
+    client = KazooClient(",".join(f"127.0.0.1:{port}" for port in load.ports),
+                         connection_retry={"max_tries": -1, "max_delay": 0.5})
+    return client, client.start_async()
+
+
 def session() -> Any:
-    """It moves to another member by itself."""
-    client = KazooClient(",".join(f"127.0.0.1:{port}" for port in load.ports))
-    client.start(60)
+    """All clients share it. While it has no member, kazoo would queue requests and then block without a time-out."""
+    with starting:
+        client, is_connected = start()
+    if not is_connected.wait(load.timeout):
+        raise TimeoutError("no member accepts the session")
     return client
 
 
-def connect(port: int) -> None:
-    """All clients share one session, also those that the load adds while the session starts."""
-    with starting:
-        session()
-
-
-def write(_: None, n: int) -> None:
+def write(_: int, n: int) -> None:
     try:
         session().create_async(load.key(n), load.value(n).encode()).get(timeout=load.timeout)
     except NodeExistsError:
         session().set_async(load.key(n), load.value(n).encode()).get(timeout=load.timeout)
 
 
-def read(_: None, key: str) -> object:
+def value_of(answer: Any) -> object:
     try:
-        return session().get_async(key).get(timeout=load.timeout)[0]
+        return answer.get(timeout=load.timeout)[0]
     except NoNodeError:
         return None
 
@@ -45,6 +48,7 @@ def status(port: int) -> dict[str, str]:
         return dict(line.strip().partition(": ")[::2] for line in member.makefile())
 
 
-load.main(connect=connect, request=write, read=read,
+load.main(connect=int, request=write,
+          read_many=lambda _, keys: [value_of(answer) for answer in list(map(session().get_async, keys))],
           is_leader=lambda port: status(port)["Mode"] == "leader",
           position=lambda port: status(port)["Zxid"])

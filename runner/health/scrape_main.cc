@@ -26,9 +26,15 @@ using Clock = std::chrono::steady_clock;
 // A silent member must not delay the values of the others, which are due every 2 s.
 constexpr std::chrono::milliseconds kPatience{1500};
 constexpr uint64_t kPageMax = 256 << 20;
+constexpr int kRedirectsMax = 10;  // As in Prometheus.
 
-std::string Get(const std::string& url) {
-  const size_t begin = url.find("//") + 2, path = std::min(url.find('/', begin), url.size());
+using Answer = http::response<http::string_body>;
+
+// Where the path, or the query, of an address begins.
+size_t PathIn(const std::string& url) { return std::min(url.find_first_of("/?", url.find("//") + 2), url.size()); }
+
+Answer Ask(const std::string& url) {
+  const size_t begin = url.find("//") + 2, path = PathIn(url);
   const std::string authority = url.substr(begin, path - begin);
   const size_t colon = authority.ends_with(']') ? std::string::npos : authority.rfind(':');
   std::string host = authority.substr(0, colon);
@@ -40,7 +46,7 @@ std::string Get(const std::string& url) {
   asio::connect(socket, asio::ip::tcp::resolver(context).resolve(
                             host, colon == std::string::npos ? "80" : authority.substr(colon + 1),
                             asio::ip::resolver_base::numeric_service));
-  http::request<http::empty_body> request(http::verb::get, path < url.size() ? url.substr(path) : "/metrics", 11);
+  http::request<http::empty_body> request(http::verb::get, (url[path] == '/' ? "" : "/") + url.substr(path), 11);
   request.set(http::field::host, authority);
   request.set(http::field::accept, "text/plain; version=0.0.4, */*; q=0.1");
   request.keep_alive(false);
@@ -49,9 +55,33 @@ std::string Get(const std::string& url) {
   http::response_parser<http::string_body> answer;
   answer.body_limit(kPageMax);
   http::read(socket, buffer, answer);
-  if (answer.get().result() != http::status::ok)
-    throw std::runtime_error("HTTP status " + std::to_string(answer.get().result_int()));
-  return std::move(answer.get().body());
+  return answer.release();
+}
+
+// `location` may be relative to `url`.
+std::string Resolve(const std::string& url, std::string location) {
+  location = location.substr(0, location.find('#'));
+  if (location.starts_with("//")) return "http:" + location;
+  if (location.find(':') < location.find_first_of("/?")) return location;
+  if (location.starts_with('/')) return url.substr(0, PathIn(url)) + location;
+  const std::string page = url.substr(0, url.find('?'));
+  if (location.starts_with('?')) return page + location;
+  return page.substr(0, std::max(page.rfind('/'), PathIn(page))) + "/" + location;
+}
+
+std::string Get(const std::string& first) {
+  std::string url = PathIn(first) < first.size() ? first : first + "/metrics";
+  for (int redirects = 0; redirects <= kRedirectsMax; ++redirects) {
+    Answer answer = Ask(url);
+    if (answer.result() == http::status::ok) return std::move(answer.body());
+    const std::string location(answer[http::field::location]);
+    if (http::to_status_class(answer.result_int()) != http::status_class::redirection || location.empty())
+      throw std::runtime_error("HTTP status " + std::to_string(answer.result_int()) +
+                               (redirects > 0 ? " after a redirect to " + url : ""));
+    url = Resolve(url, location);
+    if (!url.starts_with("http://")) throw std::runtime_error("a redirect to " + url + ", which is not plain HTTP");
+  }
+  throw std::runtime_error("too many redirects, the last to " + url);
 }
 
 std::string Failure(const std::string& url, const std::string& cause) {

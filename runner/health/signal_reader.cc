@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -16,7 +17,8 @@ using model::Code;
 using model::Fail;
 using model::Result;
 
-constexpr int kUnreadMax = 3;  // In a row. Processes that share an output garble a line now and then.
+constexpr int kUnreadMax = 3;        // In a row. Processes that share an output garble a line now and then.
+constexpr size_t kFirstAnswers = 3;  // They show how many rows a healthy system has.
 
 // What SQL clients print around their rows: "(1 row)" in any language, "2 rows in set", "-[ RECORD 1 ]", "*** 1. row ***".
 bool CountsRows(std::string_view line) {
@@ -33,6 +35,7 @@ class SignalReader : public HealthReader {
 
   Result<std::optional<double>> Take(std::span<const std::string> lines, int64_t /*at_ns*/) override {
     std::optional<double> worst;
+    size_t rows = 0;
     for (const std::string& line : lines) {
       if (signal_.line.empty() && CountsRows(line)) continue;
       const std::vector<Reading> readings = pattern_.ReadAll(line);
@@ -45,13 +48,22 @@ class SignalReader : public HealthReader {
         if (*reading.value != 0 && !KeepsUnit(reading.unit_ns, line)) return UnitChanged(line);
         if (!worst || HeadroomOf(signal_, *reading.value) < HeadroomOf(signal_, *worst)) worst = reading.value;
       }
+      rows += readings.empty() ? 0 : 1;
     }
     if (worst) unread_ = 0;
-    return worst;
+    return worst && LacksRow(rows) ? std::nullopt : worst;
   }
+  void NoteKilled(size_t servers) override { killed_ = servers; }
   std::string Doubt() const override { return doubt_; }
 
  private:
+  // A replica that has lost its connection often has no row. The lines of a load are not divided into answers.
+  bool LacksRow(size_t rows) {
+    if (signal_.run.empty()) return false;
+    if (++answers_ <= kFirstAnswers) usual_rows_ = std::min(usual_rows_, rows);
+    return rows + killed_ < usual_rows_;
+  }
+
   // A replica that has stopped often has a lag of NULL. The rows of the others must not stand for it.
   bool LacksNumber(const std::string& line, size_t numbers) const {
     std::string filled = line;
@@ -88,6 +100,9 @@ class SignalReader : public HealthReader {
   double unit_ns_ = 0;     // Of the first time that was read,
   std::string unit_line_;  // and its line.
   int unread_ = 0;
+  size_t answers_ = 0;
+  size_t usual_rows_ = SIZE_MAX;
+  size_t killed_ = 0;
   std::string doubt_;
 };
 

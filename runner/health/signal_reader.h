@@ -13,7 +13,8 @@ namespace csnake::runner {
 // How far `value` is from the nearest bound; below 0 beyond it.
 double HeadroomOf(const config::Signal& signal, double value);
 
-// Lines give no value if one of them has NULL or the like in place of its number. `signal` must outlive the reader.
+// Lines give no value if one of them has NULL or the like in place of its number, or if a command prints fewer
+// rows than it did at first. `signal` must outlive the reader.
 std::unique_ptr<HealthReader> MakeSignalReader(const config::Signal& signal);
 
 }  // namespace csnake::runner

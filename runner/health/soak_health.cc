@@ -235,6 +235,11 @@ model::Result<void> SoakHealth::Look(int64_t now_ns) {
   return looked;
 }
 
+void SoakHealth::NoteKilled(size_t servers) {
+  killed_ += servers;
+  reader_->NoteKilled(killed_);
+}
+
 void SoakHealth::NoteRestarts(int64_t restarts) {
   if (std::exchange(restarts_, restarts) == restarts || !command_.arguments.empty()) return;
   reader_->Restart();

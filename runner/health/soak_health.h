@@ -53,7 +53,7 @@ class SoakHealth {
   model::Result<void> Look(int64_t now_ns);
   // Tells how often the load was started again so far. Each start begins its total anew, and appends its output.
   void NoteRestarts(int64_t restarts);
-  void NoteKilled(size_t servers) { killed_ += servers; }  // They are gone for good, and so are their metrics.
+  void NoteKilled(size_t servers);  // They are gone for good, and so are their metrics and rows.
   const std::optional<Health>& newest() const { return newest_; }
   bool has_read_all() const { return has_read_all_; }  // Of `output`, so far.
   // Whether each value is known to cover all of the load.

@@ -6,13 +6,18 @@
 
 namespace csnake::runner {
 
+Command CopyOfLoad(const SoakCommands& commands, int number) {
+  Command command = commands.OfLoad("output-copy-" + std::to_string(number));
+  std::ignore = std::remove(command.output.c_str());  // An earlier spike may have written it.
+  UnbufferLoad(commands.soak(), command);
+  SetVariable(command.environment, "CSNAKE_LOAD_COPY=" + std::to_string(number));
+  return command;
+}
+
 model::Result<void> AddedLoads::Set(int copies) {
   copies_.clear();
   for (int number = 1; number <= copies; ++number) {
-    Command command = commands_.OfLoad("output-copy-" + std::to_string(number));
-    std::ignore = std::remove(command.output.c_str());  // An earlier spike may have written it.
-    UnbufferLoad(commands_.soak(), command);
-    SetVariable(command.environment, "CSNAKE_LOAD_COPY=" + std::to_string(number));
+    const Command command = CopyOfLoad(commands_, number);
     if (auto started = copies_.emplace_back(number, command, commands_, system_).load.Start(); !started) return started;
   }
   return {};

@@ -10,6 +10,8 @@
 
 namespace csnake::runner {
 
+Command CopyOfLoad(const SoakCommands& commands, int number);  // The numbers begin with 1.
+
 // Threads: one at a time.
 class AddedLoads {
  public:

@@ -4,7 +4,6 @@
 #include <sstream>
 
 #include "config/soak_texts.h"
-#include "runner/health/health_pattern.h"
 
 namespace csnake::runner {
 namespace {
@@ -15,21 +14,12 @@ using model::Fail;
 using model::Result;
 using Names = std::vector<std::string>;
 
-Result<Exit> Await(const SoakCommands& commands, const Command& command, const std::atomic<int>& stop) {
-  constexpr int64_t kLookNs = 10'000'000;
-  auto process = Process::Start(command);
-  if (!process) return std::unexpected(process.error());
-  for (; !process->Gone(); commands.RestUntil(commands.NowNs() + kLookNs))
-    if (stop.load() >= kStopStarting) return Fail(Code::kInterrupted, "interrupted");
-  return process->End();
-}
-
 Result<Names> AskOnce(const SoakCommands& commands, const std::string& role, const std::atomic<int>& stop) {
   constexpr size_t kAnswerMax = 16 << 10, kShownMax = 80;
   const config::Soak& soak = commands.soak();
   Command command = commands.OfHelper(soak.roles.at(role), nullptr, "role", soak.timeouts.event_ns);
   command.printed = command.output + ".names";
-  const auto exit = Await(commands, command, stop);
+  const auto exit = AwaitAnswer(commands, command, stop);
   if (!exit) return std::unexpected(exit.error());
   const std::string its = "the command of the role " + role;
   if (exit->ending != model::Ending::kPassed)
@@ -46,15 +36,16 @@ Result<Names> AskOnce(const SoakCommands& commands, const std::string& role, con
   return names;
 }
 
-std::string LastLineOf(const Command& command, std::string_view prefix) {
-  constexpr size_t kTailMax = 4 << 10, kLineMax = 400;
-  std::string last;
-  for (const std::string& line : PlainLines(TailOf(command.output, kTailMax)))
-    if (line.starts_with(prefix)) last = line.substr(prefix.size(), kLineMax);
-  return last;
-}
-
 }  // namespace
+
+Result<Exit> AwaitAnswer(const SoakCommands& commands, const Command& command, const std::atomic<int>& stop) {
+  constexpr int64_t kLookNs = 10'000'000;
+  auto process = Process::Start(command);
+  if (!process) return std::unexpected(process.error());
+  for (; !process->Gone(); commands.RestUntil(commands.NowNs() + kLookNs))
+    if (stop.load() >= kStopStarting) return Fail(Code::kInterrupted, "interrupted");
+  return process->End();
+}
 
 Result<Names> AskForHolders(const SoakCommands& commands, const std::string& role, const std::atomic<int>& stop) {
   constexpr int64_t kAgainNs = 500'000'000;
@@ -63,22 +54,6 @@ Result<Names> AskForHolders(const SoakCommands& commands, const std::string& rol
     if (names || names.error().code != Code::kNotFound || commands.NowNs() >= end_ns) return names;
     commands.RestUntil(commands.NowNs() + kAgainNs);
   }
-}
-
-Result<Verified> AskToVerify(const SoakCommands& commands, int64_t trigger_ns, const std::atomic<int>& stop) {
-  const config::Soak& soak = commands.soak();
-  if (soak.verify.empty()) return {};
-  Command command = commands.OfHelper(soak.verify, nullptr, "verify", soak.timeouts.setup_ns);
-  SetVariable(command.environment, "CSNAKE_TRIGGER_NS=" + std::to_string(trigger_ns));
-  const auto exit = Await(commands, command, stop);
-  if (!exit) return std::unexpected(exit.error());
-  if (exit->ending == model::Ending::kPassed) return Verified{.note = LastLineOf(command, "note: ")};
-  std::string how =
-      commands.Explain("`verify` ended with " + EndingOf(*exit, soak.timeouts, &Timeouts::setup_ns), command);
-  if (exit->ending == model::Ending::kTimedOut) return Fail(Code::kUnavailable, how);
-  // Its first line goes into other sentences.
-  const std::string cause = LastLineOf(command, "error: ");
-  return Verified{how.replace(how.find(".\n"), 1, cause.empty() ? "" : ": " + cause)};
 }
 
 }  // namespace csnake::runner

@@ -1,6 +1,7 @@
 #include "runner/system/soak.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "config/schedule.h"
@@ -13,9 +14,9 @@
 #include "runner/health/soak_signals.h"
 #include "runner/process/process.h"
 #include "runner/process/process_tree.h"
+#include "runner/system/added_loads.h"
 #include "runner/system/kept_logs.h"
 #include "runner/system/links.h"
-#include "runner/system/questions.h"
 #include "runner/system/shared_files.h"
 #include "runner/system/shared_memory.h"
 #include "runner/system/soak_activity.h"
@@ -24,6 +25,7 @@
 #include "runner/system/soak_load.h"
 #include "runner/system/soak_servers.h"
 #include "runner/system/strike.h"
+#include "runner/system/verify.h"
 #include "store/spool_reader.h"
 
 namespace csnake::runner {
@@ -165,11 +167,15 @@ class RunningSoak : public Soak {
   Effect EffectOf(const config::SoakEvent& event) override {
     return strikes_.contains(event.name) ? strikes_.at(event.name).EffectSoFar() : Effect();
   }
-  Result<std::string> Verify(int64_t trigger_ns) override {
-    const auto verified = AskToVerify(parts_.commands, trigger_ns, *stop_);
-    if (!verified) return std::unexpected(verified.error());
-    verify_note_ = verified->note;
-    return verified->failure;
+  Result<Verified> Verify(int64_t trigger_ns, int64_t timeout_ns) override {
+    std::function<void()> end_load;
+    if (!servers_.all().empty()) end_load = [this] { load_.End(); };
+    return RunVerify(parts_.commands, trigger_ns, timeout_ns, end_load, *stop_);
+  }
+  Result<void> AddFreshLoad() override {
+    const Command copy = CopyOfLoad(parts_.commands, 1);
+    fresh_health_.emplace(parts_.commands.soak(), copy.output, parts_.health);
+    return fresh_load_.emplace(copy, parts_.commands, tree_).Start();
   }
 
   LogTally& ReadLogs() override { return logs_.Read(tree_.Find()); }
@@ -228,7 +234,10 @@ class RunningSoak : public Soak {
     LookAtMachine(state);
     state.shared_file = files_.Shared();
     if (const auto looked = health_.Look(state.at_ns); !looked) return std::unexpected(looked.error());
-    if (const auto& health = health_.newest()) {
+    const bool is_of_copy = fresh_health_ && !parts_.commands.soak().AsksForHealth();
+    if (const auto looked = is_of_copy ? fresh_health_->Look(state.at_ns) : Result<void>(); !looked)
+      return std::unexpected(looked.error());
+    if (const auto& health = (is_of_copy ? *fresh_health_ : health_).newest()) {
       state.health = health->value;
       state.health_at_ns = health->at_ns;
       state.health_reports = health->reports;
@@ -251,7 +260,7 @@ class RunningSoak : public Soak {
     servers_.Look(state);
     events_.Look(state);
     for (auto& [name, strike] : strikes_) strike.Look();
-    state.verify_note = verify_note_;
+    state.offers = {health_.warnings().sent(), parts_.activity.MessagesOfLoad()};
     if (Links* links = parts_.commands.links()) state.spoiled = links->Failure();
     if (missed_output_.empty()) missed_output_ = MissedOutput();
     if (state.spoiled.empty()) state.spoiled = missed_output_;
@@ -295,7 +304,8 @@ class RunningSoak : public Soak {
   SoakLoad load_;
   Overlaps overlaps_;
   std::map<std::string, Strike> strikes_;  // The newest of each name.
-  std::string verify_note_;
+  std::optional<SoakLoad> fresh_load_;
+  std::optional<SoakHealth> fresh_health_;  // Of `fresh_load_`.
   SoakHealth health_;
   SoakSignals signals_;
   ClockWatch clocks_;
@@ -339,6 +349,7 @@ Result<Parts> Prepare(const config::Config& config, const config::Soak& soak, co
   if (!margins) return std::unexpected(margins.error());
   auto activity = SoakActivity::Make(soak, path, commands->links());
   if (!activity) return std::unexpected(activity.error());
+  activity->GiveToLoad(command);
   return Parts{std::move(directory), *std::move(commands), *std::move(page),    *std::move(margins),
                std::move(command),   std::move(asking),    *std::move(activity)};
 }

@@ -31,6 +31,12 @@
 
 namespace csnake::runner {
 
+// Two measures of the requests that a load has offered. Each stays 0 for a load that does not show it.
+struct Offers {
+  uint64_t sent = 0;      // What it has printed after "sent/s: ".
+  uint64_t messages = 0;  // Its calls that send, receive or connect.
+};
+
 // The state of the system at one moment.
 struct SoakState {
   int64_t at_ns = 0;          // CLOCK_MONOTONIC, real or simulated, as all times of this header.
@@ -79,7 +85,7 @@ struct SoakState {
   uint32_t server_restarts = 0;                      // How often a server has ended by itself, and was started again.
   std::string spoiled = {};                          // As model::TrialRecord. It stays.
   std::vector<std::string> down_servers = {};        // Of `starting_servers`: their new process does not run yet.
-  std::string verify_note = {};                      // What the newest `verify` has reported, although it passed.
+  Offers offers = {};                                // Of the load so far, in a soak with `servers`.
   int64_t folder_bytes = 0;                          // As model::TrialLook.
 };
 
@@ -91,6 +97,14 @@ struct Effect {
       {};  // Why it could not begin, although nothing is wrong with csnake.yml: a role has no holder.
   config::Holders holders = {};
   std::string incomplete = {};  // What has escaped it. An outage still counts then, but a recovery does not.
+};
+
+// What `verify` has found. At most one of the texts is set.
+struct Verified {
+  std::string failure = {};    // How it has failed, although the replicas had time to catch up.
+  std::string unchecked = {};  // Why it could not tell.
+  std::string note = {};       // It has passed, and this is its last line that begins with "note: ", without that word.
+  bool ended_load = false;     // The next look starts the load again.
 };
 
 // Threads: one at a time; several soaks are independent. Cost of Now(): that of LiveCounts,
@@ -126,10 +140,13 @@ class Soak {
   virtual model::Result<void> Begin(const config::SoakEvent& event) = 0;
   virtual model::Result<void> Finish(const config::SoakEvent& event) = 0;
   virtual Effect EffectOf(const config::SoakEvent& /*event*/) { return {}; }
-  // Runs the soak's `verify` to its end, and says how it has failed; empty: it has not. The trigger began at
-  // `trigger_ns`; 0: there was none.
+  // Runs the soak's `verify`, and repeats it while it fails (verify.h). The trigger began at `trigger_ns`; 0: there was
+  // none. `timeout_ns` is the system's longest timeout.
   // Errors: kUnavailable  it cannot be started, or does not end; kInterrupted.
-  virtual model::Result<std::string> Verify(int64_t /*trigger_ns*/) { return ""; }
+  virtual model::Result<Verified> Verify(int64_t /*trigger_ns*/, int64_t /*timeout_ns*/) { return {}; }
+  // Starts a second copy of the load, for as long as the system runs. If the load prints the health, that of the copy
+  // counts from then on. `offers` stay those of the first. Errors: kUnavailable  it cannot be started.
+  virtual model::Result<void> AddFreshLoad() { return {}; }
   // What its processes have written into their logs (soak_logs.h), since the caller last emptied this tally.
   virtual LogTally& ReadLogs() = 0;
   // As KeptLogs::Mark() and KeptLogs::Take() (kept_logs.h).

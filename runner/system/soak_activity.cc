@@ -48,6 +48,10 @@ model::Result<SoakActivity> SoakActivity::Make(const config::Soak& soak, const s
     if (!page) return std::unexpected(page.error());
     made.servers_.emplace(server.name, Server{*std::move(page), file});
   }
+  made.load_file_ = folder + "/load";
+  auto page = MakeSharedPage<csnake_activity>(made.load_file_);
+  if (!page) return std::unexpected(page.error());
+  made.load_page_ = *std::move(page);
   return made;
 }
 
@@ -55,10 +59,24 @@ void SoakActivity::GiveTo(const std::string& server, Command& command, ProcessTr
   Server& own = servers_.at(server);
   own.output = command.output;
   own.devices = std::make_unique<ServerDevices>(server, *own.page, links_, processes);
-  // The server's `env` may have emptied the variable.
+  Watch(own.file, command);
+}
+
+void SoakActivity::GiveToLoad(Command& command) const {
+  if (load_page_) Watch(load_file_, command);
+}
+
+uint64_t SoakActivity::MessagesOfLoad() const {
+  if (!load_page_) return 0;
+  return std::atomic_ref(load_page_->count[CSNAKE_MESSAGE]).load() +
+         std::atomic_ref(load_page_->count[CSNAKE_CONNECT]).load();
+}
+
+void SoakActivity::Watch(const std::string& page, Command& command) const {
+  // Its `env` may have emptied the variable.
   if (std::ranges::count(command.environment, CSNAKE_ENV_ACTIVITY "=") > 0) return;
   Preload(library_, command);
-  SetVariable(command.environment, CSNAKE_ENV_ACTIVITY "=" + own.file);
+  SetVariable(command.environment, CSNAKE_ENV_ACTIVITY "=" + page);
 }
 
 void SoakActivity::SetCost(model::SiteId site, int64_t each_ns) {

@@ -28,6 +28,9 @@ class SoakActivity {
 
   // `command` starts that server, which then has `processes`. Every server needs this call before the others.
   void GiveTo(const std::string& server, Command& command, ProcessTree& processes);
+  // Of the load, only its messages and connection attempts are counted. Without servers there is no load.
+  void GiveToLoad(Command& command) const;
+  uint64_t MessagesOfLoad() const;
   // Its own errors tell of an outage better, so from now on it has no other signs.
   void NoteHooks(const std::string& server) { servers_.at(server).has_hooks = true; }
 
@@ -67,8 +70,11 @@ class SoakActivity {
 
   void ApplyCost(Server& server, const disturb::Stress& stress);
   void AddWork(store::Counts& counts);
+  void Watch(const std::string& page, Command& command) const;
 
   std::string library_;
+  std::string load_file_;
+  std::shared_ptr<csnake_activity> load_page_;
   Links* links_ = nullptr;
   std::map<std::string, Server> servers_;
   std::vector<SlowProcessor*> slow_;

@@ -24,6 +24,11 @@ SoakLoad::~SoakLoad() {
   if (process_) EndInTurn(*process_, commands_);
 }
 
+void SoakLoad::End() {
+  if (process_) EndInTurn(*process_, commands_);
+  process_.reset();
+}
+
 Result<void> SoakLoad::Start() {
   auto process = Process::Start(command_);
   if (!process) return std::unexpected(process.error());

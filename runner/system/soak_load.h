@@ -25,6 +25,7 @@ class SoakLoad {
 
   // Errors: kUnavailable  it cannot be started.
   model::Result<void> Start();
+  void End();  // The next Look() starts it again.
   // Starts it again when that is due, and writes what `state` says about it. `state` has its health and servers.
   // Errors: kUnavailable  it has ended several times and has never worked; the message has its output.
   model::Result<void> Look(SoakState& state);

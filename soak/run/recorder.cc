@@ -19,10 +19,12 @@
 #include "runner/system/links.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/judge.h"
+#include "soak/judge/levels.h"
 #include "soak/judge/window.h"
 #include "soak/run/event_run.h"
 #include "soak/run/relaying.h"
 #include "soak/run/repeated_lines.h"
+#include "soak/run/stopped_load.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {
@@ -104,10 +106,12 @@ class Recording {
     AddCalls(before);
     AddRepeatedLines(system_.soak().ReadLogs(), *started_.soak, now_ns() - logs_ns, record_);
     KeepOutput();
+    if (good = CheckLoad(started_, samples_, record_); !good) return std::unexpected(good.error());
     return std::move(record_);
   }
 
   std::vector<Sample>& samples() { return samples_; }
+  bool ended_load() const { return ended_load_; }
 
  private:
   int64_t now_ns() const { return system_.state().at_ns; }
@@ -286,26 +290,27 @@ class Recording {
       return {};
     const Verdict verdict = Decide(record_).value_or(Verdict());
     if (!model::IsBack(verdict.outcome)) return {};
-    // A system that is still on its way back cannot be expected to pass.
-    if (verdict.trend_ns > 0) {
-      Remark("`verify` was not run after a recovery that was still going on at the horizon; raise `horizon`");
-      return {};
-    }
     // The observation is over, and under the stress a check of all data could outlast its time limit.
     if (const auto& slowed = record_.plan.setup.condition.slowed) system_.soak().SetCost(slowed->site, 0, 0);
-    const auto failure = system_.soak().Verify(trigger_ns);
-    if (!failure) return std::unexpected(failure.error());
+    const auto verified = system_.soak().Verify(trigger_ns, LongestTimeoutNs(started_.soak->longest_timeout_ns));
+    if (!verified) return std::unexpected(verified.error());
+    ended_load_ = verified->ended_load;
     // A command that cannot follow simulated time may have failed for that reason alone.
     const auto state = system_.soak().NowWithoutCounts();
     if (!state) return std::unexpected(state.error());
     if (record_.plan.clock == model::Clock::kSimulated) record_.needs_real_time = state->keeps_real_time;
-    record_.ending = *failure;
+    record_.spoiled = verified->unchecked;
+    // A system that is still on its way back cannot be expected to pass.
+    if (verdict.trend_ns > 0 && !verified->failure.empty())
+      record_.spoiled = "`verify` failed during a recovery that was still going on at the horizon; raise `horizon`";
+    else
+      record_.ending = verified->failure;
     // Reports list each remark, and the notes of a whole search would bury them.
     const model::TrialPlan& plan = record_.plan;
-    if (state->verify_note.empty() || plan.role != TrialRole::kSweep || !plan.setup.condition.IsNone()) return {};
+    if (verified->note.empty() || plan.role != TrialRole::kSweep || !plan.setup.condition.IsNone()) return {};
     Remark("after " + (plan.trigger.event.empty() ? "a stall" : plan.trigger.event) +
            (plan.trigger.length_ns > 0 ? " of " + config::FormatDuration(plan.trigger.length_ns) : "") + ", " +
-           state->verify_note);
+           verified->note);
     return {};
   }
 
@@ -375,6 +380,7 @@ class Recording {
   int64_t logs_due_ns_ = 0;
   int64_t tell_due_ns_ = 0;
   int64_t rising_ns_ = 0;  // The present step of a rising cost.
+  bool ended_load_ = false;
 };
 
 // Its outcome says nothing about an outage, so what an earlier one has left in its system blames no trigger.
@@ -567,7 +573,7 @@ Result<TrialRecord> Recorder::RecordOnItsClock(const model::TrialPlan& plan) {
   if (!record) return skip(record.error(), Explores(**soak, plan));
   // In real time a start is a small part of a trial, and a repeat in a fresh system would take minutes.
   started->is_kept = plan.clock == model::Clock::kSimulated && IsPassingEvent(**soak, plan) && has_recovered &&
-                     KeepsVictims(**soak, *record);
+                     KeepsVictims(**soak, *record) && !recording.ended_load();
   if (started->is_kept || (has_recovered && SharesSystem(plan))) started_ = std::move(started);
   return record;
 }

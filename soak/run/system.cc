@@ -175,6 +175,7 @@ Sample System::Since(const runner::SoakState& next) {
   sample.look.reports = sample.look.health ? next.health_reports : 0;
   sample.look.load_restarted = next.load_restarts != state_.load_restarts;
   sample.look.server_restarts = next.server_restarts - state_.server_restarts;
+  sample.offers = {next.offers.sent - state_.offers.sent, next.offers.messages - state_.offers.messages};
   return sample;
 }
 

@@ -60,6 +60,7 @@ struct Sample {
   std::vector<uint64_t> counts = {};
   std::vector<uint64_t> time_us = {};
   std::vector<std::pair<size_t, store::Distances>> margins = {};  // Of the comparisons that were made, by their number.
+  runner::Offers offers = {};                                     // Of the load.
 };
 
 // Shares the counts of the last sample evenly among all, of which the others have none.

@@ -15,6 +15,8 @@ import asyncio, threading, time, csnake_load
 seen = set()
 async def later(seconds):
     await asyncio.sleep(seconds)
+async def ends(n):
+    n or exit()
 def request(port, n):
     {}
 csnake_load.Load().main(lambda port: port, request, is_leader=lambda port: 2 // (port - 1) == 1, position=int)
@@ -91,6 +93,9 @@ with tempfile.NamedTemporaryFile("w") as killed:
 assert keeps_stalling(listens=True) and not keeps_stalling(listens=True, ends=True)
 assert keeps_stalling(listens=False), "a member on another address never counts as killed"
 assert not keeps_stalling(listens=False, position="once.pop()"), "it opened late, and then was killed"
+assert totals("raise asyncio.CancelledError()", "failed", "--clients=1", "--timeout=1000")["answered"] == 0
+assert totals("return ends(n)", "answered", "--timeout=1000")["failed"] == 1, "the event loop outlives a task's exit"
+assert prints(start("time.sleep(1000 * (n == 0))", "--clients=1", "--timeout=0.15"), "has hung", "answered/s: [1-9]")
 FIRST_FAILS = "if n not in seen: seen.add(n); raise OSError()"
 stuck = totals("time.sleep(1000)", "offered")
 assert stuck == {"answered": 0, "offered": 30, "repeated": 0, "failed": 0}, stuck

@@ -23,7 +23,7 @@ victim=$(sed -n 's/^      - name: //p' csnake.yml | head -n 1)
 if grep -q "count:" csnake.yml; then victim=${victim}1; fi
 if grep -q "roles:" csnake.yml; then victim=leader; fi
 lines="$(wc -l <csnake.yml) lines of csnake.yml and $(wc -l <load.py) of load.py"
-sed -i "s/^    events: .*/    events: [{name: apart, isolate: $victim, length: 10s}]/" csnake.yml
+echo "    events: [{name: apart, isolate: $victim, length: 10s}]" >>csnake.yml
 csnake soak --event apart --as-configured --budget 10m --jobs 1 | tee said
 grep -q "^What soak .* survives" said || die "there is no table"
 # Its signals must not count a member that is gone for good.

@@ -8,10 +8,15 @@ from pathlib import Path
 mark, begin = Path(sys.argv[1], "started"), time.monotonic()
 is_broken = mark.exists() and "BROKEN" in os.environ
 mark.touch()
+MOVED = {"/old": "/a/b?c=/d", "/a/b?c=/d": "e", "/a/e": "http://{}/metrics", "/loop": "loop", "/tls": "https://{}/"}
 
 
 class Page(BaseHTTPRequestHandler):
     def do_GET(self):
+        if self.path in MOVED:
+            self.send_response(307)
+            self.send_header("Location", MOVED[self.path].format(self.headers["Host"]))
+            return self.end_headers()
         done = 100 * (time.monotonic() - begin)
         self.send_response(200 if self.path == "/metrics" else 404)
         self.end_headers()

@@ -42,6 +42,14 @@ class Prometheus(unittest.TestCase):
             self.assertIn("csnake.yml:1: prometheus: ", told)
             self.assertIn(said, told)
 
+    def test_redirects_are_followed(self):
+        project = project_with({"restart": "m1"}, health={**HEALTH, "prometheus": "http://127.0.0.1:{port:m2}/old"})
+        project.csnake("soak", "--jobs", "1")
+        self.assertAlmostEqual(project.trials()[0]["health"]["after"], 100, delta=10)
+        for path, said in ("loop", "too many redirects"), ("tls", "a redirect to https://127.0.0.1:"):
+            health = {**HEALTH, "prometheus": "http://127.0.0.1:{port:m1}/" + path}
+            self.assertIn(said, project_with({"restart": "m1"}, health=health).csnake("soak", code=3))
+
     def test_a_total_that_passes_for_a_gauge_is_refused(self):
         project = project_with({"pause": "m1", "length": "30s"}, health={**HEALTH, "type": "gauge"}, warmup="4s")
         self.assertIn("add type: counter", project.csnake("gate", "--budget", "10m", code=2))

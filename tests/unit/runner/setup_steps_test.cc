@@ -18,7 +18,7 @@ TEST_F(Servers, LaterSystemsGetACopyUnlessTheyJoinOrItsSettingsDiffer) {
     setup: [sh, -c, "xargs <{dir:db}/data >>said"]
     verify: [sh, -c, "xargs <{dir:db}/data >>said"]
     run: [sleep, "{clients}"])"));
-  ASSERT_TRUE(Make("join db") && system_->Verify(0));
+  ASSERT_TRUE(Make("join db") && system_->Verify(0, 0));
   for (const char* scale : {"clients", "rows"}) {
     const auto started = StartSoak(config_, config_.soaks.at(0), {"s", {}, {.scales = {{scale, 40}}}}, *directories_,
                                    kNeverStop, model::Clock::kSimulated);

@@ -45,6 +45,16 @@ TEST(SignalReader, TheWorstRowCounts) {
             "900 -7 900 - 1");
 }
 
+TEST(SignalReader, ACommandKeepsItsRowsUnlessAServerWasKilled) {
+  const config::Signal signal{.name = "lag", .run = {"lag.sh"}, .at_most = 10};
+  const auto reader = MakeSignalReader(signal);
+  const auto value = [&](std::string_view answer) { return reader->Take(PlainLines(answer), 0).value(); };
+  for (const char* answer : {"1\n2\n3", "1\n3", "1\n2\n3", "3\n1"}) EXPECT_EQ(value(answer), 3);
+  EXPECT_EQ(value("1"), std::nullopt);
+  reader->NoteKilled(1);
+  EXPECT_EQ(value("1"), 1);
+}
+
 TEST(SignalReader, ATableIsReadWithoutItsFrame) {
   EXPECT_EQ(Values("", {" p99\n-----\n 3\n(1 row)", " lag\n-----\n\n(1 row)", "r1|-900\nr2|0\n(2 Zeilen)",
                         "+---+\n| 3 | replica-77 |\n+---+\n1 row in set (0.00 sec)", "-[ RECORD 1 ]\nlag | 3"}),
