@@ -19,13 +19,6 @@ using model::Result;
 using store::Retry;
 using Outcome = Retry::Outcome;
 
-// It has been confirmed once, so one fresh system that stays down is enough.
-soak::Rule RuleToRetry() {
-  soak::Rule rule = soak::GuardRule(1);
-  rule.has_collapsed = true;
-  return rule;
-}
-
 soak::Sites SitesOf(const config::Config& config, const Now& now) {
   return {config.root, {.targets = {}, .catalogue = now.analysis.catalogue, .across = {}, .binaries = {}}};
 }
@@ -37,7 +30,7 @@ Result<Retry> TriggerAgain(const Workplace& place, const Now& now, const model::
   const auto make = soak::TrialMaker(place.config, sites, soak::ClockToRepeat(place.config, seen), Interrupted(),
                                      OrdinaryOf(now.analysis, setup), slurm::ForTrials(place.cluster));
   if (!make) return std::unexpected(make.error());
-  const auto asked = soak::Ask(setup, trigger, RuleToRetry(), *make);
+  const auto asked = soak::Ask(setup, trigger, soak::BackedRule(), *make);
   if (!asked) return std::unexpected(asked.error());
   if (asked->answer == soak::Answer::kConfirmed) return Retry{id, Outcome::kHappened};
   return asked->answer == soak::Answer::kRefuted ? Retry{id, Outcome::kDidNot}

@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include "model/activity.h"
@@ -29,6 +31,27 @@ Result<std::vector<Trial>> OnlyOf(const std::vector<model::SoakSetup>& setups, R
   return trials;
 }
 
+constexpr std::string_view kExcused = "controls have the same";
+
+// `trial` with the outcome that its controls leave of it.
+Trial Excused(Trial trial, model::Outcome reviewed, const model::TrialRecord& record) {
+  trial.outcome = reviewed;
+  trial.note = kExcused;
+  trial.extra = Describe(Measures(record), reviewed).extra;
+  if (trial.health) trial.health->back = true;
+  if (reviewed == model::Outcome::kRecovered) trial.persists.clear(), trial.failures.clear(), trial.rates.clear();
+  return trial;
+}
+
+// The record of a trial that was excused may end before there is a verdict on what its controls leave of it.
+Trial JudgedAgainst(const Background& background, const Trial& stored, const model::TrialRecord& record) {
+  Trial again = Judge(record);
+  if (again.trigger.IsNothing() || model::IsProbe(again.role) || again.IsOlder()) return again;
+  if (again.outcome == model::Outcome::kUndecided && stored.note == kExcused) return stored;
+  const model::Outcome reviewed = Review(again, background);
+  return reviewed == again.outcome ? again : Excused(again, reviewed, record);
+}
+
 }  // namespace
 
 std::vector<std::string> SearchNotes(const Table& table) {
@@ -41,15 +64,6 @@ std::vector<std::string> SearchNotes(const Table& table) {
     notes.push_back(fmt::format(
         "{} had injected latency and a trigger",
         tried.size() == 1 ? "1 loop or activity has" : fmt::format("{} loops or activities have", tried.size())));
-  // The stress itself may be the cause, so this is no finding. But nobody wants to overlook a crash.
-  Trials lost;
-  for (const auto& [key, row] : table.rows())
-    for (const Trial* one : row)
-      if (!key.first.IsNone() && one->outcome == model::Outcome::kDown && one->knocked_out.empty()) lost.push_back(one);
-  if (!lost.empty())
-    notes.push_back(fmt::format(
-        "under stress, the system crashed or hung in {} of its trials, which `csnake runs --failed` shows; in one, {}",
-        lost.size(), lost.front()->note.substr(0, lost.front()->note.find('\n'))));
   std::map<model::Fault, const Trial*> failed;
   for (const auto& [key, row] : table.probes())
     if (key.second.fault && row.back()->role == model::TrialRole::kCapacity &&
@@ -112,32 +126,29 @@ Result<Trial> JudgeWithControls(const Trial& trial, const Healthy& healthy, cons
   const model::Outcome reviewed = Review(trial, background);
   Trial again = Judge(*record);
   // The record may end in a dip that only just counts, and it cannot be observed any longer.
-  if (again.outcome != reviewed) {
-    again = trial;
-    again.outcome = reviewed;
-    again.note = "controls have the same";
-    again.extra = Describe(Measures(*record), reviewed).extra;
-    if (again.health) again.health->back = true;
-    if (again.outcome == model::Outcome::kRecovered)
-      again.persists.clear(), again.failures.clear(), again.rates.clear();
-  }
+  if (again.outcome != reviewed) again = Excused(trial, reviewed, *record);
   if (const auto good = campaign.WriteTrial(again, &*record); !good) return std::unexpected(good.error());
   return again;
 }
 
 Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign) {
-  const auto trials = OnlyOf(setups, campaign.ReadTrials());
+  auto trials = OnlyOf(setups, campaign.ReadTrials());
   if (!trials) return std::unexpected(trials.error());
+  // The controls come first, because the others are compared with them.
+  std::ranges::stable_partition(*trials, &model::Trigger::IsNothing, &Trial::trigger);
+  std::map<model::SoakSetup, Trials> controls;
   JudgedAgain judged;
-  for (const Trial& trial : *trials) {
+  for (Trial& trial : *trials) {
     const auto stored = campaign.ReadTrialRecord(trial);
     if (!stored) return std::unexpected(stored.error());
-    const std::optional<model::TrialRecord>& record = *stored;
-    if (!record) continue;
-    const Trial again = Judge(*record);
-    ++judged.trials;
-    judged.changed += again.outcome != trial.outcome ? 1 : 0;
-    if (auto good = campaign.WriteTrial(again); !good) return std::unexpected(good.error());
+    if (const std::optional<model::TrialRecord>& record = *stored) {
+      Trial again = JudgedAgainst(BackgroundOf(controls[trial.setup]), trial, *record);
+      ++judged.trials;
+      judged.changed += again.outcome != trial.outcome ? 1 : 0;
+      trial = std::move(again);
+      if (auto good = campaign.WriteTrial(trial); !good) return std::unexpected(good.error());
+    }
+    if (trial.role == model::TrialRole::kControl) controls[trial.setup].push_back(&trial);
   }
   return judged;
 }

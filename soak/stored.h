@@ -48,7 +48,7 @@ struct JudgedAgain {
   size_t changed = 0;  // Of these: they have another outcome.
 };
 
-// Judges the record of every stored trial of `setups` by the present rules, and stores the result.
+// Judges the record of every stored trial of `setups` by the present rules and against its controls, and stores the result.
 // Errors: those of the store.
 model::Result<JudgedAgain> JudgeAgain(const std::vector<model::SoakSetup>& setups, store::Campaign& campaign);
 

@@ -91,8 +91,8 @@ class Test {
     if (!is_repeat && (trial.earlier || match == Match::kOther)) return;
     if (match == Match::kUnknown || match == Match::kOther) series_.why = Told(trial);
     if (match == Match::kUnknown) {
-      // Chance decides which of equal members serves a recovery, so a search may miss the slowed one a few times.
-      const bool is_excused = rule_.explores && trial.caveat == model::Caveat::kIdleStress && ++missed_ <= kFresh;
+      // Chance decides which of equal members serves a recovery, so the trials may miss the slowed one a few times.
+      const bool is_excused = trial.caveat == model::Caveat::kIdleStress && ++missed_ <= kFresh;
       unknown_ += is_repeat && !is_excused ? 1 : 0;
       return;
     }
@@ -145,12 +145,16 @@ class Test {
                                                    : "under this stress setting a control shows the outage too";
   }
 
-  // How many more recoveries would refute the outage. A collapse that has happened twice is no accident.
+  // How many more recoveries would refute the outage. A collapse that has happened twice is no accident. Without one there
+  // is only a suspicion, or a trial that was too brief, and most instances decide.
   int RecoveriesLeft() const {
     const auto [down, of] = series_.triggered;
-    if (rule_.explores || !has_collapse_) return std::max(rule_.explores ? 1 : kFewFresh, down + 1) - (of - down);
+    if (!has_collapse_) return std::max(kFewFresh, down + 1) - (of - down);
     return down > 1 ? 1 : kRecoveries - (of - down);
   }
+
+  bool HasRecovery() const { return series_.triggered.down < series_.triggered.of; }
+  bool MayStopEarly() const { return rule_.is_backed || (rule_.is_quick && !HasRecovery()); }
 
   // The instance that first showed the outage was picked for it, so it is no evidence against chance. What an older
   // release has confirmed keeps its verdict by that release's test.
@@ -158,7 +162,7 @@ class Test {
     constexpr double kOlderChance = 0.075, kEvenChance = 0.5;
     const Tally &with = series_.triggered, &without = series_.untriggered;
     if (!has_old_control_ || with.down < rule_.stays || without.of - without.down < rule_.controls) return false;
-    if (rule_.is_backed) return without.down == 0 && FixedChance(with, without) <= kEvenChance;
+    if (MayStopEarly()) return without.down == 0 && FixedChance(with, without) <= kEvenChance;
     if (std::ranges::all_of(series_.with, &Trial::IsOlder))
       return without.down <= std::max(1, without.of / (2 * kFresh)) && FixedChance(with, without) <= kOlderChance;
     return SequentialChance(repeats_, without) <= kErrorRate;
@@ -167,7 +171,7 @@ class Test {
   // Whether further healthy controls could confirm it. They tell more than repeats until there are twice as many.
   bool NeedsControl() const {
     const Tally &with = series_.triggered, &without = series_.untriggered;
-    if (rule_.is_backed) return with.down >= rule_.stays && without.of < with.of;
+    if (MayStopEarly()) return with.down >= rule_.stays && without.of < with.of;
     const int most = (2 * repeats_.of) + (kFresh * without.down);
     return without.of < most && SequentialChance(repeats_, {without.down, most}) <= kErrorRate;
   }
@@ -177,12 +181,11 @@ class Test {
     if (RecoveriesLeft() <= 0) return Answer::kRefuted;
     if (IsBeyondChance()) return Answer::kConfirmed;
     // A busy machine may fell a control, and further ones outweigh it. That is not tried where a third of them fail.
-    const bool is_spoilt =
-        !series_.stayed.empty() && without.down > (rule_.is_backed ? 0 : std::max(1, without.of / kFresh));
+    const int excused = rule_.is_backed || rule_.is_quick ? 0 : std::max(1, without.of / kFresh);
+    const bool is_spoilt = !series_.stayed.empty() && without.down > excused;
     if (is_spoilt || std::max(unknown_, unknown_controls_) >= Votes::kUnknownMax) return Answer::kUnclear;
     if (with.of < kRepeatsMax || NeedsControl()) return Answer::kOpen;
-    series_.why = fmt::format("it stayed down in {} of {} instances, which is too seldom to tell from chance",
-                              with.down, with.of);
+    series_.why = "it stayed down in " + HowOften(with, without) + ", which is too seldom to tell from chance";
     return Answer::kUnclear;
   }
 
@@ -205,10 +208,21 @@ class Test {
     return next;
   }
 
+  // The further repeats and controls that would confirm the outage, if it keeps coming as often as so far.
+  std::pair<int, int> Lacking() const {
+    const Tally &with = series_.triggered, &without = series_.untriggered;
+    for (int more = 0;; ++more) {
+      const Tally repeats{repeats_.down + (more * with.down / with.of), repeats_.of + more};
+      for (int controls = without.of; controls <= 2 * repeats.of; ++controls)
+        if (SequentialChance(repeats, {without.down, controls}) <= kErrorRate) return {more, controls - without.of};
+      if (with.of + more >= kRepeatsMax) return {more, 0};
+    }
+  }
+
   // Most suspicions end with their first repeat, so that goes alone. Only real time is too dear for that.
   void Plan(int64_t control_ns) {
     const Tally &with = series_.triggered, &without = series_.untriggered;
-    const bool counts_first = rule_.is_backed || !plan_.setup.condition.IsNone();
+    const bool counts_first = MayStopEarly() || !plan_.setup.condition.IsNone();
     int repeats = std::max(series_.stayed.empty() ? 1 : 0, rule_.stays - (counts_first ? with : repeats_).down);
     int controls = std::max(0, rule_.controls + without.down - without.of);
     const int64_t oldest_ns = ControlNs(control_ns, series_.stayed);
@@ -218,7 +232,7 @@ class Test {
         plan_.clock == Clock::kReal &&
         (plan_.setup.condition.IsNone() ? has_collapse_ : with.down > 0 && SlowsRecovery(plan_.setup.condition));
     if (series_.stayed.empty() && (with.of > with.down || !is_long)) {
-      repeats = with.of > with.down ? std::min(kFresh, RecoveriesLeft()) : 1;
+      repeats = with.of > with.down ? RecoveriesLeft() : 1;
       controls = 0;
     }
     AddPlans({plan_.setup, plan_.trigger, NextRole(), {}, 0, plan_.clock}, repeats, trials_, series_.missing);
@@ -228,6 +242,19 @@ class Test {
              series_.missing);
     // The first repeat leads, and then they take turns with the controls.
     if (repeats > 1 && controls > 0) std::swap(series_.missing[1], series_.missing[static_cast<size_t>(repeats)]);
+    if (plan_.clock == Clock::kReal && has_collapse_ && HasRecovery() && !series_.stayed.empty() && !MayStopEarly())
+      PlanAhead(control_ns);
+  }
+
+  // An outage of only some instances takes dozens of trials, and real time has room for them only side by side.
+  void PlanAhead(int64_t control_ns) {
+    const auto [repeats, controls] = Lacking();
+    std::vector<model::TrialPlan> ahead;
+    AddPlans({plan_.setup, plan_.trigger, NextRole(), {}, 0, plan_.clock}, repeats, trials_, ahead);
+    AddPlans({plan_.setup, {.length_ns = control_ns}, TrialRole::kControl, {}, 0, plan_.clock}, controls, trials_,
+             ahead);
+    for (const model::TrialPlan& plan : ahead)
+      if (std::ranges::count(series_.missing, plan) == 0) series_.missing.push_back(plan);
   }
 
   model::TrialPlan plan_;
@@ -246,12 +273,12 @@ class Test {
 };
 
 // An outage that real time has shown is gone only if real time says so, and so that has had the first trial of `real`.
-// Where it recovered, the further recoveries may come from simulated time.
+// Where it recovered, the further recoveries may come from simulated time, unless this very build has had the outage.
 Series AfterFirst(const model::SoakSetup& setup, const model::Trigger& trigger, const Trials& trials, const Rule& rule,
                   Clock fastest, Series real) {
   // A system that may only be slow is in no tally, and needs a full window.
   const bool has_recovered = real.triggered.down == 0 && real.triggered.of >= std::ssize(real.with);
-  if (has_recovered && (fastest == Clock::kReal || rule.has_collapsed)) return real;
+  if (has_recovered && (fastest == Clock::kReal || rule.is_backed)) return real;
   Series both = ConfirmOnBothClocks(setup, trigger, trials, rule, fastest);
   if (!both.with.empty() && both.with.front()->clock == Clock::kSimulated)
     both.triggered = {both.triggered.down + real.triggered.down, both.triggered.of + real.triggered.of};
@@ -267,6 +294,11 @@ int64_t ControlNs(int64_t length_ns, const Trials& stayed) {
     length_ns = ControlLasting(static_cast<int64_t>(kControlRoom * static_cast<double>(LastedNs(*trial))));
   }
   return length_ns;
+}
+
+std::string HowOften(Tally triggered, Tally untriggered) {
+  return fmt::format("{} of {} instances with the trigger, and {} of {} without it", triggered.down, triggered.of,
+                     untriggered.down, untriggered.of);
 }
 
 Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, const Trials& trials, const Rule& rule) {

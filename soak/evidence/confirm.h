@@ -3,8 +3,8 @@
 //   trigger + trials => Confirm() => the answer, or the trials that are missing
 //
 // This is the one sequential test, for `soak` and `cycles` (follow/follow.h), and for the gate and a guard (Ask()). It goes
-// on until the instances with the trigger have fared worse than the controls beyond chance (chance.h), or until enough of
-// them have recovered. A failed control always counts, however old it is. All but Ask() is pure.
+// on until the instances with the trigger have fared worse than the controls beyond chance (chance.h), or until kRecoveries
+// of them outweigh a single collapse. A failed control always counts, however old it is. All but Ask() is pure.
 #pragma once
 
 #include <algorithm>
@@ -25,23 +25,25 @@ namespace csnake::soak {
 struct Rule {
   int stays = kFresh;     // At least so many instances have to stay down,
   int controls = kFresh;  // and so many controls to stay healthy.
-  // Other evidence speaks for the outage already, so kErrorRate is not asked for. The instances only have to fare worse
-  // than the controls, of which none may fail.
+  // The outage is established already, by this test on other trials or by a lost process, so kErrorRate is not asked for.
+  // The instances only have to fare worse than the controls, of which none may fail.
   bool is_backed = false;
-  bool explores = false;       // No pass rests on it, so a collapse too is refuted as soon as most instances recover.
-  bool has_collapsed = false;  // An instance has, with another length or on another clock.
+  // `stays` and `controls` are enough while no instance has recovered. No control may fail.
+  bool is_quick = false;
+  bool has_collapsed = false;  // An instance has: with another length, on another clock, or in an earlier build.
   Signature outage = {};
   std::optional<model::Clock> clock = {};  // Only trials on this clock count; absent: all.
   bool needs_horizon = false;              // A repeat has to stay down for a full window.
   Allowance allowance = {};                // It tells how long controls will have to be.
 };
 
-inline Rule BackedRule(int stays) { return {.stays = stays, .controls = 1, .is_backed = true}; }
-// For an outage that was confirmed before, in whatever form it comes back.
-inline Rule GuardRule(int stays = kFewFresh) {
-  Rule rule = BackedRule(stays);
-  rule.outage.counts_crash = true;
-  return rule;
+// For an outage of an earlier build, in whatever form it comes back.
+inline Rule GuardRule() {
+  return {.stays = kFewFresh, .controls = 1, .is_quick = true, .has_collapsed = true, .outage = {.counts_crash = true}};
+}
+// For an outage of this build that is established, and only has to be reproduced.
+inline Rule BackedRule() {
+  return {.stays = 1, .controls = 1, .is_backed = true, .has_collapsed = true, .outage = {.counts_crash = true}};
 }
 
 enum class Answer : uint8_t {
@@ -62,6 +64,10 @@ struct Series {
   Tally untriggered = {};
   std::string why = {};  // Of kLost and kUnclear.
 };
+
+inline bool MostRecovered(const Series& series) { return 2 * series.triggered.down < series.triggered.of; }
+// "2 of 9 instances with the trigger, and 0 of 12 without it"
+std::string HowOften(Tally triggered, Tally untriggered);
 
 Series Confirm(const model::SoakSetup& setup, const model::Trigger& trigger, const Trials& trials, const Rule& rule);
 

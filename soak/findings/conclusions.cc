@@ -184,7 +184,7 @@ void AddDamage(const Table& table, const Outage& found, std::vector<model::Damag
                        .stopped = first.outcome == model::Outcome::kStayed ? first.stopped : std::vector<Fault>(),
                        .unready = first.unready,
                        .log = LogOf(table, found)};
-  for (const Trial* trial : table.Row({}, found.trigger)) {
+  for (const Trial* trial : table.Row(found.condition, found.trigger)) {
     if (trial->trigger != found.trigger || trial->role == model::TrialRole::kKnockOut) continue;
     damage.with += static_cast<int>(std::ranges::count(found.seen, trial));
     damage.with_of += trial->outcome == model::Outcome::kNotMade ? 0 : 1;
@@ -193,18 +193,35 @@ void AddDamage(const Table& table, const Outage& found, std::vector<model::Damag
 }
 
 void AddChance(const Table& table, const Outage& refuted, std::vector<std::string>& notes) {
-  Tally tally;
-  for (const Trial* trial : table.Row({}, refuted.trigger)) {
+  Tally with, without;
+  for (const Trial* trial : table.WithControls(refuted.condition, refuted.trigger)) {
+    const bool is_control = trial->trigger.IsNothing();
     if (!trial->knocked_out.empty() || trial->outcome == model::Outcome::kNotMade ||
-        trial->trigger.length_ns < refuted.seen.front()->trigger.length_ns)
+        (!is_control && trial->trigger.length_ns < refuted.seen.front()->trigger.length_ns))
       continue;
-    ++tally.of;
-    tally.down += Stays(*trial, table.Ordinary({})) && (!trial->health || !trial->health->back) ? 1 : 0;
+    const bool is_down =
+        is_control ? IsUnhealthy(*trial)
+                   : Stays(*trial, table.Ordinary(refuted.condition)) && (!trial->health || !trial->health->back);
+    Tally& tally = is_control ? without : with;
+    tally = {tally.down + (is_down ? 1 : 0), tally.of + 1};
   }
-  if (tally.down == 0) return;
+  if (with.down == 0) return;
   notes.push_back(fmt::format(
-      "it collapsed after {} in {} of {} instances, which may be chance or a race; `csnake runs --failed` shows them",
-      refuted.trigger.fault ? "a stall or an error" : "the event " + refuted.trigger.event, tally.down, tally.of));
+      "{}it collapsed after {} in {}, which may be chance or a race; `csnake runs --failed` shows them",
+      refuted.condition.IsNone() ? "" : "under stress, ",
+      refuted.trigger.fault ? "a stall or an error" : "the event " + refuted.trigger.event, HowOften(with, without)));
+}
+
+// The trial that first showed an outage which is neither confirmed nor refuted. Its note tells what the others showed.
+Trial Unconfirmed(const Outage& outage) {
+  Trial open = outage.first();
+  const Series& series = outage.series;
+  if (!outage.why.empty())
+    open.note = outage.why;
+  else if (!series.with.empty() && series.triggered.down > 0)
+    open.note.insert(std::min(open.note.size(), open.note.find('\n')),
+                     "; so far in " + HowOften(series.triggered, series.untriggered));
+  return open;
 }
 
 // The suspicions of all trials with the trigger and the slowed work of an outage stand or fall with it. Those of the rows
@@ -241,8 +258,9 @@ void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions&
     AddSuspicions(table, one, conclusions.suspicions);
     if (outage.slow != nullptr && outage.slow->IsOlder() && outage.condition.IsNone())
       conclusions.slow.push_back(*outage.slow);
-    if (outage.state == State::kRefuted && outage.condition.IsNone() &&
-        (outage.slow == nullptr || outage.series.triggered.down > 0))
+    if (outage.state == State::kRefuted &&
+        (outage.condition.IsNone() ? outage.slow == nullptr || outage.series.triggered.down > 0
+                                   : outage.series.triggered.of > kRecoveries))
       AddChance(table, outage, conclusions.by_chance[table.With({})]);
     if (outage.state == State::kConfirmed)
       conclusions.confirmed.push_back(ConfirmationOf(catalogue, table, one));
@@ -250,8 +268,8 @@ void AddSoak(const model::Catalogue& catalogue, const Table& table, Conclusions&
       AddDamage(table, outage, conclusions.damage);
     else if (outage.state == State::kRefuted)
       ++conclusions.refuted;
-    else if (Trial& open = conclusions.unconfirmed.emplace_back(*outage.seen.front()); !outage.why.empty())
-      open.note = outage.why;
+    else
+      conclusions.unconfirmed.push_back(Unconfirmed(outage));
   }
 }
 

@@ -19,7 +19,7 @@ namespace csnake::soak {
 
 struct Conclusions {
   std::vector<model::Confirmation> confirmed = {};  // Also those that are conditional.
-  std::vector<model::Damage> damage = {};           // Of the soaks as configured.
+  std::vector<model::Damage> damage = {};           // Also under a stress, which is in the condition of its setup.
   // The system stayed down in these trials, and fresh systems have neither confirmed nor refuted that. One for each
   // outage; its note says why, where fresh systems could not decide.
   std::vector<model::Trial> unconfirmed = {};

@@ -15,6 +15,8 @@ using model::Fault;
 using model::Prevention;
 using model::Trial;
 
+bool StandsAlone(const Outage& outage) { return outage.state == State::kRefuted || outage.state == State::kDoubtful; }
+
 bool HasLine(const Distinct& group, const Fault& line) {
   return std::ranges::count(group.lines, line, &Prevention::fault) > 0;
 }
@@ -49,7 +51,11 @@ class Comparison {
     const bool has_crashed = first().outcome == model::Outcome::kDown;
     if (has_crashed != (known_.first().outcome == model::Outcome::kDown)) return false;
     if (known_.state == State::kDamage && (outage_.state == State::kDamage || !MayWork(first())) &&
-        outage_.condition.IsNone() && HasSameTrigger())
+        (known_.condition.IsNone() || !outage_.condition.IsNone()) && HasSameTrigger())
+      return true;
+    // A stress may leave no time for the extra work of an outage that this trigger is known for.
+    if (!outage_.condition.IsNone() && !has_crashed && known_.state == State::kConfirmed && HasSameTrigger() &&
+        (outage_.state == State::kDamage || (!outage_.is_begun && !MayWork(first()))))
       return true;
     if (has_crashed || !MayLead()) return false;
     if (!IsLive(known_)) return !HasFurtherFailure() && HasSameFailures();
@@ -67,7 +73,7 @@ class Comparison {
 
   // A group is reported as its leading outage, so that outage must not be milder or less certain than a member.
   bool MayLead() const {
-    if (known_.state == State::kRefuted || (outage_.is_begun && !IsLive(outage_) && outage_.condition.IsNone()) ||
+    if (StandsAlone(known_) || (outage_.is_begun && !IsLive(outage_) && outage_.condition.IsNone()) ||
         (outage_.state == State::kConfirmed && known_.state != State::kConfirmed))
       return false;
     if (!IsLive(known_)) return !outage_.is_begun && known_.condition == outage_.condition;
@@ -211,7 +217,7 @@ void Group(const model::Catalogue& catalogue, const Table& table, const Outage& 
       return std::ranges::none_of(groups, [&](const Distinct& group) { return HasLine(group, line.fault); });
     });
   for (Distinct& group : groups) {
-    if (outage.state == State::kRefuted || !Comparison(catalogue, table, outage, group).IsSame(lines)) continue;
+    if (StandsAlone(outage) || !Comparison(catalogue, table, outage, group).IsSame(lines)) continue;
     group.others.push_back(&outage);
     if (lines.empty() && outage.state == State::kConfirmed && !ResistsKnockOuts(outage))
       std::ranges::copy(outage.missing, std::back_inserter(group.checks));

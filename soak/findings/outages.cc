@@ -68,7 +68,8 @@ auto PlaceOf(const Outage* outage) {
 
 size_t SignsOf(const Trial& trial) {
   const bool works = FeedsSlowedLoop(trial);
-  const bool is_well = trial.health && trial.health->back && std::ranges::none_of(trial.failures, model::IsActivity) &&
+  const bool is_well = trial.outcome != Outcome::kDown && trial.health && trial.health->back &&
+                       std::ranges::none_of(trial.failures, model::IsActivity) &&
                        !(works && trial.setup.condition.recovery_ns > 0);
   return (is_well ? 0U : 1U) + (works ? 1U : 0U);
 }
@@ -95,8 +96,7 @@ std::vector<Distinct> Outages::All(const model::Catalogue& catalogue, const Tabl
         followed->second.push_back(Follow(catalogue, table, std::move(seen), leads_, fastest));
     // What the stress itself explains is left out.
     for (const Outage& outage : followed->second)
-      if (key.first.IsNone() || (outage.state != State::kDamage && (outage.is_begun || !table.IsOverloaded(key.first))))
-        outages.push_back(&outage);
+      if (key.first.IsNone() || outage.is_begun || outage.state != State::kRefuted) outages.push_back(&outage);
   }
   std::ranges::stable_sort(outages, {}, PlaceOf);
   std::vector<Distinct> groups;

@@ -47,6 +47,8 @@ class Searching {
     for (const Trial* trial : trials)
       if (trial->trigger == plan_.trigger) Count(*trial);
     repeats_ = RepeatsAgainstChance();
+    // Where most instances recover anyway, a few recoveries would name almost any suspect.
+    if (MostRecovered(series)) needed_ = std::max(needed_, repeats_);
     for (Tried& suspect : suspects_) suspect.state = StandingOf(suspect);
   }
 
@@ -98,15 +100,15 @@ class Searching {
     ++made_;
   }
 
-  // Near the edge a collapse often fails to come, and among many suspects one then seems to prevent it. Ablations that
+  // Near the edge or in a race a collapse often fails to come, and among many suspects one then seems to prevent it. Ablations that
   // were of no use tell how often, together with the trials without one.
   int RepeatsAgainstChance() const {
     Votes chance = untouched_;
     for (const auto& [group, votes] : results_)
       if (votes.no >= votes.yes || votes.no >= kFewFresh) chance.yes += votes.yes, chance.no += votes.no;
-    if (plan_.setup.condition.IsNone() || !outage_.loss || chance.yes == 0) return 0;
+    if (!outage_.loss || (plan_.setup.condition.IsNone() ? untouched_ : chance).yes == 0) return 0;
     const double share = (chance.yes + 1.0) / (chance.yes + chance.no + 2.0);
-    return static_cast<int>(std::min<double>(kGroup, std::ceil(std::log(kByChance) / std::log(share))));
+    return static_cast<int>(std::min<double>(kRecoveries, std::ceil(std::log(kByChance) / std::log(share))));
   }
 
   bool LacksRepeats(const Votes& votes) const { return votes.yes < repeats_ && votes.unknown < Votes::kUnknownMax; }

@@ -49,6 +49,14 @@ std::string WithoutWork(const Trial& trial) {
 }
 bool Works(const Trial* trial) { return MayWork(*trial); }
 
+// Whether a system under stress has lost what the stress does not account for. Steady work that is slowed and keeps running
+// may have no time left for its backlog.
+bool IsBroken(const Trial* trial) {
+  const model::Rate* slowed = trial->setup.condition.recovery_ns == 0 ? RateOfSlowed(*trial) : nullptr;
+  const bool is_strained = slowed != nullptr && kMoved * slowed->per_second > slowed->usual && trial->unready.empty();
+  return trial->outcome == Outcome::kDown || (HasLostHealth(*trial) && !is_strained);
+}
+
 // The last third of a window decides its verdict, so a backlog has to be gone before that begins.
 bool Outlasts(const Trial& trial, int64_t backlog_ns) { return 3 * backlog_ns <= 2 * trial.watched_ns; }
 
@@ -67,14 +75,15 @@ class FollowUp {
   Outage Run() {
     outage_.is_begun = Has([&](const Trial& trial) { return IsRepeat(trial); });
     Step stop;
-    for (const auto step :
-         {&FollowUp::SetAsideWhatStressExplains, &FollowUp::TryCheaperTrials, &FollowUp::ConfirmDamage,
-          &FollowUp::Confirm, &FollowUp::RequireWork, &FollowUp::Ablate, &FollowUp::RequireLine,
-          &FollowUp::RuleOutBacklog, &FollowUp::AblateAtTippingPoint, &FollowUp::RuleOutLatchedError})
+    for (const auto step : {&FollowUp::SetAsideWhatStressExplains, &FollowUp::TryCheaperTrials, &FollowUp::ConfirmCrash,
+                            &FollowUp::Confirm, &FollowUp::RequireWork, &FollowUp::Ablate, &FollowUp::RequireLine,
+                            &FollowUp::RuleOutBacklog, &FollowUp::AblateAtTippingPoint, &FollowUp::RuleOutLatchedError})
       if (!stop) stop = (this->*step)();
     Stop end = stop.value_or(Stop{.state = State::kConfirmed, .missing = outage_.search.missing});
     if (outage_.series.answer != Answer::kConfirmed && !IsAsConfigured() && table_.IsOverloaded(outage_.condition))
       end = {State::kRefuted};
+    if (end.state == State::kUnconfirmed && outage_.series.answer == Answer::kOpen && IsDoubtful())
+      end.state = State::kDoubtful;
     outage_.state = end.state;
     outage_.why = std::move(end.why);
     outage_.missing = std::move(end.missing);
@@ -90,12 +99,15 @@ class FollowUp {
  private:
   // ---- The steps, in their order. ----
 
-  // A stress that CSnake added, or an error that it forced, may itself be the cause of a permanent failure.
+  // An error that CSnake forced may itself be the cause of a permanent failure. Under a stress, errors are common that
+  // cost neither health nor work.
   Step SetAsideWhatStressExplains() {
-    if (first_.outcome != Outcome::kDown && !first_.trigger.IsFromOutside())
+    const bool is_forced = !HasCrashed() && !first_.trigger.IsFromOutside();
+    if (is_forced && IsAsConfigured())
       return Stop{State::kDamage,
                   "it stays down, but only after a forced internal error, which may be an impossible state"};
-    if (!IsAsConfigured() && LooksLikeDamage()) return Stop{State::kDamage};
+    const auto harms = [](const Trial* one) { return Works(one) || IsBroken(one); };
+    if (is_forced || (!IsAsConfigured() && std::ranges::none_of(outage_.seen, harms))) return Stop{State::kRefuted};
     // No repeat could confirm an outage that each control shows too.
     const Trials& controls = table_.Controls(outage_.condition);
     const auto shows_too = [&](const Trial* control) { return ShowsToo(*control, first_); };
@@ -106,33 +118,27 @@ class FollowUp {
 
   // A confirmation takes several full windows, so whatever may spare or shorten it comes first.
   Step TryCheaperTrials() {
-    if (first_.outcome == Outcome::kDown || outage_.is_begun) return std::nullopt;
+    if (outage_.is_begun) return std::nullopt;
+    if (HasCrashed()) return IsAsConfigured() ? Step() : AskControl();
     if (IsAsConfigured()) return AskControl().or_else([&] { return AskShorter(); });
     return HasSteadyCost() ? AskLowerCost().or_else([&] { return AskControl(); }) : AskEachPart();
   }
 
-  // Damage has its evidence, so one more instance has to do. It shows whether the first was only slow.
-  Step ConfirmDamage() {
-    if (!LooksLikeDamage()) return std::nullopt;
-    const bool has_crashed = first_.outcome == Outcome::kDown;
-    Rule rule = GuardRule(1);
-    rule.explores = has_crashed;
-    rule.clock = Clock::kReal;
+  // A lost process or a lost write is never excused by instances that recover, and only a control can show that the trigger
+  // is not to blame. So it is reported at once, and the repeats tell how often it happens.
+  Step ConfirmCrash() {
+    if (!HasCrashed()) return std::nullopt;
+    Rule rule = BackedRule();
+    rule.clock = IsAsConfigured() ? Clock::kReal : ClockUnderStress();
     rule.allowance = table_.allowance;
-    const Series& series = outage_.series =
-        has_crashed ? soak::Confirm(first_.setup, outage_.trigger, trials_, rule) : ConfirmAsConfigured(rule);
-    FindSlowRecovery();
-    // A lost process is never excused by an instance that keeps it. Anything else may have come with the system's age, and
-    // needs its control. Older releases did not wait for that.
-    const bool is_repeated = !series.stayed.empty() && series.stayed.front()->IsOlder() &&
-                             series.stayed.front()->clock == Clock::kReal && series.answer != Answer::kRefuted;
-    if (series.answer != Answer::kConfirmed && (series.untriggered.down > 0 || !(has_crashed || is_repeated)))
-      return StopOf(series);
-    return Stop{State::kDamage, has_crashed ? FirstLine(first_) : WithoutWork(first_), series.missing};
+    const Series& series = outage_.series = soak::Confirm(first_.setup, outage_.trigger, trials_, rule);
+    if (series.untriggered.down > 0) return StopOf(series);
+    return Stop{State::kDamage, FirstLine(first_), series.missing};
   }
 
   // Near the tipping point chance decides, so a short trigger is doubled at first, and any after a refutation that may
-  // be chance. A confirmed series comes first, then an open one, then the longest.
+  // be chance. A longer one also goes before the rest of a doubtful series. A confirmed series comes first, then an open
+  // one, then the longest.
   Step Confirm() {
     const int64_t shortest_ns = first_.trigger.length_ns, longest_ns = outage_.seen.back()->trigger.length_ns;
     std::set<int64_t> lengths;
@@ -147,20 +153,25 @@ class FollowUp {
       const Answer answer = ConfirmAt(one_ns);
       return std::tuple(answer == Answer::kConfirmed, answer == Answer::kOpen, one_ns);
     });
-    if (ConfirmAt(length_ns) == Answer::kRefuted) {
-      if (longest_ns > length_ns)
+    if (const Answer answer = ConfirmAt(length_ns);
+        answer == Answer::kRefuted || (answer == Answer::kOpen && IsDoubtful())) {
+      if (longest_ns > length_ns && !lengths.contains(longest_ns))
         ConfirmAt(longest_ns);
       else if (length_ns > 0 && !first_.fixed_length && tried < kFresh &&
                (length_ns < kStallNs[0] || !outage_.series.stayed.empty()) && !lengths.contains(2 * length_ns))
         ConfirmAt(2 * length_ns);
     }
-    return StopOf(outage_.series);
+    return IsOlderDamage() ? Step() : StopOf(outage_.series);
   }
 
-  // Nothing sustains an outage in which most instances have no more to do than before.
+  // Nothing sustains an outage in which most instances have no more to do than before. Under a stress it may still be a
+  // recovery that only takes long.
   Step RequireWork() {
     if (2 * std::ranges::count_if(stayed(), Works) > std::ssize(stayed())) return std::nullopt;
-    return Stop{State::kDamage, WithoutWork(*stayed().front())};
+    const Stop damage{State::kDamage, WithoutWork(*stayed().front())};
+    if (IsAsConfigured()) return damage;
+    outage_.clock = stayed().front()->clock;
+    return std::ranges::none_of(stayed(), IsBroken) ? Stop{State::kRefuted} : RuleOutBacklog().value_or(damage);
   }
 
   // An ablation is compared with trials on its own clock, so that the clock cannot pass for its effect.
@@ -198,6 +209,11 @@ class FollowUp {
     const Search& search = outage_.search;
     if (!search.prevented_by.empty() || (!search.missing.empty() && !SlowsRecovery(outage_.condition)))
       return std::nullopt;
+    // Every instance has the same backlog, so one that got over it early rules it out.
+    const auto is_early = [&](const Trial* one) {
+      return one->outcome == Outcome::kRecovered && kRounds * one->recovery_ns < stayed().front()->watched_ns;
+    };
+    if (std::ranges::any_of(outage_.series.with, is_early)) return std::nullopt;
     const std::optional<int64_t> backlog_ns = StressAxis(table_, outage_.scenario())->BacklogNs();
     if (!backlog_ns) return std::nullopt;
     if (!Outlasts(*std::ranges::max(stayed(), {}, &Trial::watched_ns), *backlog_ns) && !OutlastsBacklogWithLess())
@@ -349,17 +365,19 @@ class FollowUp {
     return simulated;
   }
 
-  // Two instances and a control confirm it, and the others follow when there is time: a search meets many outages under
-  // stress, and none fails a gate by itself. A series begins anew when its soak has turned out to need real time.
-  Answer ConfirmUnderStress() {
+  // A series begins anew when its soak has turned out to need real time.
+  Clock ClockUnderStress() const {
     const bool is_real = outage_.condition.clock_factor > 1 ||
                          Has([](const Trial& one) { return model::Repeats(one.role) && one.clock == Clock::kReal; }) ||
                          !Has([](const Trial& one) { return one.clock == Clock::kSimulated; });
-    Rule rule{.is_backed = true,
-              .explores = true,
-              .clock = is_real ? Clock::kReal : Clock::kSimulated,
-              .needs_horizon = true,
-              .allowance = table_.allowance};
+    return is_real ? Clock::kReal : Clock::kSimulated;
+  }
+
+  // While no instance recovers, two of them and a control confirm it, and the others follow when there is time: a search
+  // meets many outages under stress, and none fails a gate by itself.
+  Answer ConfirmUnderStress() {
+    const bool is_real = ClockUnderStress() == Clock::kReal;
+    Rule rule{.is_quick = true, .clock = ClockUnderStress(), .needs_horizon = true, .allowance = table_.allowance};
     if (outage_.condition.slowed) rule.outage = SignatureOf({&first_}, table_.Ordinary(outage_.condition));
     Series& series = outage_.series = soak::Confirm(first_.setup, outage_.trigger, trials_, rule);
     if (series.answer != Answer::kOpen) return series.answer;
@@ -390,7 +408,16 @@ class FollowUp {
   bool IsAsConfigured() const { return outage_.condition.IsNone(); }
   bool HasSteadyCost() const { return outage_.condition.slowed && outage_.condition.recovery_ns == 0; }
   bool HasFullWindow() const { return std::ranges::count(row_, TrialRole::kLongWatch, &Trial::role) > 0; }
-  bool LooksLikeDamage() const { return first_.outcome == Outcome::kDown || std::ranges::none_of(outage_.seen, Works); }
+  bool HasCrashed() const { return first_.outcome == Outcome::kDown; }
+  // Near the edge of a stress many instances collapse by chance, and more stress or a longer trigger tells more.
+  bool IsDoubtful() const { return !IsAsConfigured() && MostRecovered(outage_.series); }
+  // Older releases asked only for one repeat of a permanent failure, and what they stored keeps its verdict.
+  bool IsOlderDamage() const {
+    const Series& series = outage_.series;
+    return IsAsConfigured() && !stayed().empty() && stayed().front()->IsOlder() &&
+           stayed().front()->clock == Clock::kReal && std::ranges::none_of(outage_.seen, Works) &&
+           series.answer != Answer::kRefuted && series.untriggered.down == 0;
+  }
   bool IsUnexplained() const { return outage_.search.prevented_by.empty() && outage_.search.missing.empty(); }
   model::Vulnerability Threshold() const {
     return ShrinkStress(table_, outage_.scenario()).vulnerability.value_or(model::Vulnerability());

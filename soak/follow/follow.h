@@ -20,6 +20,7 @@ namespace csnake::soak {
 
 enum class State : uint8_t {
   kUnconfirmed,  // Fresh systems have not decided yet.
+  kDoubtful,     // The same under stress, and most have recovered. It stands for no other outage, and can wait.
   kUnclear,      // They could not decide.
   kRefuted,
   kDamage,
@@ -50,7 +51,7 @@ struct Outage {
   Scenario scenario() const { return {condition, trigger}; }
 };
 
-// It is confirmed, or may still be.
+// It is confirmed, or is likely to be.
 inline bool IsLive(const Outage& outage) {
   return outage.state == State::kConfirmed || outage.state == State::kUnconfirmed;
 }

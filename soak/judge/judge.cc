@@ -1,5 +1,7 @@
 #include "soak/judge/judge.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <span>
 #include <utility>
@@ -313,6 +315,24 @@ std::optional<Verdict> Spoiled(const Measures& measures) {
       .outcome = Outcome::kNotMade, .note = record.not_made, .caveat = is_idle ? Caveat::kIdleStress : Caveat::kNone};
 }
 
+// A system that served next to nothing before its trigger has nothing to come back to. Its goodput is held against that of
+// the instances before it, and against the soak's rate. Empty: it served enough.
+std::string WhyNothingServed(const Measures& measures) {
+  constexpr double kNextToNothing =
+      0.05;  // A request may count for less than one unit of goodput, but hardly for so little.
+  const TrialRecord& record = measures.record();
+  if (measures.health_gap_ns() == 0 || model::IsProbe(record.plan.role)) return "";
+  const auto chosen = static_cast<double>(record.plan.setup.condition.rate);
+  const double rate = chosen > 0 ? std::min(chosen, record.rate_today) : record.rate_today;
+  const double own = measures.Health(measures.before()), others = record.healthy_health.value_or(0);
+  const std::string why =
+      fmt::format("the system served next to nothing before any trigger: its goodput was {:.3g}", own);
+  if (own * static_cast<double>(measures.sources().round) < kNextToNothing * rate)
+    return fmt::format("{}, at a `rate` of {:g}", why, rate);
+  if (own < kNextToNothing * others) return fmt::format("{}, and that of other instances {:.3g}", why, others);
+  return own > 0 ? "" : why;
+}
+
 // What the trial's own actions make of the verdict of its observation.
 std::optional<Verdict> Qualified(const Measures& measures, const Observation& observation, Verdict verdict) {
   const TrialRecord& record = measures.record();
@@ -328,6 +348,9 @@ std::optional<Verdict> Qualified(const Measures& measures, const Observation& ob
   }
   if (measures.IsStarved({record.trigger_begin, record.looks.size()}))
     return Void("other processes took the processors that the system asked for");
+  // Nor is the trigger to blame if such a system stays down. A control that does so shows the fault of the soak or its stress.
+  if (model::IsBack(verdict.outcome) || (!record.plan.trigger.IsNothing() && record.plan.setup.condition.IsNone()))
+    if (std::string why = WhyNothingServed(measures); !why.empty()) return Void(std::move(why));
   if (!record.plan.knocked_out.empty() && std::ranges::none_of(record.looks, &TrialLook::held))
     return not_made("the ablation changed nothing: its conditions did not arise, or an older csnake-cc built them",
                     Caveat::kIdleAblation);

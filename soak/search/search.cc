@@ -29,6 +29,7 @@ namespace {
 Priority PriorityOf(const Outage& outage) {
   const Trial& seen = outage.first();
   if (outage.condition.IsNone()) return outage.state == State::kUnconfirmed ? Priority::kConfirm : Priority::kExplain;
+  if (outage.state == State::kDoubtful || outage.state == State::kDamage) return Priority::kLikely;
   if (outage.state == State::kConfirmed && !outage.search.is_hopeful) return Priority::kRest;
   if (!outage.series.stayed.empty() || SignsOf(seen) == 2) return Priority::kFirst;
   // At a higher rate simulated time gains little, so a full window would take minutes.

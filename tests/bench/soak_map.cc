@@ -158,8 +158,7 @@ class Mapper {
 
  private:
   bool Lasts(const Trial& seen) {
-    const Rule rule{
-        .stays = 1, .controls = 1, .is_backed = true, .explores = true, .clock = seen.clock, .needs_horizon = true};
+    const Rule rule{.stays = 1, .controls = 1, .is_backed = true, .clock = seen.clock, .needs_horizon = true};
     const Asked asked =
         Must(Ask(seen.setup, seen.trigger, rule, [&](const TrialPlan& plan) { return build_.Make(plan); }));
     return asked.answer == Answer::kConfirmed && Shows(asked.last);

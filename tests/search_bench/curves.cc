@@ -36,6 +36,7 @@ class Desk final : public runner::Soak {
     if (launch.condition.scales.contains("rows"))
       scale_ = static_cast<double>(launch.condition.scales.at("rows")) / kRows;
     if (shape.mean_life_s > 0) life_s_ = 10 - (shape.mean_life_s * std::log(1 - Uniform()));
+    is_struck_ = (shape.one_in == 1 || dice_.OneIn(shape.one_in)) && scale_ >= shape.struck_from_scale;
     for (const Activity one : {Activity::kConnect, Activity::kMessage, Activity::kWrite, Activity::kLogLine})
       Count(one, 0);
   }
@@ -59,7 +60,7 @@ class Desk final : public runner::Soak {
   }
   Result<void> Begin(const config::SoakEvent&) override { return {}; }
   Result<void> Finish(const config::SoakEvent&) override {
-    restarted_s_ = AgeS();
+    if (is_struck_) restarted_s_ = AgeS();
     return {};
   }
   runner::Effect EffectOf(const config::SoakEvent& /*event*/) override { return {.struck = {"desk"}, .count = 1}; }
@@ -102,7 +103,7 @@ class Desk final : public runner::Soak {
     for (int64_t request = 0; request < kRate * soak::kLookNs / kSecond; ++request) {
       const bool is_answered = Uniform() < share;
       answered_ += is_answered ? 1 : 0;
-      Count(Activity::kMessage, HasEnded() ? 0 : is_answered ? 2 : 1);
+      Count(Activity::kMessage, HasEnded() || (shape_.falls_silent && restarted_s_) ? 0 : is_answered ? 2 : 1);
     }
     counts_[{0, FaultOf(Activity::kSignal, "lag").site}] +=
         Lag() > kLagBound ? soak::kLookNs / model::kSignalTickNs : 0;
@@ -118,6 +119,7 @@ class Desk final : public runner::Soak {
   double speed_;
   int64_t& spent_ns_;
   double scale_ = 1;
+  bool is_struck_ = true;
   double life_s_ = INFINITY;
   int64_t at_ns_ = kSecond;
   int64_t health_at_ns_ = 0;
@@ -129,7 +131,7 @@ class Desk final : public runner::Soak {
 };
 
 Target TargetOf(const Shape& shape, uint64_t seed) {
-  const bool has_scale = shape.fails_from_scale > 0;
+  const bool has_scale = shape.HasScale();
   Target target{.config = LoadConfig(fmt::format(
                     "version: 1\nsoaks:\n- name: curve\n  run: [load{}]\n  health: 'served: {{number}}'\n  warmup: 1s\n"
                     "  servers: [{{name: desk, run: [server, '{{dir}}'], auto_events: [restart]}}]\n"
@@ -144,6 +146,17 @@ Target TargetOf(const Shape& shape, uint64_t seed) {
   return target;
 }
 
+std::string StoryOf(const Explored& explored) {
+  std::string story;
+  for (size_t i = 0; const model::Trial& trial : explored.trials) {
+    const auto& scales = trial.setup.condition.scales;
+    story += fmt::format("{:4.0f} s {}{} in {} time, {} s: {} {}\n", explored.ended_s[i++], ToName(trial.role),
+                         scales.empty() ? "" : fmt::format(" with {} rows", scales.at("rows")), ToName(trial.clock),
+                         trial.watched_ns / kSecond, ToName(trial.outcome), trial.note);
+  }
+  return story;
+}
+
 }  // namespace
 
 Answer GateOn(const Shape& shape, uint64_t seed, model::Clock clock, std::string* story) {
@@ -152,11 +165,7 @@ Answer GateOn(const Shape& shape, uint64_t seed, model::Clock clock, std::string
   const Explored explored = Explore(
       target, {.budget_ns = kBudgetNs,
                .options = {.as_configured = true, .required_first = true, .required_only = true, .clock = clock}});
-  for (size_t i = 0; story != nullptr && i < explored.trials.size(); ++i) {
-    const model::Trial& trial = explored.trials[i];
-    *story += fmt::format("{:4.0f} s {} in {} time, {} s: {} {}\n", explored.ended_s[i], ToName(trial.role),
-                          ToName(trial.clock), trial.watched_ns / kSecond, ToName(trial.outcome), trial.note);
-  }
+  if (story != nullptr) *story += StoryOf(explored);
   const soak::Table table({entry.name, {}}, explored.trials);
   const soak::Conclusions found = soak::Conclude(target.catalogue, explored.trials);
   if (!found.confirmed.empty() || !found.damage.empty()) return Answer::kFail;
@@ -178,6 +187,26 @@ bool IsEverConfirmed(const Shape& shape, uint64_t seed, model::Clock clock, int 
       return true;
   }
   return false;
+}
+
+Reports ReportsOn(const Family& family, uint64_t first, uint64_t count, model::Clock clock, std::string* story) {
+  Reports reports;
+  for (uint64_t seed = first; seed - first < count; ++seed) {
+    const Shape shape = DrawShape(family, seed);
+    const Target target = TargetOf(shape, seed);
+    const Explored explored = Explore(target, {.budget_ns = kBudgetNs, .options = {.clock = clock}});
+    if (std::ranges::none_of(explored.trials, [](const model::Trial& one) {
+          return one.outcome == model::Outcome::kStayed || one.outcome == model::Outcome::kDown;
+        }))
+      continue;
+    const soak::Conclusions found = soak::Conclude(target.catalogue, explored.trials);
+    const bool is_reported = !found.confirmed.empty() || !found.damage.empty();
+    ++reports.seen;
+    reports.reported += is_reported ? 1 : 0;
+    reports.open += !is_reported && !found.unconfirmed.empty() ? 1 : 0;
+    if (story != nullptr && !is_reported) *story += fmt::format("seed {}:\n{}", seed, StoryOf(explored));
+  }
+  return reports;
 }
 
 size_t FindingsUnderScales(const Shape& shape, uint64_t seed) {

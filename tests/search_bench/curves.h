@@ -30,6 +30,11 @@ struct Shape {
   bool logs_work = false;        // From the restart on it writes to its disk, and logs that.
   // Above 0, the soak has a scale that stretches `after`. From this many times today's value on, it never recovers.
   double fails_from_scale = 0;
+  bool falls_silent = false;     // From the restart on it sends and receives nothing.
+  size_t one_in = 1;             // The restart changes only one instance in so many,
+  double struck_from_scale = 0;  // and above 0, only from this many times today's value of a scale on.
+
+  bool HasScale() const { return fails_from_scale > 0 || struck_from_scale > 0; }
 };
 
 enum class Answer : uint8_t { kPass, kFail, kNone };
@@ -41,12 +46,24 @@ struct Family {
 };
 
 std::span<const Family> Families();
+// Their outages strike one instance in three, so a campaign need not see them.
+std::span<const Family> RareFamilies();
 Shape DrawShape(const Family& family, uint64_t seed);
 
 // The answer of a gate with a modelled quarter of an hour. `story` gets a line for each trial.
 Answer GateOn(const Shape& shape, uint64_t seed, model::Clock clock, std::string* story = nullptr);
 // Whether an outage is confirmed at any time in so many calls of `csnake soak` on one campaign.
 bool IsEverConfirmed(const Shape& shape, uint64_t seed, model::Clock clock, int calls);
+
+struct Reports {
+  size_t seen = 0;      // Campaigns in which an instance did not recover.
+  size_t reported = 0;  // Of these: they end with a finding or a permanent failure,
+  size_t open = 0;      // or with an outage that is not confirmed.
+};
+// Of one call of `csnake soak` for each seed, with a modelled quarter of an hour. `story` gets the trials of each miss.
+Reports ReportsOn(const Family& family, uint64_t first, uint64_t count, model::Clock clock,
+                  std::string* story = nullptr);
+
 // The conditional findings of a search.
 size_t FindingsUnderScales(const Shape& shape, uint64_t seed);
 

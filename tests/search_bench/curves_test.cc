@@ -34,6 +34,19 @@ TEST(Curves, ASystemThatCollapsesByItselfIsSeldomConfirmedHoweverOftenItIsSearch
   }
 }
 
+TEST(Curves, AnOutageOfOneInstanceInThreeIsReportedByFourOfFiveCampaignsThatSawIt) {
+  for (const Clock clock : {Clock::kSimulated, Clock::kReal}) {
+    size_t seen = 0, reported = 0;
+    for (const Family& family : RareFamilies()) {
+      const Reports reports = ReportsOn(family, 0, 8, clock);
+      EXPECT_GT(reports.reported, 0U) << family.name << " " << ToName(clock);
+      seen += reports.seen;
+      reported += reports.reported;
+    }
+    EXPECT_GE(5 * reported, 4 * seen) << ToName(clock);
+  }
+}
+
 TEST(Curves, ARecoveryThatGrowsWithAScaleIsNoFindingAndOneThatEndsThereIs) {
   for (uint64_t seed = 0; seed < 3; ++seed) {
     const Curve late = [seed](double at) { return at < static_cast<double>(2 + (4 * seed)) ? 0 : 1; };

@@ -106,6 +106,28 @@ std::span<const Family> Families() {
   return kFamilies;
 }
 
+std::span<const Family> RareFamilies() {
+  using enum Answer;
+  const auto rare = [](const Shape& always, bool needs_scale) {
+    return [=](Dice& dice) {
+      Shape shape = always;
+      shape.one_in = 3;
+      if (needs_scale) shape.struck_from_scale = Any(dice, 2, 20);
+      return shape;
+    };
+  };
+  // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): as above.
+  static const Shape kDead{.after = Constant(0)}, kHang{.after = Constant(0), .falls_silent = true},
+      kCrash{.ends_after_s = 3};
+  static const std::vector<Family> kFamilies = {
+      {"rare-outage", kFail, rare(kDead, false)},       {"rare-hang", kFail, rare(kHang, false)},
+      {"rare-crash", kFail, rare(kCrash, false)},       {"rare-outage-stressed", kFail, rare(kDead, true)},
+      {"rare-hang-stressed", kFail, rare(kHang, true)}, {"rare-crash-stressed", kFail, rare(kCrash, true)},
+  };
+  // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+  return kFamilies;
+}
+
 Shape DrawShape(const Family& family, uint64_t seed) {
   Dice dice(model::HashMix(model::Hash(family.name), seed));
   return family.draw(dice);

@@ -1,5 +1,6 @@
 // soak_search_bench FIRST COUNT [twins] [random] [trials] [FOLDER/] — prints the marks of the search on generated systems.
 // soak_search_bench FIRST COUNT curves [trials] — prints how often the gate is wrong about drawn recoveries.
+// soak_search_bench FIRST COUNT rare [trials] — prints how often an outage of one instance in three is reported.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -77,6 +78,17 @@ void PrintCurves(uint64_t first, uint64_t count, bool tells) {
     }
 }
 
+// `tells`: the trials of each campaign that saw the outage, and did not report it.
+void PrintRare(uint64_t first, uint64_t count, bool tells) {
+  fmt::print("family                 clock       seen  reported  unconfirmed\n");
+  for (const Family& family : RareFamilies())
+    for (const model::Clock clock : {model::Clock::kSimulated, model::Clock::kReal}) {
+      std::string story;
+      const auto [seen, reported, open] = ReportsOn(family, first, count, clock, tells ? &story : nullptr);
+      fmt::print("{}{:22} {:9} {:6} {:9} {:12}\n", story, family.name, ToName(clock), seen, reported, open);
+    }
+}
+
 bool Read(std::string_view text, uint32_t& number) {
   return std::from_chars(text.begin(), text.end(), number) == std::from_chars_result{text.end(), {}};
 }
@@ -86,13 +98,14 @@ int Main(std::vector<std::string_view> words) {
   if (!frozen.empty()) words.pop_back();
   const auto has = [&](std::string_view word) { return std::ranges::count(words, word); };
   uint32_t first = 0, count = 0;
-  if (std::ssize(words) != 2 + has("twins") + has("random") + has("trials") + has("curves") || !Read(words[0], first) ||
-      !Read(words[1], count)) {
-    fmt::print(stderr, "usage: soak_search_bench FIRST_SEED COUNT [twins] [random] [curves] [trials] [FOLDER/]\n");
+  if (std::ssize(words) != 2 + has("twins") + has("random") + has("trials") + has("curves") + has("rare") ||
+      !Read(words[0], first) || !Read(words[1], count)) {
+    fmt::print(stderr,
+               "usage: soak_search_bench FIRST_SEED COUNT [twins] [random] [curves] [rare] [trials] [FOLDER/]\n");
     return 2;
   }
-  if (has("curves") > 0) {
-    PrintCurves(first, count, has("trials") > 0);
+  if (has("curves") + has("rare") > 0) {
+    (has("rare") > 0 ? PrintRare : PrintCurves)(first, count, has("trials") > 0);
     return 0;
   }
   if (const std::string& why = runner::WhyNoRelay(); !why.empty()) {

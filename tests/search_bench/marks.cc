@@ -127,7 +127,13 @@ class Marker {
   Marks After(size_t trials) {
     const soak::Conclusions all = soak::Conclude(catalogue_, std::span(explored_.trials).first(trials));
     Marks marks{.planted = blueprint_.loops.count(), .trials = trials};
-    for (const model::Damage& one : all.damage) marks.false_confirmed += IsPermanent(one) ? 0 : 1;
+    for (const model::Damage& one : all.damage) {
+      if (IsPermanent(one)) continue;
+      if (one.setup.condition.IsNone())
+        ++marks.false_confirmed;
+      else
+        ++(Truth(one.setup.condition, one.trigger).any() ? marks.duplicates : marks.false_conditional);
+    }
     Loops found, lines, work;
     for (const Confirmation& one : all.confirmed) {
       if (one.IsNote()) continue;
