@@ -26,8 +26,8 @@ class HealthReader {
   virtual model::Result<std::optional<double>> Take(std::span<const std::string> lines, int64_t at_ns) = 0;
   // The lines to come are those of a load that was started again.
   virtual void Restart() {}
-  // Whether each request has a line of its own.
-  virtual bool CountsLines() const { return false; }
+  // So many servers are gone for good.
+  virtual void NoteKilled(size_t /*servers*/) {}
   // Whether it adds up its sources by itself.
   virtual bool IsWhole() const { return false; }
   // How many lines have told a rate or a total since the last call. Their pace shows whether a source is silent.
