@@ -23,11 +23,11 @@
 #include "model/held_test.h"
 #include "runner/session.h"
 #include "soak/survival.h"
+#include "soak/valid_trials.h"
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
 #include "stitcher/join.h"
 #include "store/usual.h"
-#include "soak/valid_trials.h"
 
 namespace csnake::campaign {
 

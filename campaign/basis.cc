@@ -20,8 +20,8 @@
 #include "soak/judge/load_check.h"
 #include "soak/search/required.h"
 #include "soak/tuning.h"
-#include "store/losses.h"
 #include "soak/valid_trials.h"
+#include "store/losses.h"
 
 namespace csnake::campaign {
 namespace {

@@ -4,7 +4,10 @@
 #include <limits>
 
 #include "disturb/stress.h"
+#include "disturb/stresses/read.h"
+#include "disturb/stresses/write.h"
 #include "model/held_test.h"
+#include "runtime/activity/disk.h"
 
 namespace csnake::disturb {
 namespace {
@@ -65,13 +68,14 @@ std::optional<Production> ProductionOf(const model::Confirmation& outage) {
   return terms;
 }
 
-bool SlowsCachedCalls(const model::Condition& condition) {
-  const auto activity = model::ActivityOf(SlowedSite(condition, {}));
-  return activity == model::Activity::kRead || activity == model::Activity::kWrite;
-}
-
-bool IgnoresPageCache(const model::Condition& condition) {
-  return condition.recovery_ns == 0 && SlowsCachedCalls(condition);
+std::optional<PageCache> PageCacheOf(const model::Condition& condition) {
+  const model::SiteId site = SlowedSite(condition, {});
+  if (!Applies(site, kRead) && !Applies(site, kWrite)) return std::nullopt;
+  const auto bytes = [&](int64_t length_ns) {
+    return static_cast<double>(length_ns) / static_cast<double>(condition.cost_ns) * model::kActivityBytes;
+  };
+  return PageCache{bytes(kCsnakeCacheNs), bytes(kCsnakeDirtyNs),
+                   static_cast<double>(condition.cost_ns) / OrdinaryNs(kRead)};
 }
 
 std::pair<int, double> RankInProduction(const model::Confirmation& outage) {

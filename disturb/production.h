@@ -31,10 +31,12 @@ std::optional<Production> ProductionOf(const model::Confirmation& outage);  // A
 // those that disappear there, and notes. Within a class the distance decides, and outages without a condition come first.
 std::pair<int, double> RankInProduction(const model::Confirmation& outage);
 
-bool SlowsCachedCalls(const model::Condition& condition);  // Reads or writes of a disk, as opposed to its syncs.
-
-// Whether the stress slows reads or writes of the steady load. A page cache serves most of these from memory, and absorbs
-// the burst after a trigger, so no size of the soak tells what a real disk would do. A recovery outgrows the cache.
-bool IgnoresPageCache(const model::Condition& condition);
+// The page cache in front of a slowed disk (runtime/activity/disk.h).
+struct PageCache {
+  double bytes = 0;        // In the trials.
+  double dirty_bytes = 0;  // The same.
+  double times = 0;        // Both are so many times larger in production, as the data is.
+};
+std::optional<PageCache> PageCacheOf(const model::Condition& condition);  // Absent: it slows no reads or writes.
 
 }  // namespace csnake::disturb

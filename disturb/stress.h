@@ -19,7 +19,8 @@ namespace csnake::disturb {
 struct Usage {
   uint64_t read_bytes = 0, written_bytes = 0, syncs = 0;
   uint64_t messages = 0;
-  uint64_t link_bytes = 0, link_pieces = 0;
+  uint64_t link_bytes = 0;  // Each direction has its own limit, so at each look only the busier one counts.
+  uint64_t link_pieces = 0;
   uint64_t processor_ns = 0;
 };
 

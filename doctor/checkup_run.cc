@@ -425,7 +425,7 @@ class Try {
     const int64_t length_ns =
         checkup_.stalls.empty() ? kTryStallMinNs : std::min(kSecond, checkup_.stalls[0].length_ns);
     const disturb::Trigger& kind = config::KindOf(event);
-    if (config::NeedsLinks(event)) reach.problem = runner::WhyNoRelay();
+    if (config::NeedsLinks(event) || config::TouchesDisk(event)) reach.problem = runner::WhyNoRelay();
     if (!reach.problem.empty()) return {};
     if (const auto begun = watch_.system().Begin(event); !begun) {
       reach.problem = begun.error().message;
@@ -467,7 +467,10 @@ class Try {
 };
 
 runner::Relaying RelayingOf(const config::Soak& soak) {
-  return {.links = std::ranges::any_of(soak.events, config::NeedsLinks) && runner::WhyNoRelay().empty()};
+  runner::Relaying relaying{.links = std::ranges::any_of(soak.events, config::NeedsLinks)};
+  for (const config::Server& server : soak.servers)
+    if (std::ranges::any_of(soak.events, config::TouchesDisk)) relaying.disks.insert(server.name);
+  return relaying == runner::Relaying() || runner::WhyNoRelay().empty() ? relaying : runner::Relaying();
 }
 
 Result<Tried> TryOn(model::Clock clock, const config::Config& config, const config::Soak& soak,

@@ -241,9 +241,10 @@ struct Trial {
   bool is_slow = false;
   std::optional<Dips> dips = {};  // Of a control: in all of its life. Of kStayed: in the later half of its window.
   Caveat caveat = Caveat::kNone;
-  double stress = 0;         // The greatest share of the time that its cost took, over a few seconds.
-  bool grows = false;        // A signal or a folder was still growing when the trigger ended.
-  std::string unready = {};  // kStayed: a server that runs, and has not become ready again.
+  double stress = 0;            // The greatest share of the time that its cost took, over a few seconds.
+  bool grows = false;           // A signal or a folder was still growing when the trigger ended.
+  std::string unready = {};     // kStayed: a server that runs, and has not become ready again.
+  bool has_page_cache = false;  // Its slowed disk had one. Release 0.1.0 slowed every call.
 
   // An older release judged it, by other rules.
   bool IsOlder() const { return window.horizon_ns == 0; }
@@ -361,6 +362,7 @@ struct Confirmation {
   std::optional<SizeCheck> size = {};  // Only where a slowed device or loop of a soak stands in for more data or load.
   std::vector<Fault> stopped = {};     // These two are as in most of its trials.
   std::string unready = {};
+  bool has_page_cache = false;  // As its first trial.
 
   // Whether it needs a cost, faster clocks, another scale, or more than the configured rate.
   bool IsConditional() const {

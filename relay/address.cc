@@ -47,6 +47,10 @@ bool Address::IsOfThisMachine() const {
   return connect(*file, &any, size()) == 0 && Of(*file).host() == own;
 }
 
+bool Address::IsMulticast() const {
+  return IsFour(host()) ? IN_MULTICAST(ntohl(host()[3])) : six.sin6_addr.s6_addr[0] == UINT8_MAX;
+}
+
 int Address::FitFor(const Address& destination) const {
   if (port() != destination.port()) return 0;
   if (host() == destination.host()) return 3;

@@ -21,6 +21,7 @@ union Address {
   Address WithoutPort() const;
   Address AsDestination() const;  // The kernel takes "any host" for loopback.
   bool IsOfThisMachine() const;
+  bool IsMulticast() const;
   // How well a socket with this address fits a destination on this machine. The best gets its packets; 0 gets none.
   int FitFor(const Address& destination) const;
 

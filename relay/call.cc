@@ -6,6 +6,7 @@
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/xattr.h>
 
 #include <cerrno>
 #include <climits>
@@ -20,7 +21,9 @@ namespace {
 
 constexpr size_t kMemoriesMax = 64;
 
-std::string PathOf(pid_t thread, const std::string& name) { return "/proc/" + std::to_string(thread) + "/" + name; }
+std::string InProc(pid_t thread, const std::string& name) { return "/proc/" + std::to_string(thread) + "/" + name; }
+
+std::string NameOf(auto file) { return "fd/" + std::to_string(static_cast<int>(file)); }
 
 // `attempt` returns a negative number when it fails.
 int WithRightsOver(pid_t thread, const auto& attempt) {
@@ -32,7 +35,7 @@ int WithRightsOver(pid_t thread, const auto& attempt) {
 }
 
 int Open(pid_t thread, const std::string& name) {
-  return WithRightsOver(thread, [&] { return open(PathOf(thread, name).c_str(), O_RDONLY | O_NONBLOCK); });
+  return WithRightsOver(thread, [&] { return open(InProc(thread, name).c_str(), O_RDONLY | O_NONBLOCK); });
 }
 
 std::string TextOf(pid_t thread, const std::string& name) {
@@ -79,7 +82,7 @@ void ForEachSocket(const Caller& caller, const auto& visit) {
   for (const pid_t process : processes)
     ForEachIn(process, "fd", [&](const std::string& name) {
       struct stat file{};
-      WithRightsOver(process, [&] { return stat(PathOf(process, name).c_str(), &file); });
+      WithRightsOver(process, [&] { return stat(InProc(process, name).c_str(), &file); });
       if (S_ISSOCK(file.st_mode)) visit(process, static_cast<int>(FieldOf(name, "/")), file.st_ino);
     });
 }
@@ -93,6 +96,19 @@ Descriptor CopyFrom(const Caller& caller, pid_t process, int number) {
 
 }  // namespace
 
+std::map<ino_t, std::string> Caller::Protocols() const {
+  std::map<ino_t, std::string> protocols;
+  ForEachSocket(*this, [&](pid_t process, int number, ino_t inode) {
+    char name[32] = {};
+    WithRightsOver(process, [&] {
+      return static_cast<int>(
+          getxattr(InProc(process, NameOf(number)).c_str(), "system.sockprotoname", name, sizeof name - 1));
+    });
+    protocols[inode] = name;
+  });
+  return protocols;
+}
+
 void Caller::ListSockets(std::set<ino_t>& inodes) const {
   ForEachSocket(*this, [&](pid_t, int, ino_t inode) { inodes.insert(inode); });
 }
@@ -103,7 +119,7 @@ std::map<ino_t, Descriptor> Caller::CopySockets(const std::set<ino_t>& wanted) c
   ForEachSocket(*this, [&](pid_t process, int number, ino_t inode) {
     if (!wanted.contains(inode) || (copies.contains(inode) && copies.at(inode))) return;
     Descriptor copy = CopyFrom(*this, process, number);
-    const std::string path = PathOf(process, "fd/" + std::to_string(number));
+    const std::string path = InProc(process, NameOf(number));
     struct stat file{};
     WithRightsOver(process, [&] { return copy ? fstat(*copy, &file) : stat(path.c_str(), &file); });
     if (file.st_ino == inode) copies[inode] = std::move(copy);
@@ -153,9 +169,7 @@ pid_t Call::Process() const {
   return process_;
 }
 
-Descriptor Call::CopyOf(int argument) const {
-  return CopyFrom(*caller_, Process(), static_cast<int>((*this)[argument]));
-}
+Descriptor Call::CopyOf(uint64_t number) const { return CopyFrom(*caller_, Process(), static_cast<int>(number)); }
 
 // An open memory is empty once its process has ended or become another program.
 bool Call::Move(uint64_t at, void* data, size_t bytes, bool writes) const {
@@ -178,31 +192,51 @@ struct stat Call::Look(const char* path) const {
   return file;
 }
 
-struct stat Call::FileOf(int argument) const {
-  return Look(PathOf(thread(), "fd/" + std::to_string(static_cast<int>((*this)[argument]))).c_str());
-}
+struct stat Call::FileOf(uint64_t number) const { return Look(InProc(thread(), NameOf(number)).c_str()); }
 
-FilePlace Call::PlaceOf(int argument) const {
-  const std::string text = TextOf(thread(), "fdinfo/" + std::to_string(static_cast<int>((*this)[argument])));
+FilePlace Call::PlaceOf(uint64_t number) const {
+  const std::string text = TextOf(thread(), "fdinfo/" + std::to_string(static_cast<int>(number)));
   return {FieldOf(text, "pos:"), FieldOf(text, "flags:")};
 }
 
-bool Call::IsCode(int argument) const {
-  const Descriptor file(Open(thread(), "fd/" + std::to_string(static_cast<int>((*this)[argument]))));
+std::string Call::PathOf(uint64_t number) const {
+  char path[PATH_MAX] = {};
+  WithRightsOver(thread(), [&] {
+    return static_cast<int>(readlink(InProc(thread(), NameOf(number)).c_str(), path, sizeof path - 1));
+  });
+  return path;
+}
+
+std::vector<iovec> Call::PartsAt(uint64_t at, uint64_t count) const {
+  std::vector<iovec> parts(count > IOV_MAX ? 0 : count);
+  return !parts.empty() && Read(at, parts.data(), parts.size() * sizeof(iovec)) ? parts : std::vector<iovec>();
+}
+
+// The memory may end with any page.
+std::string Call::TextAt(uint64_t at) const {
+  constexpr uint64_t kPageBytes = 4096;
+  char text[(2 * kPageBytes) + 1] = {};
+  const uint64_t first = kPageBytes - (at % kPageBytes);
+  if (at != 0 && Read(at, text, first) && strlen(text) == first) Read(at + first, text + first, kPageBytes);
+  return text;
+}
+
+bool Call::IsCode(uint64_t number) const {
+  const Descriptor file(Open(thread(), NameOf(number)));
   std::string magic(SELFMAG, ' ');
   return file && pread(*file, magic.data(), magic.size(), 0) > 0 && magic == ELFMAG;
 }
 
 // The file does not exist before bind(), so only its folder is resolved.
-std::string Call::UnixNameIn(int argument) const {
+std::string Call::UnixNameAt(uint64_t at, uint64_t length) const {
   constexpr size_t kHead = offsetof(sockaddr_un, sun_path);
   sockaddr_un address{};
-  const auto bytes = static_cast<size_t>(Smaller(static_cast<socklen_t>((*this)[argument + 1]), sizeof address));
-  if (bytes <= kHead || !Read((*this)[argument], &address, bytes) || address.sun_family != AF_UNIX) return "";
+  const auto bytes = static_cast<size_t>(Smaller(static_cast<socklen_t>(length), sizeof address));
+  if (bytes <= kHead || !Read(at, &address, bytes) || address.sun_family != AF_UNIX) return "";
   std::string name(address.sun_path, bytes - kHead);
   if (name.starts_with('\0')) return name;  // An abstract name has no file.
   name.resize(strnlen(name.data(), name.size()));
-  if (!name.starts_with('/')) name = PathOf(thread(), "cwd/" + name);
+  if (!name.starts_with('/')) name = InProc(thread(), "cwd/" + name);
   const size_t slash = name.rfind('/');
   char folder[PATH_MAX];
   const auto resolve = [&] { return realpath(name.substr(0, slash + 1).c_str(), folder) != nullptr ? 0 : -1; };
@@ -211,7 +245,7 @@ std::string Call::UnixNameIn(int argument) const {
 
 bool Call::SharesNetwork() const {
   static const ino_t kOwn = Look("/proc/self/ns/net").st_ino;
-  if (Look(PathOf(thread(), "ns/net").c_str()).st_ino == kOwn) return true;
+  if (Look(InProc(thread(), "ns/net").c_str()).st_ino == kOwn) return true;
   if (Waits()) member().Miss("it has a network namespace of its own");
   return false;
 }

@@ -3,10 +3,12 @@
 
 #include <linux/seccomp.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "relay/line.h"
 #include "relay/member.h"
@@ -21,6 +23,8 @@ inline constexpr int64_t kNoAnswer = kGoOn + 1;  // It was given already, or com
 struct Caller {
   // Adds the inodes of its open sockets. Cost: some 3 us for each of its descriptors.
   void ListSockets(std::set<ino_t>& inodes) const;
+  // The kernel's names of their protocols, such as "TCPv6".
+  std::map<ino_t, std::string> Protocols() const;
   // Copies of the wanted sockets that it has open. A copy is empty where the kernel forbids it.
   std::map<ino_t, Descriptor> CopySockets(const std::set<ino_t>& wanted) const;
 
@@ -52,13 +56,19 @@ class Call {
 
   bool Read(uint64_t at, void* data, size_t bytes) const { return Move(at, data, bytes, false); }
   bool Write(uint64_t at, void* data, size_t bytes) const { return Move(at, data, bytes, true); }
-  struct stat FileOf(int argument) const;  // Zeros for a bad descriptor.
-  Descriptor CopyOf(int argument) const;   // None where the kernel forbids pidfd_getfd, as in Docker.
-  FilePlace PlaceOf(int argument) const;
-  bool IsCode(int argument) const;  // Of a regular file: it is a program or a library.
+  std::vector<iovec> PartsAt(uint64_t at, uint64_t count) const;  // Empty where they cannot be read.
+  std::string TextAt(uint64_t at) const;                          // The same, and of a long text only its beginning.
+
+  // These take one of the caller's descriptors.
+  struct stat FileOf(uint64_t number) const;  // Zeros for a bad descriptor.
+  Descriptor CopyOf(uint64_t number) const;   // None where the kernel forbids pidfd_getfd, as in Docker.
+  FilePlace PlaceOf(uint64_t number) const;
+  std::string PathOf(uint64_t number) const;
+  bool IsCode(uint64_t number) const;  // Of a regular file: it is a program or a library.
+
   bool SharesNetwork() const;
-  // The name of a Unix socket, the same for all callers. Its length is the next argument. Empty for any other address.
-  std::string UnixNameIn(int argument) const;
+  // The name of a Unix socket, the same for all callers. Empty for any other address.
+  std::string UnixNameAt(uint64_t at, uint64_t length) const;
 
  private:
   pid_t Process() const;

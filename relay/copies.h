@@ -26,6 +26,7 @@ struct Copy {
   bool has_refusal = false;     // Its next connect() only reports that, and begins no connection.
   bool is_cut_by_port = false;  // It has a TTL of its own, so the filters of a cut know it by its port.
   Address bound = {};
+  Address peer = {};                          // Of a connected UDP socket.
   int late_datagrams = 0;                     // That are still to leave from it.
   std::optional<uint32_t> drops_at_cut = {};  // The kernel's count, while a link to it is cut.
 };

@@ -9,6 +9,8 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "relay/messages.h"
+
 namespace csnake::relay {
 namespace {
 
@@ -44,7 +46,7 @@ void Datagrams::Mark(Copy& copy) const {
 // Without CAP_SYS_PTRACE, root loses the sockets of a server that changes its user after it has bound them.
 void Datagrams::Release(const Call& call, Copy& copy) const {
   static const bool kKeepsRights = geteuid() != 0 || prctl(PR_CAPBSET_READ, CAP_SYS_PTRACE) == 1;
-  copy.can_be_taken_again = copy.Own().port() != 0 && kKeepsRights && call.CopyOf(0);
+  copy.can_be_taken_again = copy.Own().port() != 0 && kKeepsRights && call.CopyOf(call[0]);
   copy.ReleaseIfIdle();
 }
 
@@ -117,48 +119,82 @@ Member* Datagrams::OwnerOf(const Address& to) {
   return owner != nullptr && to.IsOfThisMachine() ? owner : nullptr;
 }
 
-int64_t Datagrams::SendTo(const Call& call, ino_t inode, const Address& to) {
+// A link of a member to itself has no fault. So it stands for a datagram that has no single receiver among the others.
+Link Datagrams::LinkTo(const Call& call, ino_t inode, const Address& to) {
+  Member* const own = &call.member();
+  if (Member* const owner = to.IsMulticast() ? nullptr : OwnerOf(to)) return {own, owner};
+  for (auto& [other, copy] : copies_)
+    if (copy.is_udp && copy.caller->member != own && to.port() != 0 && copy.Own().FitFor(to) > 0)
+      bypasses_.Note(inode, {own, copy.caller->member}, to.IsMulticast() ? kMulticast : kUnslowedDatagrams);
+  return {own, own};
+}
+
+void Datagrams::NotePeer(const Call& call, ino_t inode, const Address& to) {
+  copies_.at(inode).peer = to;
+  if (const Link link = LinkTo(call, inode, to); link.to != link.from) bypasses_.Note(inode, link, kUnslowedDatagrams);
+}
+
+void Datagrams::Put(Late late) {
+  const Link link = late.link;
+  const int64_t now_ns = loop_.now_ns();
+  int64_t due_ns = late.passed_ns = now_ns;
+  if (link.to != link.from) {
+    if (link.IsCut()) return link.Count(&Counts::held);
+    if (bytes_ > kBytesMax || link.FreeNs() > now_ns + kQueueNs) return;
+    late.passed_ns = link.Carry(std::ssize(late.data), now_ns);
+    due_ns = late.passed_ns + link.DelayNs();
+  }
+  bytes_ += sizeof late + late.data.size();
+  ++copies_.at(late.inode).late_datagrams;
+  late_.emplace(due_ns, std::move(late));
+}
+
+// Where any datagram of a call meets a fault, the relay sends them all.
+int64_t Datagrams::Send(const Call& call, ino_t inode) {
   Copy& copy = copies_.at(inode);
   // The kernel would give it a port now, and the caller may ask for that.
   if (const Address own = copy.Own(); own.port() == 0) {
     if (bind(*copy.file, &own.any, own.size()) != 0) return kGoOn;
     Release(call, copy);
   }
-  const Link link{&call.member(), OwnerOf(to)};
-  if (link.to == nullptr || link.to == link.from || call[2] > IP_MAXPACKET) return kGoOn;
-  link.from->counts().has_called[link.to->number] = true;
-  const auto size = static_cast<int64_t>(call[2]);
-  if (link.IsCut()) {
-    link.Count(&Counts::held);
-    return size;
+  const std::vector<Outgoing> messages = OutgoingOf(call);
+  std::vector<Late> all;
+  for (const Outgoing& one : messages) {
+    const Address to = AddressAt(call, one.name, one.name_bytes).value_or(copy.peer).AsDestination();
+    all.push_back({inode, LinkTo(call, inode, to), to, 0, {}, {}});
   }
-  const bool has_cost = link.EachNs() > 0 || link.DelayNs() > 0;
-  if (has_cost && (bytes_ > kBytesMax || link.FreeNs() > loop_.now_ns() + kQueueNs)) return size;
-  const int64_t passed_ns = link.Carry(size, loop_.now_ns());
-  if (!has_cost) return kGoOn;
-  std::vector<char> data(call[2]);
-  if (!call.Read(call[1], data.data(), data.size())) return kGoOn;
-  if (!copy.file) copy.file = call.CopyOf(0);
-  // An interrupted call comes again, and must not be sent twice.
-  if (!copy.file || !call.Answer(size)) {
-    copy.ReleaseIfIdle();
+  if (std::ranges::none_of(all, [](const Late& one) { return one.link.HasFault(); })) {
+    for (size_t i = 0; i < all.size(); ++i)
+      if (all[i].link.to != all[i].link.from) all[i].link.Carry(messages[i].size(), loop_.now_ns());
     return kGoOn;
   }
-  bytes_ += sizeof(Late) + data.size();
-  ++copy.late_datagrams;
-  late_.emplace(passed_ns + link.DelayNs(), Late{inode, link, to, passed_ns, std::move(data)});
-  return kNoAnswer;
+  for (size_t i = 0; i < all.size(); ++i) {
+    auto data = Gather(call, messages[i].parts), control = Gather(call, {messages[i].control});
+    if (!data || !control) return kGoOn;
+    all[i].data = *std::move(data);
+    all[i].control = *std::move(control);
+  }
+  const bool is_lost = std::ranges::all_of(all, [](const Late& one) { return one.link.IsCut(); });
+  if (!copy.file && !is_lost) copy.file = call.CopyOf(call[0]);
+  // An interrupted call comes again, and must not be sent twice.
+  const bool is_taken = (copy.file || is_lost) && AnswerSent(call, messages);
+  if (is_taken)
+    for (Late& one : all) Put(std::move(one));
+  copy.ReleaseIfIdle();
+  return is_taken ? kNoAnswer : kGoOn;
 }
 
 // A late datagram leaves from the sender's own socket, so its source is true.
 int64_t Datagrams::Advance() {
   for (; !late_.empty() && late_.begin()->first <= loop_.now_ns(); late_.erase(late_.begin())) {
-    const Late& one = late_.begin()->second;
+    Late& one = late_.begin()->second;
     bytes_ -= sizeof one + one.data.size();
     const auto copy = copies_.find(one.inode);
     if (copy == copies_.end()) continue;
     --copy->second.late_datagrams;
-    sendto(*copy->second.file, one.data.data(), one.data.size(), MSG_DONTWAIT, &one.to.any, one.to.size());
+    iovec data{one.data.data(), one.data.size()};
+    const msghdr message{&one.to, one.to.size(), &data, 1, one.control.data(), one.control.size(), 0};
+    sendmsg(*copy->second.file, &message, MSG_DONTWAIT);
     copy->second.ReleaseIfIdle();
   }
   return late_.empty() ? kNever : late_.begin()->first;

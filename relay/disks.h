@@ -1,20 +1,18 @@
 // relay/disks.h — slow and stalled disks. A call waits first, and is then made by the member itself.
 //
-// As in runtime/activity/, all reads and writes of a member share one disk, and each sync waits by itself.
+// runtime/activity/disk.h says how long a call of a slow disk takes. A stall holds every call on a file.
 #pragma once
 
 #include <array>
 #include <map>
 
-#include "relay/call.h"
+#include "relay/disk_calls.h"
 #include "relay/loop.h"
 
 namespace csnake::relay {
 
 class Disks {
  public:
-  using Work = std::array<int64_t, kDiskWorks>;
-
   explicit Disks(const Loop& loop) : loop_(loop) {}
 
   int64_t Answer(const Call& call);
@@ -25,10 +23,10 @@ class Disks {
  private:
   struct Waiting {
     Call call;
-    Work work;
+    std::vector<DiskAccess> accesses;
   };
 
-  int64_t Charge(Member& member, const Work& work) const;  // Returns when it is done.
+  int64_t Charge(Member& member, const std::vector<DiskAccess>& accesses) const;  // Returns when it is done.
 
   const Loop& loop_;
   std::multimap<int64_t, Waiting> waiting_;  // By that time.

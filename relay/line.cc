@@ -43,7 +43,7 @@ bool Send(int line, int number, int file) {
   rights->cmsg_type = SCM_RIGHTS;
   std::memcpy(CMSG_DATA(rights), &file, sizeof file);
   if (file < 0) envelope.head.msg_controllen = 0;
-  return sendmsg(line, &envelope.head, MSG_NOSIGNAL) > 0;
+  return sendmsg(line, &envelope.head, kLineFlags) > 0;
 }
 
 std::optional<Message> Receive(int line) {

@@ -5,6 +5,7 @@
 //                         or the number of a file, with a pidfd of its process; the answer has a copy of that file
 #pragma once
 
+#include <sys/socket.h>
 #include <sys/types.h>
 #include <sys/un.h>
 
@@ -23,6 +24,10 @@ struct Message {
   int number = 0;
   Descriptor file;
 };
+// A member sends its first message before the relay can answer a call, so the filter lets these flags pass. The last
+// two mean nothing to a Unix socket.
+inline constexpr int kLineFlags = MSG_NOSIGNAL | MSG_DONTROUTE | MSG_CONFIRM;
+
 bool Send(int line, int number, int file = -1);
 std::optional<Message> Receive(int line);  // Absent: the other end is gone.
 

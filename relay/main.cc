@@ -65,6 +65,7 @@ class Relay {
     sockets_.LookForUnseen();
     if (sockets_.sharing() != nullptr && std::ranges::any_of(members_, &Member::HasLinkFault))
       sockets_.sharing()->Miss("it shares a port with another server by SO_REUSEPORT; give each its own port");
+    bypasses_.Obey();
     datagrams_.Obey();
     streams_.Obey();
     disks_.Obey();
@@ -111,8 +112,9 @@ class Relay {
     return inodes;
   };
   Streams streams_{loop_, open_sockets_};
-  Datagrams datagrams_{loop_, members_, copies_};
-  Sockets sockets_{copies_, streams_, datagrams_, open_sockets_};
+  Bypasses bypasses_{members_, callers_};
+  Datagrams datagrams_{loop_, members_, copies_, bypasses_};
+  Sockets sockets_{copies_, streams_, datagrams_, bypasses_, open_sockets_};
   Disks disks_{loop_};
 };
 

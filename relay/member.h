@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <memory>
 
 #include "relay/page.h"
 
@@ -11,8 +12,9 @@ namespace csnake::relay {
 inline int64_t Larger(int64_t one, int64_t other) { return one > other ? one : other; }
 inline int64_t Smaller(int64_t one, int64_t other) { return one < other ? one : other; }
 
-inline int64_t CostOf(int64_t bytes, int64_t each_ns) {
-  return bytes / kCostBytes * each_ns + bytes % kCostBytes * each_ns / kCostBytes;
+inline bool HasLinkFault(const Settings& settings) {
+  return settings.link_ns > 0 || settings.delay_ns > 0 ||
+         std::ranges::count(settings.cut_to, true) + std::ranges::count(settings.resets, true) > 0;
 }
 
 struct Member {
@@ -26,10 +28,8 @@ struct Member {
     page->has_missed = true;
   }
 
-  bool HasLinkFault() const {
-    return settings.link_ns > 0 || settings.delay_ns > 0 ||
-           std::ranges::count(settings.cut_to, true) + std::ranges::count(settings.resets, true) > 0;
-  }
+  bool HasLinkFault() const { return relay::HasLinkFault(settings); }
+  bool HadLinkFault() const { return relay::HasLinkFault(before); }
   bool HasNewBandwidth() const { return settings.link_ns != before.link_ns; }
   bool HasNewDisk() const { return settings.is_stalled != before.is_stalled || settings.disk_ns != before.disk_ns; }
 
@@ -37,13 +37,14 @@ struct Member {
     before = settings;
     settings = page->settings[number];
     if (HasNewBandwidth()) sent_ns = received_ns = 0;
-    if (HasNewDisk()) disk_free_ns = 0;
+    if (disk && HasNewDisk()) csnake_disk_restart(disk.get());
   }
 
   Page* page = nullptr;
   size_t number = 0;
-  Settings settings = {}, before = {};                     // `before` the last change of any member.
-  int64_t sent_ns = 0, received_ns = 0, disk_free_ns = 0;  // Until when these three are busy.
+  Settings settings = {}, before = {};     // `before` the last change of any member.
+  int64_t sent_ns = 0, received_ns = 0;    // Until when the two directions are busy.
+  std::unique_ptr<csnake_disk> disk = {};  // Null until it has used its disk.
 };
 
 struct Link {
@@ -53,8 +54,10 @@ struct Link {
   bool HasNewBandwidth() const { return from->HasNewBandwidth() || to->HasNewBandwidth(); }
   int64_t DelayNs() const { return Larger(from->settings.delay_ns, to->settings.delay_ns); }
   int64_t EachNs() const { return Larger(from->settings.link_ns, to->settings.link_ns); }
+  bool HasFault() const { return from != to && (IsCut() || EachNs() > 0 || DelayNs() > 0); }
   int64_t FreeNs() const { return Larger(from->sent_ns, to->received_ns); }
 
+  void Note(Bypass bypass) const { from->counts().bypasses[to->number] |= bypass; }
   void Count(std::atomic<uint64_t> Counts::* count, uint64_t more = 1) const {
     from->counts().*count += more;
     to->counts().*count += more;
@@ -63,10 +66,11 @@ struct Link {
   // Counts a piece, and returns when the bandwidth has let it pass. The delay comes after that.
   int64_t Carry(int64_t bytes, int64_t now_ns) const {
     Count(&Counts::bytes, static_cast<uint64_t>(bytes));
+    from->counts().sent_bytes += static_cast<uint64_t>(bytes);
     Count(&Counts::pieces);
     if (EachNs() > 0 || DelayNs() > 0) Count(&Counts::paid);
-    from->sent_ns = Larger(from->sent_ns, now_ns) + CostOf(bytes, from->settings.link_ns);
-    to->received_ns = Larger(to->received_ns, now_ns) + CostOf(bytes, to->settings.link_ns);
+    from->sent_ns = Larger(from->sent_ns, now_ns) + csnake_disk_cost(bytes, from->settings.link_ns);
+    to->received_ns = Larger(to->received_ns, now_ns) + csnake_disk_cost(bytes, to->settings.link_ns);
     return FreeNs();
   }
 

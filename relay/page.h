@@ -6,6 +6,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "runtime/activity/disk.h"
+
 namespace csnake::relay {
 
 inline constexpr char kPageFile[] = "page";       // From csnake: a Page.
@@ -17,7 +19,7 @@ inline constexpr char kMemberVariable[] = "CSNAKE_RELAY";  // "NUMBER:FOLDER" ma
 inline constexpr char kTryArgument[] = "--try";            // With it, csnake-relay only makes some calls of a member.
 
 inline constexpr size_t kMembersMax = 126;  // Each needs a time to live of its own (datagrams.h).
-inline constexpr int64_t kCostBytes = 1024;
+inline constexpr int64_t kCostBytes = CSNAKE_DISK_COST_BYTES;
 
 enum DiskWork : uint8_t { kRead, kWrite, kSync, kDiskWorks };
 
@@ -31,10 +33,18 @@ struct Settings {
   bool is_stalled;
 };
 
+// How one member reaches another past the relay (bypasses.h).
+enum Bypass : uint8_t {
+  kUnixSocket = 1,
+  kMulticast = 2,
+  kDirectStream = 4,
+  kOtherProtocol = 8,
+  kUnslowedDatagrams = 16,  // A cut still drops them.
+};
+
 struct Counts {
-  std::atomic<uint64_t> bytes, pieces, held, resets, disk[kDiskWorks], stalled, paid;
-  // By member: this member has called it over TCP or UDP, which faults reach, or over a Unix socket, which they miss.
-  std::atomic<bool> has_called[kMembersMax], has_called_locally[kMembersMax];
+  std::atomic<uint64_t> bytes, sent_bytes, pieces, held, resets, disk[kDiskWorks], stalled, stalled_syncs, paid;
+  std::atomic<uint8_t> bypasses[kMembersMax];  // By the member that it has called: a set of Bypass.
 };
 
 struct Page {

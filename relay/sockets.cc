@@ -6,19 +6,10 @@
 #include <cerrno>
 
 #include "relay/copies.h"
+#include "relay/messages.h"
 
 namespace csnake::relay {
 namespace {
-
-// Its length is the next argument. The kernel answers for anything but an address of the internet.
-std::optional<Address> AddressIn(const Call& call, int argument) {
-  Address address;
-  const auto bytes = static_cast<size_t>(Smaller(static_cast<socklen_t>(call[argument + 1]), sizeof address));
-  if (!call.Read(call[argument], &address, bytes)) return std::nullopt;
-  const bool is_whole = (address.family() == AF_INET && bytes >= sizeof address.four) ||
-                        (address.family() == AF_INET6 && bytes >= offsetof(sockaddr_in6, sin6_scope_id));
-  return is_whole ? std::optional(address) : std::nullopt;
-}
 
 int64_t TellPeer(const Call& call, Address peer) {
   socklen_t room = 0, size = peer.size();
@@ -107,7 +98,6 @@ int64_t Sockets::Connect(const Call& call, Copies::iterator place, const Address
   const int file = *place->second.file;
   const Link link{&call.member(), OwnerOf(to)};
   const bool crosses = link.to != nullptr && link.to != link.from;
-  if (crosses) link.from->counts().has_called[link.to->number] = true;
   const int64_t answer = crosses ? streams_.Connect(file, place->first, link, to) : BeginConnect(file, to);
   if (TcpStateOf(file) != TCP_CLOSE)
     copies_.erase(place);
@@ -126,18 +116,24 @@ int64_t Sockets::GivePort(const Call& call, Copy& copy, const Address& address) 
   return 0;
 }
 
-void Sockets::NoteUnixSocket(const Call& call) {
-  const std::string name = call.UnixNameIn(call.number() == SYS_sendto ? 4 : 1);
-  if (name.empty()) return;
-  if (call.number() == SYS_bind)
-    unix_owners_[name] = &call.member();
-  else if (const auto owner = unix_owners_.find(name); owner != unix_owners_.end())
-    call.member().counts().has_called_locally[owner->second->number] = true;
+void Sockets::NoteUnixSocket(const Call& call, ino_t inode) {
+  constexpr size_t kConnectedMax = 1 << 16;
+  if (connected_.contains(inode)) return;
+  for (const Outgoing& one : Sends(call) ? OutgoingOf(call) : std::vector<Outgoing>{{call[1], call[2]}}) {
+    if (connected_.size() > kConnectedMax) connected_.clear();
+    if (one.name == 0) connected_.insert(inode);
+    const std::string name = one.name == 0 ? "" : call.UnixNameAt(one.name, one.name_bytes);
+    if (name.empty()) continue;
+    if (call.number() == SYS_bind)
+      unix_owners_[name] = &call.member();
+    else if (const auto owner = unix_owners_.find(name); owner != unix_owners_.end())
+      bypasses_.Note(inode, {&call.member(), owner->second}, kUnixSocket);
+  }
 }
 
 int64_t Sockets::Answer(const Call& call) {
   if (call.number() == SYS_socket) return Make(call);
-  const struct stat file = call.FileOf(0);
+  const struct stat file = call.FileOf(call[0]);
   if (!S_ISSOCK(file.st_mode)) return kGoOn;
   if (call.number() == SYS_getpeername) {
     const Address* const peer = streams_.PeerOf(file.st_ino);
@@ -145,14 +141,14 @@ int64_t Sockets::Answer(const Call& call) {
   }
   const auto place = copies_.find(file.st_ino);
   if (place == copies_.end()) {
-    if (call.number() != SYS_listen) NoteUnixSocket(call);
+    if (call.number() != SYS_listen) NoteUnixSocket(call, file.st_ino);
     return kGoOn;
   }
   // After a refusal the caller may try again with the same socket.
   if (Copy& copy = place->second; !copy.file && !copy.is_udp) {
     if (call.number() == SYS_connect ? std::exchange(copy.has_refusal, false) : call.number() != SYS_listen)
       return kGoOn;
-    copy.file = call.CopyOf(0);
+    copy.file = call.CopyOf(call[0]);
     if (!copy.file) {
       call.member().Miss(
           "it uses a socket again after a refusal, and this machine forbids pidfd_getfd; allow SYS_PTRACE");
@@ -161,7 +157,9 @@ int64_t Sockets::Answer(const Call& call) {
   }
   const bool is_udp = place->second.is_udp;
   if (call.number() == SYS_listen) return is_udp ? kGoOn : Listen(call, place);
-  const auto address = AddressIn(call, call.number() == SYS_sendto ? 4 : 1);
+  if (Sends(call) && is_udp) return datagrams_.Send(call, file.st_ino);
+  if (Sends(call)) return (FlagsOf(call) & MSG_FASTOPEN) != 0 ? -EOPNOTSUPP : kGoOn;  // As where that is turned off.
+  const auto address = AddressAt(call, call[1], call[2]);
   if (!address) return kGoOn;
   if (call.number() == SYS_bind) {
     if (address->port() != 0) Sweep(address->port());
@@ -170,9 +168,9 @@ int64_t Sockets::Answer(const Call& call) {
   }
   if (address->port() == 0) return kGoOn;
   const Address to = address->AsDestination();
-  if (call.number() == SYS_connect) return is_udp ? GivePort(call, place->second, *address) : Connect(call, place, to);
-  if (is_udp) return datagrams_.SendTo(call, file.st_ino, to);
-  return (call[3] & MSG_FASTOPEN) != 0 ? -EOPNOTSUPP : kGoOn;  // As where that is turned off.
+  if (!is_udp) return Connect(call, place, to);
+  datagrams_.NotePeer(call, file.st_ino, to);
+  return GivePort(call, place->second, *address);
 }
 
 }  // namespace csnake::relay

@@ -1,8 +1,10 @@
 #include "relay/streams.h"
 
 #include <fcntl.h>
+#include <linux/filter.h>
 #include <netinet/tcp.h>
 #include <poll.h>
+#include <sys/syscall.h>
 
 #include <cerrno>
 
@@ -61,6 +63,35 @@ int Streams::DoorTo(const Address& to) {
   return *door;
 }
 
+std::shared_ptr<Descriptor> Streams::HoleTo(const Address& to) {
+  std::erase_if(holes_, [](const auto& one) { return one.second.expired(); });
+  std::weak_ptr<Descriptor>& known = holes_[{to.family(), to.host(), to.port()}];
+  if (auto hole = known.lock()) return hole;
+  auto hole = std::make_shared<Descriptor>(NewSocket(to.family()));
+  sock_filter drop = BPF_STMT(BPF_RET, 0);
+  const sock_fprog filter{1, &drop};
+  const Address host = to.WithoutPort();
+  Must(setsockopt(**hole, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter), "hold a connect");
+  Must(bind(**hole, &host.any, host.size()), "get a port");
+  SetOption(**hole, SOL_SOCKET, SO_REUSEPORT, 1);  // Before bind(), it could get the port of a server that has it too.
+  Must(listen(**hole, 1), "listen");
+  known = hole;
+  return hole;
+}
+
+// Ends the caller's wait. The simulated clock would take a connect() to that port for one to an outsider.
+void Streams::Meet(Place place) {
+  auto& [inode, one] = *place;
+  const Address own = Address::Of(**one.hole);
+  one.near.file = NewSocket(own.family());
+  SetOption(*one.near.file, SOL_SOCKET, SO_REUSEPORT, 1);
+  Must(bind(*one.near.file, &own.any, own.size()), "get a port");
+  one.near.is_broken =
+      syscall(SYS_connect, *one.near.file, &one.caller, one.caller.size()) != 0 && errno != EINPROGRESS;
+  loop_.Watch(*one.near.file, Loop::kStream, 2 * inode, kChanges);
+  one.hole.reset();
+}
+
 // From the caller's own IP address, which gossip may pass on. On loopback a refusal is there at once.
 int Streams::Dial(Place place) {
   auto& [inode, one] = *place;
@@ -88,21 +119,27 @@ int64_t Streams::Connect(int file, ino_t inode, Link link, const Address& to) {
     Close(place, true);
     return error == ECONNREFUSED ? BeginConnect(file, to) : -error;
   }
-  const int door = DoorTo(to);
+  if (!link.Resets() && (one.IsCut() || TcpStateOf(*one.far.file) == TCP_SYN_SENT)) one.hole = HoleTo(to);
+  const int door = one.hole ? **one.hole : DoorTo(to);
   const int64_t answer = BeginConnect(file, Address::Of(door));
   if (TcpStateOf(file) == TCP_CLOSE) {
     Close(place, true);
     return answer;
   }
-  one.near.file = AcceptFrom(door, Address::Of(file));
-  loop_.Watch(*one.near.file, Loop::kStream, 2 * inode, kChanges);
+  one.caller = Address::Of(file);
   if (one.IsCut()) link.Count(&Counts::held);
+  if (one.hole) {
+    drop_ns_ = Smaller(drop_ns_, loop_.now_ns() + kSecond);
+    return answer;
+  }
+  one.near.file = AcceptFrom(door, one.caller);
+  loop_.Watch(*one.near.file, Loop::kStream, 2 * inode, kChanges);
   return answer;
 }
 
 const Address* Streams::PeerOf(ino_t inode) const {
   const auto found = connections_.find(inode);
-  return found == connections_.end() ? nullptr : &found->second.to;
+  return found == connections_.end() || found->second.hole ? nullptr : &found->second.to;
 }
 
 void Streams::Close(Place place, bool resets) {
@@ -113,14 +150,13 @@ void Streams::Close(Place place, bool resets) {
   connections_.erase(place);
 }
 
-// The listener never hears of a caller that has given up, so a long cut collects nothing. A caller that has only shut
-// its sending side looks the same from here, but still has its socket.
+// The listener never hears of a caller that has given up, so a long cut collects nothing.
 void Streams::DropAbandoned() {
   drop_ns_ = kNever;
   std::optional<std::set<ino_t>> open;
   for (auto next = connections_.begin(); next != connections_.end();) {
     const auto place = next++;
-    if (place->second.is_established || !place->second.near.has_hung_up) continue;
+    if (!place->second.hole) continue;
     if (!open) open = open_sockets_();
     if (open->contains(place->first))
       drop_ns_ = loop_.now_ns() + kSecond;
@@ -131,16 +167,13 @@ void Streams::DropAbandoned() {
 
 void Streams::Advance(Place place) {
   auto& [inode, one] = *place;
-  if (one.out.link().Resets()) {
-    one.out.link().Count(&Counts::resets);
-    return Close(place, true);
-  }
-  if (!one.is_established) {
-    if (!one.far.file && !one.IsCut() && Dial(place) != 0) return Close(place, true);
-    one.is_established = one.far.file && TcpStateOf(*one.far.file) != TCP_SYN_SENT;
-    if (!one.is_established && one.near.has_hung_up) drop_ns_ = Smaller(drop_ns_, loop_.now_ns() + kSecond);
-    if (!one.is_established) return;
-  }
+  const bool resets = one.out.link().Resets();
+  if (resets) one.out.link().Count(&Counts::resets);
+  if (!resets && one.hole && one.IsCut()) return;
+  const bool fails = resets || (!one.far.file && Dial(place) != 0);
+  if (one.hole && !fails && TcpStateOf(*one.far.file) == TCP_SYN_SENT) return;
+  if (one.hole) Meet(place);
+  if (fails) return Close(place, true);
   const int64_t now_ns = loop_.now_ns();
   int64_t wake_ns = one.out.Advance(one.near, one.far, now_ns);
   const bool was_broken = one.near.is_broken;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "disturb/production.h"
+#include "disturb/stresses/read.h"
 #include "model/held_test.h"
 #include "model/work.h"
 #include "report/condition.h"
@@ -127,11 +128,6 @@ std::string SizeSentences(const model::Catalogue& catalogue, const model::Confir
                              ? "an entry in `scales` for its amount of data"
                              : "a `rate` that its load can raise, and pass it as {rate}");
     case kNotPossible:
-      if (disturb::IgnoresPageCache(outage.setup.condition))
-        return fmt::format(
-            "{}: CSnake slows every read and write of the load, although a page cache would serve most of them. It "
-            "applies only if your server bypasses that cache, syncs each write, or has more data than memory.",
-            unchecked);
       return fmt::format(
           "{}: no larger system gave a verdict, as `csnake runs` shows. Give the soak less data or load "
           "today, and raise them with `scales` or {{rate}}.",
@@ -140,6 +136,18 @@ std::string SizeSentences(const model::Catalogue& catalogue, const model::Confir
       break;
   }
   return "It has not been checked at a larger size yet; `csnake soak` does that.";
+}
+
+std::string PageCacheSentence(const model::Confirmation& outage) {
+  const auto cache = disturb::PageCacheOf(outage.setup.condition);
+  if (!cache || !outage.has_page_cache) return "";
+  const auto size = [](double bytes) { return Amount(&disturb::kRead, bytes / model::kActivityBytes); };
+  return fmt::format(
+      "The disk had a page cache of {}, of which {} could be dirty. At production size, with a disk of {}, those are "
+      "{} and {}.",
+      size(cache->bytes), size(cache->dirty_bytes),
+      FormatBandwidth(static_cast<double>(outage.setup.condition.cost_ns) / cache->times),
+      size(cache->times * cache->bytes), size(cache->times * cache->dirty_bytes));
 }
 
 std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Confirmation& outage) {

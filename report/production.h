@@ -20,6 +20,9 @@ std::string ProductionPhrase(const model::Catalogue& catalogue, const model::Con
 // Whether it holds at a larger size, or else what the soak needs for that check. Empty: it needs no such check.
 std::string SizeSentences(const model::Catalogue& catalogue, const model::Confirmation& outage);
 
+// The size of the page cache in front of a slowed disk, in the trials and in production. Empty for any other stress.
+std::string PageCacheSentence(const model::Confirmation& outage);
+
 // Sentences on what the trials of a held test had in place of more data; empty for a soak.
 std::string StandInOfHeldTest(const model::Catalogue& catalogue, const model::Confirmation& outage);
 

@@ -18,7 +18,7 @@ target_sources(csnake_runner PRIVATE clock/keeper/core.cc clock/keeper/packets.c
 target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc system/strike.cc system/verify.cc)
 target_sources(csnake_runner PRIVATE system/server_folder.cc system/shared_memory.cc system/soak_activity.cc health/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
-target_sources(csnake_runner PRIVATE clock/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc)
+target_sources(csnake_runner PRIVATE clock/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc clock/system_time.cc
                                  ../relay/join.cc ../relay/line.cc)

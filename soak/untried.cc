@@ -56,7 +56,7 @@ std::string WhyNoEvent(const config::Soak& soak, const Seen& seen, const config:
     return why.empty() ? "`auto_events` has no such event" : soak.servers.size() > 1 ? why : "";
   }
   if (!is_required && soak.conditions.empty()) return kSwitchedOff;
-  return kind.needs_links ? seen.obstacles.no_relay : "";
+  return kind.needs_links || kind.touches_disk ? seen.obstacles.no_relay : "";
 }
 
 std::vector<Untried> LeftOutOf(const config::Soak& soak, const Seen& seen) {
@@ -136,7 +136,7 @@ std::vector<Untried> NotTried(const config::Soak& soak, const Seen& seen, const 
       all.push_back({{"event " + event.name}, {}, WhyNoResult(table.Row({}, {.event = event.name}))});
   const bool lacks_failover = std::ranges::any_of(survival.results, &model::EventResult::no_failover);
   const auto is_refused = [&](const SoakEvent& event) {
-    return config::NeedsLinks(event) && !seen.obstacles.no_relay.empty();
+    return (config::NeedsLinks(event) || config::TouchesDisk(event)) && !seen.obstacles.no_relay.empty();
   };
   for (const SoakEvent& event : soak.searched_events)
     if (!soak.conditions.empty() && table.Row({}, {.event = event.name}).empty() && !is_refused(event))

@@ -165,6 +165,7 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   out.mutable_struck()->Assign(record.struck.begin(), record.struck.end());
   if (record.effect) out.set_effect(*record.effect);
   out.set_fixed_length(record.fixed_length);
+  out.set_has_page_cache(record.has_page_cache);
   out.set_spoiled(record.spoiled);
   out.set_control_of(record.plan.control_of);
   out.set_is_required(record.plan.is_required);
@@ -213,6 +214,7 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   record.struck.assign(stored.struck().begin(), stored.struck().end());
   if (stored.has_effect()) record.effect = stored.effect();
   record.fixed_length = stored.fixed_length();
+  record.has_page_cache = stored.has_page_cache();
   record.spoiled = stored.spoiled();
   record.plan.control_of = stored.control_of();
   record.plan.is_required = stored.is_required();

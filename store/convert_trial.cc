@@ -123,6 +123,7 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   out.mutable_struck()->Assign(trial.struck.begin(), trial.struck.end());
   if (trial.effect) out.set_effect(*trial.effect);
   out.set_fixed_length(trial.fixed_length);
+  out.set_has_page_cache(trial.has_page_cache);
   out.set_hides_work(trial.hides_work);
 }
 
@@ -168,6 +169,7 @@ bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
   out.struck.assign(stored.struck().begin(), stored.struck().end());
   if (stored.has_effect()) out.effect = stored.effect();
   out.fixed_length = stored.fixed_length();
+  out.has_page_cache = stored.has_page_cache();
   out.hides_work = stored.hides_work();
   return Take(stored.role(), out.role) && Take(stored.clock(), out.clock) &&
          Take(stored.knocked_out(), out.knocked_out) && Take(stored.failures(), out.failures);

@@ -14,7 +14,7 @@ inline constexpr Stress kBandwidth{
     .throttled_ns = kThrottledKibNs,
     .is_shared = true,
     .words = {.name = "the links of",
-              .verb = "sends and receives",
+              .verb = "moves in its busier direction",
               .premise = "the links of {} carry only {}",
               .plural = "links",
               .each = "KiB",

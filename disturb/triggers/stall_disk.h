@@ -1,4 +1,4 @@
-// disturb/triggers/stall_disk.h — the victim's reads, writes and syncs of files wait. Its output and its links go on.
+// disturb/triggers/stall_disk.h — all the victim's calls on files wait. Its output and its links go on.
 #pragma once
 
 #include "disturb/trigger.h"

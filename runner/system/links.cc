@@ -88,6 +88,7 @@ class RunningRelay final : public Relay {
     if (NumberOf(member) == members_.size()) return {};
     const relay::Counts& counts = page_->counts[NumberOf(member)];
     return {.bytes = counts.bytes,
+            .sent_bytes = counts.sent_bytes,
             .pieces = counts.pieces,
             .held = counts.held,
             .resets = counts.resets,
@@ -95,14 +96,23 @@ class RunningRelay final : public Relay {
             .written_bytes = counts.disk[relay::kWrite],
             .syncs = counts.disk[relay::kSync],
             .stalled = counts.stalled,
+            .stalled_syncs = counts.stalled_syncs,
             .paid = counts.paid};
   }
 
-  bool TalkOnlyLocally(const std::string& one, const std::string& other) const override {
+  std::string BypassBetween(const std::string& one, const std::string& other, bool slows) const override {
     const size_t a = NumberOf(one), b = NumberOf(other);
-    if (a == b || std::max(a, b) == members_.size()) return false;
-    const relay::Counts &of_a = page_->counts[a], &of_b = page_->counts[b];
-    return (of_a.has_called_locally[b] || of_b.has_called_locally[a]) && !of_a.has_called[b] && !of_b.has_called[a];
+    if (a == b || std::max(a, b) == members_.size()) return "";
+    const int found = page_->counts[a].bypasses[b] | page_->counts[b].bypasses[a];
+    const std::string between = " between " + one + " and " + other + "; ";
+    if ((found & relay::kUnixSocket) != 0) return "the Unix socket" + between + "let them talk over TCP";
+    if ((found & relay::kMulticast) != 0) return "the multicast" + between + "give them each other's addresses";
+    if ((found & relay::kOtherProtocol) != 0) return "the SCTP or raw sockets" + between + "let them use TCP or UDP";
+    if ((found & relay::kDirectStream) != 0)
+      return "a connection" + between + "it was handed over, or made by io_uring";
+    if (slows && (found & relay::kUnslowedDatagrams) != 0)
+      return "the broadcast or connected UDP socket" + between + "let them talk over TCP";
+    return "";
   }
 
   std::string Failure() override {

@@ -14,12 +14,13 @@ namespace csnake::runner {
 
 // Of one member, since the system began.
 struct LinkCounts {
-  uint64_t bytes = 0;   // That it has sent and received.
+  uint64_t bytes = 0;  // That it has sent and received.
+  uint64_t sent_bytes = 0;
   uint64_t pieces = 0;  // In which they crossed.
   uint64_t held = 0;    // Pieces, datagrams and connections from it or to it that met a cut.
   uint64_t resets = 0;  // Its connections that Reset() has ended.
   uint64_t read_bytes = 0, written_bytes = 0, syncs = 0;  // Of files, where its disk is relayed.
-  uint64_t stalled = 0;                                   // Calls that met its stalled disk.
+  uint64_t stalled = 0, stalled_syncs = 0;                // Calls that met its stalled disk.
   uint64_t paid = 0;                                      // Pieces and calls that had a cost.
 };
 
@@ -40,13 +41,14 @@ class Links {
   virtual void SetDelay(const std::string& member, int64_t delay_ns) = 0;
   // Of kRead, kWrite or kSync, as the activity library charges it.
   virtual void SetDiskCost(const std::string& member, model::Activity activity, int64_t each_ns) = 0;
-  virtual void StallDisk(const std::string& member, bool is_stalled) = 0;  // Its reads, writes and syncs wait.
+  virtual void StallDisk(const std::string& member, bool is_stalled) = 0;  // All its calls on files wait.
 
   virtual bool HasLinks() const = 0;
   virtual bool HasDiskOf(const std::string& member) const = 0;
   virtual LinkCounts CountsOf(const std::string& member) const = 0;
-  // Whether the two talk through a Unix socket, which no fault reaches, and in no other way.
-  virtual bool TalkOnlyLocally(const std::string& one, const std::string& other) const = 0;
+  // How the two have reached each other past the relay since links have had a fault, with a remedy. Empty is the rule.
+  // `slows`: the fault is a bandwidth or a delay.
+  virtual std::string BypassBetween(const std::string& one, const std::string& other, bool slows) const = 0;
   virtual std::string Failure() = 0;  // Why the relay has ended, or has missed a member's calls. Empty is the rule.
 };
 

@@ -8,7 +8,7 @@ namespace csnake::runner {
 
 struct Relaying {
   bool links = false;                // Those among all servers and the load.
-  std::set<std::string> disks = {};  // Of these servers, whose calls bypass the C library.
+  std::set<std::string> disks = {};  // Of these servers.
 
   bool operator==(const Relaying&) const = default;
 };

@@ -25,11 +25,9 @@ class ServerDevices final : public disturb::Devices {
   void NarrowLinks(int64_t each_ns) override;
   void DelayLinks(int64_t each_ns) override;
   void SlowProcessor(int64_t each_ns) override { processor_.SetCost(each_ns); }
-  void StallDisk(bool is_stalled);
 
   disturb::Usage Used();
   uint64_t Paid() const;
-  uint64_t Stalled() const;
   runner::SlowProcessor& processor() { return processor_; }
 
  private:
@@ -40,6 +38,7 @@ class ServerDevices final : public disturb::Devices {
   csnake_activity& page_;
   Links* links_;
   runner::SlowProcessor processor_;
+  uint64_t sent_ = 0, received_ = 0, link_bytes_ = 0;  // At the last Used().
 };
 
 }  // namespace csnake::runner

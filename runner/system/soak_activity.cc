@@ -20,7 +20,7 @@ namespace {
 using model::Activity;
 
 static_assert(std::to_underlying(Activity::kLogLine) == CSNAKE_ACTIVITIES &&
-              model::kActivityBytes == CSNAKE_ACTIVITY_BYTES);
+              model::kActivityBytes == CSNAKE_DISK_COST_BYTES);
 
 void Add(Activity activity, std::string_view name, uint64_t count, store::Counts& counts) {
   counts.push_back({{.process = 0, .site = model::FaultOf(activity, name).site, .value = 0}, count});

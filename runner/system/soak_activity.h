@@ -47,10 +47,6 @@ class SoakActivity {
   void RestUntil(SimulatedClock* clock, int64_t end_ns);
   bool StopsServers() const { return !slow_.empty(); }
 
-  void StallDisk(const std::string& server, bool is_stalled) { servers_.at(server).devices->StallDisk(is_stalled); }
-  // The calls that have met its stalled disk.
-  uint64_t Stalled(const std::string& server) const { return servers_.at(server).devices->Stalled(); }
-
   void CountLogLines();  // At each look, before the output is freed.
   // Appends what was counted since the system began, unsorted.
   void AddTo(store::Counts& counts);

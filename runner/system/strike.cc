@@ -5,6 +5,7 @@
 
 #include "config/schedule.h"
 #include "config/victims.h"
+#include "model/member.h"
 #include "runner/system/links.h"
 #include "runner/system/questions.h"
 
@@ -14,7 +15,9 @@ using model::Code;
 using model::Result;
 
 Result<void> Strike::Begin(const std::atomic<int>& stop) {
-  if (config::NeedsLinks(event_) && (commands_.links() == nullptr || !commands_.links()->HasLinks()))
+  const Links* const links = commands_.links();
+  if ((config::NeedsLinks(event_) && (links == nullptr || !links->HasLinks())) ||
+      (config::TouchesDisk(event_) && links == nullptr))
     return model::Fail(Code::kUnavailable, "the event \"" + event_.name + "\" needs a system with the relay");
   for (const std::string& role : config::RolesIn(commands_.soak(), event_)) {
     auto names = AskForHolders(commands_, role, stop);
@@ -58,11 +61,22 @@ uint64_t Strike::Count() const {
   return sum;
 }
 
+std::string Strike::WhyIncomplete() const {
+  for (const auto& [one, other] : links_)
+    if (const std::string way = commands_.links()->BypassBetween(one, other, !event_.stress.empty()); !way.empty())
+      return "it misses " + way;
+  return bypassed_.empty() ? loads_.failure() : bypassed_;
+}
+
+void Strike::Look() {
+  loads_.Look();
+  for (auto& [server, stall] : stalls_)
+    if (!stall.files) stall.files = FilesOf(server);
+}
+
 Effect Strike::EffectSoFar() const {
   if (!not_made_.empty()) return {.not_made = not_made_};
-  Effect effect{.count = Count() - count_before_,
-                .holders = holders_,
-                .incomplete = bypassed_.empty() ? loads_.failure() : bypassed_};
+  Effect effect{.count = Count() - count_before_, .holders = holders_, .incomplete = WhyIncomplete()};
   for (const disturb::Target& target : targets_)
     if (!target.victim.empty()) effect.struck.push_back(target.victim);
   return effect;
@@ -122,13 +136,22 @@ Result<void> Strike::Start(const Member& member, disturb::Folder folder) {
 }
 
 void Strike::StallDisk(const Member& server, bool is_stalled) {
-  activity_.StallDisk(server, overlaps_.Count({"stall", server}, is_stalled));
-  NoteAsynchronousIo(server);
+  if (is_stalled)
+    stalls_[server] = {commands_.links()->CountsOf(server).stalled_syncs};
+  else
+    NoteChangedFiles(server);
+  commands_.links()->StallDisk(server, overlaps_.Count({"stall", server}, is_stalled));
+  NoteIoUring(server);
 }
+
+uint64_t Strike::Stalled(const Member& server) const { return commands_.links()->CountsOf(server).stalled; }
 
 void Strike::Slow(const Member& server, bool is_slow) {
   activity_.AddCost(server, *disturb::StressNamed(event_.stress), is_slow ? event_.cost_ns : -event_.cost_ns);
-  if (config::TouchesDisk(event_)) NoteAsynchronousIo(server);
+  if (config::TouchesDisk(event_)) NoteIoUring(server);
+  if (!config::NeedsLinks(event_)) return;
+  links_.emplace(server, model::kLoadMember);
+  for (const config::Server& other : commands_.soak().servers) links_.emplace(server, other.name);
 }
 
 // Another stress of the same server is paid too, so the use of this fault's own device is its effect.
@@ -136,32 +159,44 @@ uint64_t Strike::Slowed(const Member& server) const {
   return activity_.UsedBy(server, *disturb::StressNamed(event_.stress));
 }
 
-void Strike::NoteUnixSocket(const Member& one, const Member& other) {
-  if (commands_.links()->TalkOnlyLocally(one, other))
-    bypassed_ = "it misses the Unix socket between " + one + " and " + other + "; let them talk over TCP";
+std::vector<pid_t> Strike::ProcessesOf(const Member& server) const {
+  std::vector<pid_t> own;
+  for (const pid_t process : system_.Find())
+    if (servers_.OwnerOf(process) == servers_.Find(server)) own.push_back(process);
+  return own;
 }
 
-// The kernel does asynchronous I/O without any call that could be held. Its rings show among the mappings of a process.
-void Strike::NoteAsynchronousIo(const Member& server) {
-  for (const pid_t process : system_.Find()) {
-    if (servers_.OwnerOf(process) != servers_.Find(server)) continue;
-    std::ifstream maps("/proc/" + std::to_string(process) + "/maps");
-    for (std::string line; std::getline(maps, line);)
-      if (line.contains("/[aio]") || line.contains("[io_uring]"))
-        bypassed_ = std::string(event_.stress.empty() ? "the stall" : "the slowdown") +
-                    " misses the asynchronous I/O of " + server +
-                    " (io_submit or io_uring); switch that off in its settings";
-  }
+OpenFiles Strike::FilesOf(const Member& server) const {
+  const auto& all = commands_.soak().servers;
+  return OpenFilesOf(ProcessesOf(server), commands_.FolderOf(&*std::ranges::find(all, server, &config::Server::name)));
+}
+
+void Strike::NoteIoUring(const Member& server) {
+  if (UsesIoUring(ProcessesOf(server)))
+    bypassed_ = "it misses the asynchronous I/O of " + server + " (io_uring); switch that off in its settings";
+}
+
+// A write to a mapping needs no disk until it is synced. So a server that waits in a sync has met the stall.
+void Strike::NoteChangedFiles(const Member& server) {
+  const auto found = stalls_.extract(server);
+  if (!found || !found.mapped().files) return;
+  const OpenFiles before = *found.mapped().files, after = FilesOf(server);
+  const bool has_held_sync = commands_.links()->CountsOf(server).stalled_syncs > found.mapped().syncs_before;
+  if (const std::string name = FirstChanged(before.written, after.written); !name.empty())
+    bypassed_ = "the file " + name + " of " + server + " changed during the stall, by no call that CSnake can hold";
+  if (const std::string name = FirstChanged(before.mapped, after.mapped); !name.empty() && !has_held_sync)
+    bypassed_ = "the file " + name + " of " + server +
+                " changed during the stall through a mapping (mmap), and nothing was synced; let it sync its writes";
 }
 
 void Strike::Cut(const Member& from, const Member& to, bool is_cut) {
   commands_.links()->Cut(from, to, overlaps_.Count({"cut", from, to}, is_cut));
-  NoteUnixSocket(from, to);
+  links_.emplace(from, to);
 }
 uint64_t Strike::Held(const Member& member) const { return commands_.links()->CountsOf(member).held; }
 void Strike::Reset(const Member& one, const Member& other, bool is_on) {
   commands_.links()->Reset(one, other, overlaps_.Count({"reset", std::min(one, other), std::max(one, other)}, is_on));
-  NoteUnixSocket(one, other);
+  links_.emplace(one, other);
 }
 uint64_t Strike::Resets(const Member& member) const { return commands_.links()->CountsOf(member).resets; }
 

@@ -12,6 +12,7 @@
 
 #include "disturb/trigger.h"
 #include "runner/system/added_loads.h"
+#include "runner/system/open_files.h"
 #include "runner/system/soak.h"
 #include "runner/system/soak_events.h"
 #include "runner/system/soak_servers.h"
@@ -49,7 +50,7 @@ class Strike final : private disturb::Cluster {
   model::Result<void> Finish();
   Effect EffectSoFar() const;
   bool lasts() const { return applied_ > 0; }
-  void Look() { loads_.Look(); }
+  void Look();
 
  private:
   using Member = disturb::Member;
@@ -64,14 +65,17 @@ class Strike final : private disturb::Cluster {
   void Reset(const Member& one, const Member& other, bool is_on) override;
   uint64_t Resets(const Member& member) const override;
   void StallDisk(const Member& server, bool is_stalled) override;
-  uint64_t Stalled(const Member& server) const override { return activity_.Stalled(server); }
+  uint64_t Stalled(const Member& server) const override;
   void Slow(const Member& server, bool is_slow) override;
   uint64_t Slowed(const Member& server) const override;
   model::Result<void> SetAddedLoads(int copies) override { return loads_.Set(copies); }
   uint64_t WorkingLoads() const override { return loads_.working(); }
 
-  void NoteUnixSocket(const Member& one, const Member& other);
-  void NoteAsynchronousIo(const Member& server);
+  std::vector<pid_t> ProcessesOf(const Member& server) const;
+  OpenFiles FilesOf(const Member& server) const;
+  void NoteIoUring(const Member& server);
+  void NoteChangedFiles(const Member& server);
+  std::string WhyIncomplete() const;
   model::Result<void> Reach(const Member& member, model::Result<void> result);
   uint64_t Count() const;
 
@@ -90,7 +94,13 @@ class Strike final : private disturb::Cluster {
   std::set<Member> held_down_;
   uint64_t count_before_ = 0;
   std::string not_made_;
-  std::string bypassed_;
+  std::string bypassed_;                       // Of a disk.
+  std::set<std::pair<Member, Member>> links_;  // That it has struck.
+  struct Stall {
+    uint64_t syncs_before = 0;
+    std::optional<OpenFiles> files = {};  // At the first look, when the calls that were under way have ended.
+  };
+  std::map<Member, Stall> stalls_;
 };
 
 }  // namespace csnake::runner

@@ -29,12 +29,14 @@ static ssize_t Make(Copy copy, size_t bytes) {
 
 static size_t Least(size_t one, size_t other) { return one < other ? one : other; }
 
+static off64_t OffsetOf(Copy copy) { return copy.at ? *copy.at : lseek64(copy.from, 0, SEEK_CUR); }
+
 /* How much the call can take from a disk. A pipe gets one piece, because this very thread may have to empty it. */
 static size_t FromDisk(Copy copy, size_t bytes) {
   struct stat source, target;
   if (fstat(copy.from, &source) != 0 || fstat(copy.file, &target) != 0) return 0;
   if (!S_ISREG(source.st_mode) || source.st_blocks == 0) return 0;
-  const off64_t at = copy.at ? *copy.at : lseek64(copy.from, 0, SEEK_CUR);
+  const off64_t at = OffsetOf(copy);
   if (at < 0 || at >= source.st_size) return 0;
   return Least((size_t)(source.st_size - at), S_ISFIFO(target.st_mode) ? Least(bytes, kPieceBytes) : bytes);
 }
@@ -43,7 +45,7 @@ static ssize_t InPieces(Copy copy, size_t bytes) {
   size_t done = 0;
   while (done < bytes) {
     const size_t piece = Least(bytes - done, kPieceBytes), unpaid = piece - Least(piece, read_ahead);
-    Count(CSNAKE_READ, unpaid);
+    Moved(copy.from, CSNAKE_READ, (ssize_t)unpaid, OffsetOf(copy) + (off64_t)read_ahead);
     read_ahead += unpaid;
     const ssize_t moved = Make(copy, piece);
     if (moved < 0) return done > 0 ? (ssize_t)done : -1;
@@ -55,9 +57,11 @@ static ssize_t InPieces(Copy copy, size_t bytes) {
 }
 
 static ssize_t Copied(Copy copy, size_t bytes) {
-  const size_t slow = HasCost(CSNAKE_READ) || IsStalled() ? FromDisk(copy, bytes) : 0;
-  const ssize_t moved = slow > 0 ? InPieces(copy, slow) : Moved(copy.from, CSNAKE_READ, Make(copy, bytes));
-  return Moved(copy.file, CSNAKE_WRITE, moved);
+  const size_t slow = HasCost(CSNAKE_READ) ? FromDisk(copy, bytes) : 0;
+  const ssize_t moved = slow > 0 ? InPieces(copy, slow) : Make(copy, bytes);
+  if (moved <= 0) return moved;
+  if (slow == 0) Moved(copy.from, CSNAKE_READ, moved, copy.at ? *copy.at - moved : kOwnOffset);
+  return Moved(copy.file, CSNAKE_WRITE, moved, copy.to ? *copy.to - moved : kOwnOffset);
 }
 
 ssize_t sendfile(int file, int from, off_t* at, size_t bytes) { return sendfile64(file, from, at, bytes); }

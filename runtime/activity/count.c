@@ -16,10 +16,8 @@
 
 #define KERNEL(number, ...) Call(number, (Argument[kArguments]){__VA_ARGS__})
 
-static const int64_t kLeastSleepNs = 500000;  /* A shorter one would mostly be the time to wake up. */
 static const int64_t kMostCreditNs = 5000000; /* For a sleep that lasted too long. */
 static const int64_t kSliceNs = 200000000;    /* A sleeper sees so soon that its cost was taken away. */
-static const int64_t kStallSliceNs = 20000000;
 
 static struct csnake_activity* page;
 static char folder[PATH_MAX];
@@ -27,7 +25,7 @@ static __thread int64_t debt_ns __attribute__((tls_model("initial-exec")));
 
 static void CountProcess(void) {
   const int64_t own = getpid();
-  if (__atomic_exchange_n(&page->newest_process, own, __ATOMIC_RELAXED) != own) Count(CSNAKE_PROCESS, 1);
+  if (__atomic_exchange_n(&page->newest_process, own, __ATOMIC_RELAXED) != own) Count(CSNAKE_PROCESS);
 }
 
 static struct csnake_activity* Map(const char* path) {
@@ -57,9 +55,9 @@ __attribute__((constructor)) static void Start(void) {
 
 const char* Folder(void) { return folder; }
 
-int HasCost(int activity) { return page && __atomic_load_n(&page->each_ns[activity], __ATOMIC_RELAXED) > 0; }
+static int64_t CostOf(int activity) { return __atomic_load_n(&page->each_ns[activity], __ATOMIC_RELAXED); }
 
-int IsStalled(void) { return page && __atomic_load_n(&page->is_stalled, __ATOMIC_RELAXED); }
+int HasCost(int activity) { return page && CostOf(activity) > 0; }
 
 /* The program's own clock, which may be simulated. */
 static int64_t Now(void) {
@@ -80,74 +78,86 @@ static void SleepUntil(int activity, int64_t end_ns) {
   pthread_setcancelstate(cancels, NULL);
 }
 
-/* All processes of a server share one disk, and wait for what was given to it before. */
-static void AwaitDisk(int activity, int64_t length_ns) {
-  const int64_t now_ns = Now();
-  int64_t free_ns = __atomic_load_n(&page->disk_free_ns, __ATOMIC_RELAXED), end_ns = 0;
-  do end_ns = (free_ns > now_ns - kLeastSleepNs ? free_ns : now_ns - kLeastSleepNs) + length_ns;
-  while (!__atomic_compare_exchange_n(&page->disk_free_ns, &free_ns, end_ns, 1, __ATOMIC_RELAXED, __ATOMIC_RELAXED));
-  if (end_ns - now_ns >= kLeastSleepNs) SleepUntil(activity, end_ns);
-}
-
 /* No sleep is as short as the cost of one call may be, so costs add up to a debt. */
 static void PayCall(int activity, int64_t length_ns) {
   debt_ns += length_ns;
-  if (debt_ns < kLeastSleepNs) return;
+  if (debt_ns < kCsnakeLeastWaitNs) return;
   const int64_t end_ns = Now() + debt_ns;
   SleepUntil(activity, end_ns);
   const int64_t late_ns = Now() - end_ns;
   debt_ns = late_ns < 0 ? 0 : late_ns < kMostCreditNs ? -late_ns : -kMostCreditNs;
 }
 
-static void AwaitEndOfStall(void) {
-  const struct timespec slice = FromNs(kStallSliceNs);
-  const int error = errno;
-  int cancels = 0;
-  __atomic_fetch_add(&page->stalled, 1, __ATOMIC_RELAXED);
-  pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, &cancels);
-  while (IsStalled()) clock_nanosleep(CLOCK_MONOTONIC, 0, &slice, NULL);
-  pthread_setcancelstate(cancels, NULL);
-  errno = error;
-}
-
-void Count(int activity, size_t amount) {
-  if (!page || amount == 0) return;
-  if (activity <= CSNAKE_SYNC && IsStalled()) AwaitEndOfStall();
+/* Returns the cost of the activity. A call that the page cache serves has met the slow disk too. */
+static int64_t Add(int activity, size_t amount) {
   __atomic_fetch_add(&page->count[activity], amount, __ATOMIC_RELAXED);
-  const int64_t each_ns = activity < CSNAKE_CONNECT ? __atomic_load_n(&page->each_ns[activity], __ATOMIC_RELAXED) : 0;
-  if (each_ns <= 0) return;
+  const int64_t each_ns = activity < CSNAKE_CONNECT ? CostOf(activity) : 0;
+  if (each_ns > 0) __atomic_fetch_add(&page->paid, 1, __ATOMIC_RELAXED);
+  return each_ns;
+}
+
+static void CountCalls(int activity, size_t calls) {
   const int error = errno;
-  __atomic_fetch_add(&page->paid, 1, __ATOMIC_RELAXED);
-  const double length_ns = (double)each_ns * (double)amount;
-  if (activity <= CSNAKE_WRITE)
-    AwaitDisk(activity, (int64_t)(length_ns / CSNAKE_ACTIVITY_BYTES));
-  else
-    PayCall(activity, (int64_t)length_ns);
+  const int64_t each_ns = page ? Add(activity, calls) : 0;
+  if (each_ns > 0) PayCall(activity, each_ns * (int64_t)calls);
   errno = error;
 }
 
-void CountMessages(size_t calls, size_t bytes) {
-  if (page) __atomic_fetch_add(&page->socket_bytes, bytes, __ATOMIC_RELAXED);
-  Count(CSNAKE_MESSAGE, calls);
+void Count(int activity) { CountCalls(activity, 1); }
+
+void CountMessages(int direction, size_t calls, size_t bytes) {
+  if (page) __atomic_fetch_add(&page->socket_bytes[direction], bytes, __ATOMIC_RELAXED);
+  CountCalls(CSNAKE_MESSAGE, calls);
+}
+
+static struct stat StatusOf(int file) {
+  struct stat status = {0};
+  KERNEL(SYS_fstat, {file}, {(long)&status});
+  return status;
+}
+
+void Synced(int file) {
+  const int error = errno;
+  if (file != kMapping && HasCost(CSNAKE_WRITE))
+    SleepUntil(CSNAKE_WRITE, csnake_disk_sync(&page->disk, file == kAllFiles ? 0 : StatusOf(file).st_ino, Now()));
+  errno = error;
+  Count(CSNAKE_SYNC);
+}
+
+static void UseDisk(int file, const struct stat* status, int activity, struct csnake_disk_range range, int64_t beyond) {
+  const long flags = KERNEL(SYS_fcntl, {file}, {F_GETFL});
+  if (range.offset < 0) range.offset = KERNEL(SYS_lseek, {file}, {0}, {SEEK_CUR}) + beyond - range.bytes;
+  if (range.offset < 0) range.offset = 0;
+  range.file = status->st_ino;
+  range.file_bytes = status->st_size;
+  range.is_direct = flags > 0 && flags & O_DIRECT;
+  const int kind = activity == CSNAKE_READ ? CSNAKE_READ : CSNAKE_WRITE;
+  const int64_t each_ns = Add(kind, (size_t)range.bytes), now_ns = each_ns > 0 ? Now() : 0;
+  const int64_t end_ns = kind == CSNAKE_READ
+                             ? csnake_disk_read(&page->disk, range, each_ns, now_ns)
+                             : csnake_disk_write(&page->disk, range, CostOf(CSNAKE_READ), each_ns, now_ns);
+  if (end_ns > now_ns) SleepUntil(kind, end_ns);
+  if (activity == CSNAKE_SYNC || (kind == CSNAKE_WRITE && flags > 0 && flags & O_DSYNC)) Synced(file);
 }
 
 /* The server's output is no file. The files of /proc and /sys have no blocks. */
-int CountMoved(int file, int activity, ssize_t bytes) {
-  if (!page || bytes <= 0) return 0;
+static int CountMoved(int file, int activity, struct csnake_disk_range range, int64_t beyond) {
+  if (!page || range.bytes <= 0) return 0;
   const int error = errno;
-  struct stat status = {0};
-  KERNEL(SYS_fstat, {file}, {(long)&status});
+  const struct stat status = StatusOf(file);
+  if (S_ISSOCK(status.st_mode))
+    CountMessages(activity == CSNAKE_READ ? CSNAKE_READ : CSNAKE_WRITE, 1, (size_t)range.bytes);
+  if (S_ISREG(status.st_mode) && (status.st_blocks > 0 || activity != CSNAKE_READ))
+    UseDisk(file, &status, activity, range, beyond);
   errno = error;
-  if (S_ISSOCK(status.st_mode)) CountMessages(1, (size_t)bytes);
-  if (!S_ISREG(status.st_mode) || (status.st_blocks == 0 && activity == CSNAKE_READ)) return S_ISSOCK(status.st_mode);
-  const long flags = activity == CSNAKE_WRITE ? KERNEL(SYS_fcntl, {file}, {F_GETFL}) : 0;
-  errno = error;
-  Count(activity == CSNAKE_READ ? CSNAKE_READ : CSNAKE_WRITE, (size_t)bytes);
-  if (activity == CSNAKE_SYNC || (flags > 0 && flags & O_DSYNC)) Count(CSNAKE_SYNC, 1);
-  return 0;
+  return S_ISSOCK(status.st_mode);
 }
 
-ssize_t Moved(int file, int activity, ssize_t bytes) {
-  CountMoved(file, activity, bytes);
+ssize_t Moved(int file, int activity, ssize_t bytes, int64_t offset) {
+  CountMoved(file, activity, (struct csnake_disk_range){.offset = offset, .bytes = bytes}, 0);
   return bytes;
+}
+
+int Streamed(int file, int activity, size_t bytes, int64_t beyond) {
+  return CountMoved(file, activity, (struct csnake_disk_range){.offset = kOwnOffset, .bytes = (int64_t)bytes}, beyond);
 }

@@ -5,6 +5,8 @@
 
 #include <stdint.h>
 
+#include "runtime/activity/disk.h"
+
 #define CSNAKE_ACTIVITY_LIBRARY "libcsnake_activity.so"
 #define CSNAKE_ENV_ACTIVITY "CSNAKE_ACTIVITY" /* The path of the file. */
 
@@ -26,17 +28,14 @@ enum {
   CSNAKE_PROCESS,
   CSNAKE_ACTIVITIES
 };
-enum { CSNAKE_ACTIVITY_BYTES = 1024 };
 
 struct csnake_activity {
   uint64_t count[CSNAKE_ACTIVITIES]; /* Bytes that were read and written, and calls of the others. */
-  int64_t each_ns[CSNAKE_CONNECT];   /* The cost of one call, or of CSNAKE_ACTIVITY_BYTES. */
+  int64_t each_ns[CSNAKE_CONNECT];   /* The cost of one call, or of CSNAKE_DISK_COST_BYTES. */
   uint64_t paid;                     /* Calls that had a cost. */
-  int64_t disk_free_ns;              /* When the disk has done what it was given, on the server's CLOCK_MONOTONIC. */
-  uint64_t socket_bytes;             /* That were sent and received. */
-  uint64_t is_stalled;               /* Reads, writes and syncs of files wait while it is set. */
-  uint64_t stalled;                  /* Calls that have waited for that. */
+  uint64_t socket_bytes[2];          /* That were received (CSNAKE_READ) and sent (CSNAKE_WRITE). */
   int64_t newest_process;            /* It is counted already, whatever program it goes on to run. */
+  struct csnake_disk disk;           /* Its times are on the server's CLOCK_MONOTONIC. */
 };
 
 #endif

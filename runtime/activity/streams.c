@@ -21,30 +21,32 @@ typedef struct Pending {
 
 static __thread Pending pending[CSNAKE_WRITE + 1] __attribute__((tls_model("initial-exec")));
 
-static void Streamed(FILE* stream, int activity, size_t bytes) {
+static void CountStream(FILE* stream, int activity, size_t bytes) {
   if (bytes == 0) return;
   Pending* const own = &pending[activity];
   own->bytes = bytes + (own->stream == stream ? own->bytes : 0);
   if (own->stream == stream && own->bytes < kBatchBytes) return;
   const int error = errno;
-  const ssize_t all = (ssize_t)own->bytes;
+  const size_t all = own->bytes;
+  const int64_t buffered = activity == CSNAKE_READ ? stream->_IO_read_ptr - stream->_IO_read_end
+                                                   : stream->_IO_write_ptr - stream->_IO_write_base;
   *own = (Pending){stream, 0};
-  if (CountMoved(fileno_unlocked(stream), activity, all)) own->stream = NULL;
+  if (Streamed(fileno_unlocked(stream), activity, all, buffered)) own->stream = NULL;
   errno = error;
 }
 
 static size_t Items(FILE* stream, int activity, size_t each, size_t items) {
-  Streamed(stream, activity, each * items);
+  CountStream(stream, activity, each * items);
   return items;
 }
 
 static char* Line(FILE* stream, char* line) {
-  if (line) Streamed(stream, CSNAKE_READ, strlen(line));
+  if (line) CountStream(stream, CSNAKE_READ, strlen(line));
   return line;
 }
 
 static ssize_t Bytes(FILE* stream, int activity, ssize_t bytes) {
-  if (bytes > 0) Streamed(stream, activity, (size_t)bytes);
+  if (bytes > 0) CountStream(stream, activity, (size_t)bytes);
   return bytes;
 }
 
@@ -69,7 +71,7 @@ size_t fwrite_unlocked(const void* data, size_t each, size_t items, FILE* stream
 }
 int fputs(const char* text, FILE* stream) {
   const int result = NEXT(fputs)(text, stream);
-  if (result >= 0) Streamed(stream, CSNAKE_WRITE, strlen(text));
+  if (result >= 0) CountStream(stream, CSNAKE_WRITE, strlen(text));
   return result;
 }
 int vfprintf(FILE* stream, const char* format, va_list values) {

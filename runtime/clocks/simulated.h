@@ -55,7 +55,7 @@ typedef struct csnake_simulated {
   uint32_t has_socket_timeouts;
   uint32_t has_user_timeout; /* A process has set TCP_USER_TIMEOUT, which the kernel measures in real time. */
   uint32_t has_timestamps;   /* A process has asked for the times of packets, which are real. */
-  uint64_t processors[16]; /* The affinity that the system would have in real time. */
+  uint64_t processors[16];   /* The affinity that the system would have in real time. */
 
   /* The first process that cannot follow. It takes `refuser`, and sets `refusal` last. */
   int32_t refuser;

@@ -133,7 +133,8 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
                              .watched_ns = WatchedNs(found),
                              .stress = series.stayed.front()->stress,
                              .stopped = InMost(series.stayed, &Trial::stopped),
-                             .unready = series.stayed.front()->unready};
+                             .unready = series.stayed.front()->unready,
+                             .has_page_cache = series.stayed.front()->has_page_cache};
   const model::Confirmation measured = outage;
   std::erase_if(outage.persists, [&](const Fault& fault) { return IsChoreOfSilentServer(measured, fault); });
   if (IsOfUsedSystems(series)) {

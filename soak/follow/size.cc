@@ -4,7 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include "disturb/production.h"
 #include "disturb/stress.h"
 #include "soak/evidence/confirm.h"
 #include "soak/follow/shrink.h"
@@ -22,8 +21,6 @@ using SizeResult = model::SizeCheck::Result;
 // does not. Linux buffers up to 10 MB on a connection.
 constexpr double kBufferedBytes = 10e6;
 constexpr int64_t kBeyondBuffersTimes = kLargerTimes * kLargerTimes;
-
-constexpr double kBusyShare = 0.05;  // Of a disk. A load that needs less cannot fill it with retries.
 
 bool LacksTrial(const Sized& sized) { return sized.check.result == SizeResult::kOpen && !sized.next; }
 
@@ -61,7 +58,7 @@ class SizeTest {
   Sized AtFirstSize(const std::optional<Size>& today) const {
     if (stayed_ == nullptr || !IsFair(CostNs(kLargerTimes), kLargerTimes))
       return {{edge_.next ? SizeResult::kOpen : SizeResult::kNotPossible}};
-    const bool has_rate = !IsLoadCached() && (!loaded_.empty() || (today && today->rate > 0 && aged_.empty()));
+    const bool has_rate = !loaded_.empty() || (today && today->rate > 0 && aged_.empty());
     for (const Trials* trials : {&loaded_, &aged_}) {
       if (trials == &loaded_ && !has_rate) continue;
       Sized sized = Judge(*trials, kLargerTimes);
@@ -69,15 +66,6 @@ class SizeTest {
       if (sized.check.result != SizeResult::kNotPossible) return sized;
     }
     return {{SizeResult::kNotPossible}};
-  }
-
-  // The load itself keeps the slowed disk busy, although a page cache would serve its calls. More load would repeat the
-  // outage through these calls, so only the data may grow.
-  bool IsLoadCached() const {
-    const model::Condition& slowed = outage_.condition;
-    const auto rate = std::ranges::find(stayed_->rates, slowed.slowed, &model::Rate::fault);
-    return disturb::SlowsCachedCalls(slowed) && rate != stayed_->rates.end() &&
-           rate->usual * static_cast<double>(slowed.cost_ns) >= kBusyShare * kSecond;
   }
 
   bool FitsIntoBuffers() const {
@@ -124,7 +112,7 @@ class SizeTest {
   // A recovery refutes the outage only if the system was larger where it counts. A scale is the user's word for that.
   bool HasMoreWork(const Trial& trial) const {
     if (!trial.setup.condition.scales.empty()) return true;
-    if (outage_.condition.recovery_ns == 0 || IsLoadCached()) return HasMoreLoad(trial);
+    if (outage_.condition.recovery_ns == 0) return HasMoreLoad(trial);
     const auto work = std::ranges::find(trial.extra, outage_.condition.slowed, &model::ExtraWork::fault);
     const double usual = edge_.vulnerability.value_or(model::Vulnerability()).iterations;
     return work != trial.extra.end() && usual > 0 && work->iterations >= kMoved * usual;
@@ -200,7 +188,6 @@ class SizeTest {
 }  // namespace
 
 Sized CheckSize(const Table& table, const Scenario& outage, const std::optional<Size>& today) {
-  if (disturb::IgnoresPageCache(outage.condition)) return {{SizeResult::kNotPossible}};
   return SizeTest(table, outage).Run(today);
 }
 

@@ -2,8 +2,8 @@
 //
 //   a confirmed outage + its recovery threshold (shrink.h) => trials of a larger system => model::SizeCheck
 //
-// The larger system has kLargerTimes the soak's scales and its rate. If it has no rate, cannot carry the higher one, or would
-// only have more calls for a page cache, its load runs for longer first and its absence lasts longer. Its device is so fast
+// The larger system has kLargerTimes the soak's scales and its rate. If it has no rate or cannot carry the higher one,
+// its load runs for longer first and its absence lasts longer. Its device is so fast
 // that the soak itself recovers. If a slowed transfer still fits into socket buffers at that size, the system grows once more.
 // A larger system that stays down needs a healthy control. Pure.
 #pragma once

@@ -69,8 +69,15 @@ double SteadyRate(const Measures& measures, const Series& activity) {
 
 std::optional<Knee> KneeOfDevice(const Measures& measures, const Series& activity, Steps steps) {
   const RampStep& step = steps.back();
-  const std::optional<double> full_ns =
+  std::optional<double> full_ns =
       disturb::StressOf(activity.fault.site)->is_shared ? FullDiskNs(measures, activity, steps) : std::nullopt;
+  // The count of reads includes those that the page cache serves, so only health shows that they fill the disk.
+  if (const auto is_borne =
+          [&](const RampStep& one) { return KeepsRate(one) && measures.IsHealthBack(one.span.Part(1, 2)); };
+      full_ns && model::ActivityOf(activity.fault.site) == model::Activity::kRead &&
+      std::ranges::any_of(steps,
+                          [&](const RampStep& one) { return one.cost_ns >= kMoreWork * *full_ns && is_borne(one); }))
+    full_ns.reset();
   if (measures.record().looks[step.span.end - 1].missing > 0) return Knee{step.cost_ns / kCostStep};
   if (full_ns && KeepsRate(step)) return Knee{*full_ns};  // It has a thread for each request, and they pile up.
   if (!measures.IsHealthBack(step.span.Part(1, 2)))

@@ -16,12 +16,14 @@ runner::Relaying RelayingFor(const config::Soak& soak, const model::TrialPlan& p
   if (const auto* event = config::FindEvent(soak, plan.trigger.IsNothing() ? plan.control_of : plan.trigger.event)) {
     const disturb::Trigger& kind = config::KindOf(*event);
     relaying.links = config::NeedsLinks(*event);
-    if (config::TouchesDisk(*event)) relaying.disks = unseen;  // Any of them may come to hold a role.
+    // The library misses the calls that the C library makes by itself. Any server may come to hold a role.
+    for (const config::Server& server : soak.servers)
+      if (config::TouchesDisk(*event)) relaying.disks.insert(server.name);
     // Only the relay shows what the return of such a server moves. A machine that refuses it still gets the event.
     if (!unseen.empty() && kind.Restarts() && kind.HasLength() && plan.setup.condition.IsNone() &&
         std::ranges::count(soak.conditions, disturb::kRelayedDisk) > 0 && runner::WhyNoRelay().empty()) {
       relaying.links = true;
-      relaying.disks = unseen;
+      relaying.disks.insert(unseen.begin(), unseen.end());
     }
   }
   const model::SiteId slowed = disturb::SlowedSite(plan.setup.condition, plan.trigger);

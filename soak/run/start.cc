@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "config/timeouts.h"
+#include "disturb/production.h"
 #include "model/activity.h"
 #include "model/held_test.h"
 #include "model/ordinary.h"
@@ -298,6 +299,7 @@ model::TrialRecord BeginRecord(const Started& started, model::TrialPlan plan, co
   for (const Sample& sample : started.at_rest) at_rest.push_back(&sample);
   started.system->Append(at_rest, record);
   record.trigger_begin = record.trigger_end = record.looks.size();
+  record.has_page_cache = disturb::PageCacheOf(record.plan.setup.condition).has_value();
   record.rate_today = started.soak->rate;
   record.health_is_whole = started.system->state().health_is_whole;
   record.before_ns = started.system->state().at_ns - started.begun_ns;

@@ -61,6 +61,7 @@ csnake_scenario(prometheus.real faults/metrics_test.py real Prometheus.test_rate
 csnake_scenario(k6 faults/metrics_test.py real K6 SLOW TIMED)
 set_tests_properties(scenario.k6 PROPERTIES SKIP_RETURN_CODE 77)
 csnake_scenario(faults.obstacles faults/obstacles_test.py)
+csnake_scenario(faults.ways faults/ways_test.py)
 csnake_scenario(faults.kills faults/kills_test.py 2)
 csnake_scenario(faults.kills.all faults/kills_test.py 30 SLOW)
 csnake_scenario(clocks clocks.sh)

@@ -46,11 +46,6 @@ Blueprint Draw(uint64_t seed) {
   return made;
 }
 
-Blueprint InProduction(Blueprint blueprint) {
-  blueprint.has_page_cache = true;
-  return blueprint;
-}
-
 Blueprint Repaired(Blueprint blueprint) {
   blueprint.loops.reset();
   return blueprint;

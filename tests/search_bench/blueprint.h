@@ -77,17 +77,13 @@ struct Blueprint {
   // At twice its rate, its saves fill the disk from this age on, and it serves nothing any more; 0: never.
   double outgrows_s = 0;
   bool gossips = false;  // After a restart its members exchange messages for good, which harms nothing.
-  // The reads and writes of requests cost nothing, but copies and cache misses are of cold data. A soak never has a page
-  // cache, because CSnake slows each call.
-  bool has_page_cache = false;
-  double start_s = 0;  // Of real time.
-  double speed = 1;    // Of simulated time.
+  double start_s = 0;    // Of real time.
+  double speed = 1;      // Of simulated time.
 };
 
 // Any twelve seeds in a row have each loop with each sight.
 Blueprint Draw(uint64_t seed);
 Blueprint Repaired(Blueprint blueprint);
-Blueprint InProduction(Blueprint blueprint);
 
 config::Config LoadConfig(const std::string& text);  // Of a csnake.yml.
 config::Config ConfigOf(const Blueprint& blueprint);

@@ -110,11 +110,11 @@ class Marker {
   }
   Loops Truth(const Confirmation& finding) { return Truth(finding.setup.condition, finding.trigger); }
 
-  // Whether a trigger that was tried in this larger system sets off a planted loop there, behind a page cache.
+  // Whether a trigger that was tried in this larger system sets off a planted loop there.
   bool IsTrue(const model::Condition& larger, size_t trials) {
     return std::ranges::any_of(std::span(explored_.trials).first(trials), [&](const model::Trial& one) {
       return one.role == model::TrialRole::kLarger && one.setup.condition == larger &&
-             TruthOf(InProduction(blueprint_), config_.soaks.front(), larger, one.trigger).any();
+             TruthOf(blueprint_, config_.soaks.front(), larger, one.trigger).any();
     });
   }
 

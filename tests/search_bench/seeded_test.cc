@@ -71,10 +71,9 @@ TEST(SearchBench, ALoopHoldsInAHealthyLargerSystem) {
   EXPECT_EQ(marks.false_holds, 0U);
 }
 
-TEST(SearchBench, RetriesThatNeedASlowDiskWithoutAPageCacheDoNotHold) {
+TEST(SearchBench, RetriesThatThePageCacheServesAreNoFindingUnderASlowDisk) {
   const Marks marks = Mark(Draw(60388), Explorer::kSearch);
-  EXPECT_EQ(marks.found_s.size(), 1U);
-  EXPECT_EQ(marks.holds, 0U);
+  EXPECT_EQ(marks.false_holds + marks.false_conditional, 0U);
 }
 
 TEST(SearchBench, AVersionCheckThatEndsHarmlessMessagesIsNoLine) {

@@ -27,7 +27,7 @@ Service::Service(const Blueprint& blueprint, double rate, uint64_t instance)
   miss_ = JobOf(kCache, machines.size() - 1, 1 / (blueprint.rate * blueprint.parts[kCache].room), 1, 16);
   for (Machine& own : machines) {
     applies_.push_back(
-        {1e-5, {{&Steady(own, kWrite), kRequestKb}, {&own[kBandwidth], kRequestKb}, {&own[kMessage], 1}}});
+        {1e-5, {{&own[kWrite], kRequestKb, 0, true}, {&own[kBandwidth], kRequestKb}, {&own[kMessage], 1}}});
     ticks_.push_back({1e-5, {{&own[kProcessor], 0.2}, {&own[kMessage], 1}}});
   }
   Lead(blueprint.parts[kElection].exists ? instance % machines.size() : 0);
@@ -38,20 +38,16 @@ bool Service::Runs(size_t member, Part part) const {
   return age_s > std::max({own.away_s, own.starting_s, own.stalled_s[part]});
 }
 
-Meter& Service::Steady(Machine& own, model::Activity device) {
-  return blueprint_.has_page_cache && (device == kRead || device == kWrite) ? page_cache_ : own[device];
-}
-
 Service::Job Service::JobOf(Part part, size_t member, double own_s, double items, double kb) {
   Machine& own = machines[member];
   const model::Activity through = blueprint_.parts[part].through;
-  Meter& device = part == kRetry ? Steady(own, through) : own[through];
+  const bool is_cached = part == kRetry && (through == kRead || through == kWrite);
   return {own_s,
           {{&own.code[part][kDispatch], std::sqrt(items), own_s},
            {&own.code[part][kWork], items, own_s * 0.9},
            {&own.code[part][kHelper], 4 * items, own_s / 50},
            {&own[kMessage], 2 * std::sqrt(items)},
-           {&device, through == kProcessor ? 1000 * own_s : kb}}};
+           {&own[through], through == kProcessor ? 1000 * own_s : kb, 0, is_cached}}};
 }
 
 void Service::Lead(size_t member) {
@@ -61,7 +57,7 @@ void Service::Lead(size_t member) {
   request_ = JobOf(kRetry, member, 1 / (blueprint_.rate * blueprint_.attempts * retry.room), 1, kRequestKb);
   request_.uses.insert(
       request_.uses.end(),
-      {{&Steady(own, kWrite), kRequestKb}, {&own[kBandwidth], kRequestKb}, {&own[kSync], 0.1}, {&own[kDelay], 0.1}});
+      {{&own[kWrite], kRequestKb, 0, true}, {&own[kBandwidth], kRequestKb}, {&own[kSync], 0.1}, {&own[kDelay], 0.1}});
   takeover_ = JobOf(kElection, member, election.timeout_s / election.room, kRecoveryItems, blueprint_.data_kb / 4);
   copies_.clear();
   for (size_t other = 0; other < machines.size(); ++other) {
@@ -72,21 +68,21 @@ void Service::Lead(size_t member) {
       copy.uses.insert(copy.uses.end(), {{&own[kRead], kb}, {&own[kBandwidth], kb}, {&machines[other][kWrite], kb}});
     for (Meter& device : machines[other].devices) device.steady = 0;
     for (const Use& use : (other == member ? request_ : applies_[other]).uses)
-      if (use.own_s == 0) use.meter->steady += rate_ * use.times;
+      if (use.own_s == 0 && !use.is_cached) use.meter->steady += rate_ * use.times;
   }
 }
 
 // Returns how much of the job one step does. One that `yields` gets what the load leaves of each device.
 double Service::Do(const Job& job, double most, bool yields) {
   double each_s = job.own_s;
-  for (const auto& [meter, times, own_s] : job.uses)
-    if (meter->cost_s > 0)
+  for (const auto& [meter, times, own_s, is_cached] : job.uses)
+    if (meter->cost_s > 0 && !is_cached)
       each_s += times * meter->cost_s / (yields ? std::max(0.1, 1 - meter->steady * meter->cost_s) : 1);
   const double done = std::min(most, kStepS / each_s);
-  if (done > 0 && each_s > job.own_s) ++paid;
-  for (const auto& [meter, times, own_s] : job.uses) {
+  if (done > 0 && std::ranges::any_of(job.uses, [](const Use& use) { return use.meter->cost_s > 0; })) ++paid;
+  for (const auto& [meter, times, own_s, is_cached] : job.uses) {
     meter->counts[0] += done * times;
-    meter->time_s += done * (own_s + times * meter->cost_s);
+    meter->time_s += done * (own_s + (is_cached ? 0 : times * meter->cost_s));
   }
   return done;
 }

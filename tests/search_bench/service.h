@@ -33,7 +33,8 @@ class Service {
   struct Use {
     Meter* meter = nullptr;
     double times = 0;
-    double own_s = 0;  // Of a loop: what it takes without a cost.
+    double own_s = 0;        // Of a loop: what it takes without a cost.
+    bool is_cached = false;  // The page cache serves requests. Copies and the misses of a cache are of cold data.
   };
   struct Job {
     double own_s = 0;
@@ -52,7 +53,6 @@ class Service {
   };
 
   bool Runs(size_t member, Part part) const;
-  Meter& Steady(Machine& own, model::Activity device);  // What the steady load uses for that device.
   Job JobOf(Part part, size_t member, double own_s, double items, double kb);
   void Lead(size_t member);
   double Do(const Job& job, double most, bool yields = false);
@@ -69,7 +69,6 @@ class Service {
   double rate_;
   Dice dice_;
   size_t leader_ = 0;
-  Meter page_cache_;
   Job request_, miss_, takeover_;
   std::vector<Job> applies_, copies_, ticks_;
   Queue requests_, misses_;

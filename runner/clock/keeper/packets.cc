@@ -81,6 +81,9 @@ std::set<uint64_t> AwaitingResend(std::string_view table, const std::set<uint64_
     const auto found = by_inode.find(watched % (uint64_t{1} << CSNAKE_PORT_SHIFT));
     if (found == by_inode.end()) continue;
     const Connection& one = found->second;
+    if (const uint64_t asked = watched >> CSNAKE_PORT_SHIFT;
+        asked != 0 && fmt::format("{:04X}", asked) != one.peer_port)
+      continue;  // The relay holds this connect at another port, and ends the wait without a packet of the kernel.
     if (one.resends || resending.contains({one.peer_port, one.port})) awaiting.insert(watched);
   }
   return awaiting;

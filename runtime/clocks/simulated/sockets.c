@@ -176,6 +176,12 @@ static void CheckLocalPeer(int file, const Address* to, socklen_t bytes) {
   Refuse(CSNAKE_TALKS_TO_OUTSIDE, text);
 }
 
+/* The relay lets a connect across a cut wait at another port, and ends that wait without a timer of the kernel. */
+static int IsHeldByRelay(int file, const Address* to) {
+  Address peer = {.any = {0}};
+  return GetOption(file, SOL_SOCKET, SO_PEERNAME, &peer, sizeof peer.four) && PortOf(&peer) != PortOf(to);
+}
+
 /* On loopback the handshake is over when the call returns, unless the accept queue is full. */
 int connect(int file, __CONST_SOCKADDR_ARG address, socklen_t bytes) {
   const Address* const to = (const Address*)address.__sockaddr__;
@@ -191,7 +197,7 @@ int connect(int file, __CONST_SOCKADDR_ARG address, socklen_t bytes) {
   const int error = result != 0 && (errno == EINTR || errno == EALREADY) && IsDue(&wait) ? late : errno;
   EndWait(&wait);
   const int state = is_tcp ? StateOf(file) : 0;
-  if (watched && state != TCP_SYN_SENT)
+  if (watched && (state != TCP_SYN_SENT || IsHeldByRelay(file, to)))
     __atomic_compare_exchange_n(watched, &inode, 0, 0, __ATOMIC_SEQ_CST, __ATOMIC_RELAXED);
   if (is_tcp && state != TCP_CLOSE) CheckInternetPeer(file, to);
   if (result == 0 && to->any.sa_family == AF_UNIX) CheckLocalPeer(file, to, bytes);

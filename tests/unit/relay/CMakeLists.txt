@@ -7,7 +7,7 @@ foreach(program disk_user disk_user_static)
 endforeach()
 target_link_options(disk_user_static PRIVATE -static)
 
-add_executable(relay_test differential_test.cc relay_test.cc)
+add_executable(relay_test differential_test.cc disk_model_test.cc relay_test.cc)
 target_link_libraries(relay_test PRIVATE csnake_options csnake::runner seccomp GTest::gtest_main)
 csnake_precompile(relay_test test)
 add_dependencies(relay_test disk_user disk_user_static fake_system)

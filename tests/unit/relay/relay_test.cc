@@ -147,13 +147,15 @@ TEST_P(Faults, ACutHoldsOneDirection) {
 TEST_P(Faults, ACutHoldsClosesAndNewConnectionsButNoHelper) {
   CutBoth(true);
   EXPECT_EQ(links_.CountsOf("a").held, 0U);
-  a_("c.shutdown(SHUT_WR); create_connection(" + to_ + ").close(); d = create_connection(" + to_ + "); d.send(b'3')");
+  a_("c.shutdown(SHUT_WR); d = socket(); d.setblocking(False); d.connect_ex(" + to_ + ")");
+  EXPECT_EQ(a_("create_connection(" + to_ + ", .05)"), "TimeoutError");
   EXPECT_EQ(b_("c.send(b'2'); ready(c), ready(l)"), "(False, False)");
   EXPECT_EQ(a_("ready(c)"), "False");
   system_.Helper()("create_connection(" + to_ + ").send(b'4')");
   EXPECT_EQ(b_("l.accept()[0].recv(9)"), "b'4'");
   EXPECT_GE(links_.CountsOf("b").held, 4U);
   CutBoth(false);
+  EXPECT_EQ(a_("d.setblocking(True); d.send(b'3'); d.getpeername()"), to_);
   EXPECT_EQ(b_("c.recv(9), l.accept()[0].recv(9), ready(l)"), "(b'', b'3', False)");
   EXPECT_EQ(a_("c.recv(9)"), "b'2'");
 }
@@ -165,9 +167,10 @@ TEST_P(Faults, ACutHoldsForEachLoadAndAfterACrash) {
   EXPECT_EQ(a_("c.recv(9)"), "b''");
   Actor& again = system_.Server("b");
   ASSERT_EQ(again("l = create_server(" + to_ + "); 0"), "0");
-  for (Actor* load : {&system_.Load(), &system_.Load()}) (*load)("c = create_connection(" + to_ + "); c.send(b'1')");
+  for (Actor* load : {&system_.Load(), &system_.Load()})
+    load->Begin("c = create_connection(" + to_ + "); c.send(b'1')");
+  ASSERT_TRUE(Await([&] { return links_.CountsOf(kLoad).held == 2; }));
   EXPECT_EQ(again("ready(l)"), "False");
-  EXPECT_EQ(links_.CountsOf(kLoad).held, 2U);
   links_.Cut(kLoad, "b", false);
   EXPECT_EQ(again("l.accept()[0].recv(9) + l.accept()[0].recv(9)"), "b'11'");
 }
@@ -215,26 +218,37 @@ TEST_P(Faults, AClosedUdpPortRefuses) {
   EXPECT_EQ(a_("u.recv(9)"), "ConnectionRefusedError");
 }
 
-TEST_P(Faults, MembersThatShareOnlyAUnixSocketAreKnown) {
-  Relayed system(GetParam(), {.links = true});
-  Actor &a = system.Server("a"), &b = system.Server("b");
-  const Links& links = *system.commands().links();
-  b("os.chdir('" + system.directory() + "'); x = socket(AF_UNIX); x.bind('./x.sock'); x.listen()");
-  EXPECT_FALSE(links.TalkOnlyLocally("a", "b"));
-  a("x = socket(AF_UNIX); x.connect('" + system.directory() + "/x.sock')");
-  EXPECT_TRUE(links.TalkOnlyLocally("a", "b"));
-  EXPECT_TRUE(links.TalkOnlyLocally("b", "a"));
-  Connect(b, a, Listen(a));
-  EXPECT_FALSE(links.TalkOnlyLocally("a", "b"));
+TEST_P(Faults, AUnixSocketIsABypassIfItIsOpenDuringAFault) {
+  b_("os.chdir('" + system_.directory() + "'); x = socket(AF_UNIX); x.bind('./x.sock'); x.listen()");
+  for (const std::string then : {"x.close()", "0"}) {
+    a_("x = socket(AF_UNIX); x.connect('" + system_.directory() + "/x.sock'); " + then);
+    CutBoth(true);
+    EXPECT_EQ(links_.BypassBetween("b", "a", false).contains("Unix socket"), then == "0");
+    EXPECT_EQ(links_.BypassBetween("b", kLoad, false), "");
+    CutBoth(false);
+  }
 }
 
-TEST_P(Faults, ACutHoldsACallerThatHasShutItsSendingSide) {
+TEST_F(Pair, AConnectionThatTheRelayHasNotMadeIsABypass) {
+  Actor& helper = system_.Helper();
+  const std::string path = "'" + system_.directory() + "/x.sock'";
+  helper("x = socket(AF_UNIX); x.bind(" + path + "); x.listen(); c = create_connection(" + to_ + "); 0");
+  a_("x = socket(AF_UNIX); x.connect(" + path + ")");
+  helper("send_fds(x.accept()[0], [b'1'], [c.fileno()])");
+  a_("recv_fds(x, 1, 1)[0]");
+  b_("d = l.accept(); 0");
   CutBoth(true);
-  a_("c = create_connection(" + to_ + "); c.send(b'1'); c.shutdown(SHUT_WR)");
-  EXPECT_EQ(a_("sleep(1.2); ready(c)"), "False");
+  EXPECT_TRUE(links_.BypassBetween("a", "b", false).contains("handed over"));
+}
+
+// Otherwise a caller could write, close, and take its data for delivered.
+TEST_P(Faults, AConnectWaitsForTheHealingWithoutHoldingTheClock) {
+  CutBoth(true);
+  a_.Begin("c = create_connection(" + to_ + "); c.send(b'1'); c.close(); 0");
+  EXPECT_EQ(b_(GetParam() ? "sleep(600); ready(l)" : "sleep(1.2); ready(l)"), "False");
   CutBoth(false);
-  EXPECT_EQ(b_("c = l.accept()[0]; c.send(b'2'); c.recv(9), c.recv(9)"), "(b'1', b'')");
-  EXPECT_EQ(a_("c.recv(9)"), "b'2'");
+  EXPECT_EQ(b_("c = l.accept()[0]; c.recv(9), c.recv(9)"), "(b'1', b'')");
+  EXPECT_EQ(a_.Answer(), "0");
 }
 
 TEST_P(Faults, ASocketKeepsItsOwnTtlAndIsCutAllTheSame) {
@@ -263,7 +277,7 @@ TEST_F(Pair, ASocketThatTriesAgainAfterARefusalIsCutOrNamed) {
   EXPECT_EQ(a_("c = socket(); c.settimeout(9); c.connect(" + to + ")"), "ConnectionRefusedError");
   b_("l.listen()");
   CutBoth(true);
-  EXPECT_EQ(a_("c.connect_ex(" + to + "); c.connect(" + to + ")"), "None");
+  a_("c.settimeout(.1); c.connect_ex(" + to + "); c.connect(" + to + ")");
   EXPECT_EQ(b_("ready(l)") == "True", links_.Failure().contains("forbids pidfd_getfd"));
 }
 
@@ -333,7 +347,11 @@ TEST_P(Faults, ADiskIsSlow) {
   for (const Activity activity : {Activity::kRead, Activity::kWrite, Activity::kSync}) {
     const LinkCounts before = links_.CountsOf("a");
     links_.SetDiskCost("a", activity, 2 * Second() / (activity == Activity::kSync ? 10 : 1000));
-    ExpectSeconds(2, [&] { EXPECT_EQ(a_(UseDisk()), "0"); });
+    const auto use = [&] { EXPECT_EQ(a_(UseDisk()), "0"); };
+    ExpectSeconds(2, [&] {
+      use();
+      if (activity == Activity::kRead) a_(GetParam() ? "sleep(2)" : "0");  // What it has just written is cached.
+    });
     links_.SetDiskCost("a", activity, 0);
     const LinkCounts after = links_.CountsOf("a");
     EXPECT_EQ(after.read_bytes - before.read_bytes, 1000U << 10);
@@ -343,6 +361,12 @@ TEST_P(Faults, ADiskIsSlow) {
   }
   EXPECT_TRUE(links_.HasDiskOf("a"));
   EXPECT_FALSE(links_.HasDiskOf("b"));
+}
+
+TEST_P(Faults, ADiskReadsWhatHasOutgrownItsCache) {
+  if (!GetParam()) GTEST_SKIP() << "it takes a minute of real time";
+  links_.SetDiskCost("a", Activity::kRead, 60 * kMs);
+  ExpectSeconds(60, [&] { EXPECT_EQ(a_(UseDisk()), "0"); });
 }
 
 TEST_P(Faults, ADiskStalls) {
@@ -363,7 +387,7 @@ TEST_F(Pair, ALongCutCostsNeitherMemoryNorFiles) {
   const std::string bytes = a_("fill(c)");
   EXPECT_LT(std::stod(bytes), 1e8);
   EXPECT_LT(RelayPeakKb() - peak_kb, 1024);
-  a_("len([create_connection(" + to_ + ").send(b'1') for _ in range(500)])");
+  a_("len([(s.setblocking(False), s.connect_ex(" + to_ + "), s.close()) for s in (socket() for _ in range(500))])");
   EXPECT_TRUE(Await([&] { return RelayFiles() <= files; }));
   CutBoth(false);
   EXPECT_EQ(b_("take(c, " + bytes + ") == zlib.crc32(bytes(" + bytes + "))"), "True");

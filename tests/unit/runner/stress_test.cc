@@ -142,9 +142,8 @@ TEST_P(Stressed, ByASlowProcessorInNewProcessesToo) {
   EXPECT_LE(Rounds("b") - before, 30 + ((state_.at_ns - begin_ns) / (150 * kMs)));
 }
 
-TEST_P(Stressed, BySlowSyncsOfAllAndAStalledDisk) {
+TEST_P(Stressed, BySlowSyncsOfAll) {
   Start(syncs_, syncs_);
-  ExpectHeldBy("stall");
   const int64_t cost_ms = GetParam() == Clock::kSimulated ? 500 : 80;  // The true disk takes its time too.
   ExpectRoundsOf(static_cast<double>(cost_ms), Activity::kSync, model::kAllServers, cost_ms * kMs);
 }

@@ -151,15 +151,16 @@ TEST(LargerSize, ABriefObservationOfAnEarlierReleaseIsRepeated) {
   EXPECT_TRUE(disk.Check().check.Holds());
 }
 
-TEST(LargerSize, SlowReadsOfTheSteadyLoadNeverHoldBecauseOfThePageCache) {
+TEST(LargerSize, ASlowDiskOfTheSteadyLoadIsCheckedAndItsFindingStatesThePageCache) {
   SlowDisk disk(3 * kMillisecond, 0);
   disk.FindThreshold();
-  EXPECT_FALSE(disk.Check().next);
-  EXPECT_EQ(disk.Check().check.result, SizeResult::kNotPossible);
+  EXPECT_TRUE(disk.Check().next);
   Confirmation outage;
-  outage.setup.condition = {.slowed = model::FaultOf(model::Activity::kRead, "db"), .cost_ns = kMillisecond};
-  outage.size = disk.Check().check;
-  EXPECT_THAT(WordsOn(outage), testing::AllOf(HasSubstr("page cache"), Not(HasSubstr("extrapolated"))));
+  outage.setup.condition = {.slowed = model::FaultOf(model::Activity::kRead, "db"), .cost_ns = 1'024'000};
+  EXPECT_THAT(WordsOn(outage), Not(HasSubstr("page cache")));
+  outage.has_page_cache = true;
+  EXPECT_THAT(WordsOn(outage),
+              testing::ContainsRegex("page cache of 30 MB, of which 6(.0)? MB.* 3(.0)? GB and 600 MB"));
 }
 
 TEST(LargerSize, ATransferThatStillFitsIntoSocketBuffersIsEnlargedAgain) {
