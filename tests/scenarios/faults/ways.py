@@ -42,6 +42,9 @@ def disk_user(way):
     if way == "stderr":
         os.dup2(file, 2)
 
+    def sync():  # mmap.flush() would hold Python's lock, and so all other ways.
+        assert libc.msync(ctypes.byref(ctypes.c_char.from_buffer(mapped)), 4096, 4) == 0
+
     def submit():
         job = ctypes.create_string_buffer(struct.pack("16xHhIQQq16x", 1, 0, file, ctypes.addressof(data), 4096, 0))
         libc.syscall(*words(209, queue.value, 1), ctypes.byref(ctypes.c_void_p(ctypes.addressof(job))))
@@ -57,7 +60,7 @@ def disk_user(way):
             "create": lambda: os.close(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC)),
             "fallocate": lambda: os.posix_fallocate(file, os.fstat(file).st_size, 1),
             "io_submit": submit,
-            "synced_mapping": lambda: (mapped.write_byte(1), mapped.flush()),
+            "synced_mapping": lambda: (mapped.write_byte(1), sync()),
             "mapping": lambda: mapped.write_byte(1),
             "pwrite": lambda: os.pwrite(file, b"x", 0)}.get(way)
 
