@@ -47,7 +47,7 @@ void WriteFilter(int file, bool has_links, bool has_disk) {
     take({SYS_ftruncate, SYS_fallocate, SYS_truncate, SYS_renameat2, SYS_linkat, SYS_symlinkat, SYS_unlinkat,
           SYS_mkdirat, SYS_utimensat, SCMP_SYS(creat), SCMP_SYS(rename), SCMP_SYS(renameat), SCMP_SYS(link),
           SCMP_SYS(symlink), SCMP_SYS(unlink), SCMP_SYS(mkdir), SCMP_SYS(rmdir)});
-    for (const uint64_t flag : {O_CREAT, O_TRUNC}) {
+    for (const uint64_t flag : {uint64_t{O_CREAT}, uint64_t{O_TRUNC}}) {
       take({SCMP_SYS(open)}, {{1, SCMP_CMP_MASKED_EQ, flag, flag}});
       take({SYS_openat}, {{2, SCMP_CMP_MASKED_EQ, flag, flag}});
     }

@@ -89,7 +89,8 @@ class RunningSoak : public Soak {
   }
   ~RunningSoak() override {
     code_.Look(tree_.Find());
-    for (const SoakServer& server : servers_.all()) parts_.activity.StallDisk(server.config().name, false);
+    if (Links* const links = parts_.commands.links())
+      for (const SoakServer& server : servers_.all()) links->StallDisk(server.config().name, false);
     servers_.ContinueAll();  // The load may need them to end.
   }
 
