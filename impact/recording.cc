@@ -15,6 +15,7 @@
 #include "impact/own_output.h"
 #include "impact/snapshot.h"
 #include "impact/stale.h"
+#include "impact/unread_files.h"
 #include "impact/work_tree.h"
 #include "model/records.h"
 #include "runner/clock/mapped_code.h"
@@ -176,12 +177,18 @@ Result<void> Recording::End() {
   return {};
 }
 
+Result<void> Recording::NoteLookups() {
+  if (user_ == User::kTests) return store::WriteTestDefinitions(TestDefinitionsOf(config_), campaign_);
+  store::Lookups lookups = LookupsOf(config_);
+  AddUntrackedFiles(config_, lookups);
+  return store::WriteLookups(lookups, campaign_);
+}
+
 // Tests between two rounds of trials may write tracked files too.
 Result<void> Recording::NoteWorkTree() {
   const auto stored = store::ReadWorkTree(campaign_);
   if (!stored) return std::unexpected(stored.error());
-  if (user_ == User::kSoaks)
-    if (auto good = store::WriteLookups(LookupsOf(config_), campaign_); !good) return good;
+  if (auto good = NoteLookups(); !good) return good;
   if (config_.soaks.empty() || (user_ == User::kTests && !*stored)) return {};
   const std::optional<store::WorkTree> now = ReadWorkTree(config_);
   if (!now) return {};

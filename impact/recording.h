@@ -54,6 +54,7 @@ class Recording {
 
   void Listen(const std::stop_token& stop);
   void TakeFrom(OpenWatch& watch);
+  model::Result<void> NoteLookups();
   model::Result<void> NoteWorkTree();
   model::Result<void> Store();
   void AddOpened(const std::string& path, store::Inputs& inputs);

@@ -11,6 +11,7 @@
 #include "impact/lookups.h"
 #include "impact/named_inputs.h"
 #include "impact/snapshot.h"
+#include "impact/unread_files.h"
 #include "impact/work_tree.h"
 #include "model/held_test.h"
 #include "runner/programs.h"
@@ -206,6 +207,7 @@ Result<Stale> FindStale(const config::Config& config, const store::Campaign& cam
   const auto lookups = store::ReadLookups(campaign);
   if (!lookups) return std::unexpected(lookups.error());
   if (stale.work_tree.empty() && !lookups->empty()) stale.work_tree = ChangedLookup(*lookups, LookupsOf(config));
+  if (stale.work_tree.empty()) stale.work_tree = NewUntrackedFile(config, *lookups, stale.stored);
   return stale;
 }
 
@@ -219,7 +221,9 @@ Result<void> CheckCurrent(const config::Config& config, const store::Campaign& c
     return Fail(Code::kUnavailable, *stale->missing.begin() +
                                         " does not exist, so the stored campaign cannot be shown to be of this build; "
                                         "build it, or correct csnake.yml");
-  std::string what;
+  const auto definitions = store::ReadTestDefinitions(campaign);
+  if (!definitions) return std::unexpected(definitions.error());
+  std::string what = ChangedLookup(*definitions, TestDefinitionsOf(config));
   if (stale->time_limits) what = "run.timeout changed";
   if (stale->tests) what = "the tests of csnake.yml changed";
   if (!stale->soaks.empty()) what = "the settings of soak " + *stale->soaks.begin() + " changed";

@@ -120,6 +120,10 @@ Result<std::vector<std::string>> TrackedFiles(const std::string& root) {
   return Names(Git(root, {"ls-files", "-z", "--recurse-submodules", "--", "."}));
 }
 
+Result<std::vector<std::string>> UntrackedFiles(const std::string& root) {
+  return Names(Git(root, {"ls-files", "-z", "--others", "--exclude-standard", "--", "."}));
+}
+
 bool IsAncestor(const std::string& root, const std::string& older, const std::string& newer) {
   return Git(root, {"merge-base", "--is-ancestor", "--end-of-options", older, newer}).has_value();
 }

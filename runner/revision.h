@@ -21,6 +21,8 @@ model::Result<std::string> FindRevision(const std::string& root, const std::stri
 
 // Files that git knows below `root`, relative to it. Errors: kNotFound  `root` is in no repository.
 model::Result<std::vector<std::string>> TrackedFiles(const std::string& root);
+// The same of those that git neither tracks nor ignores.
+model::Result<std::vector<std::string>> UntrackedFiles(const std::string& root);
 
 // Whether the commit `older` is `newer` or lies in its history. False, too, when git does not know one of them.
 bool IsAncestor(const std::string& root, const std::string& older, const std::string& newer);

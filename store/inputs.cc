@@ -16,7 +16,8 @@ namespace {
 namespace fs = std::filesystem;
 using model::Result;
 
-constexpr std::string_view kInputs = "inputs", kBuilds = "builds", kWorkTree = "work-tree", kLookups = "lookups";
+constexpr std::string_view kInputs = "inputs", kBuilds = "builds", kWorkTree = "work-tree", kLookups = "lookups",
+                           kTestDefinitions = "test-definitions";
 constexpr size_t kFields = 4;
 
 // These records are lines of four fields: kind, name, value, users.
@@ -109,6 +110,16 @@ Result<Lookups> ReadLookups(const Campaign& campaign) {
   const auto lookups = ReadHashes(campaign, kLookups);
   if (!lookups) return std::unexpected(lookups.error());
   return lookups->value_or(Lookups());
+}
+
+Result<Lookups> ReadTestDefinitions(const Campaign& campaign) {
+  const auto definitions = ReadHashes(campaign, kTestDefinitions);
+  return definitions ? Result<Lookups>(definitions->value_or(Lookups())) : std::unexpected(definitions.error());
+}
+
+Result<void> WriteTestDefinitions(const Lookups& definitions, Campaign& campaign) {
+  return definitions.empty() ? Result<void>()
+                             : campaign.WriteRecord(kTestDefinitions, HashesText("ctest", definitions));
 }
 
 Result<void> WriteLookups(const Lookups& lookups, Campaign& campaign) {

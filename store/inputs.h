@@ -57,6 +57,10 @@ using Lookups = std::map<std::string, uint64_t>;
 model::Result<Lookups> ReadLookups(const Campaign& campaign);
 model::Result<void> WriteLookups(const Lookups& lookups, Campaign& campaign);
 
+// The hash of CTest's definitions by build folder, as of the last runs of tests. It is empty without this record.
+model::Result<Lookups> ReadTestDefinitions(const Campaign& campaign);
+model::Result<void> WriteTestDefinitions(const Lookups& definitions, Campaign& campaign);
+
 // Of the programs and libraries with a record, by path.
 using Builds = std::map<std::string, model::BuildRecord>;
 model::Result<Builds> ReadBuilds(const Campaign& campaign);

@@ -91,11 +91,11 @@ Result<Checked> Check(const std::string& path, const Files& files, bool beside_w
     if (name.starts_with("MANIFEST") && BeginsTwice(std::filesystem::path(path) / name))
       return Damaged(path, "its file " + name + " repeats its beginning");
   Index index = beside_writer ? Index() : ReadIndex(path);
-  uint64_t hashed = 0;
-  const auto hashes = beside_writer ? std::nullopt : HashFiles(path, files, index.files, hashed);
+  const auto hashes = beside_writer ? std::nullopt : HashFiles(path, files);
   if (const auto good = OpenWithTally(path, ModeFor(checked.seal, files, beside_writer), checked); !good)
     return std::unexpected(good.error());
-  if (hashes && checked.proven && HaveSameBytes(*hashes, index.files) && index.tally == checked.tally) {
+  const bool is_indexed = checked.proven && hashes == index.files && index.tally == checked.tally;
+  if (is_indexed) {
     checked.digest = index.digest;
     checked.runs = std::move(index.runs);
   } else if (const auto good = ReadAll(path, checked); !good) {
@@ -103,9 +103,14 @@ Result<Checked> Check(const std::string& path, const Files& files, bool beside_w
   }
   if (const std::string wrong = WhatIsWrong(path, files, checked, beside_writer); !wrong.empty())
     return Damaged(path, wrong);
-  checked.files = hashes.value_or(FileHashes());
-  if (hashes && checked.proven && hashed >= kIndexedBytes)
-    WriteIndex(path, {checked.files, checked.tally, checked.digest, checked.runs});
+  if (is_indexed || !hashes) return checked;
+  // The records that were read leave out the blocks of deleted ones.
+  if (const rocksdb::Status status = checked.database->VerifyChecksum(); !status.ok())
+    return ToError(status, path, "reading the campaign");
+  uint64_t bytes = 0;
+  for (const auto& [name, size] : files.sizes) bytes += size;
+  if (checked.proven && bytes >= kIndexedBytes)
+    WriteIndex(path, {*hashes, checked.tally, checked.digest, checked.runs});
   return checked;
 }
 
@@ -114,12 +119,7 @@ Result<Checked> Check(const std::string& path, const Files& files, bool beside_w
 Result<Checked> CheckAlone(const std::string& path) {
   const auto files = ListFiles(path);
   if (!files) return std::unexpected(files.error());
-  auto checked = Check(path, *files, false);
-  if (!checked || !checked->database) return checked;
-  // A compaction also reads the blocks of records that were deleted, and would stop the campaign half-way.
-  if (const rocksdb::Status status = checked->database->VerifyChecksum(); !status.ok())
-    return ToError(status, path, "reading the campaign");
-  return checked;
+  return Check(path, *files, false);
 }
 
 Result<Checked> CheckBesideWriter(const std::string& path, const std::string& lock) {

@@ -25,7 +25,6 @@ struct Checked {
   Tally tally;  // It has no writes when the database holds none.
   Digest digest;
   RunIndex runs;
-  FileHashes files;     // Empty beside a writer.
   bool proven = false;  // By its tally. Otherwise the last writer kept none, and only unsealed.h has looked.
 };
 

@@ -55,8 +55,7 @@ void Campaign::Engine::CloseWithIndex() {
   const bool whole = database->VerifyChecksum().ok();
   database.reset();
   const auto files = ListFiles(path);
-  uint64_t read = 0;
-  auto hashes = whole && files ? HashFiles(path, *files, hashes_, read) : std::nullopt;
+  auto hashes = whole && files ? HashFiles(path, *files) : std::nullopt;
   if (hashes) WriteIndex(path, {*std::move(hashes), seal_.tally, digest_, std::move(runs_)});
 }
 
@@ -101,7 +100,6 @@ Result<void> Campaign::Engine::BeginToWrite(Checked checked) {
   checked.database.reset();
   seal_ = OpeningSeal(checked);
   runs_ = std::move(checked.runs);
-  hashes_ = std::move(checked.files);
   Know(checked.digest);
   std::error_code error;
   std::filesystem::create_directory(path, error);

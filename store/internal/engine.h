@@ -57,7 +57,6 @@ struct Campaign::Engine {
   Seal seal_;
   Digest digest_;
   RunIndex runs_;
-  FileHashes hashes_;                   // Of the files that a writer found.
   uint64_t analysed_writes_ = 0;        // Under kVersionKey.
   std::optional<model::Error> failed_;  // The first failed write. RocksDB must not be asked to write or sync after it.
   std::chrono::steady_clock::time_point synced_;

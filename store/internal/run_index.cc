@@ -21,8 +21,7 @@ namespace fs = std::filesystem;
 using rocksdb::Slice;
 using rocksdb::Status;
 
-constexpr std::string_view kMark = "csnake index 1\n";
-constexpr time_t kSettledS = 2;  // File systems round the time of a change.
+constexpr std::string_view kMark = "csnake index 2\n";
 
 fs::path IndexOf(const std::string& path) { return fs::path(path).parent_path() / "index"; }
 
@@ -47,15 +46,6 @@ class Follower final : public rocksdb::WriteBatch::Handler {
   RunIndex& index_;
   Erase erase_;
 };
-
-uint64_t StampOf(const fs::path& path) {
-  struct stat status = {};
-  if (stat(path.c_str(), &status) != 0 || status.st_ctim.tv_sec + kSettledS >= std::time(nullptr)) return 0;
-  uint64_t stamp = model::HashMix(model::kHashSeed, status.st_ino);
-  for (const int64_t part : {status.st_size, status.st_ctim.tv_sec, status.st_ctim.tv_nsec})
-    stamp = model::HashMix(stamp, static_cast<uint64_t>(part));
-  return stamp;
-}
 
 }  // namespace
 
@@ -93,25 +83,15 @@ void WriteIndex(const std::string& path, const Index& index) {
   WriteCache(IndexOf(path), kMark, "", model::ImageOf(index));
 }
 
-std::optional<FileHashes> HashFiles(const std::string& path, const Files& files, const FileHashes& known,
-                                    uint64_t& read) {
+std::optional<FileHashes> HashFiles(const std::string& path, const Files& files) {
   FileHashes hashes;
   for (const auto& [name, size] : files.sizes) {
     if (name == kSealName) continue;
-    const uint64_t stamp = StampOf(fs::path(path) / name);
-    const auto earlier = known.find(name);
-    const bool untouched = stamp != 0 && earlier != known.end() && earlier->second.stamp == stamp;
-    const auto hash = untouched ? earlier->second.hash : HashOfFile(fs::path(path) / name);
+    const auto hash = HashOfFile(fs::path(path) / name);
     if (!hash) return std::nullopt;
-    hashes[name] = {*hash, stamp};
-    if (!untouched && stamp != 0) read += size;
+    hashes[name] = *hash;
   }
   return hashes;
-}
-
-bool HaveSameBytes(const FileHashes& one, const FileHashes& other) {
-  return std::ranges::equal(
-      one, other, [](const auto& a, const auto& b) { return a.first == b.first && a.second.hash == b.second.hash; });
 }
 
 }  // namespace csnake::store

@@ -37,11 +37,7 @@ class RunIndex {
   std::map<std::string, RunHead, std::less<>> heads_;  // By key. That of a record which is no run has no ending.
 };
 
-struct FileHash {
-  uint64_t hash = 0;
-  uint64_t stamp = 0;  // Of inode, size and time of change; 0 when that time was too recent to tell a later change.
-};
-using FileHashes = std::map<std::string, FileHash>;
+using FileHashes = std::map<std::string, uint64_t>;
 
 struct Index {
   FileHashes files;
@@ -56,9 +52,7 @@ struct Index {
 Index ReadIndex(const std::string& path);
 void WriteIndex(const std::string& path, const Index& index);
 
-// Of the database's files; absent when one cannot be read. `read` grows by the bytes that a newer `known` would spare.
-std::optional<FileHashes> HashFiles(const std::string& path, const Files& files, const FileHashes& known,
-                                    uint64_t& read);
-bool HaveSameBytes(const FileHashes& one, const FileHashes& other);
+// Of the database's files; absent when one cannot be read. It reads every byte, because a failing disk changes no time stamp.
+std::optional<FileHashes> HashFiles(const std::string& path, const Files& files);
 
 }  // namespace csnake::store
