@@ -27,7 +27,7 @@ add_custom_command(OUTPUT ${blocks} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURR
 # These files do not use CLI11. Its header would add about three seconds to each, for the validators that it defines.
 csnake_library(cli SOURCES ${topics} ${prelude} ${blocks} bundle/script.cc catalogue.cc recipes.cc suite_scan.cc
   assess.cc bazel_build.cc bazel_scan.cc bounds.cc build_verdict.cc colour.cc committed.cc common.cc completion.cc compose.cc
-  exit_codes.cc files.cc foreground.cc guards.cc interrupt.cc known.cc log.cc open_campaign.cc output.cc own_compilers.cc
+  decisions.cc exit_codes.cc files.cc foreground.cc guards.cc interrupt.cc known.cc log.cc open_campaign.cc output.cc own_compilers.cc
   program_scan.cc progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
   kinds.cc standard_streams.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc
   PUBLIC csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca csnake::solver csnake::stitcher

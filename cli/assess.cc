@@ -12,6 +12,7 @@
 #include "gate/times.h"
 #include "impact/stale.h"
 #include "model/held_test.h"
+#include "report/account.h"
 
 namespace csnake::cli {
 namespace {
@@ -81,6 +82,10 @@ Result<Assessment> Assess(const config::Config& config, const gate::Known& known
     gate::AddGap(why, assessment.judgement);
   for (const std::string& gap : StressGaps(config, *assessment.judgement.basis))
     gate::AddGap(gap, assessment.judgement);
+  for (const model::Damage& damage : assessment.now.analysis.findings.damage)
+    if (!damage.setup.condition.IsNone())
+      assessment.judgement.notes.push_back("a permanent failure under stress, which fails no gate: " +
+                                           report::WordsOf(assessment.now.analysis.catalogue, damage));
   if (!assessment.now.analysis.findings.complete)
     assessment.judgement.notes.emplace_back("the search for cycles reached its bound: there may be more findings");
   if (!belongs) {

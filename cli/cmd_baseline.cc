@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -12,6 +13,7 @@
 #include "cli/colour.h"
 #include "cli/command.h"
 #include "cli/committed.h"
+#include "cli/decisions.h"
 #include "cli/known.h"
 #include "cli/log.h"
 #include "gate/gaps.h"
@@ -20,6 +22,7 @@
 #include "report/log_text.h"
 #include "report/matrix.h"
 #include "report/verdict.h"
+#include "store/folder_lock.h"
 
 namespace csnake::cli {
 namespace {
@@ -33,37 +36,21 @@ struct Project {
   config::Config config;
   Now now;
   gate::Known known;
+  std::shared_ptr<void> lock;  // Of its committed files, if they are to be changed.
 };
 
-Result<Project> Open(const Globals& globals) {
+Result<Project> Open(const Globals& globals, Use use) {
   auto config = LoadConfig(globals);
   if (!config) return std::unexpected(config.error());
+  auto lock = use == Use::kWrite ? store::LockFolder(config->root) : std::shared_ptr<void>();
+  if (!lock) return std::unexpected(lock.error());
   auto known = ReadKnown(*config, Use::kWrite);
   if (!known) return std::unexpected(known.error());
   const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
   if (!campaign) return std::unexpected(campaign.error());
   auto now = ReadNow(**campaign, *config);
   if (!now) return std::unexpected(now.error());
-  return Project{*std::move(config), *std::move(now), *std::move(known)};
-}
-
-// Neither file is written unless both can be read again. `edit` makes the new text of the triage file from the old one.
-// An absent `baseline` stays as it is.
-template <typename Edit>
-Result<void> Save(const config::Config& config, const std::optional<gate::Baseline>& baseline, const Edit& edit) {
-  const auto before = ReadText(TriagePath(config));
-  if (!before) return std::unexpected(before.error());
-  const Result<std::string> after = edit(*before);
-  if (!after) return std::unexpected(after.error());
-  const std::string text = baseline ? gate::ToText(*baseline) : "";
-  if (baseline) {
-    const auto again = gate::BaselineFromText(text, config.gate.baseline);
-    const auto read = again ? DecisionsFor(*again, *after, config.gate.triage) : std::unexpected(again.error());
-    if (!read) return Fail(read.error().code, read.error().message + "; nothing was written");
-  }
-  if (*after != *before)
-    if (auto good = WriteText(TriagePath(config), *after); !good) return good;
-  return baseline ? WriteText(BaselinePath(config), text) : Result<void>();
+  return Project{*std::move(config), *std::move(now), *std::move(known), *std::move(lock)};
 }
 
 // The index of the story of a finding or of damage.
@@ -147,7 +134,7 @@ class BaselineCommand final : public Command {
         "For `accept`: the id or fingerprint of a finding, the id of a permanent failure, or a prefix of it");
   }
   int Run(const Globals& globals) override {
-    auto project = Open(globals);
+    auto project = Open(globals, Use::kWrite);
     return project ? Finish(Change(*project)) : Report(project.error());
   }
 
@@ -169,7 +156,7 @@ class BaselineCommand final : public Command {
     const auto rename = [&](const std::string& text) {
       return gate::RenameDecisions(text, ids, project.config.gate.triage);
     };
-    if (auto good = Save(project.config, *after, rename); !good) return std::unexpected(good.error());
+    if (auto good = SaveKnown(project.config, *after, rename); !good) return std::unexpected(good.error());
     const size_t damage = CountDamage(*after), damage_before = CountDamage(before);
     return fmt::format("{}: {}, {} before; {}commit it with the code", project.config.gate.baseline,
                        report::Counted(after->stories.size() - damage, "finding"),
@@ -234,24 +221,19 @@ class TriageCommand final : public Command {
     return text + fmt::format("{} in {}", report::Counted(known->decisions.size(), "decision"), config->gate.triage);
   }
 
-  // The baseline remembers what the finding looks like, so that the decision follows it when code is renamed.
   Result<std::string> Set(const Globals& globals) {
     const auto state = gate::StateFromName(state_);
     if (!state)
       return Fail(Code::kInvalidArgument,
                   "say what you decided: csnake triage set FP false-positive, expected or accepted");
-    const auto project = Open(globals);
+    const auto project = Open(globals, Use::kWrite);
     if (!project) return std::unexpected(project.error());
     const auto index = FindStory(project->now, finding_);
     if (!index) return std::unexpected(index.error());
     const gate::Story& story = project->now.stories[*index];
     decision_.state = *state;
     decision_.id = story.id;
-    const auto set = [&](const std::string& text) {
-      return gate::SetDecision(text, decision_, project->config.gate.triage);
-    };
-    if (auto good = Save(project->config, gate::Accept(project->known.baseline, story, project->now.stories), set);
-        !good)
+    if (auto good = Decide(project->config, std::array{gate::Change{story.id, decision_}}, project->now.stories); !good)
       return std::unexpected(good.error());
     return fmt::format("{} is {} now{}; commit {} and {}", story.id, state_,
                        gate::IsExpired(decision_, Today()) ? ", but that day is over, so it counts as new" : "",
@@ -262,14 +244,14 @@ class TriageCommand final : public Command {
   Result<std::string> Clear(const Globals& globals) const {
     const auto config = LoadConfig(globals);
     if (!config) return std::unexpected(config.error());
+    const auto lock = store::LockFolder(config->root);
+    if (!lock) return std::unexpected(lock.error());
     const auto known = ReadKnown(*config);
     if (!known) return std::unexpected(known.error());
     const auto id = DecidedId(known->decisions);
     if (!id) return id;
-    std::optional<gate::Baseline> left = gate::Remove(known->baseline, *id);
-    if (left == known->baseline) left.reset();
-    const auto remove = [&](const std::string& text) { return gate::RemoveDecision(text, *id, config->gate.triage); };
-    if (auto good = Save(*config, left, remove); !good) return std::unexpected(good.error());
+    if (auto good = Decide(*config, std::array{gate::Change{*id, std::nullopt}}, {}); !good)
+      return std::unexpected(good.error());
     return *id + " counts as new again, if it still occurs";
   }
 
@@ -307,7 +289,7 @@ class DiffCommand final : public Command {
   int Run(const Globals& globals) override {
     const auto before = Before(globals);
     if (!before) return Report(before.error());
-    const auto after = Open(In(globals, after_));
+    const auto after = Open(In(globals, after_), Use::kRead);
     if (!after) return Report(after.error());
     gate::Judgement judgement = gate::Judge({.baseline = before->baseline, .decisions = {}}, after->now.stories,
                                             after->now.tried, {.fail_on = {}, .today = Today()});
@@ -344,7 +326,7 @@ class DiffCommand final : public Command {
       if (!file) return std::unexpected(file.error());
       return Earlier{*file};
     }
-    const auto project = Open(In(globals, before_));
+    const auto project = Open(In(globals, before_), Use::kRead);
     if (!project) return std::unexpected(project.error());
     const std::vector<model::Survival>& survival = project->now.analysis.findings.survival;
     gate::Baseline baseline = gate::Update({}, project->now.stories, project->now.tried);

@@ -15,6 +15,7 @@
 #include "campaign/refusals.h"
 #include "cli/bounds.h"
 #include "cli/command.h"
+#include "cli/decisions.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/kinds.h"
@@ -26,6 +27,7 @@
 #include "explorer/api/watch.h"
 #include "explorer/server/page.h"
 #include "explorer/server/server.h"
+#include "gate/times.h"
 #include "runner/repro.h"
 #include "runner/revision.h"
 
@@ -74,6 +76,10 @@ Result<void> CompareWithBaseline(const config::Config& config, const store::Camp
   const auto tried = gate::ReadTried(campaign, analysis.soak_trials);
   if (!tried) return std::unexpected(tried.error());
   const auto stories = gate::StoriesOf(analysis.catalogue, analysis.findings);
+  const auto cells = gate::CellsOf(analysis.catalogue, analysis.findings.survival);
+  analysed.baseline = explorer::BaselineTimes{
+      gate::SlowerCells(baseline->outcomes, cells, tried->code),
+      gate::OneSidedTimes(baseline->outcomes, cells, tried->code, "the baseline file", "this campaign")};
   for (const gate::Compared& one : gate::Compare(baseline->stories, stories, *tried)) {
     const std::string status(gate::ToName(one.status));
     if (one.status == gate::Status::kNew || one.status == gate::Status::kKnown)
@@ -109,14 +115,21 @@ std::function<std::vector<explorer::TriageChange>()> TriageChanges(const config:
   };
 }
 
+Result<void> DecideNow(const config::Config& config, std::span<const gate::Change> changes) {
+  const auto campaign = store::Campaign::Open(config.root, store::OpenMode::kRead);
+  const auto now = campaign ? ReadNow(**campaign, config) : std::unexpected(campaign.error());
+  return now ? Decide(config, changes, now->stories) : std::unexpected(now.error());
+}
+
 std::shared_ptr<explorer::TriageFile> TriageFor(const config::Config& config) {
-  return std::make_shared<explorer::TriageFile>(explorer::TriageOptions{.path = TriagePath(config),
-                                                                        .name = config.gate.triage,
-                                                                        .folder = config.root + "/.csnake",
-                                                                        .read = ReadText,
-                                                                        .write = WriteText,
-                                                                        .changes = TriageChanges(config),
-                                                                        .today = Today});
+  return std::make_shared<explorer::TriageFile>(
+      explorer::TriageOptions{.path = TriagePath(config),
+                              .name = config.gate.triage,
+                              .folder = config.root,
+                              .read = ReadText,
+                              .write = [&config](auto changes) { return DecideNow(config, changes); },
+                              .changes = TriageChanges(config),
+                              .today = Today});
 }
 
 explorer::Conclusions ConclusionsFor(const config::Config& config) {
@@ -210,6 +223,7 @@ class ExploreCommand final : public Command {
     const explorer::Watch watch({.root = config.root,
                                  .conclusions = conclusions,
                                  .triage = TriagePath(config),
+                                 .baseline = BaselinePath(config),
                                  .api = api,
                                  .publish = [&](std::string live) { server->Publish(std::move(live)); }},
                                 snapshot);

@@ -18,6 +18,7 @@
 #include "report/trials.h"
 #include "runner/project.h"
 #include "soak/run/real_world.h"
+#include "store/folder_lock.h"
 
 namespace csnake::cli {
 namespace {
@@ -154,6 +155,8 @@ class GuardCommand final : public Command {
     // A guard is run in other checkouts.
     if (std::string& program = guard.trigger.program; !program.empty())
       program = std::filesystem::proximate(program, config.root, ignored);
+    const auto lock = store::LockFolder(config.root);
+    if (!lock) return std::unexpected(lock.error());
     if (auto good = WriteText(std::filesystem::path(config.root) / file, gate::ToText(guard)); !good)
       return std::unexpected(good.error());
     return ConditionLine(now->analysis.catalogue, confirmed.setup) + CtestLines(config, story.id, file);

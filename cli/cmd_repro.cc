@@ -11,6 +11,7 @@
 #include "cli/interrupt.h"
 #include "cli/known.h"
 #include "report/condition.h"
+#include "report/log_text.h"
 #include "report/outage.h"
 #include "report/story.h"
 #include "report/timeline.h"
@@ -96,8 +97,8 @@ class ReproCommand final : public Command {
   // A confirmed or conditional outage: the system is started under its condition, triggered and watched.
   int Again(const config::Config& config, const campaign::Analysis& analysis, const model::Confirmation& outage) {
     const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
-    Print(fmt::format("# {}: {}\n", report::NameOf(analysis.catalogue, outage.setup),
-                      report::NameOf(report::OnSystemClocks(outage.setup, outage.trigger), name)));
+    Print(fmt::format("# {}: {}\n", report::OneLine(report::NameOf(analysis.catalogue, outage.setup)),
+                      report::OneLine(report::NameOf(report::OnSystemClocks(outage.setup, outage.trigger), name))));
     CatchInterrupts();
     soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
     if (clock_ == "simulated" && outage.setup.condition.clock_factor > 1)

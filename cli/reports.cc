@@ -9,6 +9,7 @@
 
 #include "cli/files.h"
 #include "cli/output.h"
+#include "report/log_text.h"
 
 namespace csnake::cli {
 namespace {
@@ -64,8 +65,12 @@ report::Subject UnjudgedSubject(const config::Config* config, const std::string&
 
 model::Result<void> WriteReports(std::span<const WantedReport> reports, const report::Subject& subject) {
   model::Result<void> first;
-  for (const WantedReport& one : reports)
-    if (auto good = WriteTo(one.path, one.format->render(subject)); first) first = std::move(good);
+  for (const WantedReport& one : reports) {
+    const std::string text = one.format->render(subject);
+    // A CI service reads commands from stdout. The other formats stay valid with the escapes of a log.
+    const auto for_log = [&] { return text.starts_with('<') ? report::ToLogMarkup(text) : report::ToLogText(text); };
+    if (auto good = WriteTo(one.path, IsStdout(one.path) ? for_log() : text); first) first = std::move(good);
+  }
   return first;
 }
 

@@ -16,7 +16,6 @@ namespace {
 using model::RecoveryTimes;
 
 constexpr int64_t kNanosInMs = 1'000'000;
-constexpr int64_t kNoiseMs = 2'000;        // Health is reported once a second, and a time has two ends.
 constexpr int64_t kAnyDowntimeMs = 1'000;  // Less is one late value of health.
 // So many instances have to be slow. If one in five meets a split vote, that happens in 1 % of the gates.
 constexpr int kSlowInstances = 3;
@@ -24,9 +23,6 @@ constexpr int kSlowInstances = 3;
 constexpr int kSlowOfAnyRole = 7;
 constexpr int kInstancesMax = 15;  // With one leader among three servers, 92 % of such series strike it three times.
 constexpr int kRepeatsAtOnce = 2;  // Most slow instances are chance, which the first repeats show.
-
-// A randomised election timeout varies by a factor of two.
-int64_t LimitMs(int64_t before_ms) { return (2 * before_ms) + kNoiseMs; }
 
 struct Slowdown {
   std::string words = {};
@@ -47,16 +43,16 @@ std::optional<Slowdown> SlowdownOf(const CellTimes& before, const Cell& cell, co
     const int64_t before_ms = *before.downtime_ms, now_ms = *now.downtime_ns / kNanosInMs;
     const int64_t length_ns = cell.result.trigger.length_ns;
     const bool lost_failover = cell.result.no_failover && model::LastsThrough(*now.downtime_ns, length_ns) &&
-                               !model::LastsThrough((before_ms + kNoiseMs) * kNanosInMs, length_ns);
-    if (lost_failover || now_ms > LimitMs(before_ms)) {
-      Slowdown slowdown = rose(true, before_ms, now_ms, lost_failover ? before_ms : LimitMs(before_ms));
+                               !model::LastsThrough((before_ms + model::kTimeNoiseMs) * kNanosInMs, length_ns);
+    if (lost_failover || now_ms > model::ClearlyLongerMs(before_ms)) {
+      Slowdown slowdown = rose(true, before_ms, now_ms, lost_failover ? before_ms : model::ClearlyLongerMs(before_ms));
       if (lost_failover) slowdown.words += ", so its failover is lost";
       return slowdown;
     }
   }
   const int64_t now_ms = now.recovery_ns / kNanosInMs;
-  if (before.is_of_service || now_ms <= LimitMs(before.recovery_ms)) return std::nullopt;
-  return rose(false, before.recovery_ms, now_ms, LimitMs(before.recovery_ms));
+  if (before.is_of_service || now_ms <= model::ClearlyLongerMs(before.recovery_ms)) return std::nullopt;
+  return rose(false, before.recovery_ms, now_ms, model::ClearlyLongerMs(before.recovery_ms));
 }
 
 const CellTimes* StoredFor(const Cell& cell, const Outcomes& before, const Places& code) {

@@ -188,6 +188,14 @@ struct Borne {
   bool operator==(const Borne&) const = default;
 };
 
+// What the soak's `verify` said after a trial.
+struct Verification {
+  bool failed = false;
+  std::string note = {};  // Of one that passed, such as the losses that it allows.
+
+  bool operator==(const Verification&) const = default;
+};
+
 // A trial as it was judged.
 struct Trial {
   SoakSetup setup;
@@ -245,6 +253,7 @@ struct Trial {
   bool grows = false;           // A signal or a folder was still growing when the trigger ended.
   std::string unready = {};     // kStayed: a server that runs, and has not become ready again.
   bool has_page_cache = false;  // Its slowed disk had one. Release 0.1.0 slowed every call.
+  Verification verified = {};
 
   // An older release judged it, by other rules.
   bool IsOlder() const { return window.horizon_ns == 0; }
@@ -363,6 +372,11 @@ struct Confirmation {
   std::vector<Fault> stopped = {};     // These two are as in most of its trials.
   std::string unready = {};
   bool has_page_cache = false;  // As its first trial.
+  // `trigger` is the shortest, and its evidence may come from longer ones. These are the lengths of the trigger
+  int64_t repeated_ns = 0;            // behind `with`,
+  int64_t ablated_ns = 0;             // behind `prevented_by`,
+  int64_t watched_after_ns = 0;       // and behind `watched_ns`.
+  int shortest = 0, shortest_of = 0;  // Instances with `trigger` itself: stayed down, of so many.
 
   // Whether it needs a cost, faster clocks, another scale, or more than the configured rate.
   bool IsConditional() const {
@@ -388,7 +402,8 @@ struct Damage {
   int64_t watched_ns = 0;                     // As in Confirmation.
   std::vector<Fault> stopped = {};            // These two are as in its first trial.
   std::string unready = {};
-  std::vector<LogLine> log = {};  // As in Confirmation.
+  std::vector<LogLine> log = {};                  // As in Confirmation.
+  std::map<std::string, int> other_endings = {};  // Trials of `with_of` that failed in another way, by their words.
 
   bool operator==(const Damage&) const = default;
 };

@@ -80,6 +80,11 @@ inline bool LastsThrough(int64_t downtime_ns, int64_t length_ns) {
   return length_ns >= 3 * kSecondNs && downtime_ns >= length_ns - kSecondNs - (length_ns / 20);
 }
 
+inline constexpr int64_t kTimeNoiseMs = 2'000;  // Health is reported once a second, and a time has two ends.
+
+// A time beyond this is clearly longer than `before_ms`. A randomised election timeout varies by a factor of two.
+inline int64_t ClearlyLongerMs(int64_t before_ms) { return (2 * before_ms) + kTimeNoiseMs; }
+
 // One cell of the resilience matrix: the trials of one event at one length, as the soak is configured.
 struct EventResult {
   Trigger trigger = {};
@@ -95,6 +100,7 @@ struct EventResult {
   std::vector<RecoveryTimes> instances = {};
   // Each instance served again only when its victim was back, and no longer fault has shown a failover.
   bool no_failover = false;
+  std::string verify_note = {};  // Of the first instance that recovered with one.
   std::string kind = {};         // Of its event.
   bool strikes_by_name = false;  // Its victim is one server, whatever role that has in an instance,
   bool has_equals = false;       // and the server is one of a `count`.

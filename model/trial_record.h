@@ -133,6 +133,7 @@ struct TrialRecord {
   std::optional<uint64_t> effect = {};
   bool fixed_length = false;
   bool has_page_cache = false;
+  Verification verified = {};
   std::string spoiled = {};  // Says which part of CSnake failed during the trial, so that it is void.
   Window window = {};
   Dips usual_dips = {};                // Those that controls have too.

@@ -98,10 +98,17 @@ std::string Headline(const Catalogue& catalogue, const Confirmation& outage) {
   return fmt::format("{}, the {} {}", premise, ConditionOf(catalogue, *cause).Name(), PartIn("an outage", outage));
 }
 
+std::string WithLength(const Confirmation& outage, int64_t length_ns) {
+  const std::string trigger = TriggerOfLength(outage, length_ns, "");
+  return trigger.empty() ? "" : " with " + trigger;
+}
+
 std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
   const std::string after =
       "After " + TriggerOf(catalogue, outage, true) +
-      (outage.with < outage.with_of ? fmt::format(", in {} of {} instances", outage.with, outage.with_of) : "");
+      (outage.with < outage.with_of ? fmt::format(", in {} of {} instances{}", outage.with, outage.with_of,
+                                                  WithLength(outage, outage.repeated_ns))
+                                    : "");
   for (const model::Rate& rate : outage.failures)
     if (model::ActivityOf(rate.fault.site) == model::Activity::kSignal && outage.health)
       return fmt::format("{}, {}, with goodput at {} ({} before).", after, ActivityRate(catalogue, rate),
@@ -124,8 +131,9 @@ std::string Symptom(const Catalogue& catalogue, const Confirmation& outage) {
                      FormatRate(rise.before));
 }
 
-std::string StayedDown(const model::Prevention& line) {
-  return fmt::format("{} of {} stayed down", line.with, Counted(static_cast<size_t>(line.with_of), "instance"));
+std::string StayedDown(const Confirmation& outage, const model::Prevention& line) {
+  return fmt::format("{} of {} stayed down{}", line.with, Counted(static_cast<size_t>(line.with_of), "instance"),
+                     WithLength(outage, outage.ablated_ns));
 }
 
 // Lines that prevent an outage only together are not each necessary to it, so they stand here and in no list.
@@ -145,7 +153,7 @@ std::string Cause(const Catalogue& catalogue, const Confirmation& outage) {
     const Condition condition = ConditionOf(catalogue, line.fault);
     return fmt::format("It {} when this {} {}{} ({}).{}", line.with == 0 ? "does not happen" : "happens less often",
                        condition.noun, condition.cannot, line.jointly ? Together(catalogue, outage) : "",
-                       StayedDown(line),
+                       StayedDown(outage, line),
                        open ? " Further ablations are still to be made; `csnake soak` makes them." : "");
   }
   if (open) return "The ablations that name the line to fix are still to be made; `csnake soak` makes them.";
@@ -227,6 +235,13 @@ std::string Amplification(const Catalogue& catalogue, const Confirmation& outage
           : fmt::format(" In the outage it {} {}.", condition.occurs, HowOften(*rate)));
 }
 
+std::string Shortest(const Confirmation& outage) {
+  if (WithLength(outage, outage.repeated_ns).empty()) return "";
+  return fmt::format(" With {}, {} of {} stayed down.",
+                     FormatSpan(OnSystemClocks(outage.setup, outage.trigger.length_ns)), outage.shortest,
+                     outage.shortest_of);
+}
+
 std::string TippingPoint(const Confirmation& outage) {
   if (outage.trigger.length_ns == 0) return "";
   const std::string survived = FormatSpan(OnSystemClocks(outage.setup, outage.recovered_ns));
@@ -244,9 +259,9 @@ void AddLists(const Catalogue& catalogue, const Confirmation& outage, Account& a
   for (size_t i = 1; i < outage.prevented_by.size() && !outage.prevented_by.front().jointly; ++i) {
     const model::Prevention& line = outage.prevented_by[i];
     account.also_necessary.push_back(
-        {line.fault,
-         fmt::format("{} ({}{})", ConditionOf(catalogue, line.fault).Whole(),
-                     line.jointly ? "only as part of a group that was disabled together; " : "", StayedDown(line))});
+        {line.fault, fmt::format("{} ({}{})", ConditionOf(catalogue, line.fault).Whole(),
+                                 line.jointly ? "only as part of a group that was disabled together; " : "",
+                                 StayedDown(outage, line))});
   }
   for (const model::Rate& rate : outage.earlier ? RatesOfCourse(outage, true) : outage.failures)
     account.failures.push_back({rate.fault, model::IsActivity(rate.fault)
@@ -283,16 +298,17 @@ std::string Account::Paragraph() const {
 std::string Account::Whole() const { return (condition.empty() ? "" : condition + " ") + title + ". " + Paragraph(); }
 
 Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
-  Account account{
-      .title = Title(catalogue, outage, false),
-      .lasting_title = Title(catalogue, outage, true),
-      .headline = Headline(catalogue, outage),
-      .symptom = Symptom(catalogue, outage),
-      .cause = Cause(catalogue, outage),
-      .systems = fmt::format("In {}: {} of {} instances stayed down with the trigger{}, and {} of {} without it.",
-                             PhraseOf(catalogue, outage.setup), outage.with, outage.with_of,
-                             TriggerPlace(catalogue, outage.trigger), outage.without, outage.without_of),
-      .tipping_point = TippingPoint(outage)};
+  Account account{.title = Title(catalogue, outage, false),
+                  .lasting_title = Title(catalogue, outage, true),
+                  .headline = Headline(catalogue, outage),
+                  .symptom = Symptom(catalogue, outage),
+                  .cause = Cause(catalogue, outage),
+                  .systems = fmt::format("In {}: {} of {} instances stayed down with {}{}, and {} of {} without it.{}",
+                                         PhraseOf(catalogue, outage.setup), outage.with, outage.with_of,
+                                         TriggerOfLength(outage, outage.repeated_ns, "the trigger"),
+                                         TriggerPlace(catalogue, outage.trigger), outage.without, outage.without_of,
+                                         Shortest(outage)),
+                  .tipping_point = TippingPoint(outage)};
   (outage.IsConditional() ? account.condition : account.healing) = VulnerabilityOf(catalogue, outage);
   AddLists(catalogue, outage, account);
   account.round = outage.prevented_by.empty() ? Persisting(catalogue, account) : Round(catalogue, outage);
@@ -304,12 +320,15 @@ Account AccountOf(const Catalogue& catalogue, const Confirmation& outage) {
 
 std::string WordsOf(const Catalogue& catalogue, const model::Damage& damage) {
   const std::string stuck = StuckServer(catalogue, damage.unready, damage.stopped);
-  return Capital(fmt::format("{}{} does not recover after {}{}, in {} of {}{}{}{}", PhraseOf(catalogue, damage.setup),
+  std::string others;
+  for (const auto& [ending, trials] : damage.other_endings)
+    others += fmt::format(". In {} of the others: {}", trials, Words(ending));
+  return Capital(fmt::format("{}{} does not recover after {}{}, in {} of {}{}{}{}{}", PhraseOf(catalogue, damage.setup),
                              damage.setup.condition.IsNone() ? "" : ",",
                              TriggerPhrase(catalogue, OnSystemClocks(damage.setup, damage.trigger), true),
                              TriggerPlace(catalogue, damage.trigger), damage.with,
                              Counted(static_cast<size_t>(damage.with_of), "trial"), damage.why.empty() ? "" : ": ",
-                             Words(damage.why), stuck.empty() ? "" : ". " + stuck.substr(0, stuck.size() - 1)));
+                             Words(damage.why), stuck.empty() ? "" : ". " + stuck.substr(0, stuck.size() - 1), others));
 }
 
 std::vector<model::Fault> LeadingFaults(const Confirmation& outage) {

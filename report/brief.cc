@@ -83,10 +83,11 @@ std::string Change(const Catalogue& catalogue, const Confirmation& outage) {
 }  // namespace
 
 Brief BriefOf(const Catalogue& catalogue, const Confirmation& outage) {
-  const std::string watched =
-      outage.watched_ns == 0
-          ? ""
-          : " CSnake observed this for " + FormatSpan(OnSystemClocks(outage.setup, outage.watched_ns)) + ".";
+  const std::string after = TriggerOfLength(outage, outage.watched_after_ns, "");
+  const std::string watched = outage.watched_ns == 0 ? ""
+                                                     : " CSnake observed this for " +
+                                                           FormatSpan(OnSystemClocks(outage.setup, outage.watched_ns)) +
+                                                           (after.empty() ? "." : ", after " + after + ".");
   return {What(catalogue, outage) + watched, When(catalogue, outage), Change(catalogue, outage)};
 }
 

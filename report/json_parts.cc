@@ -259,6 +259,8 @@ Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outa
                {"metastable", outage.is_metastable},
                {"clock", model::ToName(outage.clock)},
                {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
+               {"with_ms", Milliseconds(OnSystemClocks(outage.setup, outage.repeated_ns))},
+               {"with_shortest", fmt::format("{}/{}", outage.shortest, outage.shortest_of)},
                {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
                {"persists", std::move(persists)},
                {"other_triggers", std::move(others)},
@@ -317,6 +319,8 @@ Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& tri
                                             ? trial.real_ns
                                             : trial.trigger.length_ns + trial.watched_ns)}};
   json.update(ConditionFields(catalogue, trial.setup.condition));
+  if (trial.verified.failed) json["verify_failed"] = true;
+  if (!trial.verified.note.empty()) json["verify_note"] = trial.verified.note;
   if (trial.unavailable_ns) json["unavailable_ms"] = Milliseconds(*trial.unavailable_ns);
   if (trial.back_ns) json["back_ms"] = Milliseconds(*trial.back_ns);
   if (!trial.struck.empty()) json["struck"] = trial.struck;

@@ -23,26 +23,29 @@ bool EndsWithMark(std::string_view text) {
   return std::ranges::any_of(kMarks, [&](std::string_view mark) { return text.ends_with(mark); });
 }
 
-}  // namespace
-
-std::string ToLogText(std::string_view raw) {
-  const std::string printable = model::Printable(raw);
-  const std::string_view text = printable;
+std::string Disarmed(std::string_view text, std::string_view colon, std::string_view bracket) {
   std::string safe;
   safe.reserve(text.size());
   // GitHub skips white space first, Unicode's too, so a line has not begun before its first visible ASCII sign.
   bool begun = false;
   for (size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
-    if (!begun && IsCommand(text.substr(i))) safe += '\\';
-    if (c == '[' && EndsWithMark(text.substr(0, i)))
-      safe += "\\u005b";
+    if (!begun && IsCommand(text.substr(i)))
+      safe += colon;
+    else if (c == '[' && EndsWithMark(text.substr(0, i)))
+      safe += bracket;
     else
       safe += c;
     begun = c != '\n' && (begun || (c > ' ' && c <= '~'));
   }
   return safe;
 }
+
+}  // namespace
+
+std::string ToLogText(std::string_view raw) { return Disarmed(model::Printable(raw), "\\:", "\\u005b"); }
+
+std::string ToLogMarkup(std::string_view markup) { return Disarmed(markup, "&#58;", "&#91;"); }
 
 std::string OneLine(std::string_view text) {
   std::string line;

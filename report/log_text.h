@@ -14,6 +14,8 @@ namespace csnake::report {
 // Control characters become their code (model/printable.h). JSON keeps its meaning, because it has these signs only
 // inside strings.
 std::string ToLogText(std::string_view raw);
+// The same for XML and HTML, whose character references keep the meaning.
+std::string ToLogMarkup(std::string_view markup);
 
 // Valid UTF-8 in which each run of line breaks and tabs is one blank, and none stands at either end.
 std::string OneLine(std::string_view text);

@@ -53,6 +53,9 @@ std::string StepList(const Subject& subject, const model::Cycle& cycle) {
     text += fmt::format("{}. {} {} ({}). Then {}.<br>{}\n", i + 1, ToMarkdown(Code(step.who)), ToMarkdown(step.does),
                         ToMarkdown(Code(step.place)), ToMarkdown(EffectOf(subject.catalogue, edge)),
                         PlainToMarkdown(Evidence(edge)));
+    // Steps count from 1 and edges from 0, so each step has its command.
+    if (!model::IsStructural(edge.type))
+      text.insert(text.size() - 1, fmt::format("<br>`csnake repro {}/{}`", cycle.fingerprint, i));
   }
   return text;
 }

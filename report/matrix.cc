@@ -33,7 +33,8 @@ std::pair<Verdict, std::string> VerdictOn(const EventResult& result) {
   if (result.stayed_down > 1) return {Verdict::kFailed, fmt::format("DOWN in {} of {}", result.stayed_down, trials)};
   if (result.stayed_down == 1) return {Verdict::kUnconfirmed, fmt::format("down in 1 of {}, unconfirmed", trials)};
   if (result.suspicions > 0) return {Verdict::kUnconfirmed, "ok, but errors continue"};
-  return {Verdict::kRecovered, result.no_failover ? "no failover" : "ok"};
+  return {Verdict::kRecovered,
+          std::string(result.no_failover ? "no failover" : "ok") + (result.verify_note.empty() ? "" : ", see verify")};
 }
 
 // "downtime OVER 10 s"; empty if the trials kept their bounds.
@@ -56,6 +57,9 @@ Matrix::Cell CellOf(const model::SoakSetup& setup, const EventResult& result, co
   }
   if (result.recovered > 0)
     cell.times = result.downtime_ns.transform(TimeInCell).value_or("?") + " / " + TimeInCell(result.recovery_ns);
+  if (result.recovered > 0)
+    cell.times_ms = {result.downtime_ns.value_or(0) / 1'000'000, result.recovery_ns / 1'000'000};
+  cell.note = OneLine(result.verify_note);
   for (const model::TrialPlan& plan : result.trials)
     cell.trials.push_back(
         IdOf({.setup = plan.setup, .trigger = plan.trigger, .repeat = plan.repeat, .role = plan.role}));
@@ -77,6 +81,16 @@ std::string TextOf(const std::optional<Matrix::Cell>& cell) { return cell ? cell
 std::string Coloured(const std::optional<Matrix::Cell>& cell) {
   constexpr std::array kColours = {32, 33, 31};  // Green, yellow and red.
   return cell ? fmt::format("\033[{}m{}\033[0m", kColours.at(std::to_underlying(cell->verdict)), cell->Text()) : "-";
+}
+
+// "verify after crash 6.0 s, leader: 515 of 4,213 writes are lost"
+std::vector<std::string> NotesOf(const Matrix& matrix) {
+  std::vector<std::string> notes;
+  for (const Matrix::Row& row : matrix.rows)
+    for (size_t column = 0; const std::optional<Matrix::Cell>& cell : row.cells)
+      if (const std::string& victim = matrix.victims[column++]; cell && !cell->note.empty())
+        notes.push_back(fmt::format("verify after {}, {}: {}", row.fault, victim, cell->note));
+  return notes;
 }
 
 // `widths` has that of the faults, and then those of all victims.
@@ -167,7 +181,9 @@ std::string MatrixText(const Matrix& matrix, bool has_colours) {
       if (used += 2 + widths[end + 1]; used > kTerminalColumns && end > first) break;
     text += BlockText(matrix, widths, first, end, has_colours);
   }
-  return text + fmt::format("  {}\n", kMatrixLegend);
+  text += fmt::format("  {}\n", kMatrixLegend);
+  for (const std::string& note : NotesOf(matrix)) text += "  " + note + "\n";
+  return text;
 }
 
 std::string MatrixMarkdown(const Matrix& matrix) {
@@ -187,7 +203,9 @@ std::string MatrixMarkdown(const Matrix& matrix) {
                   : " |";
     text += "\n";
   }
-  return text + fmt::format("\n{}\n\n", kMatrixLegend);
+  text += fmt::format("\n{}\n\n", kMatrixLegend);
+  for (const std::string& note : NotesOf(matrix)) text += PlainToMarkdown(note) + "\n\n";
+  return text;
 }
 
 }  // namespace csnake::report

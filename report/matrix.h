@@ -23,6 +23,8 @@ struct Matrix {
     std::string words = {};                // "ok", "DOWN in 3 of 3".
     std::string times = {};                // "5.8 s / 7.4 s"; empty if no instance recovered.
     std::vector<std::string> trials = {};  // Their ids. Those that did not recover come first.
+    std::string note = {};                 // Of `verify`.
+    std::vector<int64_t> times_ms = {};    // The figures of `times`; a downtime that is not known is 0.
 
     std::string Text() const { return times.empty() ? words : words + " " + times; }
   };

@@ -192,8 +192,7 @@ Json Result(const Subject& subject, const Finding& finding) {
       {"level", LevelOf(finding)},
       {"message", Message(ToPlain(finding.Message()))},
       {"locations", Json::array({Json{{"physicalLocation", PhysicalLocation(subject, place, site)}}})},
-      {"partialFingerprints",
-       {{"primaryLocationLineHash", finding.cluster->id + ":1"}, {"csnakeStory/v1", finding.cluster->id}}},
+      {"partialFingerprints", {{"csnakeStory/v1", finding.cluster->id}}},
       {"properties",
        {{"repeat", "csnake repro " + finding.cycle->fingerprint}, {"verdict", model::ToName(finding.cycle->verdict)}}}};
   if (Json flows = CodeFlows(subject, finding); !flows.empty()) result["codeFlows"] = std::move(flows);
@@ -211,7 +210,7 @@ void AddResultsOfBuild(const Subject& subject, const Verdict& verdict, Json& res
          {"message", Message(words + ".")},
          {"locations",
           Json::array({Json{{"physicalLocation", PhysicalLocation(subject, {subject.config_file}, nullptr)}}})},
-         {"partialFingerprints", {{"primaryLocationLineHash", id + ":1"}, {"csnakeStory/v1", id}}},
+         {"partialFingerprints", {{"csnakeStory/v1", id}}},
          {"baselineState", "new"}});
   };
   for (const StayedDown& one : verdict.stayed_down)

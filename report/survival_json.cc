@@ -95,7 +95,14 @@ Json TableJson(const SurvivalTable& table) {
 
 Json CellJson(const std::optional<Matrix::Cell>& cell) {
   if (!cell) return {};
-  return {{"verdict", ToName(cell->verdict)}, {"words", cell->words}, {"times", cell->times}, {"trials", cell->trials}};
+  Json json = {
+      {"verdict", ToName(cell->verdict)}, {"words", cell->words}, {"times", cell->times}, {"trials", cell->trials}};
+  if (!cell->note.empty()) json["note"] = cell->note;
+  for (const int64_t time_ms : cell->times_ms) {
+    json["times_ms"].push_back(time_ms);
+    json["clearly_longer_ms"].push_back(model::ClearlyLongerMs(time_ms));
+  }
+  return json;
 }
 
 Json MatrixJson(const Matrix& matrix) {

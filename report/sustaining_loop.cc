@@ -204,14 +204,16 @@ class LoopFinder {
   std::string TriggerProof(std::string_view trigger) const {
     if (outage_.without_of == 0) return "";
     return fmt::format("{} of {} instances stayed down with {}, and {} of {} without it", outage_.with, outage_.with_of,
-                       trigger, outage_.without, outage_.without_of);
+                       TriggerOfLength(outage_, outage_.repeated_ns, trigger), outage_.without, outage_.without_of);
   }
 
   std::string FailureProof(const Node& from, const Node& to) const {
     if (!outage_.prevented_by.empty() && outage_.prevented_by.front().fault == from.fault) {
       const model::Prevention& line = outage_.prevented_by.front();
-      return fmt::format("with this {} disabled{}, {} of {} instances stayed down", from.label,
-                         line.jointly ? " together with other checks" : "", line.with, line.with_of);
+      const std::string trigger = TriggerOfLength(outage_, outage_.ablated_ns, "");
+      return fmt::format("with this {} disabled{}, {} of {} instances stayed down{}", from.label,
+                         line.jointly ? " together with other checks" : "", line.with, line.with_of,
+                         trigger.empty() ? "" : " after " + trigger);
     }
     const auto& amplifier = outage_.amplifier;
     if (!amplifier || amplifier->fault != from.fault || amplifier->work.fault != to.fault) return "";

@@ -81,9 +81,10 @@ std::string Findings(const model::Catalogue& catalogue, const model::Trial& tria
   if (whole && !trial.struck.empty()) text += Detail("struck", fmt::to_string(fmt::join(trial.struck, ", ")));
   if (whole && trial.effect) text += Detail("effect", std::to_string(*trial.effect));
   if (trial.health)
-    text += Detail("health", fmt::format("{} before, {} after{}", FormatRate(trial.health->before),
-                                         FormatRate(trial.health->after),
-                                         trial.health->back ? "" : "; it or a signal is not back"));
+    text +=
+        Detail("health",
+               fmt::format("{} before, {} after{}", FormatRate(trial.health->before), FormatRate(trial.health->after),
+                           trial.health->back || trial.verified.failed ? "" : "; it or a signal is not back"));
   if (trial.is_slow) text += Detail("slow recovery", "only a `recovery` bound fails it");
   if (model::HasSuspicion(trial))
     text +=

@@ -147,6 +147,7 @@ std::vector<model::EventResult> ResultsOf(const Table& table, const model::Trigg
     for (const Trial* trial : trials) {
       if (!HasRecovered(table, *trial)) continue;
       const model::RecoveryTimes& times = result.instances.emplace_back(TimesOf(*trial));
+      if (result.verify_note.empty()) result.verify_note = trial->verified.note;
       result.downtime_ns = std::max(result.downtime_ns, times.downtime_ns);
       result.recovery_ns = std::max(result.recovery_ns, times.recovery_ns);
     }

@@ -15,6 +15,6 @@ csnake_library(store SOURCES activity.cc analysis_cache.cc binary_catalogue.cc c
 # What spares reading the runs again.
 target_sources(csnake_store PRIVATE usual.cc internal/cache_file.cc internal/run_index.cc)
 # Records for the verdict.
-target_sources(csnake_store PRIVATE retries.cc sweeps.cc unexplained.cc)
+target_sources(csnake_store PRIVATE folder_lock.cc retries.cc sweeps.cc unexplained.cc)
 target_sources(csnake_store PRIVATE libtool.cc program_outline.cc server_traces.cc)
 csnake_batch(csnake_store 6)

@@ -166,6 +166,8 @@ std::string EncodeTrialRecord(const model::TrialRecord& record) {
   if (record.effect) out.set_effect(*record.effect);
   out.set_fixed_length(record.fixed_length);
   out.set_has_page_cache(record.has_page_cache);
+  out.set_verify_failed(record.verified.failed);
+  out.set_verify_note(record.verified.note);
   out.set_spoiled(record.spoiled);
   out.set_control_of(record.plan.control_of);
   out.set_is_required(record.plan.is_required);
@@ -215,6 +217,7 @@ model::Result<model::TrialRecord> DecodeTrialRecord(std::string_view bytes, std:
   if (stored.has_effect()) record.effect = stored.effect();
   record.fixed_length = stored.fixed_length();
   record.has_page_cache = stored.has_page_cache();
+  record.verified = {stored.verify_failed(), stored.verify_note()};
   record.spoiled = stored.spoiled();
   record.plan.control_of = stored.control_of();
   record.plan.is_required = stored.is_required();

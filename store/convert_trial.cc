@@ -124,6 +124,8 @@ void PutJudgement(const model::Trial& trial, schema::Trial& out) {
   if (trial.effect) out.set_effect(*trial.effect);
   out.set_fixed_length(trial.fixed_length);
   out.set_has_page_cache(trial.has_page_cache);
+  out.set_verify_failed(trial.verified.failed);
+  out.set_verify_note(trial.verified.note);
   out.set_hides_work(trial.hides_work);
 }
 
@@ -170,6 +172,7 @@ bool TakeJudgement(const schema::Trial& stored, model::Trial& out) {
   if (stored.has_effect()) out.effect = stored.effect();
   out.fixed_length = stored.fixed_length();
   out.has_page_cache = stored.has_page_cache();
+  out.verified = {stored.verify_failed(), stored.verify_note()};
   out.hides_work = stored.hides_work();
   return Take(stored.role(), out.role) && Take(stored.clock(), out.clock) &&
          Take(stored.knocked_out(), out.knocked_out) && Take(stored.failures(), out.failures);

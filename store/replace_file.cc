@@ -6,7 +6,9 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <chrono>
 #include <random>
+#include <regex>
 #include <string>
 #include <tuple>
 
@@ -17,6 +19,21 @@ namespace {
 void CopyAccess(const struct stat& old, int file) {
   if (fchown(file, old.st_uid, old.st_gid) != 0) std::ignore = fchown(file, static_cast<uid_t>(-1), old.st_gid);
   std::ignore = fchmod(file, old.st_mode & ALLPERMS);
+}
+
+// A process that was killed in a write has left its unfinished file. No write takes an hour.
+void RemoveAbandoned(const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  static const std::regex kUnfinished(R"(\.csnake-(\d{1,9})-\d+)");
+  std::error_code error;
+  for (fs::directory_iterator at(folder.empty() ? "." : folder, error), end; !error && at != end; at.increment(error)) {
+    const std::string name = at->path().filename();
+    std::error_code ignored;
+    // Another machine or container may be writing it, so its process id does not tell.
+    if (name.starts_with(".csnake-") && std::regex_match(name, kUnfinished) &&
+        at->last_write_time(ignored) < fs::file_time_type::clock::now() - std::chrono::hours(1))
+      fs::remove(at->path(), ignored);
+  }
 }
 
 }  // namespace
@@ -39,6 +56,7 @@ std::error_code WriteAll(int file, std::string_view bytes) {
 }
 
 std::error_code ReplaceFile(const std::filesystem::path& path, std::string_view bytes) {
+  RemoveAbandoned(path.parent_path());
   return ReplaceFile(path, {bytes}, Sync::kYes);
 }
 

@@ -85,9 +85,10 @@ Response Api::AnswerAll(const std::string& name) {
       {"overview",
        [&](const Snapshot& all) {
          Value overview = OverviewAnswer(all, options_.read_only || !options_.triage);
-         if (!read)
-           overview["notices"].insert(overview["notices"].begin(),
-                                      Value{{"severity", "error"}, {"text", read.error().message}});
+         if (read) return overview;
+         overview["triage_problem"] = read.error().message;
+         overview["notices"].insert(overview["notices"].begin(),
+                                    Value{{"severity", "error"}, {"text", read.error().message}});
          return overview;
        }},
       {"findings", [&](const Snapshot& all) { return FindingsAnswer(all, MarksOf(all, decisions)); }},

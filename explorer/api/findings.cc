@@ -169,7 +169,10 @@ Value FindingsAnswer(const Snapshot& snapshot, const Marks& marks) {
   }
   Value gone = Value::array();
   for (const Gone& one : snapshot.gone) gone.push_back({{"id", one.id}, {"status", one.status}, {"story", one.story}});
-  return {{"findings", std::move(rows)}, {"gone", std::move(gone)}};
+  Value json = {{"findings", std::move(rows)}, {"gone", std::move(gone)}};
+  if (snapshot.baseline)
+    json["baseline"] = {{"slower", snapshot.baseline->slower}, {"one_sided", snapshot.baseline->one_sided}};
+  return json;
 }
 
 std::optional<Value> FindingAnswer(const Snapshot& snapshot, const Marks& marks, const Conclusions& conclusions,

@@ -35,7 +35,8 @@ class Neighbours {
       if (model::IsStructural(edge->type)) continue;
       json.back().update({{"injected", Share(edge->injected_with, edge->injected_runs)},
                           {"plain", Share(edge->plain_with, edge->plain_runs)},
-                          {"q", edge->q}});
+                          {"q", edge->q},
+                          {"only_nearer", model::IsExtrapolated(*edge)}});
     }
     return json;
   }

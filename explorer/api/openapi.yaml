@@ -101,6 +101,7 @@ components:
         campaign: {type: string}
         created_s: {type: integer, description: Unix time}
         read_only: {type: boolean, description: Triage cannot be written.}
+        triage_problem: {type: string, description: "Why the triage file cannot be read, so that no decision is known"}
         complete: {type: boolean, description: "False: the search reached a bound, there may be more findings."}
         verdicts: {type: object, additionalProperties: {type: integer}, description: "Findings of each verdict; doubtful ones apart, as `doubtful`"}
         done:
@@ -182,6 +183,9 @@ components:
                         verdict: {type: string, enum: [recovered, unconfirmed, failed]}
                         words: {type: string}
                         times: {type: string, description: The downtime and the recovery time}
+                        times_ms: {type: array, items: {type: number}, description: The same two}
+                        clearly_longer_ms: {type: array, items: {type: number}, description: Beyond these another campaign is slower}
+                        note: {type: string, description: Of a `verify` that passed}
                         trials: {type: array, items: {type: string}}
     Fault:
       type: object
@@ -205,6 +209,13 @@ components:
       required: [findings]
       properties:
         findings: {type: array, items: {$ref: "#/components/schemas/FindingRow"}}
+        baseline:
+          type: object
+          description: How the times differ from those of the baseline file. Absent without that file.
+          required: [slower, one_sided]
+          properties:
+            slower: {type: array, items: {type: string}}
+            one_sided: {type: array, items: {type: string}}
         gone:
           type: array
           description: Findings of the baseline that this campaign has not
@@ -430,6 +441,8 @@ components:
         stayed_ms: {type: number, description: The shortest that was not}
         rough: {type: boolean, description: The budget ended before the search between the two did}
         with: {$ref: "#/components/schemas/Share"}
+        with_ms: {type: number, description: The length of the trigger in the instances of `with`}
+        with_shortest: {$ref: "#/components/schemas/Share"}
         without: {$ref: "#/components/schemas/Share"}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
         other_triggers: {type: array, items: {$ref: "#/components/schemas/Trigger"}}
@@ -598,6 +611,7 @@ components:
         injected: {$ref: "#/components/schemas/Share"}
         plain: {$ref: "#/components/schemas/Share"}
         q: {type: number}
+        only_nearer: {type: boolean, description: "The check lost headroom, and did not fire"}
     Run:
       type: object
       required: [id, workload, repeat, ending, ms]
@@ -656,6 +670,8 @@ components:
         fresh: {type: boolean, description: The system was started for this trial.}
         outcome: {type: string, enum: [recovered, stayed, does not come back, undecided, not made]}
         recovery_ms: {type: number}
+        verify_failed: {type: boolean}
+        verify_note: {type: string}
         watched_ms: {type: number}
         persists: {type: array, items: {$ref: "#/components/schemas/SiteId"}}
         role: {type: string, enum: [sweep, confirm, control, knock-out, bisect, capacity, long watch, force, larger, log watch], description: "The outcome of `capacity` and `force` says nothing about an outage. The trigger of `capacity` is the loop with a rising cost."}

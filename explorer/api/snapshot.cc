@@ -52,6 +52,7 @@ Result<std::shared_ptr<const Snapshot>> ReadSnapshot(const std::string& root, co
   snapshot->campaign = std::move(analysed->campaign);
   snapshot->experiments = analysed->experiments;
   snapshot->status = std::move(analysed->status);
+  snapshot->baseline = std::move(analysed->baseline);
   snapshot->gone = std::move(analysed->gone);
   if (const auto good = ReadRuns(campaign, *snapshot); !good) return std::unexpected(good.error());
   return snapshot;

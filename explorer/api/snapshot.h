@@ -33,12 +33,19 @@ struct Gone {
   std::string story = {};
 };
 
+// How the times of this campaign differ from those of the baseline file, in sentences.
+struct BaselineTimes {
+  std::vector<std::string> slower = {};
+  std::vector<std::string> one_sided = {};
+};
+
 struct Analysed {
   model::Findings findings = {};
   std::string campaign = {};  // Identifies the runs behind them.
   uint64_t experiments = 0;
   std::map<std::string, std::string> status = {};  // Finding -> "new" or "known"; empty without a baseline.
   std::vector<Gone> gone = {};
+  std::optional<BaselineTimes> baseline = {};      // Absent: there is no such file.
   std::set<std::string> unstable_terms = {};       // Of the analysis: the solver needs them to refuse the same links.
   std::optional<model::Catalogue> catalogue = {};  // Spares reading it again.
   std::vector<model::Trial> trials = {};           // That the findings rest on.
@@ -95,6 +102,7 @@ struct Snapshot {
   std::vector<RunRow> runs = {};
   std::map<std::string, std::string> status = {};  // As in Analysed, like the next.
   std::vector<Gone> gone = {};
+  std::optional<BaselineTimes> baseline = {};   // Absent: there is no such file.
   std::map<std::string, Usual> usual = {};      // By workload.
   std::map<std::string, uint64_t> losses = {};  // By name, over all runs.
 };

@@ -1,10 +1,8 @@
 #include "explorer/api/triage.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
-
 #include <algorithm>
+
+#include "store/folder_lock.h"
 
 namespace csnake::explorer {
 namespace {
@@ -15,21 +13,9 @@ constexpr size_t kChanges = 1000;
 constexpr size_t kReason = 2000;
 constexpr size_t kOwner = 200;
 
-// Between processes. Where the folder cannot be opened, the revisions alone have to do.
-class FolderLock {
- public:
-  explicit FolderLock(const std::string& folder) : file_(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
-    if (file_ >= 0) flock(file_, LOCK_EX);
-  }
-  ~FolderLock() {
-    if (file_ >= 0) close(file_);
-  }
-  FolderLock(const FolderLock&) = delete;
-  FolderLock& operator=(const FolderLock&) = delete;
-
- private:
-  int file_;
-};
+size_t CharactersIn(const std::string& text) {
+  return static_cast<size_t>(std::ranges::count_if(text, [](unsigned char byte) { return (byte & 0xc0) != 0x80; }));
+}
 
 std::string RevisionOf(const gate::Decision& decision) {
   uint64_t revision = model::kHashSeed;
@@ -52,7 +38,7 @@ std::string Complaint(const Value& change) {
     if (!value.is_string()) return "`" + key + "` of a change is a text";
   if (!IsFinding(change.value("id", ""))) return "`id` of a change names a finding";
   if (!change.contains("revision")) return "a change needs the `revision` of the decision that was seen";
-  if (change.value("reason", "").size() > kReason || change.value("owner", "").size() > kOwner)
+  if (CharactersIn(change.value("reason", "")) > kReason || CharactersIn(change.value("owner", "")) > kOwner)
     return "reason or owner is too long";
   const std::string state = change.value("state", "");
   return state == "open" || gate::StateFromName(state) ? "" : "`state` is open, false-positive, expected or accepted";
@@ -133,9 +119,8 @@ Response TriageFile::Change(const std::string& body) {
   for (const Value& change : request["changes"])
     if (const std::string wrong = Complaint(change); !wrong.empty())
       return Problem(400, wrong + "; nothing was written");
-  const std::lock_guard lock(mutex_);
-  const FolderLock other_processes(options_.folder);
-  return ChangeLocked(request["changes"]);
+  const auto lock = store::LockFolder(options_.folder);
+  return lock ? ChangeLocked(request["changes"]) : Problem(500, lock.error().message + "; nothing was written");
 }
 
 Response TriageFile::ChangeLocked(const Value& changes) {
@@ -146,10 +131,10 @@ Response TriageFile::ChangeLocked(const Value& changes) {
     return change["revision"] != (known == before->end() ? "" : known->second["revision"].get<std::string>());
   };
   if (std::ranges::any_of(changes, is_taken)) return Answer(409, changes, *before);
-  auto text = options_.read(options_.path);
-  if (text) text = gate::ChangeDecisions(*text, ChangesOf(changes, *before), options_.name);
-  if (!text) return Problem(400, text.error().message + "; nothing was written");
-  if (const auto written = options_.write(options_.path, *text); !written) return Problem(500, written.error().message);
+  if (const auto written = options_.write(ChangesOf(changes, *before)); !written)
+    return written.error().code == model::Code::kUnavailable
+               ? Problem(500, written.error().message)
+               : Problem(400, written.error().message + "; nothing was written");
   const auto after = Read();
   return after ? Answer(200, changes, *after) : Problem(500, after.error().message);
 }

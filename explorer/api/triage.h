@@ -10,7 +10,6 @@
 
 #include <functional>
 #include <map>
-#include <mutex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,10 +37,10 @@ struct TriageChange {
 struct TriageOptions {
   std::string path = {};    // Of the file; it need not exist.
   std::string name = {};    // As messages call it.
-  std::string folder = {};  // Is locked while the file is changed: .csnake of the project.
+  std::string folder = {};  // The project's, which is locked during a change.
   std::function<model::Result<std::string>(const std::string& path)> read = {};
-  std::function<model::Result<void>(const std::string& path, std::string_view text)> write =
-      {};                                                   // At once, or not at all.
+  // As `csnake triage` does: all of them, or none.
+  std::function<model::Result<void>(std::span<const gate::Change> changes)> write = {};
   std::function<std::vector<TriageChange>()> changes = {};  // Of version control, newest first; absent: there is none.
   std::function<std::string()> today = {};                  // "2027-01-31".
 };
@@ -62,7 +61,6 @@ class TriageFile {
   Value ToValue(const gate::Decision& decision) const;
 
   const TriageOptions options_;
-  std::mutex mutex_;
 };
 
 }  // namespace csnake::explorer

@@ -9,6 +9,7 @@
 #include <condition_variable>
 #include <filesystem>
 #include <mutex>
+#include <utility>
 
 #include "explorer/api/answers.h"
 #include "report/story.h"
@@ -22,6 +23,14 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kLook{1};
 constexpr int kRest = 20;  // Times as long as reading took: a campaign that runs keeps 95 % of a processor.
 constexpr int kLowest = 19;
+
+// 0: there is no such file.
+uint64_t WrittenNs(const std::string& path) {
+  struct stat file = {};
+  return stat(path.c_str(), &file) == 0
+             ? static_cast<uint64_t>(file.st_mtim.tv_sec * 1'000'000'000 + file.st_mtim.tv_nsec)
+             : 0;
+}
 
 // The best finding that could come true by this fault: it lies on its loop, or brought its outage about.
 std::string FindingThrough(const model::Findings& findings, const model::Fault& fault) {
@@ -71,6 +80,7 @@ Watch::Watch(WatchOptions options, std::shared_ptr<const Snapshot> snapshot)
     : options_(std::move(options)),
       snapshot_(std::move(snapshot)),
       files_(StateOfFiles(options_.root)),
+      baseline_(WrittenNs(options_.baseline)),
       version_(static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch().count())) {
   Tell(Live());
   thread_ = std::jthread([this](const std::stop_token& stop) { Follow(stop); });
@@ -83,7 +93,8 @@ void Watch::Follow(const std::stop_token& stop) {
   std::condition_variable_any ended;
   Clock::time_point rest_until;
   while (!stop.stop_requested()) {
-    if (const uint64_t files = StateOfFiles(options_.root); files != files_ && Clock::now() >= rest_until) {
+    const uint64_t files = StateOfFiles(options_.root), baseline = WrittenNs(options_.baseline);
+    if (std::exchange(baseline_, baseline) != baseline || (files != files_ && Clock::now() >= rest_until)) {
       const auto begin = Clock::now();
       if (ReadAgain()) files_ = files;
       rest_until = Clock::now() + kRest * (Clock::now() - begin);
@@ -112,13 +123,9 @@ void Watch::Tell(std::string live) {
 }
 
 std::string Watch::Live() const {
-  struct stat triage = {};
-  const bool decided = !options_.triage.empty() && stat(options_.triage.c_str(), &triage) == 0;
-  const auto written =
-      static_cast<uint64_t>(decided ? triage.st_mtim.tv_sec * 1'000'000'000 + triage.st_mtim.tv_nsec : 0);
   const bool running = store::Campaign::IsWritten(options_.root);
   Value live = {{"running", running},
-                {"version", std::to_string(version_) + "-" + std::to_string(written)},
+                {"version", std::to_string(version_) + "-" + std::to_string(WrittenNs(options_.triage))},
                 {"runs", snapshot_->runs.size()},
                 {"trials", snapshot_->trials.size()},
                 {"verdicts", VerdictsOf(snapshot_->findings)}};

@@ -19,8 +19,9 @@ namespace csnake::explorer {
 struct WatchOptions {
   std::string root;  // Of the project.
   Conclusions conclusions;
-  std::string triage = {};  // Path of the file with decisions: they are part of the answers.
-  Api& api;                 // Answers with what was read last.
+  std::string triage = {};    // Path of the file with decisions: they are part of the answers.
+  std::string baseline = {};  // Path of the file that says which findings are known.
+  Api& api;                   // Answers with what was read last.
   // A Live object of openapi.yaml, when it has changed; at most once a second.
   std::function<void(std::string)> publish;
 };
@@ -39,8 +40,9 @@ class Watch {
 
   WatchOptions options_;
   std::shared_ptr<const Snapshot> snapshot_;
-  uint64_t files_ = 0;    // Of the store, as they were when the snapshot was read.
-  uint64_t version_ = 0;  // Of the answers.
+  uint64_t files_ = 0;     // Of the store, as they were when the snapshot was read.
+  uint64_t baseline_ = 0;  // When that file was written, as of then.
+  uint64_t version_ = 0;   // Of the answers.
   std::string told_;
   std::jthread thread_;  // Last: it uses all of the above.
 };

@@ -11,6 +11,7 @@
 #include "model/held_test.h"
 #include "model/process_name.h"
 #include "model/work.h"
+#include "report/condition.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/outage.h"
@@ -93,6 +94,12 @@ std::string TriggerPlace(const model::Catalogue& catalogue, const model::Trigger
   std::string text = trigger.fault ? StepOf(catalogue, *trigger.fault).place : "";
   if (!trigger.program.empty()) text += (text.empty() ? "" : ", ") + ProcessPhrase(trigger);
   return text.empty() ? "" : " (" + Words(text) + ")";
+}
+
+std::string TriggerOfLength(const model::Confirmation& outage, int64_t length_ns, std::string_view same) {
+  return length_ns == 0 || length_ns == outage.trigger.length_ns
+             ? std::string(same)
+             : "a trigger of " + FormatSpan(OnSystemClocks(outage.setup, length_ns));
 }
 
 bool HasUnsteadyGoodput(const model::Confirmation& outage) {

@@ -42,4 +42,7 @@ std::string WorkPhrase(const model::Catalogue& catalogue, const model::Rate& rat
 // ", called by `A` from `B`"; empty when no caller is known.
 std::string Callers(const model::Catalogue& catalogue, const model::Rate& rate);
 
+// "a trigger of 1.2 s" where some evidence rests on another length than the finding names; otherwise `same`.
+std::string TriggerOfLength(const model::Confirmation& outage, int64_t length_ns, std::string_view same);
+
 }  // namespace csnake::report

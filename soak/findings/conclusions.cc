@@ -83,6 +83,14 @@ void AddTipping(const Table& table, const Outage& found, model::Confirmation& ou
   outage.rough = lengths.Next().has_value();
   if (lengths.fails() > 0)
     std::tie(outage.recovered_ns, outage.trigger.length_ns) = std::pair(lengths.holds(), lengths.fails());
+  outage.repeated_ns = found.series.stayed.front()->trigger.length_ns;
+  outage.ablated_ns = found.search.length_ns;
+  outage.watched_after_ns = std::ranges::max(found.seen, {}, &Trial::watched_ns)->trigger.length_ns;
+  for (const Trial* trial : table.Row(found.condition, found.trigger)) {
+    if (trial->trigger != outage.trigger || !trial->knocked_out.empty()) continue;
+    outage.shortest += static_cast<int>(std::ranges::count(found.seen, trial));
+    outage.shortest_of += trial->outcome == model::Outcome::kNotMade ? 0 : 1;
+  }
   const Trial* shown = nullptr;
   for (const Trial* trial : found.seen)
     if (trial->trigger == outage.trigger && (shown == nullptr || trial->watched_ns > shown->watched_ns)) shown = trial;
@@ -174,6 +182,14 @@ model::Confirmation ConfirmationOf(const model::Catalogue& catalogue, const Tabl
   return outage;
 }
 
+std::string EndingOf(const Trial& trial) { return trial.note.substr(0, trial.note.find_first_of(";\n")); }
+
+// The words of `verify` differ from trial to trial. Those of a lost process name it and its signal.
+bool EndsAlike(const Trial& one, const Trial& other) {
+  return one.outcome != model::Outcome::kDown || one.IsOlder() ||
+         (one.verified.failed == other.verified.failed && (one.verified.failed || EndingOf(one) == EndingOf(other)));
+}
+
 void AddDamage(const Table& table, const Outage& found, std::vector<model::Damage>& all) {
   const Trial& first = *found.seen.front();
   model::Damage damage{.setup = first.setup,
@@ -187,7 +203,10 @@ void AddDamage(const Table& table, const Outage& found, std::vector<model::Damag
                        .log = LogOf(table, found)};
   for (const Trial* trial : table.Row(found.condition, found.trigger)) {
     if (trial->trigger != found.trigger || trial->role == model::TrialRole::kKnockOut) continue;
-    damage.with += static_cast<int>(std::ranges::count(found.seen, trial));
+    if (std::ranges::count(found.seen, trial) > 0 && EndsAlike(*trial, first))
+      ++damage.with;
+    else if (trial->outcome == model::Outcome::kDown)
+      ++damage.other_endings[EndingOf(*trial)];
     damage.with_of += trial->outcome == model::Outcome::kNotMade ? 0 : 1;
   }
   all.push_back(std::move(damage));

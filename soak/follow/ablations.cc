@@ -329,7 +329,9 @@ class Searching {
 Search Ablate(const model::Catalogue& catalogue, const Series& series, const Trials& trials, const Leads& leads,
               model::Clock clock) {
   Invariant(!series.stayed.empty(), "only an outage with repeats is ablated");
-  return Searching(catalogue, series, trials, clock).Run(leads);
+  Search search = Searching(catalogue, series, trials, clock).Run(leads);
+  search.length_ns = series.stayed.front()->trigger.length_ns;
+  return search;
 }
 
 }  // namespace csnake::soak

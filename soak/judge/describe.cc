@@ -286,7 +286,8 @@ model::Trial Describe(const Measures& measures, Outcome outcome) {
                      .stress = StressIn(measures),
                      .grows = !record.plan.trigger.event.empty() && GrowsDuringTrigger(measures),
                      .unready = outcome == Outcome::kStayed ? record.unready : "",
-                     .has_page_cache = record.has_page_cache};
+                     .has_page_cache = record.has_page_cache,
+                     .verified = record.verified};
   const int64_t length_ns = measures.Length({record.trigger_begin, record.looks.size()});
   trial.simulated_ns = trial.clock == model::Clock::kSimulated ? length_ns : 0;
   trial.real_ns = trial.clock == model::Clock::kSimulated ? record.real_ns : length_ns;

@@ -305,6 +305,7 @@ class Recording {
       record_.spoiled = "`verify` failed during a recovery that was still going on at the horizon; raise `horizon`";
     else
       record_.ending = verified->failure;
+    record_.verified = {!record_.ending.empty(), verified->note};
     // Reports list each remark, and the notes of a whole search would bury them.
     const model::TrialPlan& plan = record_.plan;
     if (verified->note.empty() || plan.role != TrialRole::kSweep || !plan.setup.condition.IsNone()) return {};

@@ -77,7 +77,7 @@ test('a trial shows what its verdict rests on', () => withPage(async (page) => {
 
 test('trials are told in the words of the manual, and a search finds those and the values of the JSON', () => {
   const answers = story(), [first] = answers['/api/trials'].trials;
-  const kinds = [['stayed', 'did not recover', {}], ['does not come back', 'crashed or hung', { outcome: 'does not come back' }],
+  const kinds = [['stayed', 'did not recover', {}], ['does not come back', 'failed for good', { outcome: 'does not come back' }],
     ['not made', 'skipped', { outcome: 'not made' }], ['void', 'invalid', { outcome: 'undecided', void: true }]];
   answers['/api/trials'].trials = kinds.map(([, , fields], i) => ({ ...first, ...fields, id: `0000000${i}` }));
   kinds.forEach((_, i) => (answers[`/api/trials/0000000${i}`] = answers['/api/trials/0000000b']));

@@ -26,8 +26,10 @@ std::shared_ptr<explorer::TriageFile> TriageIn(const std::string& path, const st
       .name = "triage.yml",
       .folder = folder,
       .read = [](const std::string& file) -> model::Result<std::string> { return ReadFile(file); },
-      .write = [](const std::string& file, std::string_view text) -> model::Result<void> {
-        std::ofstream(file) << text;
+      .write = [path](std::span<const gate::Change> changes) -> model::Result<void> {
+        const auto text = gate::ChangeDecisions(ReadFile(path), changes, "triage.yml");
+        if (!text) return std::unexpected(text.error());
+        std::ofstream(path) << *text;
         return {};
       },
       .today = [] { return std::string("2027-01-31"); }});

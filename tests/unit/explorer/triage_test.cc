@@ -19,8 +19,10 @@ class TriageTest : public testing::Test {
                        .name = "triage.yml",
                        .folder = testing::TempDir(),
                        .read = [this](const std::string&) -> model::Result<std::string> { return text_; },
-                       .write = [this](const std::string&, std::string_view text) -> model::Result<void> {
-                         text_ = text;
+                       .write = [this](std::span<const gate::Change> changes) -> model::Result<void> {
+                         const auto text = gate::ChangeDecisions(text_, changes, "triage.yml");
+                         if (!text) return std::unexpected(text.error());
+                         text_ = *text;
                          return {};
                        },
                        .changes = [this] { return changes_; },

@@ -80,7 +80,7 @@ TEST(FormatsTest, SarifTellsEachStoryAsACodeFlowWithOurFingerprint) {
   const auto& first = run["results"][0];
   const std::string id = sample.findings.clusters[0].id;
   EXPECT_EQ(first["partialFingerprints"]["csnakeStory/v1"], id);
-  EXPECT_EQ(first["partialFingerprints"]["primaryLocationLineHash"], id + ":1");
+  EXPECT_FALSE(first["partialFingerprints"].contains("primaryLocationLineHash")) << "GitHub calculates it, and warns";
   EXPECT_EQ(first["codeFlows"][0]["threadFlows"][0]["locations"].size(), 3u) << "two steps and the first again";
   EXPECT_EQ(first["level"], "error");
   EXPECT_EQ(first["baselineState"], "new");

@@ -15,8 +15,9 @@ export interface Handlers {
   choose: (seconds: number) => void;
 }
 
-export const highest = (row: Row, { from, to }: Span): number =>
-  Math.max(0, ...[...row.trial, ...row.control].filter(([at = 0]) => at >= from && at <= to).map(([, value = 0]) => value));
+// A value is the mean of the time before its point, so the first point beyond the span still belongs to it.
+export const highest = (points: Points, { from, to }: Span): number =>
+  Math.max(0, ...points.filter(([at = 0], i) => at >= from && (points[i - 1]?.[0] ?? at) <= to).map(([, value = 0]) => value));
 
 // A value covers the usual step before its point. The line is broken where values are missing, because a line there would look like a measurement.
 function tableOf(points: Points, missing: number): uPlot.AlignedData {
@@ -55,7 +56,7 @@ export function plotAxis(element: HTMLElement, width: number, span: Span): uPlot
 }
 
 export function plotRow(element: HTMLElement, width: number, height: number, row: Row, span: Span, handlers: Handlers): uPlot {
-  const colours = coloursOf(element), ink = row.lasting ? colours.accent : colours.text, top = highest(row, span) || 1;
+  const colours = coloursOf(element), ink = row.lasting ? colours.accent : colours.text, most = Math.max(highest(row.trial, span), highest(row.control, span)), top = most || 1;
   const frame = base(width, height, span), paths = uPlot.paths.stepped!({ align: -1 });  // A value is the mean of the time before its point.
   const plot = new uPlot({
     ...frame, padding: [6, 0, 3, 0], scales: { ...frame.scales, y: { range: [0, top] } },
@@ -63,7 +64,7 @@ export function plotRow(element: HTMLElement, width: number, height: number, row
     series: [{}, { paths, stroke: css(colours.muted), dash: [3, 3], points: { show: false } }, { paths, stroke: css(ink), fill: css(ink, 0.1), width: 1.3, points: { show: false } }],
     axes: [
       { size: 0, space: 70, incrs: tickSeconds, values: () => [], ticks: { show: false }, grid: { width: 1, stroke: css(colours.line) } },
-      { size: gutter, gap: 4, font, stroke: css(colours.muted), splits: () => [top], values: () => [highest(row, span) > 0 ? rate(top) : ''], ticks: { show: false }, grid: { show: false } },
+      { size: gutter, gap: 4, font, stroke: css(colours.muted), splits: () => [top], values: () => [most > 0 ? rate(top) : ''], ticks: { show: false }, grid: { show: false } },
     ],
     hooks: {
       setCursor: [({ cursor: { idx }, data }) => handlers.point(idx === null || idx === undefined ? undefined : { control: valueAt(data[1]!, idx), trial: valueAt(data[2]!, idx) })],

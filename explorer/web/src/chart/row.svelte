@@ -21,7 +21,7 @@
 <div class="plot" style:height="{height}px" aria-hidden="true" bind:this={element}></div>
 <p class="muted">
   {#if pointed}<strong>{pointed.trial === undefined ? 'no value' : rate(pointed.trial)}</strong> {row.unit}{pointed.control === undefined ? '' : `, control ${rate(pointed.control)}`}
-  {:else}{row.summary ?? `up to ${rate(highest(row, span))} ${row.unit}`}{/if}
+  {:else}{row.summary ?? `up to ${rate(highest(row.trial, span))} ${row.unit}`}{/if}
 </p>
 
 <style>

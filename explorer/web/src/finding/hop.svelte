@@ -6,7 +6,7 @@
   import RunsDots from '../parts/runs_dots.svelte';
   import Source from '../parts/source.svelte';
   import { href } from '../state/route.svelte';
-  import { hopPhrase, isStructural, nouns, phraseOf } from '../words/phrases';
+  import { hopPhrase, isOnlyNearer, isStructural, nouns, phraseOf } from '../words/phrases';
   import { count, percent, span } from '../words/units';
   import type { Hop } from './ring';
   import Situations from './situations.svelte';
@@ -16,7 +16,7 @@
 
   const edge = $derived(hop.edge);
   const structural = $derived(isStructural(edge.type));
-  const onlyNearer = $derived(Boolean(edge.tipping) && !edge.injected_mean);  // The check lost headroom, and did not fire.
+  const onlyNearer = $derived(isOnlyNearer(edge));
   const grows = $derived(edge.type.startsWith('S+'));
   const done: Record<Kind, string> = {
     delay: 'made slow', throw: 'made to throw', error_return: 'made to return this', library_error: 'made to fail', negation: 'flipped', detector: 'made to fire',

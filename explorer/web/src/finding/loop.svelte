@@ -2,7 +2,7 @@
 <script lang="ts">
   import KindMark from '../marks/kind_mark.svelte';
   import { href } from '../state/route.svelte';
-  import { effects, nameOf, nouns, placeOf } from '../words/phrases';
+  import { effectOf, isOnlyNearer, nameOf, nouns, placeOf } from '../words/phrases';
   import { share } from '../words/units';
   import type { Station } from './ring';
   import { boxHeight, layOutRing } from './ring_layout';
@@ -11,7 +11,8 @@
   let width = $state(0);
   const layout = $derived(width > 0 ? layOutRing(stations.length, width) : undefined);
 
-  const short = (type: string) => (type.startsWith('S+') ? 'more work' : 'causes');
+  const long = ({ leaves: { edge } }: Station) => effectOf(edge.type, isOnlyNearer(edge));
+  const short = ({ leaves: { edge } }: Station) => (edge.type.startsWith('S+') ? 'more work' : isOnlyNearer(edge) ? 'less headroom' : 'causes');
   // Cuts in the middle: both ends of a C++ name tell something. `advance` is the width of a character.
   function fit(text: string, room: number, advance: number): string {
     const most = Math.floor(room / advance);
@@ -36,7 +37,7 @@
         {@const station = stations[i]!}
         {@const { x, y, width: room, anchor } = arrow.label}
         {@const onLine = stations.length <= 2}
-        {@const words = `${effects[station.leaves.edge.type]}${onLine ? ` (${shareText(station)})` : ''}`}
+        {@const words = `${long(station)}${onLine ? ` (${shareText(station)})` : ''}`}
         <a href={link(station)} class="passage">
           <path d={arrow.path} class="line" marker-end="url(#arrow)" />
           {#if onLine}
@@ -45,7 +46,7 @@
             <rect x={x - size / 2} y={y - 11} width={size} height="22" class="gap" />
             <text {x} y={y + 4} text-anchor="middle">{words}{#if test}<tspan class="note" dx="6">in</tspan><tspan class="test" dx="5">{test}</tspan>{/if}</text>
           {:else}
-            <text {x} y={anchor === 'middle' ? y + 4 : y} text-anchor={anchor}>{room > 118 ? effects[station.leaves.edge.type] : short(station.leaves.edge.type)}</text>
+            <text {x} y={anchor === 'middle' ? y + 4 : y} text-anchor={anchor}>{room > 118 ? long(station) : short(station)}</text>
             {#if anchor !== 'middle' || room > 118}
               <text {x} y={anchor === 'middle' ? y + 30 : y + 16} text-anchor={anchor} class="test">{fit(station.leaves.edge.workload ?? '', room, 6.9)}</text>
             {/if}

@@ -9,7 +9,7 @@
   <div class="tipping" role="group" aria-label="Tipping point">
     <div class="survived">It recovers from <strong>{span(soak.recovered_ms)}</strong></div>
     <div class="between" title="Nothing in between was tried."><span class="hidden">tipping point</span></div>
-    <div class="stays">It does not recover from <strong>{span(soak.stayed_ms)}</strong></div>
+    <div class="stays">It does not recover from <strong>{span(soak.stayed_ms)}</strong>{soak.with_shortest ? ` (${soak.with_shortest.replace('/', ' of ')})` : ''}</div>
   </div>
 {:else if soak.stayed_ms > 0}
   <p>The system did not recover even from the shortest trigger that was tried, <strong>{span(soak.stayed_ms)}</strong>.</p>

@@ -20,7 +20,7 @@
     <span class="title cut"><Phrase phrase={headlineOfRow(finding)} /></span>
     <span class="path cut">{finding.soak ? `soak ${finding.soak.name}: ${plain(triggerPhrase(finding.soak.trigger, finding.soak.fault))}` : `${path.join(' → ')} → again`}</span>
   </a>
-  <span class="state">{note !== undefined ? note : live.now?.running && live.now.finding === finding.id ? 'Tried now' : finding.triage && finding.triage.state !== 'open' ? finding.triage.state.replace('-', ' ') : finding.status ? statuses[finding.status] : ''}</span>
+  <span class="state">{note !== undefined ? note : live.now?.running && live.now.finding === finding.id ? 'Tried now' : finding.triage && finding.triage.state !== 'open' ? (finding.triage.expired ? 'expired' : finding.triage.state.replace('-', ' ')) : finding.status ? statuses[finding.status] : ''}</span>
   <span class="tipping">{#if finding.verdict === 'conditional' && finding.soak?.share}{percent(finding.soak.share)} of capacity{:else if finding.soak && finding.soak.recovered_ms > 0}recovers from {span(finding.soak.recovered_ms)}{:else if !finding.soak}{plural(finding.workloads.length, 'test')}{/if}</span>
 </div>
 

@@ -4,7 +4,12 @@
   import { href } from '../state/route.svelte';
 
   // `foreign`: it is of another campaign, whose trials have no pages here.
-  let { matrix, foreign = false }: { matrix: components['schemas']['Survival']['matrix']; foreign?: boolean } = $props();
+  // `before` is the matrix of an earlier campaign, with the same rows and columns.
+  type Matrix = components['schemas']['Survival']['matrix'];
+  let { matrix, foreign = false, before }: { matrix: Matrix; foreign?: boolean; before?: Matrix } = $props();
+
+  const isSlower = (row: number, column: number) =>
+    matrix.rows[row]?.cells[column]?.times_ms?.some((ms, i) => ms > (before?.rows[row]?.cells[column]?.clearly_longer_ms?.[i] ?? Infinity));
 </script>
 
 {#if matrix.rows.length > 0}
@@ -15,12 +20,14 @@
         <tr>
           <th scope="row">{row.fault}</th>
           {#each row.cells as cell, i (i)}
-            <td class={cell?.verdict}>
+            <td class={cell?.verdict === 'recovered' && (cell.note || isSlower(r, i)) ? 'noted' : cell?.verdict}>
               {#if cell && foreign}<strong>{cell.words}</strong> {cell.times}
               {:else if cell}
                 <a href={href(`trials/${cell.trials[0]}`)}><strong>{cell.words}</strong> {cell.times}</a>
                 {#each cell.trials.slice(1) as trial, k (k)}<a class="more" href={href(`trials/${trial}`)} aria-label="Trial {k + 2}">{k + 2}</a>{/each}
               {/if}
+              {#if isSlower(r, i)}<br /><strong>clearly longer</strong>{/if}
+              {#if cell?.note}<br />{cell.note}{/if}
             </td>
           {/each}
         </tr>
@@ -38,7 +45,7 @@
   a:hover, .more { text-decoration: underline; }
   .more { display: inline-block; min-width: 24px; text-align: center; }
   .recovered { background: #2da44e26; }
-  .unconfirmed { background: #d4a72c40; }
+  .unconfirmed, .noted { background: #d4a72c40; }
   .failed { background: #e5484d40; }
   p { margin: 8px 0 16px; }
 </style>

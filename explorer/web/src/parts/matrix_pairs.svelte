@@ -22,7 +22,7 @@
     {#each matrices as matrix, i (i)}
       <div>
         <h3>{i === 0 ? name : 'This campaign'}</h3>
-        {#if matrix}<Matrix {matrix} foreign={i === 0} />{:else}<p class="muted">It has no trial of this soak.</p>{/if}
+        {#if matrix}<Matrix {matrix} foreign={i === 0} before={i === 0 ? undefined : matrices[0]} />{:else}<p class="muted">It has no trial of this soak.</p>{/if}
       </div>
     {/each}
   </div>

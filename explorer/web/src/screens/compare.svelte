@@ -21,7 +21,10 @@
 
   const here = $derived(list.value?.findings ?? []);
   const gone = $derived(list.value?.gone ?? []);
-  const hasBaseline = $derived(gone.length > 0 || here.some((row) => row.status !== undefined));
+  const hasBaseline = $derived(list.value?.baseline !== undefined);
+  const times = $derived([
+    { title: 'Clearly longer', lines: list.value?.baseline?.slower ?? [] }, { title: 'Measured on one side only', lines: list.value?.baseline?.one_sided ?? [] },
+  ].filter(({ lines }) => lines.length > 0));
   const groups = $derived(other ? besideOther(here, other.findings, other.name) : besideBaseline());
 
   function besideBaseline(): Group[] {
@@ -78,6 +81,9 @@
   {#if other}<p><button class="quiet" onclick={() => { other = undefined; }}>{hasBaseline ? 'Back to the baseline file' : 'Close it'}</button></p>{/if}
   {#if problem}<p role="alert">{problem}</p>{/if}
   {#if other}<MatrixPairs ours={overview.value?.survival ?? []} theirs={other.survival} name={other.name} />{/if}
+  {#each other ? [] : times as { title, lines } (title)}
+    <section><h2>{title}</h2><ul class="card">{#each lines as line, i (i)}<li>{line}</li>{/each}</ul></section>
+  {/each}
   {#if list.value && other && here.length + other.findings.length === 0}<p class="muted">Neither campaign has a finding.</p>
   {:else if list.value && (other || hasBaseline)}
     {#each groups as group (group.title)}

@@ -26,7 +26,7 @@
   import { copy } from '../state/toast.svelte';
   import { capital, headline, phraseOf, inOrder, marked, plain, queryOfRow, shortName, standingOf, statuses, triggerPhrase, verdictMeanings } from '../words/phrases';
   import { settingsText } from '../words/runs';
-  import { plural, share } from '../words/units';
+  import { plural, share, span } from '../words/units';
 
   let { id }: { id: string } = $props();
   const answer = answerOf(() => api.finding(id));
@@ -92,7 +92,7 @@
       <div class="story">
         <p class="facts">
           <VerdictMark verdict={standingOf(finding)} word />
-          <span class="muted">{soak ? `happened in ${share(soak.with).join(' of ')} new instances with this trigger, in ${share(soak.without).join(' of ')} without it` : standingOf(finding) === 'doubtful' ? verdictMeanings.doubtful : finding.explanation || verdictMeanings[finding.verdict]}</span>
+          <span class="muted">{soak ? `happened in ${share(soak.with).join(' of ')} new instances with ${soak.with_ms && soak.with_ms !== soak.stayed_ms ? `a trigger of ${span(soak.with_ms)}` : 'this trigger'}, in ${share(soak.without).join(' of ')} without it` : standingOf(finding) === 'doubtful' ? verdictMeanings.doubtful : finding.explanation || verdictMeanings[finding.verdict]}</span>
           {#if finding.status}<span class="status">{statuses[finding.status]}</span>{/if}
           {#if live.now?.running && live.now.finding === id}<span class="status">Tried right now</span>{/if}
         </p>

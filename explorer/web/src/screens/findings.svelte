@@ -19,7 +19,7 @@
   const answer = answerOf(api.findings);
   const overview = answerOf(api.overview);
   const all = $derived(answer.value?.findings ?? []);
-  let picked = $state.raw(new Set<string>());
+  let ticked = $state.raw(new Set<string>());
   let dialog = $state<HTMLDialogElement>();
   let deciding = $state(false);
   let search = $state<HTMLInputElement>();
@@ -31,7 +31,7 @@
     verdict: { title: 'Verdict', of: (row) => [standingOf(row)], word: (value) => verdicts[value as Standing] },
     soak: { title: 'In soak trials', of: (row) => (row.test ? [row.test] : []), word: (value) => tests[value as keyof typeof tests] },
     status: { title: 'Against the baseline file', of: (row) => (row.status ? [row.status] : []), word: (value) => statuses[value as keyof typeof statuses] },
-    decision: { title: 'Decision', of: (row) => [row.triage?.state ?? 'open'], word: (value) => decisions[value as keyof typeof decisions] ?? value },
+    decision: { title: 'Decision', of: (row) => [row.triage?.expired ? 'expired' : row.triage?.state ?? 'open'], word: (value) => decisions[value as keyof typeof decisions] ?? 'Expired' },
     kind: { title: 'Kind of fault', of: (row) => faultsOf(row).map((fault) => fault.kind), word: (value) => nouns[value as keyof typeof nouns] },
     in: { title: 'Folder', of: (row) => faultsOf(row).map((fault) => folder(fault.file)), word: (value) => value },
     test: { title: 'Test', of: (row) => row.workloads, word: (value) => value },
@@ -58,6 +58,8 @@
     return { name, title: traits[name]!.title, values: name === 'verdict' ? values : values.sort((a, b) => b.count - a.count) };
   }));
 
+  // A row that a search hides must not be decided unseen.
+  const picked = $derived(new Set(shown.map((row) => row.id).filter((id) => ticked.has(id))));
   let cursor = $state(-1);
   $effect(() => { if (cursor < 0 && shown.length > 0) cursor = Math.max(0, shown.findIndex((row) => row.id === lastOpened)); });
   const current = $derived(shown[Math.min(cursor, shown.length - 1)]);
@@ -70,10 +72,10 @@
   }
   const choose = (name: string, value: string) =>
     query((parameters) => (parameters.has(name, value) ? parameters.delete(name, value) : parameters.append(name, value)));
-  const pick = (id: string) => { const next = new Set(picked); if (!next.delete(id)) next.add(id); picked = next; };
+  const pick = (id: string) => { const next = new Set(picked); if (!next.delete(id)) next.add(id); ticked = next; };
   const open = () => { if (current) { lastOpened = current.id; route.go(href(`findings/${current.id}`, queryOfRow(current))); } };
   function decideAll() {
-    if (picked.size === 0 && current) picked = new Set([current.id]);
+    if (picked.size === 0 && current) ticked = new Set([current.id]);
     if (picked.size === 0) return;
     deciding = true;
     dialog?.showModal();
@@ -84,10 +86,10 @@
     { keys: ['k', 'ArrowUp'], text: 'Previous', run: () => { cursor = Math.max(0, cursor - 1); } },
     { keys: ['Enter', 'o'], text: 'Open', run: open },
     { keys: ['x'], text: 'Choose', run: () => current && pick(current.id) },
-    { keys: ['a'], text: 'Choose all that are shown', run: () => { picked = shown.every((row) => picked.has(row.id)) ? new Set() : new Set(shown.map((row) => row.id)); } },
+    { keys: ['a'], text: 'Choose all that are shown', run: () => { ticked = shown.every((row) => picked.has(row.id)) ? new Set() : new Set(shown.map((row) => row.id)); } },
     { keys: ['t'], text: 'Decide', run: decideAll },
     { keys: ['/'], text: 'Search', run: () => search?.focus() },
-    { keys: ['Escape'], text: 'Choose none', run: () => { picked = new Set(); } },
+    { keys: ['Escape'], text: 'Choose none', run: () => { ticked = new Set(); } },
   ]);
 </script>
 
@@ -103,7 +105,7 @@
                placeholder="Function, file, test, or a line of a log" aria-label="Search the findings" />
         {#if picked.size > 0}
           <button class="strong" onclick={decideAll}>Decide about {picked.size}</button>
-          <button class="quiet" onclick={() => { picked = new Set(); }}>Choose none</button>
+          <button class="quiet" onclick={() => { ticked = new Set(); }}>Choose none</button>
         {:else}<span class="muted" role="status">{shown.length === all.length ? plural(all.length, 'finding') : `${shown.length} of ${plural(all.length, 'finding')}`}</span>{/if}
       </header>
       {#if shown.length > 0}
@@ -121,7 +123,7 @@
     <h2>{plural(picked.size, 'finding')}</h2>
     {#if deciding}
       <Decision decisions={Object.fromEntries(all.filter((row) => picked.has(row.id)).map((row) => [row.id, row.triage]))} readOnly={overview.value?.read_only ?? true}
-                done={() => { dialog?.close(); picked = new Set(); }} />
+                done={() => { dialog?.close(); ticked = new Set(); }} />
     {/if}
     <button class="quiet" onclick={() => dialog?.close()}>Cancel</button>
   </dialog>

@@ -26,7 +26,7 @@
   const interesting = ['stayed', 'does not come back', 'undecided', 'recovered', 'measured', 'not made'];
   const endOf = (trial: Trial) => (outcomeOf(trial) === 'measured' ? 'measured' : trial.outcome);
   const sortedTrials = $derived([...(trials.value?.trials ?? [])].sort((a, b) => interesting.indexOf(endOf(a)) - interesting.indexOf(endOf(b)) || (b.recovery_ms ?? 0) - (a.recovery_ms ?? 0)));
-  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.under ?? ''} ${endOf(trial)} ${outcomeOf(trial)} ${outcomeText(trial)} ${trial.role} ${phaseText(trial)} ${trial.id} ${knockedOut(trial)} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
+  const shownTrials = $derived(sortedTrials.filter((trial) => filter(`${trial.soak} ${settingsText(trial.settings)} ${trial.under ?? ''} ${endOf(trial)} ${outcomeOf(trial)} ${outcomeText(trial)} ${trial.role} ${phaseText(trial)} ${trial.id} ${trial.note?.split('\n')[0] ?? ''} ${trial.verify_note ?? ''} ${knockedOut(trial)} ${plain(triggerOf(trial, trials.value?.sites ?? {}))}`.toLowerCase())));
   const length = $derived(soaking ? shownTrials.length : shownRuns.length);
   const runLink = (run: Run) => href(`runs/${run.id}`);
   const trialLink = (trial: Trial) => href(`trials/${trial.id}`);

@@ -7,7 +7,7 @@
   import Source from '../parts/source.svelte';
   import { answerOf } from '../state/answer.svelte';
   import { href } from '../state/route.svelte';
-  import { capital, effects, phraseOf } from '../words/phrases';
+  import { capital, effectOf, phraseOf } from '../words/phrases';
   import { count, plural, rate } from '../words/units';
 
   let { id }: { id: string } = $props();
@@ -46,7 +46,7 @@
           <ul>
             {#each side.all as one, i (i)}
               <li><a class="cut" href={href(`sites/${one.fault.site}`)}><Phrase phrase={capital(phraseOf(one.fault))} /></a>
-                <span class="muted" title={one.workload}>{effects[one.type]}{one.injected ? `, ${one.injected.replace('/', ' of ')} runs` : ''}</span></li>
+                <span class="muted" title={one.workload}>{effectOf(one.type, one.only_nearer)}{one.injected ? `, ${one.injected.replace('/', ' of ')} runs` : ''}</span></li>
             {:else}<li class="muted">Nothing that a test showed.</li>{/each}
           </ul>
         </div>

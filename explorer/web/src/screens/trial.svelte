@@ -16,7 +16,7 @@
   const trial = $derived(answer.value?.trials.find((one) => one.id === id));
   const faultOf = (site: string) => answer.value?.sites[site];
   const ends: Record<string, string> = {
-    recovered: 'and the system recovered', stayed: 'and the system did not recover', 'does not come back': 'and the system crashed or hung', undecided: 'and it was not decided', 'not made': 'and the trial was skipped',
+    recovered: 'and the system recovered', stayed: 'and the system did not recover', 'does not come back': 'and the system failed for good', undecided: 'and it was not decided', 'not made': 'and the trial was skipped',
     void: 'and the trial is invalid', settled: 'and the system settled in another state', measured: 'as a measurement',
   };
   const roles: Record<string, string> = {
@@ -35,7 +35,7 @@
 {:else if trial && answer.value}
   <article class="page">
     <p class="muted"><a href={href('runs', { of: 'soaks' })}>Soak trials</a></p>
-    <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {ends[outcomeOf(trial)]}</h1>
+    <h1><Phrase phrase={triggerOf(trial, answer.value.sites)} />, {trial.verify_failed ? 'and verify found lost or wrong data' : ends[outcomeOf(trial)]}</h1>
     <p class="lead">Soak <code>{trial.soak}</code>{settingsText(trial.settings) && `, ${settingsText(trial.settings)}`}<Phrase phrase={conditionOf(trial)} />; {trial.fresh ? 'the instance was started for this trial' : 'the instance was already running'}.
       {#if isProbe(trial)}Its end is neither an outage nor a recovery.{:else if trial.outcome === 'recovered'}{trial.recovery_ms ? `The system returned to its steady state ${span(trial.recovery_ms)} after the trigger.` : 'The system was in its steady state when the observation window began.'}{:else if trial.watched_ms}The observation window after the trigger lasted {span(trial.watched_ms)}.{/if}</p>
     <dl>
@@ -49,12 +49,13 @@
         <dt>Disabled</dt>
         <dd>{#each trial.knocked_out as fault, i (i)}<p><a href={href(`sites/${fault.site}`)}><Phrase phrase={capital(phraseOf(fault))} /></a> <span class="muted">{placeOf(fault)}</span> <code>{fault.text}</code></p>{/each}</dd>
       {/if}
-      {#if trial.health && !isProbe(trial)}<dt>Goodput</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back ? '' : '; it did not recover'}</dd>{/if}
+      {#if trial.health && !isProbe(trial)}<dt>Goodput</dt><dd>{rate(trial.health.before)} before, {rate(trial.health.after)} after{trial.health.back || trial.verify_failed ? '' : '; it did not recover'}</dd>{/if}
       {#if trial.outcome === 'stayed' && !isProbe(trial)}<dt>Caution</dt><dd>A single trial may stay down by chance. Only a <a href={href('findings')}>finding</a> is confirmed by repeats and controls.</dd>{/if}
       {#if trial.slow}<dt>Slow recovery</dt><dd>It took longer than the longest timeout. Only a bound on the recovery fails it.</dd>{/if}
       {#if trial.suspicion}<dt>Suspicion</dt><dd>The service is back, but work keeps failing. Controls and longer trials decide whether that is a finding.</dd>{/if}
       {#if trial.settled}<dt>Settled</dt><dd>Health has recovered, but other rates stay changed. That is no outage.</dd>{/if}
       {#if trial.void}<dt>Invalid</dt><dd>It says nothing about the system, so CSnake repeats it.</dd>{/if}
+      {#if trial.verify_note}<dt>Verify</dt><dd>It passed, and noted: {trial.verify_note}</dd>{/if}
       {#if trial.note}<dt>Note</dt><dd class="note">{trial.note}</dd>{/if}
     </dl>
     <section><Lanes {trial} {faultOf} /></section>

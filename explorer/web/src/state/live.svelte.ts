@@ -8,6 +8,7 @@ class LiveState {
   #told = $state(0);  // When `now` came.
   #clock = $state(0);
   #stream?: EventSource;
+  #ownUntil = 0;  // Until then, news is the echo of the reader's own change.
 
   constructor() {
     if (isSaved || typeof EventSource === 'undefined') return;
@@ -28,6 +29,7 @@ class LiveState {
       this.now = JSON.parse(event.data) as Live;
       this.#told = this.#clock = performance.now();
       this.#seen ||= this.now.version;
+      if (this.hasNews && performance.now() < this.#ownUntil) this.refresh();
       if (document.hidden) this.#stream?.close();
     };
   }
@@ -42,6 +44,11 @@ class LiveState {
   }
   get remaining(): number | undefined {
     return this.now?.remaining_ms === undefined ? undefined : Math.max(0, this.now.remaining_ms - (this.#clock - this.#told));
+  }
+
+  refreshAfterOwnChange(): void {
+    this.#ownUntil = performance.now() + 5000;
+    this.refresh();
   }
 
   refresh(): void {

@@ -1,5 +1,5 @@
 // phrases.ts — faults and findings in sentences. Names from the program are parts of their own, so that they can be set as code.
-import type { EdgeType, Fault, FindingRow, Kind, Status, Timeline, Triage, Trigger, Verdict } from '../api/answers';
+import type { Edge, EdgeType, Fault, FindingRow, Kind, Status, Timeline, Triage, Trigger, Verdict } from '../api/answers';
 import { capitalised, span } from './units';
 
 export type Part = string | { code: string; title?: string };
@@ -36,15 +36,22 @@ export const verdictMeanings: Record<Standing, string> = {
 export const tests: Record<NonNullable<FindingRow['test']>, string> = { survived: 'The system recovered', stayed: 'The system stayed down', unreached: 'No soak reaches it', open: 'Not tried yet' };
 export const statuses: Record<Status, string> = { new: 'New', known: 'Known', fixed: 'Repaired', 'not-checked': 'Not checked' };
 export const decisions: Record<Triage['state'], string> = { open: 'Open', accepted: 'Accepted', expected: 'Expected', 'false-positive': 'Not real' };
-export const effects: Record<EdgeType, string> = {
+const effects: Record<EdgeType, string> = {
   'E(D)': 'causes', 'S+(D)': 'makes more work for', 'E(I)': 'causes', 'S+(I)': 'makes more work for',
   ICFG: 'slows the loop around it', CFG: 'holds up the next loop', PRED: 'is asked elsewhere too',
 };
+// An expired decision decides nothing any more.
+export const decisionOf = (triage: Triage | undefined): string => (triage?.expired ? 'Expired' : decisions[triage?.state ?? 'open']);
+
+// The check lost headroom, and did not fire.
+export const isOnlyNearer = (edge: Edge): boolean => Boolean(edge.tipping) && !edge.injected_mean;
+export const effectOf = (type: EdgeType, onlyNearer = false): string => (onlyNearer ? 'leaves less headroom before' : effects[type]);
+
 export const isStructural = (type: EdgeType): boolean => type === 'ICFG' || type === 'CFG' || type === 'PRED';
 
 // "A delay in X causes an exception in Y"; "an exception in Y makes more work for X".
 export function hopPhrase(type: EdgeType, cause: Fault, effect: Fault, onlyNearer = false): Phrase {
-  const verb = isStructural(type) ? `${effects[type]}: ` : `${onlyNearer ? 'leaves less headroom before' : effects[type]} `;
+  const verb = isStructural(type) ? `${effects[type]}: ` : `${effectOf(type, onlyNearer)} `;
   return capital([...named(cause), ` ${verb}`, ...(type === 'E(D)' || type === 'E(I)' ? named(effect) : [code(effect)])]);
 }
 
