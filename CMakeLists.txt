@@ -8,7 +8,7 @@ if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
   endif()
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Debug or RelWithDebInfo")
 endif()
-project(csnake VERSION 0.1.0 LANGUAGES C CXX)
+project(csnake VERSION 0.2.0 LANGUAGES C CXX)
 
 option(CSNAKE_INSTRUMENT "Build the compiler wrappers (needs LLVM and Clang 19)" ON)
 option(CSNAKE_FUZZ "Build the fuzzers (the preset asan has the flags)" OFF)
