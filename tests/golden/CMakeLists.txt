@@ -120,10 +120,21 @@ list(APPEND cases
     cases/knock_out_waits.cc cases/pacing.cc cases/margins.c cases/margins.cc cases/roles_elsewhere.cc)
 # Timers, errors that a handler is given, and interfaces that others implement.
 list(APPEND cases cases/async_asio.cc cases/async_libuv.c cases/async_own.cc cases/async_states.c cases/interface_calls.cc)
+# A pass is remembered, by the hashes of the case, of these programs and files, and of the list of installed packages.
+set(key ${CMAKE_CURRENT_BINARY_DIR}/key)
+file(GLOB shared CONFIGURE_DEPENDS cases/parts/*)
+file(GLOB packages /var/lib/dpkg/status)
+foreach(target golden_test csnake-cc csnake-supervisor csnake_rt csnake_rt_shared csnake_simulated)
+  list(APPEND shared $<TARGET_FILE:${target}>)
+endforeach()
+add_custom_command(OUTPUT ${key} COMMAND sha256sum ${shared} ${packages} > ${key} DEPENDS ${shared} ${packages})
+add_custom_target(golden_key ALL DEPENDS ${key})
+
 foreach(case IN LISTS cases)
   get_filename_component(name ${case} NAME)
   string(REGEX REPLACE "[^a-zA-Z0-9]" "_" parameter ${name})
-  add_test(NAME golden.${name} COMMAND golden_test --gtest_brief=1 --gtest_filter=Golden.Case/${parameter})
+  add_test(NAME golden.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/remembered ${key} ${CMAKE_CURRENT_SOURCE_DIR}/${case}
+           $<TARGET_FILE:golden_test> --gtest_brief=1 --gtest_filter=Golden.Case/${parameter})
   set_tests_properties(golden.${name} PROPERTIES LABELS golden TIMEOUT 300)
 endforeach()
 

@@ -115,19 +115,18 @@ unset TEST_SEED
 : >"$CALLS"
 ./dev test >said
 [[ $(grep -oE '^(clang-format|cmake --build|ctest)|-L [a-z]+' "$CALLS" | paste -sd ,) == \
-  "clang-format,ctest,-L rules,cmake --build,ctest,-L unit,ctest,ctest,-L timed" ]] || die "another order: $(<"$CALLS")"
-[[ $(tail -n 2 said) == $'SKIPPED: mounts\n6 passed, 0 failed, 1 skipped in '* ]] || die "$(<said)"
-[[ $(grep -A 1 Slowest said) == *"21.5 s  rules|unit|timed|slow" ]] || die "$(<said)"
+  "clang-format,ctest,-L rules,cmake --build,ctest,ctest,-L timed" ]] || die "another order: $(<"$CALLS")"
+[[ $(tail -n 2 said) == $'SKIPPED: mounts\n5 passed, 0 failed, 1 skipped in '* ]] || die "$(<said)"
+[[ $(grep -A 1 Slowest said) == *"16.5 s  rules|timed|slow" ]] || die "$(<said)"
 not_called '^seed [0-9]'
 # fails STAGE CODE SUMMARY LATER_CALL
 fails() { : >"$CALLS"; expect "$2" "$3" env FAILS="$1" ./dev test; not_called "$4"; }
 fails format 1 $'FAILED: format\n0 passed, 1 failed' '^(cmake|ctest)'
 fails rules 8 $'FAILED: rules\n1 passed, 1 failed' '^cmake --build'
-fails unit 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
-fails "no unit" 8 $'FAILED: unit\n2 passed, 1 failed' '^run|-LE'
-fails "rules|unit|timed|slow" 8 "3 passed, 1 failed" '-L timed'
-fails lint 1 $'FAILED: lint\n4 passed, 1 failed' '-L timed'
+fails "no rules|timed|slow" 8 $'FAILED: tests\n2 passed, 1 failed' '-L timed'
+fails "rules|timed|slow" 8 "2 passed, 1 failed" '-L timed'
+fails lint 1 $'FAILED: lint\n3 passed, 1 failed' '-L timed'
 mkdir -p build/{postgresql/usr/sbin,daemons,asan,tsan} && touch build/daemons/unpacked build/postgresql/usr/sbin/pgbouncer
-expect 8 $'FAILED: slow\n8 passed, 1 failed' env FAILS=slow ./dev test --all
-expect 0 "9 passed, 0 failed" ./dev test --all
+expect 8 $'FAILED: slow\n7 passed, 1 failed' env FAILS=slow ./dev test --all
+expect 0 "8 passed, 0 failed" ./dev test --all
 called '^seed [0-9]'
