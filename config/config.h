@@ -105,6 +105,7 @@ struct Server {
   std::vector<std::string> executable = {};       // Of these paths: their template can be executed.
   std::string group = {};                         // The name of the entry whose `count` has made it.
   bool restarts = false;                          // It is started again whenever it ends by itself.
+  int stop_signal = 0;                            // Only its first process gets it. 0: all get SIGTERM.
   // Commands that prepare its empty {dir} in a join, in place of `setup`.
   std::vector<std::vector<std::string>> replace = {};
   // Commands before `setup` whose result later systems get as a copy.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <map>
 #include <optional>
 #include <set>
@@ -21,7 +22,7 @@ using Words = std::vector<std::string>;
 
 constexpr auto kKeys =
     std::to_array<std::string_view>({"name", "run", "env", "after", "setup", "ready", "auto_events", "user", "files",
-                                     "restart", "replace", "count", "first", "setup_once"});
+                                     "restart", "replace", "count", "first", "setup_once", "stop_signal"});
 constexpr std::array<std::string_view, 3> kReadyKeys = {"port", "log", "run"};
 
 struct ServerEntry : Server {
@@ -41,6 +42,18 @@ bool ReadRestart(Entry& entry) {
   entry.Text("restart", text);
   if (text != "always" && text != "never") entry.Complain("restart", "expected always or never, not " + Quoted(text));
   return text == "always";
+}
+
+int ReadStopSignal(Entry& entry) {
+  static const std::map<std::string, int> kSignals = {{"HUP", SIGHUP},   {"INT", SIGINT},   {"QUIT", SIGQUIT},
+                                                      {"TERM", SIGTERM}, {"USR1", SIGUSR1}, {"USR2", SIGUSR2}};
+  if (!entry.Has("stop_signal")) return 0;
+  std::string text;
+  entry.Text("stop_signal", text);
+  const auto found = kSignals.find(text.starts_with("SIG") ? text.substr(3) : text);
+  if (found != kSignals.end()) return found->second;
+  entry.Complain("stop_signal", "expected HUP, INT, QUIT, TERM, USR1 or USR2, not " + Quoted(text));
+  return 0;
 }
 
 void ReadSetupOnce(Entry& entry, Server& server) {
@@ -79,6 +92,7 @@ model::Result<ServerEntry> ReadServer(const Config& config, const input::Node& n
   ReadSetupOnce(entry, server);
   entry.Commands("replace", server.replace);
   server.restarts = ReadRestart(entry);
+  server.stop_signal = ReadStopSignal(entry);
   entry.Text("user", server.user);
   ReadFiles(config, entry, server);
   ReadReady(config, entry, server.ready);

@@ -47,6 +47,7 @@ uint64_t HashOf(const config::Server& server, uint64_t hash) {
   hash = HashOf(server.ready.run, HashOf(Words{server.name, server.ready.port, server.ready.log}, hash));
   for (const Words& command : server.setup) hash = HashOf(command, hash);
   if (!server.user.empty()) hash = HashOf(Words{"user", server.user}, hash);
+  if (server.stop_signal != 0) hash = model::Hash("stop " + std::to_string(server.stop_signal), hash);
   if (server.restarts) hash = model::Hash("restart", hash);
   for (const Words& command : server.replace) hash = HashOf(command, model::Hash("replace", hash));
   for (const Words& command : server.setup_once) hash = HashOf(command, model::Hash("once", hash));

@@ -8,12 +8,14 @@ soaks:
         user: nobody
         setup_once: [initdb, --no-sync, -U, bench, "{dir}"]
         run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, "", -p, "{port:primary}"]
+        stop_signal: INT  # The fast shutdown of pg_ctl.
         ready: {log: "ready to accept connections"}
       - name: standby
         user: nobody
         after: primary
         setup: [pg_basebackup, -h, 127.0.0.1, -p, "{port:primary}", -U, bench, --checkpoint=fast, --write-recovery-conf, -D, "{dir}"]
         run: [postgres, -D, "{dir}", -h, 127.0.0.1, -k, "", -p, "{port:standby}"]
+        stop_signal: INT
         ready: {log: "started streaming"}
     scales: {keys: 250}
     setup: [/usr/bin/python3, load.py, --prepare, --fill, "{keys}", --size, "20000", "{port:primary}", "{port:standby}"]

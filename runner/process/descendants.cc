@@ -138,10 +138,16 @@ bool AllStopped() {
   return any;
 }
 
-bool EndAll(pid_t group, bool group_exists, int64_t grace_ns) {
+bool EndAll(pid_t group, bool group_exists, int64_t grace_ns, int stop_signal) {
   if (!ReapAny()) return true;
-  if (grace_ns > 0) AskAllToEnd(group);
+  const auto has_leader = [&] { return std::ranges::count(List(), group) > 0; };
+  bool awaits_leader = grace_ns > 0 && stop_signal != 0 && has_leader() && kill(group, stop_signal) == 0;
+  if (grace_ns > 0 && !awaits_leader) AskAllToEnd(group);
   for (const int64_t end = system_time::Now() + grace_ns; system_time::Now() < end;) {
+    if (awaits_leader && !has_leader()) {
+      awaits_leader = false;
+      AskAllToEnd(group);
+    }
     system_time::AwaitSignal({SIGCHLD}, end, kSecond);
     if (!ReapAny()) return true;
   }

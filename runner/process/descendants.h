@@ -36,7 +36,8 @@ bool AllStopped();
 // Ends and reaps every descendant: by SIGTERM if `grace_ns` is above 0, and what is left after that time by SIGKILL.
 // That time is on the clock of system_time.h.
 // `group` is the target's process group, or 0; `group_exists` says that its leader was not reaped.
+// A leader that runs gets `stop_signal` first, unless that is 0, and may end the others in its own order.
 // Returns false when it came to SIGKILL.
-bool EndAll(pid_t group, bool group_exists, int64_t grace_ns);
+bool EndAll(pid_t group, bool group_exists, int64_t grace_ns, int stop_signal = 0);
 
 }  // namespace csnake::runner::descendants

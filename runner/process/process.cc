@@ -111,7 +111,8 @@ int StartSupervisor(const Command& command, int report, const Terminal* pipe, pi
                                      command.directory,
                                      command.output,
                                      std::to_string(command.grace_ns),
-                                     std::to_string(command.network)};
+                                     std::to_string(command.network),
+                                     std::to_string(command.stop_signal)};
   arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
   std::vector<std::string> environment = command.environment;
   SetVariable(environment, MarkOf(command));

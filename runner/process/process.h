@@ -40,6 +40,8 @@ struct Command {
   bool leaves_running = false;  // What it leaves running is not killed at its end, but with its Process.
   // Above 0: however the run ends, its processes get SIGTERM first, and SIGKILL if they still run after this time.
   int64_t grace_ns = 0;
+  int stop_signal =
+      0;  // Unless it is 0, its first process gets this instead, and the others SIGTERM once that has ended.
   bool terminal = false;     // Its stdout reaches `output` through a terminal, where there is one (terminal.h).
   int network = 0;           // The process that holds its network namespace (namespaces.h); 0: that of csnake.
   bool appends = false;      // `output` keeps what an earlier program wrote there.

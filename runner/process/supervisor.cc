@@ -50,6 +50,7 @@ struct Launch {
   bool leaves_running;
   pid_t owner;
   int64_t grace_ns;
+  int stop_signal;
 };
 
 void CloseAllFrom(unsigned first) {
@@ -200,7 +201,7 @@ void BeParent(const Launch& launch, pid_t keeper, Report& report) {
   if (target > 0) {
     Await(launch, keeper, begin, target, report);
     report.wall_ns = Now() - begin;
-    report.outlasted_grace = !EndAll(target, !report.ended, launch.grace_ns);
+    report.outlasted_grace = !EndAll(target, !report.ended, launch.grace_ns, launch.stop_signal);
   }
   report.finished = true;
 }
@@ -283,10 +284,14 @@ int main(int count, char** arguments) {
   if (count <= kSupervisorArguments) return 2;
   void* memory = mmap(nullptr, sizeof(Report), PROT_READ | PROT_WRITE, MAP_SHARED, kReportFile, 0);
   if (memory == MAP_FAILED) return 2;
-  const Launch launch{
-      arguments + kSupervisorArguments,   arguments[4],           arguments[5],
-      strtoll(arguments[2], nullptr, 10), arguments[3][0] == '1', static_cast<pid_t>(strtol(arguments[1], nullptr, 10)),
-      strtoll(arguments[6], nullptr, 10)};
+  const Launch launch{arguments + kSupervisorArguments,
+                      arguments[4],
+                      arguments[5],
+                      strtoll(arguments[2], nullptr, 10),
+                      arguments[3][0] == '1',
+                      static_cast<pid_t>(strtol(arguments[1], nullptr, 10)),
+                      strtoll(arguments[6], nullptr, 10),
+                      static_cast<int>(strtol(arguments[8], nullptr, 10))};
   Report& report = *static_cast<Report*>(memory);
   if (const auto holder = static_cast<pid_t>(strtol(arguments[7], nullptr, 10)); holder != 0)
     report.start_error = holder == kNewNetwork ? MakeNetwork(false) : EnterNetwork(holder);

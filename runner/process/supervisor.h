@@ -20,7 +20,7 @@ namespace csnake::runner {
 // end and "0" when it is killed, the working directory, a file for stdout and stderr that exists, the time from SIGTERM
 // to SIGKILL in ns, Command::network, then the target's command. Its environment is the target's. All signals are blocked,
 // and have their default actions.
-inline constexpr int kSupervisorArguments = 8;  // With its own name.
+inline constexpr int kSupervisorArguments = 9;  // With its own name.
 inline constexpr int kReportFile = 3;           // Descriptor of the memory file with the report.
 inline constexpr unsigned kPrintedMax = 4095;
 inline constexpr int kGroupsMax = 65536;  // As in the kernel.

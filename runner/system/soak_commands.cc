@@ -127,6 +127,7 @@ Command SoakCommands::AtUsualSpeed(const Words& words, const config::Server* ser
   for (const char* name : {"TMPDIR", "TEST_TMPDIR"}) set(name, directory_ + "/tmp");
   if (server == nullptr) set("CSNAKE_WRITES", soak_.verify.empty() ? "" : directory_ + "/journal");
   command.grace_ns = server != nullptr ? soak_.timeouts.stop_ns : LastGraceNs();
+  command.stop_signal = server != nullptr ? server->stop_signal : 0;
   command.frozen_ns = soak_.timeouts.frozen_ns;
   command.network = network_.pid;
   command.appends = true;

@@ -44,6 +44,14 @@ class Kinds(unittest.TestCase):
         journal = (self.project.folder / "journal").read_text()
         self.assertLess(journal.index("c starts clean"), journal.index("b ends"))
 
+    def test_a_stop_signal_reaches_the_first_process_before_the_others(self):
+        script = 'trap "sleep 1; echo 0 $4 leads >>journal; exit" USR1; "$@" & while sleep 0.1; do :; done'
+        servers = [{"name": name, "run": ["sh", "-c", script, "", *peer(name)], "ready": {"port": name},
+                    "stop_signal": "USR1"} for name in "abc"]
+        self.make({"restart": "b"}, servers=servers)
+        journal = (self.project.folder / "journal").read_text()
+        self.assertLess(journal.index("b leads"), journal.index("b ends"))
+
     def test_join_runs_replace(self):
         self.make({"join": "b"}, server={"replace": ["sh", "-c", "echo 0 it replaces $(ls {dir}) >>journal"]})
         self.assertEqual(self.project.noted("replaces"), [("it",)])
