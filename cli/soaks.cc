@@ -119,6 +119,8 @@ std::string DamageText(const model::Catalogue& catalogue, std::span<const model:
     text +=
         fmt::format("  after {}, {} of {}: {}; observed for {}\n", TriggerIn(catalogue, damage.setup, damage.trigger),
                     damage.with, damage.with_of, damage.why, report::FormatSpan(damage.watched_ns));
+    for (const auto& [ending, trials] : damage.other_endings)
+      text += fmt::format("    in {} of the others: {}\n", trials, ending);
     if (const std::string stuck = report::StuckServer(catalogue, damage.unready, damage.stopped); !stuck.empty())
       text += "    " + report::OneLine(stuck) + "\n";
     for (const model::LogLine& line : model::MostTelling(damage.log, kLogLinesListed))

@@ -288,7 +288,9 @@ components:
     TriageAnswer:
       type: object
       required: [decisions]
-      properties: {decisions: {type: object, description: By finding id, additionalProperties: {$ref: "#/components/schemas/Triage"}}}
+      properties:
+        decisions: {type: object, description: By finding id, additionalProperties: {$ref: "#/components/schemas/Triage"}}
+        written: {type: string, description: "The last part of Live's `version` while the triage file stays as it is now"}
     Finding:
       type: object
       description: A cluster of `csnake cycles --json` (docs/formats.md#findings) with what a reader needs to judge it.

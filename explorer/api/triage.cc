@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "explorer/api/watch.h"
 #include "store/folder_lock.h"
 
 namespace csnake::explorer {
@@ -60,13 +61,13 @@ std::vector<gate::Change> ChangesOf(const Value& changes, const Decisions& befor
   return all;
 }
 
-Response Answer(int status, const Value& changes, const Decisions& decisions) {
+Response Answer(int status, const Value& changes, const Decisions& decisions, const std::string& path) {
   Value named = Value::object();
   for (const Value& change : changes) {
     const auto found = decisions.find(change["id"]);
     named[change["id"].get<std::string>()] = found == decisions.end() ? Open() : found->second;
   }
-  return Json(status, ToText({{"decisions", std::move(named)}}));
+  return Json(status, ToText({{"decisions", std::move(named)}, {"written", std::to_string(WrittenNs(path))}}));
 }
 
 }  // namespace
@@ -130,13 +131,13 @@ Response TriageFile::ChangeLocked(const Value& changes) {
     const auto known = before->find(change["id"]);
     return change["revision"] != (known == before->end() ? "" : known->second["revision"].get<std::string>());
   };
-  if (std::ranges::any_of(changes, is_taken)) return Answer(409, changes, *before);
+  if (std::ranges::any_of(changes, is_taken)) return Answer(409, changes, *before, options_.path);
   if (const auto written = options_.write(ChangesOf(changes, *before)); !written)
     return written.error().code == model::Code::kUnavailable
                ? Problem(500, written.error().message)
                : Problem(400, written.error().message + "; nothing was written");
   const auto after = Read();
-  return after ? Answer(200, changes, *after) : Problem(500, after.error().message);
+  return after ? Answer(200, changes, *after, options_.path) : Problem(500, after.error().message);
 }
 
 }  // namespace csnake::explorer

@@ -1,5 +1,6 @@
 #include "explorer/api/watch.h"
 
+#include <fmt/format.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -23,14 +24,6 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kLook{1};
 constexpr int kRest = 20;  // Times as long as reading took: a campaign that runs keeps 95 % of a processor.
 constexpr int kLowest = 19;
-
-// 0: there is no such file.
-uint64_t WrittenNs(const std::string& path) {
-  struct stat file = {};
-  return stat(path.c_str(), &file) == 0
-             ? static_cast<uint64_t>(file.st_mtim.tv_sec * 1'000'000'000 + file.st_mtim.tv_nsec)
-             : 0;
-}
 
 // The best finding that could come true by this fault: it lies on its loop, or brought its outage about.
 std::string FindingThrough(const model::Findings& findings, const model::Fault& fault) {
@@ -60,6 +53,13 @@ void AddActivity(Value& live, const Snapshot& snapshot, const store::Activity& n
 }
 
 }  // namespace
+
+uint64_t WrittenNs(const std::string& path) {
+  struct stat file = {};
+  return stat(path.c_str(), &file) == 0
+             ? static_cast<uint64_t>(file.st_mtim.tv_sec * 1'000'000'000 + file.st_mtim.tv_nsec)
+             : 0;
+}
 
 uint64_t StateOfFiles(const std::string& root) {
   uint64_t state = 0;
@@ -96,7 +96,7 @@ void Watch::Follow(const std::stop_token& stop) {
     const uint64_t files = StateOfFiles(options_.root), baseline = WrittenNs(options_.baseline);
     if (std::exchange(baseline_, baseline) != baseline || (files != files_ && Clock::now() >= rest_until)) {
       const auto begin = Clock::now();
-      if (ReadAgain()) files_ = files;
+      if (ReadAgain() && std::exchange(files_, files) != files) ++version_;
       rest_until = Clock::now() + kRest * (Clock::now() - begin);
     }
     if (std::string live = Live(); live != told_) Tell(std::move(live));
@@ -111,7 +111,6 @@ bool Watch::ReadAgain() {
   auto snapshot = ReadSnapshot(options_.root, **campaign, options_.conclusions);
   if (!snapshot) return false;
   snapshot_ = *std::move(snapshot);
-  ++version_;
   options_.api.Show(snapshot_);
   return true;
 }
@@ -125,7 +124,7 @@ void Watch::Tell(std::string live) {
 std::string Watch::Live() const {
   const bool running = store::Campaign::IsWritten(options_.root);
   Value live = {{"running", running},
-                {"version", std::to_string(version_) + "-" + std::to_string(WrittenNs(options_.triage))},
+                {"version", fmt::format("{}-{}-{}", version_, baseline_, WrittenNs(options_.triage))},
                 {"runs", snapshot_->runs.size()},
                 {"trials", snapshot_->trials.size()},
                 {"verdicts", VerdictsOf(snapshot_->findings)}};

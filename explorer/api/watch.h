@@ -42,12 +42,14 @@ class Watch {
   std::shared_ptr<const Snapshot> snapshot_;
   uint64_t files_ = 0;     // Of the store, as they were when the snapshot was read.
   uint64_t baseline_ = 0;  // When that file was written, as of then.
-  uint64_t version_ = 0;   // Of the answers.
+  uint64_t version_ = 0;   // Of the campaign.
   std::string told_;
   std::jthread thread_;  // Last: it uses all of the above.
 };
 
 // Changes whenever something is written to the campaign. 0: there is none.
 uint64_t StateOfFiles(const std::string& root);
+// When the file was written. 0: there is none.
+uint64_t WrittenNs(const std::string& path);
 
 }  // namespace csnake::explorer

@@ -3,7 +3,7 @@ csnake_unit_test(soak SOURCES judge_test.cc load_check_test.cc simulated_system.
                               chance_test.cc cluster_test.cc agenda_test.cc explain_test.cc extra_work_test.cc feedback_test.cc jobs_test.cc ladder_test.cc refuted_test.cc scales_test.cc
                  LINK csnake::soak csnake_test_support GTest::gmock)
 target_compile_definitions(soak_test PRIVATE RECORDS="${CMAKE_CURRENT_SOURCE_DIR}/records")
-target_sources(soak_test PRIVATE clock_check_test.cc suspension_test.cc)
+target_sources(soak_test PRIVATE clock_check_test.cc reported_test.cc suspension_test.cc)
 add_executable(keep_record keep_record.cc)
 target_link_libraries(keep_record PRIVATE csnake_options csnake::store)
 find_package(nlohmann_json REQUIRED)

@@ -107,7 +107,7 @@ export const api = {
 };
 
 // Writes all changes or none. `taken`: someone else changed one of these decisions first; `decisions` has them as they are now.
-export async function decide(changes: TriageChange[]): Promise<{ taken: boolean; decisions: Record<string, Triage> }> {
+export async function decide(changes: TriageChange[]): Promise<{ taken: boolean; decisions: Record<string, Triage>; written?: string }> {
   const response = await fetch('/api/triage', {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', ...(token && { 'X-CSnake-Token': token }) },  // Without it the cookie of the address counts.
@@ -118,5 +118,5 @@ export async function decide(changes: TriageChange[]): Promise<{ taken: boolean;
   const answer = (await response.json().catch(() => ({}))) as Partial<Schemas['TriageAnswer'] & Schemas['Problem']>;
   if (!answer.decisions) throw new Error(answer.error ?? `The explorer answered ${response.status}; nothing was written.`);
   forgetAnswers();
-  return { taken: response.status === 409, decisions: answer.decisions };
+  return { taken: response.status === 409, decisions: answer.decisions, written: answer.written };
 }

@@ -67,7 +67,7 @@
         try { localStorage.setItem('csnake-owner', owner.trim()); } catch { /* Not remembered then. */ }
         drafts.delete(key);
         toast.show(`Written to the triage file: ${plural(ids.length, 'finding')}. Commit it, and the baseline file.`);
-        live.refreshAfterOwnChange();
+        live.refreshAfterOwnChange(answer.written);
         done?.();
       }
     } catch (error) {

@@ -8,7 +8,7 @@ class LiveState {
   #told = $state(0);  // When `now` came.
   #clock = $state(0);
   #stream?: EventSource;
-  #ownUntil = 0;  // Until then, news is the echo of the reader's own change.
+  #written?: string;  // The triage file after the reader's own last change.
 
   constructor() {
     if (isSaved || typeof EventSource === 'undefined') return;
@@ -29,7 +29,9 @@ class LiveState {
       this.now = JSON.parse(event.data) as Live;
       this.#told = this.#clock = performance.now();
       this.#seen ||= this.now.version;
-      if (this.hasNews && performance.now() < this.#ownUntil) this.refresh();
+      // A version has three parts: the campaign, the baseline file and the triage file. The reader's own change is no news.
+      const [campaign, , triage] = this.now.version.split('-');
+      if (this.hasNews && triage && triage === this.#written && campaign === this.#seen.split('-')[0]) this.refresh();
       if (document.hidden) this.#stream?.close();
     };
   }
@@ -46,8 +48,8 @@ class LiveState {
     return this.now?.remaining_ms === undefined ? undefined : Math.max(0, this.now.remaining_ms - (this.#clock - this.#told));
   }
 
-  refreshAfterOwnChange(): void {
-    this.#ownUntil = performance.now() + 5000;
+  refreshAfterOwnChange(written: string | undefined): void {
+    this.#written = written;
     this.refresh();
   }
 
