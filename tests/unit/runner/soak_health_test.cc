@@ -296,7 +296,9 @@ TEST_F(SoakHealthTest, ALoadThatNeverFlushesIsReadAndItsLinesAreCounted) {
   SoakHealth health(Pattern("ops/s: {number}"), output_, {});
   ASSERT_TRUE(Await(health, [&] { return health.newest().has_value(); })) << health.WhyNone();
   EXPECT_EQ(health.newest().value_or(Health{}).value, 70);
-  EXPECT_EQ(SoakLogs().Take({}, output_)["ops/s: #"].times, 1);
+  SoakLogs logs;
+  logs.Look(output_);
+  EXPECT_EQ(logs.Read({}).counts().at("ops/s: #").times, 1);
 }
 
 TEST_F(SoakHealthTest, ATerminalChangesAndLosesNothing) {
