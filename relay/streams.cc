@@ -1,7 +1,6 @@
 #include "relay/streams.h"
 
 #include <fcntl.h>
-#include <linux/filter.h>
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/syscall.h>
@@ -68,13 +67,12 @@ std::shared_ptr<Descriptor> Streams::HoleTo(const Address& to) {
   std::weak_ptr<Descriptor>& known = holes_[{to.family(), to.host(), to.port()}];
   if (auto hole = known.lock()) return hole;
   auto hole = std::make_shared<Descriptor>(NewSocket(to.family()));
-  sock_filter drop = BPF_STMT(BPF_RET, 0);
-  const sock_fprog filter{1, &drop};
   const Address host = to.WithoutPort();
-  Must(setsockopt(**hole, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter), "hold a connect");
   Must(bind(**hole, &host.any, host.size()), "get a port");
   SetOption(**hole, SOL_SOCKET, SO_REUSEPORT, 1);  // Before bind(), it could get the port of a server that has it too.
-  Must(listen(**hole, 1), "listen");
+  // A listener whose queue is full drops each SYN. A socket filter would do the same, but needs CAP_NET_ADMIN for TCP.
+  Must(listen(**hole, 0), "listen");
+  BeginConnect(*NewSocket(to.family()), Address::Of(**hole));
   known = hole;
   return hole;
 }

@@ -28,7 +28,7 @@ constexpr char kSetUp[] =
 // A call that has received anything from the other member answers with "got". Replacing a socket closes it.
 constexpr std::array kCalls = {"s[i] = new(); e.register(s[i], select.EPOLLIN); s[i].connect(tcp)",
                                "s[i] = new(); e.register(s[i], select.EPOLLIN); s[i].connect(refusing)",
-                               "s[i] = create_connection(tcp); s[i].setblocking(False); s[i].getpeername() == tcp",
+                               "s[i] = create_connection(tcp, 1); s[i].setblocking(False); s[i].getpeername() == tcp",
                                "s[i] = l.accept()[0]; s[i].setblocking(False); 'got'",
                                "s[i] = l.accept()[0]; s[i].setblocking(False); e.register(s[i], select.EPOLLIN); 'got'",
                                "s[i] = s[i].dup(); 0",

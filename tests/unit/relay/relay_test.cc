@@ -97,7 +97,8 @@ class Faults : public testing::WithParamInterface<bool>, public Pair {
     const int64_t begin_ns = system_.commands().NowNs();
     work();
     if (GetParam())
-      EXPECT_NEAR(static_cast<double>(system_.commands().NowNs() - begin_ns) / 1e9, seconds, seconds / 10);
+      EXPECT_NEAR(static_cast<double>(system_.commands().NowNs() - begin_ns) / 1e9, seconds,
+                  std::max(seconds, 2.0) / 10);
   }
   std::string UseDisk() const {
     return "run('" + Program(GetParam() ? "disk_user" : "disk_user_static") + "', '" + file_ + "')";
@@ -347,11 +348,8 @@ TEST_P(Faults, ADiskIsSlow) {
   for (const Activity activity : {Activity::kRead, Activity::kWrite, Activity::kSync}) {
     const LinkCounts before = links_.CountsOf("a");
     links_.SetDiskCost("a", activity, 2 * Second() / (activity == Activity::kSync ? 10 : 1000));
-    const auto use = [&] { EXPECT_EQ(a_(UseDisk()), "0"); };
-    ExpectSeconds(2, [&] {
-      use();
-      if (activity == Activity::kRead) a_(GetParam() ? "sleep(2)" : "0");  // What it has just written is cached.
-    });
+    // What it has just written is cached.
+    ExpectSeconds(activity == Activity::kRead ? 0 : 2, [&] { EXPECT_EQ(a_(UseDisk()), "0"); });
     links_.SetDiskCost("a", activity, 0);
     const LinkCounts after = links_.CountsOf("a");
     EXPECT_EQ(after.read_bytes - before.read_bytes, 1000U << 10);
@@ -364,9 +362,9 @@ TEST_P(Faults, ADiskIsSlow) {
 }
 
 TEST_P(Faults, ADiskReadsWhatHasOutgrownItsCache) {
-  if (!GetParam()) GTEST_SKIP() << "it takes a minute of real time";
-  links_.SetDiskCost("a", Activity::kRead, 60 * kMs);
-  ExpectSeconds(60, [&] { EXPECT_EQ(a_(UseDisk()), "0"); });
+  if (!GetParam()) GTEST_SKIP() << "it takes 40 s of real time";
+  links_.SetDiskCost("a", Activity::kRead, 40 * kMs);
+  ExpectSeconds(40, [&] { EXPECT_EQ(a_(UseDisk()), "0"); });
 }
 
 TEST_P(Faults, ADiskStalls) {
