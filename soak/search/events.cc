@@ -34,6 +34,27 @@ bool MayTry(const Searched& soak, const config::SoakEvent& event) {
          (config::KindOf(event).fate != disturb::Fate::kStaysAway || MayKill(soak));
 }
 
+bool IsFurtherAbsence(const Subject& subject, const std::string& name) {
+  const auto is_absence = [](const config::SoakEvent& one) {
+    return one.by_default && config::KindOf(one).length.count() > 0;
+  };
+  const auto event = std::ranges::find(subject.events, name, &config::SoakEvent::name);
+  return event != subject.events.end() && is_absence(*event) &&
+         std::any_of(subject.events.begin(), event,
+                     [&](const config::SoakEvent& one) { return is_absence(one) && one.victims == event->victims; });
+}
+
+// Each kind is tried once on each role. Identical replicas and the second length come last, and with hooks all of them do,
+// because stalls and costs tell more.
+Priority PriorityOf(const Searched& soak, const Trigger& trigger, bool is_long) {
+  // Simulated time takes hardly longer for the long event. In real time the short event ends minutes sooner.
+  const bool is_simulated = soak.clock() == model::Clock::kSimulated;
+  if (is_long != is_simulated || !soak.subject.LacksHooks(model::kAllServers) || !soak.IsOfRole(trigger))
+    return Priority::kRest;
+  // An absence of minutes shows the largest recovery and what grows.
+  return is_simulated && trigger.length_ns > kSimulatedPatientNs ? Priority::kNext : Priority::kLikely;
+}
+
 }  // namespace
 
 Trigger FirstTrigger(const config::SoakEvent& event) {
@@ -48,20 +69,22 @@ Trigger LongTrigger(const config::SoakEvent& event, int64_t timeout_ns) {
   return trigger;
 }
 
-// Each kind is tried once on each role, and first the absence, which shows the largest recovery and what grows. Identical
-// replicas and the second length come last, and with hooks all of them do, because stalls and costs tell more.
 void WantSearchedEvents(const Searched& soak, std::vector<Wanted>& wanted) {
   for (const bool is_first_length : {true, false})
     for (const config::SoakEvent& event : soak.subject.searched_events) {
-      // Simulated time takes hardly longer for the long event. In real time the short event ends minutes sooner.
       const bool is_long = is_first_length == (soak.clock() == model::Clock::kSimulated);
       const Trigger trigger = is_long ? LongTrigger(event, soak.subject.longest_timeout_ns) : FirstTrigger(event);
-      if (SweepIn(soak.table.Row({}, trigger), trigger.length_ns) != nullptr || !MayTry(soak, event)) continue;
-      const bool is_first = is_first_length && soak.subject.LacksHooks(model::kAllServers) && soak.IsOfRole(trigger);
-      // In real time an absence of minutes would keep the hardest cases waiting.
-      const bool leads = soak.clock() == model::Clock::kSimulated && trigger.length_ns > kSimulatedPatientNs;
-      const Priority first = leads ? Priority::kNext : Priority::kLikely;
-      wanted.push_back(soak.Explore({soak.subject.setup, trigger}, is_first ? first : Priority::kRest));
+      if (SweepIn(soak.table.Row({}, trigger), trigger.length_ns) == nullptr && MayTry(soak, event))
+        wanted.push_back(soak.Explore({soak.subject.setup, trigger}, PriorityOf(soak, trigger, is_long)));
+    }
+}
+
+void PostponeFurtherAbsences(const Searched& soak, std::span<Wanted> wanted) {
+  if (soak.options.required_first) return;
+  for (Wanted& one : wanted)
+    if (const Trigger& trigger = one.plan.trigger; IsFurtherAbsence(soak.subject, trigger.event)) {
+      const bool is_long = trigger.length_ns > FirstTrigger(*soak.subject.FindEvent(trigger.event)).length_ns;
+      one.priority = std::max(one.priority, PriorityOf(soak, trigger, is_long));
     }
 }
 

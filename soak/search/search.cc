@@ -316,12 +316,15 @@ void SoakSearch::Plan(const model::Catalogue& catalogue) {
   // A held test serves only the plans that it was given.
   if (is_held) return WantUnexplained(catalogue);
   const std::vector<Required> required = RequiredOf(demands_, table_);
+  const Searched soak{catalogue, subject_, table_, options_};
+  const size_t follow_ups = wanted_.size();
   WantRequired(required);
+  if (Searches()) PostponeFurtherAbsences(soak, std::span(wanted_).subspan(follow_ups));
   WantUnexplained(catalogue);
 
-  const Searched soak{catalogue, subject_, table_, options_};
   std::vector<Wanted> stalls;
   WantStalls(subject_, table_, options_, first_, stalls);
+  if (Searches()) PostponeFurtherAbsences(soak, stalls);
   if (Searches() && !options_.required_first) WantLongerAbsences(soak, stalls);
   WantSearchedEvents(soak, stalls);
   for (Wanted& one : stalls) {

@@ -190,21 +190,33 @@ bool IsEverConfirmed(const Shape& shape, uint64_t seed, model::Clock clock, int 
 }
 
 Reports ReportsOn(const Family& family, uint64_t first, uint64_t count, model::Clock clock, std::string* story) {
+  constexpr uint64_t kCalls = 5;
   Reports reports;
   for (uint64_t seed = first; seed - first < count; ++seed) {
     const Shape shape = DrawShape(family, seed);
-    const Target target = TargetOf(shape, seed);
-    const Explored explored = Explore(target, {.budget_ns = kBudgetNs, .options = {.clock = clock}});
-    if (std::ranges::none_of(explored.trials, [](const model::Trial& one) {
+    Call call{.budget_ns = kBudgetNs, .options = {.clock = clock}};
+    std::string told;
+    soak::Conclusions found;
+    const auto search = [&](uint64_t number) {
+      const Target target = TargetOf(shape, number == 0 ? seed : model::HashMix(seed, number));
+      Explored explored = Explore(target, call);
+      told += StoryOf(explored);
+      std::ranges::move(explored.trials, std::back_inserter(call.stored));
+      found = soak::Conclude(target.catalogue, call.stored);
+      return !found.confirmed.empty() || !found.damage.empty();
+    };
+    bool is_reported = search(0);
+    if (std::ranges::none_of(call.stored, [](const model::Trial& one) {
           return one.outcome == model::Outcome::kStayed || one.outcome == model::Outcome::kDown;
         }))
       continue;
-    const soak::Conclusions found = soak::Conclude(target.catalogue, explored.trials);
-    const bool is_reported = !found.confirmed.empty() || !found.damage.empty();
     ++reports.seen;
+    reports.at_once += is_reported ? 1 : 0;
+    for (uint64_t number = 1; number < kCalls && !is_reported && !found.unconfirmed.empty(); ++number)
+      is_reported = search(number);
     reports.reported += is_reported ? 1 : 0;
     reports.open += !is_reported && !found.unconfirmed.empty() ? 1 : 0;
-    if (story != nullptr && !is_reported) *story += fmt::format("seed {}:\n{}", seed, StoryOf(explored));
+    if (story != nullptr && !is_reported) *story += fmt::format("seed {}:\n{}", seed, told);
   }
   return reports;
 }

@@ -59,8 +59,10 @@ struct Reports {
   size_t seen = 0;      // Campaigns in which an instance did not recover.
   size_t reported = 0;  // Of these: they end with a finding or a permanent failure,
   size_t open = 0;      // or with an outage that is not confirmed.
+  size_t at_once = 0;   // The first call was enough for the report.
 };
-// Of one call of `csnake soak` for each seed, with a modelled quarter of an hour. `story` gets the trials of each miss.
+// A campaign for each seed. It has one call of `csnake soak` with a modelled quarter of an hour, and up to four more while
+// that lists an outage as unconfirmed. `story` gets the trials of each miss.
 Reports ReportsOn(const Family& family, uint64_t first, uint64_t count, model::Clock clock,
                   std::string* story = nullptr);
 

@@ -80,12 +80,13 @@ void PrintCurves(uint64_t first, uint64_t count, bool tells) {
 
 // `tells`: the trials of each campaign that saw the outage, and did not report it.
 void PrintRare(uint64_t first, uint64_t count, bool tells) {
-  fmt::print("family                 clock       seen  reported  unconfirmed\n");
+  fmt::print("family                 clock       seen  reported  unconfirmed  in the first call\n");
   for (const Family& family : RareFamilies())
     for (const model::Clock clock : {model::Clock::kSimulated, model::Clock::kReal}) {
       std::string story;
-      const auto [seen, reported, open] = ReportsOn(family, first, count, clock, tells ? &story : nullptr);
-      fmt::print("{}{:22} {:9} {:6} {:9} {:12}\n", story, family.name, ToName(clock), seen, reported, open);
+      const auto [seen, reported, open, at_once] = ReportsOn(family, first, count, clock, tells ? &story : nullptr);
+      fmt::print("{}{:22} {:9} {:6} {:9} {:12} {:18}\n", story, family.name, ToName(clock), seen, reported, open,
+                 at_once);
     }
 }
 
