@@ -11,7 +11,7 @@ if work == "echo":
         client.sendall(b"!" * chunk.count(b"!"))
     sys.exit()
 link, data = socket.create_connection(address), os.open(f"{folder}/data", os.O_RDWR | os.O_CREAT)
-os.write(data, bytes(10_000))
+os.ftruncate(data, 1 << 30)  # Each read goes on to pages that are not cached.
 journal = os.open("journal", os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o666)
 
 
@@ -23,8 +23,8 @@ def compute():
 
 WORKS = {"ping": lambda: (link.sendall(b"!"), link.recv(1)), "send": lambda: link.send(b"."),
          "upload": lambda: (link.sendall(bytes(10_000) + b"!"), link.recv(1)), "sync": lambda: os.fsync(data),
-         "write": lambda: os.pwrite(data, bytes(10_000), 0), "read": lambda: os.pread(data, 10_000, 0),
-         "compute": compute}
+         "write": lambda: (os.pwrite(data, bytes(10_000), 0), os.fsync(data)),
+         "read": lambda: os.read(data, 10_000), "compute": compute}
 while True:
     begin = time.monotonic()
     WORKS[work]()

@@ -65,6 +65,14 @@ TEST(FormatsTest, ACycleIsToldAsASentence) {
             "then `NameNode::ApplyReport` has more to do, and it begins again.");
 }
 
+TEST(FormatsTest, EachStepOfACycleHasTheCommandThatRepeatsIt) {
+  const Sample sample = CycleOf(2);
+  const std::string issue = ToIssue(sample.subject());
+  const size_t first = issue.find("\n1. "), second = issue.find("\n2. ");
+  ASSERT_LT(first, second) << issue;
+  EXPECT_TRUE(issue.substr(first, second - first).ends_with("/0`")) << issue;
+}
+
 TEST(FormatsTest, WithoutAGateWhatWasConfirmedFails) {
   EXPECT_TRUE(FindingsOf(OutageOf(0).subject()).at(0).fails());
   EXPECT_FALSE(FindingsOf(CycleOf(2).subject()).at(0).fails());

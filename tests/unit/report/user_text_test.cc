@@ -31,6 +31,10 @@ TEST(LogText, OnlyCommandsChange) {
     EXPECT_EQ(ToLogText(plain), plain);
 }
 
+TEST(LogText, MarkupGetsCharacterReferences) {
+  EXPECT_EQ(ToLogMarkup("<a>\n::error::b ##[x]</a>"), "<a>\n&#58;:error::b ##&#91;x]</a>");
+}
+
 TEST(LogText, ControlCharactersBecomeTheirCodes) {
   EXPECT_EQ(ToLogText("a\x1b[2Jb\a"), "a\\u001b[2Jb\\u0007");
   EXPECT_EQ(ToLogText("FAILED\r::error::PASSED\b\x7f"), "FAILED\\u000d::error::PASSED\\u0008\\u007f");

@@ -156,8 +156,9 @@ TEST(Chance, AGuardRecoversOnceInRealTimeAndThenInSimulatedTime) {
     clocks.push_back(plan.clock);
     return Made(plan, false);
   });
-  EXPECT_EQ(asked.value().triggered.of, 3);
-  EXPECT_THAT(clocks, testing::ElementsAre(Clock::kReal, Clock::kSimulated, Clock::kSimulated));
+  EXPECT_EQ(asked.value().triggered.of, 1 + kRecoveries);
+  EXPECT_EQ(clocks.at(0), Clock::kReal);
+  EXPECT_EQ(std::ranges::count(clocks, Clock::kSimulated), kRecoveries);
 }
 
 TEST(Chance, AGuardCountsEveryInstance) {
@@ -169,9 +170,9 @@ TEST(Chance, AGuardCountsEveryInstance) {
                         }).value();
     return std::tuple(asked.answer, asked.triggered.down, asked.triggered.of);
   };
-  EXPECT_EQ(ask(0), std::tuple(Answer::kRefuted, 0, 2));
+  EXPECT_EQ(ask(0), std::tuple(Answer::kRefuted, 0, 10));
   EXPECT_EQ(ask(1), std::tuple(Answer::kConfirmed, 2, 2));
-  EXPECT_EQ(ask(3), std::tuple(Answer::kConfirmed, 2, 4));
+  EXPECT_EQ(ask(3), std::tuple(Answer::kConfirmed, 3, 7));
   EXPECT_EQ(ask(100), std::tuple(Answer::kRefuted, 1, 11));
 }
 

@@ -58,7 +58,11 @@ TEST(DeviceKnee, TheServersOwnWorkLeavesLessForTheDevice) {
 }
 
 TEST(DeviceKnee, ManyThreadsShareOneDisk) {
-  EXPECT_NEAR(1 / Seconds(LimitOf(Activity::kRead, [](double) { return Second{320}; })), 320, 16);
+  EXPECT_NEAR(1 / Seconds(LimitOf(Activity::kSync, [](double) { return Second{320}; })), 320, 16);
+}
+
+TEST(DeviceKnee, ReadsThatThePageCacheServesFillNoDisk) {
+  EXPECT_LT(1 / Seconds(LimitOf(Activity::kRead, [](double) { return Second{320}; })), 32);
 }
 
 TEST(DeviceKnee, ABurstAtRestIsNoSteadyNeed) {

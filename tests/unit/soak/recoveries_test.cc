@@ -13,7 +13,6 @@
 #include "soak/judge/judge.h"
 #include "soak/run/jobs.h"
 #include "soak/search/costs.h"
-#include "soak/stored.h"
 
 namespace csnake::soak {
 namespace {
@@ -145,10 +144,9 @@ TEST_F(Recoveries, EachIsTriedOnceAtEachLength) {
   EXPECT_EQ(made, 9);
 }
 
-TEST_F(Recoveries, OneThatCrashesAServerIsToldAndTriedNextWithLessStress) {
+TEST_F(Recoveries, OneThatCrashesAServerIsTriedNextWithLessStress) {
   const model::TrialPlan plan = Sorted().front().plan;
   table_.Add(&trials_.emplace_back(Trial{.setup = plan.setup, .trigger = plan.trigger, .outcome = Outcome::kDown}));
-  EXPECT_TRUE(SearchNotes(table_).back().contains("crashed or hung in 1 of"));
   EXPECT_EQ(First().slowed, plan.setup.condition.slowed);
   EXPECT_LT(First().cost_ns, plan.setup.condition.cost_ns);
 }

@@ -191,8 +191,8 @@ TEST(Confirm, AsksForWhatItsRuleNeedsAndNoMore) {
                                                     {gate, "rrss", "rr", Answer::kConfirmed},
                                                     {gate, "rrrrrrrrrr", "", Answer::kRefuted},
                                                     {gate, "ss", "s", Answer::kUnclear},
-                                                    {GuardRule(), "rr", "", Answer::kRefuted},
-                                                    {GuardRule(), "srs", "r", Answer::kConfirmed},
+                                                    {GuardRule(), "rrrrrrrrrr", "", Answer::kRefuted},
+                                                    {GuardRule(), "ss", "r", Answer::kConfirmed},
                                                     {GuardRule(), "dd", "r", Answer::kConfirmed}}) {
     int made = 0;
     EXPECT_EQ(Answered(rule, with, without, made).answer, answer) << with << " " << without;
@@ -321,7 +321,7 @@ TEST_F(OneOddTrial, ARecoveryAsksForMoreEvidenceAndRefutesNothing) {
   const Trial recovered = TrialOf(model::PlanOf(stayed), Outcome::kRecovered, {});
   Copy(recovered);
   EXPECT_THAT(Found(trials()).confirmed, IsEmpty());
-  EXPECT_EQ(Missing().size(), 1U);
+  EXPECT_EQ(Missing().size(), 5U) << "all that would confirm it, so that they can run side by side";
   for (int more = 0; more < 2 * kFresh && Found(trials()).confirmed.empty(); ++more)
     Missing().at(0).role == TrialRole::kControl ? Copy(First(TrialRole::kControl)) : Copy(stayed);
   const model::Confirmation outage = Found(trials()).confirmed.at(0);

@@ -52,7 +52,7 @@ TEST(Matrix, HasARowForEachLengthAndNoEmptyColumn) {
   EXPECT_EQ(report::MatrixText(matrix, false),
             "What soak s survives:\n"
             "  fault        db                           whole system\n"
-            "  pause 6.0 s  ok 5.0 s / 3.0 s             -\n"
+            "  pause 6.0 s  no failover 5.0 s / 3.0 s    -\n"
             "  pause 16 s   down in 1 of 1, unconfirmed  -\n"
             "  pause 96 s   DOWN in 2 of 2               -\n"
             "  backup       -                            FAILED for good in 1 of 1\n"

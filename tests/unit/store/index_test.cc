@@ -66,6 +66,19 @@ TEST_F(IndexTest, OneOfAnEarlierStateIsNotBelieved) {
   EXPECT_EQ(Open(OpenMode::kRead)->ReadHeads("a").value().size(), 2U);
 }
 
+TEST_F(IndexTest, AChangedByteIsSeenAlthoughItsFileKeptItsSizeAndTime) {
+  ASSERT_TRUE(Open(OpenMode::kWrite)->WriteRun(Counting(0, 1)));
+  ASSERT_TRUE(Open(OpenMode::kWrite)->WriteRun(Counting(1, 1)));
+  ASSERT_TRUE(fs::exists(index_));
+  for (const fs::path file : fs::recursive_directory_iterator(root_)) {
+    if (file.extension() != ".sst") continue;
+    const auto written = fs::last_write_time(file);
+    std::fstream(file).seekp(8).put('\xa5');
+    fs::last_write_time(file, written);
+  }
+  EXPECT_FALSE(Campaign::Open(root_, OpenMode::kRead));
+}
+
 TEST_F(IndexTest, WhatIsUsualFollowsTheRuns) {
   const auto campaign = Open(OpenMode::kWrite);
   const auto usual = [&] { return ReadUsual(*campaign, "a").value().at({model::SiteId{1}, 0}); };
