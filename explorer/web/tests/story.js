@@ -64,6 +64,7 @@ export function story() {
     '/api/findings': { findings: [
       row(confirmed, 1, 'confirmed', loops, { status: 'new', soak: { name: 'writers', title: account.title, repair: error, trigger: proof.trigger, fault: loop, recovered_ms: 100, stayed_ms: 300, persists: [error, loop] }, log: log.map((line) => line.text) }),
       row(plausible, 2, 'plausible', longer, { doubtful: true, test: 'unreached', status: 'known', triage: { state: 'accepted', reason: 'Back-off comes with version 4.', owner: 'Ada', expires: '2031-01-31', revision: '7' } })],
+      baseline: { slower: [], one_sided: [] },
       gone: [{ id: 'c-00000000000a', status: 'fixed', story: 'Lease recovery holds up the name node, and fails again' }] },
     [`/api/findings/${confirmed}`]: { id: confirmed, verdict: 'confirmed', rank: 1, status: 'new', soak: { ...proof, log }, account, ...found,
       history: [{ state: 'open', at_s: 1741000000, author: 'Ben', commit: 'a'.repeat(40) }, { state: 'accepted', reason: 'Seen once in February.', owner: 'Ada', at_s: 1740000000, author: 'Ada Lovelace', commit: 'b'.repeat(40) }] },

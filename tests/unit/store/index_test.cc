@@ -70,7 +70,8 @@ TEST_F(IndexTest, AChangedByteIsSeenAlthoughItsFileKeptItsSizeAndTime) {
   ASSERT_TRUE(Open(OpenMode::kWrite)->WriteRun(Counting(0, 1)));
   ASSERT_TRUE(Open(OpenMode::kWrite)->WriteRun(Counting(1, 1)));
   ASSERT_TRUE(fs::exists(index_));
-  for (const fs::path file : fs::recursive_directory_iterator(root_)) {
+  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(root_)) {
+    const fs::path& file = entry.path();
     if (file.extension() != ".sst") continue;
     const auto written = fs::last_write_time(file);
     std::fstream(file).seekp(8).put('\xa5');
