@@ -1,16 +1,15 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
-# A plain `cmake -S . -B build` gets the compiler and the optimisation that CSnake is tested with.
+# A plain `cmake -S . -B build` gets the optimisation that CSnake is tested with.
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
-  if(NOT DEFINED CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT DEFINED CMAKE_TOOLCHAIN_FILE)
-    set(CMAKE_C_COMPILER clang-19 CACHE STRING "The C compiler")
-    set(CMAKE_CXX_COMPILER clang++-19 CACHE STRING "The C++ compiler")
-  endif()
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Debug or RelWithDebInfo")
 endif()
 project(csnake VERSION 0.2.0 LANGUAGES C CXX)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "CSnake needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}")
+endif()
 
-option(CSNAKE_INSTRUMENT "Build the compiler wrappers (needs LLVM and Clang 19)" ON)
+option(CSNAKE_INSTRUMENT "Build the compiler wrappers (needs LLVM and Clang 22)" ON)
 option(CSNAKE_FUZZ "Build the fuzzers (the preset asan has the flags)" OFF)
 option(CSNAKE_TESTS "Build the tests" ON)
 

@@ -1,4 +1,3 @@
-find_package(fmt REQUIRED)
 csnake_library(campaign SOURCES analysis.cc earlier_outages.cc exclusions.cc leads.cc experiments.cc merge.cc phases.cc put_to_test.cc refusals.cc renew.cc single_runs.cc soak_campaign.cc soak_story.cc
                PUBLIC csnake::model csnake::config csnake::impact csnake::runner csnake::soak csnake::solver csnake::store PRIVATE csnake::slurm csnake::fca csnake::stitcher fmt::fmt)
 # What a verdict rests on.

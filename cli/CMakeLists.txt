@@ -1,5 +1,4 @@
 find_package(CLI11 REQUIRED)
-find_package(fmt REQUIRED)
 
 # Texts of `csnake help TOPIC`.
 set(topics "")

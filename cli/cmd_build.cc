@@ -74,7 +74,7 @@ class BuildCommand final : public Command {
         .command = words, .cc = bin / "csnake-cc", .cxx = bin / "csnake-c++", .include = config->include};
     for (const std::string& wrapper : {facts.cc, facts.cxx})
       if (!fs::exists(wrapper))
-        return Report({model::Code::kUnavailable, wrapper + " is missing: build CSnake with LLVM 19 (./dev build)"});
+        return Report({model::Code::kUnavailable, wrapper + " is missing: build CSnake with LLVM 22 (./dev build)"});
     if (chdir(globals.directory.c_str()) != 0)
       return Report({model::Code::kInvalidArgument, "cannot enter " + globals.directory});
     if (IsBazelBuild(words)) {  // CC stays as it is: Bazel builds its own tools with that.

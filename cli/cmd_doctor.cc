@@ -40,15 +40,15 @@ struct Check {
 };
 
 Check CheckCompiler() {
-  const auto path = runner::FindProgram("clang-19", ".");
-  return {"clang-19", path.has_value(), path ? *path : "not on the PATH: apt-get install clang-19"};
+  const auto path = runner::FindProgram("clang-22", ".");
+  return {"clang-22", path.has_value(), path ? *path : "not on the PATH: apt-get install clang-22"};
 }
 
 Check CheckWrapper(const char* name) {
   std::error_code error;
   const auto path = std::filesystem::read_symlink("/proc/self/exe", error).parent_path() / name;
   const bool good = access(path.c_str(), X_OK) == 0;
-  return {name, good, good ? path.string() : path.string() + " is missing: build CSnake with LLVM 19 (./dev build)"};
+  return {name, good, good ? path.string() : path.string() + " is missing: build CSnake with LLVM 22 (./dev build)"};
 }
 
 Check CheckProcessors() {

@@ -34,7 +34,7 @@ std::string SoakLine(const SoakDraft& soak) {
 
 std::string CompilerLine(const Scan& scan) {
   if (scan.system == "Bazel" || std::getenv("CC") != nullptr || std::getenv("CXX") != nullptr) return "";
-  return "A build that names no compiler gets clang 19; to keep the system's, run `export CC=cc CXX=c++` first\n";
+  return "A build that names no compiler gets clang 22; to keep the system's, run `export CC=cc CXX=c++` first\n";
 }
 
 class InitCommand final : public Command {

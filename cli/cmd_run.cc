@@ -78,11 +78,11 @@ class RunCommand final : public Command {
           runner::Severity::kNote,
           Describe(outlook) + (outlook.made < outlook.possible ? ": " + Spending(opened.options.budget) : ""));
     };
-    options.tests.found = [&](const model::Findings& findings, const model::Cluster& cluster) {
+    options.tests.found = [&](const model::Findings& findings, const model::Cluster& found) {
       const auto catalogue = opened.campaign->ReadCatalogue();
       if (!catalogue) return;  // Whoever needs it next says why.
-      progress.OnFinding(report::OneLine(*catalogue, findings, findings.cycles[cluster.cycles.front()]),
-                         "csnake show " + cluster.id);
+      progress.OnFinding(report::OneLine(*catalogue, findings, findings.cycles[found.cycles.front()]),
+                         "csnake show " + found.id);
     };
     const auto report =
         campaign::RunCampaign(opened.config, std::move(options), *opened.campaign, progress, Interrupted());

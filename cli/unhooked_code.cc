@@ -18,8 +18,7 @@ std::optional<UnhookedCode> FindUnhookedCode(const config::Config& config) {
     if (!reason.empty() && ++units == 1) first = fmt::format("{}: {}", file, reason);
   std::set<model::FunctionId> functions;
   for (const auto& [id, site] : catalogue->sites) {
-    if (!site.excluded.starts_with(model::kDoesNotCompile) && !site.excluded.starts_with(model::kCannotBeRead))
-      continue;
+    if (!site.excluded.starts_with(model::kDoesNotCompile) && !site.excluded.contains(model::kCannotBeRead)) continue;
     functions.insert(site.function);
     if (first.empty()) first = fmt::format("{}:{}: {}", site.file, site.line, site.excluded);
   }

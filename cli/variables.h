@@ -16,8 +16,8 @@ struct Variable {
 
 inline constexpr auto kVariables = std::to_array<Variable>({
     {"CSNAKE_CONFIG", "compiler wrappers", "The csnake.yml to use instead of the nearest one. `csnake build` sets it."},
-    {"CSNAKE_CC", "compiler wrappers", "The C compiler that `csnake-cc` calls: GCC or Clang (default: `clang-19`)."},
-    {"CSNAKE_CXX", "compiler wrappers", "The C++ compiler that `csnake-c++` calls (default: `clang++-19`)."},
+    {"CSNAKE_CC", "compiler wrappers", "The C compiler that `csnake-cc` calls: GCC or Clang (default: `clang-22`)."},
+    {"CSNAKE_CXX", "compiler wrappers", "The C++ compiler that `csnake-c++` calls (default: `clang++-22`)."},
     {"CSNAKE_CLANG", "compiler wrappers", "Another name for `CSNAKE_CC`, which goes first."},
     {"CSNAKE_CLANGXX", "compiler wrappers", "Another name for `CSNAKE_CXX`, which goes first."},
     {"CSNAKE_DROP", "compiler wrappers", "Options to leave out, separated by spaces, such as those only GCC knows."},

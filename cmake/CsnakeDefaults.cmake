@@ -6,17 +6,20 @@ include(CsnakePrecompiledHeaders)
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
-set(CMAKE_C_STANDARD 11)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
 find_package(PkgConfig REQUIRED)
+find_package(fmt REQUIRED)
 
 add_library(csnake_options INTERFACE)
 target_compile_options(csnake_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
-                       -Wno-deprecated-declarations) # libstdc++ 12's stable_sort under clang 19
+                       $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wno-subobject-linkage>)  # GCC takes the files of a batch for headers.
+target_link_libraries(csnake_options INTERFACE $<COMPILE_ONLY:fmt::fmt>)  # Precompiled headers need its macro everywhere.
 target_include_directories(csnake_options INTERFACE ${PROJECT_SOURCE_DIR})
 
 # csnake_library(NAME SOURCES ... [PUBLIC targets] [PRIVATE targets] [PRECOMPILED set folders]): static library

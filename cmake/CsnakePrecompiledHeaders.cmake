@@ -2,9 +2,7 @@
 #
 # Parsing the standard library, fmt, JSON, CLI11, GoogleTest or Clang's AST is a third to a half of each file's compile
 # time. All targets of a set share one precompiled header. The sets have no header of ours, so an edit never rebuilds them.
-option(CSNAKE_PCH "Precompile the headers of third parties (only with Clang; ./dev does it)" OFF)
-# By default CMake also passes the header's source by its absolute path, which would keep clones from sharing ccache.
-set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
+option(CSNAKE_PCH "Precompile the headers of third parties (./dev does it)" OFF)
 
 function(csnake_headers_of set result)
   set(headers algorithm array atomic charconv chrono cmath deque expected filesystem fstream functional map memory mutex
@@ -19,8 +17,11 @@ endfunction()
 
 # Optimising is half of the compile time, and these sets are for code whose speed does not matter.
 function(csnake_choose_optimisation target set)
-  if(set MATCHES "^(unoptimised|program)$")
+  if(set MATCHES "^(unoptimised|program|test)$")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
+  endif()
+  if(set STREQUAL "test")
+    target_compile_options(${target} PRIVATE -Wno-dangling-else)  # GoogleTest's assertions end in an `else`.
   endif()
 endfunction()
 
@@ -36,12 +37,12 @@ function(csnake_add_precompiled holder set user)
   endif()
   target_include_directories(${holder} SYSTEM PRIVATE ${ARGN})
   get_target_property(type ${user} TYPE)
-  if(type STREQUAL "EXECUTABLE")  # Clang refuses a header that was compiled as a library's (-fPIC) in a program.
+  if(type STREQUAL "EXECUTABLE")  # Compilers refuse a header that was compiled as a library's (-fPIC) in a program.
     set_target_properties(${holder} PROPERTIES POSITION_INDEPENDENT_CODE OFF)
     target_compile_options(${holder} PRIVATE -fPIE)
   endif()
   # ccache hashes this file instead of the precompiled header, which holds absolute paths: so clones share the cache.
-  file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${holder}.dir/cmake_pch.hxx.pch.sum CONTENT "${headers}")
+  file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${holder}.dir/cmake_pch.hxx${CMAKE_PCH_EXTENSION}.sum CONTENT "${headers}")
   list(TRANSFORM headers REPLACE ".+" "<\\0>")
   target_precompile_headers(${holder} PRIVATE ${headers})
 endfunction()
@@ -49,7 +50,7 @@ endfunction()
 # Further arguments are folders in which the set's headers are found.
 function(csnake_precompile target set)
   csnake_choose_optimisation(${target} ${set})
-  if(NOT CSNAKE_PCH OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  if(NOT CSNAKE_PCH)
     return()
   endif()
   if(NOT TARGET csnake_pch_${set})

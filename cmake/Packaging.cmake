@@ -1,5 +1,5 @@
 # What `cmake --install` adds to the programs, and the packages that `cpack` makes: a Debian package, which depends on the clang of
-# Debian, and a tarball, which brings its libraries along and needs nothing but a clang 19. `./dev package` makes both.
+# Debian, and a tarball, which brings its libraries along and needs nothing but a clang 22. `./dev package` makes both.
 # Without CSNAKE_INSTRUMENT they are named csnake-soak, and need no LLVM.
 install(FILES ${PROJECT_SOURCE_DIR}/runtime/csnake.h DESTINATION include)
 install(FILES ${PROJECT_SOURCE_DIR}/config/schema.json DESTINATION share/csnake)
@@ -13,8 +13,8 @@ file(CREATE_LINK ${PROJECT_SOURCE_DIR}/examples ${CMAKE_BINARY_DIR}/share/csnake
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples/ DESTINATION share/csnake/recipes ${leftovers})
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/csnake RENAME copyright)
 
-# Where a tarball has its libraries. Those libraries look there for their own, too, so it must not be a RUNPATH.
-foreach(program csnake csnake-cc csnake-relay csnake-scrape)
+# Where a package has its libraries. Those libraries look there for their own, too, so it must not be a RUNPATH.
+foreach(program csnake csnake-cc csnake-relay csnake-scrape csnake-supervisor)
   if(TARGET ${program})
     set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/csnake")
     target_link_options(${program} PRIVATE -Wl,--disable-new-dtags)
@@ -32,12 +32,16 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Finds self-sustaining cascading failures 
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/cmake/BundleLibraries.cmake)
+foreach(name libstdc++.so.6 libgcc_s.so.1)
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=${name} OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
+  list(APPEND CPACK_CSNAKE_GCC_LIBRARIES ${library})
+endforeach()
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 if(CSNAKE_INSTRUMENT)
-  set(CPACK_DEBIAN_PACKAGE_DEPENDS "clang-19, llvm-19")  # The compiler, and the archiver that csnake-llvm-ar leads to.
-  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "lld-19, git, python3")
+  set(CPACK_DEBIAN_PACKAGE_DEPENDS "clang-22, llvm-22")  # The compiler, and the archiver that csnake-llvm-ar leads to.
+  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "lld-22, git, python3")
   set(CPACK_DEBIAN_PACKAGE_CONFLICTS csnake-soak)
   set(CPACK_DEBIAN_PACKAGE_REPLACES csnake-soak)
 else()

@@ -4,7 +4,7 @@
 #
 # Looks at the text of `#include` lines only; a line that the preprocessor would skip counts too.
 # To add a room: give it a line in layers.txt. To add an engine: an `engine` line there.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 if(NOT LAYERS)
   set(LAYERS ${ROOT}/cmake/layers.txt)
 endif()

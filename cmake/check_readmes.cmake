@@ -3,7 +3,7 @@
 #   cmake -DROOT=<tree> -P check_readmes.cmake
 #
 # Folders that are hidden, empty or made by a build do not count.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(lines_max 40)
 set(violations "")
 file(GLOB folders RELATIVE ${ROOT} LIST_DIRECTORIES true ${ROOT}/*)

@@ -5,7 +5,7 @@
 # Pointers are: paths from the root in any text (`fca/between.h`, `docs/method.md#gain`), and the relative links and
 # pictures of every Markdown file; addresses of other hosts are not fetched. Sections have titles, not numbers:
 # "method 3" is refused, because nothing says when it stops being true.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(rooms model disturb input config runtime relay instrument store runner campaign fca solver stitcher report gate explorer cli docs cmake)
 list(JOIN rooms "|" room)
 set(violations "")

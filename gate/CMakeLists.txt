@@ -1,4 +1,3 @@
-find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(yaml-cpp REQUIRED)
 csnake_library(gate SOURCES baseline.cc compare.cc guard.cc place.cc story.cc triage.cc triage_edit.cc tried.cc update.cc verdict.cc verdict_text.cc

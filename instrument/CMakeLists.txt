@@ -1,9 +1,9 @@
-find_package(LLVM 19.1 REQUIRED CONFIG HINTS /usr/lib/llvm-19)
-find_package(Clang REQUIRED CONFIG HINTS /usr/lib/llvm-19)
+find_package(LLVM 22.1 REQUIRED CONFIG HINTS /usr/lib/llvm-22)
+find_package(Clang REQUIRED CONFIG HINTS /usr/lib/llvm-22)
 
 set(hooks ${CMAKE_CURRENT_BINARY_DIR}/hooks_text.cc)
 add_custom_command(OUTPUT ${hooks} COMMAND ${CMAKE_COMMAND} -DHOOKS=${PROJECT_SOURCE_DIR}/runtime/hooks.h
-    -DCC=${CMAKE_C_COMPILER} -DOUT=${hooks} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake
+    -DCC=${LLVM_TOOLS_BINARY_DIR}/clang -DOUT=${hooks} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake
   DEPENDS ${PROJECT_SOURCE_DIR}/runtime/hooks.h ${PROJECT_SOURCE_DIR}/runtime/library_hooks.h
           ${PROJECT_SOURCE_DIR}/runtime/loop_hooks.h ${PROJECT_SOURCE_DIR}/runtime/margin_hooks.h ${PROJECT_SOURCE_DIR}/runtime/wait_hooks.h
           ${PROJECT_SOURCE_DIR}/runtime/operand_hooks.h ${PROJECT_SOURCE_DIR}/runtime/timer_hooks.h ${PROJECT_SOURCE_DIR}/cmake/EmbedHooks.cmake VERBATIM)

@@ -25,7 +25,7 @@ enum class Family {
 
 struct Dialect {
   Family family = Family::kOurClang;
-  int version = 19;            // The major one.
+  int version = 22;            // The major one.
   bool other_machine = false;  // Its code is for a machine for which there is no runtime.
   std::vector<std::string> reading =
       {};                     // Options for our Clang; empty for kOurClang, which takes those of the command.

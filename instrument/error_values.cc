@@ -146,7 +146,8 @@ Verdict ErrorValues::Returned(const Expr* value) const {
   const auto is_error = [&](const Expr* e) { return IsError(type, e); };
   const CXXRecordDecl* record = RecordOf(type);
   if (!is_error(value)) {
-    if (type->isEnumeralType() && EnumeratorOf(value) && !SuccessOf(type->castAs<clang::EnumType>()->getDecl()) &&
+    if (type->isEnumeralType() && EnumeratorOf(value) &&
+        !SuccessOf(type->castAs<clang::EnumType>()->getDecl()->getDefinitionOrSelf()) &&
         !EnumeratorOf(value)->getInitVal().isZero())
       return "nothing in the enumeration tells success from failure";
     const bool passes_on =
@@ -214,7 +215,7 @@ bool ErrorValues::IsNamed(QualType type) const {
 }
 
 bool ErrorValues::IsStatus(const CXXRecordDecl* record) const {
-  return HasStatusShape(record) || (record && IsNamed(context_.getRecordType(record)));
+  return HasStatusShape(record) || (record && IsNamed(context_.getCanonicalTagType(record)));
 }
 
 bool ErrorValues::IsError(QualType type, const Expr* value) const {

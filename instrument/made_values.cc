@@ -60,7 +60,8 @@ class Maker {
   std::string Error(clang::QualType type, int depth = kDepthMax) const {
     type = type.getNonReferenceType().getUnqualifiedType();
     if (depth == 0 || type->isDependentType()) return "";
-    if (const auto* list = type->getAs<clang::EnumType>()) return Enumerator(list->getDecl(), type);
+    if (const auto* list = type->getAs<clang::EnumType>())
+      return Enumerator(list->getDecl()->getDefinitionOrSelf(), type);
     if (type->isBooleanType()) return "true";
     if (type->isArithmeticType()) return "static_cast<" + Spelled(context_, type) + ">(1)";
     if (IsText(type)) return type->isPointerType() ? kText : Spelled(context_, type) + kText;

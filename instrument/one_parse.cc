@@ -299,7 +299,9 @@ OneParseResult CompileInOneParse(const UnitRequest& unit, const std::string& cla
   const size_t split = FirstOwn(unit);
   if (split == std::string_view::npos) return result;
   Told told;
-  const auto diagnostics = clang::CompilerInstance::createDiagnostics(new clang::DiagnosticOptions, &told, false);
+  clang::DiagnosticOptions options;
+  const auto diagnostics =
+      clang::CompilerInstance::createDiagnostics(*llvm::vfs::getRealFileSystem(), options, &told, false);
   const auto invocation = Invocation(clang, command, *diagnostics);
   if (!invocation || told.anything()) return result;
 
@@ -310,10 +312,10 @@ OneParseResult CompileInOneParse(const UnitRequest& unit, const std::string& cla
   auto action = MakeAction(invocation->getFrontendOpts().ProgramAction, work);
   if (!action) return result;
   invocation->getDiagnosticOpts().ShowCarets = false;  // Nor a count of warnings at the end.
-  clang::CompilerInstance compiler;
-  compiler.setInvocation(invocation);
+  clang::CompilerInstance compiler(invocation);
+  compiler.setVirtualFileSystem(WithFile(file, text.ref()));
   compiler.createDiagnostics(&told, false);
-  compiler.createFileManager(WithFile(file, text.ref()));
+  compiler.createFileManager();
   bool good = false;
   const bool survived = Survives([&] { good = compiler.ExecuteAction(*action); });
   if (work.is_child()) _exit(kUnable);

@@ -10,7 +10,7 @@ bool AnyStarts(const auto& list, std::string_view word) {
   return std::ranges::any_of(list, [&](std::string_view start) { return word.starts_with(start); });
 }
 
-// Options.td of clang 19, kinds Separate, JoinedOrSeparate and JoinedAndSeparate, without those of macOS and Windows;
+// Options.td of clang 22, kinds Separate, JoinedOrSeparate and JoinedAndSeparate, without those of macOS and Windows;
 // and those of GCC.
 constexpr auto kWithValue = std::to_array<std::string_view>({"--analyzer-output",
                                                              "--assert",
@@ -63,6 +63,7 @@ constexpr auto kWithValue = std::to_array<std::string_view>({"--analyzer-output"
                                                              "-Xarch_host",
                                                              "-Xassembler",
                                                              "-Xclang",
+                                                             "-Xclangas",
                                                              "-Xcuda-fatbinary",
                                                              "-Xcuda-ptxas",
                                                              "-Xlinker",

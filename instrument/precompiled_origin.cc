@@ -20,7 +20,8 @@ std::string NoteBeside(const std::string& precompiled) { return precompiled + ".
 std::string NamedInside(const std::string& precompiled) {
   clang::FileManager files({});
   clang::IgnoringDiagConsumer quiet;
-  clang::DiagnosticsEngine diagnostics(new clang::DiagnosticIDs, new clang::DiagnosticOptions, &quiet, false);
+  clang::DiagnosticOptions options;
+  clang::DiagnosticsEngine diagnostics(clang::DiagnosticIDs::create(), options, &quiet, false);
   return clang::ASTReader::getOriginalSourceFile(precompiled, files, clang::RawPCHContainerReader(), diagnostics);
 }
 

@@ -297,7 +297,7 @@ bool SourceCompilation::BlameFunctions(const std::vector<FunctionPlace>& functio
 }
 
 bool SourceCompilation::BlameUnread(const UnitResult& unit) {
-  const std::string cannot(model::kCannotBeRead);
+  const std::string cannot = "Clang 22 " + std::string(model::kCannotBeRead);
   for (const CompilerError& error : unit.unread) {
     if (error.places.empty() || !project_.Included(error.places[0].file)) continue;
     const CompilerError::Place& place = error.places[0];
@@ -305,7 +305,7 @@ bool SourceCompilation::BlameUnread(const UnitResult& unit) {
     for (const size_t number : numbers) left_out_.emplace(number, cannot + error.message);
     if (numbers.empty() && remark_.empty())
       remark_ = "in the code at " + project_.Relative(place.file).value_or(place.file) + ":" +
-                std::to_string(place.line) + ", which Clang 19 cannot read: " + error.message;
+                std::to_string(place.line) + ", which Clang 22 cannot read: " + error.message;
   }
   for (size_t number = 0; number < unit.functions.size(); ++number)
     if (!unit.functions[number].whole)

@@ -126,20 +126,20 @@ std::string FindProgram(const std::string& name) {
 model::Result<TargetCompiler> ChooseCompiler(const std::string& self, const std::string& called,
                                              std::vector<std::string>& arguments) {
   // A script such as mpicc starts a compiler of its own, which must not hook the text again.
-  for (const char* name : {"cc", "gcc", "clang-19", "clang"}) LookBehindWrapper(self, name);
+  for (const char* name : {"cc", "gcc", "clang-22", "clang"}) LookBehindWrapper(self, name);
   Chooser chooser(self, called);
   TargetCompiler& compiler = chooser.compiler();
   if (chooser.empty()) chooser.AddPrograms(arguments);
   if (!chooser.empty()) compiler.cxx = IsCxxName(compiler.name());
   if (chooser.empty()) chooser.AddVariable(arguments);
-  const std::string usual = compiler.cxx ? "clang++-19" : "clang-19";
+  const std::string usual = compiler.cxx ? "clang++-22" : "clang-22";
   if (chooser.empty()) chooser.Add(usual);
   if (chooser.empty()) compiler.words = {usual};
   for (const std::string& program : compiler.words)
     if (const std::string found = FindProgram(program); found.empty() || found == self)
       return model::Fail(model::Code::kUnavailable,
                          "cannot start " + program + ": there is no such compiler. Install " +
-                             (program == usual ? "clang-19" : "it") +
+                             (program == usual ? "clang-22" : "it") +
                              ", or name another one, as in `csnake-cc gcc ...` or in CSNAKE_CC and CSNAKE_CXX");
   return std::move(compiler);
 }

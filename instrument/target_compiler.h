@@ -3,7 +3,7 @@
 //   csnake-cc gcc -c a.c       the first words name it, as with ccache
 //   gcc -c a.c                 `gcc` is a link to the wrapper; the next `gcc` on the PATH is meant
 //   CSNAKE_CC=gcc csnake-cc    a variable names it
-//   csnake-cc -c a.c           clang 19
+//   csnake-cc -c a.c           clang 22
 //
 // The first of these that applies counts.
 #pragma once

@@ -176,12 +176,11 @@ void ValueFlow::AddCall(const FunctionDecl* callee, llvm::ArrayRef<const Expr*> 
 // `{.deadline = now + 5}`
 void ValueFlow::AddFields(const clang::InitListExpr* list) {
   if (list->getType().isNull() || list->isTypeDependent()) return;
-  const clang::RecordType* type = list->getType()->getAsStructureType();
-  if (!type || !scope_.Contains(type->getDecl())) return;
-  if (const auto* record = llvm::dyn_cast<clang::CXXRecordDecl>(type->getDecl()); record && record->getNumBases() > 0)
-    return;
+  const clang::RecordDecl* type = list->getType()->isStructureType() ? list->getType()->getAsRecordDecl() : nullptr;
+  if (!type || !scope_.Contains(type)) return;
+  if (const auto* record = llvm::dyn_cast<clang::CXXRecordDecl>(type); record && record->getNumBases() > 0) return;
   unsigned index = 0;
-  for (const clang::FieldDecl* field : type->getDecl()->fields()) {
+  for (const clang::FieldDecl* field : type->fields()) {
     if (field->isUnnamedBitField()) continue;
     if (index == list->getNumInits()) return;
     Store(NameOf(field), field->getType(), list->getInit(index++));

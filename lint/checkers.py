@@ -21,7 +21,6 @@ INTERPRETERS = {"shell": rb"(ba|da)?sh", "python": rb"python[0-9.]*", "web": rb"
 ANALYZER = "mode=shallow,max-nodes=10000"
 # Skipping the templates that a source never uses, most of the standard library, saves a quarter of the time.
 USED_TEMPLATES_ONLY = ["-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20"]
-PLUGIN = "lib/libown_code.so"  # In the build folder; own_code.cc says what it does.
 
 
 def by_exit_code(code: int, output: str) -> str:
@@ -75,7 +74,7 @@ def each_file_alone(root: Path, build: Path) -> Path:
     folder = build / "lint"
     folder.mkdir(exist_ok=True)
     with tempfile.NamedTemporaryFile("w", dir=folder, delete=False) as copy:  # Another lint may read the last one.
-        entries = json.loads(re.sub(r"-Xclang -include-pch -Xclang .*?\.pch\S* ", "", database.read_text()))
+        entries = json.loads(re.sub(r"-include .*?cmake_pch\.hxx\S* ", "", database.read_text()))
         json.dump([member for entry in entries for member in members_of(root, entry)], copy)
     Path(copy.name).replace(folder / database.name)
     return folder
@@ -96,16 +95,12 @@ def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
     units += [path for path in headers if path not in included]
     units.sort(key=lambda unit: -(root / unit).stat().st_size)
     database = each_file_alone(root, build)
-    program = tool("clang-tidy-19")
+    program = tool("clang-tidy-22")
     reported = "(^|/)(" + "|".join(re.escape(path) for path in headers or ["no header"]) + ")$"
     options = ["--quiet", "-p", str(database)]
-    if (build / PLUGIN).exists():
-        options.append(f"--load={build / PLUGIN}")
-    else:
-        print(f"lint: clang-tidy is slower without {build / PLUGIN}, which ./dev build makes", flush=True)
     flags = {root / path: flags_of(root, path, path in headers) for path in units}
     entries = [one for one in json.loads((database / "compile_commands.json").read_text()) if unit_of(one) in flags]
-    read = scan(tool("clang-scan-deps-19"), entries, flags)
+    read = scan(tool("clang-scan-deps-22"), entries, flags)
     version = subprocess.run([program, "--version"], capture_output=True, text=True, check=False).stdout.split("\n")[0]
     jobs = []
     for path in units:
@@ -117,7 +112,7 @@ def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
         if unit in read:  # Which command is borrowed only clang-tidy knows, so such a unit is checked each time.
             commands = [f"{one['directory']} {one['command']}" for one in entries if unit_of(one) == unit]
             settings = {folder / ".clang-tidy" for folder in unit.parents if folder.is_relative_to(root)}
-            inputs = read[unit] | settings | {Path(program), build / PLUGIN}
+            inputs = read[unit] | settings | {Path(program)}
             job.key = functools.partial(key_of, root, [version, *arguments, *commands], inputs, reported)
         jobs.append(job)
     return jobs

@@ -8,6 +8,7 @@
 namespace csnake::model {
 
 inline constexpr std::string_view kDoesNotCompile = "the function does not compile with hooks: ";
-inline constexpr std::string_view kCannotBeRead = "Clang 19 cannot read the function: ";
+// It follows the name and the version of the Clang that made the catalogue.
+inline constexpr std::string_view kCannotBeRead = "cannot read the function: ";
 
 }  // namespace csnake::model

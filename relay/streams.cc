@@ -41,11 +41,12 @@ Descriptor AcceptFrom(int door, const Address& caller) {
 }  // namespace
 
 // A caller that blocks makes its call too. The kernel then ignores the address, and waits for the handshake.
+// The call bypasses the simulated clock, which would stand still until a connect that we hold is over.
 int64_t BeginConnect(int file, const Address& to) {
   const int flags = fcntl(file, F_GETFL);
   SetOption(file, IPPROTO_TCP, TCP_FASTOPEN_CONNECT, 0);  // It would put the handshake off.
   fcntl(file, F_SETFL, flags | O_NONBLOCK);
-  const int error = connect(file, &to.any, to.size()) == 0 ? 0 : errno;
+  const int error = syscall(SYS_connect, file, &to.any, to.size()) == 0 ? 0 : errno;
   fcntl(file, F_SETFL, flags);
   return error == EINPROGRESS && (flags & O_NONBLOCK) == 0 ? kGoOn : -error;
 }

@@ -1,4 +1,3 @@
-find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(pugixml REQUIRED)
 csnake_library(report SOURCES account.cc condition.cc drawing.cc formats.cc graph.cc html.cc fold.cc json.cc json_parts.cc junit.cc markdown.cc outage.cc sarif.cc story.cc

@@ -1,5 +1,4 @@
 find_package(Threads REQUIRED)
-find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc adapters/catch2.cc adapters/command.cc
                        adapters/ctest.cc adapters/ctest_wrap.cc adapters/doctest.cc adapters/frameworks.cc adapters/gtest.cc batch.cc execute.cc origin.cc process/pressure.cc process/process.cc process/process_tree.cc

@@ -11,6 +11,7 @@ add_library(csnake_rt_shared SHARED ${sources})
 foreach(target csnake_rt csnake_rt_shared)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wshadow -O2 -fno-omit-frame-pointer -ftls-model=initial-exec
                          -fno-exceptions -funwind-tables)
+  target_compile_options(${target} PUBLIC -Wno-attributes)  # hooks.h has inline functions that must not be inlined.
   target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(${target} PUBLIC Threads::Threads)
 endforeach()

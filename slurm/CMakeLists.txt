@@ -1,4 +1,3 @@
-find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(Threads REQUIRED)
 csnake_library(slurm SOURCES cluster.cc dispatch.cc executors.cc letters.cc pool.cc queue.cc supply.cc task.cc work.cc worker.cc

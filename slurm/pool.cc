@@ -86,8 +86,8 @@ bool Pool::Exchange(Clock::time_point now) {
   roll_.has_silent = false;
   for (auto& [task, line] : lines_) {
     for (Letter& letter : std::exchange(line.letters, {})) Take(task, line, std::move(letter), now);
-    roll_.has_silent = roll_.has_silent || now - line.heard >= 2 * kBeat;
-    if (now - line.heard >= (stopped_.contains(SlurmName(task)) ? 3 * kBeat : kSilence))
+    roll_.has_silent = roll_.has_silent || now - line.heard >= 2 * kBeatEvery;
+    if (now - line.heard >= (stopped_.contains(SlurmName(task)) ? 3 * kBeatEvery : kSilence))
       Lose(task, line, "it has fallen silent");
   }
   for (const auto& [task, id] : dispatch_.Assign(now)) to_write_[task].push_back({Kind::kWork, id, sent_.at(id).work});
@@ -132,7 +132,7 @@ void Pool::WriteAll(std::map<std::string, std::vector<Letter>> letters, Clock::t
   for (auto& [task, line] : lines_) {
     const std::string path = folder_ + "/" + task;
     std::vector<Letter>& own = letters[task];
-    if (own.empty() && now - line.written >= kBeat) own.push_back({Kind::kBeat});
+    if (own.empty() && now - line.written >= kBeatEvery) own.push_back({Kind::kBeat});
     // A task ends when it finds its file gone, so only files that are in use stay.
     if (std::error_code ignored; closed_.contains(task)) {
       fs::remove(path + std::string(kWorkSuffix), ignored);

@@ -75,7 +75,7 @@ class Task {
       std::vector<Letter> answers = TakeAnswers();
       if (stop_.load() >= runner::kStopStarting) return End("it was cancelled or suspended");
       news = news || !answers.empty();
-      if (answers.empty() && Clock::now() - written_ >= kBeat) answers.push_back({Kind::kBeat});
+      if (answers.empty() && Clock::now() - written_ >= kBeatEvery) answers.push_back({Kind::kBeat});
       if (auto good = answers.empty() ? Result<void>() : Write(answers); !good)
         return IsWanted() ? good : Result<void>();
       pause = NextPause(pause, news);

@@ -17,8 +17,8 @@ inline Clock::duration NextPause(Clock::duration pause, bool news) {
 }
 // Slurm signals all processes of a job. An answer waits so long, so that none tells of a test that Slurm has ended.
 inline constexpr std::chrono::milliseconds kAnswerWaits{100};
-inline constexpr std::chrono::seconds kBeat{3};      // Each side writes at least so often.
-inline constexpr std::chrono::seconds kSilence{90};  // Then the other is gone. NFS caches a folder for up to 60 s.
+inline constexpr std::chrono::seconds kBeatEvery{3};  // Each side writes at least so often.
+inline constexpr std::chrono::seconds kSilence{90};   // Then the other is gone. NFS caches a folder for up to 60 s.
 
 // --- tasks ---
 inline constexpr std::chrono::minutes kLease{10};  // Then a task gets no more work, and others get a turn in the queue.

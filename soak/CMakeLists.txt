@@ -1,4 +1,3 @@
-find_package(fmt REQUIRED)
 find_package(Threads REQUIRED)
 csnake_library(soak SOURCES margin_summary.cc obstacles.cc preview.cc session.cc stored.cc survival.cc sweep_log.cc
                             thresholds.cc

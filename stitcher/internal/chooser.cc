@@ -99,7 +99,7 @@ class Attempt {
       for (uint32_t lane = arc.lanes_begin; lane < arc.lanes_end; ++lane) {
         const bool closes = hop + 1 == arcs_.size();
         rest[hop].push_back(!scope_.IsOpen(lane, graph_.lanes[lane]) ? kNoWay
-                            : closes                                 ? LinkCost(graph_.lanes[lane], first)
+                            : closes ? LinkCost(graph_.lanes[lane], first)
                                      : Cheapest(graph_.lanes[lane], graph_.arcs[arcs_[hop + 1]], rest[hop + 1]));
       }
     }

@@ -14,10 +14,10 @@ set(common -O2 -std=c++17 -fPIE)
 
 # bench_objects(VARIANT OUT CONFIG SOURCES FLAGS...): object files of the sources; OUT gets their names.
 function(bench_objects variant out config sources)
-  set(compiler ${CMAKE_CXX_COMPILER})
+  set(compiler clang++-22)
   set(depends "")
   if(variant STREQUAL hooked)
-    set(compiler ${CMAKE_COMMAND} -E env CSNAKE_CONFIG=${config} CSNAKE_STRICT=1 CSNAKE_CLANGXX=${CMAKE_CXX_COMPILER}
+    set(compiler ${CMAKE_COMMAND} -E env CSNAKE_CONFIG=${config} CSNAKE_STRICT=1 CSNAKE_CLANGXX=clang++-22
         $<TARGET_FILE_DIR:csnake-cc>/csnake-c++)
     set(depends csnake-cc ${config})
   endif()
@@ -57,7 +57,7 @@ target_link_options(kernels_bench PRIVATE -fprofile-instr-generate)
 
 add_executable(compile_bench EXCLUDE_FROM_ALL compile_bench.cc medians.cc)
 target_link_libraries(compile_bench PRIVATE csnake_options csnake_test_support benchmark::benchmark)
-target_compile_definitions(compile_bench PRIVATE BENCH_CLANG="${CMAKE_CXX_COMPILER}" BENCH_ROOT="${PROJECT_SOURCE_DIR}"
+target_compile_definitions(compile_bench PRIVATE BENCH_CLANG="clang++-22" BENCH_ROOT="${PROJECT_SOURCE_DIR}"
   BENCH_WRAPPER="$<TARGET_FILE_DIR:csnake-cc>/csnake-c++")
 add_dependencies(compile_bench csnake-cc)
 
@@ -76,7 +76,6 @@ target_link_libraries(large_campaign PRIVATE csnake_options csnake_generated csn
                       Boost::headers nlohmann_json::nlohmann_json)
 add_dependencies(benches large_campaign)
 
-find_package(fmt REQUIRED)
 add_executable(simulate EXCLUDE_FROM_ALL simulate.cc)
 target_link_libraries(simulate PRIVATE csnake_options csnake::runner fmt::fmt)
 add_dependencies(benches simulate)

@@ -26,7 +26,7 @@ build() { # COMPILER PROGRAM
     "$scratch/main.cc" "$bench"/kernels/*.cc "$bench/blockstore/work.cc" "$target/name_space.cc" \
     "$target/node_registry.cc" -o "$scratch/$2"
 }
-build "${CSNAKE_CXX:-clang++-19}" plain
+build "${CSNAKE_CXX:-clang++-22}" plain
 build "$bin/csnake-c++" test
 ln "$scratch/test" "$scratch/soak"
 

@@ -49,7 +49,7 @@ def build(suite: Suite, folder: pathlib.Path) -> None:
     (folder / "suite.c").write_text(source(suite.steps))
     (folder / "csnake.yml").write_text(CONFIG)
     (folder / "runs").write_text("".join(f"{test}\n" for test in range(suite.tests)) * REPEATS)
-    for way, compiler in (("plain", "clang-19"), ("hooked", "csnake-cc")):
+    for way, compiler in (("plain", "clang-22"), ("hooked", "csnake-cc")):
         (folder / way).mkdir()
         measure([compiler, "-O1", "suite.c", "-o", f"{way}/suite"], folder)
         (folder / way / "CTestTestfile.cmake").write_text(

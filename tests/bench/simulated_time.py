@@ -40,7 +40,7 @@ def built(system: str, with_tests: bool = False, repaired: bool = False) -> path
     """The repaired build serves `prove` alone, so it has no hooks."""
     source, folder = ROOT / "targets" / system, ROOT / "build/simulated" / (system + "-fixed" * repaired)
     shutil.copytree(source, folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("build", ".csnake"))
-    compilers = ("clang-19", "clang++-19") if repaired else ("csnake-cc", "csnake-c++")
+    compilers = ("clang-22", "clang++-22") if repaired else ("csnake-cc", "csnake-c++")
     if not (folder / "build/build.ninja").exists():
         measure(["cmake", "-B", "build", "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release",
                  f"-DCMAKE_C_COMPILER={compilers[0]}", f"-DCMAKE_CXX_COMPILER={compilers[1]}",

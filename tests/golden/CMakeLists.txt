@@ -2,9 +2,10 @@
 add_executable(golden_test case_file.cc golden_test.cc ids_test.cc programs.cc table.cc)
 target_link_libraries(golden_test PRIVATE csnake_options csnake_test_support csnake::config csnake::runner csnake::store GTest::gtest)
 target_compile_definitions(golden_test PRIVATE
-  GOLDEN_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases" GOLDEN_CLANG="${CMAKE_C_COMPILER}"
-  GOLDEN_CLANGXX="${CMAKE_CXX_COMPILER}" GOLDEN_WRAPPERS="$<TARGET_FILE_DIR:csnake-cc>")
+  GOLDEN_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases" GOLDEN_CLANG="clang-22"
+  GOLDEN_CLANGXX="clang++-22" GOLDEN_WRAPPERS="$<TARGET_FILE_DIR:csnake-cc>")
 add_dependencies(golden_test csnake-cc)
+csnake_precompile(golden_test test)
 
 set(cases cases/attributes.cc cases/bools.cc cases/classes.cc cases/conditions.cc cases/constant_lambda.cc
     cases/contexts.cc cases/coroutine_template.cc cases/coroutines.cc cases/error_values.cc cases/errors.c cases/header_inline.c
@@ -139,21 +140,18 @@ foreach(case IN LISTS cases)
 endforeach()
 
 # The same cases with other compilers: a few of them always, and all with the label `slow`. A compiler that is missing
-# fails these tests. A current Clang is not in Debian, so it is tested where -DGOLDEN_CURRENT_CLANG names its bin folder.
-set(GOLDEN_CURRENT_CLANG "" CACHE PATH "The folder with clang and clang++ of a current release")
+# fails these tests.
 function(golden_with name cc cxx filter labels)
   add_test(NAME golden.with.${name} COMMAND golden_test --gtest_brief=1 --gtest_filter=${filter})
   set_tests_properties(golden.with.${name} PROPERTIES LABELS ${labels} TIMEOUT 3600 ENVIRONMENT "GOLDEN_CC=${cc};GOLDEN_CXX=${cxx}")
 endfunction()
-golden_with(gcc /usr/bin/gcc /usr/bin/g++ "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc:*/async_*:*/interface_calls_cc" golden)
+golden_with(gcc gcc g++ "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc:*/async_*:*/interface_calls_cc" golden)
 golden_with(clang-14 /usr/bin/clang-14 /usr/bin/clang++-14 "*/errors_c" golden)
-golden_with(gcc.all /usr/bin/gcc /usr/bin/g++ Golden.* slow)
+golden_with(gcc.all gcc g++ Golden.* slow)
+golden_with(gcc-12.all gcc-12 g++-12 Golden.* slow)
 foreach(version 14 16)
   golden_with(clang-${version}.all /usr/bin/clang-${version} /usr/bin/clang++-${version} Golden.* slow)
 endforeach()
-if(GOLDEN_CURRENT_CLANG)
-  golden_with(clang-current.all ${GOLDEN_CURRENT_CLANG}/clang ${GOLDEN_CURRENT_CLANG}/clang++ Golden.* slow)
-endif()
 
 add_test(NAME golden.ids COMMAND golden_test --gtest_brief=1 --gtest_filter=SiteIds.*:Identity.*:Variants.*)
 set_tests_properties(golden.ids PROPERTIES LABELS golden TIMEOUT 300)

@@ -1,7 +1,7 @@
 # expect_failure.cmake — passes when SCRIPT, run on ROOT, fails and says every line of EXPECTED.
 #
 # A line of EXPECTED is a piece of the message; white space counts as one blank. Lines that begin with `!` must not appear.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 execute_process(COMMAND ${CMAKE_COMMAND} -DROOT=${ROOT} -DLAYERS=${LAYERS} -P ${SCRIPT}
                 RESULT_VARIABLE code OUTPUT_VARIABLE said ERROR_VARIABLE said)
 if(code EQUAL 0)

@@ -27,13 +27,11 @@ class Lint(unittest.TestCase):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         cache = self.enterContext(tempfile.TemporaryDirectory())
         self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CACHE_HOME=cache))
-        (self.root / "build/release/lib").mkdir(parents=True)
-        shutil.copy(os.environ["LINT_PLUGIN"], self.root / "build/release/lib")
         for pattern, text in BAD.items():
             self.write(pattern.format("old"), text)
         self.write("lint/old_files.txt", "".join(pattern.format("old") + "\n" for pattern in BAD))
         self.write(".gitignore", "build/\nnode_modules\n")
-        precompiled = "-Xclang -include-pch -Xclang /a/cmake_pch.hxx.pch"
+        precompiled = "-Winvalid-pch -include /a/cmake_pch.hxx"
         unit = {"directory": str(self.root), "file": "lib/old.cc", "command": f"c++ -I. {precompiled} -c lib/old.cc"}
         self.write("build/release/compile_commands.json", json.dumps([unit]))
         for path in ".clang-tidy", "explorer/web/tsconfig.json":
@@ -75,7 +73,7 @@ class Lint(unittest.TestCase):
         self.assertIn("new.h:1", self.lint(1))
 
     def compile_as(self, flags):
-        command = f"/usr/bin/clang++-19 -I{self.root}/first -isystem {self.root}/system {flags} -c {self.root}/lib/a.cc"
+        command = f"/usr/bin/clang++-22 -I{self.root}/first -isystem {self.root}/system {flags} -c {self.root}/lib/a.cc"
         unit = {"directory": str(self.root), "file": f"{self.root}/lib/a.cc", "command": command}
         self.write("build/release/compile_commands.json", json.dumps([unit]))
 

@@ -15,7 +15,7 @@ SOAK = "soaks: [{name: load, run: [./replay, forever], warmup: 100ms}]\n"
 class OlderPrograms(unittest.TestCase):
     def project(self, version, config):
         folder = stored_project(Path(self.enterContext(tempfile.TemporaryDirectory()))) / f"spool{version}"
-        subprocess.run(["clang-19", HERE / "replay.c", "-o", "replay", *(["-rdynamic"] if version == 3 else [])],
+        subprocess.run(["clang-22", HERE / "replay.c", "-o", "replay", *(["-rdynamic"] if version == 3 else [])],
                        cwd=folder, check=True)
         (folder / "csnake.yml").write_text(config)
         return folder

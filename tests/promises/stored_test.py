@@ -132,7 +132,7 @@ class Servers(Recorded):
         self.test_the_finding_the_table_and_the_trials_are_the_same()
 
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):
-        for compiler, program in ("clang-19", "mirror"), (BIN / "csnake-cc", "hooked"):
+        for compiler, program in ("clang-22", "mirror"), (BIN / "csnake-cc", "hooked"):
             subprocess.run([compiler, "-O1", "mirror.c", "-o", program], cwd=self.project, check=True)
         said = output(self.project, "guard", "--run", f"csnake-guards/{CONDITIONAL}.yml", code=1)
         self.assertIn("the disk reads of copy", said)

@@ -29,7 +29,7 @@ done
 # One runtime in the process, whoever brings it: the program itself, its library, its plugin.
 [[ $(spools build/app build/libplugin.so) == 1 ]] || die "the program with its plugin has more than one runtime"
 [[ $(sort -u "$work/spool/modules" | sed 's|.*/||' | tr '\n' ' ') == "app libplugin.so libwire.so " ]] || die "modules: $(cat "$work/spool/modules")"
-clang++-19 -std=c++20 app/plain.cc -o build/plain -ldl
+clang++-22 -std=c++20 app/plain.cc -o build/plain -ldl
 [[ $(spools build/plain build/libplugin.so build/libwire.so) == 1 ]] || die "a program without hooks has not one runtime for its plugins"
 # A second build has nothing to do; a changed header reaches what includes it through the precompiled one.
 sed -i 's/return n;/return n + 0;/' store/local.h
@@ -52,7 +52,7 @@ touch part.h && make CC=csnake-cc CXX=csnake-c++ -q && die "the dependency file 
 # A configure script as autoconf makes them: probes get the compiler's own answers.
 cd "$work/configure"
 mkdir plain ours
-(cd plain && CC=clang-19 ../configure >log 2>&1) || die "$(cat plain/log)"
+(cd plain && CC=clang-22 ../configure >log 2>&1) || die "$(cat plain/log)"
 (cd ours && CC=csnake-cc ../configure >log 2>&1) || die "$(cat ours/log)"
 cmp plain/config.h ours/config.h || die "configure came to other answers"
 (cd ours && make >make.log 2>&1 && ./program) || die "$(cat ours/make.log)"

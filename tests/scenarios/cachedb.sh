@@ -9,7 +9,7 @@ build() { # build DIR COMPILER OPTION...
   cmake -S "$target" -B "$dir" -G Ninja -DCMAKE_C_COMPILER="$compiler" -DCMAKE_C_FLAGS=-Werror "$@" >"$dir.log" 2>&1 &&
     cmake --build "$dir" >>"$dir.log" 2>&1 || die "$compiler $*: $(tail -n 20 "$dir.log")"
 }
-build planted clang-19
+build planted clang-22
 build repaired gcc -DCACHEDB_FIXED=ON
 
 CACHEDB_BUILD=$work/planted "$target/test/runtest"

@@ -42,6 +42,6 @@ for file in sum.cc words.h; do
 done
 # A cache that knows compilers only by their version gives the hooked build no ordinary object.
 export CCACHE_COMPILERCHECK='%compiler% --version'
-ccache clang++-19 -O1 -c sum.cc -o sum.o
-csnake build -- ccache clang++-19 -O1 -c sum.cc -o sum.o
+ccache clang++-22 -O1 -c sum.cc -o sum.o
+csnake build -- ccache clang++-22 -O1 -c sum.cc -o sum.o
 grep -q csnake_ sum.o || die "the hooked build got an ordinary object"

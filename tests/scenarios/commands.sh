@@ -16,7 +16,7 @@ unhooked() { ! csnake sites list "$1" >/dev/null 2>&1 || die "$1 has fault point
 like_plain() { # like_plain ARGUMENTS...: same exit code and same messages as the compiler alone
   local a b ours=0 theirs=0
   a=$(csnake-c++ "$@" 2>&1) || ours=$?
-  b=$(clang++-19 "$@" 2>&1) || theirs=$?
+  b=$(clang++-22 "$@" 2>&1) || theirs=$?
   [[ $ours == "$theirs" ]] || die "csnake-c++ $* ended with $ours, the compiler with $theirs: $a"
   [[ $a == "$b" ]] || die "csnake-c++ $*: other messages than the compiler: $(diff <(echo "$a") <(echo "$b"))"
 }
@@ -24,7 +24,7 @@ like_plain() { # like_plain ARGUMENTS...: same exit code and same messages as th
 # One step and several, one source and several.
 csnake-c++ -Werror -Wall -Wextra main.cc sum.cc -o one && hooked one 3
 csnake-c++ -c main.cc sum.cc && csnake-c++ main.o sum.o -o two && hooked two 3
-csnake-c++ -O2 -g -c -o sum.o sum.cc && csnake-c++ -fuse-ld=lld-19 main.cc sum.o -o three && hooked three 3
+csnake-c++ -O2 -g -c -o sum.o sum.cc && csnake-c++ -fuse-ld=lld-22 main.cc sum.o -o three && hooked three 3
 csnake-c++ main.cc -x c++ sum.text -x none -o by_language 2>/dev/null && hooked by_language 3
 echo "-O1 'main.cc' \"sum.cc\" -o response" >words && csnake-c++ @words && hooked response 3
 csnake-c++ -c -o apart.o -- sum.cc && csnake-c++ main.cc -o apart -- apart.o && hooked apart 3
@@ -42,7 +42,7 @@ for form in "-c main.cc -MD" "-c main.cc -o out.o -MMD -MP" "main.cc sum.cc -o o
             "-c main.cc -o out.o -Wp,-MMD,x.d" "main.cc sum.cc -MMD"; do
   rm -f ./*.d
   # shellcheck disable=SC2086
-  clang++-19 $form && mkdir -p plain && mv ./*.d plain/
+  clang++-22 $form && mkdir -p plain && mv ./*.d plain/
   # shellcheck disable=SC2086
   csnake-c++ $form
   for file in plain/*; do cmp "$file" "${file#plain/}" || die "$form: another $file"; done
@@ -52,7 +52,7 @@ done
 # Further files beside the object, and places in debug information.
 csnake-c++ -g -gsplit-dwarf main.cc sum.cc -o split && [[ -f split-main.dwo && -f split-sum.dwo ]] || die "no .dwo"
 csnake-c++ --coverage main.cc sum.cc -o covered && [[ -f covered-main.gcno ]] && hooked covered 3 && [[ -f covered-main.gcda ]] || die "no .gcda"
-csnake-c++ -g -c main.cc && llvm-dwarfdump-19 --debug-info main.o >info
+csnake-c++ -g -c main.cc && llvm-dwarfdump-22 --debug-info main.o >info
 grep -q 'DW_AT_name.*"main.cc"' info || die "the unit has another name"
 ! grep -q 'csnake-[A-Za-z0-9]\{6\}' info || die "debug information points into scratch files"
 csnake-c++ -c main.cc -MJ entry.json && grep -q '"file": "main.cc", "output": "main.o"' entry.json || die "-MJ"
@@ -66,7 +66,7 @@ for form in "-E main.cc" "-fsyntax-only warns.cc -Wall" "--version" "-print-sear
 done
 expect 1 'CSNAKE_DROP="-fno-such-option -mnone"' csnake-c++ -fno-such-option -mnone -c main.cc
 CSNAKE_DROP="-fno-such-option -mnone" csnake-c++ -fno-such-option -mnone main.cc sum.cc -o dropped && hooked dropped 3
-[[ $(csnake-c++ -M sum.cc) == "$(clang++-19 -M sum.cc)" ]] || die "-M"
+[[ $(csnake-c++ -M sum.cc) == "$(clang++-22 -M sum.cc)" ]] || die "-M"
 echo 'int main() {}' | csnake-c++ -x c++ - -o stdin && ./stdin && unhooked stdin
 mkdir -p CMakeFiles/CMakeScratch && cp main.cc sum.cc CMakeFiles/CMakeScratch/ && csnake-c++ CMakeFiles/CMakeScratch/*.cc -I. -o probe && unhooked probe
 csnake-cc -ffreestanding -c gnu.c -o free.o && ! nm free.o | grep -q csnake || die "-ffreestanding has hooks"
@@ -96,9 +96,9 @@ csnake sites list unit_clash --why | grep -q "unit_clash.cc .*does not compile" 
 
 # Link-time optimisation, through an archive too.
 for lto in full thin; do
-  csnake-c++ -flto=$lto -O2 -fuse-ld=lld-19 main.cc sum.cc -o lto_$lto && hooked lto_$lto 3
-  csnake-c++ -flto=$lto -O2 -c sum.cc && rm -f libsum.a && llvm-ar-19 rcs libsum.a sum.o
-  csnake-c++ -flto=$lto -O2 -fuse-ld=lld-19 main.cc libsum.a -o lto_$lto && hooked lto_$lto 3
+  csnake-c++ -flto=$lto -O2 -fuse-ld=lld-22 main.cc sum.cc -o lto_$lto && hooked lto_$lto 3
+  csnake-c++ -flto=$lto -O2 -c sum.cc && rm -f libsum.a && llvm-ar-22 rcs libsum.a sum.o
+  csnake-c++ -flto=$lto -O2 -fuse-ld=lld-22 main.cc libsum.a -o lto_$lto && hooked lto_$lto 3
 done
 
 # Sanitizers: no report of theirs.

@@ -72,7 +72,7 @@ int outer(int n) {
 }
 CODE
 cat nested.c >>server.c
-expect 0 "Clang 19 cannot read the function" csnake-cc gcc server.c -o server
+expect 0 "Clang 22 cannot read the function" csnake-cc gcc server.c -o server
 expect 0 "server.c:8" csnake sites list
 expect 0 "WARN unhooked code: 0 of 1 units and 1 single function" csnake doctor
 expect 1 "CSNAKE_STRICT=1" env CSNAKE_STRICT=1 csnake-cc gcc -c nested.c

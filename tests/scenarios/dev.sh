@@ -25,9 +25,14 @@ stand_in ../stand-ins/dpkg-query <<'END'
 sed -i '$d' "$CALLS"; cat "$CALLS.installed" 2>/dev/null
 END
 stand_in ../stand-ins/sudo <<<'exec "$@"'
-stand_in ../stand-ins/cmake <<<'touch build/release/{build.ninja,compile_commands.json}'
-stand_in ../stand-ins/npm </dev/null
-stand_in ../stand-ins/node <<<'[[ -e ../has-node ]]'
+stand_in ../stand-ins/cmake <<'END'
+[[ $1 != --version ]] || { sed -i '$d' "$CALLS"; exec echo "cmake version ${CMAKE:-4.10.1}"; }
+touch build/release/{build.ninja,compile_commands.json}
+END
+stand_in ../stand-ins/npm <<<'mkdir -p dist'
+stand_in ../stand-ins/node <<'END'
+echo "v${NODE:-26.0.0}"
+END
 stand_in lint/run </dev/null
 stand_in build/release/bin/csnake <<'END'
 case $3 in
@@ -41,8 +46,8 @@ esac
 END
 
 ./dev demo >said
-called 'apt-get .* install .*clang-19 .*libgtest-dev'
-not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^npm|^csnake .* score'
+called 'apt-get .* install .*clang-22 .*libgtest-dev'
+not_called 'apt-get .*(chromium|graphviz|clang-tidy|shellcheck|nodejs|benchmark)|^csnake .* score'
 called 'cmake .*--preset release -DCSNAKE_TESTS=OFF -DCSNAKE_PCH=ON'
 called 'cmake --build build/release .*--target csnake csnake-cc'
 ! grep -q retry_budget_ build/demo/retry-storm/src/service.cc || die "the search gets the fixed build"
@@ -58,17 +63,17 @@ expect 1 "the tests proposed no cycle" env NO_CYCLE=1 ./dev demo
 expect 1 "the cycle was not confirmed" env NO_OUTAGE=1 ./dev demo
 expect 3 "doctor" env SOAK_EXIT=3 ./dev demo
 expect 1 "FAILED: fix" env GUARD_EXIT=1 ./dev demo
+expect 1 "Node.js 26 or later is needed, and PATH has 18.20.4" env NODE=18.20.4 ./dev demo
+expect 1 "CMake 4.4 or later is needed, and PATH has 3.25.1" env CMAKE=3.25.1 ./dev demo
 
 # The lint of one file takes the build as it is, though it installs packages.
-touch ../has-node
 : >"$CALLS"
 ./dev lint a.cc >said
-called 'apt-get .* install .*clang-tidy-19'
+called 'apt-get .* install .*clang-tidy-22'
 called '^run a.cc$'
 not_called '^cmake'
 
 # The programs need no package of the tests. The whole lint adds the tests with the demo's other settings, and a later demo leaves them configured.
-stand_in ../stand-ins/npm <<<'mkdir -p dist'
 ./dev build >said
 ./dev install "$work/my prefix" >said
 called '^cmake --install build/release --prefix /.*/my prefix$'
@@ -81,23 +86,17 @@ called 'cmake .*--preset release -DCSNAKE_TESTS=ON -DCSNAKE_PCH=ON'
 ./dev demo >said
 not_called '--preset|^apt-get'
 
-rm "$CALLS.installed"
+rm "$CALLS" "$CALLS.installed"
 mkdir build/soak
 ./dev install --soak "$work/soak" >said
 called '^cmake --install build/soak'
-not_called 'llvm-19-dev|libclang|chromium'
-rm "$CALLS" "$CALLS.installed"
-mkdir build/soak-gcc
-stand_in ../stand-ins/clang++-19 <<<'exit 127'
-./dev install --soak "$work/soak" >said
-called '^cmake --install build/soak-gcc'
-not_called '^apt-get .*(llvm|clang|lld)'
+not_called '^apt-get .*(llvm|clang|lld|chromium)'
 
 # The stages of the tests, their order, and the count over all of them.
 stand_in ../stand-ins/git <<'END'
 [[ $1 != ls-files ]] || printf "a.cc\0"
 END
-stand_in ../stand-ins/clang-format-19 <<'END'
+stand_in ../stand-ins/clang-format-22 <<'END'
 [[ ${FAILS:-} != format ]]
 END
 stand_in lint/run <<'END'

@@ -123,7 +123,7 @@ expect 5 "no soak of csnake.yml matches" csnake doctor --soak other
 expect 2 "cannot read --wait" csnake doctor --wait soon
 
 # A server without hooks that starts only once.
-clang-19 src/*.c -o plain
+clang-22 src/*.c -o plain
 cat >once.sh <<'END'
 [ ! -e "$2" ] || { echo "not a second time"; exit 1; }
 echo $$ >"$2.pid"

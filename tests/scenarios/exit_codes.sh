@@ -12,7 +12,7 @@ expect 2 "include" csnake --config typo.yml run -q
 expect 4 "without any fault" env RELAY_RED=1 csnake run -q --tests IsGreen
 expect 5 'no test matches "NoSuchTest"; `csnake runs` has their names' csnake run -q --fresh --tests NoSuchTest
 cp -r "$work/r" "$work/plain"
-(cd "$work/plain" && clang++-19 -std=c++20 -Isrc src/relay.cc test/relay_test.cc -o relay_test -lgtest -lgtest_main -pthread)
+(cd "$work/plain" && clang++-22 -std=c++20 -Isrc src/relay.cc test/relay_test.cc -o relay_test -lgtest -lgtest_main -pthread)
 expect 5 "csnake build" csnake -C "$work/plain" run -q --fresh
 expect 5 "BAD" csnake -C "$work/plain" doctor
 csnake run -q --fresh >/dev/null

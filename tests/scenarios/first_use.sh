@@ -60,7 +60,7 @@ csnake clean --all >said && [[ ! -e .csnake/campaign ]] || die "clean --all has 
 
 # The installed programs find the libraries that give a server simulated time.
 mkdir "$work/server" && cd "$work/server"
-clang-19 -O1 "$here/unhooked/mirror.c" -o mirror
+clang-22 -O1 "$here/unhooked/mirror.c" -o mirror
 cat >csnake.yml <<'END'
 version: 1
 soaks:

@@ -121,8 +121,8 @@ has_soak '"./keeper"' '"./keeper-bench"'
 
 # Built programs are known by their symbols, whatever built them.
 project built
-clang-19 -w src/keeper.c src/net.c -o src/keeper
-clang-19 -w src/bench.c src/net.c -o src/keeper-bench
+clang-22 -w src/keeper.c src/net.c -o src/keeper
+clang-22 -w src/bench.c src/net.c -o src/keeper-bench
 csnake init >log
 has_soak src/keeper src/keeper-bench
 [[ ! -e was-executed ]] || die "init has executed a program"

@@ -7,9 +7,9 @@ cd "$here/../golden/cases"
 export CSNAKE_CONFIG=$work/csnake.yml CSNAKE_STRICT=1
 printf 'version: 1\nproject: {root: "%s", include: ["**"]}\n' "$PWD" >"$CSNAKE_CONFIG"
 dump() { # dump OBJECT: instructions, fault points, lines
-  llvm-objdump-19 -d --no-show-raw-insn "$1" | tail -n +3
-  llvm-objdump-19 -s -j csnake_info -j csnake_sites "$1" | tail -n +3
-  llvm-dwarfdump-19 --debug-line "$1" | awk '/^0x/ { print $1, $2, $3 }'
+  llvm-objdump-22 -d --no-show-raw-insn "$1" | tail -n +3
+  llvm-objdump-22 -s -j csnake_info -j csnake_sites "$1" | tail -n +3
+  llvm-dwarfdump-22 --debug-line "$1" | awk '/^0x/ { print $1, $2, $3 }'
 }
 compared=0
 for file in coroutine*.cc goto*.c error*.cc header*.cc library*.c loop*.c* noexcept*.cc templates.cc throw_[a-f]*.cc; do
@@ -26,7 +26,7 @@ done
 
 cd "$work"; unset CSNAKE_CONFIG
 printf 'int Bad(int x) {\n  if (x) return missing;\n  throw 1;\n}\n' >bad.cc
-rc=0 plain=$(clang++-19 -c bad.cc 2>&1) || rc=$?
+rc=0 plain=$(clang++-22 -c bad.cc 2>&1) || rc=$?
 expect "$rc" "$plain" csnake-c++ -c bad.cc
 [[ ! -e bad.o ]] || die "an object of a unit with an error"
 printf '#warning "told"\nint Good(int x) { if (x < 0) throw 1; return x; }\n' >good.cc

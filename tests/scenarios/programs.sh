@@ -38,7 +38,7 @@ CODE
 
 expect 2 "server does not exist; build it" csnake doctor
 expect 2 "server does not exist; build it" csnake sites list
-clang++-19 src/server.cc -o server
+clang++-22 src/server.cc -o server
 expect 5 "server has no instrumented site; build it with csnake-c++" csnake doctor
 expect 5 "list the servers under \`programs\`" csnake doctor
 csnake-c++ -O1 src/server.cc -o server

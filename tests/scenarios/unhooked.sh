@@ -3,7 +3,7 @@
 # shellcheck source=tests/scenarios/lib.sh
 source "$(dirname "$0")/lib.sh"
 cd "$work"
-clang-19 -O1 "$here/unhooked/mirror.c" -o mirror
+clang-22 -O1 "$here/unhooked/mirror.c" -o mirror
 describe() { # describe PATIENCE
   cat >csnake.yml <<END
 version: 1

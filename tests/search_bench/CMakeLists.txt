@@ -1,4 +1,3 @@
-find_package(fmt REQUIRED)
 add_library(csnake_search_bench STATIC blueprint.cc curves.cc explore.cc families.cc instance.cc marks.cc service.cc truth.cc)
 target_link_libraries(csnake_search_bench PUBLIC csnake::soak csnake_test_support fmt::fmt)
 csnake_precompile(csnake_search_bench library)

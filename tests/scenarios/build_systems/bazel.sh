@@ -41,7 +41,7 @@ expect 0 "csnake.yml leaves out src/ledger.cc and 2 more" csnake build -- bazel 
 cp "$work/csnake.yml" .
 
 # With clang, without the sandbox, with toolchain resolution, and with Bazel's own way to run a test.
-CC=clang-19 build bazel test --spawn_strategy=local --incompatible_enable_cc_toolchain_resolution //:till_test
+CC=clang-22 build bazel test --spawn_strategy=local --incompatible_enable_cc_toolchain_resolution //:till_test
 has_all_points $programs/till_test
 made_by clang $programs/_objs/till_test/till.pic.o
 

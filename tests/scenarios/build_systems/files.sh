@@ -34,7 +34,7 @@ hooked out/unit.o || die "a precompiled header far from its text has cost the fa
 
 # CMake precompiles an empty file, and the source has nothing but that for its declarations.
 touch out/empty.c && cp pch/system.h out/all.h && grep -v unistd src/wire.c >src/lean.c
-for form in "clang-19 pch" "gcc gch"; do
+for form in "clang-22 pch" "gcc gch"; do
   export CSNAKE_CC=${form% *}
   quietly csnake-cc -include out/all.h -x c-header out/empty.c -o "out/all.h.${form#* }"
   compiles -Werror -include out/all.h src/lean.c
@@ -49,7 +49,7 @@ printf '%s\n' "'-DTEXT=\"a \\'b\\' \\\\\\\\\"'" >>out/long
 printf '#include "../src/wire.c"\n_Static_assert(sizeof TEXT == 8, "changed");\nint main(void) { return 0; }\n' >test/long.c
 (
   ulimit -s 1024
-  clang-19 @out/long -Iinclude -fsyntax-only test/long.c
+  clang-22 @out/long -Iinclude -fsyntax-only test/long.c
   csnake-cc @out/long -Iinclude test/long.c -o out/program
 )
 [[ $(points out/program) == *" src/wire.c:"* ]] || die "a long response file has cost the fault points"

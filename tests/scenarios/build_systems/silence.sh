@@ -12,7 +12,7 @@ program: src/wire.o test/main.o
 	$(LINKER) $^ -o $@
 END
 clean() { rm -f program ./*/*.o; }
-own=$(command -v clang-19)
+own=$(command -v clang-22)
 
 build make
 expect 0 "never called" csnake build -- make

@@ -21,10 +21,10 @@ gate: {fail_on: [new-confirmed, new-plausible]}
     "build.sh": """set -e
 mkdir -p out
 sed 's/@/int kGenerated =/' src/generated.h.in >out/generated.h
-clang-19 -c lib/static.c lib/settings.c && rm -f out/libstatic.a && ar rc out/libstatic.a static.o settings.o
+clang-22 -c lib/static.c lib/settings.c && rm -f out/libstatic.a && ar rc out/libstatic.a static.o settings.o
 rm static.o settings.o
-clang-19 -shared -fPIC lib/shared.c -o out/libshared.so
-clang-19 -shared -fPIC lib/plugin.c -o out/plugin.so
+clang-22 -shared -fPIC lib/shared.c -o out/libshared.so
+clang-22 -shared -fPIC lib/plugin.c -o out/plugin.so
 csnake-cc -O1 -DFROM_FLAG=0 $CFLAGS -Iout -I../outside src/*.c -Lout -lstatic -lshared -Wl,-rpath,'$ORIGIN/out' -o mail
 """,
     "test.sh": ". ./common.sh\nexec ./mail $(($1 + sourced + 0 + $(cat conf.d/* | paste -sd+)))\n",

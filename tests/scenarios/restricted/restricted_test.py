@@ -32,7 +32,7 @@ class Restricted(unittest.TestCase):
             (cls.work / folder).mkdir()
         shutil.copy(HERE / "program.c", cls.work)
         cls.configure([])
-        for compiler, name in ("clang-19", "plain"), (BIN / "csnake-cc", "hooked"):
+        for compiler, name in ("clang-22", "plain"), (BIN / "csnake-cc", "hooked"):
             cls.call(compiler, "-O1", "-DLIBSECCOMP", "program.c", "-o", name, "-lseccomp", check=True)
         listed = cls.call(BIN / "csnake", "sites", "list", "hooked", "--json", check=True).stdout.splitlines()
         cls.sites = {(site["function"], site["kind"]): site["id"] for site in map(json.loads, listed) if "id" in site}
@@ -89,7 +89,7 @@ class Restricted(unittest.TestCase):
 
     def test_its_data_stay_in_one_segment(self) -> None:
         """With two, valgrind reads none of its symbols."""
-        self.assertEqual(len(re.findall(r"LOAD .* RW ", self.call("llvm-readelf-19", "-lW", "hooked").stdout)), 1)
+        self.assertEqual(len(re.findall(r"LOAD .* RW ", self.call("llvm-readelf-22", "-lW", "hooked").stdout)), 1)
 
     def test_a_fault_is_made_inside_the_sandbox(self) -> None:
         for way in "strict", "filter":
@@ -121,8 +121,8 @@ class Restricted(unittest.TestCase):
         self.assertEqual(self.profile(commands, env={"CSNAKE_SANDBOX": "trust"})["filter_exec"]["outcome"], "crashed")
 
     def test_it_records_with_pages_of_64_kib(self) -> None:
-        self.call("clang-19", "-shared", "-fPIC", HERE / "large_pages.c", "-o", "pages.so", check=True)
-        self.call("clang-19", "-DCSNAKE_LARGE_PAGES", "-fPIC", "-c", HERE.parents[2] / "runtime/page.c", check=True)
+        self.call("clang-22", "-shared", "-fPIC", HERE / "large_pages.c", "-o", "pages.so", check=True)
+        self.call("clang-22", "-DCSNAKE_LARGE_PAGES", "-fPIC", "-c", HERE.parents[2] / "runtime/page.c", check=True)
         self.call(BIN / "csnake-cc", "-O1", "program.c", "page.o", "-o", "aligned", check=True)
         commands = [["./aligned", way] for way in ("free", "strict", "filter_fork_files")]
         plans = []

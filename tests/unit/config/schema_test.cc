@@ -7,6 +7,17 @@
 #include <nlohmann/json.hpp>
 #include <regex>
 #include <set>
+
+// Otherwise JSON asks whether these are ranges while their iterators are incomplete, which is an error in libstdc++ 16.
+namespace valijson::adapters {
+class NlohmannJsonArray;
+class NlohmannJsonObject;
+}  // namespace valijson::adapters
+template <>
+struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonArray> {};
+template <>
+struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonObject> {};
+
 #include <valijson/adapters/nlohmann_json_adapter.hpp>
 #include <valijson/schema.hpp>
 #include <valijson/schema_parser.hpp>

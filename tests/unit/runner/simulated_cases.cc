@@ -397,10 +397,16 @@ void SyncInOtherWays() {
 // For each call, it prints how long a reader waits for the last byte of 200 KiB.
 void CopyInTheKernel() {
   constexpr size_t kBytes = 200 << 10;
-  const int from = open("from", O_RDWR | O_CREAT, 0600), to = creat("to", 0600);
-  std::vector<char> data(kBytes, 'x');
+  const int to = creat("to", 0600);
+  std::vector<char> data(kBytes);
   std::array<int, 2> ends{};
-  Check(from >= 0 && to >= 0 && write(from, data.data(), kBytes) == kBytes && pipe(ends.data()) == 0);
+  Check(to >= 0 && pipe(ends.data()) == 0);
+  const auto uncached = [](const char* name) {
+    const int file = open(name, O_RDWR | O_CREAT, 0600);
+    Check(file >= 0 && ftruncate(file, kBytes) == 0);
+    return file;
+  };
+  const std::array from = {uncached("sent"), uncached("spliced"), uncached("copied")};
   const auto [own, other] = Connection();
   std::this_thread::sleep_for(2s);
   const auto measure = [](const std::function<ssize_t(off_t*)>& copy, const std::function<void()>& await) {
@@ -413,9 +419,9 @@ void CopyInTheKernel() {
   const auto drain = [&](int file) {
     for (ssize_t got = 0; got < std::ssize(data);) got += read(file, data.data(), kBytes);
   };
-  measure([&](off_t* at) { return sendfile(own, from, at, 9 * kBytes); }, [&] { drain(other); });
-  measure([&](off_t* at) { return splice(from, at, ends[1], nullptr, kBytes, 0); }, [&] { drain(ends[0]); });
-  measure([&](off_t* at) { return copy_file_range(from, at, to, nullptr, kBytes, 0); },
+  measure([&](off_t* at) { return sendfile(own, from[0], at, 9 * kBytes); }, [&] { drain(other); });
+  measure([&](off_t* at) { return splice(from[1], at, ends[1], nullptr, kBytes, 0); }, [&] { drain(ends[0]); });
+  measure([&](off_t* at) { return copy_file_range(from[2], at, to, nullptr, kBytes, 0); },
           [&] {
             while (lseek(to, 0, SEEK_CUR) < std::ssize(data)) std::this_thread::sleep_for(10ms);
           });

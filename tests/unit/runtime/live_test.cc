@@ -59,7 +59,7 @@ TEST(Live, AnErrorIsArmedAfterItsSiteWasSettled) {
     Want(!Check(1), "failed after it was disarmed");
     page.Disarm(page.Arm(Error(kThrow)).value());
     Want(!Check(1), "failed after a window without a hit");
-    page.Arm(Error(kThrow));
+    std::ignore = page.Arm(Error(kThrow));
     Want(Check(1), "did not fail when it was armed again");
   });
   EXPECT_EQ(trace.errors, "");
@@ -128,7 +128,7 @@ TEST(Live, AFaultMayBeMeantForOneProcess) {
     Begin();
     Armed armed = Error(kThrow);
     armed.process = 3;
-    page.Arm(armed);
+    std::ignore = page.Arm(armed);
     Want(!Check(1), "the first process failed");
     for (const int expected : {0, 1, 0}) {
       const pid_t child = fork();
@@ -176,10 +176,10 @@ TEST(Live, TheBodyGoesOnWhenAChildOfItsProcessLeavesIt) {
       csnake_body_end(), _exit(0);
     else
       StatusOf(child);
-    page.Arm(Error(kThrow));
+    std::ignore = page.Arm(Error(kThrow));
     Want(Check(1), "not armed any more");
     csnake_body_end();
-    page.Arm(Error(kThrow));
+    std::ignore = page.Arm(Error(kThrow));
     Want(!Check(1), "armed after the body");
   });
   EXPECT_EQ(trace.errors, "");
@@ -192,7 +192,7 @@ TEST(Live, WindowsBeginAndEnd) {
     Armed armed = Error(kThrow, 1'000'000'000);
     armed.begin_ns = Now() + 50 * kMs;
     armed.end_ns = armed.begin_ns + 300 * kMs;
-    page.Arm(armed);
+    std::ignore = page.Arm(armed);
     Want(!Check(1) || Now() >= armed.begin_ns, "made before the window");
     while (!Check(1)) {
     }
@@ -242,7 +242,7 @@ TEST(Live, EightFaultsAtOnce) {
     csnake_announce(std::begin(many), std::end(many));
     csnake_path path = {kMain, 0, 0};
     const auto fails = [&](int i) { return csnake_inject(&path, nullptr, &many[i]) != 0; };
-    for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i) page.Arm(Error(1'000 + i, i + 1));
+    for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i) std::ignore = page.Arm(Error(1'000 + i, i + 1));
     for (unsigned i = 0; i < CSNAKE_PAGE_FAULTS; ++i)
       for (unsigned hit = 0; hit < CSNAKE_PAGE_FAULTS; ++hit)
         Want(fails(static_cast<int>(i)) == (hit <= i), "a fault took another's dose");
@@ -261,7 +261,7 @@ TEST(Live, DISABLED_Lost) {
 TEST(Live, AnEmptiedEnvironmentIsThatOfTheNearestAncestorWithOne) {
   const Trace trace = Record([] {
     RunPage page = MakePage();
-    page.Arm(Error(kThrow));
+    std::ignore = page.Arm(Error(kThrow));
     const std::string program = std::filesystem::read_symlink("/proc/self/exe").string();
     const std::string command =
         "env -i " + program +

@@ -61,7 +61,7 @@ TEST(Processes, ExitWithoutDestructorsLosesNothing) {
 TEST(Processes, AForkedChildDoesNotWaitForALockOfAnotherThread) {
   const Trace trace = Record([] {
     auto page = runner::RunPage::Make(std::getenv("CSNAKE_SPOOL"), false);
-    page->Arm({.fault = {model::SiteId{kThrow}}, .dose = {.hits = 1'000'000'000}});
+    std::ignore = page->Arm({.fault = {model::SiteId{kThrow}}, .dose = {.hits = 1'000'000'000}});
     Begin();
     static std::atomic<bool> over = false;
     std::thread busy([] {  // Holds the lock most of the time: each hit is noted.

@@ -97,7 +97,7 @@ TEST(Dispatch, EachPieceEndsExactlyOnceWhateverIsLost) {
       dispatch.Add(id, {1.0 / static_cast<double>(1 + random() % 4), id % 3 == 0 ? "shop" : ""});
     std::vector<std::pair<std::string, uint64_t>> given;
     auto now = kStart;
-    for (int step = 0; step < 3000; ++step, now += kBeat) {
+    for (int step = 0; step < 3000; ++step, now += kBeatEvery) {
       if (random() % 10 == 0) dispatch.Begun(std::to_string(step), std::to_string(random() % 3), now);
       std::ranges::move(dispatch.Assign(now), std::back_inserter(given));
       dispatch.TakeSpent(now);

@@ -32,7 +32,7 @@
   const gain = $derived(edge.gain && edge.gain.mid > 0 ? `gain ${mean(edge.gain.mid)}${edge.gain.high !== null && edge.gain.high > edge.gain.low ? ` (${mean(edge.gain.low)} to ${mean(edge.gain.high)})` : ''}` : '');
 </script>
 
-<li class="hop" class:chosen id="hop-{hop.index}">
+<li class={['hop', { chosen }]} id="hop-{hop.index}">
   <header>
     <span class="number">{number}</span>
     <h3><Phrase phrase={hopPhrase(edge.type, hop.cause, hop.effect, onlyNearer)} /></h3>

@@ -34,15 +34,15 @@
         <marker id="arrow" viewBox="0 0 8 8" refX="7.5" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 .5 8 4 0 7.5z" /></marker>
       </defs>
       {#each layout.arrows as arrow, i (i)}
-        {@const station = stations[i]!}
-        {@const { x, y, width: room, anchor } = arrow.label}
-        {@const onLine = stations.length <= 2}
-        {@const words = `${long(station)}${onLine ? ` (${shareText(station)})` : ''}`}
+        {const station = $derived(stations[i]!)}
+        {const { x, y, width: room, anchor } = $derived(arrow.label)}
+        {const onLine = $derived(stations.length <= 2)}
+        {const words = $derived(`${long(station)}${onLine ? ` (${shareText(station)})` : ''}`)}
         <a href={link(station)} class="passage">
           <path d={arrow.path} class="line" marker-end="url(#arrow)" />
           {#if onLine}
-            {@const test = fit(station.leaves.edge.workload ?? '', room - words.length * 6.4 - 76, 6.9)}
-            {@const size = words.length * 6.4 + test.length * 6.9 + 50}
+            {const test = $derived(fit(station.leaves.edge.workload ?? '', room - words.length * 6.4 - 76, 6.9))}
+            {const size = $derived(words.length * 6.4 + test.length * 6.9 + 50)}
             <rect x={x - size / 2} y={y - 11} width={size} height="22" class="gap" />
             <text {x} y={y + 4} text-anchor="middle">{words}{#if test}<tspan class="note" dx="6">in</tspan><tspan class="test" dx="5">{test}</tspan>{/if}</text>
           {:else}
@@ -54,9 +54,9 @@
         </a>
       {/each}
       {#each layout.boxes as box, i (i)}
-        {@const station = stations[i]!}
-        {@const name = nameOf(station.fault)}
-        {@const via = station.via.at(-1)}
+        {const station = $derived(stations[i]!)}
+        {const name = $derived(nameOf(station.fault))}
+        {const via = $derived(station.via.at(-1))}
         <a href={link(station)} class="box">
           <g><title>{station.fault.function} {placeOf(station.fault)}</title>
           <rect x={box.x} y={box.y} width={box.width} height={boxHeight} rx="8" />

@@ -22,8 +22,8 @@
         <p class="muted">in <code>{side.situation.workload}</code>{#if side.situation.callers.length > 0}, called by <code>{side.situation.callers.map(shortName).join(' ← ')}</code>{/if}</p>
         <ul>
           {#each side.situation.branches as branch, i (i)}
-            {@const other = side.other.get(`${branch.function}:${branch.line}:${branch.condition}`)}
-            <li class:differs={other !== undefined && other !== branch.taken}>
+            {const other = $derived(side.other.get(`${branch.function}:${branch.line}:${branch.condition}`))}
+            <li class={{ differs: other !== undefined && other !== branch.taken }}>
               <span class="muted">line {branch.line}</span> <code>{branch.condition}</code> was <strong>{branch.taken ? 'true' : 'false'}</strong>
             </li>
           {:else}<li class="muted">No branch was recorded on the way.</li>{/each}

@@ -12,22 +12,22 @@
 <figure aria-label="The sustaining loop">
   <div class="steps" style:grid-template-columns="minmax(0, 0.8fr) repeat({steps - 1}, 46px minmax(0, 1fr))">
     {#each loop.nodes as node, i (i)}
-      {@const arrow = loop.arrows[i]}
-      <div class="card" class:lasting={i > 0}>
+      {const arrow = $derived(loop.arrows[i])}
+      <div class={['card', { lasting: i > 0 }]}>
         <p class="muted">{capitalised(node.label)}</p>
         <p class="name">{#if node.site}<a href={href(`sites/${node.site}`)}>{node.name}</a>{:else}{node.name}{/if}</p>
         {#if node.place}<p><code class="muted">{node.place}</code></p>{/if}
         <p class="measured">{node.measured}</p>
       </div>
       {#if arrow}
-        <div class={arrow.to > i ? 'arrow forward' : 'arrow back'} class:proved={arrow.proved} aria-hidden="true"
+        <div class={[arrow.to > i ? 'arrow forward' : 'arrow back', { proved: arrow.proved }]} aria-hidden="true"
              style:grid-column={arrow.to > i ? undefined : '3 / -1'}><b>{i + 1}</b></div>
       {/if}
     {/each}
   </div>
   <ol>
     {#each loop.arrows as arrow, i (i)}
-      <li class:muted={!arrow.proved}><b>{i + 1}</b> <strong>{arrow.proved ? 'Proved' : 'Observed'}:</strong> {arrow.evidence}.</li>
+      <li class={{ muted: !arrow.proved }}><b>{i + 1}</b> <strong>{arrow.proved ? 'Proved' : 'Observed'}:</strong> {arrow.evidence}.</li>
     {/each}
   </ol>
   <figcaption>

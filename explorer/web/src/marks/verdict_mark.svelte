@@ -6,7 +6,7 @@
 
 <span class="verdict {verdict}" title="{verdicts[verdict]}: {verdictMeanings[verdict]}">
   <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
-    <circle cx="7" cy="7" r="5.2" class:dashed={verdict === 'damped' || verdict === 'doubtful'} />
+    <circle cx="7" cy="7" r="5.2" class={{ dashed: verdict === 'damped' || verdict === 'doubtful' }} />
     {#if verdict === 'confirmed'}<circle cx="7" cy="7" r="5.2" class="full" />
     {:else if verdict === 'conditional'}<path d="M7 7V1.8A5.2 5.2 0 1 1 1.8 7z" class="full" />
     {:else if verdict === 'plausible' || verdict === 'doubtful'}<path d="M7 1.8a5.2 5.2 0 0 1 0 10.4z" class="full" />

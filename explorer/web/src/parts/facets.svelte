@@ -11,7 +11,7 @@
     <section>
       <h3>{facet.title}</h3>
       {#each wide[facet.name] ? facet.values : facet.values.slice(0, most) as one (one.value)}
-        <label class:empty={one.count === 0}>
+        <label class={{ empty: one.count === 0 }}>
           <input type="checkbox" checked={chosen.has(facet.name, one.value)} onchange={() => choose(facet.name, one.value)} />
           <span class="cut" title={one.word}>{one.word}</span><span class="muted">{one.count}</span>
         </label>

@@ -13,7 +13,7 @@
   const path = $derived(finding.faults.map(nameOf).filter((name, i, all) => name !== all[i - 1]));
 </script>
 
-<div class="row" class:current class:picked>
+<div class={['row', { current, picked }]}>
   {#if pick}<input type="checkbox" checked={picked} onchange={pick} aria-label="Choose" />{/if}
   <VerdictMark verdict={standingOf(finding)} />
   <a href={href(`findings/${finding.id}`, queryOfRow(finding))} aria-current={current ? 'true' : undefined}>

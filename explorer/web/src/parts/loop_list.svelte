@@ -12,7 +12,7 @@
 </script>
 
 {#each loops as { finding, outage, loop }, i (i)}
-  {@const row = list.value?.findings.find((one) => one.id === finding && (one.outage ?? 0) === outage)}
+  {const row = $derived(list.value?.findings.find((one) => one.id === finding && (one.outage ?? 0) === outage))}
   <section>
     {#if row}<h2><a href={href(`findings/${finding}`, queryOfRow(row))}><Phrase phrase={headlineOfRow(row)} /></a></h2>{/if}
     <SustainingLoop {loop} />

@@ -5,8 +5,8 @@
   const [part, whole] = $derived(share(text));
 </script>
 
-<span class="runs" class:accent>
-  {#if whole <= 12}<span class="dots" aria-hidden="true">{#each { length: whole } as _, i (i)}<i class:full={i < part}></i>{/each}</span>{/if}
+<span class={['runs', { accent }]}>
+  {#if whole <= 12}<span class="dots" aria-hidden="true">{#each { length: whole } as _, i (i)}<i class={{ full: i < part }}></i>{/each}</span>{/if}
   <span><strong>{part} of {whole}</strong> {label}</span>
 </span>
 

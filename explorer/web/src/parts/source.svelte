@@ -24,7 +24,7 @@
   }
 </script>
 
-<figure class="source card" class:effect={accent}>
+<figure class={['source card', { effect: accent }]}>
   <figcaption>
     <span class="cut" title={placeOf(site)}>{placeOf(site)}</span>
     {#if mark}<strong>{mark}</strong>{/if}
@@ -37,7 +37,7 @@
     <div class="lines" role="region" aria-label="Source of {placeOf(site)}" tabindex="0">
       <table><tbody>
         {#each shown as line (line.number)}
-          <tr class:marked={line.number === site.line}>
+          <tr class={{ marked: line.number === site.line }}>
             <td class="number">{line.number}</td>
             <!-- eslint-disable-next-line svelte/no-at-html-tags (escaped by highlight.js) -->
             <td class="text">{@html line.html || ' '}</td>

@@ -23,7 +23,7 @@
 <div bind:this={element} class="scroller" role="region" aria-label={label} tabindex="0">
   <div class="all" style:height="{$virtual.getTotalSize()}px">
     {#each $virtual.getVirtualItems() as one (one.index)}
-      {@const item = items[one.index]}
+      {const item = $derived(items[one.index])}
       {#if item !== undefined}<div class="item" style:height="{one.size}px" style:transform="translateY({one.start}px)">{@render row(item, one.index)}</div>{/if}
     {/each}
   </div>

@@ -72,7 +72,7 @@
   <h1>{other ? `This campaign beside ${other.name}` : hasBaseline ? 'This campaign beside the baseline file' : 'Compare with another campaign'}</h1>
   <p class="lead muted">{#if other}{overview.value?.campaign} beside {other.campaign}, which has {plural(other.findings.length, 'finding')}. What only one of them has may not have been looked for in the other.
     {:else if !hasBaseline}There is no baseline file yet; <code>csnake baseline init</code> writes down what is known now.{/if}</p>
-  <label class="drop card" class:over ondragover={(event) => { event.preventDefault(); over = true; }} ondragleave={() => { over = false; }}
+  <label class={['drop card', { over }]} ondragover={(event) => { event.preventDefault(); over = true; }} ondragleave={() => { over = false; }}
          ondrop={(event) => { event.preventDefault(); over = false; void read(event.dataTransfer?.files[0]); }}>
     <span>To see another campaign beside this one, drop here what <code>csnake cycles --json</code> wrote there</span>
     <input type="file" accept=".json,application/json" class="hidden" onchange={(event) => read(event.currentTarget.files?.[0])} />

@@ -38,7 +38,7 @@
         <thead><tr><th>Fault</th><th>Times</th><th>In baseline runs</th><th>First after</th><th>Last after</th></tr></thead>
         <tbody>
           {#each detail.events as event, i (i)}
-            {@const fault = detail.sites[event.site]}
+            {const fault = $derived(detail.sites[event.site])}
             <tr><td><a href={href(`sites/${event.site}`)}>{#if fault}<Phrase phrase={capital(phraseOf({ ...fault, value: event.value }))} />{:else}{event.site}{/if}</a></td>
               <td>{count(event.count)}</td><td>{event.usual === undefined ? '' : count(Math.round(event.usual * 10) / 10)}</td><td>{span(event.first_ms)}</td><td>{span(event.last_ms)}</td></tr>
           {:else}<tr><td colspan="5" class="muted">Nothing was recorded.</td></tr>{/each}

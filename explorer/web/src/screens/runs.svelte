@@ -61,12 +61,12 @@
     <div class="row trial head"><span>Outcome</span><span>Phase</span><span>Trigger</span><span>Soak</span><span class="number">Health</span><span class="number">Recovery time</span></div>
     <VirtualList items={shownTrials} heightOf={() => 32} label="Soak trials" {cursor}>
       {#snippet row(trial: Trial, i: number)}
-        <a class="row trial" class:current={i === cursor} href={trialLink(trial)}>
-          <span class:accent={endOf(trial) === 'stayed'} class:muted={!unusual(endOf(trial))}>{outcomeText(trial)}</span>
+        <a class={['row trial', { current: i === cursor }]} href={trialLink(trial)}>
+          <span class={{ accent: endOf(trial) === 'stayed', muted: !unusual(endOf(trial)) }}>{outcomeText(trial)}</span>
           <span class="muted">{phaseText(trial)}</span>
           <span class="cut"><Phrase phrase={triggerOf(trial, trials.value?.sites ?? {})} /><span class="muted"><Phrase phrase={conditionOf(trial)} />{trial.bore ? `: it sustained ${trial.bore}` : ''}</span>{#if trial.knocked_out?.length}<span class="muted">, without {knockedOut(trial)}</span>{/if}</span>
           <span class="cut muted">{trial.soak} {settingsText(trial.settings)}</span>
-          <span class="number" class:accent={trial.health?.back === false && !isProbe(trial)}>{healthText(trial)}</span>
+          <span class={['number', { accent: trial.health?.back === false && !isProbe(trial) }]}>{healthText(trial)}</span>
           <span class="number">{isProbe(trial) ? '' : trial.outcome === 'recovered' ? (trial.recovery_ms ? span(trial.recovery_ms) : 'at once') : trial.watched_ms ? `not in ${span(trial.watched_ms)}` : ''}</span>
         </a>
       {/snippet}
@@ -75,10 +75,10 @@
     <div class="row head"><span>Outcome</span><span>Test</span><span>Fault</span><span>Duration or count</span><span class="number">Time</span></div>
     <VirtualList items={shownRuns} heightOf={() => 32} label="Runs" {cursor}>
       {#snippet row(run: Run, i: number)}
-        <a class="row" class:current={i === cursor} href={runLink(run)}>
-          <span class:muted={!unusual(run.ending)}>{run.ending}</span>
+        <a class={['row', { current: i === cursor }]} href={runLink(run)}>
+          <span class={{ muted: !unusual(run.ending) }}>{run.ending}</span>
           <span class="cut" title={run.workload}>{run.workload}</span>
-          <span class="cut" class:muted={!run.fault}><Phrase phrase={faultPhrase(run, runs.value?.sites ?? {})} /></span>
+          <span class={['cut', { muted: !run.fault }]}><Phrase phrase={faultPhrase(run, runs.value?.sites ?? {})} /></span>
           <span class="cut muted">{doseText(run)}</span>
           <span class="number">{span(run.ms)}</span>
         </a>

@@ -4,7 +4,7 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
 add_compile_options(-Wall -Wextra -Werror)
 set(CMAKE_SHARED_LINKER_FLAGS "-Wl,-z,defs")
-set(CMAKE_EXE_LINKER_FLAGS "-fuse-ld=lld-19")
+set(CMAKE_EXE_LINKER_FLAGS "-fuse-ld=lld-22")
 enable_testing()
 
 include(CheckCXXSourceCompiles)

@@ -1,5 +1,4 @@
 #ifdef __cplusplus
 extern "C"
 #endif
-    int
-    Part(int n);
+    int Part(int n);
