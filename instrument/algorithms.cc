@@ -94,12 +94,14 @@ void FunctionRewriter::VisitAlgorithm(const clang::CallExpr* call) {
     excluded = "it runs in threads of its own";
   else if (!discarded && name.ends_with("for_each"))
     excluded = "its result is the function that it was given";
-  model::Site& site =
-      AddSite(model::Kind::kDelay, call->getBeginLoc(), TextOf(unit_.context, call->getSourceRange(), 100), excluded);
+  // CallExpr::getBeginLoc() would be the parenthesis of an overloaded operator, such as an algorithm of std::ranges.
+  model::Site& site = AddSite(model::Kind::kDelay, call->getSourceRange().getBegin(),
+                              TextOf(unit_.context, call->getSourceRange(), 100), excluded);
   if (!excluded.empty()) return;
-  other_loops_.push_back(OffsetOf(call->getBeginLoc()));
+  other_loops_.push_back(OffsetOf(call->getSourceRange().getBegin()));
   const std::string target = Frame() + ", &" + SiteName(site.id);
-  unit_.edits.Wrap(OffsetOf(call->getBeginLoc()), EndOf(call->getEndLoc()), "(csnake_algorithm(" + target + "), ", ")");
+  unit_.edits.Wrap(OffsetOf(call->getSourceRange().getBegin()), EndOf(call->getEndLoc()),
+                   "(csnake_algorithm(" + target + "), ", ")");
   const Expr* written = callable->IgnoreUnlessSpelledInSource();
   unit_.edits.Wrap(OffsetOf(written->getBeginLoc()), EndOf(written->getEndLoc()), "csnake_for_each(" + target + ", ",
                    ")");

@@ -352,7 +352,7 @@ void FunctionRewriter::VisitCall(const clang::CallExpr* call) {
         {TitleOf(unit_, call->getDirectCallee())}, "", "it acts, or answers more than yes and no", ""};
   DescribePredicate(site, call);
   const std::string hook = "csnake_negate(" + Frame() + ", &" + SiteName(site.id) + ", ";
-  unit_.edits.Wrap(OffsetOf(call->getBeginLoc()), EndOf(call->getEndLoc()), hook, ")");
+  unit_.edits.Wrap(OffsetOf(call->getSourceRange().getBegin()), EndOf(call->getEndLoc()), hook, ")");
 }
 
 // Of a state that other places see too: not of what the caller says, and not of a result, of
@@ -399,7 +399,7 @@ bool FunctionRewriter::IsUnused(const Stmt* stmt) const {
 void FunctionRewriter::HookSetjmp(const clang::CallExpr* call) {
   const std::string loop = "csnake_j" + std::to_string(++unit_.names_used);
   unit_.edits.Before(body_wrap_) += "csnake_loop* volatile " + loop + " = 0; ";
-  unit_.edits.Wrap(OffsetOf(call->getBeginLoc()), EndOf(call->getEndLoc()),
+  unit_.edits.Wrap(OffsetOf(call->getSourceRange().getBegin()), EndOf(call->getEndLoc()),
                    "csnake_landed(" + Frame() + ", &" + loop + ", (" + loop + " = csnake_top_loop, ", "))");
 }
 

@@ -195,7 +195,7 @@ bool FunctionRewriter::VisitLibraryCall(const clang::CallExpr* call) {
   LibraryHook hook = HookFor(*entry, call, Frame() + ", &" + SiteName(site.id));
   site.excluded = std::move(hook.excluded);
   if (!site.excluded.empty()) return true;
-  unit_.edits.Wrap(OffsetOf(call->getBeginLoc()), EndOf(call->getEndLoc()), std::move(hook.before),
+  unit_.edits.Wrap(OffsetOf(call->getSourceRange().getBegin()), EndOf(call->getEndLoc()), std::move(hook.before),
                    std::move(hook.after));
   return true;
 }

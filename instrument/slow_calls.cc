@@ -83,7 +83,7 @@ void FunctionRewriter::VisitInterfaceCall(const clang::CallExpr* call) {
                                 "",
                                 {.work = model::Work::kSlowCall}};
   unit_.constants += "extern " + DeclareMark(title) + ";\n";
-  const size_t begin = OffsetOf(call->getBeginLoc());
+  const size_t begin = OffsetOf(call->getSourceRange().getBegin());
   other_loops_.push_back(begin);
   unit_.edits.Wrap(begin, EndOf(call->getEndLoc()),
                    "(&" + MarkOf(title) + " ? void() : csnake_call(" + Frame() + ", &" + SiteName(site.id) + "), ",
@@ -119,7 +119,7 @@ void FunctionRewriter::VisitSlowCall(const clang::CallExpr* call) {
   if (!excluded.empty()) return;
   SetWork(site, model::Work::kSlowCall);
   always_slowed_ |= around == body_;
-  const size_t begin = OffsetOf(call->getBeginLoc());
+  const size_t begin = OffsetOf(call->getSourceRange().getBegin());
   other_loops_.push_back(begin);
   unit_.edits.Wrap(begin, EndOf(call->getEndLoc()), "(csnake_call(" + Frame() + ", &" + SiteName(site.id) + "), ", ")");
 }

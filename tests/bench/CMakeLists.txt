@@ -57,7 +57,7 @@ target_link_options(kernels_bench PRIVATE -fprofile-instr-generate)
 
 add_executable(compile_bench EXCLUDE_FROM_ALL compile_bench.cc medians.cc)
 target_link_libraries(compile_bench PRIVATE csnake_options csnake_test_support benchmark::benchmark)
-target_compile_definitions(compile_bench PRIVATE BENCH_CLANG="clang++-22" BENCH_ROOT="${PROJECT_SOURCE_DIR}"
+target_compile_definitions(compile_bench PRIVATE BENCH_CLANG="/usr/bin/clang++-22" BENCH_ROOT="${PROJECT_SOURCE_DIR}"
   BENCH_WRAPPER="$<TARGET_FILE_DIR:csnake-cc>/csnake-c++")
 add_dependencies(compile_bench csnake-cc)
 

@@ -2,8 +2,8 @@
 add_executable(golden_test case_file.cc golden_test.cc ids_test.cc programs.cc table.cc)
 target_link_libraries(golden_test PRIVATE csnake_options csnake_test_support csnake::config csnake::runner csnake::store GTest::gtest)
 target_compile_definitions(golden_test PRIVATE
-  GOLDEN_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases" GOLDEN_CLANG="clang-22"
-  GOLDEN_CLANGXX="clang++-22" GOLDEN_WRAPPERS="$<TARGET_FILE_DIR:csnake-cc>")
+  GOLDEN_CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases" GOLDEN_CLANG="/usr/bin/clang-22"
+  GOLDEN_CLANGXX="/usr/bin/clang++-22" GOLDEN_WRAPPERS="$<TARGET_FILE_DIR:csnake-cc>")
 add_dependencies(golden_test csnake-cc)
 csnake_precompile(golden_test test)
 
@@ -145,10 +145,12 @@ function(golden_with name cc cxx filter labels)
   add_test(NAME golden.with.${name} COMMAND golden_test --gtest_brief=1 --gtest_filter=${filter})
   set_tests_properties(golden.with.${name} PROPERTIES LABELS ${labels} TIMEOUT 3600 ENVIRONMENT "GOLDEN_CC=${cc};GOLDEN_CXX=${cxx}")
 endfunction()
-golden_with(gcc gcc g++ "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc:*/async_*:*/interface_calls_cc" golden)
+find_program(GOLDEN_GCC gcc REQUIRED)
+find_program(GOLDEN_GXX g++ REQUIRED)
+golden_with(gcc ${GOLDEN_GCC} ${GOLDEN_GXX} "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc:*/async_*:*/interface_calls_cc" golden)
 golden_with(clang-14 /usr/bin/clang-14 /usr/bin/clang++-14 "*/errors_c" golden)
-golden_with(gcc.all gcc g++ Golden.* slow)
-golden_with(gcc-12.all gcc-12 g++-12 Golden.* slow)
+golden_with(gcc.all ${GOLDEN_GCC} ${GOLDEN_GXX} Golden.* slow)
+golden_with(gcc-12.all /usr/bin/gcc-12 /usr/bin/g++-12 Golden.* slow)
 foreach(version 14 16)
   golden_with(clang-${version}.all /usr/bin/clang-${version} /usr/bin/clang++-${version} Golden.* slow)
 endforeach()

@@ -45,9 +45,14 @@ TEST(SearchBench, TheSearchFindsPlantedLoopsAndConfirmsNothingFalse) {
 
 TEST(SearchBench, AKeptInstanceShowsNoOutageAndMakesNoRequiredTrial) {
   int kept = 0;
-  // The search of a repaired system follows up no outage, and so gets to the events that may share an instance.
+  // With few stresses to try, the search gets to the events that may share an instance.
+  const auto plain = [](const Blueprint& system) {
+    Target target = TargetOf(system);
+    target.config.soaks.at(0).conditions = {"delay"};
+    return target;
+  };
   for (uint64_t seed = 0; seed < kSightNames.size() * 2; ++seed)
-    for (const Target& target : {TargetOf(Draw(seed)), TargetOf(Repaired(Draw(seed)))})
+    for (const Target& target : {plain(Draw(seed)), plain(Repaired(Draw(seed)))})
       for (const model::Trial& trial : Explore(target, {.budget_ns = 1800 * soak::kSecond}).trials) {
         if (trial.fresh || model::IsProbe(trial.role)) continue;
         ++kept;
@@ -58,7 +63,9 @@ TEST(SearchBench, AKeptInstanceShowsNoOutageAndMakesNoRequiredTrial) {
 }
 
 TEST(SearchBench, ALargerSystemThatFailsByItselfDoesNotHold) {
-  const Marks outgrown = Mark(Draw(50212), Explorer::kSearch);
+  Blueprint system = Draw(50212);
+  system.outgrows_s = 40;
+  const Marks outgrown = Mark(system, Explorer::kSearch);
   EXPECT_FALSE(outgrown.found_s.empty());
   EXPECT_EQ(outgrown.holds, 0U);
 }

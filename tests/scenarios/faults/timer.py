@@ -11,7 +11,7 @@ if work == "echo":
         client.sendall(b"!" * chunk.count(b"!"))
     sys.exit()
 link, data = socket.create_connection(address), os.open(f"{folder}/data", os.O_RDWR | os.O_CREAT)
-os.ftruncate(data, 1 << 30)  # Each read goes on to pages that are not cached.
+os.posix_fallocate(data, 0, 1 << 26)  # Each read goes on to pages that are not cached.
 journal = os.open("journal", os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o666)
 
 

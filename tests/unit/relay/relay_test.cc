@@ -246,7 +246,8 @@ TEST_F(Pair, AConnectionThatTheRelayHasNotMadeIsABypass) {
 TEST_P(Faults, AConnectWaitsForTheHealingWithoutHoldingTheClock) {
   CutBoth(true);
   a_.Begin("c = create_connection(" + to_ + "); c.send(b'1'); c.close(); 0");
-  EXPECT_EQ(b_(GetParam() ? "sleep(600); ready(l)" : "sleep(1.2); ready(l)"), "False");
+  EXPECT_EQ(b_(GetParam() ? "sleep(50); ready(l)" : "sleep(1.2); ready(l)"), "False");
+  if (GetParam()) EXPECT_LT(system_.commands().simulated()->Use().network_ns, 1000 * kMs);
   CutBoth(false);
   EXPECT_EQ(b_("c = l.accept()[0]; c.recv(9), c.recv(9)"), "(b'1', b'')");
   EXPECT_EQ(a_.Answer(), "0");

@@ -403,7 +403,7 @@ void CopyInTheKernel() {
   Check(to >= 0 && pipe(ends.data()) == 0);
   const auto uncached = [](const char* name) {
     const int file = open(name, O_RDWR | O_CREAT, 0600);
-    Check(file >= 0 && ftruncate(file, kBytes) == 0);
+    Check(file >= 0 && posix_fallocate(file, 0, kBytes) == 0);
     return file;
   };
   const std::array from = {uncached("sent"), uncached("spliced"), uncached("copied")};

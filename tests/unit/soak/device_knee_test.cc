@@ -58,7 +58,7 @@ TEST(DeviceKnee, TheServersOwnWorkLeavesLessForTheDevice) {
 }
 
 TEST(DeviceKnee, ManyThreadsShareOneDisk) {
-  EXPECT_NEAR(1 / Seconds(LimitOf(Activity::kSync, [](double) { return Second{320}; })), 320, 16);
+  EXPECT_NEAR(1 / Seconds(LimitOf(Activity::kWrite, [](double) { return Second{320}; })), 320, 16);
 }
 
 TEST(DeviceKnee, ReadsThatThePageCacheServesFillNoDisk) {
