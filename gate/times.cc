@@ -31,8 +31,12 @@ struct Slowdown {
   int64_t measured_ms = 0;
 };
 
+struct Before : CellTimes {
+  int64_t slowest_return_ms = 0;  // Of the same victim, after any fault of the same length.
+};
+
 // The one rule for a slower recovery. Absent: neither time of this instance is clearly longer.
-std::optional<Slowdown> SlowdownOf(const CellTimes& before, const Cell& cell, const RecoveryTimes& now) {
+std::optional<Slowdown> SlowdownOf(const Before& before, const Cell& cell, const RecoveryTimes& now) {
   const auto rose = [&](bool is_downtime, int64_t before_ms, int64_t now_ms, int64_t limit_ms) {
     return Slowdown{
         fmt::format("{}: the {} with {} rose from {} to {}", cell.key.soak, is_downtime ? "downtime" : "recovery time",
@@ -51,14 +55,36 @@ std::optional<Slowdown> SlowdownOf(const CellTimes& before, const Cell& cell, co
     }
   }
   const int64_t now_ms = now.recovery_ns / kNanosInMs;
-  if (before.is_of_service || now_ms <= model::ClearlyLongerMs(before.recovery_ms)) return std::nullopt;
-  return rose(false, before.recovery_ms, now_ms, model::ClearlyLongerMs(before.recovery_ms));
+  const int64_t limit_ms =
+      std::max(model::ClearlyLongerMs(before.recovery_ms), before.slowest_return_ms + model::kTimeNoiseMs);
+  if (before.is_of_service || now_ms <= limit_ms) return std::nullopt;
+  return rose(false, before.recovery_ms, now_ms, limit_ms);
 }
 
 const CellTimes* StoredFor(const Cell& cell, const Outcomes& before, const Places& code) {
   const auto found =
       std::ranges::find_if(before.times, [&](const CellTimes& one) { return IsSame(one.key, cell.key, code); });
   return found == before.times.end() ? nullptr : &*found;
+}
+
+// Absent for a stall, and for an event with a name of its own.
+std::optional<std::string> VictimOf(const Cell& cell) {
+  const std::string& event = cell.result.trigger.event;
+  if (cell.result.kind.empty() || !event.starts_with(cell.result.kind + " ")) return std::nullopt;
+  return event.substr(cell.result.kind.size() + 1);
+}
+
+// A server often has a quick and a slow way back, such as a partial and a full copy, and chance chooses between them.
+// The baseline has one instance of each cell, so its other absences of that server show what the slow way takes.
+Before BeforeOf(const CellTimes& stored, const Cell& cell, std::span<const Cell> now, const Outcomes& outcomes,
+                const Places& code) {
+  Before before{stored};
+  for (const Cell& other : now)
+    if (VictimOf(cell) && VictimOf(other) == VictimOf(cell) && other.key.soak == cell.key.soak &&
+        other.key.length_ms == cell.key.length_ms)
+      if (const CellTimes* times = StoredFor(other, outcomes, code); times != nullptr && !times->is_of_service)
+        before.slowest_return_ms = std::max(before.slowest_return_ms, times->recovery_ms);
+  return before;
 }
 
 // What the instances of a cell say against its stored times.
@@ -71,7 +97,7 @@ struct Votes {
 };
 
 // With `skips_bystanders`, an instance without downtime has no vote: its victim did not hold the role that matters.
-Votes VotesOn(const CellTimes& before, const Cell& cell, bool skips_bystanders = false) {
+Votes VotesOn(const Before& before, const Cell& cell, bool skips_bystanders = false) {
   Votes votes;
   for (const RecoveryTimes& instance : cell.result.instances) {
     const bool has_downtime = instance.downtime_ns >= kAnyDowntimeMs * kNanosInMs;
@@ -135,10 +161,12 @@ class TimesCheck {
   // A server that an event names may have been a follower in the baseline's instance, and the leader now. That is ruled
   // out if it is slower than the baseline's leader too, and otherwise takes many instances.
   Votes SlowVotes(const CellTimes& stored, const Cell& cell) const {
-    Votes own = VotesOn(stored, cell);
+    const Before before = BeforeOf(stored, cell, now_, before_.outcomes, code_);
+    Votes own = VotesOn(before, cell);
     const auto any = own.slow > 0 && cell.result.strikes_by_name ? OnAnyServer(cell) : std::nullopt;
     if (!any) return own;
-    if (const Votes wide = VotesOn(*any, cell, own.has_downtime); wide.slow > 0 && any->downtime_ms >= kAnyDowntimeMs)
+    if (const Votes wide = VotesOn({*any, before.slowest_return_ms}, cell, own.has_downtime);
+        wide.slow > 0 && any->downtime_ms >= kAnyDowntimeMs)
       return wide;
     own.needed = kSlowOfAnyRole;
     return own;
@@ -261,7 +289,8 @@ std::vector<std::string> SlowerCells(const Outcomes& before, std::span<const Cel
   std::vector<std::string> lines;
   for (const Cell& cell : now)
     if (const CellTimes* stored = StoredFor(cell, before, code))
-      if (const Votes votes = VotesOn(*stored, cell); votes.slow > 0) lines.push_back(votes.worst.words);
+      if (const Votes votes = VotesOn(BeforeOf(*stored, cell, now, before, code), cell); votes.slow > 0)
+        lines.push_back(votes.worst.words);
   return lines;
 }
 

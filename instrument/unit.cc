@@ -68,7 +68,7 @@ class Before {
         functions_(unit.functions.size()),
         catalogue_(needed ? unit.catalogue : model::Catalogue()) {}
 
-  // The function's sites stay known, with the reason.
+  // The function's sites stay known, with this reason alone: any other may rest on code that Clang has dropped.
   void Restore(UnitState& unit, const std::string& reason) const {
     unit.edits.Truncate(edits_);
     for (size_t i = functions_; i < unit.functions.size(); ++i) {
@@ -78,7 +78,7 @@ class Before {
     }
     unit.functions.resize(functions_);
     for (auto& [id, site] : unit.catalogue.sites)
-      if (!catalogue_.sites.contains(id) && site.excluded.empty()) site.excluded = reason, unit.across.open.erase(id);
+      if (!catalogue_.sites.contains(id)) site.excluded = reason, unit.across.open.erase(id);
   }
 
  private:

@@ -55,6 +55,7 @@ constexpr int64_t kObserveNs = 5'000'000;    // Between two calls of the observe
 constexpr int64_t kLostSliceNs = 1'000'000;  // Real time: a yield that loses so much has met another program,
 constexpr int64_t kRestTimes = 20;           // and the next one comes after so many times that loss.
 constexpr int64_t kCreditNs = 400'000'000;   // So much of that rest is waived where losses are rare.
+constexpr int64_t kPrintNs = 100'000;        // For a program to fill its pipe again.
 constexpr int kChecksWhenPreempted = 3;      // In a row. A check of very many threads is always preempted.
 constexpr int64_t kRawWaitsNs = 50'000'000;  // Between two looks for waits that bypass the library.
 constexpr int64_t kNever = INT64_MAX / 2;
@@ -394,6 +395,8 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
       if (NowNs() < to_ns) Sleep(false);
       return;
     }
+    // A program that has filled its pipe again since then waits for the keeper, and not for a deadline.
+    if (std::exchange(has_made_room_, false)) to_ns = std::min(to_ns, now_ns + kPrintNs);
     if (asks) LookForRawWaits(to_ns);
     if (!Replace(page_->now_ns, now_ns, to_ns)) return;  // A thread has run.
     unchecked_ns_ = checks ? 0 : unchecked_ns_ + (to_ns - now_ns);
@@ -496,7 +499,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
     observed_ns_ = NowNs();
     std::erase_if(observers_, [&](const std::weak_ptr<Observer>& one) {
       const std::shared_ptr<Observer> observer = one.lock();
-      if (observer) (*observer)(observed_ns_);
+      if (observer && (*observer)(observed_ns_)) has_made_room_ = true;
       return !observer;
     });
   }
@@ -521,6 +524,7 @@ class Keeper final : public SimulatedClock, public std::enable_shared_from_this<
   int64_t naps_from_ns_ = 0;
   int64_t raw_waits_ns_ = 0;  // When they were looked for last.
   int64_t observed_ns_ = 0;
+  bool has_made_room_ = false;  // An observer has, since the last jump.
   TablePacer pacer_;
   std::set<pid_t> standing_;  // Processes, as of the last AskAll().
   PausedListeners paused_;

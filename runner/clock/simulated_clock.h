@@ -39,7 +39,8 @@ struct ClockUse {
 class SimulatedClock {
  public:
   // It is called with the time, before each long jump and every few milliseconds, for as long as somebody holds it.
-  using Observer = std::function<void(int64_t now_ns)>;
+  // It returns true if it has made room for a program that may have been waiting to print.
+  using Observer = std::function<bool(int64_t now_ns)>;
 
   // `directory`: one in which the processes of the system may write. `root`: from where programs are named.
   // Errors: kUnavailable  this machine or this installation lacks something; the message is a clause that names it.

@@ -130,6 +130,7 @@ SoakHealth::SoakHealth(const config::Soak& soak, std::string output, Command com
     std::error_code error;
     const uintmax_t size = std::filesystem::file_size(output_, error);
     if (std::exchange(known, size) != size) grown_ns_ = now_ns;
+    return false;
   });
   command_.clock->Observe(observer_);
 }

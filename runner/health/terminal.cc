@@ -59,8 +59,10 @@ bool Terminal::CopyInto(const std::string& file, SimulatedClock* clock) {
     return true;
   }
   observer_ = std::make_shared<SimulatedClock::Observer>([this, came_ns = int64_t{0}](int64_t now_ns) mutable {
-    if (Copy(true)) came_ns = now_ns;
+    const size_t bytes = Copy(true);
+    if (bytes > 0) came_ns = now_ns;
     if (!begun_.empty() && now_ns - came_ns >= kLineEndMs * int64_t{1'000'000}) Drain();
+    return bytes >= kBlock / 2;
   });
   clock->Observe(observer_);
   return true;
@@ -79,7 +81,7 @@ Terminal::~Terminal() {
 void Terminal::Drain() { Copy(false); }
 
 // Standard error goes into the same file. Whole lines are written, so that it does not land within one.
-bool Terminal::Copy(bool whole_lines) {
+size_t Terminal::Copy(bool whole_lines) {
   const std::scoped_lock lock(mutex_);
   const size_t before = begun_.size();
   std::array<char, kBlock> block{};
@@ -89,7 +91,7 @@ bool Terminal::Copy(bool whole_lines) {
     if (got <= 0) break;
     begun_.append(block.data(), static_cast<size_t>(got));
   }
-  const bool came = begun_.size() > before;
+  const size_t came = begun_.size() - before;
   size_t length = begun_.find_last_of("\r\n") + 1;
   if (!whole_lines || begun_.size() - length > kBlock) length = begun_.size();
   // What a full disk refuses is lost, as it is for a program that writes to the file itself.

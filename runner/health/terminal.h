@@ -38,7 +38,7 @@ class Terminal {
   Terminal() = default;
   bool CopyInto(const std::string& file, SimulatedClock* clock);
   void Pump();
-  bool Copy(bool whole_lines);  // False when nothing came.
+  size_t Copy(bool whole_lines);  // Returns the bytes that came.
 
   int master_ = -1;
   int slave_ = -1;  // Kept open, or the master would report a hang-up whenever no program has it.

@@ -67,6 +67,22 @@ TEST(CheckTimes, ALongerRecoveryFailsToo) {
   EXPECT_EQ(Conclude(TimesJudged({CrashOf("follower", {0}, 3)}, {CrashOf("follower", {0, 0, 0}, 9)})), Ending::kFail);
 }
 
+TEST(CheckTimes, ARecoveryThatTheBaselineNeededAfterAnotherFaultOfThatVictimPasses) {
+  const auto isolated = [](const Seconds& downtimes_s, int64_t recovery_s) {
+    Cell cell = CrashOf("follower", downtimes_s, recovery_s);
+    cell.result.kind = "isolate";
+    cell.result.trigger.event = "isolate follower";
+    cell.first_peer = cell.key.trigger = "event isolate follower";
+    return cell;
+  };
+  const auto ending = [&](const Cell& other, int64_t recovery_s) {
+    return Conclude(TimesJudged({other, isolated({0}, 1)}, {other, isolated({0, 0, 0}, recovery_s)}));
+  };
+  EXPECT_EQ(ending(CrashOf("follower", {0}, 6), 7), Ending::kPass);
+  EXPECT_EQ(ending(CrashOf("follower", {0}, 6), 9), Ending::kFail);
+  EXPECT_EQ(ending(CrashOf("leader", {0}, 6), 7), Ending::kFail);
+}
+
 TEST(CheckTimes, ASplitVotePassesWithANoteAndDoesNotEnterTheBaseline) {
   const Cell split = CrashOf("leader", {96, 4, 5});
   const Judgement judgement = TimesJudged({CrashOf("leader", {4})}, {split});
