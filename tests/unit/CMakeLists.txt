@@ -1,11 +1,16 @@
 add_custom_target(unit_tests)  # It builds all that the label `unit` runs.
 
-# csnake_unit_test(ROOM files... LINK targets...): one binary a room, one ctest entry, label `unit`.
+# csnake_unit_test(ROOM [OPTIMISED] SOURCES files... LINK targets...): one binary a room, one ctest entry, label `unit`.
+# OPTIMISED is for tests that compute for longer than they compile.
 function(csnake_unit_test room)
-  cmake_parse_arguments(ARG "" "" "SOURCES;LINK" ${ARGN})
+  cmake_parse_arguments(ARG "OPTIMISED" "" "SOURCES;LINK" ${ARGN})
   add_executable(${room}_test ${ARG_SOURCES})
   target_link_libraries(${room}_test PRIVATE csnake_options ${ARG_LINK} GTest::gtest_main)
-  csnake_precompile(${room}_test test)
+  if(ARG_OPTIMISED)
+    csnake_precompile(${room}_test optimised_test)
+  else()
+    csnake_precompile(${room}_test test)
+  endif()
   add_dependencies(unit_tests ${room}_test)
   add_test(NAME unit.${room} COMMAND ${room}_test --gtest_brief=1)
   set_tests_properties(unit.${room} PROPERTIES LABELS unit)
