@@ -168,7 +168,7 @@ class FollowUp {
   // recovery that only takes long.
   Step RequireWork() {
     if (2 * std::ranges::count_if(stayed(), Works) > std::ssize(stayed())) return std::nullopt;
-    const Stop damage{State::kDamage, WithoutWork(*stayed().front())};
+    Stop damage{State::kDamage, WithoutWork(*stayed().front())};
     if (IsAsConfigured()) return damage;
     outage_.clock = stayed().front()->clock;
     return std::ranges::none_of(stayed(), IsBroken) ? Stop{State::kRefuted} : RuleOutBacklog().value_or(damage);

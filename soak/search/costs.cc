@@ -49,8 +49,10 @@ std::optional<Rung> NextCost(const Table& table, const Scenario& scenario) {
     // The loop's own time counts towards its capacity too, and an outage on the first rung should be more than a note.
     const double first_ns = (kStrain * borne_ns) - ((1 - kStrain) * static_cast<double>(borne.today_ns));
     std::vector rungs = {RoundDown(std::max(first_ns, kStrain * kStrain * borne_ns))};
-    for (; rungs.size() < kRungs && borne_ns <= MostCostNs(slowed); borne_ns *= kCostStep)
+    while (rungs.size() < kRungs && borne_ns <= MostCostNs(slowed)) {
       rungs.push_back(RoundLevel(borne_ns));
+      borne_ns *= kCostStep;
+    }
     return rungs;
   });
 }
