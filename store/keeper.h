@@ -25,7 +25,8 @@ struct RunHead {
   std::optional<model::Fault> fault = {};
   model::Dose dose = {};
   int repeat = 0;
-  model::Ending ending = model::Ending::kNotStarted;
+  // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): zero marks a record that cannot be read.
+  model::Ending ending = {};
   int status = 0;
   int64_t body_ns = 0;
   bool fired = false;     // Its fault was made.

@@ -31,7 +31,7 @@ uint64_t HashOfContent(const std::string& path) {
   const Descriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
   std::string block(kBlockBytes, 0);
   uint64_t hash = 0;
-  for (off_t at = 0; (at = lseek(*file, at, SEEK_DATA)) >= 0;) {
+  for (off_t at = 0; file && (at = lseek(*file, at, SEEK_DATA)) >= 0;) {
     const ssize_t bytes = pread(*file, block.data(), block.size(), at);
     if (bytes <= 0) break;
     hash = model::HashMix(hash, std::hash<std::string_view>()({block.data(), static_cast<size_t>(bytes)}));

@@ -154,7 +154,9 @@ class Test {
   }
 
   bool HasRecovery() const { return series_.triggered.down < series_.triggered.of; }
-  bool MayStopEarly() const { return rule_.is_backed || (rule_.is_quick && !HasRecovery()); }
+  bool MayStopEarly() const {
+    return rule_.is_backed || (rule_.is_quick && 2 * series_.triggered.down > series_.triggered.of);
+  }
 
   // The instance that first showed the outage was picked for it, so it is no evidence against chance. What an older
   // release has confirmed keeps its verdict by that release's test.

@@ -28,7 +28,7 @@ struct Rule {
   // The outage is established already, by this test on other trials or by a lost process, so kErrorRate is not asked for.
   // The instances only have to fare worse than the controls, of which none may fail.
   bool is_backed = false;
-  // `stays` and `controls` are enough while no instance has recovered. No control may fail.
+  // `stays` and `controls` are enough while most instances stay down. No control may fail.
   bool is_quick = false;
   bool has_collapsed = false;  // An instance has: with another length, on another clock, or in an earlier build.
   Signature outage = {};

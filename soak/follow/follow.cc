@@ -347,7 +347,12 @@ class FollowUp {
     const bool stands_in =
         length_ns > first_.trigger.length_ns && outage_.slow == nullptr &&
         !Has([&](const Trial& one) { return model::Repeats(one.role) && one.trigger.length_ns < length_ns; });
-    const Rule rule{.has_collapsed = stands_in && HasLostHealth(first_), .allowance = table_.allowance};
+    Rule rule{.has_collapsed = stands_in && HasLostHealth(first_), .allowance = table_.allowance};
+    // A busy machine adds work, and does not stop it. So for a permanent failure one more instance and a control will do.
+    if (std::ranges::none_of(outage_.seen, Works)) {
+      rule.stays = rule.controls = 1;
+      rule.is_quick = true;
+    }
     outage_.series = ConfirmAsConfigured(rule);
     return outage_.series.answer;
   }
@@ -373,7 +378,7 @@ class FollowUp {
     return is_real ? Clock::kReal : Clock::kSimulated;
   }
 
-  // While no instance recovers, two of them and a control confirm it, and the others follow when there is time: a search
+  // While most instances stay down, two of them and a control confirm it, and the others follow when there is time: a search
   // meets many outages under stress, and none fails a gate by itself.
   Answer ConfirmUnderStress() {
     const bool is_real = ClockUnderStress() == Clock::kReal;

@@ -67,6 +67,7 @@ model::Result<std::vector<RunHead>> RunIndex::Of(std::string_view workload) cons
   const std::string prefix = std::string(kRuns) + WorkloadPrefix(workload);
   std::vector<RunHead> heads;
   for (auto at = heads_.lower_bound(prefix); at != heads_.end() && at->first.starts_with(prefix); ++at) {
+    // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): see RunHead.
     if (at->second.ending == model::Ending{}) return Corrupt("a run of " + std::string(workload));
     heads.push_back(at->second);
   }

@@ -131,6 +131,18 @@ class Servers(Recorded):
                      '"name":"a recovery in a test","place":"","measured":"the test many starts it"')
         self.test_the_finding_the_table_and_the_trials_are_the_same()
 
+    def test_a_campaign_with_unasked_faults_and_times_is_the_same(self):
+        self.project = servers_project(self.project, "unasked")
+        self.test_the_finding_the_table_and_the_trials_are_the_same()
+        self.assert_baseline_knows("d-5cce1a6fe9dc", "d-7bba14ab9ddf")
+        baseline = self.project / "csnake-baseline.json"
+        before = json.loads(baseline.read_text())
+        output(self.project, "baseline", "update")
+        after = json.loads(baseline.read_text())
+        self.assertEqual([one["id"] for one in after["findings"]], [one["id"] for one in before["findings"]])
+        cells = [{(one.get("event"), one["length_ms"]) for one in file["times"]} for file in (before, after)]
+        self.assertLessEqual(*cells)
+
     def test_the_guard_slows_the_same_disk_in_a_new_build(self):
         for compiler, program in ("clang-22", "mirror"), (BIN / "csnake-cc", "hooked"):
             subprocess.run([compiler, "-O1", "mirror.c", "-o", program], cwd=self.project, check=True)
