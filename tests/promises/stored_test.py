@@ -133,6 +133,9 @@ class Servers(Recorded):
 
     def test_a_campaign_with_unasked_faults_and_times_is_the_same(self):
         self.project = servers_project(self.project, "unasked")
+        for downtime in "6.0 s", "8.0 s", "3 min":  # That release said "ok" to a downtime as long as the fault.
+            self.correct(f'"words":"ok","times":"{downtime}', f'"words":"no failover","times":"{downtime}')
+        self.correct("4 of 4 events", "8 of 8 events")  # The required set has crashes and isolations.
         self.test_the_finding_the_table_and_the_trials_are_the_same()
         self.assert_baseline_knows("d-5cce1a6fe9dc", "d-7bba14ab9ddf")
         baseline = self.project / "csnake-baseline.json"
