@@ -54,7 +54,9 @@ std::string Standard(const Macros& macros, const Dialect& dialect) {
   static constexpr auto kC = std::to_array<Year>({{199409, "89"}, {199901, "99"}, {201112, "11"}, {201710, "17"}});
   const std::string option = macros.Has("__STRICT_ANSI__") ? "-std=c" : "-std=gnu";
   if (macros.Has("__cplusplus")) {
-    const auto year = std::ranges::lower_bound(kCxx, macros.Number("__cplusplus"), {}, &Year::first);
+    auto year = std::ranges::lower_bound(kCxx, macros.Number("__cplusplus"), {}, &Year::first);
+    // The ranges of GCC 16 have explicit object parameters also in C++20, where Clang refuses them.
+    if (dialect.family == Family::kGcc && dialect.version >= 16 && year != kCxx.end() && year->first == 202002) ++year;
     return option + (year == kCxx.end() ? "++26" : year->second);
   }
   const auto year = std::ranges::lower_bound(kC, macros.Number("__STDC_VERSION__"), {}, &Year::first);
@@ -94,14 +96,25 @@ bool ChangesMeaning(std::string_view option) {
          option.starts_with("-ftemplate-depth") || option.starts_with("-fconstexpr-depth=");
 }
 
-// Clang expands macros in preprocessed text, too. These give it GCC's names for what it calls otherwise.
+// These macros give Clang GCC's names for what it calls otherwise.
 void AddGccNames(const Macros& macros, const Dialect& dialect, std::vector<std::string>& reading) {
   std::vector<std::string> names = {"__remove_reference=__remove_reference_t", "__builtin_va_arg_pack()=0",
-                                    "__builtin_va_arg_pack_len()=0"};
-  // In C++ they are keywords since GCC 13; before that the C library declares them.
-  if (!macros.Has("__cplusplus") || dialect.version >= 13)
-    names.insert(names.end(), {"_Float32=float", "_Float64=double", "_Float32x=double", "_Float64x=long double",
-                               macros.Has("__SIZEOF_FLOAT128__") ? "_Float128=__float128" : "_Float128=long double"});
+                                    "__builtin_va_arg_pack_len()=0", "__float80=long double"};
+  const char* const quad = macros.Has("__SIZEOF_FLOAT128__") ? "_Float128=__float128" : "_Float128=long double";
+  if (!macros.Has("__cplusplus")) {
+    names.insert(names.end(), {"_Float32=float", "_Float64=double", "_Float32x=double", "_Float64x=long double", quad});
+  } else if (dialect.version >= 13) {
+    // Here they are keywords. libstdc++ overloads its streams for them, so each needs a type of its own, and one
+    // conflict would make the whole stream unreadable. Clang has such types only among the integers.
+    names.insert(names.end(), {"_Float32=_BitInt(32)", "_Float64=_BitInt(64)", "_Float32x=_BitInt(63)",
+                               "_Float64x=_BitInt(127)", quad, "__builtin_clear_padding(object)=(void)(object)"});
+    // Only libstdc++ uses these builtins, and it has what they compute for other compilers.
+    names.emplace_back(
+        "__is_invocable(...)=std::__is_invocable_impl<std::__invoke_result<__VA_ARGS__>, void>::type::value");
+    names.emplace_back(
+        "__is_nothrow_invocable(...)="
+        "std::__and_<std::__is_invocable<__VA_ARGS__>, std::__call_is_nothrow_<__VA_ARGS__>>::value");
+  }
   for (const std::string& name : names) reading.insert(reading.end(), {"-Xclang", "-D" + name});
 }
 

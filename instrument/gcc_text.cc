@@ -124,6 +124,11 @@ void AdaptIntegerPacks(std::string& text) {
             "__make_integer_seq<integer_sequence,_Tp,_Num>");
 }
 
+// Clang has no literals of this type, and would take the type that libstdc++ derives from one for `int`.
+void AdaptBrainFloat(std::string& text) {
+  for (const std::string_view words : {"__decltype(0.0bf16)", "decltype(0.0bf16)"}) Replace(text, words, "__bf16");
+}
+
 // GCC's <stdatomic.h> gives _Atomic objects to builtins that take only plain ones in Clang.
 void AdaptAtomics(std::string& text) {
   if (!text.contains("/stdatomic.h\"")) return;
@@ -154,6 +159,7 @@ std::string ForClang(std::string_view text) {
   std::string copy(text);
   BlankDefinitions(copy);
   AdaptIntegerPacks(copy);
+  AdaptBrainFloat(copy);
   AdaptAtomics(copy);
   return copy;
 }

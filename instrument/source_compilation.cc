@@ -234,7 +234,11 @@ UnitRequest SourceCompilation::RequestFor(const std::string& text, const Library
   request.text = text;
   request.family = dialect_.family;
   request.arguments = dialect_.family == Family::kOurClang ? ParseArguments(command_) : dialect_.reading;
-  request.arguments.insert(request.arguments.end(), {"-x", IsCxx(source_.language) ? "c++-cpp-output" : "cpp-output"});
+  // GCC's names are given to Clang as macros, and Clang expands none in a text that it is told is preprocessed.
+  const char* const as_source = IsCxx(source_.language) ? "c++" : "c";
+  const char* const as_preprocessed = IsCxx(source_.language) ? "c++-cpp-output" : "cpp-output";
+  request.arguments.insert(request.arguments.end(),
+                           {"-x", dialect_.family == Family::kGcc ? as_source : as_preprocessed});
   request.included = [this](const std::string& file) { return project_.Included(file); };
   request.named = [this](const std::string& file) { return project_.Named(file); };
   request.catalogue_path = [this](const std::string& file) { return project_.Relative(file).value_or(file); };

@@ -81,6 +81,7 @@ list(APPEND cases
     cases/signal_handlers.c
     cases/source_columns.cc
     cases/spawn.c
+    cases/standard_library.cc
     cases/static_initialisation.cc
     cases/terminate.cc
     cases/thread_exits.c
@@ -147,7 +148,7 @@ function(golden_with name cc cxx filter labels)
 endfunction()
 find_program(GOLDEN_GCC gcc REQUIRED)
 find_program(GOLDEN_GXX g++ REQUIRED)
-golden_with(gcc ${GOLDEN_GCC} ${GOLDEN_GXX} "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc:*/async_*:*/interface_calls_cc" golden)
+golden_with(gcc ${GOLDEN_GCC} ${GOLDEN_GXX} "*/errors_c:*/header_two_units_cc:*/atomics_c:*/source_columns_cc:*/async_*:*/interface_calls_cc:*/standard_library_cc" golden)
 golden_with(clang-14 /usr/bin/clang-14 /usr/bin/clang++-14 "*/errors_c" golden)
 golden_with(gcc.all ${GOLDEN_GCC} ${GOLDEN_GXX} Golden.* slow)
 golden_with(gcc-12.all /usr/bin/gcc-12 /usr/bin/g++-12 Golden.* slow)

@@ -39,7 +39,8 @@ class Recorded(unittest.TestCase):
 
     def assert_baseline_knows(self, *ids):
         compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
-        self.assertEqual({one["id"]: one["status"] for one in compared["findings"]}, dict.fromkeys(ids, "known"))
+        self.assertEqual({one["id"]: one["status"] for one in compared["findings"] + compared["damage"]},
+                         dict.fromkeys(ids, "known"))
 
 
 class Stored(Recorded):
