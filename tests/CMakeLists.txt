@@ -1,4 +1,7 @@
 find_package(GTest REQUIRED)
+set(remembered ${CMAKE_CURRENT_SOURCE_DIR}/support/remembered)
+file(GLOB packages /var/lib/dpkg/status)  # A remembered pass holds for these libraries and compilers,
+list(APPEND packages ${CMAKE_BINARY_DIR}/CMakeFiles/${CMAKE_VERSION}/CMakeCXXCompiler.cmake)  # and for this version of GCC.
 add_subdirectory(support)
 add_subdirectory(unit)
 add_subdirectory(search_bench)

@@ -125,7 +125,6 @@ list(APPEND cases cases/async_asio.cc cases/async_libuv.c cases/async_own.cc cas
 # A pass is remembered, by the hashes of the case, of these programs and files, and of the list of installed packages.
 set(key ${CMAKE_CURRENT_BINARY_DIR}/key)
 file(GLOB shared CONFIGURE_DEPENDS cases/parts/*)
-file(GLOB packages /var/lib/dpkg/status)
 foreach(target golden_test csnake-cc csnake-supervisor csnake_rt csnake_rt_shared csnake_simulated)
   list(APPEND shared $<TARGET_FILE:${target}>)
 endforeach()
@@ -135,7 +134,7 @@ add_custom_target(golden_key ALL DEPENDS ${key})
 foreach(case IN LISTS cases)
   get_filename_component(name ${case} NAME)
   string(REGEX REPLACE "[^a-zA-Z0-9]" "_" parameter ${name})
-  add_test(NAME golden.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/remembered ${key} ${CMAKE_CURRENT_SOURCE_DIR}/${case}
+  add_test(NAME golden.${name} COMMAND ${remembered} ${CMAKE_CURRENT_BINARY_DIR}/passed/${name} ${key} ${CMAKE_CURRENT_SOURCE_DIR}/${case} --
            $<TARGET_FILE:golden_test> --gtest_brief=1 --gtest_filter=Golden.Case/${parameter})
   set_tests_properties(golden.${name} PROPERTIES LABELS golden TIMEOUT 300)
 endforeach()
@@ -143,7 +142,8 @@ endforeach()
 # The same cases with other compilers: a few of them always, and all with the label `slow`. A compiler that is missing
 # fails these tests.
 function(golden_with name cc cxx filter labels)
-  add_test(NAME golden.with.${name} COMMAND golden_test --gtest_brief=1 --gtest_filter=${filter})
+  add_test(NAME golden.with.${name} COMMAND ${remembered} ${CMAKE_CURRENT_BINARY_DIR}/passed/${name} ${key}
+           ${CMAKE_CURRENT_SOURCE_DIR}/cases -- $<TARGET_FILE:golden_test> --gtest_brief=1 --gtest_filter=${filter})
   set_tests_properties(golden.with.${name} PROPERTIES LABELS ${labels} TIMEOUT 3600 ENVIRONMENT "GOLDEN_CC=${cc};GOLDEN_CXX=${cxx}")
 endfunction()
 find_program(GOLDEN_GCC gcc REQUIRED)
@@ -156,7 +156,8 @@ foreach(version 14 16)
   golden_with(clang-${version}.all /usr/bin/clang-${version} /usr/bin/clang++-${version} Golden.* slow)
 endforeach()
 
-add_test(NAME golden.ids COMMAND golden_test --gtest_brief=1 --gtest_filter=SiteIds.*:Identity.*:Variants.*)
+add_test(NAME golden.ids COMMAND ${remembered} ${CMAKE_CURRENT_BINARY_DIR}/passed/ids ${key} ${CMAKE_CURRENT_SOURCE_DIR}/cases --
+         $<TARGET_FILE:golden_test> --gtest_brief=1 --gtest_filter=SiteIds.*:Identity.*:Variants.*)
 set_tests_properties(golden.ids PROPERTIES LABELS golden TIMEOUT 300)
 
 # Further units of cases that have more than one; the wrapper compiles them, not this build.

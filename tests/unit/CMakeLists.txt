@@ -1,9 +1,10 @@
 add_custom_target(unit_tests)  # It builds all that the label `unit` runs.
 
-# csnake_unit_test(ROOM [OPTIMISED] SOURCES files... LINK targets...): one binary a room, one ctest entry, label `unit`.
-# OPTIMISED is for tests that compute for longer than they compile.
+# csnake_unit_test(ROOM [OPTIMISED] [REMEMBERED] SOURCES files... LINK targets...): one binary a room, one ctest entry, label `unit`.
+# OPTIMISED is for tests that compute for longer than they compile. REMEMBERED is for those that depend on nothing
+# but their program and their folder: they run again only when one of these has changed.
 function(csnake_unit_test room)
-  cmake_parse_arguments(ARG "OPTIMISED" "" "SOURCES;LINK" ${ARGN})
+  cmake_parse_arguments(ARG "OPTIMISED;REMEMBERED" "" "SOURCES;LINK" ${ARGN})
   add_executable(${room}_test ${ARG_SOURCES})
   target_link_libraries(${room}_test PRIVATE csnake_options ${ARG_LINK} GTest::gtest_main)
   if(ARG_OPTIMISED)
@@ -12,7 +13,11 @@ function(csnake_unit_test room)
     csnake_precompile(${room}_test test)
   endif()
   add_dependencies(unit_tests ${room}_test)
-  add_test(NAME unit.${room} COMMAND ${room}_test --gtest_brief=1)
+  set(command $<TARGET_FILE:${room}_test> --gtest_brief=1)
+  if(ARG_REMEMBERED)
+    list(PREPEND command ${remembered} ${CMAKE_CURRENT_BINARY_DIR}/passed $<TARGET_FILE:${room}_test> ${CMAKE_CURRENT_SOURCE_DIR} ${packages} --)
+  endif()
+  add_test(NAME unit.${room} COMMAND ${command})
   set_tests_properties(unit.${room} PROPERTIES LABELS unit)
 endfunction()
 
