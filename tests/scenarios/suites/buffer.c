@@ -56,6 +56,6 @@ int main(int count, char** words) {
   if (!store || pthread_create(&writer, NULL, write_steadily, NULL) != 0) return 2;
   for (;;) {
     usleep(100000);
-    if (needs_sync) synchronise(atoi(words[1]));
+    if (needs_sync) synchronise((int)strtol(words[1], NULL, 10));
   }
 }

@@ -30,7 +30,7 @@ static void check(struct transfer* transfer) {
 int main(int count, char** words) {
   FILE* store = count == 2 ? fopen("/dev/null", "w") : NULL;
   if (!store) return 2;
-  struct transfer transfer = {0, atoi(words[1])};
+  struct transfer transfer = {0, (int)strtol(words[1], NULL, 10)};
   load(store, transfer.records);
   for (int ticks = transfer.records > 0 ? 20 : 0; ticks > 0; --ticks) {
     usleep(10000);

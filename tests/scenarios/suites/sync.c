@@ -55,7 +55,7 @@ static void begin_sync(int signal_number) { needs_sync = signal_number != 0; }
 int main(int count, char** words) {
   store = count == 3 ? fopen("/dev/null", "w") : NULL;
   if (!store) return 2;
-  records = atoi(words[2]);
+  records = (int)strtol(words[2], NULL, 10);
   backs_off = getenv("BACK_OFF") != NULL;
   signal(SIGUSR1, begin_sync);
   if (strcmp(words[1], "serve") == 0) serve(NULL);

@@ -26,7 +26,7 @@ int main(int count, char** words) {
     return 1;
   }
   const struct sockaddr_in place = {
-      .sin_family = AF_INET, .sin_port = htons((uint16_t)atoi(words[2])), .sin_addr = {htonl(INADDR_LOOPBACK)}};
+      .sin_family = AF_INET, .sin_port = htons((uint16_t)strtol(words[2], NULL, 10)), .sin_addr = {htonl(INADDR_LOOPBACK)}};
   const int own = socket(AF_INET, SOCK_STREAM, 0);
   if (own < 0) return 1;
   if (strcmp(words[1], "ask") == 0) {
