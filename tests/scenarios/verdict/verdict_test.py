@@ -152,7 +152,8 @@ class VerdictTest(unittest.TestCase):
         self.csnake("gate", "--json", "--report", "sarif=-", code=2)
 
     def test_no_name_becomes_a_command_in_the_log(self):
-        self.know_findings('  - {adapter: command, name: "red\\n::error::a\\r  ::warning::b ##[error]c", run: ["false"]}\n')
+        self.know_findings(
+            '  - {adapter: command, name: "red\\n::error::a\\r  ::warning::b ##[error]c", run: ["false"]}\n')
         for words in (["run"], ["gate"], ["runs"], ["status"], ["profile"]):
             done = self.csnake(*words)
             self.assertNotRegex(done.stdout + "\n" + done.stderr, r"(?m)^\s*::|##\[", words)

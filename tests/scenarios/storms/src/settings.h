@@ -3,6 +3,7 @@
 
 #include <cstdlib>
 #include <fstream>
+#include <string>
 
 #ifndef BY_FLAG
 #define BY_FLAG 1
@@ -22,7 +23,7 @@ inline int ByFile(const char* name) {
 
 inline int ByVariable(const char* name) {
   const char* text = std::getenv(name);
-  return text != nullptr ? std::atoi(text) : 1;
+  return text != nullptr ? std::stoi(text) : 1;
 }
 
 inline int Attempts() {
