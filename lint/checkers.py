@@ -2,6 +2,7 @@
 import functools
 import json
 import re
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -87,6 +88,11 @@ def flags_of(root: Path, path: str, is_header: bool) -> list[str]:
             *(f"-iquote{folder}" for folder in own), *([] if is_header else USED_TEMPLATES_ONLY)]
 
 
+def plain_entry(root: Path, unit: Path) -> Entry:
+    compiler = ["clang-22"] if unit.suffix == ".c" else ["clang++-22", "-xc++", "-std=c++23"]
+    return {"directory": str(root), "file": str(unit), "command": shlex.join([*compiler, f"-I{root}", "-c", str(unit)])}
+
+
 def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
     """A header is checked with the sources that include it, and alone only when none of them does."""
     headers = [path for path in files if path.endswith((".h", ".hpp"))]
@@ -100,6 +106,9 @@ def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
     options = ["--quiet", "-p", str(database)]
     flags = {root / path: flags_of(root, path, path in headers) for path in units}
     entries = [one for one in json.loads((database / "compile_commands.json").read_text()) if unit_of(one) in flags]
+    # A unit that the database lacks borrows a command. Only clang-tidy knows which, so it depends on the whole database.
+    borrowers = set(flags) - {unit_of(one) for one in entries}
+    entries += [plain_entry(root, unit) for unit in borrowers]
     read = scan(tool("clang-scan-deps-22"), entries, flags)
     version = subprocess.run([program, "--version"], capture_output=True, text=True, check=False).stdout.split("\n")[0]
     jobs = []
@@ -109,10 +118,12 @@ def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
         language = ["--extra-arg-before=-xc"] if path.endswith(".c") else []
         arguments = [*options, *language, *(f"--extra-arg={flag}" for flag in flags[unit]), path]
         job = Job("clang-tidy", [program, f"--header-filter={reported}", *arguments])
-        if unit in read:  # Which command is borrowed only clang-tidy knows, so such a unit is checked each time.
+        if unit in read:
             commands = [f"{one['directory']} {one['command']}" for one in entries if unit_of(one) == unit]
             settings = {folder / ".clang-tidy" for folder in unit.parents if folder.is_relative_to(root)}
             inputs = read[unit] | settings | {Path(program)}
+            if unit in borrowers:
+                inputs.add(database / "compile_commands.json")
             job.key = functools.partial(key_of, root, [version, *arguments, *commands], inputs, reported)
         jobs.append(job)
     return jobs

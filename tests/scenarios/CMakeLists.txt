@@ -36,7 +36,7 @@ set_tests_properties(scenario.relay PROPERTIES FIXTURES_SETUP relay)
 
 # Campaigns with tests.
 csnake_scenario(campaign campaign.sh RELAY TIMED)
-csnake_scenario(resume resume.sh RELAY TIMED)
+csnake_scenario(resume resume.sh RELAY SLOW TIMED)
 foreach(name damaged_store gate_files output replay shards)
   csnake_scenario(${name} ${name}.sh RELAY)
 endforeach()
@@ -50,8 +50,11 @@ set_tests_properties(scenario.containers.mounts PROPERTIES SKIP_RETURN_CODE 77)
 csnake_scenario(full_disk full_disk.sh RELAY SLOW TIMED)  # It needs user namespaces, which many containers forbid.
 
 # Soaks.
-foreach(name doctor slow_calls soak soak_reuse)
+foreach(name doctor soak)
   csnake_scenario(${name} ${name}.sh TIMED)
+endforeach()
+foreach(name slow_calls soak_reuse)
+  csnake_scenario(${name} ${name}.sh SLOW TIMED)
 endforeach()
 csnake_scenario(failover failover.sh)
 csnake_scenario(faults faults/faults_test.py simulated SLOW)
