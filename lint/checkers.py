@@ -90,7 +90,8 @@ def flags_of(root: Path, path: str, is_header: bool) -> list[str]:
 
 def plain_entry(root: Path, unit: Path) -> Entry:
     compiler = ["clang-22"] if unit.suffix == ".c" else ["clang++-22", "-xc++", "-std=c++23"]
-    return {"directory": str(root), "file": str(unit), "command": shlex.join([*compiler, f"-I{root}", "-c", str(unit)])}
+    command = shlex.join([*compiler, f"-I{root}", "-c", str(unit)])
+    return {"directory": str(root), "file": str(unit), "command": command}
 
 
 def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
@@ -106,7 +107,7 @@ def clang_tidy(root: Path, build: Path, files: list[str]) -> list[Job]:
     options = ["--quiet", "-p", str(database)]
     flags = {root / path: flags_of(root, path, path in headers) for path in units}
     entries = [one for one in json.loads((database / "compile_commands.json").read_text()) if unit_of(one) in flags]
-    # A unit that the database lacks borrows a command. Only clang-tidy knows which, so it depends on the whole database.
+    # A unit that the database lacks borrows a command that only clang-tidy knows, so it depends on all of them.
     borrowers = set(flags) - {unit_of(one) for one in entries}
     entries += [plain_entry(root, unit) for unit in borrowers]
     read = scan(tool("clang-scan-deps-22"), entries, flags)
