@@ -16,4 +16,4 @@ add_test(NAME unit.relay COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh $<TARGET_FIL
 add_test(NAME unit.relay_on_linux_5_15
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh $<TARGET_FILE:relay_test> --gtest_brief=1 --gtest_filter=Faults.*)
 set_tests_properties(unit.relay PROPERTIES LABELS unit)
-set_tests_properties(unit.relay_on_linux_5_15 PROPERTIES LABELS slow ENVIRONMENT AS_LINUX_5_15=1)
+set_tests_properties(unit.relay_on_linux_5_15 PROPERTIES LABELS "unit;slow" ENVIRONMENT AS_LINUX_5_15=1)
