@@ -1,8 +1,11 @@
-csnake_library(campaign SOURCES analysis.cc earlier_outages.cc exclusions.cc leads.cc experiments.cc merge.cc phases.cc put_to_test.cc refusals.cc renew.cc single_runs.cc soak_campaign.cc soak_story.cc
+csnake_library(campaign SOURCES analysis.cc soaks/earlier_outages.cc tests/exclusions.cc tests/leads.cc tests/experiments.cc merge.cc phases.cc soaks/put_to_test.cc tests/refusals.cc renew.cc tests/single_runs.cc soaks/soak_campaign.cc soaks/soak_story.cc
                PUBLIC csnake::model csnake::config csnake::impact csnake::runner csnake::soak csnake::solver csnake::store PRIVATE csnake::slurm csnake::fca csnake::stitcher fmt::fmt)
 # What a verdict rests on.
-target_sources(csnake_campaign PRIVATE anew.cc basis.cc)
+target_sources(csnake_campaign PRIVATE gating/anew.cc gating/basis.cc)
 # Experiments with the tests.
-target_sources(csnake_campaign PRIVATE closings.cc held_tests.cc)
-target_sources(csnake_campaign PRIVATE doses.cc explorer.cc growing_work.cc plan.cc possible.cc replay.cc test_campaign.cc test_loop.cc test_strategy.cc)
+target_sources(csnake_campaign PRIVATE held/closings.cc held/held_tests.cc)
+target_sources(csnake_campaign PRIVATE tests/doses.cc tests/explorer.cc tests/growing_work.cc tests/plan.cc tests/possible.cc tests/replay.cc tests/test_campaign.cc tests/test_loop.cc tests/test_strategy.cc)
 csnake_batch(csnake_campaign 4)
+add_subdirectory(impact)
+add_subdirectory(setup/doctor)
+add_subdirectory(slurm)

@@ -11,23 +11,23 @@
 #include <tuple>
 #include <utility>
 
-#include "campaign/exclusions.h"
-#include "campaign/put_to_test.h"
-#include "campaign/soak_story.h"
+#include "campaign/soaks/put_to_test.h"
+#include "campaign/soaks/soak_story.h"
+#include "campaign/tests/exclusions.h"
 #include "fca/calibration.h"
 #include "fca/edges.h"
 #include "fca/evidence.h"
 #include "fca/prospects.h"
-#include "model/cause.h"
-#include "model/cycle_id.h"
-#include "model/held_test.h"
-#include "runner/session.h"
+#include "model/findings/cycle_id.h"
+#include "model/trials/cause.h"
+#include "model/trials/held_test.h"
+#include "runner/tests/session.h"
 #include "soak/survival.h"
 #include "soak/valid_trials.h"
 #include "solver/compatibility.h"
 #include "stitcher/cycles.h"
 #include "stitcher/join.h"
-#include "store/usual.h"
+#include "store/campaign/usual.h"
 
 namespace csnake::campaign {
 

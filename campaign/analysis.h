@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/outcomes.h"
-#include "model/site.h"
-#include "model/soak.h"
-#include "store/analysis_cache.h"
-#include "store/campaign.h"
+#include "model/code/site.h"
+#include "model/findings/outcomes.h"
+#include "model/trials/soak.h"
+#include "store/campaign/analysis_cache.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::campaign {
 

@@ -5,10 +5,10 @@
 #include <set>
 #include <vector>
 
-#include "impact/stale.h"
-#include "runner/profile.h"
-#include "store/sweeps.h"
-#include "store/trial_key.h"
+#include "campaign/impact/stale.h"
+#include "runner/tests/profile.h"
+#include "store/campaign/sweeps.h"
+#include "store/campaign/trial_key.h"
 
 namespace csnake::campaign {
 namespace {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::campaign {
 

@@ -5,12 +5,12 @@
 #include <set>
 #include <utility>
 
-#include "campaign/anew.h"
-#include "campaign/basis.h"
-#include "campaign/held_tests.h"
+#include "campaign/gating/anew.h"
+#include "campaign/gating/basis.h"
+#include "campaign/held/held_tests.h"
+#include "campaign/impact/work_tree.h"
 #include "campaign/renew.h"
 #include "campaign/tuning.h"
-#include "impact/work_tree.h"
 
 namespace csnake::campaign {
 namespace {

@@ -11,8 +11,8 @@
 #include <optional>
 #include <string>
 
-#include "campaign/soak_campaign.h"
-#include "campaign/test_campaign.h"
+#include "campaign/soaks/soak_campaign.h"
+#include "campaign/tests/test_campaign.h"
 
 namespace csnake::campaign {
 

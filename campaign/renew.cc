@@ -5,13 +5,13 @@
 #include <algorithm>
 
 #include "campaign/analysis.h"
-#include "impact/affected.h"
-#include "impact/build_difference.h"
-#include "impact/revision_changes.h"
-#include "impact/stale.h"
-#include "runner/origin.h"
-#include "runner/project.h"
-#include "runner/revision.h"
+#include "campaign/impact/affected.h"
+#include "campaign/impact/build_difference.h"
+#include "campaign/impact/revision_changes.h"
+#include "campaign/impact/stale.h"
+#include "runner/tests/origin.h"
+#include "runner/tests/project.h"
+#include "runner/tests/revision.h"
 
 namespace csnake::campaign {
 namespace {

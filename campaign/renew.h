@@ -1,6 +1,6 @@
 // campaign/renew.h — takes a stored campaign over to a new build of the same project.
 //
-//   stored campaign + impact/ => Renew() => the same campaign, without what the change made worthless
+//   stored campaign + campaign/impact/ => Renew() => the same campaign, without what the change made worthless
 //
 // What is forgotten is made again by the next run. No soak trial is kept. Where the sources explain the whole difference
 // between the builds, only the runs of tests that changed or enter a changed function are forgotten, so a small change
@@ -11,11 +11,11 @@
 #include <set>
 #include <string>
 
-#include "campaign/plan.h"
+#include "campaign/impact/follow_up.h"
+#include "campaign/tests/plan.h"
 #include "config/config.h"
-#include "impact/follow_up.h"
 #include "runner/progress.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::campaign {
 
@@ -34,7 +34,7 @@ struct Renewal {
 model::Result<Renewal> Renew(const config::Config& config, const std::string& since, store::Campaign& campaign,
                              runner::ProgressSink& sink);
 
-// Adds the faults that new edges lead to (impact/follow_up.h). Returns whether there are any.
+// Adds the faults that new edges lead to (campaign/impact/follow_up.h). Returns whether there are any.
 // When no fault was injected at all, the tests are no longer narrowed.
 // `done`: all that was wanted so far has been tried. Errors: those of the store and of the analysis.
 model::Result<bool> Widen(const config::Config& config, bool done, Renewal& renewal, store::Campaign& campaign);

@@ -14,9 +14,9 @@ foreach(pair "ci|CiTopic" "faults|FaultsTopic" "soak|SoakTopic")
 endforeach()
 
 set(prelude ${CMAKE_CURRENT_BINARY_DIR}/script_prelude.cc)
-add_custom_command(OUTPUT ${prelude} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/bundle/prelude.sh -DHEADER=cli/bundle/script.h
+add_custom_command(OUTPUT ${prelude} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/../report/bundle/prelude.sh -DHEADER=report/bundle/script.h
     -DFUNCTION=csnake::cli::ScriptPrelude -DOUT=${prelude} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake
-  DEPENDS bundle/prelude.sh ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
+  DEPENDS ../report/bundle/prelude.sh ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
 
 set(blocks ${CMAKE_CURRENT_BINARY_DIR}/tcl_blocks.cc)
 add_custom_command(OUTPUT ${blocks} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/csnake_blocks.tcl -DHEADER=cli/suite_scan.h
@@ -24,26 +24,26 @@ add_custom_command(OUTPUT ${blocks} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURR
   DEPENDS csnake_blocks.tcl ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
 
 # These files do not use CLI11. Its header would add about three seconds to each, for the validators that it defines.
-csnake_library(cli SOURCES ${topics} ${prelude} ${blocks} bundle/script.cc catalogue.cc recipes.cc suite_scan.cc
-  assess.cc bazel_build.cc bazel_scan.cc bounds.cc build_verdict.cc colour.cc committed.cc common.cc completion.cc compose.cc
-  decisions.cc exit_codes.cc files.cc foreground.cc guards.cc interrupt.cc known.cc log.cc open_campaign.cc output.cc own_compilers.cc
-  program_scan.cc progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
-  kinds.cc standard_streams.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc
+csnake_library(cli SOURCES ${topics} ${prelude} ${blocks} ../report/bundle/script.cc catalogue.cc recipes.cc suite_scan.cc
+  assess.cc bazel_build.cc bazel_scan.cc bounds.cc build_verdict.cc terminal/colour.cc committed.cc common.cc completion.cc compose.cc
+  decisions.cc exit_codes.cc files.cc foreground.cc guards.cc terminal/interrupt.cc known.cc terminal/log.cc open_campaign.cc output.cc own_compilers.cc
+  program_scan.cc terminal/progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
+  kinds.cc terminal/standard_streams.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc
   PUBLIC csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca csnake::solver csnake::stitcher
          csnake::campaign csnake::doctor csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score fmt::fmt
   PRECOMPILED unoptimised)
 
 add_executable(csnake
-  cmd_baseline.cc cmd_build.cc cmd_clean.cc cmd_completion.cc cmd_doctor.cc cmd_explore.cc cmd_export.cc
-  cmd_findings.cc cmd_gate.cc cmd_guard.cc cmd_help.cc cmd_init.cc cmd_merge.cc cmd_plan.cc cmd_report.cc cmd_repro.cc
-  cmd_run.cc cmd_runs.cc cmd_sites.cc cmd_soak.cc cmd_status.cc cmd_task.cc doctor_soaks.cc executor.cc main.cc
-  bundle/bundle.cc tests.cc tree.cc usage.cc)
+  commands/cmd_baseline.cc commands/cmd_build.cc commands/cmd_clean.cc commands/cmd_completion.cc commands/cmd_doctor.cc commands/cmd_explore.cc commands/cmd_export.cc
+  commands/cmd_findings.cc commands/cmd_gate.cc commands/cmd_guard.cc commands/cmd_help.cc commands/cmd_init.cc commands/cmd_merge.cc commands/cmd_plan.cc commands/cmd_report.cc commands/cmd_repro.cc
+  commands/cmd_run.cc commands/cmd_runs.cc commands/cmd_sites.cc commands/cmd_soak.cc commands/cmd_status.cc commands/cmd_task.cc doctor_soaks.cc executor.cc main.cc
+  ../report/bundle/bundle.cc tests.cc tree.cc usage.cc)
 target_compile_definitions(csnake PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(csnake PRIVATE csnake_options csnake::cli CLI11::CLI11)
 csnake_precompile(csnake program)
 # The linker keeps the first copy of each inline function, so the optimised libraries come before the unoptimised code.
-foreach(room fca stitcher solver soak store runner campaign model impact report explorer)
-  target_link_options(csnake PRIVATE "LINKER:--whole-archive,$<TARGET_FILE:csnake_${room}>,--no-whole-archive")
+foreach(module fca stitcher solver soak store runner campaign model impact report explorer)
+  target_link_options(csnake PRIVATE "LINKER:--whole-archive,$<TARGET_FILE:csnake_${module}>,--no-whole-archive")
 endforeach()
 install(TARGETS csnake RUNTIME)
 csnake_batch(csnake_cli 4 bazel_build.cc soak_draft.cc)

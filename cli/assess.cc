@@ -4,15 +4,15 @@
 #include <string>
 #include <utility>
 
-#include "campaign/basis.h"
+#include "campaign/gating/basis.h"
+#include "campaign/impact/stale.h"
 #include "cli/bounds.h"
 #include "cli/committed.h"
 #include "cli/kinds.h"
 #include "gate/gaps.h"
 #include "gate/times.h"
-#include "impact/stale.h"
-#include "model/held_test.h"
-#include "report/account.h"
+#include "model/trials/held_test.h"
+#include "report/text/account.h"
 
 namespace csnake::cli {
 namespace {

@@ -10,7 +10,7 @@
 #include "gate/scenarios.h"
 #include "gate/verdict.h"
 #include "model/shard.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::cli {
 

@@ -13,11 +13,11 @@
 #include "cli/output.h"
 #include "cli/project_scan.h"
 #include "config/hook_digest.h"
-#include "model/build_journal.h"
+#include "model/code/build_journal.h"
 #include "model/ids.h"
 #include "runner/programs.h"
 #include "runner/shell.h"
-#include "store/binary_catalogue.h"
+#include "store/programs/binary_catalogue.h"
 
 namespace csnake::cli {
 namespace {

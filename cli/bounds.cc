@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "config/find_event.h"
-#include "config/recovery.h"
-#include "config/schedule.h"
-#include "config/victims.h"
+#include "config/soaks/find_event.h"
+#include "config/soaks/recovery.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/victims.h"
 #include "gate/bounds.h"
 #include "gate/gaps.h"
 #include "runner/system/soak.h"

@@ -5,8 +5,8 @@
 
 #include "config/config.h"
 #include "gate/verdict.h"
-#include "model/soak.h"
-#include "report/overrun.h"
+#include "model/trials/soak.h"
+#include "report/text/overrun.h"
 
 namespace csnake::cli {
 

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "cli/bazel_build.h"
-#include "model/build_journal.h"
+#include "model/code/build_journal.h"
 #include "model/records.h"
 #include "runner/shell.h"
 

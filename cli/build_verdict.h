@@ -1,6 +1,6 @@
 // cli/build_verdict.h — what `csnake build` says when a build has left no fault points.
 //
-//   journal of the wrappers (model/build_journal.h) + the command => BuildVerdict() => cause and remedy
+//   journal of the wrappers (model/code/build_journal.h) + the command => BuildVerdict() => cause and remedy
 //
 // The functions are pure.
 #pragma once

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "runner/project.h"
-#include "store/binary_catalogue.h"
+#include "runner/tests/project.h"
+#include "store/programs/binary_catalogue.h"
 
 namespace csnake::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/open_sites.h"
-#include "model/site.h"
+#include "model/code/open_sites.h"
+#include "model/code/site.h"
 #include "model/status.h"
 
 namespace csnake::cli {

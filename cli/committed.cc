@@ -4,9 +4,9 @@
 #include <set>
 #include <utility>
 
-#include "campaign/basis.h"
+#include "campaign/gating/basis.h"
 #include "cli/known.h"
-#include "config/find_event.h"
+#include "config/soaks/find_event.h"
 #include "runner/system/soak.h"
 
 namespace csnake::cli {

@@ -5,11 +5,11 @@
 #include <filesystem>
 
 #include "cli/command.h"
-#include "cli/interrupt.h"
-#include "cli/log.h"
+#include "cli/terminal/interrupt.h"
+#include "cli/terminal/log.h"
 #include "model/printable.h"
-#include "report/log_text.h"
-#include "store/analysis_cache.h"
+#include "report/text/log_text.h"
+#include "store/campaign/analysis_cache.h"
 
 namespace csnake::cli {
 

@@ -11,15 +11,15 @@
 #include <span>
 #include <utility>
 
-#include "cli/interrupt.h"
-#include "cli/log.h"
+#include "campaign/setup/doctor/checkup_run.h"
+#include "campaign/setup/doctor/gate_time.h"
+#include "cli/terminal/interrupt.h"
+#include "cli/terminal/log.h"
 #include "config/processors.h"
 #include "config/units.h"
-#include "doctor/checkup_run.h"
-#include "doctor/gate_time.h"
-#include "report/outage.h"
-#include "report/survival.h"
-#include "report/verdict.h"
+#include "report/text/outage.h"
+#include "report/text/survival.h"
+#include "report/text/verdict.h"
 #include "runner/programs.h"
 #include "runner/system/soak.h"
 #include "soak/tuning.h"

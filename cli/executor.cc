@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "cli/interrupt.h"
+#include "cli/terminal/interrupt.h"
 
 namespace csnake::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "campaign/slurm/cluster.h"
 #include "cli/command.h"
-#include "slurm/cluster.h"
 
 namespace csnake::cli {
 

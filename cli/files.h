@@ -4,7 +4,7 @@
 #include <string>
 
 #include "campaign/analysis.h"
-#include "report/subject.h"
+#include "report/text/subject.h"
 
 namespace csnake::cli {
 

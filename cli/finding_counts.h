@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::cli {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "cli/interrupt.h"
+#include "cli/terminal/interrupt.h"
 #include "soak/run/real_world.h"
 #include "soak/search/required.h"
 

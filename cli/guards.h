@@ -1,12 +1,12 @@
 // cli/guards.h — the guards of a project within the gate. One whose outage is back fails the build.
 //
-//   Assessment::guards => soak::Ask() => violations and gaps of the judgement, and store/retries.h for `csnake report`
+//   Assessment::guards => soak::Ask() => violations and gaps of the judgement, and store/campaign/retries.h for `csnake report`
 #pragma once
 
 #include <vector>
 
 #include "cli/retry.h"
-#include "store/retries.h"
+#include "store/campaign/retries.h"
 
 namespace csnake::cli {
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <set>
 
-#include "config/find_event.h"
-#include "model/activity.h"
-#include "report/outage.h"
+#include "config/soaks/find_event.h"
+#include "model/runs/activity.h"
+#include "report/text/outage.h"
 #include "soak/evidence/confirm.h"
 #include "soak/obstacles.h"
 

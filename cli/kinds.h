@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/basis.h"
+#include "model/findings/basis.h"
 
 namespace csnake::cli {
 

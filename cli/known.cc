@@ -6,14 +6,14 @@
 #include <filesystem>
 #include <span>
 
-#include "cli/log.h"
 #include "cli/output.h"
-#include "config/schedule.h"
-#include "config/victims.h"
+#include "cli/terminal/log.h"
+#include "config/input/limits.h"
+#include "config/input/text.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/victims.h"
 #include "gate/damage.h"
-#include "input/limits.h"
-#include "input/text.h"
-#include "report/outage.h"
+#include "report/text/outage.h"
 #include "runner/system/soak.h"
 #include "soak/axes/capacity.h"
 #include "soak/evidence/background.h"

@@ -10,7 +10,7 @@
 #include "campaign/analysis.h"
 #include "config/config.h"
 #include "gate/verdict.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::cli {
 

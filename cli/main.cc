@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/colour.h"
 #include "cli/command.h"
-#include "cli/log.h"
-#include "cli/standard_streams.h"
+#include "cli/terminal/colour.h"
+#include "cli/terminal/log.h"
+#include "cli/terminal/standard_streams.h"
 #include "cli/usage.h"
 
 namespace {

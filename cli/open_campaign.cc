@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "cli/log.h"
+#include "cli/terminal/log.h"
 
 namespace csnake::cli {
 namespace {

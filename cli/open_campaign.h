@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "config/config.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::cli {
 

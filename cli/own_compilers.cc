@@ -11,8 +11,8 @@
 
 #include "model/records.h"
 #include "runner/shell.h"
-#include "store/binary_catalogue.h"
-#include "store/folder.h"
+#include "store/campaign/folder.h"
+#include "store/programs/binary_catalogue.h"
 
 namespace csnake::cli {
 namespace {

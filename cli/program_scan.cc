@@ -11,8 +11,8 @@
 #include "cli/bazel_scan.h"
 #include "cli/project_text.h"
 #include "config/paths.h"
-#include "runner/adapters.h"
-#include "store/loader_search.h"
+#include "runner/tests/adapters.h"
+#include "store/programs/loader_search.h"
 
 namespace csnake::cli {
 namespace {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "cli/project_scan.h"
-#include "store/program_outline.h"
+#include "store/programs/program_outline.h"
 
 namespace csnake::cli {
 

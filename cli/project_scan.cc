@@ -16,9 +16,9 @@
 #include "cli/project_text.h"
 #include "cli/suite_scan.h"
 #include "config/paths.h"
-#include "runner/adapters.h"
 #include "runner/process/run_directories.h"
 #include "runner/shell.h"
+#include "runner/tests/adapters.h"
 
 namespace csnake::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "store/program_outline.h"
+#include "store/programs/program_outline.h"
 
 namespace csnake::cli {
 

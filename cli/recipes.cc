@@ -6,7 +6,7 @@
 #include <fstream>
 #include <set>
 
-#include "impact/named_inputs.h"
+#include "campaign/impact/named_inputs.h"
 #include "runner/programs.h"
 
 namespace csnake::cli {

@@ -12,9 +12,9 @@
 #include "cli/exit_codes.h"
 #include "cli/variables.h"
 #include "config/config.h"
-#include "config/dir_limit.h"
 #include "config/schema.h"
-#include "config/timeouts.h"
+#include "config/soaks/dir_limit.h"
+#include "config/soaks/timeouts.h"
 #include "config/units.h"
 
 namespace csnake::cli {

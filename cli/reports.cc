@@ -9,7 +9,7 @@
 
 #include "cli/files.h"
 #include "cli/output.h"
-#include "report/log_text.h"
+#include "report/text/log_text.h"
 
 namespace csnake::cli {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "cli/assess.h"
 #include "config/config.h"
-#include "report/formats.h"
+#include "report/formats/formats.h"
 
 namespace csnake::cli {
 

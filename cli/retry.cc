@@ -5,12 +5,12 @@
 #include <utility>
 #include <vector>
 
-#include "campaign/experiments.h"
-#include "campaign/soak_campaign.h"
-#include "cli/interrupt.h"
+#include "campaign/soaks/soak_campaign.h"
+#include "campaign/tests/experiments.h"
 #include "cli/kinds.h"
+#include "cli/terminal/interrupt.h"
 #include "soak/run/real_world.h"
-#include "store/retries.h"
+#include "store/campaign/retries.h"
 
 namespace csnake::cli {
 namespace {

@@ -2,11 +2,11 @@
 // campaign/, which runs it.
 #pragma once
 
+#include "campaign/slurm/cluster.h"
 #include "cli/assess.h"
 #include "config/config.h"
 #include "runner/progress.h"
-#include "slurm/cluster.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::cli {
 

@@ -7,21 +7,21 @@
 #include <utility>
 #include <vector>
 
-#include "cli/colour.h"
-#include "disturb/production.h"
-#include "model/configured.h"
-#include "model/log_lines.h"
-#include "report/account.h"
-#include "report/brief.h"
-#include "report/condition.h"
-#include "report/json_parts.h"
-#include "report/log_text.h"
-#include "report/margins.h"
-#include "report/outage.h"
-#include "report/story.h"
-#include "report/survival.h"
-#include "report/timeline.h"
-#include "report/verdict.h"
+#include "cli/terminal/colour.h"
+#include "model/disturb/production.h"
+#include "model/trials/configured.h"
+#include "model/trials/log_lines.h"
+#include "report/formats/json_parts.h"
+#include "report/text/account.h"
+#include "report/text/brief.h"
+#include "report/text/condition.h"
+#include "report/text/log_text.h"
+#include "report/text/margins.h"
+#include "report/text/outage.h"
+#include "report/text/story.h"
+#include "report/text/survival.h"
+#include "report/text/timeline.h"
+#include "report/text/verdict.h"
 
 namespace csnake::cli {
 namespace {

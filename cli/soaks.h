@@ -4,8 +4,8 @@
 #include <span>
 #include <string>
 
-#include "model/site.h"
-#include "report/overrun.h"
+#include "model/code/site.h"
+#include "report/text/overrun.h"
 #include "soak/stored.h"
 
 namespace csnake::cli {

@@ -4,10 +4,10 @@
 
 #include <CLI/CLI.hpp>
 
-#include "cli/interrupt.h"
-#include "cli/progress.h"
+#include "cli/terminal/interrupt.h"
+#include "cli/terminal/progress.h"
 #include "runner/names.h"
-#include "store/losses.h"
+#include "store/spool/losses.h"
 
 namespace csnake::cli {
 namespace {

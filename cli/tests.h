@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "campaign/test_campaign.h"
+#include "campaign/tests/test_campaign.h"
 #include "cli/command.h"
 
 namespace CLI {

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "cli/catalogue.h"
-#include "model/unhooked.h"
+#include "model/code/unhooked.h"
 
 namespace csnake::cli {
 

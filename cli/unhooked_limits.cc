@@ -5,9 +5,9 @@
 #include <tuple>
 
 #include "cli/catalogue.h"
-#include "model/asynchronous.h"
-#include "model/failure_switches.h"
-#include "report/json.h"
+#include "model/code/asynchronous.h"
+#include "model/code/failure_switches.h"
+#include "report/formats/json.h"
 #include "soak/thresholds.h"
 
 namespace csnake::cli {

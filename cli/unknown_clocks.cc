@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "cli/catalogue.h"
-#include "model/open_sites.h"
+#include "model/code/open_sites.h"
 
 namespace csnake::cli {
 namespace {

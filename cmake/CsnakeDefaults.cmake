@@ -1,4 +1,4 @@
-# What every target of ours shares, and csnake_library(), which declares a room.
+# What every target of ours shares, and csnake_library(), which declares a module.
 include(GNUInstallDirs)
 include(CsnakeBatches)
 include(CsnakePrecompiledHeaders)

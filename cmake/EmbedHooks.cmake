@@ -1,6 +1,6 @@
-# cmake -DHOOKS=runtime/hooks.h -DCC=clang -DOUT=file.cc -P EmbedHooks.cmake: preprocesses the header as C and as C++,
+# cmake -DHOOKS=instrument/hooks/hooks.h -DCC=clang -DOUT=file.cc -P EmbedHooks.cmake: preprocesses the header as C and as C++,
 # for Clang and for GCC.
-set(text "#include \"instrument/hooks_text.h\"\n\nnamespace csnake::instrument {\n")
+set(text "#include \"instrument/rewrite/hooks_text.h\"\n\nnamespace csnake::instrument {\n")
 foreach(pair "kHooksC|c|gnu11" "kHooksCxx98|c++|gnu++98" "kHooksCxx|c++|gnu++11"
              "kGccHooksC|c|gnu11" "kGccHooksCxx98|c++|gnu++98" "kGccHooksCxx|c++|gnu++11")
   string(REPLACE "|" ";" pair "${pair}")

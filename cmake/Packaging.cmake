@@ -1,7 +1,7 @@
 # What `cmake --install` adds to the programs, and the packages that `cpack` makes: a Debian package, which depends on the clang of
 # Debian, and a tarball, which brings its libraries along and needs nothing but a clang 22. `./dev package` makes both.
 # Without CSNAKE_INSTRUMENT they are named csnake-soak, and need no LLVM.
-install(FILES ${PROJECT_SOURCE_DIR}/runtime/csnake.h DESTINATION include)
+install(FILES ${PROJECT_SOURCE_DIR}/instrument/hooks/csnake.h DESTINATION include)
 install(FILES ${PROJECT_SOURCE_DIR}/config/schema.json DESTINATION share/csnake)
 # `csnake build` looks for Bazel's toolchain above its own folder, installed or not.
 configure_file(${PROJECT_SOURCE_DIR}/cmake/bazel/toolchain.bzl ${CMAKE_BINARY_DIR}/share/csnake/bazel/toolchain.bzl COPYONLY)

@@ -6,8 +6,8 @@
 # pictures of every Markdown file; addresses of other hosts are not fetched. Sections have titles, not numbers:
 # "method 3" is refused, because nothing says when it stops being true.
 cmake_minimum_required(VERSION 4.4)
-set(rooms model disturb input config runtime relay instrument store runner campaign fca solver stitcher report gate explorer cli docs cmake)
-list(JOIN rooms "|" room)
+set(modules model config instrument store runner fca solver stitcher soak gate campaign report cli docs cmake)
+list(JOIN modules "|" module)
 set(violations "")
 
 # Sets `result` to a Markdown file without its code blocks, in which "# ..." is no title and "[a](b)" no link.
@@ -59,7 +59,7 @@ macro(check_pointer)
 endmacro()
 
 set(patterns "")
-foreach(folder IN LISTS rooms ITEMS tests/unit)
+foreach(folder IN LISTS modules ITEMS tests/unit)
   list(APPEND patterns ${ROOT}/${folder}/*.md ${ROOT}/${folder}/*.h ${ROOT}/${folder}/*.cc ${ROOT}/${folder}/*.c
        ${ROOT}/${folder}/*.proto)
 endforeach()
@@ -76,7 +76,7 @@ list(REMOVE_DUPLICATES files)
 list(FILTER files EXCLUDE REGEX "node_modules/|/build/|^tests/layers/breach/")
 foreach(file IN LISTS files)
   file(READ ${ROOT}/${file} text)
-  string(REGEX MATCHALL "[^a-zA-Z0-9_./-](${room})/[a-zA-Z0-9_./-]*[.](h|cc|c|md|proto|cmake|txt)(#[a-z0-9_-]+)?[^a-zA-Z0-9_/*]" found " ${text} ")
+  string(REGEX MATCHALL "[^a-zA-Z0-9_./-](${module})/[a-zA-Z0-9_./-]*[.](h|cc|c|md|proto|cmake|txt)(#[a-z0-9_-]+)?[^a-zA-Z0-9_/*]" found " ${text} ")
   foreach(pointer IN LISTS found)
     string(REGEX MATCH "[a-z].*[a-z0-9]" pointer "${pointer}")
     set(path ${ROOT}/${pointer})

@@ -2,9 +2,10 @@ set(schema ${CMAKE_CURRENT_BINARY_DIR}/schema_text.cc)
 add_custom_command(OUTPUT ${schema} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURRENT_SOURCE_DIR}/schema.json -DHEADER=config/schema.h
     -DFUNCTION=csnake::config::Schema -DOUT=${schema} -P ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake
   DEPENDS schema.json ${PROJECT_SOURCE_DIR}/cmake/EmbedText.cmake VERBATIM)
-csnake_library(config SOURCES commands.cc config.cc entry.cc glob.cc library.cc lists.cc load.cc nearest.cc paths.cc placeholders.cc recovery.cc schema.cc
-               servers.cc settings.cc soak_texts.cc soaks.cc ${schema}
-               tests.cc units.cc PUBLIC csnake::model csnake::disturb PRIVATE csnake::input)
-target_sources(csnake_config PRIVATE automatic_events.cc combined_events.cc events.cc find_event.cc find_soak.cc schedule.cc slow_events.cc victims.cc)
-target_sources(csnake_config PRIVATE health.cc load_tools.cc members.cc metrics.cc processors.cc prometheus.cc scales.cc server_files.cc signals.cc timeouts.cc)
-csnake_batch(csnake_config 4 library.cc servers.cc signals.cc soaks.cc tests.cc timeouts.cc members.cc)
+csnake_library(config SOURCES tests/commands.cc config.cc entry.cc glob.cc tests/library.cc lists.cc load.cc nearest.cc paths.cc placeholders.cc soaks/recovery.cc schema.cc
+               soaks/servers.cc settings.cc soaks/soak_texts.cc soaks/soaks.cc ${schema}
+               tests/tests.cc units.cc PUBLIC csnake::model csnake::disturb PRIVATE csnake::input)
+target_sources(csnake_config PRIVATE soaks/automatic_events.cc soaks/combined_events.cc soaks/events.cc soaks/find_event.cc soaks/find_soak.cc soaks/schedule.cc soaks/slow_events.cc soaks/victims.cc)
+target_sources(csnake_config PRIVATE soaks/health.cc soaks/load_tools.cc soaks/members.cc soaks/metrics.cc processors.cc soaks/prometheus.cc soaks/scales.cc soaks/server_files.cc soaks/signals.cc soaks/timeouts.cc)
+csnake_batch(csnake_config 4 tests/library.cc soaks/servers.cc soaks/signals.cc soaks/soaks.cc tests/tests.cc soaks/timeouts.cc soaks/members.cc)
+add_subdirectory(input)

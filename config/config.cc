@@ -6,7 +6,7 @@
 
 #include "config/schema.h"
 #include "config/settings.h"
-#include "config/soak_texts.h"
+#include "config/soaks/soak_texts.h"
 #include "model/ids.h"
 
 namespace csnake::config {

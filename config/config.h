@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
-#include "config/library.h"
-#include "config/metrics.h"
+#include "config/soaks/metrics.h"
+#include "config/tests/library.h"
 #include "config/units.h"
 #include "model/status.h"
 
@@ -56,7 +56,7 @@ struct RecoveryBounds {
 // One entry of a soak's `events`, or an automatic one: something that happens to the running system, and ends.
 struct SoakEvent {
   std::string name;
-  std::string kind = "run";  // Its key, and its name in disturb/.
+  std::string kind = "run";  // Its key, and its name in model/disturb/.
   // Servers, roles and the words of victims.h; or one program of the system, by its path relative to root.
   std::vector<std::string> victims = {};
   bool of_server = false;             // It has victims, and they are no program.
@@ -68,7 +68,7 @@ struct SoakEvent {
   RecoveryBounds recovery = {};       // Each that is set goes before the soak's.
   bool automatic = false;
   bool by_default = false;  // It is automatic, and no `auto_events` names its kind.
-  std::string stress = {};  // Of `slow`: its name in disturb/, and the cost of an iteration.
+  std::string stress = {};  // Of `slow`: its name in model/disturb/, and the cost of an iteration.
   int64_t cost_ns = 0;
 
   // With `then` or `repeat`: the faults of one round (schedule.h). `length_ns` then spans all rounds, and the other fields

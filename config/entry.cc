@@ -4,7 +4,7 @@
 #include <charconv>
 #include <regex>
 
-#include "input/limits.h"
+#include "config/input/limits.h"
 
 namespace csnake::config {
 

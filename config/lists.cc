@@ -5,10 +5,10 @@
 #include <set>
 
 #include "config/entry.h"
-#include "config/library_list.h"
+#include "config/input/limits.h"
+#include "config/input/text.h"
 #include "config/nearest.h"
-#include "input/limits.h"
-#include "input/text.h"
+#include "config/tests/library_list.h"
 
 namespace csnake::config {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "config/config.h"
-#include "input/node.h"
+#include "config/input/node.h"
 
 namespace csnake::config {
 

@@ -4,14 +4,14 @@
 #include <filesystem>
 #include <set>
 
-#include "config/commands.h"
 #include "config/config.h"
+#include "config/input/limits.h"
+#include "config/input/read.h"
+#include "config/input/text.h"
 #include "config/lists.h"
 #include "config/nearest.h"
 #include "config/settings.h"
-#include "input/limits.h"
-#include "input/read.h"
-#include "input/text.h"
+#include "config/tests/commands.h"
 
 namespace csnake::config {
 namespace {

@@ -1,6 +1,6 @@
 #include "config/schema.h"
 
-#include "input/read.h"
+#include "config/input/read.h"
 
 namespace csnake::config {
 namespace {

@@ -3,7 +3,7 @@
 //   store::Reader => AsIfInjected => FindEdges() => edges that no fault made
 #pragma once
 
-#include "store/reader.h"
+#include "store/campaign/reader.h"
 
 namespace csnake::fca {
 

@@ -23,8 +23,8 @@
 #include <string>
 #include <vector>
 
-#include "model/outcomes.h"
-#include "store/reader.h"
+#include "model/findings/outcomes.h"
+#include "store/campaign/reader.h"
 
 namespace csnake::fca {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "model/run.h"
-#include "store/reader.h"
+#include "model/runs/run.h"
+#include "store/campaign/reader.h"
 
 namespace csnake::fca {
 

@@ -13,8 +13,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "model/cycle.h"
-#include "model/run.h"
+#include "model/findings/cycle.h"
+#include "model/runs/run.h"
 
 namespace csnake::fca {
 

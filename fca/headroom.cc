@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "fca/statistics.h"
-#include "model/failures.h"
+#include "model/runs/failures.h"
 
 namespace csnake::fca {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/timeouts.h"
+#include "model/code/timeouts.h"
 
 namespace csnake::fca {
 

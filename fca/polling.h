@@ -9,7 +9,7 @@
 #include <span>
 
 #include "fca/growth.h"
-#include "store/reader.h"
+#include "store/campaign/reader.h"
 
 namespace csnake::fca {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "fca/tuning.h"
-#include "model/ordinary.h"
+#include "model/code/ordinary.h"
 
 namespace csnake::fca {
 namespace {

@@ -9,7 +9,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "model/word_hash.h"
+#include "model/runs/word_hash.h"
 
 namespace csnake::fca {
 namespace {

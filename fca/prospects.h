@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::fca {
 

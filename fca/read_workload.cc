@@ -9,7 +9,7 @@
 
 #include "fca/polling.h"
 #include "model/image.h"
-#include "store/keeper.h"
+#include "store/campaign/keeper.h"
 
 namespace csnake::fca {
 namespace {

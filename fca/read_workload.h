@@ -10,7 +10,7 @@
 #include <string>
 
 #include "fca/workload_tests.h"
-#include "store/reader.h"
+#include "store/campaign/reader.h"
 
 namespace csnake::fca {
 

@@ -22,7 +22,7 @@
 #include <vector>
 
 #include "fca/summary.h"
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::fca {
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/ordinary.h"
+#include "model/code/ordinary.h"
 
 namespace csnake::fca {
 namespace {
 
-// A process keeps at most this many states of its injection (runtime/); as many may mean that there were more.
+// A process keeps at most this many states of its injection (instrument/hooks/); as many may mean that there were more.
 constexpr size_t kInjectionStatesKept = 8;
 
 void MergeTimeline(model::Timeline& into, const model::Timeline& from) {

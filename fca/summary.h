@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "fca/tables.h"
-#include "model/run.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/runs/run.h"
 
 namespace csnake::fca {
 
@@ -101,7 +101,7 @@ using OutcomeCounts = std::unordered_map<model::SiteId, std::array<uint64_t, 2>>
 void CountOutcomes(const RunSummary& run, const Tables& tables, OutcomeCounts& counts);
 
 // Whether this outcome of a negation or detector is an occurrence: the one that is not ordinary in profile runs
-// (model/ordinary.h). If neither outcome is rare, the site has no occurrences. Absent when `counts` never saw the site
+// (model/code/ordinary.h). If neither outcome is rare, the site has no occurrences. Absent when `counts` never saw the site
 // evaluated. True for all other kinds.
 std::optional<bool> IsUnusual(const model::Fault& effect, const OutcomeCounts& counts);
 

@@ -12,8 +12,8 @@
 #include <unordered_set>
 #include <vector>
 
-#include "model/flat_map.h"
-#include "model/states.h"
+#include "model/runs/flat_map.h"
+#include "model/runs/states.h"
 
 namespace csnake::fca {
 

@@ -7,7 +7,7 @@
 
 #include "fca/occurrences.h"
 #include "fca/polling.h"
-#include "model/work.h"
+#include "model/code/work.h"
 
 namespace csnake::fca {
 namespace {

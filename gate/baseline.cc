@@ -7,8 +7,8 @@
 #include <set>
 #include <span>
 
-#include "input/fields.h"
-#include "input/read.h"
+#include "config/input/fields.h"
+#include "config/input/read.h"
 
 namespace csnake::gate {
 namespace {

@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "report/outage.h"
+#include "report/text/outage.h"
 
 namespace csnake::gate {
 namespace {

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "gate/verdict.h"
-#include "report/overrun.h"
+#include "report/text/overrun.h"
 
 namespace csnake::gate {
 

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <ranges>
 
-#include "model/peers.h"
-#include "report/outage.h"
+#include "model/trials/peers.h"
+#include "report/text/outage.h"
 
 namespace csnake::gate {
 namespace {

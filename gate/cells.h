@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "gate/story.h"
-#include "model/survival.h"
+#include "model/trials/survival.h"
 
 namespace csnake::gate {
 

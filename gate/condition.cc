@@ -8,7 +8,7 @@
 #include <ranges>
 
 #include "gate/stress_at.h"
-#include "report/condition.h"
+#include "report/text/condition.h"
 
 namespace csnake::gate {
 namespace {

@@ -11,10 +11,10 @@
 #include <span>
 #include <string>
 
+#include "config/input/fields.h"
 #include "gate/place.h"
-#include "input/fields.h"
-#include "model/configured.h"
-#include "model/soak.h"
+#include "model/trials/configured.h"
+#include "model/trials/soak.h"
 
 namespace csnake::gate {
 

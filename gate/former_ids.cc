@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <set>
 
-#include "model/activity.h"
-#include "model/cause.h"
-#include "model/cycle_id.h"
+#include "model/findings/cycle_id.h"
 #include "model/ids.h"
+#include "model/runs/activity.h"
+#include "model/trials/cause.h"
 
 namespace csnake::gate {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::gate {
 

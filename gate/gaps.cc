@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "gate/worse.h"
-#include "report/outage.h"
-#include "report/verdict.h"
+#include "report/text/outage.h"
+#include "report/text/verdict.h"
 
 namespace csnake::gate {
 namespace {

@@ -1,6 +1,6 @@
 // gate/gaps.h — what had to be checked and was not. A build with a gap does not pass.
 //
-// A budget always leaves work undone, and that is no gap. A gap is a trial of a required set (soak/required.h) or another
+// A budget always leaves work undone, and that is no gap. A gap is a trial of a required set (soak/search/required.h) or another
 // check that csnake.yml asks for and that has no result, or a result that nobody can rely on. Pure.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gate/verdict.h"
-#include "model/basis.h"
+#include "model/findings/basis.h"
 
 namespace csnake::gate {
 

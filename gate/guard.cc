@@ -9,11 +9,11 @@
 #include <iterator>
 #include <map>
 
+#include "config/input/fields.h"
+#include "config/input/read.h"
+#include "config/input/text.h"
 #include "gate/condition.h"
 #include "gate/stress_at.h"
-#include "input/fields.h"
-#include "input/read.h"
-#include "input/text.h"
 
 namespace csnake::gate {
 namespace {

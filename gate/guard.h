@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "gate/place.h"
-#include "model/soak.h"
 #include "model/status.h"
+#include "model/trials/soak.h"
 
 namespace csnake::gate {
 

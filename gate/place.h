@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/site.h"
+#include "model/code/site.h"
 
 namespace csnake::gate {
 

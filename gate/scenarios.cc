@@ -7,8 +7,8 @@
 #include <optional>
 #include <string_view>
 
-#include "model/held_test.h"
-#include "report/outage.h"
+#include "model/trials/held_test.h"
+#include "report/text/outage.h"
 
 namespace csnake::gate {
 namespace {

@@ -1,6 +1,6 @@
 // gate/scenarios.h — the trials that repeat what a project has committed: its guards, and the outages of its baseline file.
 //
-//   baseline + guards + the code and the soaks as they are now => ScenariosOf() => the required set (soak/required.h)
+//   baseline + guards + the code and the soaks as they are now => ScenariosOf() => the required set (soak/search/required.h)
 //
 // Pure.
 #pragma once
@@ -13,7 +13,7 @@
 
 #include "gate/guard.h"
 #include "gate/verdict.h"
-#include "model/basis.h"
+#include "model/findings/basis.h"
 
 namespace csnake::gate {
 

@@ -7,14 +7,14 @@
 
 #include "gate/damage.h"
 #include "gate/former_ids.h"
-#include "model/activity.h"
-#include "model/cause.h"
-#include "model/peers.h"
-#include "report/condition.h"
-#include "report/outage.h"
-#include "report/production.h"
-#include "report/story.h"
-#include "report/timeline.h"
+#include "model/runs/activity.h"
+#include "model/trials/cause.h"
+#include "model/trials/peers.h"
+#include "report/text/condition.h"
+#include "report/text/outage.h"
+#include "report/text/production.h"
+#include "report/text/story.h"
+#include "report/text/timeline.h"
 
 namespace csnake::gate {
 namespace {

@@ -17,8 +17,8 @@
 
 #include "gate/condition.h"
 #include "gate/place.h"
-#include "model/cycle.h"
-#include "model/soak.h"
+#include "model/findings/cycle.h"
+#include "model/trials/soak.h"
 
 namespace csnake::gate {
 

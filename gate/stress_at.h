@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "disturb/stress.h"
 #include "gate/place.h"
+#include "model/disturb/stress.h"
 
 namespace csnake::gate {
 

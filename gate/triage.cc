@@ -7,10 +7,10 @@
 #include <cstdio>
 #include <set>
 
+#include "config/input/fields.h"
+#include "config/input/read.h"
+#include "config/input/text.h"
 #include "gate/internal/triage_file.h"
-#include "input/fields.h"
-#include "input/read.h"
-#include "input/text.h"
 
 namespace csnake::gate {
 namespace {

@@ -4,10 +4,10 @@
 #include <set>
 #include <utility>
 
+#include "config/input/limits.h"
+#include "config/input/text.h"
 #include "gate/internal/triage_file.h"
 #include "gate/triage.h"
-#include "input/limits.h"
-#include "input/text.h"
 
 namespace csnake::gate {
 namespace {

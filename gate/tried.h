@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "gate/story.h"
-#include "model/basis.h"
-#include "store/campaign.h"
+#include "model/findings/basis.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::gate {
 

@@ -9,7 +9,7 @@
 
 #include "gate/gaps.h"
 #include "gate/worse.h"
-#include "report/outage.h"
+#include "report/text/outage.h"
 
 namespace csnake::gate {
 namespace {

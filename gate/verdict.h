@@ -20,9 +20,9 @@
 #include "gate/baseline.h"
 #include "gate/compare.h"
 #include "gate/triage.h"
-#include "report/judged.h"
-#include "report/overrun.h"
-#include "report/verdict.h"
+#include "report/text/judged.h"
+#include "report/text/overrun.h"
+#include "report/text/verdict.h"
 
 namespace csnake::gate {
 

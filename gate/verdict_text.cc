@@ -8,8 +8,8 @@
 #include <ranges>
 
 #include "gate/verdict.h"
-#include "report/log_text.h"
-#include "report/verdict_json.h"
+#include "report/formats/verdict_json.h"
+#include "report/text/log_text.h"
 
 namespace csnake::gate {
 namespace {

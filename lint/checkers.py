@@ -14,7 +14,7 @@ from cache import Entry, key_of, scan, unit_of
 from new_files import LintError
 
 HERE = Path(__file__).resolve().parent
-PAGE = "explorer/web"
+PAGE = "report/explorer/web"
 LANGUAGES = {"c++": ".c .cc .cpp .cxx .h .hpp", "shell": ".sh .bash", "python": ".py",
              "web": ".js .mjs .cjs .ts .mts .svelte"}
 INTERPRETERS = {"shell": rb"(ba|da)?sh", "python": rb"python[0-9.]*", "web": rb"node"}
@@ -63,8 +63,8 @@ def members_of(root: Path, entry: Entry) -> list[Entry]:
     if not batch.name.endswith(".batch.cc"):
         return [entry]
     return [{**entry, "file": str(root / name),
-             "command": entry["command"].replace(str(batch), str(root / name)).replace(batch.name, in_room)}
-            for name, in_room in re.findall(r'^#include "([^/]*/(.*))"', batch.read_text(), re.M)]
+             "command": entry["command"].replace(str(batch), str(root / name)).replace(batch.name, in_module)}
+            for name, in_module in re.findall(r'^#include "([^/]*/(.*))"', batch.read_text(), re.M)]
 
 
 def each_file_alone(root: Path, build: Path) -> Path:
@@ -83,7 +83,8 @@ def each_file_alone(root: Path, build: Path) -> Path:
 
 def flags_of(root: Path, path: str, is_header: bool) -> list[str]:
     # A system under test is not in the compilation database; its headers are in its own folders.
-    own = [root / "runtime", *(root / up / sub for up in PurePath(path).parents for sub in ("", "src", "include"))]
+    own = [root / "instrument/hooks",
+           *(root / up / sub for up in PurePath(path).parents for sub in ("", "src", "include"))]
     return ["-Xclang", "-analyzer-config", "-Xclang", ANALYZER, "-fno-caret-diagnostics",
             *(f"-iquote{folder}" for folder in own), *([] if is_header else USED_TEMPLATES_ONLY)]
 

@@ -1,26 +1,26 @@
 find_package(Threads REQUIRED)
 find_package(nlohmann_json REQUIRED)
-csnake_library(runner SOURCES adapters.cc adapters/adapter.cc adapters/boost.cc adapters/catch2.cc adapters/command.cc
-                       adapters/ctest.cc adapters/ctest_wrap.cc adapters/doctest.cc adapters/frameworks.cc adapters/gtest.cc batch.cc execute.cc origin.cc process/pressure.cc process/process.cc process/process_tree.cc
-                       profile.cc programs.cc project.cc recording.cc repro.cc revision.cc process/run_directories.cc run_page.cc screen.cc session.cc session_profile.cc
-                       shell.cc system/soak.cc system/soak_events.cc health/soak_health.cc system/soak_logs.cc
-                       system/ports.cc clock/soak_clocks.cc system/soak_commands.cc system/soak_load.cc system/soak_network.cc system/soak_server.cc system/soak_servers.cc system/starts.cc
+csnake_library(runner SOURCES tests/adapters.cc tests/adapters/adapter.cc tests/adapters/boost.cc tests/adapters/catch2.cc tests/adapters/command.cc
+                       tests/adapters/ctest.cc tests/adapters/ctest_wrap.cc tests/adapters/doctest.cc tests/adapters/frameworks.cc tests/adapters/gtest.cc tests/batch.cc tests/execute.cc tests/origin.cc process/pressure.cc process/process.cc process/process_tree.cc
+                       tests/profile.cc programs.cc tests/project.cc recording.cc tests/repro.cc tests/revision.cc process/run_directories.cc run_page.cc tests/screen.cc tests/session.cc tests/session_profile.cc
+                       shell.cc system/soak.cc system/soak_events.cc system/soak_health.cc system/soak_logs.cc
+                       system/ports.cc system/soak_clocks.cc system/soak_commands.cc system/soak_load.cc system/soak_network.cc system/soak_server.cc system/soak_servers.cc system/starts.cc
                PUBLIC csnake::model csnake::store csnake::config PRIVATE fmt::fmt nlohmann_json::nlohmann_json
                        Threads::Threads)
-target_sources(csnake_runner PRIVATE ctest_expression.cc executor.cc private_tree.cc run_headroom.cc system/links.cc test_network.cc test_rules.cc unrecorded.cc)
-target_sources(csnake_runner PRIVATE held/driver.cc held/held_run.cc held/held_test.cc run_command.cc)
+target_sources(csnake_runner PRIVATE tests/ctest_expression.cc tests/executor.cc tests/private_tree.cc tests/run_headroom.cc system/links.cc tests/test_network.cc tests/test_rules.cc tests/unrecorded.cc)
+target_sources(csnake_runner PRIVATE tests/held/driver.cc tests/held/held_run.cc tests/held/held_test.cc tests/run_command.cc)
 target_sources(csnake_runner PRIVATE process/listeners.cc system/server_devices.cc system/setup_steps.cc system/slow_processor.cc)
-target_sources(csnake_runner PRIVATE health/health_pattern.cc health/health_readers.cc health/load_tool_readers.cc health/numbers.cc system/shared_files.cc health/terminal.cc)
-target_sources(csnake_runner PRIVATE clock/keeper/core.cc clock/keeper/packets.cc clock/keeper/refusals.cc clock/keeper/threads.cc clock/preload.cc
-                                     clock/keeper/paused_listeners.cc clock/mapped_code.cc clock/own_clocks.cc clock/simulated_clock.cc)
+target_sources(csnake_runner PRIVATE health/health_pattern.cc health/health_readers.cc health/load_tool_readers.cc health/numbers.cc system/shared_files.cc process/terminal.cc)
+target_sources(csnake_runner PRIVATE intercept/keeper/core.cc intercept/keeper/packets.cc intercept/keeper/refusals.cc intercept/keeper/threads.cc intercept/keeper/preload.cc
+                                     intercept/keeper/paused_listeners.cc intercept/keeper/mapped_code.cc intercept/keeper/own_clocks.cc intercept/keeper/simulated_clock.cc)
 
 target_sources(csnake_runner PRIVATE system/added_loads.cc system/questions.cc system/strike.cc system/verify.cc)
-target_sources(csnake_runner PRIVATE system/server_folder.cc system/shared_memory.cc system/soak_activity.cc health/soak_signals.cc)
+target_sources(csnake_runner PRIVATE system/server_folder.cc process/shared_memory.cc system/soak_activity.cc system/soak_signals.cc)
 target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc system/kept_logs.cc health/signal_reader.cc health/metric_reader.cc)
-target_sources(csnake_runner PRIVATE clock/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
+target_sources(csnake_runner PRIVATE intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
 # Started for each run, so it has nothing to load.
-add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc clock/system_time.cc
-                                 ../relay/join.cc ../relay/line.cc)
+add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc process/system_time.cc
+                                 intercept/relay/join.cc intercept/relay/line.cc)
 target_link_libraries(csnake-supervisor PRIVATE csnake_options)
 target_include_directories(csnake-supervisor PRIVATE ${PROJECT_SOURCE_DIR})
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
@@ -38,4 +38,8 @@ target_include_directories(csnake-scrape PRIVATE ${PROJECT_SOURCE_DIR})
 install(TARGETS csnake-scrape RUNTIME)
 
 add_dependencies(csnake_runner csnake-relay csnake-scrape csnake-supervisor csnake_activity csnake_clocks csnake_simulated)
-csnake_batch(csnake_runner 8 clock/simulated_clock.cc held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc)
+csnake_batch(csnake_runner 8 intercept/keeper/simulated_clock.cc tests/held/held_run.cc health/health_readers.cc health/numbers.cc system/questions.cc system/soak.cc system/verify.cc)
+
+add_subdirectory(intercept/activity)
+add_subdirectory(intercept/clocks)
+add_subdirectory(intercept/relay)

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "model/run.h"
+#include "model/runs/run.h"
 
 namespace csnake::runner {
 

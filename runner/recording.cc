@@ -5,7 +5,7 @@
 
 #include <string_view>
 
-#include "store/losses.h"
+#include "store/spool/losses.h"
 
 namespace csnake::runner {
 namespace {

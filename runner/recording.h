@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-#include "model/run.h"
+#include "model/runs/run.h"
 #include "model/status.h"
 
 namespace csnake::runner {

@@ -13,7 +13,7 @@
 #include <span>
 #include <utility>
 
-#include "runtime/page.h"
+#include "instrument/hooks/page.h"
 
 namespace csnake::runner {
 

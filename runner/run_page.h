@@ -1,4 +1,4 @@
-// runner/run_page.h — csnake's side of the page that all processes of a run share (runtime/page.h).
+// runner/run_page.h — csnake's side of the page that all processes of a run share (instrument/hooks/page.h).
 //
 //   Make() => start the processes => Arm() => they make the fault => Look(), Disarm() => Arm() the next one
 #pragma once
@@ -7,9 +7,9 @@
 #include <span>
 #include <string>
 
-#include "model/held_test.h"
-#include "model/run.h"
+#include "model/runs/run.h"
 #include "model/status.h"
+#include "model/trials/held_test.h"
 
 struct csnake_page;
 
@@ -74,7 +74,7 @@ class RunPage {
  private:
   explicit RunPage(csnake_page* page) : page_(page) {}
   csnake_page* page_;
-  int next_ = 0;  // Place to arm next, if it is free: one that was just freed is taken last (runtime/page.h).
+  int next_ = 0;  // Place to arm next, if it is free: one that was just freed is taken last (instrument/hooks/page.h).
 };
 
 }  // namespace csnake::runner

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/configured.h"
+#include "model/trials/configured.h"
 #include "soak/judge/margins.h"
 #include "soak/judge/signs.h"
 #include "soak/thresholds.h"

@@ -1,15 +1,15 @@
 // soak/margin_summary.h — the margins of all trials together: which limits are nearest, and what was never reached.
 //
-//   Trial::margins, Sweep::reached => SummariseMargins() => report/margins.h
+//   Trial::margins, Sweep::reached => SummariseMargins() => report/text/margins.h
 //
 // Pure.
 #pragma once
 
 #include <span>
 
-#include "model/margin_summary.h"
-#include "model/site.h"
-#include "store/sweeps.h"
+#include "model/code/site.h"
+#include "model/trials/margin_summary.h"
+#include "store/campaign/sweeps.h"
 
 namespace csnake::soak {
 

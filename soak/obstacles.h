@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "disturb/stress.h"
-#include "model/obstacles.h"
+#include "model/disturb/stress.h"
+#include "model/trials/obstacles.h"
 
 namespace csnake::soak {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "config/find_soak.h"
+#include "config/soaks/find_soak.h"
 #include "soak/run/recorder.h"
 #include "soak/search/order.h"
 #include "soak/search/search.h"

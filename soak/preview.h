@@ -12,7 +12,7 @@
 #include "config/config.h"
 #include "soak/run/real_world.h"
 #include "soak/search/wanted.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::soak {
 

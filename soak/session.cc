@@ -12,10 +12,10 @@
 #include <thread>
 #include <utility>
 
-#include "config/find_soak.h"
 #include "config/processors.h"
-#include "model/configured.h"
-#include "model/held_test.h"
+#include "config/soaks/find_soak.h"
+#include "model/trials/configured.h"
+#include "model/trials/held_test.h"
 #include "runner/deadline.h"
 #include "runner/names.h"
 #include "runner/process/process.h"

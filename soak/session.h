@@ -17,7 +17,7 @@
 #include "soak/run/real_world.h"
 #include "soak/search/wanted.h"
 #include "soak/stored.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::soak {
 

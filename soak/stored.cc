@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "soak/evidence/confirm.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/describe.h"

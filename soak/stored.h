@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/margin_summary.h"
-#include "model/survival.h"
+#include "model/trials/margin_summary.h"
+#include "model/trials/survival.h"
 #include "soak/evidence/table.h"
 #include "soak/findings/conclusions.h"
 #include "soak/run/healthy.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::soak {
 

@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
-#include "config/find_event.h"
-#include "config/victims.h"
-#include "model/activity.h"
+#include "config/soaks/find_event.h"
+#include "config/soaks/victims.h"
+#include "model/runs/activity.h"
 #include "runner/system/soak.h"
 #include "soak/evidence/table.h"
 #include "soak/margin_summary.h"

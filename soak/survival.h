@@ -1,6 +1,6 @@
 // soak/survival.h — what the stored trials say that each system survives.
 //
-//   trials and sweeps of all soaks => SurvivalOf() => model::Survival => report/survival.h
+//   trials and sweeps of all soaks => SurvivalOf() => model::Survival => report/text/survival.h
 //
 // Pure.
 #pragma once
@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/site.h"
-#include "model/survival.h"
+#include "model/code/site.h"
+#include "model/trials/survival.h"
 #include "soak/evidence/trials.h"
-#include "store/sweeps.h"
+#include "store/campaign/sweeps.h"
 
 namespace csnake::soak {
 

@@ -1,4 +1,4 @@
-// soak/sweep_log.h — notes how a sweep went in each soak, for the verdict (store/sweeps.h).
+// soak/sweep_log.h — notes how a sweep went in each soak, for the verdict (store/campaign/sweeps.h).
 //
 // Threads: one at a time.
 #pragma once
@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 #include "soak/search/agenda.h"
-#include "store/sweeps.h"
+#include "store/campaign/sweeps.h"
 
 namespace csnake::soak {
 

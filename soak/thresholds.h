@@ -14,7 +14,7 @@
 #include <map>
 #include <vector>
 
-#include "model/site.h"
+#include "model/code/site.h"
 
 namespace csnake::soak {
 

@@ -5,7 +5,7 @@
 
 #include <functional>
 
-#include "model/survival.h"
+#include "model/trials/survival.h"
 #include "soak/evidence/table.h"
 
 namespace csnake::soak {

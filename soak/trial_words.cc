@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "config/units.h"
-#include "model/activity.h"
-#include "model/held_test.h"
+#include "model/runs/activity.h"
+#include "model/trials/held_test.h"
 #include "soak/judge/signs.h"
 #include "soak/run/start.h"
 

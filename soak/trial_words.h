@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "model/site.h"
-#include "model/soak.h"
+#include "model/code/site.h"
+#include "model/trials/soak.h"
 
 namespace csnake::soak {
 

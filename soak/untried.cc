@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "config/schedule.h"
-#include "config/victims.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/victims.h"
 #include "soak/judge/borne.h"
 #include "soak/search/loads.h"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/survival.h"
+#include "model/trials/survival.h"
 #include "soak/evidence/table.h"
 #include "soak/obstacles.h"
 

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/soak.h"
-#include "store/campaign.h"
+#include "model/trials/soak.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::soak {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "model/asynchronous.h"
-#include "model/timeouts.h"
-#include "model/work.h"
+#include "model/code/asynchronous.h"
+#include "model/code/timeouts.h"
+#include "model/code/work.h"
 #include "stitcher/strength.h"
 
 namespace csnake::stitcher {

@@ -1,15 +1,15 @@
 // stitcher/clarity.h — which of several cycles explains a finding best?
 //
 // One order for all who choose a story: the ways of one loop (clusters.h), the loops of one error (join.h), and the
-// cycles through an outage (campaign/soak_story.h). It was chosen on all nine targets.
+// cycles through an outage (campaign/soaks/soak_story.h). It was chosen on all nine targets.
 #pragma once
 
 #include <compare>
 #include <set>
 #include <vector>
 
-#include "model/cycle.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "model/cycle_id.h"
+#include "model/findings/cycle_id.h"
 #include "stitcher/clarity.h"
 #include "stitcher/internal/core.h"
 #include "stitcher/internal/leaders.h"

@@ -12,8 +12,8 @@
 
 #include <vector>
 
-#include "model/cycle.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "model/flat_map.h"
+#include "model/runs/flat_map.h"
 #include "stitcher/clusters.h"
 #include "stitcher/fingerprint.h"
 #include "stitcher/internal/edge_order.h"

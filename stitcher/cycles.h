@@ -27,7 +27,7 @@
 #include <limits>
 #include <vector>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 #include "solver/compatibility.h"
 
 namespace csnake::stitcher {

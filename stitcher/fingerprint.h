@@ -15,7 +15,7 @@
 #include <string>
 #include <tuple>
 
-#include "model/run.h"
+#include "model/runs/run.h"
 
 namespace csnake::stitcher {
 

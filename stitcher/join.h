@@ -15,7 +15,7 @@
 // What soak trials judged stands alone: they made one loop bring the system down, and not the others.
 #pragma once
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "model/cycle.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/work.h"
+#include "model/code/work.h"
 #include "stitcher/clarity.h"
 
 namespace csnake::stitcher {

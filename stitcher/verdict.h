@@ -18,7 +18,7 @@
 
 #include <vector>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

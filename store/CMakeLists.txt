@@ -8,13 +8,13 @@ add_library(csnake_schema STATIC ${schema_sources} ${schema_headers})
 target_include_directories(csnake_schema SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(csnake_schema PUBLIC protobuf::libprotobuf-lite)
 
-csnake_library(store SOURCES activity.cc analysis_cache.cc binary_catalogue.cc campaign.cc convert.cc convert_record.cc convert_trial.cc internal/convert_plan.cc internal/earlier_trial.cc internal/convert_fault.cc elf_file.cc folder.cc inputs.cc live_counts.cc live_margins.cc live_spool.cc loader_search.cc losses.cc replace_file.cc run_key.cc spool_checks.cc spool_merge.cc
-               spool_reader.cc subset_reader.cc trial_key.cc write_lock.cc
-               internal/checked.cc internal/checksum.cc internal/database.cc internal/digest.cc internal/engine.cc internal/files.cc internal/repeats.cc internal/seal.cc internal/unsealed.cc
+csnake_library(store SOURCES campaign/activity.cc campaign/analysis_cache.cc programs/binary_catalogue.cc campaign/campaign.cc campaign/convert.cc campaign/convert_record.cc campaign/convert_trial.cc campaign/internal/convert_plan.cc upgrade/earlier_trial.cc campaign/internal/convert_fault.cc programs/elf_file.cc campaign/folder.cc campaign/inputs.cc spool/live_counts.cc spool/live_margins.cc spool/live_spool.cc programs/loader_search.cc spool/losses.cc replace_file.cc campaign/run_key.cc spool/spool_checks.cc spool/spool_merge.cc
+               spool/spool_reader.cc campaign/subset_reader.cc campaign/trial_key.cc campaign/write_lock.cc
+               campaign/internal/checked.cc campaign/internal/checksum.cc campaign/internal/database.cc campaign/internal/digest.cc campaign/internal/engine.cc campaign/internal/files.cc campaign/internal/repeats.cc campaign/internal/seal.cc campaign/internal/unsealed.cc
                PUBLIC csnake::model PRIVATE csnake_schema RocksDB::rocksdb-shared xxhash)
 # What spares reading the runs again.
-target_sources(csnake_store PRIVATE usual.cc internal/cache_file.cc internal/run_index.cc)
+target_sources(csnake_store PRIVATE campaign/usual.cc campaign/internal/cache_file.cc campaign/internal/run_index.cc)
 # Records for the verdict.
-target_sources(csnake_store PRIVATE folder_lock.cc retries.cc sweeps.cc unexplained.cc)
-target_sources(csnake_store PRIVATE libtool.cc program_outline.cc server_traces.cc)
+target_sources(csnake_store PRIVATE committed/folder_lock.cc campaign/retries.cc campaign/sweeps.cc campaign/unexplained.cc)
+target_sources(csnake_store PRIVATE programs/libtool.cc programs/program_outline.cc spool/server_traces.cc)
 csnake_batch(csnake_store 6)

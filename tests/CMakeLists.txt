@@ -9,7 +9,7 @@ add_subdirectory(reports)
 add_subdirectory(layers)
 add_test(NAME real_benchmark COMMAND ${PROJECT_SOURCE_DIR}/targets/real/run_test.py)
 set_tests_properties(real_benchmark PROPERTIES LABELS unit TIMEOUT 120)
-add_subdirectory(${PROJECT_SOURCE_DIR}/explorer/web ${PROJECT_BINARY_DIR}/explorer/web)  # The page's tests.
+add_subdirectory(${PROJECT_SOURCE_DIR}/report/explorer/web ${PROJECT_BINARY_DIR}/report/explorer/web)  # The page's tests.
 if(CSNAKE_FUZZ)
   add_subdirectory(fuzz)
 endif()

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "config/input/node.h"
 #include "gate/triage.h"
-#include "input/node.h"
 
 namespace csnake::gate {
 

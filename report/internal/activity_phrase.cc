@@ -9,12 +9,12 @@
 #include <string_view>
 #include <utility>
 
-#include "model/activity.h"
-#include "report/condition.h"
+#include "model/runs/activity.h"
 #include "report/internal/outage_phrase.h"
 #include "report/internal/phrase.h"
 #include "report/internal/scaled.h"
-#include "report/timeline.h"
+#include "report/text/condition.h"
+#include "report/text/timeline.h"
 
 namespace csnake::report {
 namespace {

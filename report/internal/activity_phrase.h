@@ -1,12 +1,12 @@
-// report/internal/activity_phrase.h — what a server does with files, sockets and its log (model/activity.h), in an
+// report/internal/activity_phrase.h — what a server does with files, sockets and its log (model/runs/activity.h), in an
 // operator's words and units. All are phrases (phrase.h), and all faults are activities.
 #pragma once
 
 #include <string>
 
-#include "disturb/stress.h"
-#include "model/site.h"
-#include "model/soak.h"
+#include "model/code/site.h"
+#include "model/disturb/stress.h"
+#include "model/trials/soak.h"
 
 namespace csnake::report {
 

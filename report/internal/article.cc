@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
-#include "model/activity.h"
-#include "report/condition.h"
+#include "model/runs/activity.h"
 #include "report/internal/draw.h"
 #include "report/internal/page.h"
 #include "report/internal/phrase.h"
-#include "report/levels.h"
-#include "report/story.h"
-#include "report/timeline.h"
+#include "report/text/condition.h"
+#include "report/text/levels.h"
+#include "report/text/story.h"
+#include "report/text/timeline.h"
 
 namespace csnake::report {
 namespace {

@@ -6,11 +6,11 @@
 #include <span>
 #include <vector>
 
-#include "report/condition.h"
 #include "report/internal/characters.h"
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
-#include "report/timeline.h"
+#include "report/text/condition.h"
+#include "report/text/timeline.h"
 
 namespace csnake::report {
 namespace {

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "report/condition.h"
 #include "report/internal/draw.h"
 #include "report/internal/log_axis.h"
-#include "report/levels.h"
-#include "report/timeline.h"
+#include "report/text/condition.h"
+#include "report/text/levels.h"
+#include "report/text/timeline.h"
 
 namespace csnake::report {
 namespace {

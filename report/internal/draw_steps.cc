@@ -7,9 +7,9 @@
 #include "report/internal/characters.h"
 #include "report/internal/draw.h"
 #include "report/internal/phrase.h"
-#include "report/story.h"
-#include "report/sustaining_loop.h"
-#include "report/timeline.h"
+#include "report/text/story.h"
+#include "report/text/sustaining_loop.h"
+#include "report/text/timeline.h"
 
 namespace csnake::report {
 namespace {

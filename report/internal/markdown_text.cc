@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "report/log_text.h"
+#include "report/text/log_text.h"
 
 namespace csnake::report {
 namespace {

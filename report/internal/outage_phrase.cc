@@ -6,16 +6,16 @@
 #include <cmath>
 #include <cstddef>
 
-#include "model/activity.h"
-#include "model/asynchronous.h"
-#include "model/held_test.h"
-#include "model/process_name.h"
-#include "model/work.h"
-#include "report/condition.h"
+#include "model/code/asynchronous.h"
+#include "model/code/work.h"
+#include "model/runs/activity.h"
+#include "model/runs/process_name.h"
+#include "model/trials/held_test.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/phrase.h"
-#include "report/outage.h"
-#include "report/timeline.h"
+#include "report/text/condition.h"
+#include "report/text/outage.h"
+#include "report/text/timeline.h"
 
 namespace csnake::report {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "model/site.h"
-#include "model/soak.h"
+#include "model/code/site.h"
+#include "model/trials/soak.h"
 
 namespace csnake::report {
 

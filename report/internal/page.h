@@ -4,7 +4,7 @@
 #include <string>
 
 #include "report/internal/markup.h"
-#include "report/subject.h"
+#include "report/text/subject.h"
 
 namespace csnake::report {
 

@@ -6,12 +6,12 @@
 #include <cctype>
 #include <vector>
 
-#include "model/activity.h"
-#include "model/asynchronous.h"
-#include "model/work.h"
+#include "model/code/asynchronous.h"
+#include "model/code/work.h"
+#include "model/runs/activity.h"
 #include "report/internal/activity_phrase.h"
 #include "report/internal/characters.h"
-#include "report/story.h"
+#include "report/text/story.h"
 
 namespace csnake::report {
 namespace {

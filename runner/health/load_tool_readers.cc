@@ -1,4 +1,4 @@
-// The progress lines of the tools of config/load_tools.h. Each tool also prints a mean since its start, in the same
+// The progress lines of the tools of config/soaks/load_tools.h. Each tool also prints a mean since its start, in the same
 // line or in a summary; no pattern here matches that. pgbench and sysbench count only what succeeded, and db_bench ends at
 // an error. So does redis-benchmark, except at a cluster's redirections.
 #include <algorithm>

@@ -12,7 +12,7 @@
 #include <ctime>
 #include <ranges>
 
-#include "runner/clock/system_time.h"
+#include "runner/process/system_time.h"
 
 namespace csnake::runner::descendants {
 namespace {

@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "instrument/hooks/page.h"
 #include "runner/process/descendants.h"
-#include "runtime/page.h"
 
 namespace csnake::runner {
 namespace {

@@ -1,6 +1,6 @@
 // runner/process/followers.h — which processes of a run have fault points, but do not follow it. Part of csnake-supervisor.
 //
-//   descendants => with fault points (section csnake_info in their program) => without the run's page (runtime/page.h)
+//   descendants => with fault points (section csnake_info in their program) => without the run's page (instrument/hooks/page.h)
 //
 // Such a process cannot say so itself: it does not know of the run, or may not write there.
 #pragma once

@@ -22,10 +22,10 @@
 #include <thread>
 #include <utility>
 
-#include "runner/clock/simulated_clock.h"
-#include "runner/health/terminal.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 #include "runner/process/process_tree.h"
 #include "runner/process/supervisor.h"
+#include "runner/process/terminal.h"
 
 namespace csnake::runner {
 namespace {

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "model/run.h"
+#include "model/runs/run.h"
 #include "model/status.h"
 
 namespace csnake::runner {

@@ -21,7 +21,7 @@
 #include <system_error>
 #include <utility>
 
-#include "model/process_name.h"
+#include "model/runs/process_name.h"
 
 namespace csnake::runner {
 namespace {

@@ -15,8 +15,8 @@
 #include <system_error>
 
 #include "config/paths.h"
-#include "runner/system/shared_memory.h"
-#include "runtime/spool.h"
+#include "instrument/hooks/spool.h"
+#include "runner/process/shared_memory.h"
 
 namespace csnake::runner {
 namespace {

@@ -20,15 +20,15 @@
 #include <cstring>
 #include <set>
 
-#include "relay/join.h"
-#include "runner/clock/system_time.h"
+#include "instrument/hooks/clocks/simulated.h"
+#include "instrument/hooks/spool.h"
+#include "runner/intercept/relay/join.h"
 #include "runner/process/descendants.h"
 #include "runner/process/descriptor.h"
 #include "runner/process/followers.h"
 #include "runner/process/namespaces.h"
 #include "runner/process/output.h"
-#include "runtime/clocks/simulated.h"
-#include "runtime/spool.h"
+#include "runner/process/system_time.h"
 
 namespace csnake::runner {
 namespace {

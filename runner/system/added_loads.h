@@ -5,7 +5,7 @@
 #include <list>
 #include <set>
 
-#include "runner/health/soak_health.h"
+#include "runner/system/soak_health.h"
 #include "runner/system/soak_load.h"
 
 namespace csnake::runner {

@@ -9,7 +9,7 @@
 #include <system_error>
 #include <utility>
 
-#include "config/dir_limit.h"
+#include "config/soaks/dir_limit.h"
 #include "runner/recording.h"
 
 namespace csnake::runner {

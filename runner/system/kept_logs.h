@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 
 namespace csnake::runner {
 

@@ -9,8 +9,8 @@
 #include <system_error>
 #include <utility>
 
-#include "relay/page.h"
-#include "runner/clock/simulated_clock.h"
+#include "runner/intercept/keeper/simulated_clock.h"
+#include "runner/intercept/relay/page.h"
 #include "runner/process/descriptor.h"
 #include "runner/process/run_directories.h"
 #include "runner/process/shared_page.h"

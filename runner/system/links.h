@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "model/status.h"
 
 namespace csnake::runner {

@@ -4,7 +4,7 @@
 #include <functional>
 #include <utility>
 
-#include "model/log_lines.h"
+#include "model/trials/log_lines.h"
 
 namespace csnake::runner {
 namespace {

@@ -26,7 +26,7 @@ class LogTally {
 
   void Add(const std::string& pattern, double times = 1);
   void NoteMissedLines() { lacks_lines_ = true; }
-  // How many lines since the last call tell of trouble (model/log_lines.h), whether they repeat or not.
+  // How many lines since the last call tell of trouble (model/trials/log_lines.h), whether they repeat or not.
   uint32_t TakeComplaints();
 
   const std::unordered_map<std::string, LogCount>& counts() const { return counts_; }

@@ -3,7 +3,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "config/soak_texts.h"
+#include "config/soaks/soak_texts.h"
 
 namespace csnake::runner {
 namespace {

@@ -1,4 +1,4 @@
-// runner/system/relay.h — starts csnake-relay (relay/README.md), and makes commands its members. links.cc implements it.
+// runner/system/relay.h — starts csnake-relay (runner/intercept/relay/README.md), and makes commands its members. links.cc implements it.
 #pragma once
 
 #include <memory>

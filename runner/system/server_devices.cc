@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <atomic>
 
-#include "runtime/activity/page.h"
+#include "runner/intercept/activity/page.h"
 
 namespace csnake::runner {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "runner/system/links.h"
 #include "runner/system/slow_processor.h"
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "config/placeholders.h"
+#include "instrument/hooks/clocks/simulated.h"
 #include "model/ids.h"
 #include "runner/programs.h"
-#include "runtime/clocks/simulated.h"
 
 namespace csnake::runner {
 namespace {

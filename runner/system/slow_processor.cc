@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "model/activity.h"
-#include "runner/clock/simulated_clock.h"
+#include "model/runs/activity.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 
 namespace csnake::runner {
 namespace {

@@ -15,19 +15,19 @@
 #include <vector>
 
 #include "config/config.h"
-#include "config/victims.h"
-#include "model/process_name.h"
-#include "model/soak.h"
+#include "config/soaks/victims.h"
+#include "model/runs/process_name.h"
 #include "model/status.h"
-#include "model/trial_record.h"
-#include "runner/clock/simulated_clock.h"
+#include "model/trials/soak.h"
+#include "model/trials/trial_record.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 #include "runner/process/pressure.h"
 #include "runner/process/run_directories.h"
 #include "runner/run_page.h"
 #include "runner/system/relaying.h"
 #include "runner/system/soak_logs.h"
-#include "store/live_counts.h"
-#include "store/live_margins.h"
+#include "store/spool/live_counts.h"
+#include "store/spool/live_margins.h"
 
 namespace csnake::runner {
 
@@ -40,7 +40,7 @@ struct Offers {
 // The state of the system at one moment.
 struct SoakState {
   int64_t at_ns = 0;          // CLOCK_MONOTONIC, real or simulated, as all times of this header.
-  store::Counts counts = {};  // Since the processes began. Activities (model/activity.h) are of process 0.
+  store::Counts counts = {};  // Since the processes began. Activities (model/runs/activity.h) are of process 0.
   store::LoopTimes times = {};
   std::vector<store::LiveMargin> margins = {};  // Since the last Now().
   std::vector<store::LiveProcess> processes = {};
@@ -177,7 +177,7 @@ inline const std::atomic<int> kNeverStop = 0;
 //                           in simulated time;
 //         kUnavailable      the program cannot be started (names it and what to do); a server or a command of
 //                           `setup` failed (names it, with its command and its output); a library of
-//                           runtime/clocks/ is missing; a server cannot follow simulated time;
+//                           runner/intercept/clocks/ is missing; a server cannot follow simulated time;
 //         kInterrupted      `stop` rose above 0 while it waited. It must outlive the system.
 model::Result<std::unique_ptr<Soak>> StartSoak(const config::Config& config, const config::Soak& soak,
                                                const model::SoakSetup& setup, RunDirectories& directories,

@@ -8,11 +8,11 @@
 #include <system_error>
 #include <utility>
 
-#include "model/activity.h"
-#include "runner/clock/preload.h"
+#include "model/runs/activity.h"
+#include "runner/intercept/activity/page.h"
+#include "runner/intercept/keeper/preload.h"
 #include "runner/process/output.h"
 #include "runner/process/shared_page.h"
-#include "runtime/activity/page.h"
 
 namespace csnake::runner {
 namespace {

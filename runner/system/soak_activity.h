@@ -1,4 +1,4 @@
-// runner/system/soak_activity.h — what the servers of one system do with files, sockets and their log (model/activity.h).
+// runner/system/soak_activity.h — what the servers of one system do with files, sockets and their log (model/runs/activity.h).
 //
 //   libcsnake_activity.so in each of their processes => a page for each server => AddTo() => the system's counts
 //                                                       their output           =>
@@ -15,7 +15,7 @@
 #include "model/status.h"
 #include "runner/process/process.h"
 #include "runner/system/server_devices.h"
-#include "store/live_counts.h"
+#include "store/spool/live_counts.h"
 
 namespace csnake::runner {
 

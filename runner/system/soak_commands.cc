@@ -8,16 +8,16 @@
 #include <utility>
 
 #include "config/placeholders.h"
-#include "config/soak_texts.h"
-#include "config/timeouts.h"
-#include "model/member.h"
-#include "runner/execute.h"
+#include "config/soaks/soak_texts.h"
+#include "config/soaks/timeouts.h"
+#include "instrument/hooks/spool.h"
+#include "model/trials/member.h"
 #include "runner/health/health_pattern.h"
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"
 #include "runner/shell.h"
 #include "runner/system/relay.h"
-#include "runtime/spool.h"
+#include "runner/tests/execute.h"
 
 namespace csnake::runner {
 

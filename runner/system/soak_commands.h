@@ -11,13 +11,13 @@
 
 #include "config/config.h"
 #include "model/status.h"
-#include "runner/clock/simulated_clock.h"
-#include "runner/clock/soak_clocks.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 #include "runner/process/process.h"
 #include "runner/system/links.h"
 #include "runner/system/ports.h"
 #include "runner/system/relaying.h"
 #include "runner/system/server_folder.h"
+#include "runner/system/soak_clocks.h"
 #include "runner/system/soak_network.h"
 
 namespace csnake::runner {

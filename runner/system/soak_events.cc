@@ -9,11 +9,11 @@
 #include <set>
 #include <utility>
 
-#include "config/timeouts.h"
-#include "runner/clock/simulated_clock.h"
+#include "config/soaks/timeouts.h"
+#include "instrument/hooks/clocks/simulated.h"
+#include "instrument/hooks/spool.h"
 #include "runner/health/health_pattern.h"
-#include "runtime/clocks/simulated.h"
-#include "runtime/spool.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 
 namespace csnake::runner {
 namespace {

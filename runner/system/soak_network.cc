@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "config/placeholders.h"
-#include "config/soak_texts.h"
+#include "config/soaks/soak_texts.h"
 #include "runner/process/namespaces.h"
 #include "runner/programs.h"
 #include "runner/system/ports.h"

@@ -9,8 +9,8 @@
 #include <system_error>
 #include <utility>
 
-#include "runner/clock/keeper/packets.h"
 #include "runner/health/health_pattern.h"
+#include "runner/intercept/keeper/packets.h"
 #include "runner/process/listeners.h"
 #include "runner/process/output.h"
 #include "runner/shell.h"

@@ -7,9 +7,9 @@
 #include <system_error>
 #include <vector>
 
+#include "instrument/hooks/spool.h"
 #include "runner/process/process_tree.h"
 #include "runner/programs.h"
-#include "runtime/spool.h"
 
 namespace csnake::runner {
 namespace {

@@ -1,6 +1,6 @@
 // runner/system/starts.h — how a process of a soak was started, so that it can be started again.
 //
-// A program with hooks notes that before its main() (runtime/spool.h). Of any other only the living process tells, and
+// A program with hooks notes that before its main() (instrument/hooks/spool.h). Of any other only the living process tells, and
 // its arguments and variables lie in its own memory, where some programs write a title.
 #pragma once
 

@@ -3,9 +3,9 @@
 #include <csignal>
 #include <fstream>
 
-#include "config/schedule.h"
-#include "config/victims.h"
-#include "model/member.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/victims.h"
+#include "model/trials/member.h"
 #include "runner/system/links.h"
 #include "runner/system/questions.h"
 

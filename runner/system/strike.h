@@ -1,6 +1,6 @@
 // runner/system/strike.h — one fault in a real system, from its beginning to its end.
 //
-//   config::SoakEvent => the holders of its roles => its kind (disturb/) => servers, programs, links, loads
+//   config::SoakEvent => the holders of its roles => its kind (model/disturb/) => servers, programs, links, loads
 #pragma once
 
 #include <atomic>
@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "disturb/trigger.h"
+#include "model/disturb/trigger.h"
 #include "runner/system/added_loads.h"
 #include "runner/system/open_files.h"
 #include "runner/system/soak.h"

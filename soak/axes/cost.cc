@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

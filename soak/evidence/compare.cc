@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "model/held_test.h"
+#include "model/trials/held_test.h"
 #include "soak/invariant.h"
 #include "soak/tuning.h"
 

@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "model/activity.h"
-#include "model/held_test.h"
+#include "model/runs/activity.h"
+#include "model/trials/held_test.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/soak.h"
+#include "model/trials/soak.h"
 
 namespace csnake::soak {
 

@@ -9,7 +9,7 @@
 #include <set>
 #include <tuple>
 
-#include "model/held_test.h"
+#include "model/trials/held_test.h"
 #include "soak/evidence/peers.h"
 #include "soak/findings/outages.h"
 #include "soak/findings/work.h"

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "model/site.h"
-#include "model/soak.h"
+#include "model/code/site.h"
+#include "model/trials/soak.h"
 #include "soak/evidence/trials.h"
 
 namespace csnake::soak {

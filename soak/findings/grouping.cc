@@ -4,7 +4,7 @@
 #include <functional>
 #include <set>
 
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "soak/evidence/peers.h"
 #include "soak/judge/signs.h"
 

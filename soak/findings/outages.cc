@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
-#include "disturb/stress.h"
-#include "model/activity.h"
+#include "model/disturb/stress.h"
+#include "model/runs/activity.h"
 
 namespace csnake::soak {
 namespace {

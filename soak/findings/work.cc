@@ -11,7 +11,7 @@
 #include <tuple>
 #include <vector>
 
-#include "model/cause.h"
+#include "model/trials/cause.h"
 #include "soak/evidence/peers.h"
 #include "soak/follow/calls.h"
 #include "soak/judge/signs.h"

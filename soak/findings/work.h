@@ -1,8 +1,8 @@
 // soak/findings/work.h — which failures and which extra work a finding names, and in which order. Pure.
 #pragma once
 
-#include "model/site.h"
-#include "model/soak.h"
+#include "model/code/site.h"
+#include "model/trials/soak.h"
 #include "soak/evidence/confirm.h"
 
 namespace csnake::soak {

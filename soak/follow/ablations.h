@@ -9,7 +9,7 @@
 #include <span>
 #include <vector>
 
-#include "model/site.h"
+#include "model/code/site.h"
 #include "soak/evidence/confirm.h"
 
 namespace csnake::soak {

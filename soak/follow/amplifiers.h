@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/site.h"
+#include "model/code/site.h"
 #include "soak/evidence/table.h"
 
 namespace csnake::soak {

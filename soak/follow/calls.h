@@ -7,9 +7,9 @@
 #include <span>
 #include <vector>
 
-#include "model/cause.h"
-#include "model/site.h"
-#include "model/soak.h"
+#include "model/code/site.h"
+#include "model/trials/cause.h"
+#include "model/trials/soak.h"
 
 namespace csnake::soak {
 

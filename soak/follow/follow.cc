@@ -5,10 +5,10 @@
 #include <set>
 #include <tuple>
 
-#include "disturb/stress.h"
-#include "model/activity.h"
-#include "model/failures.h"
-#include "model/held_test.h"
+#include "model/disturb/stress.h"
+#include "model/runs/activity.h"
+#include "model/runs/failures.h"
+#include "model/trials/held_test.h"
 #include "soak/evidence/peers.h"
 #include "soak/follow/shrink.h"
 #include "soak/follow/suspects.h"

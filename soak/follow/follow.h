@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "model/site.h"
+#include "model/code/site.h"
 #include "soak/evidence/confirm.h"
 #include "soak/evidence/table.h"
 #include "soak/follow/ablations.h"

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "soak/evidence/confirm.h"
 #include "soak/follow/shrink.h"
 #include "soak/judge/levels.h"

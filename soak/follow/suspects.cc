@@ -6,7 +6,7 @@
 #include <span>
 #include <tuple>
 
-#include "model/knock_out.h"
+#include "model/code/knock_out.h"
 #include "soak/follow/calls.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"

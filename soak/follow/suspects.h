@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/site.h"
+#include "model/code/site.h"
 #include "soak/evidence/confirm.h"
 
 namespace csnake::soak {

@@ -5,8 +5,8 @@
 #include <functional>
 #include <span>
 
-#include "disturb/stress.h"
-#include "model/activity.h"
+#include "model/disturb/stress.h"
+#include "model/runs/activity.h"
 #include "soak/judge/device_knee.h"
 #include "soak/judge/levels.h"
 #include "soak/judge/signs.h"

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/growth.h"
 #include "soak/judge/load_check.h"

@@ -1,7 +1,7 @@
 // soak/judge/describe.h — what a record shows besides its verdict: what rose, what persists, and a timeline. Pure.
 #pragma once
 
-#include "model/soak.h"
+#include "model/trials/soak.h"
 #include "soak/judge/measures.h"
 
 namespace csnake::soak {

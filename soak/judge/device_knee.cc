@@ -4,7 +4,7 @@
 #include <cmath>
 #include <vector>
 
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

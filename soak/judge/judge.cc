@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/describe.h"
 #include "soak/judge/margins.h"

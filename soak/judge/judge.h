@@ -14,7 +14,7 @@
 #include <optional>
 #include <string>
 
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 
 namespace csnake::soak {
 

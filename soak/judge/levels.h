@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "model/soak.h"
+#include "model/trials/soak.h"
 
 namespace csnake::soak {
 

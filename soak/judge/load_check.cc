@@ -4,7 +4,7 @@
 #include <numeric>
 #include <optional>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

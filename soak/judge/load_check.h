@@ -10,7 +10,7 @@
 #include <span>
 #include <string_view>
 
-#include "model/soak.h"
+#include "model/trials/soak.h"
 #include "soak/judge/measures.h"
 
 namespace csnake::soak {

@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "model/margin.h"
-#include "model/role.h"
+#include "model/code/role.h"
+#include "model/trials/margin.h"
 #include "soak/judge/measures.h"
 
 namespace csnake::soak {

@@ -5,9 +5,9 @@
 #include <numeric>
 #include <span>
 
-#include "disturb/stress.h"
-#include "model/activity.h"
-#include "model/ordinary.h"
+#include "model/code/ordinary.h"
+#include "model/disturb/stress.h"
+#include "model/runs/activity.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 

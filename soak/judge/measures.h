@@ -9,7 +9,7 @@
 #include <span>
 #include <vector>
 
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 #include "soak/judge/sources.h"
 
 namespace csnake::soak {

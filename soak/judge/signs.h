@@ -1,9 +1,9 @@
-// soak/judge/signs.h — which faults of a trial are work. model/failures.h says which are failures.
+// soak/judge/signs.h — which faults of a trial are work. model/runs/failures.h says which are failures.
 #pragma once
 
-#include "model/activity.h"
-#include "model/failures.h"
-#include "model/run.h"
+#include "model/runs/activity.h"
+#include "model/runs/failures.h"
+#include "model/runs/run.h"
 
 namespace csnake::soak {
 

@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 
 namespace csnake::soak {
 

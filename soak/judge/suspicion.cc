@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "disturb/stress.h"
-#include "model/activity.h"
+#include "model/disturb/stress.h"
+#include "model/runs/activity.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"
 

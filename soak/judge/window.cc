@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/activity.h"
-#include "model/held_test.h"
+#include "model/runs/activity.h"
+#include "model/trials/held_test.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
 

@@ -8,7 +8,7 @@
 #include <cstdint>
 
 #include "config/config.h"
-#include "model/soak.h"
+#include "model/trials/soak.h"
 
 namespace csnake::soak {
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "config/schedule.h"
-#include "config/timeouts.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/timeouts.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

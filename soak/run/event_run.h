@@ -1,13 +1,13 @@
 // soak/run/event_run.h — carries out one event of csnake.yml while a trial is recorded.
 //
-//   turns of `each`, or rounds of `repeat` => steps (config/schedule.h) => runner::Soak::Begin(), Finish()
+//   turns of `each`, or rounds of `repeat` => steps (config/soaks/schedule.h) => runner::Soak::Begin(), Finish()
 #pragma once
 
 #include <functional>
 #include <string>
 
-#include "config/victims.h"
-#include "model/trial_record.h"
+#include "config/soaks/victims.h"
+#include "model/trials/trial_record.h"
 #include "soak/run/system.h"
 
 namespace csnake::soak {

@@ -1,5 +1,5 @@
 // soak/run/executor.h — where surveys and trials are made: in systems of this machine (recorder.h), or on other machines
-// (slurm/).
+// (campaign/slurm/).
 #pragma once
 
 #include <atomic>
@@ -8,7 +8,7 @@
 #include <string>
 
 #include "model/status.h"
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 #include "soak/run/jobs.h"
 #include "soak/run/survey.h"
 

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 #include "soak/evidence/background.h"
 #include "soak/judge/measures.h"
 

@@ -12,7 +12,7 @@
 #include <optional>
 #include <utility>
 
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 
 namespace csnake::soak {
 

@@ -4,8 +4,8 @@
 
 #include <thread>
 
-#include "runner/held/held_test.h"
 #include "runner/process/suspensions.h"
+#include "runner/tests/held/held_test.h"
 #include "soak/judge/judge.h"
 #include "soak/run/recorder.h"
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "runner/process/run_directories.h"
-#include "runner/project.h"
+#include "runner/tests/project.h"
 #include "soak/evidence/confirm.h"
 #include "soak/run/executor.h"
 #include "soak/run/system.h"

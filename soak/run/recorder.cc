@@ -9,13 +9,13 @@
 #include <utility>
 #include <vector>
 
-#include "config/find_event.h"
-#include "config/find_soak.h"
-#include "config/timeouts.h"
-#include "config/victims.h"
-#include "disturb/stress.h"
-#include "model/held_test.h"
-#include "runner/clock/preload.h"
+#include "config/soaks/find_event.h"
+#include "config/soaks/find_soak.h"
+#include "config/soaks/timeouts.h"
+#include "config/soaks/victims.h"
+#include "model/disturb/stress.h"
+#include "model/trials/held_test.h"
+#include "runner/intercept/keeper/preload.h"
 #include "runner/system/links.h"
 #include "soak/judge/borne.h"
 #include "soak/judge/judge.h"

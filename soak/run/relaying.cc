@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "config/find_event.h"
-#include "config/schedule.h"
-#include "config/victims.h"
-#include "disturb/stress.h"
+#include "config/soaks/find_event.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/victims.h"
+#include "model/disturb/stress.h"
 #include "runner/system/links.h"
 
 namespace csnake::soak {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "config/config.h"
-#include "model/soak.h"
+#include "model/trials/soak.h"
 #include "runner/system/relaying.h"
 
 namespace csnake::soak {

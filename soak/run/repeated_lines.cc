@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "model/log_lines.h"
+#include "model/trials/log_lines.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "config/config.h"
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 #include "runner/system/log_tally.h"
 
 namespace csnake::soak {

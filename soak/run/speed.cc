@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "runner/clock/preload.h"
+#include "runner/intercept/keeper/preload.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

@@ -8,12 +8,12 @@
 #include <utility>
 #include <vector>
 
-#include "config/timeouts.h"
-#include "disturb/production.h"
-#include "model/activity.h"
-#include "model/held_test.h"
-#include "model/ordinary.h"
-#include "model/process_name.h"
+#include "config/soaks/timeouts.h"
+#include "model/code/ordinary.h"
+#include "model/disturb/production.h"
+#include "model/runs/activity.h"
+#include "model/runs/process_name.h"
+#include "model/trials/held_test.h"
 #include "runner/system/links.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/signs.h"

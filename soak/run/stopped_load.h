@@ -9,7 +9,7 @@
 #include <span>
 
 #include "model/status.h"
-#include "model/trial_record.h"
+#include "model/trials/trial_record.h"
 #include "soak/run/start.h"
 
 namespace csnake::soak {

@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "model/obstacles.h"
-#include "model/soak.h"
-#include "store/live_counts.h"
+#include "model/trials/obstacles.h"
+#include "model/trials/soak.h"
+#include "store/spool/live_counts.h"
 
 namespace csnake::soak {
 
@@ -30,7 +30,7 @@ struct Reached {
 };
 
 struct Survey {
-  // The loops, the busiest first; then the errors. Then the activities (model/activity.h) that can have a cost, and
+  // The loops, the busiest first; then the errors. Then the activities (model/runs/activity.h) that can have a cost, and
   // kConnect for each server without hooks.
   std::vector<Reached> reached = {};
   std::vector<std::string> notes = {};  // What speaks against trials in this soak.

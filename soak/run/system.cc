@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "model/process_name.h"
+#include "model/runs/process_name.h"
 #include "runner/process/process.h"
 #include "soak/judge/margins.h"
 #include "soak/judge/signs.h"

@@ -21,8 +21,8 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/site.h"
-#include "model/trial_record.h"
+#include "model/code/site.h"
+#include "model/trials/trial_record.h"
 #include "runner/system/soak.h"
 
 namespace csnake::soak {

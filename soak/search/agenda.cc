@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "model/process_name.h"
+#include "model/runs/process_name.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "runner/clock/own_clocks.h"
+#include "runner/intercept/keeper/own_clocks.h"
 #include "soak/judge/levels.h"
 #include "soak/search/events.h"
 #include "soak/tuning.h"

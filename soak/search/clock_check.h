@@ -1,6 +1,6 @@
 // soak/search/clock_check.h — whether simulated time is right for a system that may have a clock of its own.
 //
-//   the required trials, with a remark of runner/clock/own_clocks.h => PlanForBothClocks() => required.h
+//   the required trials, with a remark of runner/intercept/keeper/own_clocks.h => PlanForBothClocks() => required.h
 //   that trial in real time => HowClocksDiffer() => its remark => OwnClocksIn() => the soak goes on in real time
 //
 // A time-out on such a clock never fires in a simulated pause, but most systems have no such time-out. One long trial

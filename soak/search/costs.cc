@@ -2,9 +2,9 @@
 
 #include <cmath>
 
-#include "config/victims.h"
-#include "disturb/stress.h"
-#include "model/process_name.h"
+#include "config/soaks/victims.h"
+#include "model/disturb/stress.h"
+#include "model/runs/process_name.h"
 #include "soak/axes/climb.h"
 #include "soak/follow/amplifiers.h"
 #include "soak/judge/device_knee.h"

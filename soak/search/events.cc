@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
-#include "config/victims.h"
-#include "model/activity.h"
+#include "config/soaks/victims.h"
+#include "model/runs/activity.h"
 #include "soak/judge/levels.h"
 #include "soak/tolerance.h"
 #include "soak/tuning.h"

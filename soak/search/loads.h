@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "model/survival.h"
+#include "model/trials/survival.h"
 #include "soak/axes/capacity.h"
 #include "soak/search/wanted.h"
 

@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

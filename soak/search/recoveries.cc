@@ -5,10 +5,10 @@
 #include <set>
 #include <tuple>
 
-#include "config/find_event.h"
-#include "config/victims.h"
-#include "disturb/stress.h"
-#include "model/peers.h"
+#include "config/soaks/find_event.h"
+#include "config/soaks/victims.h"
+#include "model/disturb/stress.h"
+#include "model/trials/peers.h"
 #include "soak/judge/levels.h"
 #include "soak/tuning.h"
 

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <set>
 
-#include "model/process_name.h"
+#include "model/runs/process_name.h"
 #include "soak/judge/levels.h"
 #include "soak/search/clock_check.h"
 #include "soak/search/stalls.h"

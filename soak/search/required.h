@@ -1,7 +1,7 @@
 // soak/search/required.h — the trials without which no gate passes.
 //
 //   the events, a stall for each kind of thread, the scenarios + judged trials => RequiredOf() => agenda.h: what to make
-//                                                                                               => campaign/basis.h: gaps
+//                                                                                               => campaign/gating/basis.h: gaps
 //
 // The set grows once: a first stall shows the time-outs that wait for it, and a second one outlasts them. Pure.
 #pragma once
@@ -14,7 +14,7 @@
 #include "config/config.h"
 #include "model/shard.h"
 #include "soak/evidence/table.h"
-#include "store/sweeps.h"
+#include "store/campaign/sweeps.h"
 
 namespace csnake::soak {
 

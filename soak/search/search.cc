@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "disturb/stress.h"
-#include "model/activity.h"
-#include "model/configured.h"
-#include "model/held_test.h"
+#include "model/disturb/stress.h"
+#include "model/runs/activity.h"
+#include "model/trials/configured.h"
+#include "model/trials/held_test.h"
 #include "soak/follow/shrink.h"
 #include "soak/search/costs.h"
 #include "soak/search/loads.h"

@@ -4,7 +4,7 @@
 #include <ranges>
 #include <set>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "soak/judge/levels.h"
 #include "soak/judge/signs.h"
 #include "soak/tuning.h"

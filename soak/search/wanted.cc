@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/activity.h"
-#include "model/peers.h"
+#include "model/runs/activity.h"
+#include "model/trials/peers.h"
 #include "soak/obstacles.h"
 
 namespace csnake::soak {

@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/basis.h"
+#include "model/code/site.h"
+#include "model/findings/basis.h"
 #include "model/shard.h"
-#include "model/site.h"
 #include "soak/evidence/table.h"
 #include "soak/run/survey.h"
 

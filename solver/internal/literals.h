@@ -11,7 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "model/formula.h"
+#include "model/code/formula.h"
 
 namespace csnake::solver {
 

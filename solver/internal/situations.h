@@ -6,8 +6,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "model/cycle.h"
-#include "model/flat_map.h"
+#include "model/findings/cycle.h"
+#include "model/runs/flat_map.h"
 #include "solver/compatibility.h"
 #include "solver/internal/conjunctions.h"
 

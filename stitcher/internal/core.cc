@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "model/cycle_id.h"
+#include "model/findings/cycle_id.h"
 #include "stitcher/internal/structure.h"
 
 namespace csnake::stitcher {

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/cycle.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

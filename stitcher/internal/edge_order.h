@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

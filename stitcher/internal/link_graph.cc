@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "model/flat_map.h"
+#include "model/runs/flat_map.h"
 #include "stitcher/fingerprint.h"
 #include "stitcher/internal/components.h"
 #include "stitcher/internal/structure.h"

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 #include "solver/compatibility.h"
 
 namespace csnake::stitcher {

@@ -1,7 +1,7 @@
 // stitcher/internal/structure.h — which types of edges may follow each other (cycles.h says why).
 #pragma once
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::stitcher {
 

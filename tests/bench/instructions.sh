@@ -9,7 +9,7 @@ target=$bench/../../targets/blockstore/src
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 kernels=(Sort HashMap Parser Compress Matrix TightLoop)
-table_bytes=$((8192 * 32)) # runtime/margin_table.h
+table_bytes=$((8192 * 32)) # instrument/hooks/margin_table.h
 
 {
   echo '#include <cstdint>'

@@ -1,4 +1,4 @@
-// What a look at a running system costs (store/live_counts.h): four processes that count all the time, each at
+// What a look at a running system costs (store/spool/live_counts.h): four processes that count all the time, each at
 // 2,000 sites from four callers.
 #include <benchmark/benchmark.h>
 #include <signal.h>
@@ -9,8 +9,8 @@
 #include <cstdlib>
 #include <vector>
 
-#include "runtime/hooks.h"
-#include "store/live_counts.h"
+#include "instrument/hooks/hooks.h"
+#include "store/spool/live_counts.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::bench {

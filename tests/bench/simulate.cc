@@ -6,7 +6,7 @@
 #include <fstream>
 #include <iostream>
 
-#include "runner/clock/simulated_clock.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 #include "runner/process/run_directories.h"
 
 namespace {

@@ -22,9 +22,9 @@
 #include <vector>
 
 #include "config/config.h"
-#include "config/victims.h"
-#include "runner/project.h"
-#include "score/truth.h"
+#include "config/soaks/victims.h"
+#include "report/score/truth.h"
+#include "runner/tests/project.h"
 #include "soak/evidence/confirm.h"
 #include "soak/evidence/trials.h"
 #include "soak/judge/judge.h"

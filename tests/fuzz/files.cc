@@ -4,13 +4,13 @@
 #include <string>
 
 #include "cli/project_text.h"
+#include "config/input/limits.h"
+#include "config/input/read.h"
+#include "config/input/text.h"
 #include "gate/baseline.h"
 #include "gate/guard.h"
 #include "gate/triage.h"
-#include "input/limits.h"
-#include "input/read.h"
-#include "input/text.h"
-#include "instrument/inclusions.h"
+#include "instrument/driver/inclusions.h"
 #include "require.h"
 #include "targets.h"
 

@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "config/load_tools.h"
+#include "config/soaks/load_tools.h"
 #include "require.h"
 #include "runner/health/health_pattern.h"
 #include "runner/health/health_readers.h"

@@ -1,4 +1,4 @@
-#include "slurm/letters.h"
+#include "campaign/slurm/letters.h"
 
 #include <string>
 #include <vector>

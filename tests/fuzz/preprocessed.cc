@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <string>
 
-#include "instrument/diagnostics.h"
-#include "instrument/gcc_text.h"
-#include "instrument/line_repair.h"
+#include "instrument/rewrite/diagnostics.h"
+#include "instrument/rewrite/gcc_text.h"
+#include "instrument/rewrite/line_repair.h"
 #include "require.h"
 #include "targets.h"
 

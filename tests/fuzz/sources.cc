@@ -2,9 +2,9 @@
 #include <optional>
 #include <string>
 
-#include "impact/changes.h"
-#include "impact/line_diff.h"
-#include "model/build_record.h"
+#include "campaign/impact/changes.h"
+#include "campaign/impact/line_diff.h"
+#include "model/code/build_record.h"
 #include "model/ids.h"
 #include "require.h"
 #include "targets.h"

@@ -16,13 +16,13 @@
 #include <sstream>
 
 #include "case_file.h"
-#include "model/knock_out.h"
-#include "model/run.h"
+#include "model/code/knock_out.h"
+#include "model/runs/run.h"
 #include "programs.h"
 #include "runner/run_page.h"
-#include "store/binary_catalogue.h"
-#include "store/live_margins.h"
-#include "store/spool_reader.h"
+#include "store/programs/binary_catalogue.h"
+#include "store/spool/live_margins.h"
+#include "store/spool/spool_reader.h"
 #include "table.h"
 
 namespace csnake::golden {

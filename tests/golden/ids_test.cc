@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "programs.h"
-#include "store/binary_catalogue.h"
+#include "store/programs/binary_catalogue.h"
 
 namespace csnake::golden {
 namespace {

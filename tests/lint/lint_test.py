@@ -18,7 +18,7 @@ BAD = {
     "lib/{}_style.py": "import os\n",
     "lib/{}_types.py": "def twice(n):\n    return 2 * n\n",
     "tests/{}.mjs": "const unused = 1;\n",
-    "explorer/web/src/{}.svelte": '<script lang="ts">const n: number = "one";</script>\n<p>{n}</p>\n',
+    "report/explorer/web/src/{}.svelte": '<script lang="ts">const n: number = "one";</script>\n<p>{n}</p>\n',
 }
 
 
@@ -34,9 +34,9 @@ class Lint(unittest.TestCase):
         precompiled = "-Winvalid-pch -include /a/cmake_pch.hxx"
         unit = {"directory": str(self.root), "file": "lib/old.cc", "command": f"c++ -I. {precompiled} -c lib/old.cc"}
         self.write("build/release/compile_commands.json", json.dumps([unit]))
-        for path in ".clang-tidy", "explorer/web/tsconfig.json":
+        for path in ".clang-tidy", "report/explorer/web/tsconfig.json":
             shutil.copy(SOURCE / path, self.root / path)
-        (self.root / "explorer/web/node_modules").symlink_to(SOURCE / "explorer/web/node_modules")
+        (self.root / "report/explorer/web/node_modules").symlink_to(SOURCE / "report/explorer/web/node_modules")
         self.git("init")
         self.git("add", ".")
         self.git("-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "--no-gpg-sign", "-m", "old")

@@ -49,7 +49,7 @@ def schemas(source):
 
 
 def explorer(source):
-    api = yaml.safe_load((source / "explorer/api/openapi.yaml").read_text())
+    api = yaml.safe_load((source / "report/explorer/api/openapi.yaml").read_text())
     for route, methods in api["paths"].items():
         for method, operation in methods.items():
             yield f"route {method.upper()} {route}"
@@ -62,7 +62,7 @@ def explorer(source):
 
 def variables(source):
     """The wrappers and the runtime list their variables nowhere else, so their sources are read."""
-    for folder in "cli", "config", "instrument", "runner", "runtime":
+    for folder in "cli", "config", "instrument", "runner":
         for file in (source / folder).rglob("*"):
             if file.suffix in (".c", ".cc", ".h"):
                 yield from (f"variable {name}" for name in re.findall(r'"(CSNAKE_[A-Z_]+)"', file.read_text()))

@@ -14,8 +14,8 @@
 #include "gate/guard.h"
 #include "gate/update.h"
 #include "gate/verdict.h"
-#include "runner/test_network.h"
-#include "store/unexplained.h"
+#include "runner/tests/test_network.h"
+#include "store/campaign/unexplained.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::gate {

@@ -132,7 +132,7 @@ def of_routes(address):
 
 def of_header(source, folder):
     """A declaration counts when a C and a C++ program that take the function's address link."""
-    header = source / "runtime/csnake.h"
+    header = source / "instrument/hooks/csnake.h"
     declarations = re.findall(r"^(\w[^;{}#\n]*?(csnake_\w+)\([^;]*\));", header.read_text(), re.M)
     uses = " ".join(f"use = (void*)&{name};" for _, name in declarations)
     for compiler, file in ("csnake-cc", "user.c"), ("csnake-c++", "user.cc"):

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from workspace import SOURCE, csnake, servers_project
 
-ROOMS = "campaign cli config doctor explorer/api gate impact report runner slurm soak store".split()
+ROOMS = "campaign cli config gate report runner soak store".split()
 USAGE_ERROR = re.compile(r"lists its options|lists the commands|; did you")
 
 

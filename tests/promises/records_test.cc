@@ -8,7 +8,7 @@
 #include <string>
 
 #include "soak/judge/judge.h"
-#include "store/convert.h"
+#include "store/campaign/convert.h"
 
 namespace csnake {
 namespace {

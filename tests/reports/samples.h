@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "report/subject.h"
+#include "report/text/subject.h"
 
 namespace csnake::report {
 

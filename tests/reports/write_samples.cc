@@ -3,10 +3,10 @@
 #include <filesystem>
 #include <fstream>
 
-#include "report/drawing.h"
-#include "report/formats.h"
-#include "report/graph.h"
-#include "report/trace.h"
+#include "report/formats/drawing.h"
+#include "report/formats/formats.h"
+#include "report/formats/graph.h"
+#include "report/formats/trace.h"
 #include "tests/reports/samples.h"
 
 namespace {

@@ -3,11 +3,11 @@
 # and the stages of the tests.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-mkdir -p "$work"/{stand-ins,tree/{lint,explorer/{api,web},examples,build/release/{bin,lib}}}
+mkdir -p "$work"/{stand-ins,tree/{lint,report/explorer/{api,web},examples,build/release/{bin,lib}}}
 cd "$work/tree"
 cp "$here/../../dev" "$here/../../CMakePresets.json" .
 cp -r "$here/../../examples/retry-storm" examples
-touch -d yesterday CMakePresets.json explorer/api/openapi.yaml
+touch -d yesterday CMakePresets.json report/explorer/api/openapi.yaml
 export CALLS=$work/calls PATH=$work/stand-ins:$PATH
 
 # stand_in FILE: a program that notes its call, then runs the script on stdin.

@@ -5,7 +5,7 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "model/peers.h"
+#include "model/trials/peers.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::search_bench {

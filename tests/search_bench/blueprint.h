@@ -8,8 +8,8 @@
 #include <string>
 
 #include "config/config.h"
-#include "model/activity.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/runs/activity.h"
 
 namespace csnake::search_bench {
 

@@ -4,7 +4,7 @@
 #include <list>
 
 #include "blueprint.h"
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 #include "runner/deadline.h"
 #include "soak/judge/judge.h"
 #include "soak/judge/levels.h"

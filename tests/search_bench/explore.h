@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "config/config.h"
-#include "model/soak.h"
+#include "model/trials/soak.h"
 #include "runner/system/soak.h"
 #include "soak/search/wanted.h"
 

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <map>
 
-#include "config/victims.h"
-#include "disturb/stress.h"
+#include "config/soaks/victims.h"
+#include "model/disturb/stress.h"
 #include "soak/tuning.h"
 
 namespace csnake::search_bench {

@@ -10,7 +10,7 @@
 #include "instance.h"
 #include "soak/findings/conclusions.h"
 #include "soak/tuning.h"
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 #include "truth.h"
 
 namespace csnake::search_bench {

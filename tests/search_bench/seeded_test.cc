@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "config/find_event.h"
+#include "config/soaks/find_event.h"
 #include "instance.h"
 #include "marks.h"
 #include "soak/findings/outages.h"

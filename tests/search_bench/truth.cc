@@ -1,7 +1,7 @@
 #include "truth.h"
 
-#include "config/find_event.h"
-#include "config/victims.h"
+#include "config/soaks/find_event.h"
+#include "config/soaks/victims.h"
 #include "instance.h"
 #include "soak/tuning.h"
 

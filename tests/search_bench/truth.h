@@ -2,7 +2,7 @@
 #pragma once
 
 #include "blueprint.h"
-#include "model/soak.h"
+#include "model/trials/soak.h"
 
 namespace csnake::search_bench {
 

@@ -3,7 +3,7 @@
 // A test has five runs without a fault. An experiment has three runs, or one when it has no effect.
 #pragma once
 
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 #include "tests/support/generated/system.h"
 
 namespace csnake::generated {

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "model/word_hash.h"
+#include "model/runs/word_hash.h"
 
 namespace csnake::generated {
 namespace {

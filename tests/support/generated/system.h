@@ -17,8 +17,8 @@
 #include <string>
 #include <vector>
 
-#include "model/run.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/runs/run.h"
 
 namespace csnake::generated {
 

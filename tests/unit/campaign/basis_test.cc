@@ -1,5 +1,5 @@
 // What a stored campaign says about itself: trials of each soak, sweeps, lost runs.
-#include "campaign/basis.h"
+#include "campaign/gating/basis.h"
 
 #include <gtest/gtest.h>
 
@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "campaign/anew.h"
+#include "campaign/gating/anew.h"
 #include "campaign/merge.h"
 #include "soak/sweep_log.h"
-#include "store/losses.h"
-#include "store/retries.h"
+#include "store/campaign/retries.h"
+#include "store/spool/losses.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::campaign {

@@ -1,4 +1,4 @@
-#include "campaign/closings.h"
+#include "campaign/held/closings.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "campaign/explorer.h"
+#include "campaign/tests/explorer.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 #include <fstream>
 
 #include "campaign/analysis.h"
-#include "campaign/possible.h"
+#include "campaign/tests/possible.h"
 #include "stitcher/fingerprint.h"
 #include "tests/support/generated/runs.h"
 #include "tests/support/scratch.h"

@@ -1,8 +1,8 @@
-#include "campaign/leads.h"
+#include "campaign/tests/leads.h"
 
 #include <gtest/gtest.h>
 
-#include "campaign/exclusions.h"
+#include "campaign/tests/exclusions.h"
 
 namespace csnake::campaign {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "runner/profile.h"
+#include "runner/tests/profile.h"
 #include "soak/findings/conclusions.h"
 #include "tests/support/scratch.h"
 

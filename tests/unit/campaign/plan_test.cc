@@ -1,4 +1,4 @@
-#include "campaign/plan.h"
+#include "campaign/tests/plan.h"
 
 #include <gtest/gtest.h>
 
@@ -6,8 +6,8 @@
 #include <map>
 #include <set>
 
-#include "campaign/doses.h"
-#include "campaign/explorer.h"
+#include "campaign/tests/doses.h"
+#include "campaign/tests/explorer.h"
 
 namespace csnake::campaign {
 namespace {

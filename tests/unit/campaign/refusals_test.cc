@@ -1,4 +1,4 @@
-#include "campaign/refusals.h"
+#include "campaign/tests/refusals.h"
 
 #include "tests/unit/stitcher/graph.h"
 

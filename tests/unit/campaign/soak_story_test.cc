@@ -1,12 +1,12 @@
 // What soak trials say about findings: one cycle of a slow loop and a time-out, one of two errors.
-#include "campaign/soak_story.h"
+#include "campaign/soaks/soak_story.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "campaign/analysis.h"
-#include "campaign/put_to_test.h"
-#include "model/cause.h"
+#include "campaign/soaks/put_to_test.h"
+#include "model/trials/cause.h"
 #include "stitcher/clusters.h"
 #include "stitcher/join.h"
 

@@ -1,4 +1,4 @@
-#include "campaign/test_campaign.h"
+#include "campaign/tests/test_campaign.h"
 
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -10,12 +10,12 @@
 #include <set>
 #include <thread>
 
-#include "campaign/experiments.h"
-#include "campaign/possible.h"
-#include "runner/repro.h"
-#include "runner/session.h"
+#include "campaign/tests/experiments.h"
+#include "campaign/tests/possible.h"
 #include "runner/system/soak_network.h"
-#include "store/binary_catalogue.h"
+#include "runner/tests/repro.h"
+#include "runner/tests/session.h"
+#include "store/programs/binary_catalogue.h"
 
 namespace csnake::campaign {
 namespace {

@@ -1,5 +1,5 @@
 // The loop over a simulated system: what a budget finds, and on how many runs that rests.
-#include "campaign/test_loop.h"
+#include "campaign/tests/test_loop.h"
 
 #include <gtest/gtest.h>
 

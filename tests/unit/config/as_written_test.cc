@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "config/config.h"
+#include "config/input/limits.h"
 #include "config_fixture.h"
-#include "input/limits.h"
 
 namespace csnake::config {
 namespace {

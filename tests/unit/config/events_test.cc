@@ -5,10 +5,10 @@
 #include <utility>
 #include <vector>
 
-#include "config/find_event.h"
-#include "config/schedule.h"
 #include "config/schema.h"
-#include "config/victims.h"
+#include "config/soaks/find_event.h"
+#include "config/soaks/schedule.h"
+#include "config/soaks/victims.h"
 #include "config_fixture.h"
 
 namespace csnake::config {

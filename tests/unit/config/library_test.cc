@@ -1,4 +1,4 @@
-#include "config/library.h"
+#include "config/tests/library.h"
 
 #include <gtest/gtest.h>
 

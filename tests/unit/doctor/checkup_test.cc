@@ -1,4 +1,4 @@
-#include "doctor/checkup.h"
+#include "campaign/setup/doctor/checkup.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "doctor/gate_time.h"
+#include "campaign/setup/doctor/gate_time.h"
 
 #include <gtest/gtest.h>
 

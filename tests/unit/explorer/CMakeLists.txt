@@ -6,6 +6,6 @@ target_link_libraries(explorer_answers PRIVATE csnake_options csnake::explorer c
 add_executable(explorer_world serve_world.cc world.cc)  # For the page's tests.
 target_link_libraries(explorer_world PRIVATE csnake_options csnake::explorer csnake_test_support nlohmann_json::nlohmann_json GTest::gtest)
 add_test(NAME explorer.contract COMMAND ${DEBIAN_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/contract.py $<TARGET_FILE:explorer_answers>
-  ${PROJECT_SOURCE_DIR}/explorer/api/openapi.yaml)
+  ${PROJECT_SOURCE_DIR}/report/explorer/api/openapi.yaml)
 add_dependencies(unit_tests explorer_answers)
 set_tests_properties(explorer.contract PROPERTIES LABELS unit)

@@ -1,6 +1,6 @@
 // What the page is told about a small campaign. That answers have the form of openapi.yaml, the test explorer.contract
 // checks.
-#include "explorer/api/api.h"
+#include "report/explorer/api/api.h"
 
 #include <gtest/gtest.h>
 
@@ -9,9 +9,9 @@
 #include <mutex>
 #include <nlohmann/json.hpp>
 
-#include "explorer/api/saved_page.h"
-#include "explorer/api/watch.h"
-#include "store/activity.h"
+#include "report/explorer/api/saved_page.h"
+#include "report/explorer/api/watch.h"
+#include "store/campaign/activity.h"
 #include "tests/unit/explorer/world.h"
 
 namespace csnake::explorer {

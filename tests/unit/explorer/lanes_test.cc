@@ -1,14 +1,14 @@
-#include "explorer/api/lanes.h"
+#include "report/explorer/api/lanes.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
-#include "model/activity.h"
-#include "model/trial_record.h"
-#include "report/trials.h"
-#include "store/campaign.h"
+#include "model/runs/activity.h"
+#include "model/trials/trial_record.h"
+#include "report/text/trials.h"
+#include "store/campaign/campaign.h"
 #include "tests/unit/explorer/world.h"
 
 namespace csnake::explorer {

@@ -1,5 +1,5 @@
 // Who may ask, and what an address means.
-#include "explorer/api/request.h"
+#include "report/explorer/api/request.h"
 
 #include <gtest/gtest.h>
 

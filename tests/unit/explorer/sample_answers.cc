@@ -2,7 +2,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "explorer/api/api.h"
+#include "report/explorer/api/api.h"
 #include "tests/unit/explorer/world.h"
 
 int main() {

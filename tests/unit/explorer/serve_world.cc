@@ -4,10 +4,10 @@
 #include <fstream>
 #include <sstream>
 
-#include "explorer/api/api.h"
-#include "explorer/api/triage.h"
-#include "explorer/api/watch.h"
-#include "explorer/server/server.h"
+#include "report/explorer/api/api.h"
+#include "report/explorer/api/triage.h"
+#include "report/explorer/api/watch.h"
+#include "report/explorer/server/server.h"
 #include "tests/unit/explorer/world.h"
 
 namespace {

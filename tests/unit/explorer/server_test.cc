@@ -1,5 +1,5 @@
 // The server over loopback: ordinary clients beside hostile ones.
-#include "explorer/server/server.h"
+#include "report/explorer/server/server.h"
 
 #include <arpa/inet.h>
 #include <gtest/gtest.h>

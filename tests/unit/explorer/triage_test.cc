@@ -1,5 +1,5 @@
 // Decisions that several people change at once.
-#include "explorer/api/triage.h"
+#include "report/explorer/api/triage.h"
 
 #include <gtest/gtest.h>
 

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "explorer/api/snapshot.h"
+#include "report/explorer/api/snapshot.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::explorer {

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "store/reader.h"
+#include "store/campaign/reader.h"
 
 namespace csnake::fca {
 

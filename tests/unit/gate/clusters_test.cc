@@ -8,11 +8,11 @@
 #include "gate/bounds.h"
 #include "gate/damage.h"
 #include "gate/update.h"
-#include "model/activity.h"
-#include "model/cause.h"
-#include "report/drawing.h"
-#include "report/formats.h"
-#include "report/trials.h"
+#include "model/runs/activity.h"
+#include "model/trials/cause.h"
+#include "report/formats/drawing.h"
+#include "report/formats/formats.h"
+#include "report/text/trials.h"
 
 namespace csnake::gate {
 namespace {

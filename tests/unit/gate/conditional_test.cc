@@ -12,7 +12,7 @@
 #include "gate/scenarios.h"
 #include "gate/update.h"
 #include "gate/verdict.h"
-#include "model/activity.h"
+#include "model/runs/activity.h"
 
 namespace csnake::gate {
 namespace {

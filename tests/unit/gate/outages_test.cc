@@ -9,9 +9,9 @@
 
 #include "gate/update.h"
 #include "gate/verdict.h"
-#include "model/cause.h"
-#include "model/cycle_id.h"
-#include "report/formats.h"
+#include "model/findings/cycle_id.h"
+#include "model/trials/cause.h"
+#include "report/formats/formats.h"
 
 namespace csnake::gate {
 namespace {

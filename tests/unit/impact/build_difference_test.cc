@@ -1,4 +1,4 @@
-#include "impact/build_difference.h"
+#include "campaign/impact/build_difference.h"
 
 #include <gtest/gtest.h>
 

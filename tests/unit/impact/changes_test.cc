@@ -1,12 +1,12 @@
 // From a diff to what has to be tried again.
-#include "impact/changes.h"
+#include "campaign/impact/changes.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "impact/affected.h"
-#include "impact/follow_up.h"
+#include "campaign/impact/affected.h"
+#include "campaign/impact/follow_up.h"
 
 namespace csnake::impact {
 namespace {

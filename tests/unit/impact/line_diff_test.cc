@@ -1,4 +1,4 @@
-#include "impact/line_diff.h"
+#include "campaign/impact/line_diff.h"
 
 #include <gtest/gtest.h>
 

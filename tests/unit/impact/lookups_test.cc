@@ -1,4 +1,4 @@
-#include "impact/lookups.h"
+#include "campaign/impact/lookups.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "impact/named_inputs.h"
+#include "campaign/impact/named_inputs.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

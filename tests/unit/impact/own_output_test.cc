@@ -1,5 +1,5 @@
 // The files that take csnake's own output are no inputs of its runs.
-#include "impact/own_output.h"
+#include "campaign/impact/own_output.h"
 
 #include <gtest/gtest.h>
 #include <sys/wait.h>

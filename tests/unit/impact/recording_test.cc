@@ -1,5 +1,5 @@
 // What runs and trials used is noted, and their results count only until it changes.
-#include "impact/recording.h"
+#include "campaign/impact/recording.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -11,9 +11,9 @@
 #include <fstream>
 #include <thread>
 
-#include "impact/named_inputs.h"
-#include "impact/stale.h"
-#include "runner/clock/mapped_code.h"
+#include "campaign/impact/named_inputs.h"
+#include "campaign/impact/stale.h"
+#include "runner/intercept/keeper/mapped_code.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::impact {

@@ -1,5 +1,5 @@
 // What a text declares, however it is written.
-#include "impact/source_text.h"
+#include "campaign/impact/source_text.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "impact/unread_files.h"
+#include "campaign/impact/unread_files.h"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "impact/lookups.h"
+#include "campaign/impact/lookups.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::impact {

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "input/read.h"
-#include "input/text.h"
+#include "config/input/read.h"
+#include "config/input/text.h"
 #include "shown.h"
 
 namespace csnake::input {

@@ -1,5 +1,5 @@
 // A file is read whole and as it was meant, or the message names its line and the cause.
-#include "input/read.h"
+#include "config/input/read.h"
 
 #include <gtest/gtest.h>
 
@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "input/limits.h"
-#include "input/text.h"
+#include "config/input/limits.h"
+#include "config/input/text.h"
 #include "shown.h"
 #include "tests/support/scratch.h"
 

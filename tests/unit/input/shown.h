@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "input/node.h"
+#include "config/input/node.h"
 #include "model/status.h"
 
 namespace csnake::input {

@@ -1,4 +1,4 @@
-#include "instrument/command_line.h"
+#include "instrument/driver/command_line.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "instrument/diagnostics.h"
+#include "instrument/rewrite/diagnostics.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "instrument/edits.h"
+#include "instrument/rewrite/edits.h"
 
 #include <gtest/gtest.h>
 

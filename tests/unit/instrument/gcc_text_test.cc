@@ -1,8 +1,8 @@
-#include "instrument/gcc_text.h"
+#include "instrument/rewrite/gcc_text.h"
 
 #include <gtest/gtest.h>
 
-#include "instrument/line_repair.h"
+#include "instrument/rewrite/line_repair.h"
 
 namespace csnake::instrument {
 namespace {

@@ -1,4 +1,4 @@
-#include "instrument/harness.h"
+#include "instrument/rewrite/harness.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "instrument/inclusions.h"
+#include "instrument/driver/inclusions.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "instrument/line_repair.h"
+#include "instrument/rewrite/line_repair.h"
 
 #include <gtest/gtest.h>
 

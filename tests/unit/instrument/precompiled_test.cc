@@ -1,4 +1,4 @@
-#include "instrument/precompiled.h"
+#include "instrument/driver/precompiled.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "instrument/written_text.h"
+#include "instrument/sites/written_text.h"
 
 #include <gtest/gtest.h>
 

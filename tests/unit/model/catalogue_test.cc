@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "model/site.h"
-#include "model/timeouts.h"
+#include "model/code/site.h"
+#include "model/code/timeouts.h"
 #include "random_values.h"
 #include "tests/support/seed.h"
 

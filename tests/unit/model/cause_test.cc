@@ -1,5 +1,5 @@
 // Which caller reacts to a time-out in shared transport code?
-#include "model/cause.h"
+#include "model/trials/cause.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "model/failure_switches.h"
+#include "model/code/failure_switches.h"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <type_traits>
 #include <unordered_set>
 
-#include "model/run.h"
+#include "model/runs/run.h"
 #include "random_values.h"
 #include "tests/support/seed.h"
 

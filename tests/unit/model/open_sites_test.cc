@@ -1,9 +1,9 @@
-#include "model/open_sites.h"
+#include "model/code/open_sites.h"
 
 #include <gtest/gtest.h>
 
-#include "model/answers.h"
-#include "model/knock_out.h"
+#include "model/code/answers.h"
+#include "model/code/knock_out.h"
 
 namespace csnake::model {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <tuple>
 
-#include "model/cycle.h"
+#include "model/findings/cycle.h"
 #include "tests/unit/model/random_values.h"
 
 namespace csnake::model {

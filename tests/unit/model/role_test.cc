@@ -1,4 +1,4 @@
-#include "model/role.h"
+#include "model/code/role.h"
 
 #include <gtest/gtest.h>
 
@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "model/open_sites.h"
-#include "model/site.h"
-#include "model/timeouts.h"
-#include "model/work.h"
+#include "model/code/open_sites.h"
+#include "model/code/site.h"
+#include "model/code/timeouts.h"
+#include "model/code/work.h"
 
 namespace csnake::model {
 namespace {

@@ -6,7 +6,7 @@
 #include <random>
 #include <utility>
 
-#include "runtime/activity/disk.h"
+#include "model/disturb/disk.h"
 
 namespace {
 

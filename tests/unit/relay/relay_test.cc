@@ -7,12 +7,12 @@
 #include <filesystem>
 #include <fstream>
 
-#include "model/member.h"
-#include "runner/clock/preload.h"
+#include "model/trials/member.h"
+#include "runner/intercept/activity/page.h"
+#include "runner/intercept/keeper/preload.h"
 #include "runner/process/process_tree.h"
 #include "runner/process/shared_page.h"
-#include "runtime/activity/page.h"
-#include "store/live_counts.h"
+#include "store/spool/live_counts.h"
 #include "tests/support/relayed.h"
 
 namespace csnake::runner {

@@ -6,11 +6,11 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "model/work.h"
+#include "model/code/work.h"
+#include "report/formats/json.h"
 #include "report/internal/phrase.h"
-#include "report/json.h"
-#include "report/story.h"
-#include "score/score.h"
+#include "report/score/score.h"
+#include "report/text/story.h"
 
 namespace csnake::report {
 namespace {

@@ -1,5 +1,5 @@
 // What reports say and escape. Whether other programs can read them, tests/reports finds out.
-#include "report/formats.h"
+#include "report/formats/formats.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -8,12 +8,12 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "report/drawing.h"
-#include "report/graph.h"
+#include "report/formats/drawing.h"
+#include "report/formats/graph.h"
+#include "report/formats/trace.h"
 #include "report/internal/characters.h"
 #include "report/internal/markdown_text.h"
 #include "report/internal/phrase.h"
-#include "report/trace.h"
 #include "tests/reports/samples.h"
 
 namespace csnake::report {

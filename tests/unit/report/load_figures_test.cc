@@ -1,4 +1,4 @@
-#include "report/load_figures.h"
+#include "report/text/load_figures.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // What `csnake soak` says about time-outs and limits.
-#include "report/margins.h"
+#include "report/text/margins.h"
 
 #include <gtest/gtest.h>
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "score/score.h"
+#include "report/score/score.h"
 
 namespace csnake::score {
 namespace {

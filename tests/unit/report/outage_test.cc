@@ -1,5 +1,5 @@
 // What a confirmed outage and a soak trial say, in the terminal and in every format.
-#include "report/outage.h"
+#include "report/text/outage.h"
 
 #include <gtest/gtest.h>
 
@@ -8,13 +8,13 @@
 #include <string>
 #include <string_view>
 
-#include "report/account.h"
-#include "report/formats.h"
+#include "report/formats/formats.h"
+#include "report/formats/json.h"
+#include "report/formats/json_parts.h"
 #include "report/internal/characters.h"
-#include "report/json.h"
-#include "report/json_parts.h"
-#include "report/story.h"
-#include "report/trials.h"
+#include "report/text/account.h"
+#include "report/text/story.h"
+#include "report/text/trials.h"
 #include "tests/reports/samples.h"
 
 namespace csnake::report {

@@ -1,13 +1,13 @@
 // The loop of an outage has only measured steps, and only an experiment proves an arrow.
-#include "report/sustaining_loop.h"
+#include "report/text/sustaining_loop.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "model/activity.h"
-#include "report/drawing.h"
-#include "report/graph.h"
+#include "model/runs/activity.h"
+#include "report/formats/drawing.h"
+#include "report/formats/graph.h"
 #include "tests/reports/samples.h"
 
 namespace csnake::report {

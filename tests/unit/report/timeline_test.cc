@@ -1,11 +1,11 @@
-#include "report/timeline.h"
+#include "report/text/timeline.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <sstream>
 
-#include "report/fold.h"
+#include "report/text/fold.h"
 
 namespace csnake::report {
 namespace {

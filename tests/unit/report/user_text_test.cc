@@ -7,9 +7,9 @@
 #include <regex>
 #include <string>
 
-#include "report/formats.h"
+#include "report/formats/formats.h"
 #include "report/internal/markdown_text.h"
-#include "report/log_text.h"
+#include "report/text/log_text.h"
 #include "tests/reports/samples.h"
 
 namespace csnake::report {

@@ -1,13 +1,13 @@
-#include "runner/adapters.h"
+#include "runner/tests/adapters.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "runner/adapters/listings.h"
-#include "runner/execute.h"
-#include "runner/repro.h"
+#include "runner/tests/adapters/listings.h"
+#include "runner/tests/execute.h"
+#include "runner/tests/repro.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

@@ -1,5 +1,5 @@
 // Many runs at once: their order, the deadline, and runs that are not to be judged.
-#include "runner/batch.h"
+#include "runner/tests/batch.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "runner/recording.h"
-#include "store/losses.h"
+#include "store/spool/losses.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

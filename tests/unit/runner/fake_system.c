@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "runtime/hooks.h"
+#include "instrument/hooks/hooks.h"
 
 extern char** environ;
 static csnake_site sites[] = {{.id = 0x11, .kind = 6}, {.id = 0x12, .kind = 1}}; /* A loop, and an error that never happens. */

@@ -1,4 +1,4 @@
-/* A test program as the runner sees one: gtest's flags, a csnake_info section, spools as runtime/spool.h says.
+/* A test program as the runner sees one: gtest's flags, a csnake_info section, spools as instrument/hooks/spool.h says.
  *
  * FAKE_CASES: names to list, separated by commas. FAKE_STATE: directory for `log`, one line a run, and counters.
  * What a case does follows from its name: Pass*, Quiet* (a fault has no effect), Wide*, Red*, Flaky*, Crash*, Hang*, Slow*, NoSite*,
@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "runtime/spool.h"
+#include "instrument/hooks/spool.h"
 
 #define SITE(id, kind, line, excluded) \
   "S\t" id "\t" kind "\tsrc/a.cc\t" line "\t1\t00000000000000f1\ttext\t-1\t1\t-1\t0\t0\t" excluded "\t\t0000000000000000\n"

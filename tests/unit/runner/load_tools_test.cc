@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "runner/health/soak_health.h"
+#include "runner/system/soak_health.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

@@ -1,4 +1,4 @@
-#include "runner/profile.h"
+#include "runner/tests/profile.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,5 +1,5 @@
 // What git tells of a project, in a small repository.
-#include "runner/revision.h"
+#include "runner/tests/revision.h"
 
 #include <gtest/gtest.h>
 

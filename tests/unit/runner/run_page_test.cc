@@ -6,7 +6,7 @@
 #include <cstring>
 #include <fstream>
 
-#include "runtime/page.h"
+#include "instrument/hooks/page.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

@@ -1,4 +1,4 @@
-#include "runner/screen.h"
+#include "runner/tests/screen.h"
 
 #include <gtest/gtest.h>
 

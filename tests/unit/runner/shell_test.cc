@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "runner/process/process.h"
-#include "runner/repro.h"
+#include "runner/tests/repro.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

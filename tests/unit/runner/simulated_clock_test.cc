@@ -1,6 +1,6 @@
 // Simulated time: each wait follows it, it never jumps over work, and it names who cannot follow.
 // All times that these tests assert are simulated ones, which a busy machine does not change.
-#include "runner/clock/simulated_clock.h"
+#include "runner/intercept/keeper/simulated_clock.h"
 
 #include <gtest/gtest.h>
 #include <netinet/in.h>
@@ -19,11 +19,11 @@
 #include <thread>
 #include <vector>
 
-#include "model/activity.h"
-#include "runner/clock/keeper/packets.h"
-#include "runner/clock/keeper/threads.h"
-#include "runner/clock/mapped_code.h"
-#include "runner/clock/own_clocks.h"
+#include "model/runs/activity.h"
+#include "runner/intercept/keeper/mapped_code.h"
+#include "runner/intercept/keeper/own_clocks.h"
+#include "runner/intercept/keeper/packets.h"
+#include "runner/intercept/keeper/threads.h"
 #include "runner/process/descriptor.h"
 #include "runner/system/soak.h"
 

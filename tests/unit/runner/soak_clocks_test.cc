@@ -1,5 +1,5 @@
 // Faster clocks: the library in single programs, who gets it in a soak, and who is found to keep real time.
-#include "runner/clock/soak_clocks.h"
+#include "runner/system/soak_clocks.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "runner/health/soak_health.h"
+#include "runner/system/soak_health.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <fstream>
 #include <thread>
 
-#include "config/load_tools.h"
+#include "config/soaks/load_tools.h"
 #include "runner/health/health_pattern.h"
 #include "runner/system/soak_logs.h"
 #include "tests/support/scratch.h"

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "runner/system/kept_logs.h"
-#include "store/convert.h"
+#include "store/campaign/convert.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runner {

@@ -6,7 +6,7 @@
 #include <regex>
 #include <set>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "runner/process/process_tree.h"
 #include "runner/programs.h"
 #include "runner/system/ports.h"

@@ -7,8 +7,8 @@
 #include <memory>
 #include <string>
 
-#include "config/find_event.h"
-#include "model/activity.h"
+#include "config/soaks/find_event.h"
+#include "model/runs/activity.h"
 #include "runner/system/links.h"
 #include "runner/system/soak.h"
 

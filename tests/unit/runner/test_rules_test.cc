@@ -1,9 +1,9 @@
 // What real runners print of skipped tests. tests/scenarios/suites compares the rules of CTest with ctest itself.
-#include "runner/test_rules.h"
+#include "runner/tests/test_rules.h"
 
 #include <gtest/gtest.h>
 
-#include "runner/adapters/listings.h"
+#include "runner/tests/adapters/listings.h"
 
 namespace csnake::runner {
 namespace {

@@ -1,7 +1,7 @@
 // How long a run with a fault may take.
 #include <gtest/gtest.h>
 
-#include "runner/session.h"
+#include "runner/tests/session.h"
 
 namespace csnake::runner {
 namespace {

@@ -37,8 +37,8 @@
 #include <string_view>
 #include <thread>
 
-#include "runtime/hooks.h"
-#include "runtime/wait_hooks.h"
+#include "instrument/hooks/hooks.h"
+#include "instrument/hooks/wait_hooks.h"
 
 extern "C" int __poll_chk(pollfd* files, nfds_t count, int ms, size_t bytes);
 

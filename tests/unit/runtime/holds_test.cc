@@ -10,9 +10,9 @@
 #include <type_traits>
 #include <vector>
 
+#include "instrument/hooks/hooks.h"
+#include "instrument/hooks/wait_hooks.h"
 #include "runner/run_page.h"
-#include "runtime/hooks.h"
-#include "runtime/wait_hooks.h"
 #include "scenario.h"
 
 namespace csnake::runtime {

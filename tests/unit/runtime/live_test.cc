@@ -10,8 +10,8 @@
 #include <filesystem>
 #include <thread>
 
+#include "instrument/hooks/page.h"
 #include "runner/run_page.h"
-#include "runtime/page.h"
 #include "scenario.h"
 
 namespace csnake::runtime {

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "runtime/hooks.h"
-#include "runtime/margin_hooks.h"
-#include "runtime/margin_table.h"
+#include "instrument/hooks/hooks.h"
+#include "instrument/hooks/margin_hooks.h"
+#include "instrument/hooks/margin_table.h"
 #include "scenario.h"
-#include "store/live_margins.h"
+#include "store/spool/live_margins.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runtime {

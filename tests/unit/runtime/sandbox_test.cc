@@ -13,10 +13,10 @@
 #include <vector>
 
 #include "scenario.h"
-#include "store/live_counts.h"
+#include "store/spool/live_counts.h"
 
 extern "C" {
-#include "runtime/system.h"
+#include "instrument/hooks/system.h"
 }
 
 namespace csnake::runtime {

@@ -12,8 +12,8 @@
 #include <fstream>
 #include <iterator>
 
-#include "runtime/spool.h"
-#include "store/spool_reader.h"
+#include "instrument/hooks/spool.h"
+#include "store/spool/spool_reader.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::runtime {

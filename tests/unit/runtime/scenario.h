@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/run.h"
-#include "runtime/hooks.h"
+#include "instrument/hooks/hooks.h"
+#include "model/runs/run.h"
 
 namespace csnake::runtime {
 

@@ -1,5 +1,5 @@
 // Which task has which work.
-#include "slurm/dispatch.h"
+#include "campaign/slurm/dispatch.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // What csnake and a task write to each other.
-#include "slurm/letters.h"
+#include "campaign/slurm/letters.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,7 +7,7 @@
 #include <fstream>
 #include <random>
 
-#include "slurm/work.h"
+#include "campaign/slurm/work.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::slurm {

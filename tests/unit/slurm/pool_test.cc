@@ -1,5 +1,5 @@
 // A pool and real tasks, in threads of this process and without Slurm.
-#include "slurm/pool.h"
+#include "campaign/slurm/pool.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,9 +9,9 @@
 #include <fstream>
 #include <thread>
 
+#include "campaign/slurm/executors.h"
+#include "campaign/slurm/task.h"
 #include "runner/process/process.h"
-#include "slurm/executors.h"
-#include "slurm/task.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::slurm {

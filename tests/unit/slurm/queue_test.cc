@@ -1,5 +1,5 @@
 // What Slurm's commands are given and how their answers are read, with scripts in their place.
-#include "slurm/queue.h"
+#include "campaign/slurm/queue.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // How many tasks are asked for, from a simulated queue and in virtual time.
-#include "slurm/supply.h"
+#include "campaign/slurm/supply.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

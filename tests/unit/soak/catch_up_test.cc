@@ -5,8 +5,8 @@
 #include <functional>
 #include <utility>
 
-#include "model/activity.h"
-#include "model/log_lines.h"
+#include "model/runs/activity.h"
+#include "model/trials/log_lines.h"
 #include "soak/axes/axis.h"
 #include "soak/findings/outages.h"
 #include "soak/follow/shrink.h"

@@ -6,7 +6,7 @@
 #include <random>
 #include <vector>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "soak/findings/conclusions.h"
 #include "soak/judge/judge.h"
 #include "soak/search/agenda.h"

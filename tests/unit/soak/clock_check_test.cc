@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "runner/clock/own_clocks.h"
+#include "runner/intercept/keeper/own_clocks.h"
 #include "soak/tuning.h"
 
 namespace csnake::soak {

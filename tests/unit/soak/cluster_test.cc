@@ -8,7 +8,7 @@
 #include <random>
 #include <string>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "soak/evidence/background.h"
 #include "soak/evidence/compare.h"
 #include "soak/judge/judge.h"
@@ -16,7 +16,7 @@
 #include "soak/judge/window.h"
 #include "soak/run/healthy.h"
 #include "soak/tuning.h"
-#include "store/convert.h"
+#include "store/campaign/convert.h"
 
 namespace csnake::soak {
 namespace {

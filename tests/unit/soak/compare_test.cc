@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "model/held_test.h"
+#include "model/trials/held_test.h"
 
 namespace csnake::soak {
 namespace {

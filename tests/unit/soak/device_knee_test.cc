@@ -5,7 +5,7 @@
 #include <cmath>
 #include <functional>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "soak/judge/borne.h"
 #include "soak/tuning.h"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "model/cause.h"
+#include "model/trials/cause.h"
 #include "simulated_system.h"
 #include "soak/findings/conclusions.h"
 #include "soak/findings/outages.h"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <deque>
 
-#include "model/configured.h"
+#include "model/trials/configured.h"
 #include "simulated_system.h"
 #include "soak/search/search.h"
 

@@ -7,7 +7,7 @@
 #include <deque>
 #include <functional>
 
-#include "config/find_event.h"
+#include "config/soaks/find_event.h"
 #include "soak/search/events.h"
 #include "soak/tuning.h"
 

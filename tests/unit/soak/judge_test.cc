@@ -8,12 +8,12 @@
 #include <fstream>
 #include <sstream>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 #include "simulated_system.h"
 #include "soak/evidence/confirm.h"
 #include "soak/judge/describe.h"
 #include "soak/tuning.h"
-#include "store/convert.h"
+#include "store/campaign/convert.h"
 
 namespace csnake::soak {
 namespace {

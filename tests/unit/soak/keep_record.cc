@@ -3,9 +3,9 @@
 #include <iostream>
 #include <span>
 
-#include "store/campaign.h"
-#include "store/convert.h"
-#include "store/trial_key.h"
+#include "store/campaign/campaign.h"
+#include "store/campaign/convert.h"
+#include "store/campaign/trial_key.h"
 
 int main(int argc, char** argv) try {
   using namespace csnake;

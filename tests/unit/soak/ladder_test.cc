@@ -3,7 +3,7 @@
 
 #include <deque>
 
-#include "model/process_name.h"
+#include "model/runs/process_name.h"
 #include "simulated_system.h"
 #include "soak/judge/levels.h"
 #include "soak/search/costs.h"

@@ -5,8 +5,8 @@
 
 #include <deque>
 
-#include "model/activity.h"
-#include "model/peers.h"
+#include "model/runs/activity.h"
+#include "model/trials/peers.h"
 #include "soak/axes/axis.h"
 #include "soak/findings/outages.h"
 #include "soak/follow/shrink.h"

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "report/account.h"
-#include "report/brief.h"
-#include "report/json_parts.h"
-#include "report/timeline.h"
+#include "report/formats/json_parts.h"
+#include "report/text/account.h"
+#include "report/text/brief.h"
+#include "report/text/timeline.h"
 #include "soak/findings/conclusions.h"
 #include "tests/unit/soak/simulated_system.h"
 

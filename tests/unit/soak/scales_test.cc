@@ -6,10 +6,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "report/formats/json_parts.h"
 #include "report/internal/vulnerability_phrase.h"
-#include "report/json_parts.h"
-#include "report/survival.h"
-#include "report/trials.h"
+#include "report/text/survival.h"
+#include "report/text/trials.h"
 #include "simulated_system.h"
 #include "soak/findings/conclusions.h"
 #include "soak/search/loads.h"

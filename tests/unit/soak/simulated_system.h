@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "model/site.h"
+#include "model/code/site.h"
 #include "soak/run/recorder.h"
 #include "soak/search/wanted.h"
 

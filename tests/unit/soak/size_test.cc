@@ -9,10 +9,10 @@
 #include <set>
 #include <tuple>
 
-#include "disturb/production.h"
-#include "model/activity.h"
-#include "report/account.h"
-#include "report/json_parts.h"
+#include "model/disturb/production.h"
+#include "model/runs/activity.h"
+#include "report/formats/json_parts.h"
+#include "report/text/account.h"
 #include "simulated_system.h"
 #include "soak/findings/conclusions.h"
 #include "soak/tuning.h"

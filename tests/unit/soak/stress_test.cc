@@ -1,5 +1,5 @@
 // Which stresses the search chooses, and what the judge makes of their counts.
-#include "disturb/stress.h"
+#include "model/disturb/stress.h"
 
 #include <gtest/gtest.h>
 

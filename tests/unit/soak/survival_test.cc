@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "report/matrix.h"
-#include "report/survival.h"
-#include "report/trials.h"
+#include "report/text/matrix.h"
+#include "report/text/survival.h"
+#include "report/text/trials.h"
 #include "soak/tuning.h"
 #include "soak/untried.h"
 

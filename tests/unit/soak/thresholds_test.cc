@@ -6,7 +6,7 @@
 #include <initializer_list>
 #include <string>
 
-#include "model/formula.h"
+#include "model/code/formula.h"
 
 namespace csnake::soak {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "model/activity.h"
+#include "model/runs/activity.h"
 
 namespace csnake::soak {
 namespace {

@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/cycle.h"
-#include "model/site.h"
+#include "model/code/site.h"
+#include "model/findings/cycle.h"
 
 namespace csnake::test {
 

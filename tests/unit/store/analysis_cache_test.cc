@@ -1,4 +1,4 @@
-#include "store/analysis_cache.h"
+#include "store/campaign/analysis_cache.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

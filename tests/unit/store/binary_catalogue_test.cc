@@ -1,4 +1,4 @@
-#include "store/binary_catalogue.h"
+#include "store/programs/binary_catalogue.h"
 
 #include <elf.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -8,8 +8,8 @@
 
 #include <filesystem>
 
-#include "store/losses.h"
-#include "store/subset_reader.h"
+#include "store/campaign/subset_reader.h"
+#include "store/spool/losses.h"
 
 namespace csnake::store {
 namespace {

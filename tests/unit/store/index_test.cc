@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "sample_campaign.h"
-#include "store/usual.h"
+#include "store/campaign/usual.h"
 #include "tests/support/scratch.h"
 
 namespace csnake::store {

@@ -1,4 +1,4 @@
-#include "store/live_counts.h"
+#include "store/spool/live_counts.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>

@@ -7,7 +7,7 @@
 #include <memory>
 #include <sstream>
 
-#include "store/convert.h"
+#include "store/campaign/convert.h"
 
 namespace csnake::store {
 namespace {

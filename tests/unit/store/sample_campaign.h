@@ -6,7 +6,7 @@
 #include <random>
 #include <string>
 
-#include "store/campaign.h"
+#include "store/campaign/campaign.h"
 
 namespace csnake::store {
 

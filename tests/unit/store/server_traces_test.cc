@@ -1,9 +1,9 @@
-#include "store/server_traces.h"
+#include "store/spool/server_traces.h"
 
 #include <gtest/gtest.h>
 
-#include "store/convert.h"
-#include "store/run_key.h"
+#include "store/campaign/convert.h"
+#include "store/campaign/run_key.h"
 
 namespace csnake::store {
 namespace {

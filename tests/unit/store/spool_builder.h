@@ -1,4 +1,4 @@
-// unit/store/spool_builder.h — one spool: events in the domain's words, bytes as runtime/spool.h says.
+// unit/store/spool_builder.h — one spool: events in the domain's words, bytes as instrument/hooks/spool.h says.
 #pragma once
 
 #include <cstdint>
@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/spool.h"
+#include "instrument/hooks/spool.h"
 
 namespace csnake::store {
 

@@ -1,4 +1,4 @@
-#include "store/spool_reader.h"
+#include "store/spool/spool_reader.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <random>
 
 #include "spool_builder.h"
-#include "store/losses.h"
+#include "store/spool/losses.h"
 
 namespace csnake::store {
 namespace {

@@ -13,8 +13,8 @@
 #include <random>
 #include <set>
 
-#include "store/campaign.h"
-#include "store/trial_key.h"
+#include "store/campaign/campaign.h"
+#include "store/campaign/trial_key.h"
 #include "tests/support/scratch.h"
 #include "tests/support/seed.h"
 

@@ -10,7 +10,7 @@
 #include <thread>
 
 #include "sample_campaign.h"
-#include "store/internal/seal.h"
+#include "store/campaign/internal/seal.h"
 #include "tests/support/scratch.h"
 #include "tests/support/seed.h"
 #include "tests/unit/model/random_values.h"

@@ -1,2 +1,2 @@
-#include "runtime/csnake.h"
+#include "instrument/hooks/csnake.h"
 #include "store/disk.h"

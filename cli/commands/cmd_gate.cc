@@ -1,0 +1,236 @@
+// gate: may this build pass?
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cstdlib>
+
+#include "campaign/phases.h"
+#include "cli/assess.h"
+#include "cli/command.h"
+#include "cli/committed.h"
+#include "cli/executor.h"
+#include "cli/files.h"
+#include "cli/guards.h"
+#include "cli/open_campaign.h"
+#include "cli/output.h"
+#include "cli/reports.h"
+#include "cli/retry.h"
+#include "cli/terminal/colour.h"
+#include "cli/terminal/interrupt.h"
+#include "cli/terminal/log.h"
+#include "cli/terminal/progress.h"
+#include "cli/tests.h"
+#include "report/formats/drawing.h"
+#include "report/text/matrix.h"
+
+namespace csnake::cli {
+namespace {
+
+using model::Code;
+using model::Fail;
+using model::Result;
+
+// Returns the folder with a picture of each finding that fails the build; empty when none does.
+Result<std::string> WritePictures(const config::Config& config, const report::Subject& subject) {
+  const std::string folder = ".csnake/gate";
+  bool drawn = false;
+  for (const report::Finding& finding : report::FindingsOf(subject)) {
+    if (!finding.judged || !finding.judged->fails) continue;
+    const std::string path = config.root + "/" + folder + "/" + finding.cluster->id + ".svg";
+    if (auto good = WriteTo(path, report::ToSvg(subject, finding)); !good) return std::unexpected(good.error());
+    drawn = true;
+  }
+  return drawn ? folder : "";
+}
+
+int ExitCodeOf(gate::Ending ending) {
+  if (ending == gate::Ending::kInconclusive) return kInconclusive;
+  return ending == gate::Ending::kFail ? kFindings : kPass;
+}
+
+class GateCommand final : public Command {
+ public:
+  const char* name() const override { return "gate"; }
+  const char* help() const override {
+    return "Judge a build in CI: fail for a new outage, a crash, a lost write or a clearly slower recovery";
+  }
+  const char* example() const override { return "csnake gate --changed-since auto --budget 15m"; }
+  void AddFlags(CLI::App& app) override {
+    app.add_option("--baseline", baseline_,
+                   "The baseline file of known findings (default: gate.baseline of csnake.yml)")
+        ->type_name("FILE");
+    app.add_option("--report", reports_,
+                   "Also write a report, such as sarif=csnake.sarif or html=csnake.html; repeatable")
+        ->type_name("KIND=PATH");
+    app.add_option("--annotate", annotate_, "Mark findings at their source lines: auto does so in a GitHub workflow")
+        ->check(CLI::IsMember({"auto", "always", "never"}))
+        ->capture_default_str();
+    app.add_option("--budget", budget_,
+                   "First run a campaign within this limit: 15m, 500runs/15m. Without a budget, here or in the "
+                   "profile, the stored campaign is judged as it is");
+    app.add_option("--changed-since", since_,
+                   "Make only the required soak trials, and the experiments that the changes since this git revision "
+                   "affect; auto: since the branch began")
+        ->type_name("REF");
+    app.add_option("--jobs", jobs_, "Tests that run at once, and the most soak systems: a number or auto");
+    AddClock(app, clock_);
+    AddShard(app, shard_);
+    executor_.Add(app);
+  }
+
+  int Run(const Globals& globals) override {
+    json_ = globals.json();
+    if (const auto good = ChooseReports(); !good) return EndEarly(nullptr, good.error());
+    std::vector<std::pair<std::string, std::string>> flags;
+    if (!baseline_.empty()) flags.emplace_back("gate.baseline", baseline_);
+    if (!jobs_.empty()) flags.emplace_back("run.jobs", jobs_);
+    if (!clock_.empty()) flags.emplace_back("run.clock", clock_);
+    const auto config = LoadConfig(globals, std::move(flags));
+    if (!config) return EndEarly(nullptr, config.error());
+    // A job that is killed at its time limit must not leave the reports of an earlier build behind.
+    const auto begun =
+        WriteReports(Replaceable(wanted_), UnjudgedSubject(&*config, "the gate did not come to its end"));
+    if (!begun) return EndEarly(&*config, begun.error());
+    auto assessment = Check(globals, *config);
+    return assessment ? Tell(*config, *assessment) : EndEarly(&*config, assessment.error());
+  }
+
+ private:
+  // Keeps those that can be written, also when another one is wrong.
+  Result<void> ChooseReports() {
+    Result<void> good;
+    for (const std::string& text : reports_) {
+      const size_t equals = text.find('=');
+      const WantedReport one{report::FindFormat(text.substr(0, equals)), text.substr(equals + 1)};
+      if (one.format == nullptr || equals == std::string::npos || one.path.empty())
+        good = Fail(Code::kInvalidArgument,
+                    "--report " + text + ": write KIND=PATH; `csnake report --help` lists the kinds");
+      else if (one.format->render == report::ToAnnotations && IsStdout(one.path))
+        annotate_ = "always";
+      else if (TakesStdout({&one, 1}) && (json_ || TakesStdout(wanted_)))
+        good = Fail(Code::kInvalidArgument,
+                    "--report " + text + ": --json or another report has stdout already; name a file");
+      else
+        wanted_.push_back(one);
+    }
+    return good;
+  }
+
+  Result<Assessment> Check(const Globals& globals, const config::Config& config) const {
+    const auto known = ReadKnown(config);
+    if (!known) return std::unexpected(known.error());
+    auto committed = ReadCommitted(config, known->baseline);
+    if (!committed) return std::unexpected(committed.error());
+    const auto shard = model::ShardFromText(shard_);
+    if (!shard) return std::unexpected(shard.error());
+    CatchInterrupts();
+    const auto campaign = OpenForGate(config, !budget_.empty() || !since_.empty());
+    if (!campaign) return std::unexpected(campaign.error());
+    ProgressLine progress(globals.verbosity, config.root);
+    const auto cluster = executor_.Open(globals, config, progress);
+    if (!cluster) return std::unexpected(cluster.error());
+    const Workplace place{config, **campaign, progress, cluster->get()};
+    const auto tried = Try(place, *known, *shard, ScenarioFinder(*std::move(committed)));
+    if (!tried) return std::unexpected(tried.error());
+    if (*cluster) (*cluster)->LimitWaits();
+    auto assessment = Assess(config, *known, **campaign, *shard);
+    if (!assessment) return std::unexpected(tried->failed.value_or(assessment.error()));
+    if (assessment->other_build) return std::unexpected(*assessment->other_build);
+    if (auto good = RepeatSlowCells(place, *known, *shard, *assessment); !good) return std::unexpected(good.error());
+    // What the tests and the other soaks showed stands, and may fail the build.
+    if (tried->failed) gate::AddGap(tried->failed->message, assessment->judgement);
+    // A damaged record of the last gate is written anew.
+    const GuardOptions guards{.all = tried->soaks.has_value(),
+                              .shard = *shard,
+                              .earlier = store::ReadRetries(**campaign).value_or(std::vector<store::Retry>())};
+    if (auto good = RetryFatal(place, *assessment, tried->soaks.has_value()); !good)
+      return std::unexpected(good.error());
+    if (auto good = RunGuards(place, guards, *assessment); !good) return std::unexpected(good.error());
+    return assessment;
+  }
+
+  // Flags go over the profile that --profile named.
+  Result<campaign::CampaignReport> Try(const Workplace& place, const gate::Known& known, const model::Shard& shard,
+                                       soak::FindScenarios scenarios) const {
+    const config::Config& config = place.config;
+    const auto budget = budget_.empty() ? config.profile.budget : config::ParseBudget(budget_);
+    const std::string& since = since_.empty() ? config.profile.changed_since : since_;
+    if (!budget_.empty() && !budget)
+      return model::Fail(model::Code::kInvalidArgument,
+                         "cannot read --budget " + budget_ + ": write 15m, 500runs or 500runs/15m");
+    if (!budget && since.empty() && !shard_.empty())
+      return model::Fail(model::Code::kInvalidArgument,
+                         "--shard says what to try, and nothing is tried without --budget or --changed-since");
+    if (!budget && since.empty()) return {};
+    campaign::CampaignOptions options{.since = since, .takes_over = true, .scenarios = std::move(scenarios)};
+    options.tests.budget = budget.value_or(config::Budget{});
+    options.fails = [&] {
+      const auto assessment = Assess(config, known, place.campaign, shard);  // The last assessment tells of an error.
+      if (assessment && !assessment->judgement.violations.empty()) return true;
+      return assessment && std::ranges::any_of(assessment->judgement.findings, [](const gate::Finding& one) {
+               return one.fatal && one.story.margin && !one.story.open;
+             });
+    };
+    options.tests.aim.shard = shard;
+    options.tests.cluster = place.cluster;
+    auto report = campaign::RunCampaign(config, std::move(options), place.campaign, place.sink, Interrupted());
+    if (!report) return report;
+    if (report->failed && report->failed->code != Code::kUnavailable) return std::unexpected(*report->failed);
+    if (report->interrupted) return model::Fail(model::Code::kInterrupted, "interrupted before the verdict");
+    return report;
+  }
+
+  int Tell(const config::Config& config, Assessment& assessment) const {
+    auto subject = JudgedSubject(config, assessment, "");
+    if (!subject) return EndEarly(&config, subject.error());
+    gate::Judgement& judgement = assessment.judgement;
+    const auto pictures = WritePictures(config, *subject);
+    if (!pictures) PrintToLog("csnake: warning: " + pictures.error().message + "\n");
+    if (const auto written = WriteReports(wanted_, *subject); !written) {
+      PrintToLog("csnake: " + written.error().message + "\n");
+      gate::AddGap(written.error().message, judgement);
+      subject->verdict = gate::VerdictOf(judgement);
+      (void)WriteReports(Replaceable(wanted_), *subject);  // It fails for the same cause, which was told.
+    }
+    Annotate(*subject);
+    std::string matrices;
+    for (const model::Survival& survival : assessment.now.analysis.findings.survival)
+      if (!survival.results.empty())
+        matrices +=
+            report::MatrixText(report::MatrixOf(survival, subject->overruns), HasColours() && !TakesStdout(wanted_)) +
+            "\n";
+    Answer(json_ ? gate::ToJson(judgement)
+                 : matrices + gate::ToText(judgement) + gate::Sentence(judgement, pictures.value_or("")));
+    return ExitCodeOf(gate::Conclude(judgement));
+  }
+
+  // `config` is null when there is none.
+  int EndEarly(const config::Config* config, const model::Error& error) const {
+    const int code = Report(error);
+    const report::Subject subject = UnjudgedSubject(config, error.message);
+    if (const auto written = WriteReports(wanted_, subject); !written && written.error().message != error.message)
+      Report(written.error());
+    Annotate(subject);
+    Answer(json_ ? gate::InconclusiveJson(error.message) : "INCONCLUSIVE: the gate ended before it could judge\n");
+    return code;
+  }
+
+  // GitHub reads commands from stderr too.
+  void Annotate(const report::Subject& subject) const {
+    if (annotate_ == "always" || (annotate_ == "auto" && std::getenv("GITHUB_ACTIONS") != nullptr))
+      PrintCommands(report::ToAnnotations(subject), json_ || TakesStdout(wanted_));
+  }
+
+  void Answer(const std::string& text) const { TakesStdout(wanted_) ? PrintToLog(text) : Print(text); }
+
+  bool json_ = false;
+  ExecutorFlags executor_;
+  std::vector<WantedReport> wanted_;
+  std::string baseline_, budget_, since_, shard_, jobs_, clock_, annotate_ = "auto";
+  std::vector<std::string> reports_;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> MakeGate() { return std::make_unique<GateCommand>(); }
+
+}  // namespace csnake::cli

@@ -1,0 +1,165 @@
+// repro: the exact command of an experiment, and its result.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <cstdlib>
+#include <utility>
+
+#include "campaign/analysis.h"
+#include "cli/command.h"
+#include "cli/known.h"
+#include "cli/terminal/interrupt.h"
+#include "report/bundle/bundle.h"
+#include "report/text/condition.h"
+#include "report/text/log_text.h"
+#include "report/text/outage.h"
+#include "report/text/story.h"
+#include "report/text/timeline.h"
+#include "report/text/trials.h"
+#include "runner/process/run_directories.h"
+#include "runner/tests/repro.h"
+#include "soak/run/real_world.h"
+
+namespace csnake::cli {
+namespace {
+
+class ReproCommand final : public Command {
+ public:
+  const char* name() const override { return "repro"; }
+  const char* help() const override {
+    return "Reproduce a finding: the soak trial of a confirmed or conditional one, or the exact commands of its "
+           "experiments";
+  }
+  const char* example() const override { return "csnake repro a3f1/0 --times 5"; }
+  void AddFlags(CLI::App& app) override {
+    app.add_option("FP", finding_, "Fingerprint, or fingerprint/EDGE counted from 0")->required();
+    app.add_option("--times", times_, "How often to run it; 0 only prints")->check(CLI::Range(0, 1000));
+    app.add_option("--clock", clock_, "The clock of the soak trial; auto: the one on which the outage was seen")
+        ->check(CLI::IsMember({"auto", "simulated", "real"}));
+    app.add_flag("--gdb", gdb_, "Start the test of one edge, FP/EDGE, in gdb with its fault armed");
+    app.add_option("--bundle", bundle_,
+                   "Run nothing: write a bug report into this new folder, with a script that needs no CSnake")
+        ->type_name("DIR")
+        ->excludes("--gdb", "--times", "--clock")
+        ->check([](const std::string& folder) { return folder.empty() ? "name a folder" : ""; });
+  }
+
+  int Run(const Globals& globals) override {
+    const size_t slash = finding_.find('/');
+    int edge = -1;
+    if (slash != std::string::npos) {
+      const std::string number = finding_.substr(slash + 1);
+      if (number.empty() || number.find_first_not_of("0123456789") != std::string::npos || number.size() > 3)
+        return Report(
+            {model::Code::kInvalidArgument, "`" + finding_ + "`: write fingerprint/EDGE with EDGE counted from 0"});
+      edge = std::stoi(number);
+    }
+    if (gdb_ && edge < 0)
+      return Report(
+          {model::Code::kInvalidArgument, "--gdb takes one edge of a finding: csnake repro " + finding_ + "/0 --gdb"});
+    std::vector<std::pair<std::string, std::string>> flags;
+    if (!clock_.empty()) flags.emplace_back("run.clock", clock_);
+    const auto config = LoadConfig(globals, std::move(flags));
+    if (!config) return Report(config.error());
+    const auto campaign = store::Campaign::Open(config->root, store::OpenMode::kRead);
+    if (!campaign) return Report(campaign.error());
+    const auto analysis = campaign::Analyze(**campaign, *config, {});
+    if (!analysis) return Report(analysis.error());
+    const auto cycle = campaign::FindCycle(*analysis, finding_.substr(0, slash));
+    if (!cycle) return Report(cycle.error());
+    if (!bundle_.empty()) {
+      const auto how = WriteBundle(*config, **campaign, *analysis, finding_.substr(0, slash), bundle_);
+      if (!how) return Report(how.error());
+      Print(*how + "Look for passwords in it before you pass it on.\nwritten: " + bundle_ + "\n");
+      return kPass;
+    }
+    for (const model::Cluster& cluster : analysis->findings.clusters)
+      if (edge < 0 && cluster.confirmation && &analysis->findings.cycles[cluster.cycles.front()] == *cycle)
+        return Again(*config, *analysis, analysis->findings.confirmations[*cluster.confirmation]);
+    if (clock_ == "simulated")
+      return Report({model::Code::kInvalidArgument,
+                     "only a soak trial is repeated in simulated time; the commands of an edge run in real time"});
+    if ((*cycle)->edges.empty())
+      return Report({model::Code::kNotFound,
+                     "no test showed this outage, so it has no edges; without /EDGE its soak trial is repeated"});
+    if (edge >= static_cast<int>((*cycle)->edges.size()))
+      return Report({model::Code::kNotFound, fmt::format("the finding has edges 0 to {}", (*cycle)->edges.size() - 1)});
+    for (size_t i = 0; i < (*cycle)->edges.size(); ++i) {
+      if (edge >= 0 && static_cast<size_t>(edge) != i) continue;
+      if (const int code = One(*config, **campaign, *analysis, analysis->findings.edges[(*cycle)->edges[i]], i);
+          code != kPass)
+        return code;
+    }
+    return kPass;
+  }
+
+ private:
+  // A confirmed or conditional outage: the system is started under its condition, triggered and watched.
+  int Again(const config::Config& config, const campaign::Analysis& analysis, const model::Confirmation& outage) {
+    const auto name = [&](const model::Fault& fault) { return report::Describe(analysis.catalogue, fault); };
+    Print(fmt::format("# {}: {}\n", report::OneLine(report::NameOf(analysis.catalogue, outage.setup)),
+                      report::OneLine(report::NameOf(report::OnSystemClocks(outage.setup, outage.trigger), name))));
+    CatchInterrupts();
+    soak::Sites sites(config.root, {.targets = {}, .catalogue = analysis.catalogue, .across = {}, .binaries = {}});
+    if (clock_ == "simulated" && outage.setup.condition.clock_factor > 1)
+      return Report({model::Code::kInvalidArgument,
+                     "this outage needs faster clocks, which exist only in real time; leave --clock out"});
+    const model::Clock clock =
+        soak::ClockToRepeat(config, clock_ == "simulated" ? model::Clock::kSimulated : outage.clock);
+    const auto make = soak::TrialMaker(config, sites, clock, Interrupted(), OrdinaryOf(analysis, outage.setup));
+    if (!make) return Report(make.error());
+    for (int i = 0; i < times_; ++i) {
+      const auto trial = (*make)({outage.setup, outage.trigger, model::TrialRole::kConfirm});
+      if (!trial) return Report(trial.error());
+      Print(fmt::format(
+          "# trial {} of {}: {}{}{}\n{}", i + 1, times_, report::OutcomeOfRepeat(*trial),
+          trial->clock == model::Clock::kSimulated ? " in simulated time" : "",
+          trial->note.empty() ? "" : ", " + trial->note,
+          report::DrawTimeline(
+              report::OnSystemClocks(outage.setup, trial->course),
+              [&](const model::RateLine& rate) { return rate.fault ? name(*rate.fault) : std::string("health"); },
+              TerminalWidth())));
+      std::fflush(stdout);
+    }
+    return kPass;
+  }
+
+  int One(const config::Config& config, const store::Campaign& campaign, const campaign::Analysis& analysis,
+          const model::Edge& edge, size_t number) {
+    Print(fmt::format("# {}: {} -> {}\n", number, report::Describe(analysis.catalogue, edge.cause),
+                      report::Describe(analysis.catalogue, edge.effect)));
+    if (model::IsStructural(edge.type)) {
+      Print("# structural: follows from the code, see `csnake show ID`; nothing to run\n");
+      return kPass;
+    }
+    auto repro = runner::ReproCommand(config, campaign, model::ExperimentOf(edge), "");
+    if (!repro) return Report(repro.error());
+    if (gdb_) repro->arguments.insert(repro->arguments.begin(), {"gdb", "--args"});
+    Print(runner::ToShell(*repro) + "\n");
+    std::fflush(stdout);
+    const auto directories = runner::RunDirectories::Make();
+    if (!directories) return Report(directories.error());
+    for (int i = 0; i < times_; ++i) {
+      const auto directory = (*directories)->Add();  // The same, but that nothing stays behind.
+      if (!directory) return Report(directory.error());
+      runner::Repro here = *repro;
+      here.environment.front().second = *directory + "/spool";
+      const int status = std::system(runner::ToShell(here).c_str());
+      runner::RunDirectories::Remove(*directory);
+      Print(fmt::format("# run {} of {}: exit {}\n", i + 1, times_,
+                        WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status)));
+      std::fflush(stdout);
+    }
+    return kPass;
+  }
+
+  std::string finding_, clock_, bundle_;
+  int times_ = 1;
+  bool gdb_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> MakeRepro() { return std::make_unique<ReproCommand>(); }
+
+}  // namespace csnake::cli

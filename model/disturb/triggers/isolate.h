@@ -1,0 +1,28 @@
+// model/disturb/triggers/isolate.h — nothing passes between the victims and the others. The victims still reach each other.
+#pragma once
+
+#include "model/disturb/trigger.h"
+
+namespace csnake::disturb {
+
+inline model::Result<void> ApplyIsolate(Cluster& cluster, const Target& target, bool begins) {
+  for (const Member& other : target.others) {
+    cluster.Cut(target.victim, other, begins);
+    cluster.Cut(other, target.victim, begins);
+  }
+  return {};
+}
+
+inline constexpr Trigger kIsolate{
+    .name = "isolate",
+    .noun = "isolation",
+    .takes = Takes::kMembers,
+    .automatic = Automatic::kRequired,
+    .length = kBrief,
+    .needs_links = true,
+    .apply = ApplyIsolate,
+    .count = [](const Cluster& cluster, const Target& target) { return cluster.Held(target.victim); },
+    .no_effect = "nothing was sent over these links",
+};
+
+}  // namespace csnake::disturb

@@ -1,0 +1,24 @@
+// model/disturb/triggers/slow.h — a stress that ends: one device of the victim is slow for a while.
+#pragma once
+
+#include "model/disturb/trigger.h"
+
+namespace csnake::disturb {
+
+inline model::Result<void> ApplySlow(Cluster& cluster, const Target& target, bool begins) {
+  cluster.Slow(target.victim, begins);
+  return {};
+}
+
+inline constexpr Trigger kSlow{
+    .name = "slow",
+    .noun = "slowdown",
+    .automatic = Automatic::kNever,
+    .length = kBrief,
+    .takes_stress = true,
+    .apply = ApplySlow,
+    .count = [](const Cluster& cluster, const Target& target) { return cluster.Slowed(target.victim); },
+    .no_effect = "no use of the slowed device was seen",
+};
+
+}  // namespace csnake::disturb

@@ -1,0 +1,16 @@
+// report/explorer/api/lanes.h — one soak trial member by member, beside its control.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "report/explorer/api/snapshot.h"
+#include "report/explorer/api/values.h"
+
+namespace csnake::explorer {
+
+// It reads two records from disk. Absent: there is no such trial, or its record cannot be read. A trial of a release
+// without records has no lanes.
+std::optional<Value> LanesAnswer(const Snapshot& snapshot, const std::string& trial_id);
+
+}  // namespace csnake::explorer

@@ -1,0 +1,20 @@
+// report/explorer/api/saved_page.h — the page as one file that needs neither server nor network: a CI artifact, something to
+// send.
+//
+//   the page + the answers that it would ask for => SavedPage() => HTML
+//
+// What is rarely looked at is left out; the page says so there.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "report/explorer/api/answers.h"
+
+namespace csnake::explorer {
+
+// Errors: kUnavailable  this csnake was built without the page.
+model::Result<std::string> SavedPage(std::string_view page, const Snapshot& snapshot, const Marks& marks,
+                                     const Conclusions& conclusions);
+
+}  // namespace csnake::explorer

@@ -1,0 +1,332 @@
+#include "report/formats/json_parts.h"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <cmath>
+#include <optional>
+#include <vector>
+
+#include "model/code/work.h"
+#include "model/disturb/production.h"
+#include "model/runs/activity.h"
+#include "model/runs/process_name.h"
+#include "model/trials/held_test.h"
+#include "report/internal/activity_phrase.h"
+#include "report/internal/characters.h"
+#include "report/internal/phrase.h"
+#include "report/text/condition.h"
+#include "report/text/production.h"
+#include "report/text/sustaining_loop.h"
+#include "report/text/tested.h"
+#include "report/text/trials.h"
+
+namespace csnake::report {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Json Milliseconds(int64_t ns) { return static_cast<double>(ns) / 1e6; }
+
+Json WithHealth(const std::optional<model::HealthChange>& health, Json json) {
+  if (health) json["health"] = {{"before", health->before}, {"after", health->after}, {"back", health->back}};
+  return json;
+}
+
+Json FunctionsJson(const model::Catalogue& catalogue, const std::vector<model::FunctionId>& functions) {
+  Json json = Json::array();
+  for (const model::FunctionId id : functions) {
+    const model::Function* function = catalogue.Find(id);
+    json.push_back(function ? Json{{"function", function->name}, {"file", function->file}, {"line", function->line}}
+                            : Json{{"function", model::ToHex(id.value)}});
+  }
+  return json;
+}
+
+double Rounded(double rate) { return std::round(rate * 1000) / 1000; }
+
+Json RatesJson(const model::Catalogue& catalogue, const std::vector<model::Rate>& rates) {
+  Json json = Json::array();
+  for (const model::Rate& rate : rates) {
+    Json one = FaultJson(catalogue, rate.fault);
+    one["before"] = Rounded(rate.usual);
+    one["after"] = Rounded(rate.per_second);
+    if (rate.fault.kind == model::Kind::kDelay) one["more_time"] = Rounded(rate.more_time);
+    one["callers"] = FunctionsJson(catalogue, rate.callers);
+    json.push_back(std::move(one));
+  }
+  return json;
+}
+
+Json PreventionsJson(const model::Catalogue& catalogue, const std::vector<model::Prevention>& preventions) {
+  Json json = Json::array();
+  for (const model::Prevention& prevention : preventions) {
+    Json one = FaultJson(catalogue, prevention.fault);
+    one["with"] = fmt::format("{}/{}", prevention.with, prevention.with_of);
+    one["keeps_firing"] = prevention.keeps_firing;
+    if (prevention.jointly) one["jointly"] = true;
+    json.push_back(std::move(one));
+  }
+  return json;
+}
+
+Json ConditionJson(const model::Catalogue& catalogue, const model::Condition& condition) {
+  Json json = condition.slowed ? FaultJson(catalogue, *condition.slowed) : Json::object();
+  if (condition.slowed) json["cost_ns"] = condition.cost_ns;
+  if (!condition.slowed_in.empty()) json["slowed_in"] = condition.slowed_in;
+  if (condition.rate > 0) json["rate"] = condition.rate;
+  if (!condition.scales.empty()) json["scales"] = condition.scales;
+  if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
+  return json;
+}
+
+Json VulnerabilityJson(const model::Vulnerability& found) {
+  Json points = Json::array();
+  for (const model::TriedPoint& point : found.points)
+    points.push_back({{"level", point.level},
+                      {"ms", Milliseconds(point.length_ns)},
+                      {"recovered", point.recovered},
+                      {"stayed", point.stayed}});
+  return {{"knob", std::array{"rate", "cost", "scale"}.at(static_cast<size_t>(found.knob))},
+          {"today", found.today},
+          {"capacity", found.capacity},
+          {"bound", model::ToName(found.bound)},
+          {"stays_from", found.stays_from},
+          {"heals_below", found.heals_below},
+          {"share", found.Share()},
+          {"rough", found.rough},
+          {"bytes", found.is_bandwidth ? Json(model::kActivityBytes) : Json()},
+          {"points", std::move(points)}};
+}
+
+Json ProductionJson(const model::Catalogue& catalogue, const model::Confirmation& outage,
+                    const disturb::Production& terms) {
+  Json json = {{"upper_bound", terms.is_upper_bound}};
+  if (const std::string when = ProductionPhrase(catalogue, outage); !when.empty()) json["when"] = ToPlain(when);
+  if (terms.distance > 0) json["distance"] = terms.distance;
+  if (terms.utilisation > 0) json["utilisation"] = terms.utilisation;
+  if (terms.iterations > 0) json.update({{"recovery_ms", terms.recovery_ns / 1e6}, {"iterations", terms.iterations}});
+  if (terms.Times() > 0 && !outage.size.value_or(model::SizeCheck()).Disappears())
+    json["extrapolated"] = {{"each_ns", terms.ordinary_ns}, {"times", terms.Times()}};
+  return json;
+}
+
+Json SizeJson(const model::Catalogue& catalogue, const model::Confirmation& outage, const model::SizeCheck& size) {
+  Json json = {{"result", model::ToName(size)},
+               {"open", size.result == model::SizeCheck::Result::kOpen},
+               {"note", size.needs_rare_device},
+               {"words", ToPlain(SizeSentences(catalogue, outage))}};
+  if (!size.larger.IsNone()) json["condition"] = ConditionJson(catalogue, size.larger);
+  return json;
+}
+
+// A confirmed outage may rest on trials below the configured rate, and that is no condition of it.
+Json VulnerabilityFields(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  const model::Condition& condition = outage.setup.condition;
+  const model::Vulnerability found = outage.vulnerability.value_or(model::Vulnerability{});
+  Json json = outage.IsConditional() ? ConditionFields(catalogue, condition) : Json::object();
+  if (const auto terms = disturb::ProductionOf(outage)) json["production"] = ProductionJson(catalogue, outage, *terms);
+  if (outage.IsNearCapacity()) json["near_capacity"] = true;
+  if (outage.size) json["larger_size"] = SizeJson(catalogue, outage, *outage.size);
+  if (const auto limit = model::LoweredLimitOf(outage.setup))
+    json["lowered_limit"] = {{"check", FaultJson(catalogue, limit->check)},
+                             {"usual_headroom", limit->usual_headroom},
+                             {"headroom", limit->headroom}};
+  if (condition.slowed) json["condition"]["cost_today_ns"] = std::llround(found.today);
+  for (const model::Condition& other : outage.other_conditions)
+    json["other_conditions"].push_back(ConditionJson(catalogue, other));
+  if (!outage.vulnerability) return json;
+  if (found.knob == model::Vulnerability::Knob::kRate) {
+    if (outage.IsConditional() && condition.rate > 0) json["condition"]["rate_today"] = std::llround(found.today);
+    if (found.capacity > 0) json["capacity"] = found.capacity;
+    json["heals_below"] = found.heals_below;
+  }
+  json["vulnerability"] = VulnerabilityJson(found);
+  return json;
+}
+
+Json LogJson(const std::vector<model::LogLine>& lines) {
+  Json log = Json::array();
+  for (const model::LogLine& line : lines)
+    log.push_back(
+        {{"text", CleanText(line.text)}, {"before", Rounded(line.usual)}, {"after", Rounded(line.per_second)}});
+  return log;
+}
+
+Json BorneJson(const model::Borne& borne) {
+  return {{"load", borne.load},
+          {"cost_ns", borne.cost_ns},
+          {"cost_today_ns", borne.today_ns},
+          {"bound", model::ToName(borne.bound)},
+          {"processors", borne.processors}};
+}
+
+}  // namespace
+
+Json SiteJson(const model::Catalogue& catalogue, const model::Site& site) {
+  const model::Function* function = catalogue.Find(site.function);
+  Json json = {{"site", model::ToHex(site.id.value)},
+               {"kind", model::ToName(site.kind)},
+               {"file", site.file},
+               {"line", site.line},
+               {"column", site.column},
+               {"function", function ? function->name : ""},
+               {"text", site.text}};
+  if (site.kind == model::Kind::kDelay) json["work"] = model::WorkOf(site);
+  if (const auto activity = model::ActivityOf(site.id)) {
+    json["activity"] = model::ToName(*activity);
+    json["activity_words"] = ActivityWords(site.id);
+    json[activity == model::Activity::kSignal ? "signal" : "server"] = model::OwnerOf(catalogue, site.id).name;
+  }
+  return json;
+}
+
+Json FaultJson(const model::Catalogue& catalogue, const model::Fault& fault) {
+  const model::Site* site = catalogue.Find(fault.site);
+  Json json = site ? SiteJson(catalogue, *site) : Json{{"site", model::ToHex(fault.site.value)}};
+  json["kind"] = model::ToName(fault.kind);
+  if (model::HasOutcomes(fault.kind)) json["value"] = fault.value != 0;
+  return json;
+}
+
+Json TriggerJson(const model::Trigger& trigger) {
+  Json json = {{"ms", Milliseconds(trigger.length_ns)}};
+  if (trigger.fault) {
+    json["site"] = model::ToHex(trigger.fault->site.value);
+    json["kind"] = model::ToName(trigger.fault->kind);
+  } else {
+    json["event"] = trigger.event;
+  }
+  const model::ProcessName name = model::ProcessNameFromText(trigger.program);
+  if (!name.program.empty()) json["process"] = {{"program", name.program}, {"instance", trigger.instance}};
+  if (!name.server.empty()) json["process"].update({{"server", name.server}, {"kind", name.kind}});
+  return json;
+}
+
+Json TimelineJson(const model::Course& course) {
+  Json rates = Json::array();
+  for (const model::RateLine& rate : course.rates) {
+    Json values = Json::array();
+    for (const double value : rate.per_second) values.push_back(std::round(value * 10) / 10);
+    rates.push_back({{"site", rate.fault ? Json(model::ToHex(rate.fault->site.value)) : Json(nullptr)},
+                     {"usual", {rate.usual_low, rate.usual_high}},
+                     {"per_second", std::move(values)}});
+    if (rate.fault && model::HasOutcomes(rate.fault->kind)) rates.back()["value"] = rate.fault->value != 0;
+  }
+  return {{"window_ms", Milliseconds(course.window_ns)},
+          {"trigger", {course.trigger_begin, course.trigger_end}},
+          {"rates", std::move(rates)}};
+}
+
+Json ConditionFields(const model::Catalogue& catalogue, const model::Condition& condition) {
+  Json json = Json::object();
+  if (!condition.IsNone()) json["condition"] = ConditionJson(catalogue, condition);
+  if (condition.clock_factor > 1) json["clock_factor"] = condition.clock_factor;
+  return json;
+}
+
+Json TestFields(const model::Catalogue& catalogue, const model::Findings& findings, const model::Cluster& cluster) {
+  Json survived = Json::array(), stayed = Json::array(), unreached = Json::array();
+  const auto add = [&](const model::SoakSetup& setup, const model::Trigger& trigger, Json& list) -> Json& {
+    list.push_back(
+        {{"name", setup.name}, {"settings", setup.settings}, {"trigger", TriggerJson(OnSystemClocks(setup, trigger))}});
+    list.back().update(ConditionFields(catalogue, setup.condition));
+    return list.back();
+  };
+  for (const model::Survived& trial : cluster.survived)
+    add(trial.setup, trial.trigger, survived)["errors_occurred"] = trial.errors_occurred;
+  for (const model::Stayed& trial : cluster.stayed)
+    add(trial.setup, trial.trigger, stayed)["finding"] = trial.finding.empty() ? Json() : Json(trial.finding);
+  for (const model::Fault& fault : cluster.unreached) unreached.push_back(FaultJson(catalogue, fault));
+  return {{"tested", IsTested(findings, cluster)},
+          {"survived", std::move(survived)},
+          {"stayed", std::move(stayed)},
+          {"unreached", std::move(unreached)}};
+}
+
+Json SoakJson(const model::Catalogue& catalogue, const model::Confirmation& outage) {
+  Json persists = Json::array(), others = Json::array();
+  for (const model::Fault& fault : outage.persists) persists.push_back(model::ToHex(fault.site.value));
+  for (const model::Trigger& trigger : outage.others)
+    others.push_back(TriggerJson(OnSystemClocks(outage.setup, trigger)));
+  Json json = {{"name", outage.setup.name},
+               {"settings", outage.setup.settings},
+               {"trigger", TriggerJson(OnSystemClocks(outage.setup, outage.trigger))},
+               {"recovered_ms", Milliseconds(OnSystemClocks(outage.setup, outage.recovered_ns))},
+               {"stayed_ms", Milliseconds(OnSystemClocks(outage.setup, outage.trigger.length_ns))},
+               {"rough", outage.rough},
+               {"watched_ms", Milliseconds(OnSystemClocks(outage.setup, outage.watched_ns))},
+               {"metastable", outage.is_metastable},
+               {"clock", model::ToName(outage.clock)},
+               {"with", fmt::format("{}/{}", outage.with, outage.with_of)},
+               {"with_ms", Milliseconds(OnSystemClocks(outage.setup, outage.repeated_ns))},
+               {"with_shortest", fmt::format("{}/{}", outage.shortest, outage.shortest_of)},
+               {"without", fmt::format("{}/{}", outage.without, outage.without_of)},
+               {"persists", std::move(persists)},
+               {"other_triggers", std::move(others)},
+               {"timeline", TimelineJson(outage.course)},
+               {"log", LogJson(outage.log)},
+               {"explanation", model::ToName(outage.explanation)},
+               {"knock_outs", outage.knock_outs},
+               {"prevented_by", PreventionsJson(catalogue, outage.prevented_by)},
+               {"failures", RatesJson(catalogue, outage.failures)},
+               {"work", RatesJson(catalogue, outage.work)},
+               {"path", FunctionsJson(catalogue, outage.path)},
+               {"sustaining_loop", LoopJson(SustainingLoopOf(catalogue, outage))}};
+  json.update(VulnerabilityFields(catalogue, outage));
+  if (const auto& amplifier = outage.amplifier) {
+    json["amplifier"] = FaultJson(catalogue, amplifier->fault);
+    json["amplifier"]["forced_ms"] = Milliseconds(amplifier->forced_ns);
+    json["amplifier"]["extra_iterations"] = amplifier->work.iterations;
+  }
+  return WithHealth(outage.health, std::move(json));
+}
+
+Json DamageJson(const model::Catalogue& catalogue, std::span<const model::Damage> all) {
+  Json damage = Json::array();
+  for (const model::Damage& one : all) {
+    damage.push_back({{"name", one.setup.name},
+                      {"settings", one.setup.settings},
+                      {"trigger", TriggerJson(OnSystemClocks(one.setup, one.trigger))},
+                      {"why", one.why},
+                      {"watched_ms", one.watched_ns / 1'000'000},
+                      {"log", LogJson(one.log)}});
+    damage.back().update(ConditionFields(catalogue, one.setup.condition));
+  }
+  return damage;
+}
+
+Json TrialDetailsJson(const model::Catalogue& catalogue, const model::Trial& trial) {
+  const auto faults = [&](const std::vector<model::Fault>& all) {
+    Json json = Json::array();
+    for (const model::Fault& fault : all) json.push_back(FaultJson(catalogue, fault));
+    return json;
+  };
+  Json json = {{"id", IdOf(trial)},
+               {"role", model::ToName(trial.role)},
+               {"knocked_out", faults(trial.knocked_out)},
+               {"settled", trial.settled},
+               {"slow", trial.is_slow},
+               {"suspicion", model::HasSuspicion(trial)},
+               {"void", trial.is_void},
+               {"failures", faults(trial.failures)},
+               {"note", trial.note},
+               {"output", trial.output},
+               {"clock", model::ToName(trial.clock)},
+               {"simulated_ms", Milliseconds(trial.simulated_ns)},
+               // Earlier releases did not store it.
+               {"real_ms", Milliseconds(trial.real_ns > 0 || trial.clock != model::Clock::kReal
+                                            ? trial.real_ns
+                                            : trial.trigger.length_ns + trial.watched_ns)}};
+  json.update(ConditionFields(catalogue, trial.setup.condition));
+  if (trial.verified.failed) json["verify_failed"] = true;
+  if (!trial.verified.note.empty()) json["verify_note"] = trial.verified.note;
+  if (trial.unavailable_ns) json["unavailable_ms"] = Milliseconds(*trial.unavailable_ns);
+  if (trial.back_ns) json["back_ms"] = Milliseconds(*trial.back_ns);
+  if (!trial.struck.empty()) json["struck"] = trial.struck;
+  if (trial.effect) json["effect"] = *trial.effect;
+  if (trial.borne && trial.role == model::TrialRole::kCapacity) json["borne"] = BorneJson(*trial.borne);
+  return WithHealth(trial.health, std::move(json));
+}
+
+}  // namespace csnake::report

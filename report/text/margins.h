@@ -1,0 +1,20 @@
+// report/text/margins.h — what soak trials show about time-outs and limits, in words and for programs.
+//
+// Private to report/, report/explorer/ and cli/, as json_parts.h is.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+
+#include "model/code/site.h"
+#include "model/trials/margin_summary.h"
+
+namespace csnake::report {
+
+// The first few of each list, for a terminal. Empty when there is nothing to say.
+std::string MarginsText(const model::Catalogue& catalogue, const model::MarginSummary& summary);
+
+// The whole lists: `nearest`, `fired`, `unmeasured`, `known` and `unreached` (docs/formats.md#margins).
+nlohmann::ordered_json MarginsJson(const model::Catalogue& catalogue, const model::MarginSummary& summary);
+
+}  // namespace csnake::report

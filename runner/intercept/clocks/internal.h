@@ -1,0 +1,81 @@
+/* runner/intercept/clocks/internal.h — what the two libraries share. */
+#ifndef CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
+#define CSNAKE_RUNTIME_CLOCKS_INTERNAL_H_
+
+#include <stdint.h>
+#include <sys/time.h>
+#include <time.h>
+
+#pragma GCC visibility push(hidden)
+
+enum { kNsPerUs = 1000, kNsPerMs = 1000000, kUsPerSecond = 1000000, kNsPerSecond = 1000000000 };
+enum { kArguments = 6 };
+static const int64_t kNeverSeconds = 4000000000; /* The sum of two times in nanoseconds may overflow beyond it. */
+
+/* next.c */
+
+typedef struct Next {
+  const char* name;
+  const char* version; /* Preferred where the C library has it; may be NULL. */
+  void* function;
+} Next;
+void* Resolve(Next* next);
+
+/* The function that the program would call without this library. The entries share a section, so that all of them can be
+ * resolved at the start; `used` keeps the optimiser from taking one apart. */
+#define NEXT_OF(name, version)                                                                        \
+  ({                                                                                                  \
+    static Next next __attribute__((used, section("csnake_next"), aligned(8))) = {#name, version, 0}; \
+    (__typeof__(name)*)Resolve(&next);                                                                \
+  })
+#define NEXT(name) NEXT_OF(name, 0)
+
+/* The C library of x86-64 also has functions for an older timer_t and an older pthread_cond_t. */
+#define NEXT_TIMER(name) NEXT_OF(name, "GLIBC_2.34")
+#define NEXT_CONDITION(name) NEXT_OF(name, "GLIBC_2.3.2")
+
+/* For a constructor: dlsym is not safe in a signal handler. */
+void ResolveAll(void);
+
+typedef union Argument {
+  long number;
+  void* pointer;
+  const struct timespec* time;
+} Argument;
+/* A system call as it is. */
+long Call(long number, const Argument* a);
+
+/* The C library's clock_gettime. */
+int ReadClock(clockid_t clock, struct timespec* now);
+int64_t RealNs(clockid_t clock);
+/* CLOCK_REALTIME or CLOCK_MONOTONIC for their kin (coarse, raw, boot, atomic time); any other clock stays as it is. */
+clockid_t BaseOf(clockid_t clock);
+int IsFast(clockid_t clock);
+/* The supervisor has the environment of its program, and loads libraries when it is built with a sanitizer. */
+int IsSupervisor(void);
+
+static inline int64_t ToNs(struct timespec time) { return time.tv_sec * kNsPerSecond + time.tv_nsec; }
+static inline struct timespec FromNs(int64_t ns) { return (struct timespec){ns / kNsPerSecond, ns % kNsPerSecond}; }
+/* False when it is NULL, invalid or centuries away. */
+static inline int IsTime(const struct timespec* time) {
+  return time && time->tv_sec >= 0 && time->tv_sec < kNeverSeconds && time->tv_nsec >= 0 &&
+         time->tv_nsec < kNsPerSecond;
+}
+
+/* Each library has the rest in its own way. */
+
+/* How far the program's clocks are ahead of the real ones. */
+int64_t LeadNs(void);
+/* The program's time on a clock that is fast. */
+struct timespec FastNow(clockid_t clock);
+/* System calls whose argument `place` is a length, a deadline, or a length into which the rest is written back. */
+long CallWithLength(long number, Argument* a, int place);
+long CallWithDeadline(long number, Argument* a, int place);
+long CallWithRest(long number, Argument* a, int place);
+long CallOther(long number, Argument* a);
+/* Remembers the clock of a new POSIX timer. Returns 0 when there is no room for that. */
+int NoteTimer(timer_t timer, clockid_t clock);
+
+#pragma GCC visibility pop
+
+#endif

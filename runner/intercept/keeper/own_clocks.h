@@ -1,0 +1,20 @@
+// runner/intercept/keeper/own_clocks.h — whether a program or library has code that reads a clock past the C library.
+//
+// Such a clock stays real in simulated time. Most servers that have one use it only for statistics, and their file does
+// not tell. So it is named in a remark, and a trial in both clocks decides (soak/search/clock_check.h).
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace csnake::runner {
+
+// A remark on such a clock ends with the first, or with the second if run.clock insists on simulated time.
+inline constexpr std::string_view kOwnClockCheck = ", which stays real; so CSnake makes one trial in both clocks";
+inline constexpr std::string_view kOwnClockAdvice = ", which stays real; if its timeouts use that, pass --clock real";
+
+// As "NAME may read the cycle counter (rdtsc)"; empty for most files.
+// Threads: any, at once. Cost: the first call for a file reads it.
+std::string OwnClockOf(const std::string& path, const std::string& name);
+
+}  // namespace csnake::runner

@@ -1,0 +1,76 @@
+#include "runner/intercept/relay/bypasses.h"
+
+#include <algorithm>
+#include <fstream>
+#include <sstream>
+#include <string_view>
+#include <utility>
+
+namespace csnake::relay {
+namespace {
+
+// The relay carries the first four, and Note() tells of Unix sockets. The others reach no peer's program.
+bool IsKnown(std::string_view protocol) {
+  constexpr std::string_view kKnown[] = {"TCP",     "TCPv6", "UDP",    "UDPv6", "UNIX", "UNIX-STREAM",
+                                         "NETLINK", "PING",  "PINGv6", "ALG",   ""};
+  return std::ranges::count(kKnown, protocol) > 0;
+}
+
+}  // namespace
+
+void Bypasses::Note(ino_t socket, Link link, Bypass bypass) {
+  link.Note(bypass);
+  noted_.insert_or_assign(socket, std::pair(link, bypass));
+  if (noted_.size() > survey_at_) Survey();
+}
+
+// It also forgets the sockets that are closed.
+std::map<ino_t, Bypasses::Socket> Bypasses::Survey() {
+  constexpr size_t kLeastGrowth = 1024;
+  std::map<ino_t, Socket> open;
+  for (const auto& [key, caller] : callers_)
+    if (caller.member != nullptr)
+      for (auto& [inode, protocol] : caller.Protocols()) open[inode] = {caller.member, std::move(protocol)};
+  std::erase_if(noted_, [&](const auto& one) { return !open.contains(one.first); });
+  survey_at_ = (2 * noted_.size()) + kLeastGrowth;
+  return open;
+}
+
+// One end of a relayed connection is the relay's. One end may be a socket of IPv6 whose address is one of IPv4, so the
+// ports stand for the addresses.
+void Bypasses::FindDirectStreams(const std::map<ino_t, Socket>& open) const {
+  std::map<std::pair<std::string, std::string>, Member*> ends;
+  for (const char* path : {"/proc/self/net/tcp", "/proc/self/net/tcp6"}) {
+    std::ifstream table(path);
+    // "0: 0100007F:1F90 0100007F:C350 STATE SENT:RECEIVED TIMER:WHEN RESENT UID PROBES INODE ..."
+    for (std::string line; std::getline(table, line);) {
+      std::istringstream fields(line);
+      std::string other, own, peer;
+      ino_t inode = 0;
+      fields >> other >> own >> peer >> other >> other >> other >> other >> other >> other >> inode;
+      if (const auto found = open.find(inode); fields && found != open.end())
+        ends[{own.substr(own.find(':')), peer.substr(peer.find(':'))}] = found->second.member;
+    }
+  }
+  for (const auto& [ports, member] : ends)
+    if (const auto peer = ends.find({ports.second, ports.first}); peer != ends.end() && peer->second != member)
+      Link{member, peer->second}.Note(kDirectStream);
+}
+
+void Bypasses::Obey() {
+  const bool has_fault = std::ranges::any_of(members_, &Member::HasLinkFault);
+  if (has_fault == std::ranges::any_of(members_, &Member::HadLinkFault)) return;
+  for (const Member& member : members_)
+    if (has_fault) std::ranges::fill(member.counts().bypasses, 0);
+  const std::map<ino_t, Socket> open = Survey();
+  for (const auto& [socket, noted] : noted_) noted.first.Note(noted.second);
+  std::map<std::string, std::set<Member*>> users;
+  for (const auto& [inode, socket] : open)
+    if (!IsKnown(socket.protocol)) users[socket.protocol.substr(0, socket.protocol.find("v6"))].insert(socket.member);
+  for (const auto& [protocol, members] : users)
+    for (Member* from : members)
+      for (Member* to : members) Link{from, to}.Note(kOtherProtocol);
+  FindDirectStreams(open);
+}
+
+}  // namespace csnake::relay

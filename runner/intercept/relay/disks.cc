@@ -1,0 +1,65 @@
+#include "runner/intercept/relay/disks.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace csnake::relay {
+
+int64_t Disks::Charge(Member& member, const std::vector<DiskAccess>& accesses) const {
+  if (member.settings.is_stalled) {
+    ++member.counts().stalled;
+    if (std::ranges::count(accesses, kSync, &DiskAccess::work) > 0) ++member.counts().stalled_syncs;
+    return kNever;
+  }
+  if (!member.disk) member.disk = std::make_unique<csnake_disk>();
+  csnake_disk* const disk = member.disk.get();
+  const auto& each_ns = member.settings.disk_ns;
+  const int64_t now_ns = loop_.now_ns();
+  int64_t done_ns = now_ns;
+  for (const auto& [work, range] : accesses) {
+    if (each_ns[work] > 0) ++member.counts().paid;
+    if (work == kRead) done_ns = Larger(done_ns, csnake_disk_read(disk, range, each_ns[kRead], now_ns));
+    if (work == kWrite)
+      done_ns = Larger(done_ns, csnake_disk_write(disk, range, each_ns[kRead], each_ns[kWrite], now_ns));
+    if (work == kSync) done_ns = Larger(done_ns, csnake_disk_sync(disk, range.file, now_ns) + each_ns[kSync]);
+  }
+  return done_ns;
+}
+
+int64_t Disks::Answer(const Call& call) {
+  std::vector<DiskAccess> accesses = AccessesOf(call);
+  if (accesses.empty() && !(call.member().settings.is_stalled && ChangesMetadata(call))) return kGoOn;
+  // A call that a signal has interrupted keeps its place, so that frequent signals cannot starve it.
+  for (auto& [done_ns, waiting] : waiting_)
+    if (call.Repeats(waiting.call)) {
+      waiting.call = call;
+      return kNoAnswer;
+    }
+  const int64_t done_ns = Charge(call.member(), accesses);
+  waiting_.emplace(done_ns, Waiting{call, std::move(accesses)});
+  return kNoAnswer;
+}
+
+int64_t Disks::Advance() {
+  for (; !waiting_.empty() && waiting_.begin()->first <= loop_.now_ns(); waiting_.erase(waiting_.begin())) {
+    const auto& [call, accesses] = waiting_.begin()->second;
+    for (const auto& [work, range] : accesses)
+      call.member().counts().disk[work] += work == kSync ? 1 : static_cast<uint64_t>(range.bytes);
+    call.Answer(kGoOn);
+  }
+  return waiting_.empty() ? kNever : waiting_.begin()->first;
+}
+
+void Disks::Obey() {
+  for (const auto& [done_ns, one] : std::exchange(waiting_, {}))
+    waiting_.emplace(one.call.member().HasNewDisk() ? Charge(one.call.member(), one.accesses) : done_ns, one);
+}
+
+// Nobody waits for the calls of a process that has ended.
+void Disks::Forget(const Caller& caller) {
+  if (std::erase_if(waiting_, [&](const auto& one) { return &one.second.call.caller() == &caller; }) > 0 &&
+      caller.member->disk)
+    csnake_disk_restart(caller.member->disk.get());
+}
+
+}  // namespace csnake::relay

@@ -1,0 +1,213 @@
+#include "runner/intercept/relay/streams.h"
+
+#include <fcntl.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <sys/syscall.h>
+
+#include <cerrno>
+
+#include "runner/intercept/relay/call.h"
+
+namespace csnake::relay {
+namespace {
+
+constexpr uint32_t kChanges = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET;
+constexpr size_t kDoorsMax = 256;
+
+// It gets no SO_RCVBUF: a fixed buffer drops small segments during a cut, and then the kernel's timer decides.
+Descriptor NewSocket(int family) {
+  constexpr int kSendBuffer = 128 << 10;
+  Descriptor file(Must(socket(family, SOCK_STREAM | SOCK_NONBLOCK, 0), "make a socket"));
+  SetOption(*file, IPPROTO_TCP, TCP_NODELAY, 1);
+  SetOption(*file, SOL_SOCKET, SO_SNDBUF, kSendBuffer);
+  if (family == AF_INET6) SetOption(*file, IPPROTO_IPV6, IPV6_V6ONLY, 0);
+  return file;
+}
+
+// Strangers are turned away. The wait is for a loaded kernel, which hands packets on loopback to a thread.
+Descriptor AcceptFrom(int door, const Address& caller) {
+  constexpr int kPatienceMs = 10'000;
+  while (true) {
+    Address peer;
+    socklen_t bytes = sizeof peer;
+    Descriptor file(accept4(door, &peer.any, &bytes, SOCK_NONBLOCK));
+    if (file && peer.port() == caller.port() && peer.host() == caller.host()) return file;
+    pollfd entry{door, POLLIN, 0};
+    if (!file && (errno != EAGAIN || poll(&entry, 1, kPatienceMs) == 0)) Must(-1, "accept a connection");
+  }
+}
+
+}  // namespace
+
+// A caller that blocks makes its call too. The kernel then ignores the address, and waits for the handshake.
+// The call bypasses the simulated clock, which would stand still until a connect that we hold is over.
+int64_t BeginConnect(int file, const Address& to) {
+  const int flags = fcntl(file, F_GETFL);
+  SetOption(file, IPPROTO_TCP, TCP_FASTOPEN_CONNECT, 0);  // It would put the handshake off.
+  fcntl(file, F_SETFL, flags | O_NONBLOCK);
+  const int error = syscall(SYS_connect, file, &to.any, to.size()) == 0 ? 0 : errno;
+  fcntl(file, F_SETFL, flags);
+  return error == EINPROGRESS && (flags & O_NONBLOCK) == 0 ? kGoOn : -error;
+}
+
+// Each destination has its own, so that callers have as many ports as without the relay.
+int Streams::DoorTo(const Address& to) {
+  if (doors_.size() > kDoorsMax) doors_.clear();
+  Descriptor& door = doors_[{to.family(), to.host(), to.port()}];
+  if (door) return *door;
+  door = NewSocket(to.family());
+  const Address host = to.WithoutPort();
+  Must(bind(*door, &host.any, host.size()), "get a port");
+  Must(listen(*door, SOMAXCONN), "listen");
+  return *door;
+}
+
+std::shared_ptr<Descriptor> Streams::HoleTo(const Address& to) {
+  std::erase_if(holes_, [](const auto& one) { return one.second.expired(); });
+  std::weak_ptr<Descriptor>& known = holes_[{to.family(), to.host(), to.port()}];
+  if (auto hole = known.lock()) return hole;
+  auto hole = std::make_shared<Descriptor>(NewSocket(to.family()));
+  const Address host = to.WithoutPort();
+  Must(bind(**hole, &host.any, host.size()), "get a port");
+  SetOption(**hole, SOL_SOCKET, SO_REUSEPORT, 1);  // Before bind(), it could get the port of a server that has it too.
+  // A listener whose queue is full drops each SYN. A socket filter would do the same, but needs CAP_NET_ADMIN for TCP.
+  Must(listen(**hole, 0), "listen");
+  BeginConnect(*NewSocket(to.family()), Address::Of(**hole));
+  known = hole;
+  return hole;
+}
+
+// Ends the caller's wait. The simulated clock would take a connect() to that port for one to an outsider.
+void Streams::Meet(Place place) {
+  auto& [inode, one] = *place;
+  const Address own = Address::Of(**one.hole);
+  one.near.file = NewSocket(own.family());
+  SetOption(*one.near.file, SOL_SOCKET, SO_REUSEPORT, 1);
+  Must(bind(*one.near.file, &own.any, own.size()), "get a port");
+  one.near.is_broken =
+      syscall(SYS_connect, *one.near.file, &one.caller, one.caller.size()) != 0 && errno != EINPROGRESS;
+  loop_.Watch(*one.near.file, Loop::kStream, 2 * inode, kChanges);
+  one.hole.reset();
+}
+
+// From the caller's own IP address, which gossip may pass on. On loopback a refusal is there at once.
+int Streams::Dial(Place place) {
+  auto& [inode, one] = *place;
+  Descriptor file = NewSocket(one.to.family());
+  SetOption(*file, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 1);
+  if (bind(*file, &one.from.any, one.from.size()) != 0) return errno;
+  if (connect(*file, &one.to.any, one.to.size()) != 0 && errno != EINPROGRESS) return errno;
+  if (TcpStateOf(*file) == TCP_CLOSE) {
+    int error = 0;
+    socklen_t bytes = sizeof error;
+    getsockopt(*file, SOL_SOCKET, SO_ERROR, &error, &bytes);
+    if (error == ECONNREFUSED) return error;
+    one.far.is_broken = true;
+  }
+  loop_.Watch(*file, Loop::kStream, 2 * inode + 1, kChanges);
+  one.far.file = std::move(file);
+  return 0;
+}
+
+int64_t Streams::Connect(int file, ino_t inode, Link link, const Address& to) {
+  if (const auto old = connections_.find(inode); old != connections_.end()) Close(old, true);
+  const Place place = connections_.try_emplace(inode, link, Address::Of(file).WithoutPort(), to).first;
+  Connection& one = place->second;
+  if (const int error = one.IsCut() || link.Resets() ? 0 : Dial(place); error != 0) {
+    Close(place, true);
+    return error == ECONNREFUSED ? BeginConnect(file, to) : -error;
+  }
+  if (!link.Resets() && (one.IsCut() || TcpStateOf(*one.far.file) == TCP_SYN_SENT)) one.hole = HoleTo(to);
+  const int door = one.hole ? **one.hole : DoorTo(to);
+  const int64_t answer = BeginConnect(file, Address::Of(door));
+  if (TcpStateOf(file) == TCP_CLOSE) {
+    Close(place, true);
+    return answer;
+  }
+  one.caller = Address::Of(file);
+  if (one.IsCut()) link.Count(&Counts::held);
+  if (one.hole) {
+    drop_ns_ = Smaller(drop_ns_, loop_.now_ns() + kSecond);
+    return answer;
+  }
+  one.near.file = AcceptFrom(door, one.caller);
+  loop_.Watch(*one.near.file, Loop::kStream, 2 * inode, kChanges);
+  return answer;
+}
+
+const Address* Streams::PeerOf(ino_t inode) const {
+  const auto found = connections_.find(inode);
+  return found == connections_.end() || found->second.hole ? nullptr : &found->second.to;
+}
+
+void Streams::Close(Place place, bool resets) {
+  constexpr linger kAtOnce{1, 0};
+  for (const End* end : {&place->second.near, &place->second.far})
+    if (resets && end->file) setsockopt(*end->file, SOL_SOCKET, SO_LINGER, &kAtOnce, sizeof kAtOnce);
+  wakes_.erase({place->second.wake_ns, place->first});
+  connections_.erase(place);
+}
+
+// The listener never hears of a caller that has given up, so a long cut collects nothing.
+void Streams::DropAbandoned() {
+  drop_ns_ = kNever;
+  std::optional<std::set<ino_t>> open;
+  for (auto next = connections_.begin(); next != connections_.end();) {
+    const auto place = next++;
+    if (!place->second.hole) continue;
+    if (!open) open = open_sockets_();
+    if (open->contains(place->first))
+      drop_ns_ = loop_.now_ns() + kSecond;
+    else
+      Close(place, true);
+  }
+}
+
+void Streams::Advance(Place place) {
+  auto& [inode, one] = *place;
+  const bool resets = one.out.link().Resets();
+  if (resets) one.out.link().Count(&Counts::resets);
+  if (!resets && one.hole && one.IsCut()) return;
+  const bool fails = resets || (!one.far.file && Dial(place) != 0);
+  if (one.hole && !fails && TcpStateOf(*one.far.file) == TCP_SYN_SENT) return;
+  if (one.hole) Meet(place);
+  if (fails) return Close(place, true);
+  const int64_t now_ns = loop_.now_ns();
+  int64_t wake_ns = one.out.Advance(one.near, one.far, now_ns);
+  const bool was_broken = one.near.is_broken;
+  wake_ns = Smaller(wake_ns, one.back.Advance(one.far, one.near, now_ns));
+  if (one.near.is_broken != was_broken) wake_ns = now_ns;
+  if (one.out.IsReset() || one.back.IsReset()) return Close(place, true);
+  if (one.out.IsClosed() && one.back.IsClosed()) return Close(place, false);
+  wakes_.erase({one.wake_ns, inode});
+  one.wake_ns = Larger(wake_ns, now_ns);
+  if (wake_ns != kNever) wakes_.emplace(one.wake_ns, inode);
+}
+
+void Streams::OnEvent(const Loop::Event& event) {
+  const auto place = connections_.find(event.key / 2);
+  if (place == connections_.end()) return;
+  (event.key % 2 == 0 ? place->second.near : place->second.far).Note(event.flags);
+  Advance(place);
+}
+
+// Each gets one turn, so that a busy connection does not keep the others waiting.
+int64_t Streams::Advance() {
+  if (drop_ns_ <= loop_.now_ns()) DropAbandoned();
+  std::vector<ino_t> due;
+  for (auto at = wakes_.begin(); at != wakes_.end() && at->first <= loop_.now_ns(); ++at) due.push_back(at->second);
+  for (const ino_t inode : due) Advance(connections_.find(inode));
+  return Smaller(drop_ns_, wakes_.empty() ? kNever : wakes_.begin()->first);
+}
+
+void Streams::Obey() {
+  DropAbandoned();
+  for (auto place = connections_.begin(); place != connections_.end();) {
+    place->second.out.Obey(loop_.now_ns());
+    place->second.back.Obey(loop_.now_ns());
+    Advance(place++);
+  }
+}
+
+}  // namespace csnake::relay

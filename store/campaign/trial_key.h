@@ -1,0 +1,35 @@
+// store/campaign/trial_key.h — which soak trial is meant: a soak under some settings, what triggered it, and the repeat.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/trials/soak.h"
+
+namespace csnake::store {
+
+struct TrialKey {
+  model::SoakSetup setup;
+  model::Trigger trigger = {};
+  bool fresh = false;
+  int repeat = 0;
+  std::optional<model::TrialRole> role = {};  // Absent: the trial is an earlier one. Only those have `fresh`.
+  std::vector<model::Fault> knocked_out = {};
+
+  auto operator<=>(const TrialKey&) const = default;
+};
+
+TrialKey KeyOf(const model::TrialPlan& plan);
+TrialKey KeyOf(const model::Trial& trial);
+
+// Bytes whose lexicographic order is that of the keys. Names may hold any byte.
+std::string EncodeKey(const TrialKey& key);
+// What they say. Of damaged bytes as much as can be read.
+TrialKey DecodeTrialKey(std::string_view bytes);
+
+// For messages: "soak writers (replicas=3), delay 00000000000000a1 for 300 ms, fresh, repeat 2".
+std::string Describe(const TrialKey& key);
+
+}  // namespace csnake::store
