@@ -9,6 +9,6 @@ csnake_library(report SOURCES text/account.cc text/condition.cc formats/drawing.
 target_compile_definitions(csnake_report PRIVATE CSNAKE_VERSION="${PROJECT_VERSION}")
 target_sources(csnake_report PRIVATE text/brief.cc text/evidence.cc text/load_figures.cc text/margins.cc text/matrix.cc text/production.cc text/survival.cc formats/survival_json.cc text/sustaining_loop.cc
                internal/activity_phrase.cc)
-csnake_batch(csnake_report 5 formats/json_parts.cc text/matrix.cc text/survival.cc formats/survival_json.cc text/sustaining_loop.cc formats/trace.cc text/trials.cc text/account.cc)
+csnake_batch(csnake_report 5 internal/draw_levels.cc formats/json_parts.cc text/matrix.cc text/survival.cc formats/survival_json.cc text/sustaining_loop.cc formats/trace.cc text/trials.cc text/account.cc)
 add_subdirectory(explorer)
 add_subdirectory(score)

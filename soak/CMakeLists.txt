@@ -18,4 +18,4 @@ target_sources(csnake_soak PRIVATE findings/conclusions.cc findings/grouping.cc 
 target_sources(csnake_soak PRIVATE search/agenda.cc search/costs.cc search/events.cc search/loads.cc search/order.cc
                                    search/recoveries.cc search/required.cc search/search.cc search/stalls.cc search/wanted.cc)
 target_sources(csnake_soak PRIVATE run/repeated_lines.cc search/clock_check.cc)
-csnake_batch(csnake_soak 6 ${judge})
+csnake_batch(csnake_soak 6 untried.cc ${judge})

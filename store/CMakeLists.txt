@@ -17,4 +17,4 @@ target_sources(csnake_store PRIVATE campaign/usual.cc campaign/internal/cache_fi
 # Records for the verdict.
 target_sources(csnake_store PRIVATE committed/folder_lock.cc campaign/retries.cc campaign/sweeps.cc campaign/unexplained.cc)
 target_sources(csnake_store PRIVATE programs/libtool.cc programs/program_outline.cc spool/server_traces.cc)
-csnake_batch(csnake_store 6)
+csnake_batch(csnake_store 6 campaign/analysis_cache.cc)

@@ -9,7 +9,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "clocks.h"
+#include "instrument/hooks/clocks/clocks.h"
 #include "scale.h"
 
 static const unsigned long kUsualSlackNs = 50000;

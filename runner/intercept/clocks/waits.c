@@ -13,7 +13,7 @@
 #include <threads.h>
 #include <unistd.h>
 
-#include "clocks.h"
+#include "instrument/hooks/clocks/clocks.h"
 #include "scale.h"
 
 /* --- clocks --- */
