@@ -1,4 +1,4 @@
-"""The recipes for `go test` and pytest of docs/configuration.md, on examples/test-runners."""
+"""The recipes for `go test` and pytest of docs/code.md, on examples/test-runners."""
 import shutil
 import unittest
 
@@ -10,7 +10,7 @@ EXAMPLE = ROOT / "examples/test-runners"
 
 class Runners(Project):
     def test_the_page_shows_the_example(self) -> None:
-        self.assertIn((EXAMPLE / "csnake.yml").read_text(), (ROOT / "docs/configuration.md").read_text())
+        self.assertIn((EXAMPLE / "csnake.yml").read_text(), (ROOT / "docs/code.md").read_text())
 
     def test_both_runners_drive_the_server(self) -> None:
         shutil.copytree(EXAMPLE, self.work, dirs_exist_ok=True, ignore=shutil.ignore_patterns("build", ".csnake"))
