@@ -27,7 +27,7 @@ add_custom_command(OUTPUT ${blocks} COMMAND ${CMAKE_COMMAND} -DFILE=${CMAKE_CURR
 csnake_library(cli SOURCES ${topics} ${prelude} ${blocks} ../report/bundle/script.cc catalogue.cc recipes.cc suite_scan.cc
   assess.cc bazel_build.cc bazel_scan.cc bounds.cc build_verdict.cc terminal/colour.cc committed.cc common.cc completion.cc compose.cc
   decisions.cc exit_codes.cc files.cc foreground.cc guards.cc terminal/interrupt.cc known.cc terminal/log.cc open_campaign.cc output.cc own_compilers.cc
-  program_scan.cc terminal/progress.cc project_scan.cc project_text.cc reference.cc reports.cc retry.cc soak_draft.cc soaks.cc
+  terminal/progress.cc project_scan.cc bazel_text.cc reference.cc reports.cc retry.cc soaks.cc
   kinds.cc terminal/standard_streams.cc unhooked_code.cc unhooked_limits.cc unknown_clocks.cc
   PUBLIC csnake::model csnake::input csnake::config csnake::store csnake::runner csnake::fca csnake::solver csnake::stitcher
          csnake::campaign csnake::doctor csnake::slurm csnake::report csnake::gate csnake::explorer csnake::score fmt::fmt
@@ -46,5 +46,5 @@ foreach(module fca stitcher solver soak store runner campaign model impact repor
   target_link_options(csnake PRIVATE "LINKER:--whole-archive,$<TARGET_FILE:csnake_${module}>,--no-whole-archive")
 endforeach()
 install(TARGETS csnake RUNTIME)
-csnake_batch(csnake_cli 4 bazel_build.cc soak_draft.cc)
+csnake_batch(csnake_cli 4 bazel_build.cc)
 csnake_batch(csnake 4 doctor_soaks.cc)

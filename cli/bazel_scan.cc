@@ -4,7 +4,7 @@
 #include <array>
 
 #include "cli/bazel_build.h"
-#include "cli/project_text.h"
+#include "cli/bazel_text.h"
 
 namespace csnake::cli {
 namespace {
@@ -23,17 +23,17 @@ std::string WorkspaceName(const fs::path& root) {
   return name.empty() ? "__main__" : name;
 }
 
-bool UsesGoogleTest(const fs::path& package, const BazelTarget& target) {
+bool UsesGoogleTest(const fs::path& package, const BazelTest& target) {
   const auto names = [](const std::string& text) { return text.contains("gtest") || text.contains("googletest"); };
   const auto includes = [&](const std::string& source) { return ReadText(package / source).contains("gtest/gtest.h"); };
-  return std::ranges::any_of(target.deps, names) || std::ranges::any_of(target.program.sources, includes);
+  return std::ranges::any_of(target.deps, names) || std::ranges::any_of(target.sources, includes);
 }
 
 // `bazel test` runs one command at a time and hides the test in a sandbox, so each program is started directly, in the
 // folder in which Bazel would start it.
-config::Test TestOf(const fs::path& root, const fs::path& package, const BazelTarget& target,
+config::Test TestOf(const fs::path& root, const fs::path& package, const BazelTest& target,
                     const std::string& workspace) {
-  const fs::path program = package / target.program.path;
+  const fs::path program = package / target.name;
   config::Test test{.adapter = "gtest", .binary = kBazelPrograms / program};
   test.dir = test.binary + ".runfiles/" + workspace;
   test.env = {{"TEST_SRCDIR", ".."}, {"TEST_WORKSPACE", workspace}};
@@ -52,17 +52,14 @@ bool IsBazelWorkspace(const fs::path& root) {
   return std::ranges::any_of(kFiles, [&](const char* name) { return Has(root, name); });
 }
 
-bool IsBazelPackage(const fs::path& file) { return file.filename() == "BUILD" || file.filename() == "BUILD.bazel"; }
-
 void ScanBazel(const fs::path& root, const std::vector<fs::path>& files, Scan& scan) {
   scan.system = "Bazel";
-  scan.build_folder = kBazelPrograms;
   scan.build = {"csnake build -- bazel build -c opt //..."};
   const std::string workspace = WorkspaceName(root);
   for (const fs::path& file : files) {
-    if (!IsBazelPackage(file)) continue;
-    for (const BazelTarget& target : BazelTargets(ReadText(root / file)))
-      if (target.test) scan.tests.push_back(TestOf(root, file.parent_path(), target, workspace));
+    if (file.filename() != "BUILD" && file.filename() != "BUILD.bazel") continue;
+    for (const BazelTest& target : BazelTests(ReadText(root / file)))
+      scan.tests.push_back(TestOf(root, file.parent_path(), target, workspace));
   }
   if (!scan.tests.empty())
     scan.notes.emplace_back("These are the cc_test rules of the BUILD files. Add those that other macros declare.");

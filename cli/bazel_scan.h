@@ -9,10 +9,8 @@
 namespace csnake::cli {
 
 bool IsBazelWorkspace(const std::filesystem::path& root);
-// Whether the file declares the targets of its folder.
-bool IsBazelPackage(const std::filesystem::path& file);
 
-// Fills in the build and the tests. `files`: FilesBelow(root).
+// Fills in the build and the tests. `files` are relative to `root`.
 void ScanBazel(const std::filesystem::path& root, const std::vector<std::filesystem::path>& files, Scan& scan);
 
 }  // namespace csnake::cli

@@ -1,9 +1,7 @@
 // The text of a first csnake.yml.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <cctype>
-#include <ranges>
 
 #include "cli/project_scan.h"
 
@@ -47,52 +45,29 @@ std::string Entry(const config::Test& test) {
   return "  - {" + text + "}\n";
 }
 
-// A line break in the name of a file would end a comment.
-std::string Comment(const std::string& indent, std::string text) {
-  std::ranges::replace_if(text, [](char c) { return std::iscntrl(static_cast<unsigned char>(c)) != 0; }, '?');
-  return indent + "# " + text + "\n";
-}
-
-std::string Checks(const std::string& indent, const std::vector<std::string>& checks) {
-  std::string text;
-  for (const std::string& check : checks) text += Comment(indent, "CHECK: " + check);
-  return text;
-}
-
-std::string SoakEntry(const SoakDraft& soak) {
-  std::string text = "soaks:\n  - name: steady\n";
-  if (!soak.servers.empty()) text += "    servers:\n";
-  for (const SoakDraft::Server& server : soak.servers)
-    text += Checks("      ", server.checks) +
-            fmt::format("      - name: {0}\n        run: {1}\n        ready: {{port: {0}}}\n", Word(server.name),
-                        List(server.run));
-  text += Checks("    ", soak.load.checks);
-  if (!soak.load.setup.empty()) text += "    setup: [" + List(soak.load.setup) + "]\n";
-  text += "    run: " + List(soak.load.run) + "\n";
-  if (!soak.load.tool.empty()) return text + "    health: {tool: " + soak.load.tool + "}\n";
-  return text + "    health: " + Word(soak.load.health) + "\n";
-}
-
-std::string CommentedOut(const std::string& lines) {
-  std::string text;
-  for (const auto line : std::views::split(lines, '\n'))
-    if (!line.empty()) text += Comment("", std::string(line.begin(), line.end()));
-  return text;
-}
-
-std::string SoakSection(const SoakDraft& soak) {
-  std::string text =
-      "\n# Programs with fault points that tests or a soak's script start as processes of their own:\n" +
-      Comment("", "programs: " + List(soak.programs)) +
-      "\n# A soak keeps the system under steady load. CSnake disturbs it for a moment and looks whether it\n"
-      "# comes back: that proves a finding. `csnake doctor` tries it, and `csnake help soak` explains it.\n";
-  for (const std::string& note : soak.notes) text += Comment("", note);
-  if (soak.complete) return text + SoakEntry(soak);
-  return text + "# Complete the lines below, and remove the \"# \" at the beginning of each.\n" +
-         CommentedOut(SoakEntry(soak));
-}
-
+// The soak stays in comments until the user has filled it in: a load with a guessed option for the port would go to its
+// default port, where somebody's real server may listen.
 constexpr std::string_view kRest = R"(
+# Programs with sites that tests or a soak's script start as processes of their own:
+# programs: [build/server]
+
+# A soak keeps the system under steady load. CSnake disturbs it for a moment and looks whether it
+# comes back: that proves a finding. `csnake doctor` tries it, and `csnake help soak` explains it.
+# For a packaged server, such as Redis or PostgreSQL, `csnake init --from NAME` writes a whole soak.
+# Replace SERVER, LOAD and their options below, and remove the "# " at the beginning of each line.
+# soaks:
+#   - name: steady
+#     servers:
+#       # Each server stays in the foreground and listens on 127.0.0.1. {dir} is an empty folder of its own.
+#       # Add a replica or other nodes where the system has them: most cascades need several servers.
+#       - name: server
+#         run: [SERVER, --port, "{port:server}", --dir, "{dir}"]
+#         ready: {port: server}
+#     # The load runs until it is ended, and sends at a fixed rate, however long the answers take.
+#     run: [LOAD, --port, "{port:server}"]
+#     # A line that the load prints each second, with its successful requests.
+#     health: "ops/s: {number}"
+
 # Options for `--profile pr`:
 # profiles:
 #   pr: {budget: 15m, changed_since: auto}
@@ -119,7 +94,7 @@ std::string Compose(const Scan& scan) {
   text += "tests:\n";
   for (const config::Test& test : scan.tests) text += Entry(test);
   if (scan.tests.empty()) text += "#   - {adapter: gtest, binary: build/my_test}\n";
-  return text + SoakSection(scan.soak) + std::string(kRest);
+  return text + std::string(kRest);
 }
 
 }  // namespace csnake::cli

@@ -12,8 +12,6 @@
 #include <set>
 
 #include "cli/bazel_scan.h"
-#include "cli/program_scan.h"
-#include "cli/project_text.h"
 #include "cli/suite_scan.h"
 #include "config/paths.h"
 #include "runner/process/run_directories.h"
@@ -40,6 +38,11 @@ bool Exists(const fs::path& path) {
   return fs::exists(path, ignored);
 }
 
+bool IsSource(const fs::path& file) {
+  static const std::set<std::string> kEndings = {".c", ".cc", ".cpp", ".cxx", ".c++", ".C"};
+  return kEndings.contains(file.extension().string());
+}
+
 bool IsHeader(const fs::path& file) {
   static const std::set<std::string> kEndings = {".h", ".hh", ".hpp", ".hxx", ".h++", ".inl", ".ipp", ".tcc"};
   return kEndings.contains(file.extension().string());
@@ -60,6 +63,21 @@ void Walk(const fs::path& folder, const std::function<bool(const fs::directory_e
       it.disable_recursion_pending();
     if (!name.starts_with('.') && !visit(*it, it.depth())) return;
   }
+}
+
+// The files below a folder, relative to it and sorted, without hidden ones, build folders and the code of others.
+std::vector<fs::path> FilesBelow(const fs::path& folder) {
+  std::vector<fs::path> files;
+  Walk(folder, [&](const fs::directory_entry& entry, int) {
+    const fs::path relative = entry.path().lexically_relative(folder);
+    const bool others = std::ranges::any_of(relative, [](const fs::path& part) {
+      return kForeign.contains(part.string()) || part == "_deps" || part == "CMakeFiles" || part == "meson-private";
+    });
+    if (std::error_code ignored; !others && entry.is_regular_file(ignored)) files.push_back(relative);
+    return true;
+  });
+  std::ranges::sort(files);
+  return files;
 }
 
 // Top folders with C or C++ that is neither a test nor somebody else's, and folders of others wherever they are.
@@ -170,10 +188,6 @@ model::Result<void> ScanCmake(const fs::path& root, const std::string& named, Sc
   const fs::path folder = named.empty() ? FindCtest(root) : fs::absolute(named).lexically_normal();
   const std::string own = config::PathBelow(root.string(), folder.string()).value_or(folder.string());
   const std::string build = !folder.empty() && IsHooked(folder) ? own : std::string(kHookedBuild);
-  scan.build_folder = build;
-  scan.built_folder = folder;
-  for (const std::string_view name : {std::string_view("build"), kHookedBuild})
-    if (folder.empty() && Exists(root / name / "CMakeCache.txt")) scan.built_folder = root / name;
   scan.build = {"csnake build -- cmake -S . -B " + runner::ShellWord(build) + " -DCMAKE_BUILD_TYPE=Release",
                 "csnake build -- cmake --build " + runner::ShellWord(build) + " --parallel"};
   if (!folder.empty()) {
@@ -227,14 +241,9 @@ void FindMakeTests(const fs::path& root, const std::vector<const char*>& makefil
   }
 }
 
-void ScanMeson(const fs::path& root, Scan& scan) {
+void ScanMeson(Scan& scan) {
   const std::string build(kHookedBuild);
   scan.system = "Meson";
-  scan.build_folder = build;
-  std::error_code error;
-  for (fs::directory_iterator it(root, error), end; !error && it != end; it.increment(error))
-    if (Exists(it->path() / "meson-info") && (scan.built_folder.empty() || it->path().filename() == build))
-      scan.built_folder = it->path();
   scan.build = {"csnake build -- meson setup " + build + " --buildtype=debugoptimized",
                 "csnake build -- meson compile -C " + build};
   // A listed name may follow its suites, as in "project:suite / name" and "suite - project:name".
@@ -259,8 +268,9 @@ config::Test AutomakeTests(const fs::path& folder) {
 
 void FindAutotoolsTests(const fs::path& root, const std::vector<fs::path>& files, Scan& scan) {
   const size_t suites = scan.tests.size();
+  const std::regex sets_tests(R"((^|\n) *TESTS[ \t]*[+:?]?=[ \t]*[^\s#])");
   for (const fs::path& file : files)
-    if (file.filename() == "Makefile.am" && SetsVariable(ReadText(root / file), "TESTS"))
+    if (file.filename() == "Makefile.am" && std::regex_search(ReadText(root / file), sets_tests))
       scan.tests.push_back(AutomakeTests(file.parent_path()));
   if (scan.tests.size() > suites) {
     scan.build.push_back("csnake build -- make check TESTS=");
@@ -324,28 +334,9 @@ void ScanOthers(const fs::path& root, Scan& scan) {
 
 }  // namespace
 
-bool IsSource(const fs::path& file) {
-  static const std::set<std::string> kEndings = {".c", ".cc", ".cpp", ".cxx", ".c++", ".C"};
-  return kEndings.contains(file.extension().string());
-}
-
 std::string ReadText(const fs::path& path) {
   std::ifstream in(path, std::ios::binary);
   return {std::istreambuf_iterator<char>(in), {}};
-}
-
-std::vector<fs::path> FilesBelow(const fs::path& folder) {
-  std::vector<fs::path> files;
-  Walk(folder, [&](const fs::directory_entry& entry, int) {
-    const fs::path relative = entry.path().lexically_relative(folder);
-    const bool others = std::ranges::any_of(relative, [](const fs::path& part) {
-      return kForeign.contains(part.string()) || part == "_deps" || part == "CMakeFiles" || part == "meson-private";
-    });
-    if (std::error_code ignored; !others && entry.is_regular_file(ignored)) files.push_back(relative);
-    return true;
-  });
-  std::ranges::sort(files);
-  return files;
 }
 
 model::Result<Scan> ScanProject(const std::string& folder, const std::string& ctest_folder) {
@@ -357,7 +348,7 @@ model::Result<Scan> ScanProject(const std::string& folder, const std::string& ct
   if (Exists(root / "CMakeLists.txt") || !ctest_folder.empty()) {
     if (auto good = ScanCmake(root, ctest_folder, scan); !good) return std::unexpected(good.error());
   } else if (Exists(root / "meson.build")) {
-    ScanMeson(root, scan);
+    ScanMeson(scan);
   } else if (Exists(root / "configure.ac") || Exists(root / "configure.in")) {
     ScanAutotools(root, files, scan);
   } else if (IsBazelWorkspace(root)) {
@@ -368,7 +359,6 @@ model::Result<Scan> ScanProject(const std::string& folder, const std::string& ct
   ScanOthers(root, scan);
   if (scan.system.empty()) FindPrograms(root, scan);
   if (scan.build.empty()) scan.build = {"csnake build -- BUILD-COMMAND"};
-  scan.soak = DraftSoak(FindProjectPrograms(root, files, scan), scan.name);
   return scan;
 }
 

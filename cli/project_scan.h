@@ -10,7 +10,6 @@
 #include <string>
 #include <vector>
 
-#include "cli/soak_draft.h"
 #include "config/config.h"
 #include "model/status.h"
 
@@ -22,11 +21,8 @@ struct Scan {
   std::vector<std::string> include = {};  // Patterns of project.include.
   std::vector<std::string> exclude = {};  // Of project.exclude: code of others, as far as there is any.
   std::vector<config::Test> tests = {};
-  std::vector<std::string> build = {};      // Commands that build it with fault points.
-  std::vector<std::string> notes = {};      // What the user should know about `tests`.
-  std::filesystem::path build_folder = {};  // Where `build` builds, as csnake.yml names it; empty: beside the sources.
-  std::filesystem::path built_folder = {};  // A build folder that exists, with any compiler; absolute or empty.
-  SoakDraft soak = {};
+  std::vector<std::string> build = {};            // Commands that build it with fault points.
+  std::vector<std::string> notes = {};            // What the user should know about `tests`.
   std::map<std::string, std::string> files = {};  // That `tests` need beside csnake.yml, with their texts.
 };
 
@@ -34,12 +30,9 @@ struct Scan {
 // Errors: those of runner::ListTargets() when `ctest_folder` is given and cannot be listed.
 model::Result<Scan> ScanProject(const std::string& root, const std::string& ctest_folder);
 
-// The files below a folder, relative to it and sorted, without hidden ones, build folders and the code of others.
-std::vector<std::filesystem::path> FilesBelow(const std::filesystem::path& folder);
-bool IsSource(const std::filesystem::path& file);
 std::string ReadText(const std::filesystem::path& path);  // Empty when it cannot be read.
 
-// A commented csnake.yml.
+// A commented csnake.yml. Its soak is a template in comments.
 std::string Compose(const Scan& scan);
 
 }  // namespace csnake::cli

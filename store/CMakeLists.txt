@@ -16,5 +16,5 @@ csnake_library(store SOURCES campaign/activity.cc campaign/analysis_cache.cc pro
 target_sources(csnake_store PRIVATE campaign/usual.cc campaign/internal/cache_file.cc campaign/internal/run_index.cc)
 # Records for the verdict.
 target_sources(csnake_store PRIVATE committed/folder_lock.cc campaign/retries.cc campaign/sweeps.cc campaign/unexplained.cc)
-target_sources(csnake_store PRIVATE programs/libtool.cc programs/program_outline.cc spool/server_traces.cc)
+target_sources(csnake_store PRIVATE programs/libtool.cc spool/server_traces.cc)
 csnake_batch(csnake_store 6 campaign/analysis_cache.cc)

@@ -25,13 +25,6 @@ model::Result<void> WriteNew(const std::string& path, const std::string& text) {
   return WriteFile(path, text);
 }
 
-std::string SoakLine(const SoakDraft& soak) {
-  if (soak.complete)
-    return fmt::format("A soak runs {} against {}: read the lines marked CHECK", soak.load.run[0],
-                       soak.servers[0].run[0]);
-  return "The soak is a draft in comments: complete it, since only a soak confirms a finding";
-}
-
 std::string CompilerLine(const Scan& scan) {
   if (scan.system == "Bazel" || std::getenv("CC") != nullptr || std::getenv("CXX") != nullptr) return "";
   return "A build that names no compiler gets clang 22; to keep the system's, run `export CC=cc CXX=c++` first\n";
@@ -88,7 +81,8 @@ class InitCommand final : public Command {
             ? "no tests found: name them in csnake.yml"
             : fmt::format("{} of tests",
                           scan->tests.size() == 1 ? "one entry" : fmt::format("{} entries", scan->tests.size())),
-        SoakLine(scan->soak), CompilerLine(*scan), next, written));
+        "The soak is a template in comments: fill it in, since only a soak confirms a finding", CompilerLine(*scan),
+        next, written));
     return kPass;
   }
 

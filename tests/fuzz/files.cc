@@ -3,7 +3,7 @@
 #include <set>
 #include <string>
 
-#include "cli/project_text.h"
+#include "cli/bazel_text.h"
 #include "config/input/limits.h"
 #include "config/input/read.h"
 #include "config/input/text.h"
@@ -69,18 +69,11 @@ void GateFiles(std::string_view bytes) {
 }
 
 void ProjectText(std::string_view bytes) {
-  for (const char* head : {"", "add_executable(a ${", "x = executable('a', ", "bin_PROGRAMS = $(A)\nA += $(",
-                           "cc_test(name = 'a', ", "#include <"}) {
+  for (const char* head : {"", "cc_test(name = 'a', ", "#include <"}) {
     const std::string text = head + std::string(bytes);
-    for (const auto& targets : {cli::CmakeTargets(text, "p"), cli::AutomakeTargets(text), cli::MakefileTargets(text)})
-      Require(std::ranges::count(targets, "", &cli::BuildTarget::path) == 0, "a program has no name");
-    (void)cli::MesonTargets(text);
-    (void)cli::BazelTargets(text);
+    Require(!std::ranges::contains(cli::BazelTests(text), "", &cli::BazelTest::name), "a test has no name");
     (void)cli::BazelWorkspace(text);
     (void)instrument::SkimInclusions(text);
-    (void)cli::CmakeProgramFolder(text);
-    store::Outline outline;
-    cli::AddSource(text, outline);
   }
 }
 

@@ -26,7 +26,6 @@
 #include "store/campaign/internal/checksum.h"
 #include "store/campaign/internal/seal.h"
 #include "store/programs/binary_catalogue.h"
-#include "store/programs/program_outline.h"
 #include "store/spool/live_counts.h"
 #include "store/spool/spool_reader.h"
 #include "tests/support/scratch.h"
@@ -139,7 +138,6 @@ void Spool(std::string_view bytes) {
 void Program(std::string_view bytes) {
   const std::string path = Write("program", bytes);
   (void)store::ReadBinaryCatalogue(path);
-  (void)store::ReadOutline(path);
 }
 
 void Catalogue(std::string_view bytes) {

@@ -8,7 +8,7 @@
 namespace csnake::fuzz {
 
 void Spool(std::string_view bytes);      // store::ReadSpools; the bytes are laid over a sound spool.
-void Program(std::string_view bytes);    // store::ReadBinaryCatalogue and ReadOutline
+void Program(std::string_view bytes);    // store::ReadBinaryCatalogue
 void Catalogue(std::string_view bytes);  // model::DecodeCatalogue; what it accepts is encoded and decoded to the same.
 void Formula(std::string_view bytes);    // model::ParseFormula, likewise.
 void Run(std::string_view bytes);        // store::DecodeRun
@@ -25,7 +25,7 @@ void Triage(std::string_view bytes);
 void Input(std::string_view bytes);
 // The baseline, a guard and the triage file: what is read can be written, and then reads the same.
 void GateFiles(std::string_view bytes);
-// The readers of build files and sources that `csnake init` uses.
+// The readers of Bazel's files, and of the inclusions of a source.
 void ProjectText(std::string_view bytes);
 // In sources.cc. The two halves are two texts of a source, which are compared and followed by their names.
 void Source(std::string_view bytes);
