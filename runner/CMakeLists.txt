@@ -20,8 +20,8 @@ target_sources(csnake_runner PRIVATE health/durations.cc system/folder_watch.cc 
 target_sources(csnake_runner PRIVATE intercept/keeper/raw_waits.cc process/output.cc process/suspensions.cc system/log_tally.cc system/open_files.cc)
 # Started for each run, so it has nothing to load.
 add_executable(csnake-supervisor process/descendants.cc process/followers.cc process/namespaces.cc process/supervisor.cc process/system_time.cc
-                                 intercept/relay/join.cc intercept/relay/line.cc)
-target_link_libraries(csnake-supervisor PRIVATE csnake_options)
+                                 intercept/relay/join.cc intercept/relay/line.cc ../store/programs/elf_file.cc)
+target_link_libraries(csnake-supervisor PRIVATE csnake_options ${LIBELF_STATIC_LDFLAGS})
 target_include_directories(csnake-supervisor PRIVATE ${PROJECT_SOURCE_DIR})
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   target_link_options(csnake-supervisor PRIVATE -static)

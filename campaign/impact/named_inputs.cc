@@ -184,7 +184,8 @@ std::optional<std::string> DigestOf(const std::string& path) {
 }
 
 void AddInput(const config::Config& config, const std::string& path, const store::Input& users, store::Inputs& inputs) {
-  Words paths = store::LoadedLibraries(path);
+  // A program that the loader refuses cannot run, so no result depends on its libraries.
+  Words paths = store::LoadedLibraries(path).value_or(Words());
   paths.push_back(path);
   for (const std::string& one : paths) {
     const std::string name = NameOf(config, one);

@@ -1,6 +1,5 @@
 #include "runner/process/followers.h"
 
-#include <elf.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -10,6 +9,7 @@
 
 #include "instrument/hooks/page.h"
 #include "runner/process/descendants.h"
+#include "store/programs/elf_file.h"
 
 namespace csnake::runner {
 namespace {
@@ -17,25 +17,12 @@ namespace {
 using descendants::ProcPath;
 using descendants::ReadProcFile;
 
-constexpr size_t kTextMax = 4 << 20;  // Of the names of sections.
 constexpr std::string_view kSection = "csnake_info";
 
-template <typename T>
-bool ReadAt(int file, uint64_t offset, T& value) {
-  return pread(file, &value, sizeof value, static_cast<off_t>(offset)) == static_cast<ssize_t>(sizeof value);
-}
-
-// Whether an ELF file has the section of fault points.
+// Whether an open ELF file has the section of sites. Its process may execute another program meanwhile.
 bool HasSection(int file) {
-  Elf64_Ehdr header{};
-  Elf64_Shdr names{};
-  if (!ReadAt(file, 0, header) || std::string_view(reinterpret_cast<const char*>(header.e_ident), SELFMAG) != ELFMAG ||
-      header.e_ident[EI_CLASS] != ELFCLASS64 ||
-      !ReadAt(file, header.e_shoff + uint64_t{header.e_shstrndx} * sizeof names, names))
-    return false;
-  std::string text(names.sh_size < kTextMax ? names.sh_size : 0, '\0');
-  return pread(file, text.data(), text.size(), static_cast<off_t>(names.sh_offset)) > 0 &&
-         text.find(kSection) != std::string::npos;
+  const auto program = store::ReadElf("/proc/self/fd/" + std::to_string(file));
+  return program && program->HasSection(kSection);
 }
 
 }  // namespace

@@ -1,10 +1,11 @@
 #include "store/programs/binary_catalogue.h"
 
-#include <elf.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <xxhash.h>
 
 #include <algorithm>
-#include <cstring>
+#include <span>
 
 #include "store/programs/elf_file.h"
 #include "store/programs/libtool.h"
@@ -19,32 +20,6 @@ using model::Result;
 
 constexpr std::string_view kSection = "csnake_info";
 constexpr std::string_view kOldSymbol = "csnake_unregister";  // Only the runtime that writes spool 3 has it.
-
-// The description of the GNU build-id note in a note section, empty when there is none.
-std::string_view BuildIdNote(std::string_view notes) {
-  while (notes.size() >= sizeof(Elf64_Nhdr)) {
-    Elf64_Nhdr note;
-    std::memcpy(&note, notes.data(), sizeof note);
-    const uint64_t name_size = (uint64_t{note.n_namesz} + 3) & ~uint64_t{3};
-    const uint64_t text_size = (uint64_t{note.n_descsz} + 3) & ~uint64_t{3};
-    const uint64_t whole = sizeof note + name_size + text_size;
-    if (sizeof note + name_size + note.n_descsz > notes.size()) return {};
-    const std::string_view name = notes.substr(sizeof note, note.n_namesz);
-    if (note.n_type == NT_GNU_BUILD_ID && name == std::string_view("GNU\0", 4))
-      return notes.substr(sizeof note + name_size, note.n_descsz);
-    notes.remove_prefix(std::min<uint64_t>(whole, notes.size()));
-  }
-  return {};
-}
-
-std::string ToHexBytes(std::string_view bytes) {
-  std::string text;
-  for (const char c : bytes) {
-    text += "0123456789abcdef"[static_cast<unsigned char>(c) >> 4];
-    text += "0123456789abcdef"[static_cast<unsigned char>(c) & 15];
-  }
-  return text;
-}
 
 template <typename Part>
 Result<void> Merge(Result<Part> part, Part& whole) {
@@ -69,21 +44,17 @@ Result<void> MergeTexts(std::string_view bytes, Module& module) {
 }  // namespace
 
 Result<Module> ReadModule(const std::string& path) {
-  const auto file = MappedFile::Map(path);
-  if (!file) return std::unexpected(file.error());
+  const auto file = ReadElf(path);
   const std::string remedy = "; build it with csnake-c++: csnake build -- CMD";
-  if (!IsElf64(file->bytes())) return Fail(Code::kNothingToTest, path + " is not a 64-bit ELF program" + remedy);
-  const auto sections = ElfSections(file->bytes(), path);
-  if (!sections) return std::unexpected(sections.error());
+  if (!file)
+    return Fail(file.error().code, file.error().message + (file.error().code == Code::kNothingToTest ? remedy : ""));
+  if (!file->HasSection(kSection)) return Fail(Code::kNothingToTest, path + " has no instrumented site" + remedy);
   Module module{path, {}, {}};
-  bool found = false;
-  for (const ElfSection& section : *sections) {
+  for (const ElfSection& section : file->sections) {
     if (section.name == ".dynstr" && section.bytes.contains(kOldSymbol)) module.old_wrappers = true;
     if (section.name != kSection) continue;
-    found = true;
     if (auto good = MergeTexts(section.bytes, module); !good) return std::unexpected(good.error());
   }
-  if (!found) return Fail(Code::kNothingToTest, path + " has no instrumented site" + remedy);
   model::Decide(module.across, module.catalogue);
   return module;
 }
@@ -102,7 +73,9 @@ Result<std::vector<Module>> ReadModules(const std::string& path) {
     modules.push_back(*std::move(own));
   else if (own.error().code != Code::kNothingToTest)
     return std::unexpected(own.error());
-  for (const std::string& library : LoadedLibraries(program.path, program.library_folders)) {
+  const auto libraries = LoadedLibraries(program.path, program.library_folders);
+  if (!libraries) return std::unexpected(libraries.error());
+  for (const std::string& library : *libraries) {
     auto part = ReadModule(library);
     if (part)
       modules.push_back(*std::move(part));
@@ -114,15 +87,10 @@ Result<std::vector<Module>> ReadModules(const std::string& path) {
 }
 
 Result<std::string> BuildId(const std::string& path) {
+  if (const auto elf = ReadElf(path); elf && !elf->build_id.empty())
+    return fmt::format("{:02x}", fmt::join(std::as_bytes(std::span(elf->build_id)), ""));
   const auto file = MappedFile::Map(path);
   if (!file) return std::unexpected(file.error());
-  if (IsElf64(file->bytes())) {
-    const auto sections = ElfSections(file->bytes(), path);
-    for (const ElfSection& section : sections ? *sections : std::vector<ElfSection>{}) {
-      const std::string_view id = section.type == SHT_NOTE ? BuildIdNote(section.bytes) : std::string_view();
-      if (!id.empty()) return ToHexBytes(id);
-    }
-  }
   return "xxh3-" + model::ToHex(XXH3_64bits(file->bytes().data(), file->bytes().size()));
 }
 

@@ -32,7 +32,7 @@ model::Result<model::Catalogue> ReadBinaryCatalogue(const std::string& path);  /
 
 // The program and the instrumented libraries that the loader would load with it, the program first unless it has no
 // instrumentation itself. Libraries that it opens later (plugins) are not known here: the spool names them.
-// Errors: as ReadModule(); kNothingToTest when none of them is instrumented.
+// Errors: as ReadModule() and LoadedLibraries(); kNothingToTest when none of them is instrumented.
 model::Result<std::vector<Module>> ReadModules(const std::string& path);
 
 // Changes whenever the program is linked anew: the GNU build id in hexadecimal, or "xxh3-" and a hash of the content.

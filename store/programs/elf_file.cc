@@ -1,13 +1,14 @@
 #include "store/programs/elf_file.h"
 
-#include <elf.h>
 #include <fcntl.h>
+#include <gelf.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
-#include <cstring>
+#include <memory>
 #include <optional>
 #include <system_error>
 
@@ -23,13 +24,43 @@ std::optional<std::string_view> Slice(std::string_view bytes, uint64_t offset, u
   return bytes.substr(offset, size);
 }
 
-template <typename T>
-std::optional<T> ReadAs(std::string_view bytes, uint64_t offset) {
-  const auto slice = Slice(bytes, offset, sizeof(T));
-  if (!slice) return std::nullopt;
-  T value;
-  std::memcpy(&value, slice->data(), sizeof(T));
-  return value;
+void ReadBuildId(Elf_Data* notes, std::string& id) {
+  GElf_Nhdr note;
+  size_t name = 0, text = 0;
+  for (size_t at = 0; id.empty() && (at = gelf_getnote(notes, at, &note, &name, &text)) != 0;) {
+    const std::string_view bytes(static_cast<const char*>(notes->d_buf), notes->d_size);
+    if (note.n_type == NT_GNU_BUILD_ID && bytes.substr(name, note.n_namesz) == std::string_view("GNU\0", 4))
+      id = bytes.substr(text, note.n_descsz);
+  }
+}
+
+bool ReadSections(Elf* elf, ElfFile& file) {
+  size_t names = 0;
+  if (elf_getshdrstrndx(elf, &names) != 0) return false;
+  for (Elf_Scn* section = nullptr; (section = elf_nextscn(elf, section)) != nullptr;) {
+    GElf_Shdr header;
+    if (gelf_getshdr(section, &header) == nullptr) return false;
+    if (header.sh_type == SHT_NULL) continue;
+    const char* const name = elf_strptr(elf, names, header.sh_name);
+    const auto bytes = header.sh_type == SHT_NOBITS ? "" : Slice(file.mapped.bytes(), header.sh_offset, header.sh_size);
+    if (name == nullptr || !bytes) return false;
+    file.sections.push_back({name, *bytes});
+    if (header.sh_type == SHT_NOTE) ReadBuildId(elf_getdata(section, nullptr), file.build_id);
+  }
+  return !file.sections.empty();  // libelf takes a table that is cut off for an empty one.
+}
+
+bool ReadSegments(Elf* elf, ElfFile& file) {
+  size_t count = 0;
+  if (elf_getphdrnum(elf, &count) != 0) return false;
+  for (size_t i = 0; i < count; ++i) {
+    GElf_Phdr header;
+    if (gelf_getphdr(elf, static_cast<int>(i), &header) == nullptr) return false;
+    const auto bytes = header.p_filesz == 0 ? "" : Slice(file.mapped.bytes(), header.p_offset, header.p_filesz);
+    if (!bytes) return false;
+    file.segments.push_back({header.p_type, (header.p_flags & PF_X) != 0, *bytes});
+  }
+  return true;
 }
 
 }  // namespace
@@ -53,43 +84,27 @@ MappedFile::~MappedFile() {
   if (!bytes_.empty()) munmap(const_cast<char*>(bytes_.data()), bytes_.size());
 }
 
-std::string_view NameAt(std::string_view names, uint64_t offset) {
-  if (offset >= names.size()) return {};
-  const std::string_view rest = names.substr(offset);
-  return rest.substr(0, rest.find('\0'));
+bool ElfFile::HasSection(std::string_view name) const {
+  return std::ranges::contains(sections, name, &ElfSection::name);
 }
 
-bool IsElf64(std::string_view bytes) {
-  return bytes.size() >= sizeof(Elf64_Ehdr) && bytes.starts_with(ELFMAG) && bytes[EI_CLASS] == ELFCLASS64 &&
-         bytes[EI_DATA] == ELFDATA2LSB;
-}
+bool ElfFile::HasSegment(uint32_t type) const { return std::ranges::contains(segments, type, &ElfSegment::type); }
 
-model::Result<std::vector<ElfSection>> ElfSections(std::string_view bytes, const std::string& path) {
-  const auto corrupt = Fail(Code::kCorrupt, path + ": its section headers make no sense; build it again");
-  const auto header = ReadAs<Elf64_Ehdr>(bytes, 0);
-  if (!header || !IsElf64(bytes)) return corrupt;
-  std::vector<ElfSection> sections;
-  if (header->e_shoff == 0) return sections;
-  const auto first = ReadAs<Elf64_Shdr>(bytes, header->e_shoff);
-  if (!first || header->e_shentsize != sizeof(Elf64_Shdr)) return corrupt;
-  // With 0xff00 sections or more, the true numbers stand in the first header.
-  const uint64_t count = header->e_shnum != 0 ? header->e_shnum : first->sh_size;
-  const uint64_t names_index = header->e_shstrndx != SHN_XINDEX ? header->e_shstrndx : first->sh_link;
-  if (count > bytes.size() / sizeof(Elf64_Shdr) || names_index >= count) return corrupt;
-  const auto at = [&](uint64_t i) { return ReadAs<Elf64_Shdr>(bytes, header->e_shoff + i * sizeof(Elf64_Shdr)); };
-  const auto names_header = at(names_index);
-  const auto names = names_header ? Slice(bytes, names_header->sh_offset, names_header->sh_size) : std::nullopt;
-  if (!names) return corrupt;
-  for (uint64_t i = 0; i < count; ++i) {
-    // The first header describes no section, and patchelf overwrites it in Go programs.
-    const auto section = i == 0 ? Elf64_Shdr() : at(i);
-    if (!section) return corrupt;
-    const bool stored = section->sh_type != SHT_NOBITS && section->sh_type != SHT_NULL;
-    const auto contents = stored ? Slice(bytes, section->sh_offset, section->sh_size) : std::string_view();
-    if (!contents) return corrupt;
-    sections.push_back({NameAt(*names, section->sh_name), section->sh_type, section->sh_link, *contents});
-  }
-  return sections;
+model::Result<ElfFile> ReadElf(const std::string& path) {
+  [[maybe_unused]] static const unsigned kVersion = elf_version(EV_CURRENT);  // libelf wants this call first.
+  auto mapped = MappedFile::Map(path);
+  if (!mapped) return std::unexpected(mapped.error());
+  ElfFile file{*std::move(mapped)};
+  const std::string_view bytes = file.mapped.bytes();
+  const std::unique_ptr<Elf, int (*)(Elf*)> elf(elf_memory(const_cast<char*>(bytes.data()), bytes.size()), elf_end);
+  GElf_Ehdr header;
+  if (gelf_getehdr(elf.get(), &header) == nullptr || header.e_ident[EI_CLASS] != ELFCLASS64 ||
+      header.e_ident[EI_DATA] != ELFDATA2LSB)
+    return Fail(Code::kNothingToTest, path + " is not a 64-bit ELF program");
+  file.machine = header.e_machine;
+  if ((header.e_shoff != 0 && !ReadSections(elf.get(), file)) || !ReadSegments(elf.get(), file))
+    return Fail(Code::kCorrupt, path + ": its ELF headers make no sense; build it again");
+  return file;
 }
 
 }  // namespace csnake::store

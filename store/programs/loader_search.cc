@@ -1,116 +1,83 @@
 #include "store/programs/loader_search.h"
 
+#include <dlfcn.h>
 #include <elf.h>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <spawn.h>
+#include <sys/auxv.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
+#include <array>
+#include <cerrno>
 #include <cstdlib>
-#include <cstring>
 #include <filesystem>
-#include <set>
 
+#include "model/records.h"
 #include "store/programs/elf_file.h"
+#include "store/replace_file.h"
 
 namespace csnake::store {
 namespace {
 
-namespace fs = std::filesystem;
-
-// What the dynamic section of one file says.
-struct Dynamic {
-  std::vector<std::string> needed;
-  std::string rpath;
-  std::string runpath;
-};
-
-Dynamic ReadDynamic(std::string_view bytes, const std::string& path) {
-  Dynamic dynamic;
-  const auto sections = IsElf64(bytes) ? ElfSections(bytes, path) : std::vector<ElfSection>{};
-  if (!sections) return dynamic;
-  for (const ElfSection& section : *sections) {
-    if (section.type != SHT_DYNAMIC || section.link >= sections->size()) continue;
-    const std::string_view names = (*sections)[section.link].bytes;
-    for (std::string_view rest = section.bytes; rest.size() >= sizeof(Elf64_Dyn);
-         rest.remove_prefix(sizeof(Elf64_Dyn))) {
-      Elf64_Dyn entry;
-      std::memcpy(&entry, rest.data(), sizeof entry);
-      const std::string name(NameAt(names, entry.d_un.d_val));
-      if (entry.d_tag == DT_NEEDED)
-        dynamic.needed.push_back(name);
-      else if (entry.d_tag == DT_RPATH)
-        dynamic.rpath = name;
-      else if (entry.d_tag == DT_RUNPATH)
-        dynamic.runpath = name;
-    }
-  }
-  return dynamic;
+// The loader of this process. The one that a program names could be any code of the user's.
+std::string SystemLoader() {
+  Dl_info loader{};
+  return dladdr(reinterpret_cast<void*>(getauxval(AT_BASE)), &loader) != 0 ? loader.dli_fname : "";
 }
 
-// Directories of a search path; $ORIGIN is where the file that has the path lies.
-void AddDirectories(std::string_view paths, const fs::path& origin, std::vector<std::string>& out) {
-  while (!paths.empty()) {
-    std::string directory(paths.substr(0, paths.find(':')));
-    paths.remove_prefix(std::min(directory.size() + 1, paths.size()));
-    for (const std::string_view token : {"$ORIGIN", "${ORIGIN}"})
-      if (const size_t at = directory.find(token); at != std::string::npos)
-        directory.replace(at, token.size(), origin.string());
-    out.push_back(directory.empty() ? "." : directory);
-  }
+// The variable lets the loader go on past a library that it does not find, where `ld.so --list` would give up.
+model::Result<std::string> AskLoader(std::string program, const std::vector<std::string>& folders) {
+  const auto refused = [&](const std::string& why) {
+    return model::Fail(model::Code::kUnavailable, "cannot list the libraries of " + program + ": " + why);
+  };
+  std::string loader = SystemLoader(), trace = "LD_TRACE_LOADED_OBJECTS=1";
+  std::string search = fmt::format("LD_LIBRARY_PATH={}", fmt::join(folders, ":"));
+  const std::array<char*, 3> arguments = {loader.data(), program.data(), nullptr};
+  const std::array<char*, 3> environment = {trace.data(), search.data(), nullptr};
+  std::array<int, 2> ends = {};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) return refused(LastError().message());
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  for (const int stream : {STDOUT_FILENO, STDERR_FILENO}) posix_spawn_file_actions_adddup2(&actions, ends[1], stream);
+  pid_t child = 0;
+  const int error = posix_spawn(&child, loader.c_str(), &actions, nullptr, arguments.data(), environment.data());
+  posix_spawn_file_actions_destroy(&actions);
+  close(ends[1]);
+  std::string said;
+  std::array<char, 4096> block{};
+  for (ssize_t size = 0; (size = TEMP_FAILURE_RETRY(read(ends[0], block.data(), block.size()))) > 0;)
+    said.append(block.data(), static_cast<size_t>(size));
+  close(ends[0]);
+  if (error != 0) return refused("the loader " + loader + " does not start: " + std::generic_category().message(error));
+  int status = 0;
+  TEMP_FAILURE_RETRY(waitpid(child, &status, 0));
+  if (status != 0) return refused(said.empty() ? "the loader crashed on it" : said.substr(0, said.find('\n')));
+  return said;
 }
-
-std::string Find(const std::string& name, const std::vector<std::string>& directories) {
-  std::error_code error;
-  if (name.find('/') != std::string::npos) return fs::exists(name, error) ? name : "";
-  for (const std::string& directory : directories)
-    if (fs::exists(fs::path(directory) / name, error)) return fs::path(directory) / name;
-  return "";
-}
-
-class Search {
- public:
-  explicit Search(std::vector<std::string> first) : first_(std::move(first)) {}
-
-  // `inherited`: DT_RPATH directories of the files that led here.
-  void Visit(const std::string& path, std::vector<std::string> inherited) {
-    const auto file = MappedFile::Map(path);
-    if (!file) return;
-    const Dynamic dynamic = ReadDynamic(file->bytes(), path);
-    std::error_code error;
-    const fs::path origin = fs::canonical(path, error).parent_path();
-    std::vector<std::string> directories;
-    if (dynamic.runpath.empty()) {
-      AddDirectories(dynamic.rpath, origin, directories);
-      inherited.insert(inherited.begin(), directories.begin(), directories.end());
-      directories = inherited;
-    }
-    directories.insert(directories.end(), first_.begin(), first_.end());
-    const char* const environment = std::getenv("LD_LIBRARY_PATH");
-    AddDirectories(environment ? environment : "", fs::path(), directories);
-    AddDirectories(dynamic.runpath, origin, directories);
-    AddDirectories("/usr/local/lib:/lib/x86_64-linux-gnu:/lib/aarch64-linux-gnu:/lib64:/lib:/usr/lib64:/usr/lib",
-                   origin, directories);
-    for (const std::string& name : dynamic.needed) {
-      const std::string library = Find(name, directories);
-      if (library.empty() || !seen_.insert(fs::canonical(library, error).string()).second) continue;
-      found_.push_back(library);
-      Visit(library, inherited);
-    }
-  }
-
-  std::vector<std::string> found() && { return std::move(found_); }
-
- private:
-  std::vector<std::string> first_;
-  std::set<std::string> seen_;
-  std::vector<std::string> found_;
-};
 
 }  // namespace
 
-std::vector<std::string> LoadedLibraries(const std::string& path) { return LoadedLibraries(path, {}); }
-
-std::vector<std::string> LoadedLibraries(const std::string& path, const std::vector<std::string>& first) {
-  Search search(first);
-  search.Visit(path, {});
-  return std::move(search).found();
+model::Result<std::vector<std::string>> LoadedLibraries(const std::string& path, std::vector<std::string> first) {
+  std::vector<std::string> libraries;
+  if (const auto file = ReadElf(path); !file || !file->HasSegment(PT_DYNAMIC)) return libraries;
+  if (const char* const more = std::getenv("LD_LIBRARY_PATH"); more != nullptr && *more != '\0')
+    first.emplace_back(more);
+  std::error_code ignored;
+  // $ORIGIN is the folder of the program itself, and not that of a link to it.
+  const auto said = AskLoader(std::filesystem::canonical(path, ignored), first);
+  if (!said) return std::unexpected(said.error());
+  // A library is listed as "\tNAME => PATH (0xADDRESS)" or "\tPATH (0xADDRESS)". The kernel's vDSO has no file.
+  for (std::string_view line : model::Split(*said, '\n')) {
+    const size_t address = line.rfind(" (0x");
+    if (!line.starts_with('\t') || address == std::string_view::npos) continue;
+    line = line.substr(1, address - 1);
+    if (const size_t arrow = line.find(" => "); arrow != std::string_view::npos) line.remove_prefix(arrow + 4);
+    if (std::filesystem::exists(line, ignored)) libraries.emplace_back(line);
+  }
+  return libraries;
 }
 
 }  // namespace csnake::store

@@ -70,6 +70,15 @@ has_template
 has 'run: [make, check]'
 [[ ! -e was-executed ]] || die "init has executed a program"
 
+# A damaged executable is no test program. All its segments claim a size of 2^63 - 1 bytes.
+project damaged
+clang-22 src/keeper.c -o src/keeper
+for segment in {0..7}; do
+  printf '\377\377\377\377\377\377\377\177' | dd of=src/keeper bs=1 seek=$((64 + 56 * segment + 32)) conv=notrunc status=none
+done
+expect 0 "no tests found" csnake init
+expect 3 "src/keeper: its ELF headers make no sense; build it again" csnake sites list src/keeper
+
 # The template is a valid soak when the user does what it says.
 mkdir "$work/empty" && cd "$work/empty"
 csnake init >log

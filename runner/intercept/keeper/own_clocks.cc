@@ -7,16 +7,14 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <mutex>
 #include <set>
 
+#include "store/programs/elf_file.h"
+
 namespace csnake::runner {
 namespace {
-
-constexpr size_t kBlockBytes = 1 << 20;
-constexpr size_t kOverlapBytes = 64;  // No sign is longer.
 
 // The two bytes of rdtsc are also parts of other instructions. A real one is soon followed by `shl $32` of a register,
 // which joins the halves of its result.
@@ -84,28 +82,17 @@ bool NamesVdsoClock(std::string_view data) {
 // Only what is loaded is read: the debugging information may be ten times as large.
 std::set<std::string_view> ClocksIn(const std::string& path) {
   std::set<std::string_view> clocks;
-  std::ifstream in(path, std::ios::binary);
-  const auto read = [&](uint64_t at, void* to, size_t bytes) {
-    return in.seekg(static_cast<std::streamoff>(at))
-        .read(static_cast<char*>(to), static_cast<std::streamsize>(bytes))
-        .good();
-  };
-  Elf64_Ehdr header{};
-  if (!read(0, &header, sizeof header) || header.e_ident[EI_CLASS] != ELFCLASS64) return clocks;
-  Elf64_Phdr segment{};
-  std::string block;
+  const auto file = store::ReadElf(path);
+  if (!file) return clocks;
   bool asks_kernel = false, has_sanitizer = false;  // The runtime of a sanitizer asks the kernel for everything.
-  for (size_t i = 0; i < header.e_phnum && read(header.e_phoff + i * sizeof segment, &segment, sizeof segment); ++i) {
-    for (uint64_t at = 0; segment.p_type == PT_LOAD && at < segment.p_filesz; at += kBlockBytes) {
-      block.resize(std::min(kBlockBytes + kOverlapBytes, segment.p_filesz - at));
-      if (!read(segment.p_offset + at, block.data(), block.size())) break;
-      if (NamesVdsoClock(block)) clocks.insert("the clock of the vDSO");
-      has_sanitizer = has_sanitizer || ((segment.p_flags & PF_X) == 0 && block.contains("__sanitizer_"));
-      if ((segment.p_flags & PF_X) == 0) continue;
-      if (header.e_machine == EM_X86_64 && ReadsCycleCounter(block)) clocks.insert("the cycle counter (rdtsc)");
-      if (header.e_machine == EM_AARCH64 && ReadsArmCounter(block)) clocks.insert("the cycle counter (cntvct_el0)");
-      asks_kernel = asks_kernel || (header.e_machine == EM_X86_64 && AsksKernelForTime(block));
-    }
+  for (const auto& [type, is_code, bytes] : file->segments) {
+    if (type != PT_LOAD) continue;
+    if (NamesVdsoClock(bytes)) clocks.insert("the clock of the vDSO");
+    has_sanitizer = has_sanitizer || (!is_code && bytes.contains("__sanitizer_"));
+    if (!is_code) continue;
+    if (file->machine == EM_X86_64 && ReadsCycleCounter(bytes)) clocks.insert("the cycle counter (rdtsc)");
+    if (file->machine == EM_AARCH64 && ReadsArmCounter(bytes)) clocks.insert("the cycle counter (cntvct_el0)");
+    asks_kernel = asks_kernel || (file->machine == EM_X86_64 && AsksKernelForTime(bytes));
   }
   if (asks_kernel && !has_sanitizer) clocks.insert("the time by a system call of its own");
   return clocks;

@@ -15,6 +15,7 @@
 
 #include "runner/intercept/activity/page.h"
 #include "runner/process/process_tree.h"
+#include "store/programs/elf_file.h"
 
 namespace csnake::runner {
 namespace {
@@ -49,18 +50,9 @@ bool GainsPrivileges(const std::string& program) {
          getxattr(program.c_str(), "security.capability", nullptr, 0) > 0;
 }
 
-// The names of its sections, each ended by 0.
-std::string SectionsOf(const std::string& program) {
-  constexpr size_t kNamesMax = 64 << 10;
-  std::ifstream in(program, std::ios::binary);
-  Elf64_Ehdr header{};
-  Elf64_Shdr table{};
-  if (!in.read(reinterpret_cast<char*>(&header), sizeof header) || header.e_ident[EI_CLASS] != ELFCLASS64) return "";
-  in.seekg(static_cast<std::streamoff>(header.e_shoff + uint64_t{header.e_shstrndx} * sizeof table));
-  if (!in.read(reinterpret_cast<char*>(&table), sizeof table)) return "";
-  std::string names(std::min<size_t>(table.sh_size, kNamesMax), '\0');
-  in.seekg(static_cast<std::streamoff>(table.sh_offset)).read(names.data(), std::ssize(names));
-  return names;
+bool IsWrittenInGo(const std::string& program) {
+  const auto file = store::ReadElf(program);
+  return file && file->HasSection(".go.buildinfo");
 }
 
 }  // namespace
@@ -110,16 +102,9 @@ void Preload(const std::string& library, Command& command) {
 
 // Empty for a program that can load the library, and for a file that cannot be read.
 std::string WhatItsFileForbids(const std::string& program) {
-  std::ifstream in(program, std::ios::binary);
-  Elf64_Ehdr header{};
-  if (!in.read(reinterpret_cast<char*>(&header), sizeof header)) return "";
-  if (header.e_ident[EI_CLASS] != ELFCLASS64) return "it is no 64-bit program";
-  in.seekg(static_cast<std::streamoff>(header.e_phoff));
-  for (int i = 0; i < header.e_phnum; ++i) {
-    Elf64_Phdr segment{};
-    if (!in.read(reinterpret_cast<char*>(&segment), sizeof segment) || segment.p_type == PT_INTERP) return "";
-  }
-  return "it is linked statically";
+  const auto file = store::ReadElf(program);
+  if (!file) return file.error().code == Code::kNothingToTest ? "it is no 64-bit program" : "";
+  return file->HasSegment(PT_INTERP) ? "" : "it is linked statically";
 }
 
 std::string WhyNotLoaded(pid_t pid, const std::string& program, std::string_view library, std::string_view variable) {
@@ -135,9 +120,7 @@ std::string WhyNotLoaded(pid_t pid, const std::string& program, std::string_view
 }
 
 std::string WhyPastTheLibrary(const std::string& program) {
-  return SectionsOf(program).contains(".go.buildinfo")
-             ? "it is written in Go, which does not use the C library's clocks"
-             : "";
+  return IsWrittenInGo(program) ? "it is written in Go, which does not use the C library's clocks" : "";
 }
 
 std::string KeepsRealTime(const std::string& program, const std::string& root, const std::string& reason,
@@ -149,7 +132,7 @@ std::string KeepsRealTime(const std::string& program, const std::string& root, c
 
 std::string WhyNoActivity(pid_t pid) {
   const std::string program = ProgramOf(pid);
-  if (SectionsOf(program).contains(".go.buildinfo")) return "it is written in Go, which does not call the C library";
+  if (IsWrittenInGo(program)) return "it is written in Go, which does not call the C library";
   std::string map;
   std::getline(std::ifstream(fmt::format("/proc/{}/maps", pid)), map, '\0');
   if (map.empty() || map.contains(CSNAKE_ACTIVITY_LIBRARY)) return "";

@@ -51,6 +51,7 @@ std::string MakeElf(std::vector<Part> parts) {
   std::memcpy(header.e_ident, ELFMAG, SELFMAG);
   header.e_ident[EI_CLASS] = ELFCLASS64;
   header.e_ident[EI_DATA] = ELFDATA2LSB;
+  header.e_ident[EI_VERSION] = EV_CURRENT;
   header.e_shoff = body.size();
   header.e_shentsize = sizeof(Elf64_Shdr);
   header.e_shnum = static_cast<Elf64_Half>(headers.size());
@@ -108,6 +109,12 @@ TEST_F(BinaryCatalogueTest, ReadsThisTestProgram) {
   ASSERT_FALSE(catalogue);
   EXPECT_EQ(catalogue.error().code, model::Code::kNothingToTest);
   EXPECT_TRUE(BuildId("/proc/self/exe"));
+}
+
+TEST_F(BinaryCatalogueTest, ACutProgramIsCorrupt) {
+  const std::string whole = MakeElf({{"csnake_info", SHT_PROGBITS, Encode(OneSite(1)) + '\0'}});
+  for (const size_t size : {sizeof(Elf64_Ehdr), whole.size() / 2, whole.size() - 1})
+    EXPECT_EQ(ReadBinaryCatalogue(Write(whole.substr(0, size))).error().code, model::Code::kCorrupt) << size;
 }
 
 TEST_F(BinaryCatalogueTest, BuildIdIsTheNoteOrAHash) {
