@@ -15,6 +15,7 @@ set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
 find_package(PkgConfig REQUIRED)
 find_package(fmt REQUIRED)
+find_package(utf8cpp REQUIRED)  # Headers alone.
 pkg_check_modules(LIBELF REQUIRED IMPORTED_TARGET libelf)
 
 add_library(csnake_options INTERFACE)

@@ -212,9 +212,8 @@ Result<std::string> Apply(std::string_view bytes, const TriageFile& file, const 
   for (const auto& [index, decision] : plan.changed)
     if (auto good = editor.Change(index, decision); !good) return std::unexpected(good.error());
   if (auto good = editor.Add(plan.added); !good) return std::unexpected(good.error());
-  auto after = input::Encode({editor.Text(), before->encoding}, name);
-  if (!after) return after;
-  const auto read = DecisionsFromText(*after, name);
+  auto after = input::Encode({editor.Text(), before->encoding});
+  const auto read = DecisionsFromText(after, name);
   if (read && Holds(*read, file, plan)) return after;
   return Fail(Code::kInvalidArgument,
               name + " is left as it is, because it would not read as intended after this change" +

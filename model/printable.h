@@ -4,6 +4,8 @@
 // leaves for stdout or stderr. Pure.
 #pragma once
 
+#include <utf8.h>
+
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -14,19 +16,17 @@ namespace printable {
 struct Character {
   char32_t value = 0;
   size_t length = 1;  // In bytes.
+  bool is_utf8 = true;
 };
 
 // The first character of `text`. A byte that begins no UTF-8 stands for itself, as in a terminal with 8-bit characters.
 inline Character First(std::string_view text) {
-  const auto byte = [&](size_t i) { return static_cast<unsigned char>(text[i]); };
-  const size_t length = byte(0) >= 0xF0 ? 4 : byte(0) >= 0xE0 ? 3 : byte(0) >= 0xC2 ? 2 : 1;
-  if (length == 1 || length > text.size()) return {.value = byte(0)};
-  char32_t value = byte(0) & (0x7FU >> length);
-  for (size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xC0U) != 0x80) return {.value = byte(0)};
-    value = (value << 6U) | (byte(i) & 0x3FU);
-  }
-  return {.value = value, .length = length};
+  const std::string_view head = text.substr(0, 4);  // No character is longer.
+  const char* next = head.data();
+  if (utf8::find_invalid(head.begin(), head.end()) == head.begin())
+    return {.value = static_cast<unsigned char>(*next), .is_utf8 = false};
+  const char32_t value = utf8::unchecked::next(next);
+  return {.value = value, .length = static_cast<size_t>(next - head.data())};
 }
 
 inline bool IsControl(char32_t value) {

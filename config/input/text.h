@@ -15,7 +15,6 @@ model::Result<std::string> ReadFile(const std::string& path, size_t bytes_max);
 
 // How an editor saved a file.
 struct Encoding {
-  std::string_view charset = "UTF-8";  // As iconv names it.
   bool byte_order_mark = false;
   std::string_view line_end = "\n";  // That of the first line.
 };
@@ -25,12 +24,12 @@ struct Text {
   Encoding encoding;
 };
 
-// Takes UTF-8, UTF-16 and UTF-32, and LF, CRLF and CR. Bytes of a UTF-8 file that are no character stay as they are.
-// Errors: kInvalidArgument  the text is larger than `bytes_max`, is binary, or has the markers of a merge conflict.
+// Takes UTF-8, with or without a byte-order mark, and LF, CRLF and CR. Bytes that are no character stay as they are.
+// Errors: kInvalidArgument  the text is larger than `bytes_max`, is binary or UTF-16, or has the markers of a merge conflict.
 model::Result<Text> Decode(std::string_view bytes, const std::string& name, size_t bytes_max);
 
-// The reverse of Decode(). Errors: kInvalidArgument  the charset cannot hold the text.
-model::Result<std::string> Encode(const Text& text, const std::string& name);
+// The reverse of Decode().
+std::string Encode(const Text& text);
 
 // The offset of the first byte that belongs to no UTF-8 character, or npos.
 size_t FindBadByte(std::string_view text);

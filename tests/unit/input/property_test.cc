@@ -48,9 +48,8 @@ Sample RandomTree(std::mt19937& random, size_t depth) {
 }
 
 std::string Saved(const std::string& text, std::mt19937& random) {
-  constexpr std::array<std::string_view, 5> kCharsets = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"};
   constexpr std::array<std::string_view, 3> kLineEnds = {"\n", "\r\n", "\r"};
-  return Encode({text, {Pick(kCharsets, random), random() % 2 == 0, Pick(kLineEnds, random)}}, "f").value();
+  return Encode({text, {random() % 2 == 0, Pick(kLineEnds, random)}});
 }
 
 template <typename Check>
@@ -69,7 +68,7 @@ TEST(AnyTree, ReadsTheSameHoweverItIsSaved) {
     EXPECT_EQ(Shown(ReadYaml(Saved(tree.json, random), "f")), tree.shown);
     EXPECT_EQ(Shown(ReadJson(Saved(tree.json, random), "f")), tree.shown);
     const std::string bytes = Saved(tree.block, random);
-    EXPECT_EQ(Encode(Decode(bytes, "f", bytes.size()).value(), "f").value(), bytes);
+    EXPECT_EQ(Encode(Decode(bytes, "f", bytes.size()).value()), bytes);
   });
 }
 

@@ -90,6 +90,12 @@ TEST(Yaml, NamesTheCause) {
     EXPECT_TRUE(Yaml(text).contains(part)) << Yaml(text);
 }
 
+TEST(Text, InUtf16IsRefusedByName) {
+  for (const auto read : {Yaml, Json})
+    for (const std::string& text : {"\xFF\xFE[\0]\0"s, "\xFE\xFF\0[\0]"s, "[\0]\0"s})
+      EXPECT_TRUE(read(text).ends_with("the file is UTF-16, binary or damaged; save it as UTF-8")) << read(text);
+}
+
 TEST(Yaml, TakesFreeTextAsItStands) {
   constexpr std::array<std::string_view, 1> kFree = {"why"};
   EXPECT_EQ(Shown(ReadYaml("why: \u201Ccaf\xE9\u201D\n", "f", kFree)), "{why=\u201Ccaf\xE9\u201D}");
