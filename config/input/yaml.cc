@@ -68,11 +68,7 @@ class Handler final : public YAML::EventHandler {
   }
 
   Refusal Explain(const YAML::Exception& error) const {
-    Refusal refusal = ExplainYaml(text_, OffsetOf(error.mark), parsed_, error.msg);
-    if (error.msg == YAML::ErrorMsg::END_OF_MAP_FLOW || error.msg == YAML::ErrorMsg::END_OF_SEQ_FLOW)
-      if (const uint32_t line = tree_.OpenedAt().line; line < refusal.at.line)
-        refusal.cause += " (the list or map begins in line " + std::to_string(line) + ")";
-    return refusal;
+    return ExplainYaml(text_, OffsetOf(error.mark), parsed_, error.msg);
   }
 
  private:

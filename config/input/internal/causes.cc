@@ -1,11 +1,10 @@
 #include "config/input/internal/causes.h"
 
-#include <yaml-cpp/exceptions.h>
-
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <utility>
+#include <optional>
+#include <span>
 
 #include "config/input/text.h"
 
@@ -36,73 +35,15 @@ constexpr std::array<Lookalike, 5> kQuotes = {{{"\u201C", kQuoteCause},
                                                {"\u2018", kQuoteCause},
                                                {"\u2019", kQuoteCause}}};
 
-constexpr std::string_view kFenceCause = "this line is the fence of a Markdown code block; delete both fences";
-
 size_t LineBegin(std::string_view text, size_t offset) { return text.substr(0, offset).rfind('\n') + 1; }
 size_t LineEnd(std::string_view text, size_t offset) { return std::min(text.find('\n', offset), text.size()); }
 
-// "key:value" is one word to YAML.
-size_t FindBareColon(std::string_view line, size_t indent) {
-  const size_t colon = line.find_first_not_of("abcdefghijklmnopqrstuvwxyz_", indent);
-  const bool bare = colon != kNone && colon > indent && line[colon] == ':' && colon + 1 < line.size() &&
-                    !std::string_view(" \t:/").contains(line[colon + 1]);
-  return bare ? colon : kNone;
-}
-
-// The column, from 0, and the cause of a slip that often lies behind a syntax error.
-std::optional<std::pair<size_t, std::string_view>> FindSlip(std::string_view line) {
-  const size_t indent = line.find_first_not_of(" \t-");
-  if (indent == kNone || line[indent] == '#') return std::nullopt;
-  line = line.substr(0, line.find(" #"));
-  if (const size_t tab = line.find('\t'); tab < indent)
-    return {{tab, "this line is indented with a tab; YAML takes only spaces there"}};
-  if (line.starts_with("```")) return {{0, kFenceCause}};
-  if (line.substr(indent).starts_with("//")) return {{indent, "a comment begins with # in YAML"}};
-  for (const Lookalike& space : kSpaces)
-    if (const size_t at = line.find(space.bytes); at != kNone) return {{at, space.cause}};
-  for (const Lookalike& quote : kQuotes)
-    if (const size_t at = line.find(quote.bytes); at != kNone && (at == 0 || line[at - 1] == ' '))
-      return {{at, quote.cause}};
-  if (const size_t colon = FindBareColon(line, indent); colon != kNone)
-    return {{colon, "a space is missing after the colon"}};
+// The lookalike with which `text` begins.
+std::optional<Lookalike> LookalikeAt(std::string_view text) {
+  for (const auto kind : {std::span<const Lookalike>(kSpaces), std::span<const Lookalike>(kQuotes)})
+    for (const Lookalike& lookalike : kind)
+      if (text.starts_with(lookalike.bytes)) return lookalike;
   return std::nullopt;
-}
-
-// The first slip in the lines from `begin` to `end`.
-std::optional<Refusal> FindSuspect(std::string_view text, size_t begin, size_t end) {
-  for (; begin < end; begin = LineEnd(text, begin) + 1)
-    if (const auto slip = FindSlip(text.substr(begin, LineEnd(text, begin) - begin)))
-      return Refusal(PositionOf(text, begin + slip->first), std::string(slip->second));
-  return std::nullopt;
-}
-
-// A text that is never closed runs to the end of the file, so the quote that opens it is the last one of its kind.
-size_t FindOpenQuote(std::string_view text, size_t parsed) {
-  size_t first = text.size();
-  for (const char quote : {'"', '\''}) {
-    size_t at = text.rfind(quote);
-    while (at != kNone && at > 0 && text[at - 1] == '\\') at = text.rfind(quote, at - 1);
-    if (at != kNone && at >= parsed && (at == 0 || std::string_view(" \t\n[{,").contains(text[at - 1])))
-      first = std::min(first, at);
-  }
-  return first;
-}
-
-std::string AdviceFor(const std::string& message) {
-  namespace said = YAML::ErrorMsg;
-  if (message == said::MAP_VALUE)
-    return "; align the line with its neighbours, put a space after each key's colon, and put a text that has \": \" "
-           "in quotes";
-  if (message == said::END_OF_MAP || message == said::END_OF_SEQ || message == said::BLOCK_ENTRY)
-    return "; align the line with its neighbours, and end a text in quotes with its closing quote";
-  if (message == said::END_OF_MAP_FLOW || message == said::END_OF_SEQ_FLOW || message == said::FLOW_END)
-    return "; a comma, a bracket or a brace is missing, or a text that has one needs quotes";
-  if (message.starts_with(said::UNKNOWN_ANCHOR) || message == said::ALIAS_NOT_FOUND || message == said::CHAR_IN_ALIAS)
-    return "; put a value that begins with * in quotes, or define the anchor above its alias";
-  if (message.starts_with(said::INVALID_ESCAPE) || message == said::INVALID_HEX)
-    return "; put a text that has a backslash in 'single quotes'";
-  if (message == said::UNKNOWN_TOKEN) return "; put a value that begins with this character in quotes";
-  return "";
 }
 
 }  // namespace
@@ -150,41 +91,33 @@ void CheckFolding(std::string_view source, std::string_view value, Position at) 
 
 Refusal ExplainYaml(std::string_view text, size_t offset, size_t parsed, const std::string& message) {
   offset = std::min(offset, text.size());
-  if (message == YAML::ErrorMsg::EOF_IN_SCALAR || message == YAML::ErrorMsg::DOC_IN_SCALAR)
-    return {PositionOf(text, FindOpenQuote(text.substr(0, offset), parsed)), "the quote of this text is never closed"};
-  const size_t end = LineEnd(text, offset);
-  // The line of the error is the likeliest place. The cause may also lie in what was scanned since the last event.
-  for (const size_t begin : {offset, std::min(parsed, offset)})
-    if (auto suspect = FindSuspect(text, LineBegin(text, begin), end)) return *std::move(suspect);
-  return {PositionOf(text, offset), "not YAML: " + AsUtf8(message) + AdviceFor(message)};
+  const Position at = PositionOf(text, offset);
+  const std::string said = "not YAML: " + AsUtf8(message);
+  // An editor shows neither a tab nor a lookalike, and the parser may stumble some lines later.
+  const std::string besides = " (line " + std::to_string(at.line) + " is " + said + ")";
+  bool indents = true;
+  for (size_t i = LineBegin(text, std::min(parsed, offset)), end = LineEnd(text, offset); i < end; ++i) {
+    if (indents && text[i] == '\t')
+      return {PositionOf(text, i), "this line is indented with a tab; YAML takes only spaces there" + besides};
+    if (const auto lookalike = LookalikeAt(text.substr(i)))
+      return {PositionOf(text, i), std::string(lookalike->cause) + besides};
+    if (text[i] == '#') i = LineEnd(text, i);  // A comment may hold anything.
+    indents = i < end && (text[i] == '\n' || (indents && text[i] == ' '));
+  }
+  return {at, said};
 }
 
 Refusal ExplainJson(std::string_view text, size_t offset, const std::string& message) {
   offset = std::min(offset, text.size());
   const Position at = PositionOf(text, offset);
-  const std::string_view rest = text.substr(offset);
   if (text.find_first_not_of(" \t\n") == kNone) return {{}, "the file is empty"};
-  if (rest.empty()) return {at, "the file ends too early; a bracket or a brace is not closed"};
   if (const size_t bad = FindBadByte(text); bad <= offset)
     return {PositionOf(text, bad), NameOfByte(text[bad]) + " is not UTF-8; save the file as UTF-8"};
-  for (const std::span<const Lookalike> kind :
-       {std::span<const Lookalike>(kSpaces), std::span<const Lookalike>(kQuotes)})
-    for (const Lookalike& lookalike : kind)
-      if (rest.starts_with(lookalike.bytes)) return {at, std::string(lookalike.cause)};
-  if (rest.starts_with("```")) return {at, std::string(kFenceCause)};
-  if (rest.starts_with('#') || rest.starts_with('/')) return {at, "JSON has no comments; delete this one"};
-  const size_t last = text.substr(0, offset).find_last_not_of(" \t\n");
-  if (last != kNone && text[last] == ',' && (rest.starts_with(']') || rest.starts_with('}')))
-    return {PositionOf(text, last), "JSON has no comma after the last entry; delete it"};
-  if (message.ends_with("expected end of input")) return {at, "more follows the end of the document; keep only one"};
-  if (last != kNone && text[last] == '}' && rest.starts_with('{'))
-    return {PositionOf(text, last + 1), "a comma is missing between two entries"};
+  if (const auto lookalike = LookalikeAt(text.substr(offset))) return {at, std::string(lookalike->cause)};
   // "[json.exception.parse_error.101] parse error at line 3, column 1: syntax error while parsing value - invalid ..."
   const size_t dash = message.find(" - ");
   const std::string what = message.substr(dash == kNone ? message.find(' ') + 1 : dash + 3);
-  const std::string_view advice =
-      what.starts_with("invalid literal") ? "; a text needs double quotes, and a number is written in digits" : "";
-  return {at, "not JSON: " + Excerpt(AsUtf8(what.substr(0, what.find("; last read")))) + std::string(advice)};
+  return {at, "not JSON: " + Excerpt(AsUtf8(what.substr(0, what.find("; last read"))))};
 }
 
 }  // namespace csnake::input

@@ -1,8 +1,7 @@
-// config/input/internal/causes.h — names what is wrong with a text, where a parser names only the token that it stumbled over.
+// config/input/internal/causes.h — names the characters that an editor does not show, and what YAML would silently misread.
 #pragma once
 
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <string_view>
 
@@ -28,7 +27,8 @@ void CheckLookalikes(std::string_view text, Position at, bool is_key, bool begin
 // `source` is the file's text from the beginning of the item.
 void CheckFolding(std::string_view source, std::string_view value, Position at);
 
-// The cause of a syntax error at `offset`. `message` is what the parser said, `parsed` the offset of its last event.
+// A syntax error at `offset`, with the tab or lookalike that led to it, if any. `message` is what the parser said,
+// `parsed` the offset of its last event.
 Refusal ExplainYaml(std::string_view text, size_t offset, size_t parsed, const std::string& message);
 Refusal ExplainJson(std::string_view text, size_t offset, const std::string& message);
 
