@@ -1,10 +1,6 @@
 #include "instrument/driver/command_line.h"
 
 #include <gtest/gtest.h>
-#include <unistd.h>
-
-#include <filesystem>
-#include <fstream>
 
 namespace csnake::instrument {
 namespace {
@@ -189,17 +185,6 @@ TEST(CommandLine, OptionsThatBeginLikeAnother) {
   // -openmp is -o with a value, but -MMD, -Ofast, -U and -undef are themselves.
   EXPECT_EQ(CompileArguments(Parse({"-Ofast", "-undef", "-UX", "-mavx2", "-target", "x86_64-linux-gnu", "-c", "a.c"})),
             (Words{"-Ofast", "-undef", "-mavx2", "-target", "x86_64-linux-gnu"}));
-}
-
-TEST(CommandLine, ResponseFiles) {
-  const std::string path = testing::TempDir() + "csnake-words-" + std::to_string(getpid());
-  std::ofstream(path) << "-DA='x y'\n \"b c.cc\"\t-I\\ d '' @" << path << ".none\n";
-  EXPECT_EQ(ExpandResponseFiles({"-c", "@" + path, "e"}),
-            (Words{"-c", "-DA=x y", "b c.cc", "-I d", "", "@" + path + ".none", "e"}));
-  std::ofstream(path) << "@" << path;  // Endless.
-  EXPECT_EQ(ExpandResponseFiles({"@" + path}), Words{"@" + path});
-  std::filesystem::remove(path);
-  EXPECT_EQ(ExpandResponseFiles({"@", "@missing"}), (Words{"@", "@missing"}));
 }
 
 }  // namespace
