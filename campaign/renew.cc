@@ -91,7 +91,8 @@ class Renewer {
   }
 
   Result<Renewal> Run(const std::string& since) {
-    if (since.empty()) return Everything(programs_.empty() ? "" : *programs_.begin() + " was built anew");
+    if (since.empty() || stale_.unrecorded)
+      return Everything(programs_.empty() ? "" : *programs_.begin() + " was built anew");
     const auto project = ReadProject(config_, campaign_, sink_);
     if (!project) return std::unexpected(project.error());
     const auto before = Analyze(campaign_, config_, {});

@@ -62,7 +62,7 @@ Result<Snapshot> StoredSnapshot(const store::Campaign& campaign) {
 }
 
 Result<Snapshot> CurrentSnapshot(const config::Config& config, const store::Campaign& campaign) {
-  const auto inputs = StoredInputs(config, campaign);
+  const auto inputs = StoredInputs(campaign);
   if (!inputs) return std::unexpected(inputs.error());
   Snapshot snapshot{.text_of = [root = config.root](const std::string& name, uint64_t content) {
     return TextOnDisk(root + "/" + name, content);
@@ -73,7 +73,7 @@ Result<Snapshot> CurrentSnapshot(const config::Config& config, const store::Camp
 }
 
 Result<store::Builds> TakeSnapshot(const config::Config& config, store::Campaign& campaign) {
-  const auto inputs = StoredInputs(config, campaign);
+  const auto inputs = StoredInputs(campaign);
   if (!inputs) return std::unexpected(inputs.error());
   const auto before = store::ReadBuilds(campaign);
   if (!before) return before;

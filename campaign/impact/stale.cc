@@ -7,7 +7,6 @@
 #include <optional>
 #include <utility>
 
-#include "campaign/impact/infer_inputs.h"
 #include "campaign/impact/lookups.h"
 #include "campaign/impact/named_inputs.h"
 #include "campaign/impact/snapshot.h"
@@ -27,6 +26,7 @@ using model::Result;
 using Names = std::set<std::string>;
 
 constexpr uintmax_t kSearchedMax = 256U << 20;  // A larger file is not searched for names; it may hold any.
+constexpr std::string_view kUnrecorded = "the campaign has no record of the files that it used";
 
 std::string Happened(const std::string& name, const store::Input& now, const store::Inputs& stored) {
   return name + (now.digest.empty() ? " is gone" : stored.files.contains(name) ? " changed" : " is used now");
@@ -156,7 +156,7 @@ Result<void> RenewOrigin(const Stale& stale, store::Campaign& campaign) {
 
 }  // namespace
 
-Result<store::Inputs> StoredInputs(const config::Config& config, const store::Campaign& campaign) {
+Result<store::Inputs> StoredInputs(const store::Campaign& campaign) {
   const auto recorded = store::ReadInputs(campaign);
   if (!recorded) return std::unexpected(recorded.error());
   const auto stored_meta = campaign.ReadMeta();
@@ -166,19 +166,21 @@ Result<store::Inputs> StoredInputs(const config::Config& config, const store::Ca
   for (const store::Binary& binary : meta.binaries) {
     store::Input& input = inputs.files[binary.path];
     // Who starts a program that lies elsewhere is not seen.
-    const bool unseen = !*recorded || binary.path.starts_with('/');
+    const bool unseen = binary.path.starts_with('/');
     input = {.digest = binary.build_id,
              .tests = input.tests || !binary.soaks_only,
              .soaks = input.soaks || binary.soaks_only || unseen};
   }
-  if (!*recorded && !meta.binaries.empty()) InferInputs(config, meta, inputs);
   return inputs;
 }
 
 Result<Stale> FindStale(const config::Config& config, const store::Campaign& campaign) {
-  auto stored = StoredInputs(config, campaign);
+  auto stored = StoredInputs(campaign);
   if (!stored) return std::unexpected(stored.error());
   Stale stale{.stored = *std::move(stored), .named = NamedInputs(config)};
+  const auto recorded = store::ReadInputs(campaign);
+  if (!recorded) return std::unexpected(recorded.error());
+  stale.unrecorded = !*recorded && !stale.stored.files.empty();
   const Names missing = MissingPrograms(config);
   for (const auto& [name, input] : stale.stored.files) {
     const std::string digest = DigestOf(runner::AbsolutePath(config, name)).value_or("");
@@ -224,6 +226,7 @@ Result<void> CheckCurrent(const config::Config& config, const store::Campaign& c
   const auto definitions = store::ReadTestDefinitions(campaign);
   if (!definitions) return std::unexpected(definitions.error());
   std::string what = ChangedLookup(*definitions, TestDefinitionsOf(config));
+  if (stale->unrecorded) what = kUnrecorded;
   if (stale->time_limits) what = "run.timeout changed";
   if (stale->tests) what = "the tests of csnake.yml changed";
   if (!stale->soaks.empty()) what = "the settings of soak " + *stale->soaks.begin() + " changed";
@@ -242,6 +245,10 @@ Result<Names> ForgetStale(const Stale& stale, const config::Config& config, stor
   if (!workloads) return std::unexpected(workloads.error());
   Reasons tests;
   std::string trials = stale.work_tree;  // Why none of them counts.
+  if (stale.unrecorded) {
+    trials = kUnrecorded;
+    for (const store::Workload& workload : *workloads) Add({workload.name}, trials, tests);
+  }
   UsersOfFiles users(stale, config);
   for (const auto& [name, now] : stale.files) {
     const std::string why = Happened(name, now, stale.stored);

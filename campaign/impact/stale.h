@@ -26,14 +26,14 @@ struct Stale {
   std::set<std::string> missing = {};  // Programs of csnake.yml that are not built. Their results are kept for them.
   std::set<std::string> soaks = {};    // With other settings.
   std::string work_tree = {};          // How it differs from that of the trials; empty: it does not.
+  bool unrecorded = false;  // The campaign does not say what it was made with, so none of its results counts.
   bool time_limits = false;
   bool faults = false;  // Other experiments are possible now; those that were made still count.
   bool tests = false;   // The entries of `tests` are others; their next listing tells which tests that concerns.
 };
 
-// What the campaign has, with its instrumented programs. Those of a campaign without the record are inferred.
-// Errors: those of the store.
-model::Result<store::Inputs> StoredInputs(const config::Config& config, const store::Campaign& campaign);
+// What the campaign has, with its instrumented programs. Errors: those of the store.
+model::Result<store::Inputs> StoredInputs(const store::Campaign& campaign);
 
 // Reads every input. Errors: those of the store.
 model::Result<Stale> FindStale(const config::Config& config, const store::Campaign& campaign);

@@ -71,7 +71,7 @@ std::string DifferenceFrom(const store::WorkTree& before, const config::Config& 
 }
 
 model::Result<void> CheckBuilt(const config::Config& config, const store::Campaign& campaign) {
-  auto inputs = StoredInputs(config, campaign);
+  auto inputs = StoredInputs(campaign);
   if (!inputs) return std::unexpected(inputs.error());
   inputs->files.merge(NamedInputs(config).files);
   const bool has_git = runner::FindRevision(config.root, "HEAD").has_value();

@@ -137,6 +137,20 @@ TEST_F(RecordingTest, WhatARunWritesIsNoInput) {
   EXPECT_EQ(Refusal(), "");
 }
 
+TEST_F(RecordingTest, ACampaignWithoutARecordOfItsInputsRunsAnew) {
+  const std::string build = DigestOf(Path("stress")).value();
+  ASSERT_TRUE(campaign_->WriteMeta({.project = "", .binaries = {{.path = "stress", .build_id = build}}}));
+  model::Run run;
+  run.workload = "a";
+  ASSERT_TRUE(campaign_->WriteRun(run));
+  ASSERT_TRUE(campaign_->WriteTrial({.setup = {"load", {}}, .trigger = {}}));
+  EXPECT_TRUE(Refusal().contains("no record of the files that it used")) << Refusal();
+  EXPECT_EQ(Kept(), Names());
+  Read(User::kTests, {"first.sh", "second.sh"});
+  EXPECT_EQ(Refusal(), "");
+  EXPECT_EQ(Kept(), (Names{"a", "b"}));
+}
+
 TEST_F(RecordingTest, AFileFromTheFutureIsAnInput) {
   Write("desk.conf", "1", std::chrono::seconds(-300));
   std::this_thread::sleep_for(std::chrono::milliseconds(30));  // The clock of file times must tick.
@@ -147,7 +161,7 @@ TEST_F(RecordingTest, AFileFromTheFutureIsAnInput) {
 
 TEST_F(RecordingTest, CodeThatASoakMapsIsAnInput) {
   Use(User::kSoaks, [&] { runner::MappedCode(config_.root, Path("data"), false).Look(std::vector{getpid()}); });
-  EXPECT_TRUE(StoredInputs(config_, *campaign_).value().files[fs::canonical("/proc/self/exe")].soaks);
+  EXPECT_TRUE(StoredInputs(*campaign_).value().files[fs::canonical("/proc/self/exe")].soaks);
   EXPECT_EQ(Refusal(), "");
 }
 
@@ -268,7 +282,7 @@ TEST_F(RecordingTest, OtherFaultsKeepTheRunsAndAreOwed) {
   Read(User::kTests, {});
   config_.delay_max_total_ns *= 2;
   EXPECT_EQ(Kept(), (Names{"a", "b"}));
-  EXPECT_TRUE(StoredInputs(config_, *campaign_).value().owed_rest);
+  EXPECT_TRUE(StoredInputs(*campaign_).value().owed_rest);
 }
 
 TEST_F(RecordingTest, ALinkThatLeadsElsewhereIsAChange) {
