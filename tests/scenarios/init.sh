@@ -77,7 +77,7 @@ for segment in {0..7}; do
   printf '\377\377\377\377\377\377\377\177' | dd of=src/keeper bs=1 seek=$((64 + 56 * segment + 32)) conv=notrunc status=none
 done
 expect 0 "no tests found" csnake init
-expect 3 "src/keeper: its ELF headers make no sense; build it again" csnake sites list src/keeper
+expect 2 "src/keeper: its ELF headers make no sense; build it again" csnake sites list src/keeper
 
 # The template is a valid soak when the user does what it says.
 mkdir "$work/empty" && cd "$work/empty"

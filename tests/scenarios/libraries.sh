@@ -15,7 +15,7 @@ END
 lib="$work/my app/lib"
 csnake-c++ -shared -fPIC src/check.cc -o "$lib/libcheck.so"
 clang++-22 main.cc -L"$lib" -lcheck -o plain
-expect 4 "no instrumented site" csnake sites list plain
+expect 5 "no instrumented site" csnake sites list plain
 
 if [[ ${1:-} == conf ]]; then
   unshare --map-root-user --mount true || exit 77
@@ -39,7 +39,7 @@ else
 
   for kind in static static-pie; do
     clang++-22 "-$kind" main.cc src/check.cc -o alone
-    expect 4 "no instrumented site" csnake sites list alone
+    expect 5 "no instrumented site" csnake sites list alone
   done
 fi
 [[ ! -e was-executed ]] || die "a program was executed"

@@ -37,7 +37,6 @@ class Tree {
   // Whether the next node stands at or below one of these keys.
   bool IsBelow(std::span<const std::string_view> keys) const;
   // Where the innermost list or map that is not closed yet began; line 0 when there is none.
-  Position OpenedAt() const { return open_.empty() ? Position{} : open_.back().value.at; }
 
   const Node& root() const { return root_; }
 
