@@ -5,7 +5,7 @@
 
 #include "cli/bounds.h"
 #include "cli/command.h"
-#include "cli/output.h"
+#include "cli/terminal/output.h"
 
 namespace csnake::cli {
 

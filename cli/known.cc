@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <span>
 
-#include "cli/output.h"
 #include "cli/terminal/log.h"
+#include "cli/terminal/output.h"
 #include "config/input/limits.h"
 #include "config/input/text.h"
 #include "config/soaks/schedule.h"

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "cli/files.h"
-#include "cli/output.h"
+#include "cli/terminal/output.h"
 #include "report/text/log_text.h"
 
 namespace csnake::cli {

@@ -1,6 +1,6 @@
 // soak/thresholds.h — what a time-out or limit is compared with, which orders every list of them that a user sees.
 //
-//   model::Site => ThresholdOf() => margin_summary.h, cli/unhooked_limits.cc
+//   model::Site => ThresholdOf() => margin_summary.h, campaign/setup/doctor/unhooked_limits.cc
 //
 // A large program has far more comparisons that look like limits than limits that an operator knows. Those of a parser
 // are always near and fire at once, so a list by headroom alone would show nothing else.

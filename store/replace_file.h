@@ -1,6 +1,6 @@
 // store/replace_file.h — writes bytes so that every failure has a cause and no file is left half written.
 //
-// Not here: links, pipes and devices as the target of a report (cli/output.h).
+// Not here: links, pipes and devices as the target of a report (cli/terminal/output.h).
 #pragma once
 
 #include <filesystem>

@@ -7,12 +7,12 @@
 #include <filesystem>
 #include <fstream>
 
-#include "cli/bazel_build.h"
-#include "cli/build_verdict.h"
+#include "campaign/impact/named_inputs.h"
+#include "campaign/setup/build/bazel_build.h"
+#include "campaign/setup/build/build_verdict.h"
+#include "campaign/setup/build/foreground.h"
+#include "campaign/setup/build/own_compilers.h"
 #include "cli/command.h"
-#include "cli/foreground.h"
-#include "cli/own_compilers.h"
-#include "cli/project_scan.h"
 #include "cli/terminal/log.h"
 #include "config/paths.h"
 #include "model/code/build_journal.h"
@@ -31,10 +31,10 @@ fs::path MakeJournal() {
 }
 
 // Runs `words`, whose wrappers write to `journal`, and ends as that does.
-int RunBuild(std::vector<std::string> words, const fs::path& journal, BuildFacts facts) {
+int RunBuild(std::vector<std::string> words, const fs::path& journal, setup::BuildFacts facts) {
   const bool watched = std::ofstream(journal).good();
-  const auto end = RunInForeground(std::move(words));
-  const std::string steps = ReadText(journal);
+  const auto end = setup::RunInForeground(std::move(words));
+  const std::string steps = impact::TextOf(journal);
   std::error_code ignored;
   fs::remove(journal, ignored);
   if (!end) return Report(end.error());
@@ -43,7 +43,7 @@ int RunBuild(std::vector<std::string> words, const fs::path& journal, BuildFacts
     return end->code;
   }
   facts.succeeded = end->code == 0;
-  PrintToLog(watched ? BuildVerdict(steps, facts)
+  PrintToLog(watched ? setup::BuildVerdict(steps, facts)
                      : "csnake: note: whether this build made fault points was not checked, since no temporary "
                        "file can be written; `csnake doctor` tells\n");
   return end->code;
@@ -70,19 +70,19 @@ class BuildCommand final : public Command {
     if (!config) return Report(config.error());
     std::error_code error;
     const auto bin = fs::read_symlink("/proc/self/exe", error).parent_path();
-    const BuildFacts facts{
+    const setup::BuildFacts facts{
         .command = words, .cc = bin / "csnake-cc", .cxx = bin / "csnake-c++", .include = config->include};
     for (const std::string& wrapper : {facts.cc, facts.cxx})
       if (!fs::exists(wrapper))
         return Report({model::Code::kUnavailable, wrapper + " is missing: build CSnake with LLVM 22 (./dev build)"});
     if (chdir(globals.directory.c_str()) != 0)
       return Report({model::Code::kInvalidArgument, "cannot enter " + globals.directory});
-    if (IsBazelBuild(words)) {  // CC stays as it is: Bazel builds its own tools with that.
-      const auto bazel = PrepareBazel(words, *config, bin);
+    if (setup::IsBazelBuild(words)) {  // CC stays as it is: Bazel builds its own tools with that.
+      const auto bazel = setup::PrepareBazel(words, *config, bin);
       return bazel ? RunBuild(bazel->command, bazel->journal, facts) : Report(bazel.error());
     }
     const fs::path journal = MakeJournal();
-    if (const auto good = PutWrappersInFront(*config, facts.cc, facts.cxx); !good)
+    if (const auto good = setup::PutWrappersInFront(*config, facts.cc, facts.cxx); !good)
       PrintToLog("csnake: note: " + good.error().message + "\n");
     setenv("CSNAKE_CONFIG", config->file.c_str(), 1);
     setenv(model::kJournalVariable, journal.c_str(), 1);

@@ -6,18 +6,19 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "campaign/setup/doctor/catalogue.h"
+#include "campaign/setup/doctor/soak_needs.h"
 #include "campaign/setup/doctor/test_try.h"
-#include "cli/catalogue.h"
+#include "campaign/setup/doctor/unhooked_code.h"
+#include "campaign/setup/doctor/unknown_clocks.h"
 #include "cli/command.h"
-#include "cli/doctor_soaks.h"
+#include "cli/commands/doctor_soaks.h"
 #include "cli/executor.h"
 #include "cli/terminal/interrupt.h"
 #include "cli/terminal/progress.h"
 #include "cli/tests.h"
-#include "cli/unhooked_code.h"
-#include "cli/unknown_clocks.h"
 #include "config/processors.h"
-#include "config/soaks/schedule.h"
+#include "report/formats/json.h"
 #include "runner/process/run_directories.h"
 #include "runner/programs.h"
 #include "runner/tests/adapters.h"
@@ -90,58 +91,11 @@ std::optional<Check> CheckProgram(const runner::NamedProgram& program) {
           without == 0 ? "" : fmt::format("; {} of the units could not be hooked: csnake sites list --why", without))};
 }
 
-// What is wrong with the commands and programs that a soak needs; empty when they are all there.
-std::string ProblemOf(const config::Config& config, const config::Soak& soak) {
-  const std::string directory = runner::AbsolutePath(config, soak.dir);
-  const auto missing = [&](const std::string& word, const std::string& base) {
-    const auto path = runner::FindProgram(word, base, soak.env);
-    return path ? "" : path.error().message;
-  };
-  for (const std::string& word : runner::FirstWordsOf(soak))
-    if (const std::string problem = missing(word, directory); !problem.empty()) return problem;
-  for (const config::Server& server : soak.servers)
-    for (const std::string& word : runner::FirstWordsOf(soak, server.run))
-      if (const auto path = runner::FindProgram(word, directory, runner::VariablesOf(soak, &server)); !path)
-        return "server " + server.name + ": " + path.error().message;
-  if (!soak.health_run.empty())
-    if (const std::string problem = missing(soak.health_run[0], directory); !problem.empty())
-      return "health: " + problem;
-  for (const auto& [role, words] : soak.roles)
-    if (const std::string problem = missing(words[0], directory); !problem.empty())
-      return "role " + role + ": " + problem;
-  if (!soak.verify.empty())
-    if (const std::string problem = missing(soak.verify[0], directory); !problem.empty()) return "verify: " + problem;
-  for (const config::SoakEvent& event : config::FaultsIn(soak)) {
-    if (event.of_server || (event.victims.empty() && event.run.empty())) continue;
-    const std::string program = event.victims.empty() ? "" : event.victims[0];
-    const std::string problem =
-        program.empty() ? missing(event.run[0], directory) : missing(runner::AbsolutePath(config, program), "/");
-    if (!problem.empty()) return "event " + event.name + ": " + problem;
-  }
-  return "";
-}
-
-// In which a fault can be made while it runs: those of its own command, and of `programs`.
-std::vector<store::Module> ModulesOf(const config::Config& config, const config::Soak& soak) {
-  std::vector<std::string> paths;
-  for (const std::string& program : config.programs) paths.push_back(runner::AbsolutePath(config, program));
-  std::vector<std::string> words = runner::FirstWordsOf(soak);
-  for (const config::Server& server : soak.servers)
-    std::ranges::move(runner::FirstWordsOf(soak, server.run), std::back_inserter(words));
-  for (const std::string& word : words)
-    if (auto path = runner::FindProgram(word, runner::AbsolutePath(config, soak.dir), soak.env))
-      paths.push_back(*std::move(path));
-  std::vector<store::Module> all;
-  for (const std::string& path : paths)
-    if (auto modules = store::ReadModules(path)) std::ranges::move(*modules, std::back_inserter(all));
-  return all;
-}
-
 // `tried`: a try will show whether it starts hooked programs that csnake.yml does not name.
 Check CheckSoak(const config::Config& config, const config::Soak& soak, bool tried) {
   const std::string name = "soak " + soak.name;
-  if (const std::string problem = ProblemOf(config, soak); !problem.empty()) return {name, false, problem};
-  const auto modules = ModulesOf(config, soak);
+  if (const std::string problem = doctor::ProblemOf(config, soak); !problem.empty()) return {name, false, problem};
+  const auto modules = doctor::ModulesOf(config, soak);
   if (const auto old = std::ranges::find(modules, true, &store::Module::old_wrappers); old != modules.end())
     return {name, false, fmt::format("{} {}", old->path, store::kOldWrappersInSoak)};
   if (modules.empty() && !tried && soak.servers.empty())
@@ -171,6 +125,27 @@ Check CheckOneTest(const config::Config& config, std::span<const runner::Target>
           .fields = {{"skipped", tried->answer == kUnknown}},
           .skipped = tried->answer == kUnknown,
           .warns = tried->answer == kLacksHooks};
+}
+
+// Nothing is added for programs that cannot be read, since each has a check of its own.
+void CheckUnhooked(const config::Config& config, std::vector<Check>& checks) {
+  const auto code = doctor::ReadHookedCode(config, {});
+  if (!code) return;
+  if (const auto limits = doctor::FindUnhookedLimits(code->catalogue)) {
+    auto sites = nlohmann::ordered_json::array();
+    for (const model::Site* site : limits->shown)
+      sites.push_back(nlohmann::ordered_json::parse(report::ToJson(code->catalogue, *site)));
+    checks.push_back({"unhooked limits",
+                      true,
+                      limits->text,
+                      kPass,
+                      {{"count", limits->count}, {"sites", sites}, {"command", doctor::kListUnhookedLimits}}});
+  }
+  if (const auto left = doctor::FindUnhookedCode(code->catalogue))
+    checks.push_back(
+        {.name = "unhooked code", .good = true, .detail = left->text, .fields = left->fields, .warns = true});
+  if (const auto clocks = doctor::FindUnknownClocks(config, *code))
+    checks.push_back({.name = "clocks", .good = true, .detail = clocks->text, .fields = clocks->fields, .warns = true});
 }
 
 // One task runs, with the flags that a campaign would have.
@@ -214,14 +189,7 @@ class DoctorCommand final : public Command {
     checks.push_back({"csnake.yml", config.has_value(), config ? config->file : config.error().message});
     std::vector<const config::Soak*> startable;
     if (config) CheckProject(*config, checks, startable);
-    if (const auto limits = config ? FindUnhookedLimits(*config) : std::nullopt)
-      checks.push_back({"unhooked limits", true, limits->text, kPass, limits->fields});
-    if (const auto code = config ? FindUnhookedCode(*config) : std::nullopt)
-      checks.push_back(
-          {.name = "unhooked code", .good = true, .detail = code->text, .fields = code->fields, .warns = true});
-    if (const auto clocks = config ? FindUnknownClocks(*config) : std::nullopt)
-      checks.push_back(
-          {.name = "clocks", .good = true, .detail = clocks->text, .fields = clocks->fields, .warns = true});
+    if (config) CheckUnhooked(*config, checks);
     if (config && !executor_.is_local()) checks.push_back(CheckCluster(globals, *config, executor_));
     const auto answers = config ? tries_.Run(*config, startable, globals.verbosity < 0) : std::vector<SoakAnswer>();
     if (!answers) return Report(answers.error());

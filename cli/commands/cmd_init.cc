@@ -5,10 +5,10 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "campaign/setup/init/project_scan.h"
+#include "campaign/setup/init/recipes.h"
 #include "cli/command.h"
-#include "cli/output.h"
-#include "cli/project_scan.h"
-#include "cli/recipes.h"
+#include "cli/terminal/output.h"
 #include "store/campaign/folder.h"
 
 namespace csnake::cli {
@@ -25,7 +25,7 @@ model::Result<void> WriteNew(const std::string& path, const std::string& text) {
   return WriteFile(path, text);
 }
 
-std::string CompilerLine(const Scan& scan) {
+std::string CompilerLine(const setup::Scan& scan) {
   if (scan.system == "Bazel" || std::getenv("CC") != nullptr || std::getenv("CXX") != nullptr) return "";
   return "A build that names no compiler gets clang 22; to keep the system's, run `export CC=cc CXX=c++` first\n";
 }
@@ -57,10 +57,10 @@ class InitCommand final : public Command {
     const std::string path = std::filesystem::exists(yaml, error) ? yaml : root + "/csnake.yml";
     if (!print_ && std::filesystem::exists(path, error)) return Report(WriteNew(path, "").error());
     if (recipe_) return FromRecipe(*recipe_, root);
-    const auto scan = ScanProject(root, ctest_.empty() ? "" : (std::filesystem::path(root) / ctest_).string());
+    const auto scan = setup::ScanProject(root, ctest_.empty() ? "" : (std::filesystem::path(root) / ctest_).string());
     if (!scan) return Report(scan.error());
     if (print_) {
-      std::string text = Compose(*scan);
+      std::string text = setup::Compose(*scan);
       for (const auto& [file, content] : scan->files) text += "# It needs " + file + ", which `csnake init` writes.\n";
       return PrintData(text), kPass;
     }
@@ -70,7 +70,7 @@ class InitCommand final : public Command {
       if (auto good = WriteFile(root + "/" + file, text); !good) return Report(good.error());
       written += " " + file;
     }
-    if (auto good = WriteNew(path, Compose(*scan)); !good) return Report(good.error());
+    if (auto good = WriteNew(path, setup::Compose(*scan)); !good) return Report(good.error());
     if (auto good = store::MakeFolder(root); !good) return Report(good.error());
     std::string next;
     for (const std::string& command : scan->build) next += "  " + command + "\n";
@@ -88,7 +88,7 @@ class InitCommand final : public Command {
 
  private:
   int FromRecipe(const std::string& name, const std::string& root) const {
-    auto recipe = ReadRecipe(name);
+    auto recipe = setup::ReadRecipe(name);
     if (!recipe) return Report(recipe.error());
     if (print_) return PrintData(recipe->files["csnake.yml"]), kPass;
     for (const auto& [file, text] : recipe->files)

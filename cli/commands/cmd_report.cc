@@ -8,10 +8,10 @@
 #include "cli/assess.h"
 #include "cli/command.h"
 #include "cli/guards.h"
-#include "cli/output.h"
 #include "cli/reports.h"
 #include "cli/retry.h"
 #include "cli/terminal/log.h"
+#include "cli/terminal/output.h"
 #include "report/formats/formats.h"
 
 namespace csnake::cli {

@@ -4,7 +4,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
-#include "cli/catalogue.h"
+#include "campaign/setup/doctor/catalogue.h"
 #include "cli/command.h"
 #include "config/glob.h"
 #include "report/formats/json.h"
@@ -43,15 +43,15 @@ class SitesCommand final : public Command {
       if (!loaded) return Report(loaded.error());
       config = *std::move(loaded);
     }
-    const auto catalogue = ReadCatalogues(config, binaries_);
-    if (!catalogue) return Report(catalogue.error());
-    return show_->parsed() ? Show(*catalogue) : List(globals, *catalogue);
+    const auto code = doctor::ReadHookedCode(config, binaries_);
+    if (!code) return Report(code.error());
+    return show_->parsed() ? Show(code->catalogue) : List(globals, code->catalogue);
   }
 
  private:
   bool Wanted(const model::Catalogue& catalogue, const model::Site& site) const {
     if (site.kind == model::Kind::kBranch ||
-        (unhooked_limits_ ? !IsUnhookedLimit(site) : !site.excluded.empty() && !why_))
+        (unhooked_limits_ ? !doctor::IsUnhookedLimit(site) : !site.excluded.empty() && !why_))
       return false;
     if (!kind_.empty() && model::ToName(site.kind) != kind_) return false;
     if (!file_.empty() && !config::MatchesGlob(file_, site.file)) return false;
@@ -69,7 +69,7 @@ class SitesCommand final : public Command {
     for (const auto& [id, site] : catalogue.sites)
       if (Wanted(catalogue, site)) sites.push_back(&site);
     std::ranges::sort(sites, {}, [](const model::Site* s) { return std::tuple(s->file, s->line, s->column, s->id); });
-    if (unhooked_limits_) SortByThreshold(catalogue, sites);
+    if (unhooked_limits_) doctor::SortByThreshold(catalogue, sites);
     std::string text;
     size_t hooked = 0;
     for (const model::Site* site : sites) {

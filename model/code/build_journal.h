@@ -1,6 +1,6 @@
 // model/code/build_journal.h — what the compiler wrappers tell the `csnake build` that runs them.
 //
-//   instrument/driver/journal.h => the file that CSNAKE_JOURNAL names => cli/build_verdict.h
+//   instrument/driver/journal.h => the file that CSNAKE_JOURNAL names => campaign/setup/build/build_verdict.h
 //
 // Each line is one letter of `BuildStep` and the path of the file concerned. The journal lasts for one command.
 #pragma once

@@ -3,7 +3,7 @@
 add_library(fuzz_targets STATIC targets.cc files.cc health.cc letters.cc sources.cc)
 target_sources(fuzz_targets PRIVATE preprocessed.cc ${PROJECT_SOURCE_DIR}/instrument/rewrite/diagnostics.cc
                ${PROJECT_SOURCE_DIR}/instrument/rewrite/gcc_text.cc ${PROJECT_SOURCE_DIR}/instrument/rewrite/line_repair.cc)
-target_sources(fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/cli/bazel_text.cc ${PROJECT_SOURCE_DIR}/instrument/driver/inclusions.cc)
+target_sources(fuzz_targets PRIVATE ${PROJECT_SOURCE_DIR}/campaign/setup/init/bazel_text.cc ${PROJECT_SOURCE_DIR}/instrument/driver/inclusions.cc)
 target_link_libraries(fuzz_targets PRIVATE csnake_options PUBLIC csnake::slurm csnake::impact csnake::input csnake::store csnake::config csnake::runner csnake::explorer csnake::gate csnake_test_support)
 add_custom_target(fuzzers)
 foreach(name Preprocessed Spool Program Catalogue Formula Run Seal Config Listing Cgroups Target Request Triage Input GateFiles ProjectText Source BuildRecord Health Metrics Letters)

@@ -3,7 +3,7 @@
 #include <set>
 #include <string>
 
-#include "cli/bazel_text.h"
+#include "campaign/setup/init/bazel_text.h"
 #include "config/input/limits.h"
 #include "config/input/read.h"
 #include "config/input/text.h"
@@ -71,8 +71,8 @@ void GateFiles(std::string_view bytes) {
 void ProjectText(std::string_view bytes) {
   for (const char* head : {"", "cc_test(name = 'a', ", "#include <"}) {
     const std::string text = head + std::string(bytes);
-    Require(!std::ranges::contains(cli::BazelTests(text), "", &cli::BazelTest::name), "a test has no name");
-    (void)cli::BazelWorkspace(text);
+    Require(!std::ranges::contains(setup::BazelTests(text), "", &setup::BazelTest::name), "a test has no name");
+    (void)setup::BazelWorkspace(text);
     (void)instrument::SkimInclusions(text);
   }
 }

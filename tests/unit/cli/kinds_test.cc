@@ -8,9 +8,9 @@
 
 #include "campaign/gating/anew.h"
 #include "campaign/gating/basis.h"
+#include "campaign/setup/init/project_scan.h"
 #include "cli/committed.h"
 #include "cli/known.h"
-#include "cli/project_scan.h"
 #include "cli/terminal/progress.h"
 #include "gate/bounds.h"
 #include "gate/gaps.h"
@@ -351,9 +351,10 @@ TEST(Guard, EndsWhenSystemsStayDownAfterOneSlowRecovery) {
 }
 
 TEST(Init, LeavesTheGateItsDefaults) {
-  Scan scan;
+  setup::Scan scan;
   scan.soak.servers = {{"db", {"db"}}};
-  for (const char* key : {"auto_events", "conditions", "gate:"}) EXPECT_FALSE(Compose(scan).contains(key)) << key;
+  for (const char* key : {"auto_events", "conditions", "gate:"})
+    EXPECT_FALSE(setup::Compose(scan).contains(key)) << key;
 }
 
 TEST(Runs, ShowWhatAnEventStruck) {
