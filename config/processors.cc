@@ -13,6 +13,8 @@
 #include <sstream>
 #include <vector>
 
+#include "model/records.h"
+
 namespace csnake::config {
 namespace {
 
@@ -29,17 +31,10 @@ struct Mount {
   fs::path folder;
 };
 
-std::vector<std::string> Split(const std::string& text, char separator) {
-  std::vector<std::string> parts;
-  std::istringstream in(text);
-  for (std::string part; std::getline(in, part, separator);) parts.push_back(part);
-  return parts;
-}
-
-bool ListsCpu(const std::string& controllers) { return ("," + controllers + ",").contains(",cpu,"); }
+bool ListsCpu(std::string_view controllers) { return std::ranges::contains(model::Split(controllers, ','), "cpu"); }
 
 // The kernel writes a blank in a path as \040.
-std::string Unescaped(const std::string& text) {
+std::string Unescaped(std::string_view text) {
   std::string plain;
   for (size_t i = 0; i < text.size(); ++i) {
     unsigned char code = 0;
@@ -55,8 +50,8 @@ std::string Unescaped(const std::string& text) {
 // A line of mountinfo is: id parent device root folder options [tags...] - type source options.
 std::vector<Mount> MountsIn(const std::string& mountinfo) {
   std::vector<Mount> mounts;
-  for (const std::string& line : Split(mountinfo, '\n')) {
-    const std::vector<std::string> fields = Split(line, ' ');
+  for (const std::string_view line : model::Split(mountinfo, '\n')) {
+    const std::vector<std::string_view> fields = model::Split(line, ' ');
     const auto dash = std::ranges::find(fields, "-");
     if (dash - fields.begin() < 6 || fields.end() - dash < 4) continue;
     const bool two = dash[1] == "cgroup2";
@@ -68,11 +63,11 @@ std::vector<Mount> MountsIn(const std::string& mountinfo) {
 
 // A line of /proc/self/cgroup is id:controllers:path, and v2 lists no controllers.
 std::optional<fs::path> OwnGroup(const std::string& groups, Version version) {
-  for (const std::string& line : Split(groups, '\n')) {
+  for (const std::string_view line : model::Split(groups, '\n')) {
     const size_t first = line.find(':');
     const size_t second = first == std::string::npos ? first : line.find(':', first + 1);
     if (second == std::string::npos) continue;
-    const std::string controllers = line.substr(first + 1, second - first - 1);
+    const std::string_view controllers = line.substr(first + 1, second - first - 1);
     if (version == Version::kTwo ? controllers.empty() : ListsCpu(controllers)) return line.substr(second + 1);
   }
   return std::nullopt;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <format>
 #include <iterator>
 #include <sstream>
 #include <string>
@@ -48,26 +49,17 @@ bool IsCommandLine(const std::string& text, const std::vector<std::string>& word
          IsProgram(words[0], folders);
 }
 
-std::string Quoted(const std::string& text) {
-  std::string quoted = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\' || c == '\n') quoted += '\\';
-    quoted += c == '\n' ? 'n' : c;
-  }
-  return quoted + "\"";
-}
-
 // The list that does what a shell would do with `text`.
 std::string AsList(const std::string& text, const std::vector<std::string>& words) {
   const bool needs_shell = text.substr(0, text.find_last_not_of('\n')).find('\n') != std::string::npos ||
                            text.find_first_of("|&;<>()$`\\\"'*?~") != std::string::npos || words[0].contains('=') ||
                            words[0] == "cd";
-  if (needs_shell) return "\"sh\", \"-c\", " + Quoted(text);
+  if (needs_shell) return std::format(R"("sh", "-c", {:?})", text);
   std::string list;
   const bool has_commas = words[0].ends_with(',');  // Then only the brackets are missing.
   for (const std::string& word : words)
-    list +=
-        (list.empty() ? "" : ", ") + Quoted(word.substr(0, word.size() - (has_commas && word.ends_with(',') ? 1 : 0)));
+    list += (list.empty() ? "" : ", ") +
+            std::format("{:?}", word.substr(0, word.size() - (has_commas && word.ends_with(',') ? 1 : 0)));
   return list;
 }
 

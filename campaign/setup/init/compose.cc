@@ -1,7 +1,9 @@
 // The text of a first csnake.yml.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cctype>
+#include <ranges>
 
 #include "campaign/setup/init/project_scan.h"
 
@@ -15,16 +17,11 @@ std::string Word(const std::string& text) {
                          std::string::npos &&
                      text != "true" && text != "false" && text != "null" && text != "yes" && text != "no" &&
                      text != "on" && text != "off";
-  if (plain) return text;
-  std::string quoted = "\"";
-  for (const char c : text) quoted += c == '"' || c == '\\' ? std::string("\\") + c : std::string(1, c);
-  return quoted + "\"";
+  return plain ? text : fmt::format("{:?}", text);
 }
 
 std::string List(const std::vector<std::string>& words) {
-  std::string text;
-  for (const std::string& word : words) text += (text.empty() ? "" : ", ") + Word(word);
-  return "[" + text + "]";
+  return fmt::format("[{}]", fmt::join(words | std::views::transform(Word), ", "));
 }
 
 std::string Entry(const config::Test& test) {

@@ -52,8 +52,8 @@ bool IsBuildFolder(const fs::path& folder) {
   return Exists(folder / "CMakeCache.txt") || Exists(folder / "build.ninja") || Exists(folder / "meson-info");
 }
 
-// Calls `visit` for every file below `folder` but for hidden and build folders; it may return false to end.
-void Walk(const fs::path& folder, const std::function<bool(const fs::directory_entry&, int depth)>& visit) {
+// Calls `visit` for every file below `folder` but for hidden and build folders.
+void Walk(const fs::path& folder, const std::function<void(const fs::directory_entry&, int depth)>& visit) {
   std::error_code error;
   fs::recursive_directory_iterator it(folder, fs::directory_options::skip_permission_denied, error);
   for (const fs::recursive_directory_iterator end; !error && it != end; it.increment(error)) {
@@ -61,7 +61,7 @@ void Walk(const fs::path& folder, const std::function<bool(const fs::directory_e
     const bool directory = it->is_directory(error);
     if (directory && (name.starts_with('.') || it.depth() >= kDepthMax || IsBuildFolder(it->path())))
       it.disable_recursion_pending();
-    if (!name.starts_with('.') && !visit(*it, it.depth())) return;
+    if (!name.starts_with('.')) visit(*it, it.depth());
   }
 }
 
@@ -74,7 +74,6 @@ std::vector<fs::path> FilesBelow(const fs::path& folder) {
       return kForeign.contains(part.string()) || part == "_deps" || part == "CMakeFiles" || part == "meson-private";
     });
     if (std::error_code ignored; !others && entry.is_regular_file(ignored)) files.push_back(relative);
-    return true;
   });
   std::ranges::sort(files);
   return files;
@@ -90,13 +89,12 @@ void FindCode(const fs::path& root, Scan& scan) {
     std::error_code ignored;
     if (entry.is_directory(ignored) && kForeign.contains(relative.filename().string()))
       exclude.insert(depth == 0 ? relative.string() + "/**" : "**/" + relative.filename().string() + "/**");
-    if (foreign || !(IsSource(relative) || IsHeader(relative)) || !entry.is_regular_file(ignored)) return true;
+    if (foreign || !(IsSource(relative) || IsHeader(relative)) || !entry.is_regular_file(ignored)) return;
     const std::string top = relative.begin()->string();
     if (depth == 0)
       include.insert("*" + relative.extension().string());
     else if (!kTests.contains(top))
       include.insert(top + "/**");
-    return true;
   });
   scan.include.assign(include.begin(), include.end());
   scan.exclude.assign(exclude.begin(), exclude.end());
@@ -216,13 +214,12 @@ void FindPrograms(const fs::path& root, Scan& scan) {
   Walk(root, [&](const fs::directory_entry& entry, int) {
     std::error_code ignored;
     const auto status = entry.status(ignored);
-    if (!fs::is_regular_file(status) || (status.permissions() & fs::perms::owner_exec) == fs::perms::none) return true;
+    if (!fs::is_regular_file(status) || (status.permissions() & fs::perms::owner_exec) == fs::perms::none) return;
     if (const std::string framework = entry.path().filename().string().find(".so") == std::string::npos
                                           ? runner::FrameworkOf(entry.path().string())
                                           : "";
         !framework.empty())
       scan.tests.push_back({.adapter = framework, .binary = entry.path().lexically_relative(root).string()});
-    return true;
   });
 }
 
