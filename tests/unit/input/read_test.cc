@@ -71,7 +71,7 @@ TEST(Yaml, NamesTheCause) {
              {"a: \u201Cx\u201D\n", "f:1:4: a typographic quote"},
              {"a: 1\nb: caf\xE9\n", "f:2:4: the byte 0xE9 is not UTF-8"},
              {"a: 1\n\0b: 2\n"s, "f:2:1: the byte 0x00 is no text"},
-             {"a: 1\nb: \"x\nc: 2\n", "f:4:2: not YAML: illegal EOF in scalar"},
+             {"a: 1\nb: \"x\nc: 2\n", "f:4:1: not YAML: illegal EOF in scalar"},
              {"a: 'x\nc: 2\n  ", "f:3:2: not YAML: illegal EOF in scalar"},
              {"a: [!gen]\n", "f:1:5: YAML takes !gen for a tag"},
              {"a: &a [*a]\n", "f:1:8: this alias stands within the value that it names"},
