@@ -34,12 +34,14 @@ constexpr std::array<Lookalike, 5> kQuotes = {{{"\u201C", kQuoteCause},
                                                {"\u201E", kQuoteCause},
                                                {"\u2018", kQuoteCause},
                                                {"\u2019", kQuoteCause}}};
+constexpr Lookalike kFence = {"```", "this line is the fence of a Markdown code block; delete both fences"};
 
 size_t LineBegin(std::string_view text, size_t offset) { return text.substr(0, offset).rfind('\n') + 1; }
 size_t LineEnd(std::string_view text, size_t offset) { return std::min(text.find('\n', offset), text.size()); }
 
 // The lookalike with which `text` begins.
 std::optional<Lookalike> LookalikeAt(std::string_view text) {
+  if (text.starts_with(kFence.bytes)) return kFence;
   for (const auto kind : {std::span<const Lookalike>(kSpaces), std::span<const Lookalike>(kQuotes)})
     for (const Lookalike& lookalike : kind)
       if (text.starts_with(lookalike.bytes)) return lookalike;
@@ -117,7 +119,7 @@ Refusal ExplainJson(std::string_view text, size_t offset, const std::string& mes
   // "[json.exception.parse_error.101] parse error at line 3, column 1: syntax error while parsing value - invalid ..."
   const size_t dash = message.find(" - ");
   const std::string what = message.substr(dash == kNone ? message.find(' ') + 1 : dash + 3);
-  return {at, "not JSON: " + Excerpt(AsUtf8(what.substr(0, what.find("; last read"))))};
+  return {at, "not JSON: " + Excerpt(AsUtf8(what))};
 }
 
 }  // namespace csnake::input

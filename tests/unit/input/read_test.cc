@@ -77,7 +77,7 @@ TEST(Yaml, NamesTheCause) {
              {"a: &a [*a]\n", "f:1:8: this alias stands within the value that it names"},
              {"a:\n- x y\n  - z\n", "f:2:3: this item runs on into the next line, as \"x y - z\""},
              {"a: [x\n  y]\n", "f:1:5: this item runs on into the next line"},
-             {"```yaml\na: 1\n```\n", "f:1:1: not YAML: unknown token"},
+             {"```yaml\na: 1\n```\n", "f:1:1: this line is the fence of a Markdown code block"},
              {"a: 1\nb:2\nc: 3\n", "f:3:2: not YAML: illegal map value"},
              {"a: 1\n// why\nc: 3\n", "f:3:2: not YAML: illegal map value"},
              {"a: x\u00A0# why\n", "f:1:4: a no-break space"},
