@@ -7,7 +7,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from workspace import BIN, CONDITIONAL, CONFIRMED, PLAUSIBLE, csnake, documents, output, servers_project, stored_project
+from workspace import (BIN, CONDITIONAL, CONFIRMED, HERE, PLAUSIBLE, csnake, documents, output, servers_project,
+                       stored_project)
 
 WORDING = {"story", "explanation", "doubt", "note", "next", "table"}  # Sentences may improve.
 
@@ -41,6 +42,18 @@ class Recorded(unittest.TestCase):
         compared = json.loads(output(self.project, "diff", str(self.project / "csnake-baseline.json"), ".", "--json"))
         self.assertEqual({one["id"]: one["status"] for one in compared["findings"] + compared["damage"]},
                          dict.fromkeys(ids, "known"))
+
+    def assert_schema_1_is_whole(self, name, *ids):
+        """The campaign still has each entry and each cell of the file, and an update loses none."""
+        baseline = self.project / "csnake-baseline.json"
+        before = (HERE / f"stored/schema1/{name}.json").read_text()
+        baseline.write_text(before)
+        self.assert_baseline_knows(*ids)
+        self.assertEqual(json.loads(output(self.project, "diff", str(baseline), ".", "--json"))["notes"], [])
+        output(self.project, "baseline", "update")
+        self.assert_baseline_knows(*ids)
+        for key in "findings", "times", "failures":
+            self.assertEqual(len(json.loads(baseline.read_text())[key]), len(json.loads(before)[key]), key)
 
 
 class Stored(Recorded):
@@ -79,6 +92,9 @@ class Stored(Recorded):
     def test_the_baseline_knows_both_findings(self):
         self.assert_baseline_knows(CONFIRMED, PLAUSIBLE)
 
+    def test_a_baseline_of_schema_1_is_whole(self):
+        self.assert_schema_1_is_whole("shop", CONFIRMED, PLAUSIBLE)
+
     def test_the_decisions_stay_when_one_is_changed(self):
         before = (self.project / "csnake-triage.yml").read_text()
         self.assertIn('Back-off comes with 2.4: see "relay" #12', output(self.project, "triage", "list"))
@@ -109,6 +125,13 @@ class Servers(Recorded):
 
     def test_the_baseline_knows_the_finding(self):
         self.assert_baseline_knows(CONDITIONAL)
+
+    def test_baselines_of_schema_1_are_whole(self):
+        for name, *ids in (("servers", CONDITIONAL), ("links", "c-82a2e09e9511"), ("held", "c-22991bab32a9"),
+                           ("unasked", "d-5cce1a6fe9dc", "d-7bba14ab9ddf")):
+            with self.subTest(name):
+                self.project = servers_project(Path(self.enterContext(tempfile.TemporaryDirectory())), name)
+                self.assert_schema_1_is_whole(name, *ids)
 
     def test_an_outage_on_both_clocks_and_damage_are_the_same(self):
         self.project = servers_project(self.project, "clocks")
